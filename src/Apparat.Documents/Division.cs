@@ -28,6 +28,13 @@ internal sealed class Division
     /// <summary>Whether it is a schedule or the like, whose numbers start again.</summary>
     public bool IsAttachment { get; init; }
 
+    /// <summary>Whether Apparat counted its number, which the file does not spell out.</summary>
+    public bool IsCounted { get; init; }
+
+    /// <summary>Whether <see cref="Citation"/> is what the document prints, and not a count or two bare numbers joined by a dot.</summary>
+    public bool IsPrinted =>
+        !IsCounted && !(Word.Length == 0 && Mark == '.' && !IsDotted && !char.IsLower(Numeral[0]) && Parent is { Word: "" });
+
     /// <summary>Whether its numeral holds that of the part around it, as "4.2" does.</summary>
     public bool IsDotted => Numeral.Contains('.', StringComparison.Ordinal);
 
@@ -68,6 +75,7 @@ internal sealed class Division
             Value = Value,
             Heading = Heading,
             IsAttachment = IsAttachment,
+            IsCounted = IsCounted,
         };
 
     /// <summary>The label that another place in its list would have.</summary>

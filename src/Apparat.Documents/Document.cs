@@ -15,6 +15,9 @@ public sealed record Document(string FileName, string Title, IReadOnlyList<Docum
     /// <summary>Its numbered parts, in order.</summary>
     internal IReadOnlyList<Division> Divisions { get; init; } = [];
 
+    /// <summary>Whether it has commands that Apparat does not know, which may print headings and numbers.</summary>
+    internal bool HasUnknownMarkup { get; init; }
+
     /// <summary>The names of the files that it was read from, in order.</summary>
     public IEnumerable<string> FileNames => Clauses.Select(c => c.FileName).Where(name => name.Length > 0).Prepend(FileName).Distinct();
 
@@ -56,6 +59,9 @@ public sealed record DocumentClause(
 
     /// <summary>The innermost numbered part that it stands in; null if there is none.</summary>
     internal Division? Division { get; init; }
+
+    /// <summary>Whether it only follows the paragraph of a list item or of a heading that runs in, and may not belong to it.</summary>
+    internal bool IsLoose { get; init; }
 
     /// <summary>Why it is no rule, such as "a note" or "repealed"; null unless <see cref="IsNote"/>.</summary>
     public string? Aside

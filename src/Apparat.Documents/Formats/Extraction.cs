@@ -29,6 +29,8 @@ internal sealed class Extraction(string fileName, CancellationToken cancel)
 
     public bool HasPictures { get; private set; }
 
+    public bool HasUnknownMarkup { get; set; }
+
     public string FileName => fileName;
 
     public CancellationToken Cancel => cancel;

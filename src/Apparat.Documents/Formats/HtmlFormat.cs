@@ -182,6 +182,7 @@ internal sealed class HtmlFormat(Extraction into, HtmlStyles styles, int firstLi
                 number = Numerals.Whole(item.GetAttribute("value")) ?? number + 1;
                 writer.End();
                 writer.Label(style == NumeralStyle.Bullet ? Line.Bullet : Numerals.Write(number, style) + ".");
+                writer.IsCounted = style != NumeralStyle.Bullet;
             }
             writer.Indent += Line.IndentStep;
             Write(item, Look.Plain);

@@ -35,5 +35,8 @@ internal sealed record Line(string Text, DocumentPlace Place, Gap Gap)
     /// <summary>The words beside it in the margin, or in a column of topics.</summary>
     public string Margin { get; init; } = "";
 
+    /// <summary>Whether Apparat counted its number. A style sheet or a class of documents may print another.</summary>
+    public bool IsCounted { get; init; }
+
     public bool IsNote { get; init; }
 }

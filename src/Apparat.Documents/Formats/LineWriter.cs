@@ -25,6 +25,9 @@ internal sealed class LineWriter(Extraction into)
 
     public bool IsNote { get; set; }
 
+    /// <summary>See <see cref="Line.IsCounted"/>. It holds for one line.</summary>
+    public bool IsCounted { get; set; }
+
     public string? Anchor { get; set; }
 
     /// <summary>Puts an automatic number or a bullet before the next words.</summary>
@@ -115,12 +118,13 @@ internal sealed class LineWriter(Extraction into)
                 Bold = bold.ToString(),
                 Anchor = Anchor,
                 Margin = margin,
+                IsCounted = IsCounted,
                 IsNote = IsNote,
             }
         );
         text.Clear();
         bold.Clear();
-        (gap, label, boldEnded, Anchor) = (next, "", false, null);
+        (gap, label, boldEnded, Anchor, IsCounted) = (next, "", false, null, false);
     }
 
     public void Row<TCell>(IEnumerable<TCell> cells, Action<TCell> write)

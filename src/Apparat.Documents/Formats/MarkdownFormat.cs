@@ -131,6 +131,7 @@ internal sealed partial class MarkdownFormat(Extraction into, Dictionary<int, st
             // Some writers type "1." on every item; others skip the number of a repealed clause.
             number = Math.Max(number + 1, item.Order);
             writer.Label(list.IsOrdered ? Numerals.Write(number, NumeralStyle.Decimal) + list.OrderedDelimiter : Line.Bullet);
+            writer.IsCounted = list.IsOrdered && number != item.Order;
             writer.Indent += Line.IndentStep;
             WriteAll(item);
             writer.Indent -= Line.IndentStep;

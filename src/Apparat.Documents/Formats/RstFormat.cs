@@ -185,6 +185,7 @@ internal sealed partial class RstFormat(Extraction into, LineWriter writer, RstI
         if (IsAutomatic(words))
         {
             lists.Push((writer.Indent, last.Style, last.Value + 1));
+            writer.IsCounted = true;
             return string.Join(Numerals.Write(last.Value + 1, last.Style), words.Split('#', 2));
         }
         if (Label.Read(words) is { IsBullet: false } label && label.Meanings.MinBy(meaning => meaning.Value) is var (style, value))
@@ -204,6 +205,7 @@ internal sealed partial class RstFormat(Extraction into, LineWriter writer, RstI
                 into.Lines[line] = into.Lines[line] with
                 {
                     Text = $"{string.Join('.', counts.Where(count => count > 0))}. {into.Lines[line].Text}",
+                    IsCounted = true,
                 };
         }
     }

@@ -45,7 +45,8 @@ internal sealed class TexFormat
         if (!hasEnded && documentLine is { } line)
             throw input.Unclosed(@"\end{document}", line);
         writer.Finish();
-        if (unknown.Count > 0)
+        into.HasUnknownMarkup = unknown.Count > 0;
+        if (into.HasUnknownMarkup)
             into.Tell(
                 $"Apparat does not know some LaTeX commands here, such as {string.Join(", ", unknown)}. If they print words or numbers, use the PDF."
             );
@@ -170,6 +171,7 @@ internal sealed class TexFormat
             : char.IsLetterOrDigit(number[^1]) ? number + "."
             : number;
         writer.Lines.HeadingLevel = Math.Clamp(depth - TitleDepth + 1, 1, 9);
+        writer.Lines.IsCounted = label.Length > 0;
         writer.Print($"{label} {title}");
         writer.End();
         writer.Lines.HeadingLevel = 0;
@@ -195,6 +197,7 @@ internal sealed class TexFormat
         var isTerm = own is not null && label.Length > 1 && Label.After(label).Length > 0;
         writer.Lines.Indent = Math.Max(0, lists.Depth - 1) * Line.IndentStep;
         writer.Lines.Label(isTerm ? Line.Bullet : label);
+        writer.Lines.IsCounted = own is null && label != Line.Bullet;
         writer.Lines.Indent += Line.IndentStep;
         if (isTerm)
             writer.Lines.Write(label + "\t", writer.Look | Look.Bold);

@@ -47,7 +47,8 @@ internal static class Clauses
                 .Select(h => h.Text.TrimEnd('.', ':'))
                 .Reverse()
                 .ToList();
-            var leadIn = !isNote && begun.Add(section) && section.LeadIn is { } opening ? lastSentences.GetValueOrDefault(opening) : null;
+            var isFirst = !isNote && begun.Add(section);
+            var leadIn = isFirst && section.LeadIn is { } opening ? lastSentences.GetValueOrDefault(opening) : null;
             var sentences = new List<DocumentSentence>();
             foreach (var sentence in passage.SplitAt(Prose.SentenceStarts(passage.Text)))
             {
@@ -72,6 +73,12 @@ internal static class Clauses
                 {
                     FileName = fileName,
                     Aside = aside,
+                    IsLoose =
+                        !isFirst
+                        && (
+                            section.IsRunIn
+                            || (section is { Heading: null, Label: { Word: "", Parts: 1 } } && section.Count.Style != NumeralStyle.Decimal)
+                        ),
                     Division = Around(section, divisions),
                 }
             );
@@ -81,6 +88,7 @@ internal static class Clauses
         {
             Notices = extraction.Notices,
             Unread = extraction.Unread,
+            HasUnknownMarkup = extraction.HasUnknownMarkup,
             Divisions = [.. divisions.Values],
         };
     }
@@ -102,6 +110,7 @@ internal static class Clauses
                 Value = section.Count.Value,
                 Heading = section.Heading?.Text.TrimEnd('.', ':') ?? "",
                 IsAttachment = label.IsAttachment,
+                IsCounted = label.IsCounted,
             };
         }
         return divisions;

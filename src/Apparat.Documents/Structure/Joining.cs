@@ -16,6 +16,7 @@ internal static class Joining
         {
             Notices = [.. parts.SelectMany(part => part.Notices.Select(notice => About(part, notice)))],
             Divisions = [.. parts.SelectMany(part => part.Divisions)],
+            HasUnknownMarkup = parts.Any(part => part.HasUnknownMarkup),
             Unread = [.. parts.SelectMany(part => part.Unread.Select(unread => unread with { Notice = About(part, unread.Notice) }))],
         };
     }

@@ -26,6 +26,9 @@ internal sealed partial record Label(string Word, string Numeral, char Mark, int
     /// <summary>Whether it has no word and no full stop, and words follow it.</summary>
     public bool IsBare { get; private init; }
 
+    /// <summary>See <see cref="Formats.Line.IsCounted"/>.</summary>
+    public bool IsCounted { get; init; }
+
     /// <summary>See <see cref="Ranks"/>.</summary>
     public double Rank { get; init; } = Ranks.Usual(Word);
 

@@ -97,6 +97,7 @@ internal sealed partial class Outline(Dictionary<string, double> ranks)
                         label with
                         {
                             Rank = ranks.GetValueOrDefault(label.Word, label.Rank),
+                            IsCounted = i == 0 && passage.Format.IsCounted,
                         },
                         passage.Format.Indent + (current.HasContent ? 0 : i * Formats.Line.IndentStep),
                         i == 0 ? level : 0
