@@ -29,7 +29,8 @@ internal sealed record AmendedClause(string Citation, ImmutableArray<AmendedWord
 /// <param name="Index">Its place among those that were read together.</param>
 /// <param name="Name">What it calls itself: "Bylaws".</param>
 /// <param name="NewClause">What a clause on a new subject would be: "a new clause at the end".</param>
-internal sealed record Instrument(int Index, string Name, string NewClause);
+/// <param name="Doubt">Why a motion cannot safely name it and its clauses; empty if it can.</param>
+internal sealed record Instrument(int Index, string Name, string NewClause, string Doubt);
 
 /// <summary>Where a sentence stands in its document, for a motion to name.</summary>
 /// <param name="Instrument">The rules that it is part of.</param>
@@ -42,6 +43,9 @@ internal sealed record ClausePlace(Instrument Instrument, string Citation, strin
 {
     /// <summary>All headings above it but the title.</summary>
     public ImmutableArray<string> Subjects { get; init; } = [];
+
+    /// <summary>Whether it only follows the part that is cited, and may not belong to it.</summary>
+    public bool IsLoose { get; init; }
 
     /// <summary>"Article IV of the Constitution".</summary>
     public string InFull => $"{Citation} of the {Instrument.Name}";

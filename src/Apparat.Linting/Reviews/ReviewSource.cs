@@ -16,6 +16,9 @@ public sealed record ReviewSource(ImmutableArray<CitedSentence> Sentences)
     /// <summary>The rules of the document on one page; null if only the scenario is at hand.</summary>
     internal RulesSheet? Sheet { get; init; }
 
+    /// <summary>Whether the words on amendments leave no doubt which body adopts one.</summary>
+    internal bool IsAdopterPlain { get; init; } = true;
+
     /// <summary>The ids of the sentences that give each answer of the page, by its question; empty if only the scenario is at hand.</summary>
     internal ILookup<string, string> Answering { get; init; } = Array.Empty<string>().ToLookup(id => id);
 

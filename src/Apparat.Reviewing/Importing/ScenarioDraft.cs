@@ -3,6 +3,7 @@ using Apparat.ByLaws;
 using Apparat.Language;
 using Apparat.Linting.Reviews;
 using Apparat.Model;
+using Apparat.Reviewing.Asking;
 using Apparat.Reviewing.Motions;
 using Apparat.Reviewing.Page;
 using Apparat.Vocabulary;
@@ -58,6 +59,7 @@ public sealed record ScenarioDraft(
                 .ToLookup(one => one.Fact, one => one.Sentence),
             Slips = Source.Slips,
             Places = ClausePlaces.Of(Source),
+            IsAdopterPlain = Adopter.IsPlain(Page),
             StepsToAmend = cancel => AmendingSteps.Of(this, cancel),
         };
 

@@ -22,21 +22,15 @@ internal static class AmendingSteps
         var procedure = Procedure.ToAmend(new(draft.Source, page, cancel), members is null ? null : sizes[members.Name], seats);
         if (procedure.Steps.IsEmpty)
             return [new(draft.Scenario.Unread.IsEmpty ? NoClause : "What it takes to pass may stand in the part that was not read.", [])];
-        var places = ClausePlaces.Of(draft.Source);
-        var areSeveral = places.Values.Any(place => place.Instrument.Index > 0);
-        ImmutableArray<VoteStep> steps =
-        [
-            .. procedure.Steps.Select(step => Cited(step, id => areSeveral ? places[id].InFull : places[id].Citation)),
-        ];
+        ImmutableArray<VoteStep> steps = [.. procedure.Steps.Select(Cited)];
         return page[procedure.Forum == Forum.Board ? "board_amends" : "members_amend"].Certainty == Certainty.PleaseCheck
             ? steps.Insert(0, new("Apparat is not sure who can amend these rules. Confirm that first, on the page of rules.", []))
             : steps;
     }
 
-    // A step names its clauses as the motions do.
-    private static VoteStep Cited(ProcedureStep step, Func<string, string> cite)
+    private static VoteStep Cited(ProcedureStep step)
     {
-        var quotes = step.Clauses.Select(c => (Place: Writing.Capital(cite(c.Id)), c.Quote)).Distinct().ToList();
+        var quotes = step.Clauses.Select(c => (Place: Writing.Capital(c.Citation), c.Quote)).Distinct().ToList();
         var places = string.Join("; ", quotes.Select(q => q.Place).Distinct());
         return new(quotes.Count == 0 ? step.Text : $"{step.Text} [{places}]", [.. quotes.Select(q => $"{q.Place}: “{q.Quote}”")]);
     }

@@ -12,7 +12,7 @@ internal sealed partial class ClausePlaces
 {
     private readonly string _title;
     private readonly HashSet<Division> _earlier;
-    private readonly Dictionary<Division, Division> _own = [];
+    private readonly Dictionary<Division, Division> _rehung = [];
     private readonly Dictionary<Division, Division> _lastOfList = [];
     private readonly HashSet<Division> _items = [];
     private readonly Dictionary<Division, ImportedSentence> _firstOf = [];
@@ -32,7 +32,7 @@ internal sealed partial class ClausePlaces
         }
         foreach (var first in sentences.DistinctBy(s => s.Clause.Division))
         {
-            if (first.Sentence.LeadIn is not null && Own(first.Clause.Division) is { } item)
+            if (first.Sentence.LeadIn is not null && Rehung(first.Clause.Division) is { } item)
                 _items.Add(item);
             foreach (var division in Own(first.Clause.Division)?.Path ?? [])
                 _firstOf.TryAdd(division, first);
@@ -85,6 +85,7 @@ internal sealed partial class ClausePlaces
         )
         {
             Subjects = [.. sentence.Clause.Headings.Where(h => h != _title)],
+            IsLoose = sentence.Clause.IsLoose && division == Rehung(sentence.Clause.Division),
         };
     }
 
@@ -94,15 +95,18 @@ internal sealed partial class ClausePlaces
         : own is { Word: "", Mark: '.', IsDotted: false } ? $"{own.Label}."
         : own.Label;
 
+    // The innermost part whose whole number the document prints. Within it, a motion finds its place by words.
+    private Division? Own(Division? division) => Rehung(division)?.Path.FirstOrDefault(part => part.Path.All(outer => outer.IsPrinted));
+
     // The outline may hang the by-laws under the last article of the constitution, or a part "VI" under the list item before it.
-    private Division? Own(Division? division)
+    private Division? Rehung(Division? division)
     {
         if (division is null || _earlier.Contains(division))
             return null;
-        if (_own.TryGetValue(division, out var known))
+        if (_rehung.TryGetValue(division, out var known))
             return known;
         var isPart = division is { Word: "", Style: NumeralStyle.UpperRoman, Parent: { Word: "", Style: NumeralStyle.Decimal } };
-        return _own[division] = division.Within(isPart ? null : Own(division.Parent));
+        return _rehung[division] = division.Within(isPart ? null : Rehung(division.Parent));
     }
 
     // "Section 1" alone will not do if there are several. A heading or its first words then tell it from the others.

@@ -47,10 +47,11 @@ internal static class Contradictions
             bool IsOn(string subject) => clause.Contains(other) || Says(subject) || text.IsUnder(other, subject);
             return rule switch
             {
+                HearsAppeals when Says("second-look") && clause.Contains(other) => true,
                 HearsAppeals => Says("final")
                     && (!Says("evidence") || Says("appeal"))
                     && (IsOn(measure) || text.ClauseOf(other).Exists(s => text.Says(s, measure)) || text.IsUnder(other, "appeal")),
-                Dismisses => Says("exclusive") && Says("removal") && !Says("from-membership") && IsOn("official"),
+                Dismisses => (Says("exclusive") || Says("set-way")) && Says("removal") && !Says("from-membership") && IsOn("official"),
                 Amends => Says("at-once") && IsOn("amending"),
                 Requisitions => (Says("calling") && IsOn("special-meeting")) || (Says("called-by") && IsOn("removal")),
                 AdjournedQuorum => text.IsOnLaterMeeting(other) || CountsFromQuorum(text, other),
@@ -61,6 +62,16 @@ internal static class Contradictions
             };
         }
     }
+
+    /// <summary>Another sentence that says when a body can decide. It counts unless it is plainly about another body.</summary>
+    public static CitedSentence? OnQuorum(Manuscript text, bool ofMembers, IReadOnlyCollection<CitedSentence> own) =>
+        text
+            .Sentences.Except(own)
+            .Where(s => SaysWhoCanDecide(text, s) && !text.Answers(s, ofMembers ? "board_quorum" : "members_quorum"))
+            .FirstOrDefault(s => ofMembers != (!text.IsOnMembersMeeting(s) && (text.Says(s, "board") || text.IsUnder(s, "board"))));
+
+    private static bool SaysWhoCanDecide(Manuscript text, CitedSentence sentence) =>
+        text.Says(sentence, "can-decide") || text.IsOnLaterMeeting(sentence);
 
     /// <summary>A sentence, other than those that set the quorum, by which a lower quorum would also make a grave vote easier.</summary>
     public static CitedSentence? CountsFromQuorum(Manuscript text, IReadOnlyCollection<CitedSentence> own) =>

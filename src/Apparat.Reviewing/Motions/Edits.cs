@@ -32,17 +32,15 @@ internal sealed class Edits(Manuscript text)
     public void Append(CitedSentence beside, string words)
     {
         var clause = text.ClauseOf(beside);
-        var citation = text.PlaceOf(clause[0]).Citation;
-        var next = text.CitedWith(clause[0]).SkipWhile(s => s != clause[^1]).ElementAtOrDefault(1);
-        // An item that ends in "or" is in the middle of its sentence.
+        var next = text.CitedWith(clause[^1]).SkipWhile(s => s != clause[^1]).ElementAtOrDefault(1);
         var hasItems =
-            clause[^1].Text.Split(' ')[^1] is "or" or "and"
-            || (
-                next is not null
-                && text.PlaceOf(next).Citation != citation
-                && (!IsClosed(clause[^1].Text) || clause.Exists(s => text.Says(s, "points-ahead")))
-            );
-        _addition = new(beside, words, hasItems ? text.PlaceOf(beside).NewClause : null);
+            clause[^1].Text.EndsWith(':') || (next is not null && text.PlaceOf(next).Citation != text.PlaceOf(clause[^1]).Citation);
+        // An item that ends in "or" is in the middle of its sentence.
+        var newClause =
+            clause[^1].Text.Split(' ')[^1] is "or" or "and" ? text.PlaceOf(beside).NewClause
+            : hasItems ? $"a new paragraph at the end of {text.Cite(clause[0])}"
+            : null;
+        _addition = new(beside, words, newClause);
     }
 
     /// <summary>Adds a clause after those that stand beside a sentence.</summary>
@@ -93,9 +91,11 @@ internal sealed class Edits(Manuscript text)
     {
         var paragraph = HasList(clause) || !IsClosed(clause[^1].Text) ? ", as a new paragraph" : "";
         var rest = text.CitedWith(clause[0]);
-        return rest[^1] == clause[^1]
-            ? $"adding at the end{paragraph}: “{words}”"
-            : $"inserting after the words “{string.Join(' ', clause[^1].Text.Split(' ').TakeLast(WordsOfAnchor))}”{paragraph}: “{words}”";
+        if (rest[^1] == clause[^1])
+            return $"adding at the end{paragraph}: “{words}”";
+        var ending = string.Join(' ', clause[^1].Text.Split(' ').TakeLast(WordsOfAnchor));
+        var anchor = rest.Sum(s => s.Text.AsSpan().Count(ending)) == 1 ? ending : clause[^1].Text;
+        return $"inserting after the words “{anchor}”{paragraph}: “{words}”";
     }
 
     // New words cannot follow on from a sentence without a full stop.

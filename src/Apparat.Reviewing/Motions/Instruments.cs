@@ -8,19 +8,25 @@ namespace Apparat.Reviewing.Motions;
 /// <summary>Tells a constitution from the by-laws that come with it. Each has its own numbers, and may have its own way of being amended.</summary>
 internal static partial class Instruments
 {
-    public const string Names = "by-? ?laws|bye-? ?laws|constitution|statutes|charter|articles";
+    public const string Names = "by-? ?laws|bye-? ?laws|constitution|statutes?|charter|articles";
 
     private const int FewestSentences = 8;
     private const string Constitution = "Constitution";
+    private const string UnknownMarkup =
+        "The file has LaTeX commands that Apparat does not know, so it cannot tell how the clauses are headed and numbered. Use the PDF.";
 
-    [GeneratedRegex($@"\b(these|this|the present) (?<name>{Names}|rules)\b(?! of incorporation)", Proof.Words, Timeout.Infinite)]
+    [GeneratedRegex(
+        $@"\b(these|this|the present) (?<name>(?<kind>bye?-? ?laws|constitution)|{Names}|rules)\b(?! of incorporation)",
+        Proof.Words,
+        Timeout.Infinite
+    )]
     private static partial Regex OwnName { get; }
 
     [GeneratedRegex($@"\b(?<name>{Names})\b(?! of incorporation)", Proof.Words, Timeout.Infinite)]
     private static partial Regex AnyName { get; }
 
     [GeneratedRegex(
-        $@"\b(?<name>{Names}) (may|can|shall) (only )?be (amended|altered|changed)|\b(amend\w*|alter\w*)( of| to)? (the|these|this) (?<name>{Names})\b(?! of incorporation)",
+        $@"\b(?<name>{Names}) (may|can|shall) (only )?be (amended|altered|changed)|\b(amend\w*|alter\w*|changes?)( of| to)? (the|these|this) (?<name>{Names})\b(?! of incorporation)|\bmodify( \w+){{0,3}} (the|these|this) (?<name>{Names})\b(?! of incorporation)",
         Proof.Words,
         Timeout.Infinite
     )]
@@ -34,6 +40,13 @@ internal static partial class Instruments
     )]
     private static partial Regex TitleOfByLaws { get; }
 
+    [GeneratedRegex(
+        @"^(\w+ ){0,6}(?<!\b(of|to|and|the) )(?<name>bye?-? ?laws|constitution|(house|standing|internal|operating) (rules|orders|regulations|procedures)|rules of procedure)( (of|for) [^.]*)?:?$",
+        Proof.Words,
+        Timeout.Infinite
+    )]
+    private static partial Regex OtherTitle { get; }
+
     [GeneratedRegex(@"^(appendix|annex|addendum|exhibit|schedule(?! of))\b", Proof.Words, Timeout.Infinite)]
     private static partial Regex Attachment { get; }
 
@@ -45,8 +58,40 @@ internal static partial class Instruments
     {
         var files = document.Sentences.Where(s => !s.Clause.IsNote).GroupBy(s => s.Clause.FileName).ToList();
         var parts = files.SelectMany(file => Split([.. file], files.Count == 1 ? document.Document.Title : file.Key)).ToList();
-        return [.. parts.Select((part, index) => (new Instrument(index, part.Name, LastClause(part.Sentences)), part.Sentences))];
+        return
+        [
+            .. from part in parts.Index()
+            let own = part.Item.Sentences
+            let doubt = document.Document.HasUnknownMarkup ? UnknownMarkup : Doubt(part.Item.Name, own, parts.Count > 1)
+            select (new Instrument(part.Index, part.Item.Name, LastClause(own), doubt), own),
+        ];
     }
+
+    // A second title, or a second name for itself, shows other rules whose bounds were not found.
+    private static string Doubt(string name, List<ImportedSentence> sentences, bool isOneOfSeveral)
+    {
+        var titles = sentences.Select(s => s.Clause.Headings.Append(s.Text).FirstOrDefault(IsOtherTitle)).ToList();
+        var title = titles
+            .Index()
+            .Skip(FewestSentences)
+            .FirstOrDefault(at => at.Item is not null && at.Item != titles[0] && IsLong(at.Item, sentences[at.Index..]))
+            .Item;
+        var other = sentences
+            .SelectMany(s => OwnName.Matches(s.Text))
+            .FirstOrDefault(m => !isOneOfSeveral && m.Groups["kind"].Success && !AreAlike(m.Groups["name"].Value, name));
+        return (title ?? other?.Value) is { } words
+            ? $"The file may hold more than one set of rules (“{words}”), and a motion must name the right one."
+            : "";
+
+        bool IsOtherTitle(string heading) => OtherTitle.Match(heading) is { Success: true } m && !AreAlike(m.Groups["name"].Value, name);
+
+        static bool IsLong(string title, List<ImportedSentence> rest) =>
+            (rest[0].Text == title ? rest.Count : rest.Count(s => s.Clause.Headings.Contains(title))) >= 2 * FewestSentences;
+    }
+
+    // "Bye-laws" are "Bylaws".
+    private static bool AreAlike(string one, string other) =>
+        char.ToLowerInvariant(one[0]) == 'b' ? other[0] is 'b' or 'B' : one.Equals(other, StringComparison.OrdinalIgnoreCase);
 
     private static List<(string Name, List<ImportedSentence> Sentences)> Split(List<ImportedSentence> all, string title)
     {

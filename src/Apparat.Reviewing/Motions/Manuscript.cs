@@ -38,7 +38,7 @@ internal sealed class Manuscript
         return
         [
             .. Phrases.NamesIn(stems),
-            .. Phrasebook.Steps.NamesIn(stems).Intersect(["ballot", "absent-voters", "later-meeting", "turnout"]),
+            .. Phrasebook.Steps.NamesIn(stems).Intersect(["ballot", "absent-voters", "later-meeting", "turnout", "rules-of-order"]),
         ];
     }
 
@@ -92,14 +92,24 @@ internal sealed class Manuscript
     /// <summary>The sentences that the citation of one takes in: those of its section and of the parts of that.</summary>
     public List<CitedSentence> CitedWith(CitedSentence sentence)
     {
-        var (instrument, citation) = (PlaceOf(sentence).Instrument, PlaceOf(sentence).Citation);
+        var (instrument, citation, headings) = (PlaceOf(sentence).Instrument, PlaceOf(sentence).Citation, PlaceOf(sentence).Subjects);
+        var isByHeading = headings is [.., var last] && citation.StartsWith($"the section “{last}”", StringComparison.Ordinal);
         return Sentences.FindAll(s =>
             PlaceOf(s) is var other
             && other.Instrument == instrument
-            && other.Citation.StartsWith(citation, StringComparison.Ordinal)
-            && (other.Citation == citation || !char.IsLetterOrDigit(other.Citation[citation.Length]))
+            && (IsWithin(other.Citation) || (isByHeading && other.Subjects.AsSpan().StartsWith(headings.AsSpan())))
         );
+
+        bool IsWithin(string other) =>
+            other.StartsWith(citation, StringComparison.Ordinal) && (other == citation || !char.IsLetterOrDigit(other[citation.Length]));
     }
+
+    /// <summary>Whether the citation of a sentence fits one stretch of the text, and no second one.</summary>
+    public bool HasOnePlace(CitedSentence sentence) =>
+        CitedWith(sentence) is var cited && Sentences.IndexOf(cited[^1]) - Sentences.IndexOf(cited[0]) == cited.Count - 1;
+
+    /// <summary>Whether a sentence gives an answer of the page.</summary>
+    public bool Answers(CitedSentence sentence, string question) => _source.Answering[question].Contains(sentence.Id);
 
     private HashSet<string> Known(string words) => _read.TryGetValue(words, out var says) ? says : _read[words] = Read(words);
 

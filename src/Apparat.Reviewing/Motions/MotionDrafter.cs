@@ -35,7 +35,12 @@ internal sealed class MotionDrafter(ReviewContext rules)
             var repeats = drafted.Motion is not null && !Steps.IsEmpty && points.Exists(earlier => earlier.Motion is not null);
             points.Add(repeats ? drafted with { Motion = drafted.Motion! with { RepeatsSteps = true } } : drafted);
         }
-        var title = NoticeTitle.Of(review.Title, [.. _amended.Distinct()], rules.Source.Sentences);
+        var title = NoticeTitle.Of(
+            review.Title,
+            [.. _amended.Distinct()],
+            rules.Source.Sentences,
+            Text.Sentences.Take(1).SelectMany(s => Text.PlaceOf(s).Subjects)
+        );
         return review with { WeakPoints = [.. points], TitleOfAmended = title == review.Title ? null : title };
     }
 

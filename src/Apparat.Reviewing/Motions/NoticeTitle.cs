@@ -10,8 +10,21 @@ internal static partial class NoticeTitle
 {
     private const int Opening = 6;
     private const string Blank = "________________________";
-    private const string Word = @"\p{Lu}[\p{L}'’&-]*";
-    private const string Name = $@"(?<name>(\d+ )?{Word}( ((of|the|for|and|at|in|&) )*{Word})+)";
+    private const string Word = @"\p{Lu}[\p{L}'’&/-]*";
+    private const string Name = $@"(?<name>(\d+ )?{Word}( ((of|the|for|and|at|in|on|&) )*{Word})*)";
+
+    private static readonly string[] Anybody =
+    [
+        "association",
+        "club",
+        "corporation",
+        "general",
+        "group",
+        "league",
+        "organisation",
+        "organization",
+        "society",
+    ];
 
     [GeneratedRegex($@"\b(articles of (the )?(association|incorporation)|rules|{Instruments.Names})\b", Proof.Words, Timeout.Infinite)]
     private static partial Regex Paper { get; }
@@ -25,30 +38,44 @@ internal static partial class NoticeTitle
     private static partial Regex Tidy { get; }
 
     [GeneratedRegex(
-        $@"(\b(name|title) (of (the|this) \w+ )?(is|(shall|will) be)|\b(is|be) (called|named|known as)|under the name|(?i:{Instruments.Names}) (?i:of|for)):? [""“]?([Tt]he )?[""“]?{Name}(?=$|[""”.,;]| \(| here)"
-            + $@"|^(The )?{Name}( \(.*\))? is an? \w",
+        $@"(\b(name|title) (of (the|this) [^.]{{1,160}}? )?(is|(shall|will) be)|\b(is|be) (called|named|known as|constituted as)|under the name|(?i:{Instruments.Names}) (?i:of|for)):? [""“'‘]?([Tt]he )*[""“'‘]?{Name}(?<!['’])(?=$|[""”'’,;]|\.( |$)| \(| here| which| trading)"
+            + $@"|^(?>(The )?)(?!{Word} (is|\()){Name}( \(.*\))? is an? \w",
         RegexOptions.ExplicitCapture,
         Timeout.Infinite
     )]
     private static partial Regex NameClause { get; }
 
+    [GeneratedRegex(@"(?<! the) (association|club|co-?operative|foundation|inc|league|society|union)\.?$", Proof.Words, Timeout.Infinite)]
+    private static partial Regex Organisation { get; }
+
     /// <summary>The first title or heading that is fit for that. Otherwise the name comes from its clause, or is left blank.</summary>
     /// <param name="title">The title, which may be a file name or a stray first line.</param>
     /// <param name="amended">The names of the instruments that the motions change.</param>
     /// <param name="sentences">The document.</param>
-    public static string Of(string title, IReadOnlyCollection<string> amended, IReadOnlyCollection<CitedSentence> sentences)
+    /// <param name="headings">The headings above its first sentence.</param>
+    public static string Of(
+        string title,
+        IReadOnlyCollection<string> amended,
+        IReadOnlyCollection<CitedSentence> sentences,
+        params IEnumerable<string> headings
+    )
     {
         if (amended.Count == 0)
             return title;
         var papers = Writing.List(amended.Select(Writing.Capital));
         var fit =
-            sentences
-                .Take(Opening)
-                .Select(s => s.Heading)
+            headings
+                .Concat(sentences.Take(Opening).Select(s => s.Heading))
                 .Where(heading => Paper.IsMatch(heading))
                 .Prepend(title)
                 .FirstOrDefault(NamesOwner)
-            ?? sentences.Take(Opening).Select(s => NameClause.Match(s.Text)).FirstOrDefault(m => m.Success)?.Groups["name"].Value;
+            ?? sentences
+                .Take(Opening)
+                .Concat(sentences.Where(s => s.Heading.Contains("name", StringComparison.OrdinalIgnoreCase)))
+                .SelectMany(s => NameClause.Matches(s.Text))
+                .Select(m => m.Groups["name"].Value)
+                .FirstOrDefault(IsName)
+            ?? headings.FirstOrDefault(heading => NamesOwner(heading) && Organisation.IsMatch(heading));
         return fit is null ? $"{papers} of {Blank}"
             : !Paper.IsMatch(fit) ? $"{fit}: {papers}"
             : amended.Any(name =>
@@ -58,10 +85,8 @@ internal static partial class NoticeTitle
             : Paper.Replace(fit, papers, 1);
     }
 
-    private static bool NamesOwner(string title) =>
-        Tidy.IsMatch(title)
-        && Paper
-            .Replace(title, "")
-            .Split(' ')
-            .Any(word => word.Length > 3 && !word.Equals("Association", StringComparison.OrdinalIgnoreCase));
+    private static bool NamesOwner(string title) => Tidy.IsMatch(title) && IsName(title);
+
+    private static bool IsName(string words) =>
+        Paper.Replace(words, "").Split(' ').Any(word => word.Length > 3 && !Anybody.Contains(word, StringComparer.OrdinalIgnoreCase));
 }

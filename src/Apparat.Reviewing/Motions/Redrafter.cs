@@ -97,11 +97,25 @@ internal sealed partial class Redrafter(ReviewContext rules, Manuscript text, Ow
         var touched = _edits.Touched.ToList();
         if (touched.Find(s => !text.Amendable.Contains(s)) is { } other)
             return Refuse($"It would change {text.Refer(other)}, and the clause on amendments that Apparat found is not for that part.");
-        return touched.DistinctBy(s => text.PlaceOf(s).Instrument).Count() == 1;
+        if (touched.Select(s => text.PlaceOf(s).Instrument).Distinct().ToList() is not [var instrument])
+            return false;
+        if (instrument.Doubt.Length > 0)
+            return Withhold(instrument.Doubt);
+        if (touched.Find(s => text.PlaceOf(s).IsLoose || !text.HasOnePlace(s)) is { } lost)
+            return Withhold($"Apparat is not sure how the document cites the words “{Prose.Opening(lost.Text)}”");
+        return rules.Source.IsAdopterPlain
+            || Withhold("More than one body has a say in amendments, and Apparat cannot tell which of them adopts a motion.");
     }
 
-    private bool Clears(Rule rule, List<CitedSentence> amended) =>
-        Contradictions.Clear(rule, text, _edits, amended, fix.Words) is not { } left
+    private bool Withhold(string reason) => Refuse($"{reason} The rule to draft is: “{_words}”");
+
+    private bool Clears(Rule rule, List<CitedSentence> amended) => IsClear(Contradictions.Clear(rule, text, _edits, amended, fix.Words));
+
+    private bool IsOnlyQuorum(Quorum quorum, List<CitedSentence> own) =>
+        IsClear(Contradictions.OnQuorum(text, rules.AreMembers(quorum.Body), own));
+
+    private bool IsClear(CitedSentence? left) =>
+        left is null
         || Refuse(
             $"The usual fix might contradict {text.Refer(left)}: “{Prose.Opening(left.Text)}” A motion must say what becomes of those words, and provide: “{_words}”"
         );
@@ -114,6 +128,8 @@ internal sealed partial class Redrafter(ReviewContext rules, Manuscript text, Ow
         // A rule for newcomers does not join a clause that only mentions them in passing.
         var isElsewhere = added.Any(rule => rule is WaitingPeriod) && !own.Exists(s => text.Says(s, "joining"));
         var isGap = concern.Lacks is not null || own.Count == 0 || isElsewhere;
+        if (added.Any(rule => rule is HearsAppeals) && !own.SelectMany(text.ClauseOf).Any(IsOnMembership))
+            return Withhold("Apparat found no clause that is plainly about membership, where an appeal would belong.");
         if (!added.All(rule => Clears(rule, isGap ? [] : own) && (rule is not Quorum quorum || MaySet(quorum, own))))
             return false;
         var words = WithSavings(Appealable(own), added, []);
@@ -125,6 +141,9 @@ internal sealed partial class Redrafter(ReviewContext rules, Manuscript text, Ow
             _edits.AddLast(text.Amendable.LastOrDefault() ?? text.Sentences[^1], words);
         return true;
     }
+
+    private bool IsOnMembership(CitedSentence sentence) =>
+        Has($"{sentence.LeadIn} {sentence.Text}", "membership") || text.Says(sentence, "expulsion") || text.IsUnder(sentence, "membership");
 
     // An appeal lies against each measure that the clause allows, and implies no other.
     private string Appealable(List<CitedSentence> own)
@@ -146,6 +165,8 @@ internal sealed partial class Redrafter(ReviewContext rules, Manuscript text, Ow
             return Refuse(
                 $"{Writing.Capital(text.Refer(set))} must be read first, since it may bear on this quorum: “{Prose.Opening(set.Text)}”"
             );
+        if (!IsOnlyQuorum(quorum, []))
+            return false;
         if (!rules.AreMembers(quorum.Body))
             return true;
         if (own.Exists(s => text.Says(s, "ballot")) && !own.Exists(s => text.Says(s, "meeting")))
@@ -179,6 +200,7 @@ internal sealed partial class Redrafter(ReviewContext rules, Manuscript text, Ow
             (Quorum, Quorum) when Contradictions.CountsFromQuorum(text, own) is { } vote => Refuse(
                 $"The vote in {text.Refer(vote)} is counted from the quorum, and would change with it."
             ),
+            (Quorum, Quorum after) when !IsOnlyQuorum(after, own) => false,
             (HearsAppeals before, HearsAppeals after) when own.Exists(s => text.Says(s, "right")) => Redirect(own, before, after),
             (Quorum before, Quorum after) => Amount(own, before.Least, after.Least)
                 || (!SaysMoreOnQuorum(own) && Whole(provision, own, WithSavings(NoLowerThan(before), [rule], own)))

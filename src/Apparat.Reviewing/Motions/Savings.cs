@@ -51,8 +51,6 @@ internal sealed class Savings(Manuscript text)
             yield return "Only those who are present count towards it.";
         if (rule is Quorum && text.Sentences.Exists(s => text.Says(s, "absent-voters")))
             yield return "At least as many must take part in any vote that is held without a meeting.";
-        if (rule is Quorum && others.Exists(text.IsOnLaterMeeting))
-            yield return "Any rule for a meeting that is adjourned or called again still applies.";
         if (rule is Quorum && (Any("quorum") || Any("turnout")) && struck.Count == 0)
             yield return "This does not lower a quorum that another clause sets.";
 

@@ -235,7 +235,10 @@ public sealed class SoundMotionFacts
             BoardSteps(
                 "2.1 The Board may amend these rules.|## 3. Meetings|3.1 Notice of a regular meeting goes to each member at least twelve days before it."
             ),
-            step => step.Text.Contains("at least 12 days", StringComparison.Ordinal)
+            step =>
+                step.Text.StartsWith("Give notice", StringComparison.Ordinal)
+                && step.Clauses is [var only]
+                && only.Quote.Contains("twelve days", StringComparison.Ordinal)
         );
 
     [Fact]

@@ -1,8 +1,11 @@
+using System.Collections.Immutable;
 using Apparat.ByLaws;
 using Apparat.ByLaws.Questions.Text;
 using Apparat.ByLaws.Words;
 using Apparat.Importing;
+using Apparat.Linting.Reviews;
 using Apparat.Model;
+using Apparat.Reviewing.Motions;
 using Apparat.Reviewing.Page;
 using Term = Apparat.ByLaws.Questions.Text.Term;
 
@@ -14,6 +17,7 @@ internal sealed class RuleIndex
     private const int MostBefore = 4;
 
     private readonly TermReader _reader;
+    private readonly Lazy<ImmutableDictionary<string, ClausePlace>> _places;
     private readonly Dictionary<string, Provision> _byId;
 
     public RuleIndex(ImportedDocument document, RulesPage page, CancellationToken cancel = default)
@@ -25,6 +29,7 @@ internal sealed class RuleIndex
         All = [.. sentences.Select((sentence, index) => new Provision(sentence, passages[index], terms.Passages[index]))];
         foreach (var provision in All)
             provision.Before = [.. terms.Near(provision.Terms, MostBefore, 0).Reverse().Select(near => All[near.Index])];
+        _places = new(() => ClausePlaces.Of(document));
         _byId = All.ToDictionary(p => p.Passage.Id);
     }
 
@@ -66,6 +71,12 @@ internal sealed class RuleIndex
         var scores = Relevance(inquiry);
         return All.Where(p => scores[p.Index] >= least).OrderByDescending(p => scores[p.Index]);
     }
+
+    /// <summary>The place of a sentence as a motion names it, with its instrument if there are several.</summary>
+    public string Cite(Provision sentence) =>
+        _places.Value[sentence.Sentence.Id] is var place && _places.Value[All[^1].Sentence.Id].Instrument.Index > 0
+            ? place.InFull
+            : place.Citation;
 
     public Term[] TermsOf(Token[] tokens) => _reader.Read(tokens);
 

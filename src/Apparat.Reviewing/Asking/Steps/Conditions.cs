@@ -95,9 +95,10 @@ internal sealed class Conditions(VoteRules vote, IReadOnlyCollection<ProcedureSt
             .Intersect(vote.Core.Union(vote.Elsewhere))
             .Except(consent)
         where sentence.Says.Contains("proviso") && !others.Any(step => step.Due < Due.AtTheVote && step.Sources.Contains(sentence))
-        select new ProcedureStep(Due.Ahead, "Also meet this in good time. It may ask for more than a vote:", [sentence])
+        group sentence by Timing.DaysAhead(sentence.Text) ?? 0 into same
+        select new ProcedureStep(Due.Ahead, "Also meet this in good time. It may ask for more than a vote:", [.. same])
         {
-            DaysAhead = Timing.DaysAhead(sentence.Text) ?? 0,
+            DaysAhead = same.Key,
         };
 
     private IEnumerable<ProcedureStep> Meet(IEnumerable<Provision> sentences, string where) =>

@@ -33,6 +33,23 @@ internal sealed class Decision(VoteRules vote)
             )
             .Where(p => p.Says.Contains("own-quorum") || StepFigures.CountIn(p) > (vote.Power.Contains(p) ? 1 : 0));
 
+    // Any other quorum counts, unless it is plainly for other people or for another matter.
+    private IEnumerable<Provision> RivalQuorums =>
+        from other in _rules.Requirements
+        where other.Source.Subjects.Contains("quorum") && IsRival(other) && !vote.IsForOtherMatter(other.Source)
+        where !Array.Exists(Quorum.Found, known => known.Source == other.Source || known.AsAnswer == other.AsAnswer)
+        select other.Source;
+
+    private bool IsQuorumPlain => !vote.IsBodyOpen && Quorum.AreClear && !OwnQuorum.Union(RivalQuorums).Except(Quorum.Sources).Any();
+
+    private bool IsRival(Requirement figure) =>
+        figure is { Purpose: Purpose.Quorum, IsSecondQuorum: false, Source.IsOfCommittee: false }
+        && !IsQuorumForOthers(figure.Source)
+        && (vote.IsBodyOpen || (figure.Leaning * _asked.Leaning >= 0 && !IsOfOtherBody(figure.Source, "members_quorum", "board_quorum")));
+
+    private bool IsOfOtherBody(Provision sentence, string members, string board) =>
+        _rules.Answering(_asked.Forum == Forum.Board ? members : board).Contains(sentence);
+
     public IEnumerable<ProcedureStep> Propose()
     {
         var asked = vote.Part(InquiryKind.Signatures, _matter);
@@ -59,18 +76,23 @@ internal sealed class Decision(VoteRules vote)
     public ProcedureStep Gather()
     {
         var onPage = _rules.Of(PageFigures.FactFor(OnQuorum, Purpose.Quorum, _rules.Page)!.Answer);
-        if (Quorum.AreClear && !OwnQuorum.Except(Quorum.Sources).Any())
+        if (IsQuorumPlain)
             return new(Due.AtTheVote, $"Make sure of a quorum of {Body}: {Quorum.Say()}", Quorum.Sources);
-        return OwnQuorum.Union(Quorum.Sources.Union(onPage).Where(p => !IsQuorumForOthers(p))).ToList() is [_, ..] unread
-            ? new(Due.AtTheVote, "Make sure of a quorum. Apparat found no figure that it can count, so follow these words.", unread)
-            : new(Due.AtTheVote, "Make sure of a quorum. Apparat found no figure for it, so check the document and your law.", []);
+        var candidates = OwnQuorum.Union(Quorum.Sources.Union(onPage).Where(p => !IsQuorumForOthers(p))).Union(RivalQuorums).ToList();
+        var advice = candidates.Count switch
+        {
+            0 => "Apparat found no figure for it, so check the other steps, the document and your law.",
+            1 => "Apparat found no figure that it can count, so follow these words.",
+            _ => "More than one clause may set it, so follow these words and meet the strictest that applies.",
+        };
+        return new(Due.AtTheVote, $"Make sure of a quorum. {advice}", candidates.Count > 0 ? candidates : vote.Mentioning("quorum"));
     }
 
     public IEnumerable<ProcedureStep> Vote()
     {
         if (_matter is null)
             yield break;
-        if (vote.IsByBallot)
+        if (vote.IsByBallot && !vote.IsBodyOpen)
         {
             yield return new(
                 Due.AtTheVote,
@@ -87,9 +109,11 @@ internal sealed class Decision(VoteRules vote)
         var higher = Higher(majority.Found);
         var absent = vote.Core.Where(p => p.Says.Contains("absent-voters")).Take(1).ToList();
         var text =
-            higher.Count > 0
+            vote.IsBodyOpen
+                ? "Put it to each body that these clauses name, in their order, and meet each majority. Apparat is not sure which body adopts it."
+            : higher.Count > 0
                 ? $"Put it to {Body}. These clauses name different majorities. Meet each that applies to your change, and the highest if in doubt."
-            : majority.AreClear ? $"Put it to the vote of {Body}. It needs {majority.Say(OwnQuorum.Any() ? null : Quorum.Most)}"
+            : majority.AreClear ? $"Put it to the vote of {Body}. It needs {majority.Say(IsQuorumPlain ? Quorum.Most : null)}"
             : $"Put it to {Body} as this clause says. Apparat could not tell what majority it takes.";
         text += vote.OnlyMeeting is { } kind ? $" The clause names the {kind} meeting, so do not take the vote at another." : "";
         text += absent.Count > 0 ? " Provide for votes from outside the meeting as these words say." : "";
@@ -121,7 +145,14 @@ internal sealed class Decision(VoteRules vote)
     private List<Provision> Higher(Requirement[] found) =>
         [
             .. from other in _rules.Requirements
-            where _matter == "amend" && other.Purpose == Purpose.Vote && other.Leaning * _asked.Leaning >= 0
+            where other.Purpose == Purpose.Vote && other.Leaning * _asked.Leaning >= 0
+            where
+                _matter == "amend"
+                || (
+                    IsOnMatter(other.Source)
+                    && !vote.Power.Contains(other.Source)
+                    && !IsOfOtherBody(other.Source, "members_remove", "board_removes")
+                )
             where (vote.Core.Contains(other.Source) || vote.Elsewhere.Contains(other.Source)) && !IsTurnout(other.Source)
             where found.Length > 0 && Array.TrueForAll(found, known => MayAskMore(other, known))
             select other.Source,
@@ -178,5 +209,5 @@ internal sealed class Decision(VoteRules vote)
         );
 
     private bool IsOnMatter(Provision sentence) =>
-        _matter is not null && sentence.Subjects.Contains(_matter) && !sentence.Says.Contains("aside");
+        _matter is not null && sentence.Subjects.Contains(_matter) && !sentence.Says.Overlaps(["aside", "history"]);
 }

@@ -34,33 +34,35 @@ internal sealed class Notices(VoteRules vote)
             _asked.Matter == "amend"
             && _rules.Answering("amendment_notice").Except(Deadlines.Select(p => p.Source)).Where(IsForAmendment).ToList() is [_, ..] unread
         )
-            yield return Undated("the change", unread);
+            yield return Undated("Give notice of the change as this clause says. Apparat could not work out the date.", unread);
     }
 
     public IEnumerable<ProcedureStep> OfTheMeeting()
     {
+        const string give = "Give notice of the meeting and its business";
         var found = vote.Forums.SelectMany(ForMeetingsOf).Distinct().Except(Deadlines).ToList();
         var onPage = _rules.Page["notice_days"];
         var mayBeMissing = found.Count == 0 || (_asked.Matter != "call" && onPage.Certainty != Certainty.PleaseCheck);
-        var unread = _rules.Of(onPage.Answer).Where(p => vote.Forums.Contains(Forum.Members) && mayBeMissing && !vote.IsForOtherMatter(p));
-        if (found.Count > 0)
-            yield return Dated($"Give notice of the meeting and its business{Strictest(found)}{Reach(found)}", found);
-        if (unread.Except(found.Concat(Deadlines).Select(p => p.Source)).ToList() is [_, ..] others)
-            yield return Undated("the meeting", others);
-        else if (
-            found.Count == 0
-            && _rules.Periods.Where(p => vote.IsFor(p.Source, _asked.Forum) && IsForMeeting(p)).Except(Deadlines).ToList()
-                is [_, ..] possible
-        )
-            yield return Dated(
-                $"Give notice of the meeting and its business{Strictest(possible)} Apparat is not sure that this is for your meeting.",
-                possible
-            );
-        else if (found.Count + Deadlines.Count == 0)
+        List<Provision> others =
+        [
+            .. _rules
+                .Of(onPage.Answer)
+                .Where(p => vote.Forums.Contains(Forum.Members) && mayBeMissing && !vote.IsForOtherMatter(p))
+                .Union(Rivals(found))
+                .Except(found.Concat(Deadlines).Select(p => p.Source)),
+        ];
+        if (others.Count > 0)
+        {
+            List<Provision> all = [.. found.Select(p => p.Source).Union(others)];
+            yield return Undated($"{give}. These words may set the period, so meet the longest that applies.", all);
+        }
+        else if (found.Count > 0)
+            yield return Dated($"{give}{Strictest(found)}{Reach(found)}", found);
+        else if (Deadlines.Count == 0)
             yield return new(
                 Due.Ahead,
-                "Give notice of the meeting and its business. Apparat could not work out a period, so check the other steps, the document and your law.",
-                []
+                $"{give}. Apparat could not work out a period, so check the other steps, the document and your law.",
+                vote.Mentioning("notice")
             );
         if (
             Array.FindAll(_rules.All, p => p.Says.Contains("service") && !p.Subjects.Contains("waive") && !vote.IsForOtherMatter(p))
@@ -69,10 +71,38 @@ internal sealed class Notices(VoteRules vote)
             yield return new(Due.Ahead, "Send each notice earlier if this clause makes it count only from a later day.", service);
     }
 
-    private static string? KindOf(NoticePeriod period) =>
-        (period.Source.About("annual"), period.Source.About("special")) switch
+    // Any longer period for calling a meeting counts, unless it is plainly for other people, another matter or another kind of meeting.
+    private IEnumerable<Provision> Rivals(List<NoticePeriod> found)
+    {
+        var kind = _asked.Matter == "call" ? "special" : vote.OnlyMeeting;
+        var hasOwnPeriod = kind is not null && found.Exists(p => KindOf(p) == kind);
+        var longest = found.Select(p => p.Least.Days.Least).DefaultIfEmpty().Max();
+        return from sentence in _rules.All
+            where sentence.Says.Contains("summons") && IsOnMeeting(sentence) && Longest(sentence) > longest
+            where Array.Exists(vote.Forums, forum => vote.IsFor(sentence, forum)) && !vote.IsForOtherMatter(sentence)
+            where !sentence.Says.Overlaps(["later-meeting", "service"]) && !IsOnReport(sentence)
+            where !(hasOwnPeriod && (KindOf(sentence) ?? kind) != kind)
+            select sentence;
+    }
+
+    private int Longest(Provision sentence) =>
+        _rules.Periods.Where(p => p.Source == sentence).Max(p => (int?)p.Least.Days.Least)
+        ?? (sentence.Says.Contains("ahead") ? Timing.DaysAhead(sentence.Text) ?? 0 : 0);
+
+    private static bool IsOnReport(Provision sentence) =>
+        sentence.Says.Contains("report") && !sentence.Says.Overlaps(["meeting-notice", "business"]);
+
+    private static bool IsOnMeeting(Provision sentence) =>
+        sentence.Says.Contains("meeting")
+        || VoteRules.Names(sentence.Heading, "meeting")
+        || sentence.Before.Any(p => p.Says.Contains("meeting"));
+
+    private static string? KindOf(NoticePeriod period) => KindOf(period.Source);
+
+    private static string? KindOf(Provision sentence) =>
+        (sentence.About("annual"), sentence.About("special")) switch
         {
-            _ when period.Source.Says.Contains("any-meeting") => null,
+            _ when sentence.Says.Contains("any-meeting") => null,
             (>= VoteRules.Clearly and var annual, var special) when annual > special => "annual",
             (var annual, >= VoteRules.Clearly and var special) when special > annual => "special",
             _ => null,
@@ -97,14 +127,7 @@ internal sealed class Notices(VoteRules vote)
         !vote.IsForOtherMatter(period.Source)
         && (
             _rules.Of(_rules.Page["notice_days"].Answer).Contains(period.Source)
-            || (
-                period.Source.About("notice") > 0
-                && (
-                    period.Source.Says.Contains("meeting")
-                    || VoteRules.Names(period.Source.Heading, "meeting")
-                    || period.Source.Before.Any(p => p.Says.Contains("meeting"))
-                )
-            )
+            || (period.Source.About("notice") > 0 && IsOnMeeting(period.Source) && !IsOnReport(period.Source))
         );
 
     private IEnumerable<NoticePeriod> ForMeetingsOf(Forum forum)
@@ -161,9 +184,6 @@ internal sealed class Notices(VoteRules vote)
         };
     }
 
-    private static ProcedureStep Undated(string subject, List<Provision> sources) =>
-        new(Due.Ahead, $"Give notice of {subject} as this clause says. Apparat could not work out the date.", sources)
-        {
-            DaysAhead = sources.Max(p => Timing.DaysAhead(p.Text) ?? int.MaxValue),
-        };
+    private static ProcedureStep Undated(string text, List<Provision> sources) =>
+        new(Due.Ahead, text, sources) { DaysAhead = sources.Max(p => Timing.DaysAhead(p.Text) ?? int.MaxValue) };
 }

@@ -45,7 +45,10 @@ internal sealed record Procedure(Forum Forum, IReadOnlyList<Provision> Grounds, 
         var fact = inquiry.Matter == "expel" ? rules.Page["expelled_by"] : PageFigures.FactFor(inquiry, purpose, rules.Page)!;
         if (rules.Of(fact.Answer).ToList() is not [_, ..] power)
             return new(inquiry.Forum, [], []);
-        var vote = new VoteRules(rules, inquiry with { WantsNumber = true, Stems = [], Asking = [] }, power);
+        var isOpen = inquiry.Matter == "amend" && (fact.Certainty == Certainty.PleaseCheck || !Adopter.IsPlain(rules.Page));
+        if (isOpen)
+            power = [.. power.Union(rules.Answering("members_amend")).Union(rules.Answering("board_amends"))];
+        var vote = new VoteRules(rules, inquiry with { WantsNumber = true, Stems = [], Asking = [] }, power) { IsBodyOpen = isOpen };
         var (notices, decision) = (new Notices(vote), new Decision(vote));
         List<ProcedureStep> steps =
         [
@@ -58,7 +61,7 @@ internal sealed record Procedure(Forum Forum, IReadOnlyList<Provision> Grounds, 
         ];
         steps.AddRange(Afterwards(rules, inquiry, steps));
         steps.AddRange(new Conditions(vote, [.. steps]).Steps());
-        return new(inquiry.Forum, power, [.. steps.OrderBy(Turn)]);
+        return new(inquiry.Forum, power, [.. steps.OrderBy(Turn).Select(step => step.Quoted(rules))]);
     }
 
     // What is due ahead comes by its deadline, and without one in the order of the document.

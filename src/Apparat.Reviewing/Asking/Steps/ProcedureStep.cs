@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using Apparat.English;
 
 namespace Apparat.Reviewing.Asking;
 
@@ -24,21 +23,26 @@ internal sealed record ProcedureStep(Due Due, string Text, IReadOnlyList<Provisi
     /// <summary>How many days before the meeting it is due. A notice whose period is not known counts as the earliest.</summary>
     public int DaysAhead { get; init; }
 
-    /// <summary>The words of its sentences. The quotation of a lead-in has its items, which are not quoted again.</summary>
-    public ImmutableArray<Excerpt> Clauses =>
-        [.. Sources.Distinct().Where(item => !Sources.Any(leadIn => Quotes(leadIn, item))).Select(Quoted)];
+    /// <summary>The words of its sentences, once <see cref="Quoted"/> has filled them in.</summary>
+    public ImmutableArray<Excerpt> Clauses { get; private init; } = [];
 
-    /// <summary>The step with the places of its clauses in brackets.</summary>
-    public string Cited => Sources.Count == 0 ? Text : $"{Text} [{Writing.List(Clauses.Select(c => c.Citation).Distinct())}]";
+    /// <summary>The quotation of a lead-in has its items, which are not quoted again. "#." is markup for the number of an item.</summary>
+    public ProcedureStep Quoted(RuleIndex rules) =>
+        this with
+        {
+            Clauses =
+            [
+                .. from sentence in Sources.Distinct()
+                where !Sources.Any(leadIn => Quotes(leadIn, sentence))
+                select new Excerpt(
+                    sentence.Passage.Id,
+                    rules.Cite(sentence),
+                    sentence.Passage.Quote.Replace("#. ", "", StringComparison.Ordinal)
+                ),
+            ],
+        };
 
     private static bool Quotes(Provision leadIn, Provision item) =>
         leadIn.Sentence.Id == item.Sentence.Sentence.LeadIn?.Id
         && leadIn.Passage.Quote.Contains(item.Sentence.Text, StringComparison.Ordinal);
-
-    // "#." is markup for the number of an item, and no word of the document.
-    private static Excerpt Quoted(Provision sentence) =>
-        Excerpt.Of(sentence) with
-        {
-            Quote = sentence.Passage.Quote.Replace("#. ", "", StringComparison.Ordinal),
-        };
 }

@@ -19,7 +19,8 @@ internal sealed class StepFigures(RuleIndex rules, Inquiry asked, Requirement[] 
         && Array.TrueForAll(
             found,
             r => r.Amount is not null && (IsOnPage(r) || (IsAlone(r) && (r.OrNumber is null || r.Source.Stems.Contains("whichever"))))
-        );
+        )
+        && (found.DistinctBy(CountAnswers.Describe).Count() == 1 || MostFor(asked) is not null);
 
     /// <summary>The most that any reading needs; null if one of them cannot be counted.</summary>
     public int? Most => AreClear && Array.TrueForAll(found, IsAllOf) ? MostFor(asked) : null;
@@ -42,7 +43,7 @@ internal sealed class StepFigures(RuleIndex rules, Inquiry asked, Requirement[] 
     {
         var words = string.Join(", or on another reading ", found.Select(CountAnswers.Describe).Distinct());
         var isOpen = found.Any(r => r is { Purpose: Purpose.Vote, Of: ShareOf.NotStated, Amount.IsShare: true });
-        var rule = isOpen ? $"{words}. Apparat could not tell of whom that is a share." : $"{words}.";
+        var rule = isOpen ? $"{words}. Apparat could not tell of whom that is a share. If in doubt, count all who may vote." : $"{words}.";
         if (!Array.TrueForAll(found, IsAllOf))
             return $"{rule} That alone may not be enough: the clause says more, so follow its words.";
         if (found.All(r => r.Amount is not { IsShare: true }))

@@ -11,6 +11,7 @@ internal sealed class VoteRules(RuleIndex rules, Inquiry asked, List<Provision> 
 
     private const int Reach = 12;
     private const int WidestGap = 3;
+    private const int MostMentions = 3;
 
     private static readonly string[] OtherMatters =
     [
@@ -34,11 +35,22 @@ internal sealed class VoteRules(RuleIndex rules, Inquiry asked, List<Provision> 
 
     public List<Provision> Power => power;
 
+    /// <summary>Whether it is not plain which body decides. The steps then name none, and quote the rules of each.</summary>
+    public bool IsBodyOpen { get; init; }
+
+    /// <summary>Where no figure was found: the sentences that mention a subject, and the one that adopts rules of order to fill such gaps.</summary>
+    public List<Provision> Mentioning(string subject) =>
+        [
+            .. rules.All.Where(p => p.Subjects.Contains(subject) && IsGeneral(p) && !p.Subjects.Contains("waive")).Take(MostMentions),
+            .. rules.All.Where(p => p.Says.Contains("rules-of-order") && !p.IsFragment).Take(1),
+        ];
+
     /// <summary>Every sentence of the clause or section that gives the power.</summary>
     public List<Provision> Clause =>
         field ??= WithoutGaps([
-            .. rules.All.Where(p => power.Contains(p) || (!p.IsFragment && power.Exists(source => StandsWith(p, source)))),
-        ]);
+                .. rules.All.Where(p => power.Contains(p) || (!p.IsFragment && power.Exists(source => StandsWith(p, source)))),
+            ])
+            .FindAll(p => power.Contains(p) || !(IsHistory(p) || IsOnDissolving(p)));
 
     /// <summary>The sentences of the clauses that it refers to, and those on a special resolution or a ballot if it asks for one.</summary>
     public List<Provision> Referred =>
@@ -55,7 +67,7 @@ internal sealed class VoteRules(RuleIndex rules, Inquiry asked, List<Provision> 
 
     /// <summary>The rules for all business of those who decide, such as a deadline for motions or a ratification.</summary>
     public IEnumerable<Provision> ForAnyBusiness =>
-        rules.All.Where(p => IsGeneral(p) && (p.Says.Contains("any-business") || GoesOn(p) || AddsToQuorum(p)));
+        rules.All.Where(p => IsGeneral(p) && (IsForAnyBusiness(p) || GoesOn(p) || AddsToQuorum(p)));
 
     /// <summary>The majority for business in general.</summary>
     public IEnumerable<Provision> GeneralMajority => rules.All.Where(p => IsGeneral(p) && p.Says.Contains("general-majority"));
@@ -69,14 +81,14 @@ internal sealed class VoteRules(RuleIndex rules, Inquiry asked, List<Provision> 
     /// <summary>Whose meeting it takes. A board may have to take its vote at a meeting of the members.</summary>
     public Forum[] Forums =>
         field ??=
-            asked.Forum == Forum.Board && Core.Any(p => p.Leaning >= 1 || p.Says.Contains("general-meeting"))
+            IsBodyOpen || (asked.Forum == Forum.Board && Core.Any(p => p.Leaning >= 1 || p.Says.Contains("general-meeting")))
                 ? [Forum.Board, Forum.Members]
                 : [asked.Forum];
 
     /// <summary>"annual" or "special" if the power names only that kind of meeting; otherwise null.</summary>
     public string? OnlyMeeting =>
         power.SelectMany(p => p.Subjects).Intersect(["annual", "special", "regular"]).ToList() is [("annual" or "special") and var kind]
-        && !power.Exists(p => p.Says.Contains("any-meeting"))
+        && !power.Exists(p => p.Says.Overlaps(["any-meeting", "until-meeting", "absent-voters"]))
             ? kind
             : null;
 
@@ -117,7 +129,7 @@ internal sealed class VoteRules(RuleIndex rules, Inquiry asked, List<Provision> 
     {
         var says = sentence.Says;
         var isOnAgenda = sentence.HeadingSubjects.Contains("amend") && sentence.Subjects.Overlaps(["agenda", "minutes"]);
-        return says.Contains("aside")
+        return says.Overlaps(["aside", "history"])
             || (says.Contains("all-but-amendments") && !sentence.Stems.Contains("which") && !sentence.Stems.Contains("that"))
             || (asked.Matter == "amend" && says.Contains("other-paper") && !says.Contains("own-paper") && !isOnAgenda)
             || (!says.Contains("amending") && (says.Contains("precedence") || IsForOtherMatter(sentence)));
@@ -151,15 +163,36 @@ internal sealed class VoteRules(RuleIndex rules, Inquiry asked, List<Provision> 
             );
     }
 
+    private static bool IsHistory(Provision sentence) =>
+        sentence.Says.Contains("history") && !sentence.Says.Overlaps(["demand", "permission"]);
+
+    // Amendment and dissolution often share a heading.
+    private bool IsOnDissolving(Provision sentence) =>
+        Array.FindAll(rules.All, p => ReferenceEquals(p.Sentence.Clause, sentence.Sentence.Clause)) is var paragraph
+        && paragraph[0].Subjects.Contains("dissolve")
+        && !Array.Exists(paragraph, p => power.Contains(p) || p.Says.Contains("amending") || p.Subjects.Contains(asked.Matter!));
+
+    // An item of an agenda or of a list of duties is no rule for business, whatever the words before the list are.
+    private static bool IsForAnyBusiness(Provision sentence) =>
+        sentence.Says.Contains("any-business")
+        && (
+            sentence.Sentence.Sentence.LeadIn is null
+            || Phrasebook.Steps.NamesIn(PlainText.Stems(sentence.Sentence.Text)).Overlaps(["business", "period", "purpose"])
+        )
+        && (!sentence.Says.Contains("report") || sentence.Says.Contains("business"));
+
     // "Revised in 2018" heads the whole document.
     private static bool IsOnAmending(string heading) =>
-        Names(PlainText.Stems(heading), "amending") && !Names(PlainText.Stems(heading), "aside");
+        Names(PlainText.Stems(heading), "amending")
+        && !Names(PlainText.Stems(heading), "history")
+        && !Names(PlainText.Stems(heading), "as-amended");
 
     private bool IsGeneral(Provision sentence) =>
         !sentence.IsFragment
         && Array.Exists(Forums, forum => IsFor(sentence, forum))
         && !IsForOtherMatter(sentence)
         && !sentence.Says.Contains("later-meeting")
+        && !(sentence.Subjects.Contains("dissolve") && !sentence.Subjects.Contains(asked.Matter!))
         && (!sentence.Subjects.Contains("nominate") || sentence.Says.Contains("business") || sentence.Subjects.Contains("notice"))
         && (
             sentence.Says.Contains("meeting")

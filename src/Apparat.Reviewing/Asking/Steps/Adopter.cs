@@ -1,0 +1,21 @@
+using Apparat.Reviewing.Page;
+
+namespace Apparat.Reviewing.Asking;
+
+/// <summary>Tells whether one body can adopt an amendment alone. One that may only overturn, ratify or veto it cannot.</summary>
+internal static class Adopter
+{
+    public static bool IsPlain(RulesPage page)
+    {
+        var (members, board) = (Words("members_amend"), Words("board_amends"));
+        var says = Phrasebook.Steps.NamesIn(PlainText.Stems(string.Join(' ', members)));
+        if (members.Count == 0 || board.Count == 0)
+            return !says.Contains("overturn");
+        return says.Contains("permission")
+            && !says.Overlaps(["overturn", "second-say"])
+            && (says.Contains("either-body") || !members.Intersect(board).Any());
+
+        List<string> Words(string question) =>
+            page[question].Answer is { Value: { IsSilent: false, Text: not "no" } } answer ? [.. answer.Passages.Select(p => p.Quote)] : [];
+    }
+}
