@@ -38,7 +38,7 @@ internal static partial class NoticeTitle
     private static partial Regex Tidy { get; }
 
     [GeneratedRegex(
-        $@"(\b(name|title) (of (the|this) [^.]{{1,160}}? )?(is|(shall|will) be)|\b(is|be) (called|named|known as|constituted as)|under the name|(?i:{Instruments.Names}) (?i:of|for)):? [""“'‘]?([Tt]he )*[""“'‘]?{Name}(?<!['’])(?=$|[""”'’,;]|\.( |$)| \(| here| which| trading)"
+        $@"(\b(name|title) (of (the|this) [^.]{{1,160}}? )?(is|(shall|will) be)|\b(is|be) (called|named|known as|constituted as)|under the name|(?<!\d )\b(?i:{Instruments.Names}) (?i:of|for)):? [""“'‘]?([Tt]he )*[""“'‘]?{Name}(?<!['’])(?=$|[""”'’,;]|\.( |$)| \(| here| which| trading)"
             + $@"|^(?>(The )?)(?!{Word} (is|\()){Name}( \(.*\))? is an? \w",
         RegexOptions.ExplicitCapture,
         Timeout.Infinite
@@ -71,7 +71,12 @@ internal static partial class NoticeTitle
                 .FirstOrDefault(NamesOwner)
             ?? sentences
                 .Take(Opening)
-                .Concat(sentences.Where(s => s.Heading.Contains("name", StringComparison.OrdinalIgnoreCase)))
+                .Concat(
+                    sentences.Where(s =>
+                        s.Heading.Contains("name", StringComparison.OrdinalIgnoreCase)
+                        || s.Text.Contains("hereinafter", StringComparison.Ordinal)
+                    )
+                )
                 .SelectMany(s => NameClause.Matches(s.Text))
                 .Select(m => m.Groups["name"].Value)
                 .FirstOrDefault(IsName)

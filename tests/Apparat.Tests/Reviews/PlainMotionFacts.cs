@@ -185,6 +185,7 @@ public sealed class PlainMotionFacts
     [Theory]
     [InlineData("The name of the club is Springerbund.", "", "Springerbund: Bylaws")]
     [InlineData("The club shall be called 'Alder/Birch Chess Club'.", "", "Alder/Birch Chess Club: Bylaws")]
+    [InlineData("The club exists under the 1911 Statutes of Birch Island.", "", "Bylaws of ________________________")]
     [InlineData("The Club is a place for chess.", "Alder Chess Society", "Alder Chess Society: Bylaws")]
     [InlineData("The Club is a place for chess.", "Seat of the Society", "Bylaws of ________________________")]
     public void The_notice_has_the_name_that_the_document_gives(string first, string heading, string title) =>
