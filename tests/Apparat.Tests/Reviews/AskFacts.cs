@@ -74,6 +74,7 @@ public sealed class AskFacts
     [InlineData("Notice of the AGM went out 15 days before. Was that enough?", "yes")]
     [InlineData("The notice was sent on 1 February for an AGM on 15 March. Is that in order?", "no")]
     [InlineData("Notice went out on Monday for an AGM on Friday. Was that enough?", "no")]
+    [InlineData("We were told on Monday that the AGM is on Friday of the same week. Is that enough notice?", "no")]
     [InlineData("Half of our 60 members signed a petition for a special meeting. Is that enough?", "yes")]
     [InlineData("Can the chair break a tie?", "yes")]
     [InlineData("I am an honorary member. Do I get a vote?", "no")]
@@ -134,6 +135,8 @@ public sealed class AskFacts
         "25 for and 1 against",
         null
     )]
+    [InlineData("These rules may be amended by two thirds of the voters present.", "11 for, 3 against and 4 abstentions", "no")]
+    [InlineData("These rules may be amended by a majority vote at two consecutive general meetings.", "25 for and 2 against", null)]
     [InlineData(ByTurnout, "25 for and 1 against at the AGM, where 26 of our 80 members voted", "no")]
     [InlineData(ByTurnout, "39 for and 1 against at the AGM, where 40 of our 80 members voted", "yes")]
     [InlineData(

@@ -165,6 +165,26 @@ public sealed class AskPermissionFacts
         "The board voted 3 to 2 to expel a member. Is he out?",
         "no"
     )]
+    [InlineData(
+        "The quorum at a general meeting is ten members, of whom three must be directors.",
+        "Fourteen members came to the AGM, but only two were on the board. Were we quorate?",
+        "no"
+    )]
+    [InlineData(
+        "The quorum of the Board is three directors. Directors may participate in its meetings by telephone.",
+        "Two directors were in the room and one on the phone. Did the board have a quorum?",
+        "yes"
+    )]
+    [InlineData(
+        "The quorum of the Board is three directors.",
+        "Only the chair, the treasurer and one other came to the board meeting. Was that a quorum?",
+        null
+    )]
+    [InlineData(
+        "The quorum of the Board is three directors.",
+        "Only the chair and the treasurer came to the board meeting. Quorate?",
+        "no"
+    )]
     [InlineData("The quorum is a tenth of the members.", "I hold five shares. Does that give me five votes?", null)]
     public void A_short_document_gives_what_it_can(string clause, string question, string? verdict) =>
         Assert.Equal(verdict, Asked(question, DraftOf(Choir + clause)).Verdict);

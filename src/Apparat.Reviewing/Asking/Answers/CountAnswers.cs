@@ -35,6 +35,10 @@ internal static class CountAnswers
             (not (null or RuleAnswer.No), Purpose.Quorum) when hasCeiling => Unchecked(answer, best),
             // "400 members, from at least ten branches".
             (RuleAnswer.Yes, Purpose.Request) when best.Source.Cues.Contains("spread") => Unchecked(answer, best),
+            // "At two consecutive meetings".
+            (RuleAnswer.Yes, Purpose.Vote) when best.Source.Cues.Contains("twice") => Unchecked(answer, best),
+            // "Twice the number of the committee, plus one".
+            (not null, Purpose.Request) when best.Source.Cues.Contains("formula") => Unchecked(answer, best),
             (RuleAnswer.Yes, Purpose.Vote) => WithQuorum(answer, inquiry, best, rules),
             (RuleAnswer.No, Purpose.Vote) => WithTie(answer, inquiry, rules),
             (RuleAnswer.Yes, Purpose.Quorum) => WithOfficers(answer, inquiry, best.Source, rules),
@@ -129,7 +133,7 @@ internal static class CountAnswers
             $"{clause.Passage.Citation} also says who must be there."
         );
         var needed = Parties.Officials(words);
-        if (away.Overlaps(needed) && (away.IsSupersetOf(needed) || !words.Contains("or")))
+        if ((away.Overlaps(needed) && (away.IsSupersetOf(needed) || !words.Contains("or"))) || HasTooFewSeated(inquiry, words))
             return answer.Instead($"No, the number is enough, but {condition}", RuleAnswer.No);
         return
             away.Count > 0
@@ -140,6 +144,20 @@ internal static class CountAnswers
             {
                 Caveats = [Writing.Capital(condition)],
             };
+    }
+
+    // "Fourteen came, but only two were on the committee", where the clause goes on "of whom three must be on the committee".
+    private static bool HasTooFewSeated(Inquiry inquiry, string[] condition)
+    {
+        var told = inquiry.Stems.Where(
+            (stem, at) => PlainText.Number(stem) is not null && Phrasebook.Cues.NamesAround(inquiry.Stems, at).Contains("seated-present")
+        );
+        return Parties.In(condition).Contains(Parties.Board)
+            && !condition.Any(stem => stem is "not" or "or")
+            && !inquiry.Story.Contains("not")
+            && condition.Select(PlainText.Number).OfType<int>().Distinct().ToList() is [var needed]
+            && told.Select(PlainText.Number).ToList() is [var came]
+            && came < needed;
     }
 
     // Enough votes do not help a meeting that could not decide.

@@ -97,7 +97,7 @@ internal sealed class Headcount(RuleIndex rules, Inquiry inquiry)
 
         bool CountsFromAfar(Provision provision) =>
             provision.About("remote") >= 0.7
-            && (provision == rule.Source || provision.Cues.Contains("presence"))
+            && (provision == rule.Source || provision.Cues.Overlaps(["presence", "joins"]))
             && !provision.Stems.Contains("not");
 
         static IEnumerable<(int?, string)> With(IEnumerable<(int? Count, string Sum)> ways, int more, bool? counts, string how) =>

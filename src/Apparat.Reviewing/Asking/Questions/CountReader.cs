@@ -14,6 +14,7 @@ internal static class CountReader
     private const double ForAddingUp = 1.5;
     private const double ForWhole = 2;
     private const double ForPronoun = 2.5;
+    private const double ForNames = 5;
 
     // What a number may count although no word says so.
     private static readonly Dictionary<Counted, double> Unsaid = new()
@@ -31,6 +32,8 @@ internal static class CountReader
     public static List<Tally> In(string[] stems)
     {
         List<Tally> tallies = [new(ImmutableSortedDictionary<Counted, int>.Empty, [], [], 0)];
+        if (OfficersPresent(stems) is > 1 and var named)
+            return [With(tallies[0], Counted.Present, named, ForNames)];
         foreach (var (index, at) in Enumerable.Range(0, stems.Length).Where(at => ValueAt(stems, at) is not null).Index())
         {
             var meanings = index < MostNumbers ? MeaningsAt(stems, at).ToList() : [];
@@ -50,13 +53,27 @@ internal static class CountReader
             if (meaning is not { } what)
                 yield return new(tally.Counts, tally.Support, tally.Unplaced, tally.Points + points);
             else if ((tally[what] ?? count) == count)
-                yield return new(
-                    tally.Counts.SetItem(what, count),
-                    tally.Support.SetItem(what, points),
-                    tally.Unplaced,
-                    tally.Points + points
-                );
+                yield return With(tally, what, count, points);
         }
+    }
+
+    private static Tally With(Tally tally, Counted what, int count, double points) =>
+        new(tally.Counts.SetItem(what, count), tally.Support.SetItem(what, points), tally.Unplaced, tally.Points + points);
+
+    // "Only the chair and the treasurer came" gives a count without a number. "And one other" or "but not the secretary" would spoil it.
+    private static int OfficersPresent(string[] stems)
+    {
+        var cues = Phrasebook.Cues.NamesIn(stems);
+        var isWholeList =
+            cues.Contains("only-officers")
+            && !cues.Contains("is-away")
+            && !stems.Any(stem => stem is "other" or "member" or "vp" or "me" or "i" || PlainText.Number(stem) > 1);
+        return isWholeList
+            ? stems
+                .Where((stem, at) => Phrasebook.Cues.Lists("office", stem) && stems.ElementAtOrDefault(at - 1) != "vic")
+                .Distinct()
+                .Count()
+            : 0;
     }
 
     private static double Arithmetic(Tally tally)

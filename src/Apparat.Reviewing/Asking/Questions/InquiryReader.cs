@@ -107,7 +107,7 @@ internal static class InquiryReader
         var asking = AskingPart(stems);
         var focus = asking[(Phrasebook.Cues.StartOf("ask-number", asking) ?? 0)..];
         List<InquiryKind> kinds = [InquiryKind.Other];
-        if (read.WantsNumber || stems.Any(stem => PlainText.Number(stem) > 1))
+        if (read.WantsNumber || read.Cues.Contains("only-officers") || stems.Any(stem => PlainText.Number(stem) > 1))
             kinds.AddRange(InquiryKind.Quorum, InquiryKind.Vote, InquiryKind.Signatures);
         // A few numbers alone do not make a question one of a quorum.
         kinds.RemoveAll(kind => kind == InquiryKind.Quorum && !read.WantsNumber && Points(kind, stems) <= 0);

@@ -22,7 +22,7 @@ internal sealed partial class TimeReader
             {
                 "clear" => DayKind.Clear,
                 "work" or "busines" => DayKind.Working,
-                "school" or "clas" => DayKind.Own,
+                "school" or "clas" or "academic" => DayKind.Own,
                 "ful" or "calendar" or "whol" => DayKind.Plain,
                 _ => (DayKind?)null,
             };
@@ -85,7 +85,8 @@ internal sealed partial class TimeReader
             (Array.IndexOf(week, held.Item) - Array.IndexOf(week, sent.Item) + week.Length) % week.Length
         );
         var isLater = between[^1] is "next" or "follow";
-        return !between.Intersect(["for", "about", "meet"]).Any() || isLater != (days == 0) || stems.Contains("week") ? null
+        var isNear = between.Intersect(["for", "about", "meet"]).Any() || between[^1] is "that" || stems.Contains("sam");
+        return !isNear || isLater != (days == 0) || (stems.Contains("week") && !stems.Contains("sam")) ? null
             : isLater ? week.Length
             : days;
     }
