@@ -30,7 +30,9 @@ internal sealed class Softmax(Schedule schedule)
     }
 
     /// <summary>The weights learned from all examples, and for each example the probabilities from a model that never saw its document.</summary>
-    public (Weights Weights, double[][] HeldOut) Learn(Folds folds)
+    /// <param name="folds">For the cross-validation.</param>
+    /// <param name="least">Smaller weights are left out, to keep the file small.</param>
+    public (Weights Weights, double[][] HeldOut) Learn(Folds folds, double least = 0.012)
     {
         var renumber = _index.Keep(Folds.LeastDocuments);
         foreach (var parts in _examples.Select(e => e.Parts))
@@ -44,7 +46,7 @@ internal sealed class Softmax(Schedule schedule)
                     heldOut[at] = example.Probabilities(weights);
             }
         );
-        return (_index.Round(all, 1, 1, least: 0.012), heldOut);
+        return (_index.Round(all, 1, 1, least), heldOut);
     }
 
     // The weights at the end of each of the later passes are averaged, which evens out the order of the examples.

@@ -8,6 +8,7 @@ internal static class QuestionsCommand
 {
     // The right verdict from another sentence than the labelled one may be right by luck.
     private const double ByLuck = 0.2;
+    private const double LeastWeight = 0.04;
 
     private static readonly Folds Folds = new(10);
 
@@ -46,7 +47,7 @@ internal static class QuestionsCommand
             );
             candidates.Add([.. choices.Select(choice => choice.Value)]);
         }
-        var (weights, heldOut) = learner.Learn(Folds);
+        var (weights, heldOut) = learner.Learn(Folds, LeastWeight);
         return (weights, [.. questions.Select((one, at) => (one.Item1, Ranked(one.Item2, at)))]);
 
         LabelledQuestion Ranked(LabelledQuestion question, int at) =>
@@ -69,7 +70,7 @@ internal static class QuestionsCommand
             learner.Add(document, choices, answer => IsRightlyOpen(answer) ? 1 : Credit(question, answer));
             proposals.Add(choices);
         }
-        var (weights, heldOut) = learner.Learn(Folds);
+        var (weights, heldOut) = learner.Learn(Folds, LeastWeight);
         return (weights, proposals.Zip(heldOut, Proposals.Conclude));
     }
 
