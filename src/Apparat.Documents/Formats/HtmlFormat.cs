@@ -4,12 +4,14 @@ using AngleSharp.Html.Parser;
 namespace Apparat.Documents.Formats;
 
 /// <summary>A web page without its menus. No script runs and nothing is fetched.</summary>
-internal sealed class HtmlFormat(Extraction into, HtmlStyles styles, int firstLine)
+internal sealed class HtmlFormat(Extraction into, HtmlStyles styles, int firstLine, Dictionary<IElement, IElement> tabsByPanel)
 {
     private const int MostElements = 400_000;
+    private const int LevelOfTabs = 2;
 
     private readonly LineWriter writer = new(into) { LineNumber = firstLine };
     private readonly HtmlNotes notes = new();
+    private readonly HashSet<IElement> tabs = [.. tabsByPanel.Values];
 
     public static void Read(string text, Extraction into) => Read(text, into, new(into), Look.Plain, firstLine: 1);
 
@@ -35,9 +37,18 @@ internal sealed class HtmlFormat(Extraction into, HtmlStyles styles, int firstLi
         using var page = new HtmlParser(options).ParseDocument(text);
         foreach (var sheet in page.GetElementsByTagName("style"))
             styles.Add(sheet.TextContent);
-        var format = new HtmlFormat(into, styles, firstLine);
+        var format = new HtmlFormat(into, styles, firstLine, TabsIn(page));
         format.WriteChildren(page.GetElementsByTagName("main") is [var main] ? main : page.DocumentElement, look);
         format.writer.Finish();
+    }
+
+    // Tabs stand in a row before their panels, and each is the heading of the panel that it controls (WAI-ARIA 1.2, "tab").
+    private static Dictionary<IElement, IElement> TabsIn(IDocument page)
+    {
+        var tabs = page.QuerySelectorAll("[role=tab][aria-controls]").ToLookup(tab => tab.GetAttribute("aria-controls"));
+        return page.QuerySelectorAll("[role=tabpanel][id]")
+            .Where(panel => tabs[panel.Id].Any() && panel.QuerySelector("h1, h2, h3, h4") is null)
+            .ToDictionary(panel => panel, panel => tabs[panel.Id].First());
     }
 
     private static bool IsBlock(string name) =>
@@ -111,10 +122,12 @@ internal sealed class HtmlFormat(Extraction into, HtmlStyles styles, int firstLi
         if (element.SourceReference is { Position.Line: > 0 and var line })
             writer.LineNumber = firstLine - 1 + line;
         look = styles.LookOf(element, look);
+        if (tabsByPanel.Remove(element, out var tab))
+            WriteBlock(tab, LevelOfTabs, look);
         switch (element.LocalName)
         {
             case "head" or "script" or "style" or "nav" or "noscript" or "template" or "svg" or "iframe":
-            case not null when notes.TakeMark(element) || element.GetAttribute("role") is "navigation":
+            case not null when notes.TakeMark(element) || element.GetAttribute("role") is "navigation" || tabs.Contains(element):
                 break;
             case not null when look.HasFlag(Look.Struck):
                 into.TellOfChanges();
