@@ -4,6 +4,7 @@ using Apparat.Language;
 using Apparat.Linting.Reviews;
 using Apparat.Model;
 using Apparat.Reviewing.Asking;
+using Apparat.Reviewing.Citing;
 using Apparat.Reviewing.Motions;
 using Apparat.Reviewing.Page;
 using Apparat.Vocabulary;

@@ -1,6 +1,7 @@
 using Apparat.ByLaws.Words;
 using Apparat.Linting.Reviews;
 using Apparat.Reviewing.Asking;
+using Apparat.Reviewing.Citing;
 using Apparat.Reviewing.Page;
 
 namespace Apparat.Reviewing.Motions;

@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
 using Apparat.English;
 using Apparat.Linting.Reviews;
+using Apparat.Reviewing.Citing;
 using Apparat.Reviewing.Proofreading;
 
 namespace Apparat.Reviewing.Motions;

@@ -1,6 +1,7 @@
 using System.Text;
 using Apparat.Importing;
 using Apparat.Reviewing.Asking;
+using Apparat.Reviewing.Citing;
 using Apparat.Reviewing.Motions;
 using static Apparat.Tests.MotionFacts;
 using static Apparat.Tests.MotionPlaceFacts;
@@ -173,6 +174,38 @@ public sealed class PlainMotionFacts
             Steps(Plain + rest).SelectMany(step => step.Clauses),
             clause => clause.Quote.Contains(words, StringComparison.Ordinal)
         );
+
+    [Fact]
+    public void Tabs_are_the_headings_of_their_panels()
+    {
+        var document = Read(
+            """
+            <h1>Rules</h1>
+            <button role=tab aria-controls=a>1. Board</button><button role=tab aria-controls=b>2. Loans</button>
+            <div role=tabpanel id=a><p>The members elect the Board.</div>
+            <div role=tabpanel id=b><p>Books are lent for a week.</div>
+            """,
+            "html"
+        );
+
+        Assert.Equal(["clause 1", "clause 2"], document.Sentences.Select(sentence => ClausePlaces.Of(document)[sentence.Id].Citation));
+    }
+
+    [Theory]
+    [InlineData("### Impeachment procedure|The Secretary first gives a spoken warning.", "spoken warning")]
+    [InlineData("- The person concerned waits in the porch.", "porch")]
+    public void The_steps_to_remove_quote_what_stands_beside_the_power(string rest, string words)
+    {
+        var draft = SoundMotionFacts.DraftOf(
+            $"# Constitution|## 1. Board|The members elect a Board of five directors.|## 2. Leaving|- A director may be expelled by two thirds of the Board.|{rest}",
+            "board_removes=2/3=expelled by two thirds",
+            "members_remove=silent="
+        );
+
+        var steps = Procedure.For(new(draft.Source, draft.Page), Inquiry.About(InquiryKind.Steps, Forum.Board, "remove")).Steps;
+
+        Assert.Contains(steps.SelectMany(step => step.Clauses), clause => clause.Quote.Contains(words, StringComparison.Ordinal));
+    }
 
     [Fact]
     public void A_vote_is_not_tied_to_a_meeting_that_only_ends_its_effect() =>

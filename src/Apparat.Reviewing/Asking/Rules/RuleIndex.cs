@@ -5,7 +5,7 @@ using Apparat.ByLaws.Words;
 using Apparat.Importing;
 using Apparat.Linting.Reviews;
 using Apparat.Model;
-using Apparat.Reviewing.Motions;
+using Apparat.Reviewing.Citing;
 using Apparat.Reviewing.Page;
 using Term = Apparat.ByLaws.Questions.Text.Term;
 

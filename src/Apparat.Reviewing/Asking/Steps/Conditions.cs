@@ -120,8 +120,14 @@ internal sealed class Conditions(VoteRules vote, IReadOnlyCollection<ProcedureSt
     {
         List<Provision> fresh = [.. sentences.Where(_shown.Add)];
         if (due == Due.Reading && fresh.Count > MostToRead)
-            yield return new(due, $"{text} These are {MostToRead} of its {fresh.Count} other sentences.", fresh[..MostToRead]);
+            yield return new(
+                due,
+                $"{text} These are the nearest {MostToRead} of its {fresh.Count} other sentences.",
+                [.. fresh.OrderBy(Distance).Take(MostToRead).OrderBy(p => p.Index)]
+            );
         else if (fresh.Count > 0)
             yield return new(due, text, fresh);
+
+        int Distance(Provision sentence) => vote.Power.Min(power => Math.Abs(power.Index - sentence.Index));
     }
 }

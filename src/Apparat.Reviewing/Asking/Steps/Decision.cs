@@ -9,13 +9,17 @@ internal sealed class Decision(VoteRules vote)
     private readonly Inquiry _asked = vote.Asked;
     private readonly string? _matter = vote.Asked.Matter == "call" ? null : vote.Asked.Matter;
 
-    // A guessed name may be that of other people.
+    // A guessed name may be that of other people, and a "Council" may be larger than the "Board" of the page.
     private string Body =>
-        _asked.Forum == Forum.Board
-        || _rules.Page.Names.Members == "Members"
-        || PageWording.SheetOf(_rules.Page).BearsOut(_rules.Page.Names.Members)
-            ? _rules.NameOf(_asked.Forum)
-            : "the members";
+        _asked.Forum switch
+        {
+            Forum.Board when !vote.Power.Exists(p => p.Terms.Whole.Any(term => term.Role == Roles.Board)) =>
+                "the body that the clause means",
+            Forum.Members
+                when _rules.Page.Names.Members is not "Members" and var name && !PageWording.SheetOf(_rules.Page).BearsOut(name) =>
+                "the members",
+            var forum => _rules.NameOf(forum),
+        };
 
     private Inquiry OnQuorum => vote.Part(InquiryKind.Quorum, _matter, _matter is null ? ["special"] : []);
 

@@ -10,6 +10,7 @@ internal sealed class VoteRules(RuleIndex rules, Inquiry asked, List<Provision> 
     public const double Clearly = 0.7;
 
     private const int Reach = 12;
+    private const int Beside = 5;
     private const int WidestGap = 3;
     private const int MostMentions = 3;
 
@@ -41,7 +42,10 @@ internal sealed class VoteRules(RuleIndex rules, Inquiry asked, List<Provision> 
     /// <summary>Where no figure was found: the sentences that mention a subject, and the one that adopts rules of order to fill such gaps.</summary>
     public List<Provision> Mentioning(string subject) =>
         [
-            .. rules.All.Where(p => p.Subjects.Contains(subject) && IsGeneral(p) && !p.Subjects.Contains("waive")).Take(MostMentions),
+            .. rules
+                .All.Where(p => p.Subjects.Contains(subject) && IsGeneral(p) && !p.Subjects.Contains("waive"))
+                .Where(p => subject == "quorum" || p.Says.Contains("meeting") || Names(p.Heading, "meeting"))
+                .Take(MostMentions),
             .. rules.All.Where(p => p.Says.Contains("rules-of-order") && !p.IsFragment).Take(1),
         ];
 
@@ -160,8 +164,20 @@ internal sealed class VoteRules(RuleIndex rules, Inquiry asked, List<Provision> 
                     && (other.Sentence.Number.Length > 0 || ReferenceEquals(other.Sentence.Clause, source.Sentence.Clause))
                 || (other.Terms.Section == source.Terms.Section && other.About(subject) >= Clearly)
                 || (subject == "amend" && other.Sentence.Clause.Headings.Intersect(source.Sentence.Clause.Headings).Any(IsOnAmending))
+                || (subject is "remove" or "expel" && IsUnderOusting(other) && (IsUnderOusting(source) || other.Index > source.Index))
+                || (Math.Abs(other.Index - source.Index) <= Beside && IsCitedAlike(other, source))
             );
     }
+
+    // By-laws use the same words for removal and expulsion, and often give the procedure a heading of its own.
+    private static bool IsUnderOusting(Provision sentence) =>
+        Phrasebook
+            .Subjects.NamesIn(PlainText.Stems(sentence.Sentence.Clause.Headings.LastOrDefault() ?? ""), everyday: false)
+            .Overlaps(["remove", "expel"]);
+
+    // The items of a list have no numbers of their own, and may each be a step.
+    private bool IsCitedAlike(Provision one, Provision other) =>
+        one.Sentence.Clause.Division is not null && rules.Cite(one) == rules.Cite(other);
 
     private static bool IsHistory(Provision sentence) =>
         sentence.Says.Contains("history") && !sentence.Says.Overlaps(["demand", "permission"]);

@@ -5,7 +5,7 @@ using Apparat.Importing;
 using Apparat.Linting.Reviews;
 using Apparat.Reviewing.Proofreading;
 
-namespace Apparat.Reviewing.Motions;
+namespace Apparat.Reviewing.Citing;
 
 /// <summary>Works out how a motion would name the place of each sentence of one instrument.</summary>
 internal sealed partial class ClausePlaces

@@ -3,7 +3,7 @@ using Apparat.Importing;
 using Apparat.Linting.Reviews;
 using Apparat.Reviewing.Proofreading;
 
-namespace Apparat.Reviewing.Motions;
+namespace Apparat.Reviewing.Citing;
 
 /// <summary>Tells a constitution from the by-laws that come with it. Each has its own numbers, and may have its own way of being amended.</summary>
 internal static partial class Instruments
