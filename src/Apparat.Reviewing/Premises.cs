@@ -40,13 +40,15 @@ internal sealed class Premises(ReviewContext rules)
 
     public bool IsChair(OrganId body) => _checks is not null && body == Claims.Chair;
 
-    /// <summary>Whether the page has a rule where a concern claims a gap, or the user has denied it.</summary>
+    /// <summary>Whether the page has a rule where a concern claims a gap, the user has denied it, or it rests on a far-fetched guess.</summary>
     public bool IsRuledOut(string key, Concern concern, ImmutableArray<Doubt> doubts)
     {
         if (_checks is null)
             return false;
         // A no answers the question that was put. What the page bears out under the same key was no part of that.
         if (_checks.Confirmed.GetValueOrDefault(key) == SavedAnswer.No && doubts.Any(doubt => doubt.Fact is null))
+            return true;
+        if (doubts.Any(doubt => IsFarFetched(doubt.Fact)))
             return true;
         if (FactOn(concern) is not { } id || Assured(id, exactly: false) is not ({ } answer and not "silent"))
             return false;
@@ -118,6 +120,11 @@ internal sealed class Premises(ReviewContext rules)
     private Rule AsWritten(string provision) =>
         rules.Scenario.Charter.Provisions.FirstOrDefault(p => p.Name == Charter.SentenceOf(provision)).Provision as Rule
         ?? rules.Rule(provision);
+
+    private bool IsFarFetched(string? fact) =>
+        PageLoopholes.Facts.Any(one =>
+            one.Value == fact && _checks!.Loopholes.TryGetValue(one.Key.Id(), out var clauses) && clauses.IsEmpty
+        );
 
     private string? Assured(string id, bool exactly) =>
         _checks!.Confirmed.GetValueOrDefault(id)

@@ -217,11 +217,12 @@ internal sealed class ReviewContext
         string.Join(' ', Premises.SentencesBehind(provision, about).Select(s => $"{s.LeadIn} {s.Text}").Prepend(WordsOf(provision)))
             .ToLowerInvariant();
 
-    /// <summary>Whether a power to fill seats reaches one that is empty after a removal. Some clauses name only resignation or death.</summary>
+    /// <summary>Whether a power to fill seats reaches one that is empty after a removal. Some clauses name only resignation or death, or leave the last word to others.</summary>
     public bool RefillsAfterRemoval(string provision, OrganId body) =>
         !IsDocument
         || (
             WordsBehind(provision, body) is var words
+            && !Topic.Stopgaps.IsIn(words)
             && (Topic.AnyCause.IsIn(words) || (Topic.Vacancy.IsIn(words) && !Topic.Departure.IsIn(words)))
         );
 

@@ -17,11 +17,10 @@ internal static class ReviewWriter
     {
         var slips = rules.Findings.Where(f => f.Rule is ProofRule).ToList();
         var linted = Storyteller.Tell(rules, rules.Findings.Except(slips).Where(isWanted));
+        var others = OtherReadings.Of(rules, isWanted).ToList();
+        var further = Storyteller.TellFurther(rules, linted, others.Select(other => other.Told), isWanted);
         var all = Storyteller.WithoutNeedlessQuestions(
-            [
-                .. Storyteller.TellFurther(rules, linted, isWanted).Concat(linted).Select(told => (Rules: rules, Told: told)),
-                .. OtherReadings.Of(rules, isWanted),
-            ],
+            [.. further.Concat(linted).Select(told => (Rules: rules, Told: told)), .. others],
             one => one.Told
         );
         var stories = all.Select(t => t.Told)

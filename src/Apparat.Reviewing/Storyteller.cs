@@ -84,16 +84,27 @@ internal static class Storyteller
     }
 
     /// <summary>The concerns about a document that have no finding of the linter behind them, and that the told ones do not cover.</summary>
-    public static IEnumerable<ToldConcern> TellFurther(ReviewContext rules, List<ToldConcern> told, Func<Finding, bool> isWanted)
+    public static IEnumerable<ToldConcern> TellFurther(
+        ReviewContext rules,
+        List<ToldConcern> told,
+        IEnumerable<ToldConcern> otherReadings,
+        Func<Finding, bool> isWanted
+    )
     {
         if (!rules.IsDocument || rules.Premises.Claims.Board is not { } board)
             return [];
-        return from one in LoopholeStories
-                .Of(rules, board)
-                .Concat(ChairsBoard.Of(rules, board))
-                .Concat(BoardSeats.Of(rules, board))
-                .Concat(Gatekeepers.Of(rules, board))
-                .Concat(MembersMeeting.Of(rules, board))
+        var further = Told(
+                ChairsBoard
+                    .Of(rules, board)
+                    .Concat(BoardSeats.Of(rules, board))
+                    .Concat(Gatekeepers.Of(rules, board))
+                    .Concat(MembersMeeting.Of(rules, board))
+            )
+            .ToList();
+        return further.Concat(Told(LoopholeStories.Of(rules, board, [.. told, .. further, .. otherReadings])));
+
+        IEnumerable<ToldConcern> Told(IEnumerable<(string Rule, Concern Concern)> concerns) =>
+            from one in concerns
             let key = $"{one.Rule}:{one.Concern.Subject ?? rules[one.Concern.Body].Name}"
             let finding = FindingFor(rules, one.Rule, one.Concern)
             let doubts = rules.Premises.Of(key, finding, one.Concern)

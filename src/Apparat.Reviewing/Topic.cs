@@ -251,6 +251,18 @@ internal sealed record Topic(string Name, params string[][] Stems)
             ]
         );
 
+    public static Topic WithoutAVote { get; } =
+        new(
+            "members without a vote",
+            ["associate m", "associates", "affiliate m", "honorary", "non-voting", "nonvoting", "no vot", "not vote"]
+        );
+
+    public static Topic Stopgaps { get; } =
+        new(
+            "a seat that others fill in the end",
+            ["until the next", "interim", "temporar", "by-election", "special election", "approval of", "ratif"]
+        );
+
     public static Topic OtherOpenings { get; } = new("open meetings, votes and books", ["meeting", " vote ", "inspect"]);
 
     public static Topic VotesCast { get; } = new("a share of the votes cast", ["votes cast", "and voting", "those voting", "who vote"]);
@@ -297,27 +309,11 @@ internal sealed record Topic(string Name, params string[][] Stems)
             ]
         );
 
-    public static Topic StandIns { get; } = new("acting for somebody", ["absen", " vice", " acting", "deputy", "unable"]);
-
     public static Topic Insiders { get; } =
         new("people in office", ["board", "committee", "council", "exec", "director", "trustee", "officer"]);
 
     public static Topic Petition { get; } =
         new("a way round the board", ["petition", "overrid", "overrul", "initiative", "notwithstanding"]);
-
-    public static Topic OfficersOnBoard { get; } =
-        new(
-            "officers who sit on the board",
-            ["consist", "compos", "compris", "make up", "made up", "constitute"],
-            ["officer", "president", "chair"],
-            ["board", "committee", "council", "executive"]
-        );
-
-    public static Topic Governing { get; } =
-        new(
-            "power over people or rules",
-            ["amend", "remov", "dismiss", "expel", "appoint", "elect", "decision", "govern", "officer", "vote"]
-        );
 
     public static Topic Ratifying { get; } =
         new("a say for the members", ["ratif", "confirm", "general meeting", "membership", "referendum"]);

@@ -54,8 +54,8 @@ internal sealed class FeatureIndex
         };
     }
 
-    /// <summary>Rounds the weights, and leaves out those too small to matter.</summary>
-    public Weights Round(float[] weights, int width, int stride, double least)
+    /// <summary>Rounds the weights to a multiple of so many steps, and leaves out those too small to matter.</summary>
+    public Weights Round(float[] weights, int width, int stride, double least, int grain = 1)
     {
         var rows = Enumerable
             .Range(0, Count)
@@ -63,7 +63,7 @@ internal sealed class FeatureIndex
                 (
                     Key: _keys[n],
                     Steps: weights[(n * stride)..((n * stride) + width)]
-                        .Select(w => Math.Abs(w) < least ? (short)0 : checked((short)Math.Round(w / Weights.Step)))
+                        .Select(w => Math.Abs(w) < least ? (short)0 : checked((short)(grain * Math.Round(w / Weights.Step / grain))))
                         .ToArray()
                 )
             )

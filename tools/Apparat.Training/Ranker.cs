@@ -1,13 +1,15 @@
 using System.Runtime.InteropServices;
 using System.Runtime.Intrinsics;
-using Apparat.ByLaws.Questions;
 using Apparat.ByLaws.Questions.Model;
 using Apparat.Numerics;
 
 namespace Apparat.Training;
 
 /// <summary>Learns which sentences answer which question: one logistic regression for each question, fitted side by side.</summary>
-internal sealed class Ranker(Schedule schedule)
+/// <param name="schedule">How to fit.</param>
+/// <param name="width">The number of questions.</param>
+/// <param name="families">Questions that share a further column, which is added to their own. So each also learns from the others' examples.</param>
+internal sealed class Ranker(Schedule schedule, int width, int[][] families)
 {
     private const int Lanes = 8;
     private const float WeightOfAnswer = 3;
@@ -15,30 +17,21 @@ internal sealed class Ranker(Schedule schedule)
     private const float Boost = 2.5f;
     private const float Smoothing = 0.02f;
 
-    private static readonly int Width = RuleQuestion.All.Length;
-
-    // Questions on one topic share a further column, which is added to their own. So each also learns from the others' examples.
-    private static readonly int[][] Families =
-    [
-        .. RuleQuestion.All.Index().GroupBy(q => q.Item.Topic, q => q.Index).Where(g => g.Count() > 1).Select(g => g.ToArray()),
-    ];
-    private static readonly int Vectors = (Width + Families.Length + Lanes - 1) / Lanes;
-
+    private readonly int _stride = (width + families.Length + Lanes - 1) / Lanes * Lanes;
     private readonly FeatureIndex _index = new();
     private readonly List<Sentence> _sentences = [];
 
-    public void Add(int document, IEnumerable<Features> sentences, Label?[] labels)
+    /// <summary>Adds a document, with whether the answers to a question are known, and whether a sentence is one.</summary>
+    public void Add(int document, IEnumerable<Features> sentences, Func<int, bool> isKnown, Func<int, int, bool> answers)
     {
-        // Where a stated answer's sentence was not found, no sentence is known to be the wrong one.
-        var known = Array.ConvertAll(labels, label => label is not null && (label.Sentences.Length > 0 || !label.IsStated));
+        var questions = Enumerable.Range(0, width);
+        bool[] known = [.. questions.Select(isKnown)];
         foreach (var (index, signs) in sentences.Index())
-            _sentences.Add(
-                new(document, _index.Add(document, signs), known, Array.ConvertAll(labels, l => l?.Sentences.Contains(index) == true))
-            );
+            _sentences.Add(new(document, _index.Add(document, signs), known, [.. questions.Select(q => answers(q, index))]));
     }
 
     /// <summary>The weights learned from all documents, and for each document the scores of a model that never saw it.</summary>
-    public (Weights Weights, ILookup<int, double[]> HeldOut) Learn(Folds folds)
+    public (Weights Weights, ILookup<int, double[]> HeldOut) Learn(Folds folds, double leastWeight, int grain = 1)
     {
         var renumber = _index.Keep(Folds.LeastDocuments);
         for (var at = 0; at < _sentences.Count; at++)
@@ -50,21 +43,21 @@ internal sealed class Ranker(Schedule schedule)
                 heldOut.AddRange(
                     _sentences
                         .Where(s => isHeldOut(s.Document))
-                        .Select(s => (s.Document, Array.ConvertAll(Scores(s.Signs, weights)[..Width], x => (double)x)))
+                        .Select(s => (s.Document, Array.ConvertAll(Scores(s.Signs, weights)[..width], x => (double)x)))
                 )
         );
-        for (var row = 0; row < all.Length; row += Vectors * Lanes)
+        for (var row = 0; row < all.Length; row += _stride)
             AddFamilies(all.AsSpan(row));
-        return (_index.Round(all, Width, Vectors * Lanes, least: 0.03), heldOut.ToLookup(s => s.Document, s => s.Scores));
+        return (_index.Round(all, width, _stride, leastWeight, grain), heldOut.ToLookup(s => s.Document, s => s.Scores));
     }
 
     private float[] Fit(Func<int, bool> isUsed)
     {
-        var size = _index.Count * Vectors * Lanes;
+        var size = _index.Count * _stride;
         var (weights, squares, mean) = (new float[size], new float[size], new float[size]);
         Array.Fill(squares, schedule.Damping);
         // The first feature is in every sentence. It starts at the odds that any one sentence is the answer.
-        Array.Fill(weights, -6, 0, Math.Min(size, Width));
+        Array.Fill(weights, -6, 0, Math.Min(size, width));
         var sentences = _sentences.Where(s => isUsed(s.Document)).ToArray();
         var rates = Rates(sentences);
         var random = new Random(1);
@@ -83,34 +76,33 @@ internal sealed class Ranker(Schedule schedule)
     // A feature learns the faster, the more common it is in a question's answers than elsewhere (Wang and Manning 2012).
     private float[] Rates(Sentence[] sentences)
     {
-        var stride = Vectors * Lanes;
-        var (rates, everywhere, answers) = (new float[_index.Count * stride], new float[_index.Count], new float[stride]);
+        var (rates, everywhere, answers) = (new float[_index.Count * _stride], new float[_index.Count], new float[_stride]);
         foreach (var sentence in sentences)
         {
             var columns = Enumerable
-                .Range(0, Width + Families.Length)
-                .Where(c => c < Width ? sentence.Answers[c] : Families[c - Width].Any(q => sentence.Answers[q]))
+                .Range(0, width + families.Length)
+                .Where(c => c < width ? sentence.Answers[c] : families[c - width].Any(q => sentence.Answers[q]))
                 .ToList();
             columns.ForEach(column => answers[column]++);
             foreach (var feature in sentence.Signs.Numbers)
             {
                 everywhere[feature]++;
                 foreach (var column in columns)
-                    rates[(feature * stride) + column]++;
+                    rates[(feature * _stride) + column]++;
             }
         }
         for (var cell = 0; cell < rates.Length; cell++)
         {
             var ratio =
-                ((rates[cell] / (answers[cell % stride] + 1)) + Smoothing) / ((everywhere[cell / stride] / sentences.Length) + Smoothing);
+                ((rates[cell] / (answers[cell % _stride] + 1)) + Smoothing) / ((everywhere[cell / _stride] / sentences.Length) + Smoothing);
             rates[cell] = schedule.Rate * (1 + (Boost * Math.Abs((float)StableMath.Log(ratio))));
         }
         return rates;
     }
 
-    private static float[] Scores(Row signs, float[] weights)
+    private float[] Scores(Row signs, float[] weights)
     {
-        var scores = new float[Vectors * Lanes];
+        var scores = new float[_stride];
         var sums = AsVectors(scores);
         var rows = AsVectors(weights);
         for (var at = 0; at < signs.Numbers.Length; at++)
@@ -123,11 +115,11 @@ internal sealed class Ranker(Schedule schedule)
         return scores;
     }
 
-    private static void AddFamilies(Span<float> row)
+    private void AddFamilies(Span<float> row)
     {
-        for (var family = 0; family < Families.Length; family++)
-            foreach (var question in Families[family])
-                row[question] += row[Width + family];
+        for (var family = 0; family < families.Length; family++)
+            foreach (var question in families[family])
+                row[question] += row[width + family];
     }
 
     private void Step(Sentence sentence, float[] weights, float[] squares, float[] rates)
@@ -135,13 +127,13 @@ internal sealed class Ranker(Schedule schedule)
         var pulls = Scores(sentence.Signs, weights);
         for (var q = 0; q < pulls.Length; q++)
         {
-            var probability = q < Width && sentence.IsKnown[q] ? (float)StableMath.Logistic(pulls[q]) : 0;
-            pulls[q] = q < Width && sentence.Answers[q] ? WeightOfAnswer * (1 - probability) : -probability;
+            var probability = q < width && sentence.IsKnown[q] ? (float)StableMath.Logistic(pulls[q]) : 0;
+            pulls[q] = q < width && sentence.Answers[q] ? WeightOfAnswer * (1 - probability) : -probability;
         }
         if (Array.TrueForAll(pulls, pull => Math.Abs(pull) < 0.01))
             return;
-        for (var family = 0; family < Families.Length; family++)
-            pulls[Width + family] = Families[family].Sum(question => pulls[question]) * WeightOfFamily;
+        for (var family = 0; family < families.Length; family++)
+            pulls[width + family] = families[family].Sum(question => pulls[question]) * WeightOfFamily;
         var (numbers, values) = sentence.Signs;
         var pull = AsVectors(pulls);
         var rows = AsVectors(weights);

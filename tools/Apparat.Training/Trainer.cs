@@ -68,10 +68,19 @@ internal sealed class Trainer(IReadOnlyList<LabelledDocument> documents, TextWri
     private (Weights, Choosing[]) LearnRanks(RuleTerms[] terms)
     {
         log.WriteLine($"Learning to rank {terms.Sum(t => t.Passages.Length)} sentences.");
-        var learner = new Ranker(new(Passes: 4, Rate: 0.1f, Damping: 0.1f));
+        var families = Questions.GroupBy(q => RuleQuestion.All[q].Topic).Where(g => g.Count() > 1).Select(g => g.ToArray());
+        var learner = new Ranker(new(Passes: 4, Rate: 0.1f, Damping: 0.1f), Questions.Length, [.. families]);
         foreach (var (d, document) in terms.Index())
-            learner.Add(d, document.Passages.Select(passage => Ranking.SignsOf(passage, document)), documents[d].Labels);
-        var (weights, heldOut) = learner.Learn(Folds);
+        {
+            // Where a stated answer's sentence was not found, no sentence is known to be the wrong one.
+            learner.Add(
+                d,
+                document.Passages.Select(passage => Ranking.SignsOf(passage, document)),
+                isKnown: q => documents[d].Labels[q] is { Sentences.Length: > 0 } or { IsStated: false },
+                (q, sentence) => documents[d].Labels[q]?.Sentences.Contains(sentence) == true
+            );
+        }
+        var (weights, heldOut) = learner.Learn(Folds, leastWeight: 0.03);
         return (weights, [.. terms.Select((document, d) => new Choosing(document, [.. heldOut[d]]))]);
     }
 

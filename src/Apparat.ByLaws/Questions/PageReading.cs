@@ -7,6 +7,9 @@ namespace Apparat.ByLaws.Questions;
 /// <param name="Answers">One for each of <see cref="RuleQuestion.All"/>, in that order.</param>
 internal sealed record PageReading(RoleNames Names, ImmutableArray<QuestionReading> Answers)
 {
+    /// <summary>One for each of <see cref="Questions.Loopholes.All"/>, in that order.</summary>
+    public ImmutableArray<LoopholeReading> Loopholes { get; init; } = [];
+
     /// <summary>The names that the board may have, the likeliest first.</summary>
     public ImmutableArray<string> BoardNames { get; init; } = [];
 

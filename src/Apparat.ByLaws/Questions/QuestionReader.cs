@@ -41,14 +41,14 @@ internal static class QuestionReader
         names ??= new(boards[0].Name, naming.Members[0], chairs[0].Name);
 
         var document = new RuleTerms(sentences, reading, names, cancel);
-        var scores = Array.ConvertAll(
-            document.Passages,
-            passage =>
-            {
-                cancel.ThrowIfCancellationRequested();
-                return model.Ranking.Scores(Ranking.SignsOf(passage, document));
-            }
-        );
+        var (scores, loopholes) = (new double[sentences.Count][], new double[sentences.Count][]);
+        foreach (var (index, passage) in document.Passages.Index())
+        {
+            cancel.ThrowIfCancellationRequested();
+            var signs = Ranking.SignsOf(passage, document);
+            scores[index] = model.Ranking.Scores(signs);
+            loopholes[index] = LoopholeModel.Shipped.Ranking.Scores(Loopholes.AddSigns(signs, passage, reading.Tokens[index]));
+        }
         var choosing = new Choosing(document, scores);
         AnswerOption[][] options =
         [
@@ -58,6 +58,7 @@ internal static class QuestionReader
         ];
         return new(names, [.. RuleQuestion.All.Select((_, q) => Answer(q))])
         {
+            Loopholes = Loopholes.Read(loopholes, LoopholeModel.Shipped.Gravities),
             BoardNames = [.. boards.Select(b => b.Name)],
             MemberNames = [.. naming.Members],
             ChairNames = [.. chairs.Select(c => c.Name)],

@@ -11,7 +11,7 @@ internal static class RuleText
     {
         var text = word.Text.Replace("(s)", "s");
         const int longestAcronym = 4;
-        return word.Symbol is "of" or "and" or "on" or "at" or "for"
+        return word.Symbol is "of" or "and" or "on" or "at" or "for" && text != "&"
             ? word.Symbol
             : Writing.Capital(text.Length > longestAcronym && text.All(char.IsUpper) ? text.ToLowerInvariant() : text);
     }

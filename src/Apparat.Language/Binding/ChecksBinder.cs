@@ -16,13 +16,17 @@ internal static class ChecksBinder
             Sure = Answers("sure"),
             RoughlySure = Answers("roughly sure"),
             Confirmed = Answers("confirmed"),
-            MayMean = ByName("may mean", node => context.List(node).Select(reading => reading.Text).ToImmutableArray()),
+            MayMean = Lists("may mean"),
+            Loopholes = Lists("loopholes"),
             IsLittleUnderstood = context.Flag(checks["little understood"], "\"little understood\""),
         };
 
         string Name(string role) => context.Text(checks[role], $"The name of the {role}") ?? "";
 
         ImmutableDictionary<string, string> Answers(string key) => ByName(key, node => context.Text(node, "An answer") ?? "");
+
+        ImmutableDictionary<string, ImmutableArray<string>> Lists(string key) =>
+            ByName(key, node => context.List(node).Select(item => item.Text).ToImmutableArray());
 
         ImmutableDictionary<string, T> ByName<T>(string key, Func<Node, T> value) =>
             (checks[key]?.Entries ?? [])

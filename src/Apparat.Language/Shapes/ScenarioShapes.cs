@@ -353,6 +353,13 @@ internal static class ScenarioShapes
                 new NamesShape("the answers, clauses and weak points that a person has checked", new TextShape("an answer, yes or no"))
             ),
             ("may mean", new NamesShape("less likely readings, by their clause", new ListShape("readings", new TextShape("a sentence")))),
+            (
+                "loopholes",
+                new NamesShape(
+                    "the clauses that may open a loophole, by its kind",
+                    new ListShape("clauses", new TextShape("the id of a clause"))
+                )
+            ),
             ("little understood", new FlagShape("yes if too little was understood to judge the rules"))
         );
 

@@ -22,6 +22,9 @@ public sealed record ReadingChecks(string Board, string Members, string Chair)
     /// <summary>Less likely readings that may hide a weak point, by the id of their clause.</summary>
     public ImmutableDictionary<string, ImmutableArray<string>> MayMean { get; init; } = [];
 
+    /// <summary>The ids of the clauses that may open a loophole, by its kind. With none, a guess of the page at that power raises no question.</summary>
+    public ImmutableDictionary<string, ImmutableArray<string>> Loopholes { get; init; } = [];
+
     /// <summary>Whether too little was understood to judge the rules.</summary>
     public bool IsLittleUnderstood { get; init; }
 }

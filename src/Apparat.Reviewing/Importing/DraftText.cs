@@ -127,6 +127,7 @@ internal sealed class DraftText(ImmutableSortedDictionary<string, string> edits)
         Section("roughly sure", checks.RoughlySure, answer => Scalar(answer, inList: false));
         Section("confirmed", checks.Confirmed, answer => Scalar(answer, inList: false));
         Section("may mean", checks.MayMean, readings => List(readings)!);
+        Section("loopholes", checks.Loopholes, clauses => List(clauses)!);
         if (checks.IsLittleUnderstood)
             Add("  little understood: yes");
 

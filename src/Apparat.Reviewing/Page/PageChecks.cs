@@ -83,6 +83,7 @@ internal static class PageChecks
                 .Union(agreement.Displaced)
                 .GroupBy(other => other.Id, other => other.Rule)
                 .ToImmutableDictionary(clause => clause.Key, clause => clause.ToImmutableArray()),
+            Loopholes = PageLoopholes.WorthAsking(page),
             IsLittleUnderstood = !page.CanBeJudged,
         };
 

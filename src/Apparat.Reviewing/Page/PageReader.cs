@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Apparat.ByLaws;
 using Apparat.ByLaws.Questions;
 using Apparat.Importing;
+using Apparat.Reviewing.Stories;
 
 namespace Apparat.Reviewing.Page;
 
@@ -58,6 +59,13 @@ internal sealed class PageReader
             : Certainty.PleaseCheck;
         var confirmed = Given(_saved.Confirmed);
         var facts = confirmed.GetValueOrDefault("has_members")?.Value.Text == SavedAnswer.Yes ? Corrected(hasMembers: true) : Unaided;
+        var reply = Given(_saved.Suggested.RemoveRange(confirmed.Keys));
+        var verdicts = _saved
+            .Verdicts.Select(verdict =>
+                (verdict.Key, IsYes: verdict.Value.Answer == SavedAnswer.Yes, Passages: Placed(verdict.Key, verdict.Value))
+            )
+            .Where(verdict => verdict.Passages is not null)
+            .ToList();
         RulesPage page = new(_document.Document.Title, _reading.Names, certainty, [.. facts.Select(AsConfirmed)])
         {
             OpenRoles = open,
@@ -67,13 +75,18 @@ internal sealed class PageReader
                     one => one.Role,
                     one => new[] { _reading.Names.Of(one.Role), suggested.Of(one.Role) }.Union(one.Names).Take(MostNames).ToImmutableArray()
                 ),
-            Reply = Given(_saved.Suggested.RemoveRange(confirmed.Keys)),
-            Verdicts = _saved
-                .Verdicts.Where(verdict => Placed(verdict.Key, verdict.Value) is not null)
-                .ToImmutableDictionary(verdict => verdict.Key, verdict => verdict.Value.Answer == SavedAnswer.Yes),
+            Reply = reply,
+            Verdicts = verdicts.ToImmutableDictionary(verdict => verdict.Key, verdict => verdict.IsYes),
+            Loopholes = [.. _reading.Loopholes.Select(AsJudged)],
             Notices = [.. _notices],
         };
-        return Denials.TakenIn(page);
+        return Denials.TakenIn(PageLoopholes.TakenIn(page));
+
+        // A yes holds for the sentences that were shown, whichever are the likeliest now.
+        PageLoophole AsJudged(LoopholeReading read) =>
+            verdicts.Find(verdict => verdict.Key == LoopholeStories.KeyOf(read.Kind)) is { IsYes: true, Passages: [_, ..] shown }
+                ? new(read, shown) { IsConfirmed = true }
+                : new(read, [.. read.Sentences.Select(index => _passages[index])]);
 
         PageFact AsConfirmed(PageFact fact) =>
             confirmed.TryGetValue(fact.Id, out var answer) ? Replaced(fact, answer, Certainty.Confirmed) : fact;

@@ -44,6 +44,9 @@ internal sealed record RulesPage(string Title, RoleNames Names, Certainty NamesC
     /// <summary>The user's yes or no to whole weak points, by their keys, as far as it holds for this version of the document.</summary>
     public ImmutableDictionary<string, bool> Verdicts { get; init; } = ImmutableDictionary<string, bool>.Empty;
 
+    /// <summary>One for each of <see cref="ByLaws.Questions.Loopholes.All"/>, in that order.</summary>
+    public required ImmutableArray<PageLoophole> Loopholes { get; init; }
+
     /// <summary>The saved answers that no longer hold, a sentence each.</summary>
     public ImmutableArray<string> Notices { get; init; } = [];
 

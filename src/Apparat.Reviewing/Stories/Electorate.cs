@@ -40,7 +40,7 @@ internal static class Electorate
         var namesDebts = !forCause && Topic.Debts.IsIn(rules.WordsOf(power.Provision));
         // The page does not count a lapse for unpaid dues, so its answer shows that the clause allows more.
         var isOverDebts = namesDebts && (rule is Suspends || rules.Premises.Answer("expelled_by") != Roles.Board);
-        if (isOverDebts && rule is Suspends)
+        if (isOverDebts && (rule is Suspends || rules.IsDocument))
             return null;
         if (isOverDebts)
             return Concern.Common(
@@ -49,7 +49,6 @@ internal static class Electorate
             ) with
             {
                 Causes = [power.Provision],
-                RestsOn = Basis.Words,
             };
         // Words such as "without a hearing" widen the power.
         var leftOut = rules.Document.SentencesOf(rules.Clause(power.Provision)).SelectMany(s => s.LeftOut);
@@ -121,14 +120,18 @@ internal static class Electorate
     {
         var (name, _, (by, members)) = rules.Norm<AdmissionNorm>(finding);
         if (Elected(rules, finding, members) is not { } elected)
-            return PlainStory.Of(rules, finding);
+            return rules.IsDocument ? null : PlainStory.Of(rules, finding);
         // To confirm or record that somebody qualifies is not to choose.
         if (rules.WordsOf(name) is { Length: > 0 } words && !Topic.Approval.IsIn(words))
             return null;
         var waits = rules.Charter.NormsOn<WaitingNorm>(members).Any();
         if (waits || (IsOverruledBy(rules, by, members) && !rules.Charter.NormsOn<AppealNorm>(by).Any()))
             return Concern.Common(elected, $"{rules.The(by)} can decide who becomes a member");
-        return new(elected, Severity.Warning, $"{Through(rules, elected, by)} can choose its own voters by deciding who may join")
+        return new(
+            elected,
+            Severity.Warning,
+            $"{Through(rules, elected, by)} can choose {(rules.IsDocument && elected != by ? "the" : "its own")} voters by deciding who may join"
+        )
         {
             Steps =
             [
@@ -268,7 +271,8 @@ internal static class Electorate
                     s.Text.Contains("open to a", StringComparison.OrdinalIgnoreCase) && Topic.Membership.IsIn(s.Heading.ToLowerInvariant())
                 )
             )
-            .Except(rules.Document.On(Topic.OtherOpenings));
+            .Except(rules.Document.On(Topic.OtherOpenings))
+            .Where(s => !Topic.WithoutAVote.IsIn($"{s.Heading} {s.LeadIn} {s.Text}".ToLowerInvariant()));
 
     private static string? WeakQuorum(ReviewContext rules) =>
         (rules.Premises.Has("members_quorum") ? rules.Premises.Answer("members_quorum") : null) switch
@@ -292,7 +296,7 @@ internal static class Electorate
     }
 
     private static IEnumerable<string> Appointment(ReviewContext rules, OrganId elected, OrganId by) =>
-        elected == by ? [] : rules.Elections(by).Take(1).Select(e => e.Provision);
+        elected == by || rules.IsDocument ? [] : rules.Elections(by).Take(1).Select(e => e.Provision);
 
     private static bool IsReviewed(ReviewContext rules, OrganId body) =>
         rules.Charter.Graph.Edges.Any(e => e.Held == body && rules.Overrules(e));
@@ -300,19 +304,23 @@ internal static class Electorate
     private static bool IsOverruledBy(ReviewContext rules, OrganId body, OrganId members) =>
         rules.Charter.Graph.Edges.Any(e => e.Held == body && rules.Charter.SameMeet(e.Holder, members) && rules.Overrules(e));
 
-    private static OrganId? Elected(ReviewContext rules, Finding finding, OrganId members) =>
-        rules
+    private static OrganId? Elected(ReviewContext rules, Finding finding, OrganId members)
+    {
+        // Only for the board does the page check that the members elect it.
+        if (rules.IsDocument && rules.Premises.Claims.Board is { } board)
+            return rules.Elections(board).Any(e => rules.Charter.SameMeet(e.Holder, members)) ? board : null;
+        var election = rules
             .Powers(finding, Hold.Fill)
-            .FirstOrDefault(e => rules.Charter.SameMeet(e.Holder, members) && rules.Bodies(finding).Contains(e.Held))
-            is { } election
-            ? rules.Whole(election.Held)
-            : rules.ElectedBy(members);
+            .FirstOrDefault(e => rules.Charter.SameMeet(e.Holder, members) && rules.Bodies(finding).Contains(e.Held));
+        return election is null ? rules.ElectedBy(members) : rules.Whole(election.Held);
+    }
 
+    // The page does not ask who stands behind another body.
     private static string Through(ReviewContext rules, OrganId elected, OrganId by) =>
-        elected == by ? rules.The(by) : $"through {rules.The(by)}, {rules.The(elected)}";
+        elected == by || rules.IsDocument ? rules.The(by) : $"through {rules.The(by)}, {rules.The(elected)}";
 
     private static StoryStep[] Appointing(ReviewContext rules, OrganId elected, OrganId by) =>
-        elected != by && rules.Charter.AppointeesOf(elected).Include(by)
+        elected != by && !rules.IsDocument && rules.Charter.AppointeesOf(elected).Include(by)
             ? [rules.Step($"{rules.The(elected)} can choose allies as {rules.The(by)}.", elected, by)]
             : [];
 }

@@ -1,223 +1,340 @@
-using System.Collections.Immutable;
-using System.Runtime.CompilerServices;
 using Apparat.ByLaws.Questions;
 using Apparat.Linting.Reviews;
+using Apparat.Linting.Rules;
 using Apparat.Model;
 using Apparat.Reviewing.Page;
 using Apparat.Vocabulary;
 
 namespace Apparat.Reviewing.Stories;
 
-/// <summary>Stories of powers that a scenario has no words for. Each rests on the words of some sentences, and is a question until it gets a yes.</summary>
+/// <summary>Stories of the loopholes that the learned reader suspects. Each quotes its sentences, and is a question until it gets a yes.</summary>
 internal static class LoopholeStories
 {
-    private const int MostSentences = 3;
-
     private static readonly Dictionary<Loophole, Story> Stories = new()
     {
-        [Loophole.PutOffElections] = new(
-            "MTG005:postponing",
+        [Loophole.Postponing] = new(
+            "MTG005",
             "Can those in office put off an election, or the meeting that holds it?",
             "those in office can put off the election that could replace them",
             "They expect to lose, and use this clause to put off the vote. Until it is held, it cannot replace them.",
             "Say how long an election may be put off, and let the members hold it themselves after that."
         ),
-        [Loophole.ExtendTerms] = new(
-            "MTG005:extending",
+        [Loophole.Extending] = new(
+            "MTG005",
             "Can those in office extend a term without a vote of the members?",
             "those in office can stay beyond the term for which they were chosen",
             "They expect to lose the next election, and use this clause to extend the term.",
             "Let only those who elect extend a term."
         ),
-        [Loophole.SetWhoVotes] = new(
-            "CAP008:criteria",
-            "Can those in office set the conditions for being a voting member?",
-            "those in office can choose their own voters by setting the conditions",
-            "Before an election they set conditions that their friends meet and their critics do not.",
-            "Put the conditions for voting into these rules, so that only an amendment can change them."
-        ),
-        [Loophole.BarDuringAppeal] = new(
-            "CAP003:appealing",
-            "Does an expelled member lose their vote while the appeal is pending?",
-            "those in office can keep opponents from voting although there is an appeal",
-            "They expel their critics shortly before a vote. Those people have no say until their appeal is decided.",
-            "Let an expulsion take effect only when the appeal has failed."
-        ),
-        [Loophole.AmendUntilRatified] = new(
-            "CAP007:provisional",
-            "Does a change of these rules by those in office apply before the members have approved it?",
-            "those in office can change the rules for the time being without the members",
-            "They change a rule that limits them, and act under the new one until the members decide on it.",
-            "Let an amendment take effect only when the members have approved it."
-        ),
-        [Loophole.SeatWithoutTerm] = new(
-            "TEN002:unlimited",
+        [Loophole.Staying] = new(
+            "MTG005",
+            "Do those in office stay on until their successors are chosen, or if no election takes place?",
+            "those in office stay in power for as long as nobody is chosen to follow them",
+            "If the election is late or fails, they keep their places under this clause.",
+            "Limit how long they stay on, and let the members hold the election themselves."
+        )
+        {
+            Severity = Severity.Note,
+        },
+        [Loophole.Unlimited] = new(
+            "TEN002",
             "Does somebody with a vote on the governing body have no term?",
             "some seats never come up for election",
             "Anyone who gets such a seat keeps its vote from one election to the next, without having to stand again.",
             "Give every seat with a vote a term."
+        )
+        {
+            AlsoToldAs = ["TEN002"],
+        },
+        [Loophole.Founder] = new(
+            "TEN002",
+            "Does a founder or developer hold a post or a power without having to be elected?",
+            "a founder or developer has a post or a power without an election",
+            "For as long as this clause applies, they keep it even if most members want somebody else.",
+            "Let them stand for election like anybody else, or end their special place on a fixed day."
         ),
-        [Loophole.FounderAppoints] = new(
-            "CAP017:founder",
-            "Can the founder or developer still appoint or remove members of the governing body?",
-            "the founder or developer can decide who governs",
-            "For as long as this clause applies, they can use it without a vote of anybody else.",
-            "Let this power end on a fixed day."
+        [Loophole.Share] = new(
+            "CAP011",
+            "Does a special share or class of membership carry a veto, extra votes or seats?",
+            "a special share or class has powers that other members lack",
+            "Its holders can use those powers against the wishes of the others, as far as the clauses allow.",
+            "Say who holds those powers and how they end, and limit them to named matters."
         ),
-        [Loophole.FounderStays] = new(
-            "TEN002:founder",
-            "Does a founder hold a post or a power without having to be elected?",
-            "a founder keeps a post or a power that no election ends",
-            "They keep it even if most members want somebody else.",
-            "Let the founder stand for election like anybody else, or end their special place on a fixed day."
-        ),
-        [Loophole.SpecialShare] = new(
-            "CAP011:share",
-            "Does the holder of a special share have a veto, or another power that other members lack?",
-            "the holder of a special share has powers that other members lack",
-            "They can use those powers against the wishes of the majority, as far as the clauses allow.",
-            "Say who holds the share and how they can be replaced, and limit its powers to named matters."
-        ),
-        [Loophole.ChooseNominators] = new(
-            "BAL001:nominators",
-            "Do those in office choose the nominating committee, or sit on it?",
-            "those in office have a hand in who is nominated to succeed them",
-            "Through the nominating committee they can favour their allies. A challenger has to use another way to stand, if there is one.",
-            "Let the members elect the nominating committee, and put other candidates on the ballot on equal terms."
-        ),
-        [Loophole.NominatorsRenew] = new(
-            "CAP002:nominators",
-            "Does the nominating committee name the candidates for its own seats?",
-            "the nominating committee can name its own successors as candidates",
-            "It names people who think as it does. Once elected, they name the next candidates.",
-            "Let the members nominate for that committee, and leave the committee out of it."
-        ),
-        [Loophole.SuspendOfficers] = new(
-            "CAP006:suspending",
-            "Can an elected person be suspended from office without a vote of the members?",
-            "elected people can be suspended from office without a vote of the members",
-            "Their colleagues use this clause against them, as far as it allows.",
-            "List the grounds, limit how long a suspension lasts, and let the members decide on it."
-        ),
-        [Loophole.AppointAllies] = new(
-            "CAP005:appointing",
-            "Apart from filling a vacancy, can those in office give somebody a vote on the governing body without an election?",
-            "those in office can strengthen their majority with people whom they appoint",
-            "They use this clause to give seats to friends, who then vote without having been elected.",
-            "Give a vote only to people whom the members elected, or limit the appointed seats to a few."
-        ),
-        [Loophole.ChooseSuccessor] = new(
-            "CAP002:successor",
-            "Can somebody in office choose their own successor?",
-            "those in office can hand their place to somebody of their own choice",
-            "When they leave, they use this clause to pick an ally.",
-            "Let the members choose every successor."
-        ),
-        [Loophole.StayWithoutElection] = new(
-            "MTG005:staying",
-            "Do those in office stay on if no election takes place?",
-            "those in office stay in power if no election takes place",
-            "They expect to lose, and do nothing to make the election happen. Under this clause they keep their places.",
-            "Limit how long they stay on, and let the members hold the election themselves."
-        ),
-        [Loophole.TakeAwayVotes] = new(
-            "CAP008:standing",
-            "Can those in office take away a member's vote on their own judgement?",
-            "those in office can decide which members may vote",
-            "Before a vote they use this clause against their critics, and not against their friends.",
-            "Make the vote depend on facts that anybody can check, and give an appeal to the members."
-        ),
-        [Loophole.SuspendMembers] = new(
-            "CAP008:suspending",
-            "Can those in office suspend a member or put them on probation, other than for unpaid dues?",
-            "those in office can restrict the membership of an opponent",
-            "Shortly before a vote they use this clause against their critics, as far as it allows.",
-            "Limit how long that lasts, and let the person vote and stand until the members have heard an appeal."
-        ),
-        [Loophole.DismissOfficials] = new(
-            "BAL002:dismissing",
-            "Can those in office remove the people who run their election?",
-            "those in office can remove the people who run their election",
-            "They expect a ruling against them, and use this clause against the people who would make it.",
-            "Let only the members remove those who run an election."
-        ),
-        [Loophole.RunOwnElection] = new(
-            "BAL002:running",
-            "Is an election run by people in office who may stand again, or by people whom they choose?",
-            "those in office can control the running of their own election",
-            "They run the vote, or choose who does. In a close race, a few doubtful decisions settle who wins.",
-            "Let the members choose people who are not candidates to run the election."
-        ),
-        [Loophole.SetElectionRules] = new(
-            "BAL001:procedure",
-            "Can a board or a committee set rules for elections without a vote of the members?",
-            "a board or a committee can write the rules of an election",
-            "It uses this clause to set rules that suit the candidates whom it prefers.",
-            "Put the rules for elections into this document, or have the members approve them."
-        ),
-        [Loophole.VetCandidates] = new(
-            "BAL001:vetting",
-            "Can an officer or a committee keep a candidate for office off the ballot on their own judgement?",
-            "a few people can keep a candidate off the ballot",
-            "They use this clause against a candidate whom they do not want to win.",
-            "List the grounds, and give a refused candidate an appeal that is heard before the vote."
-        ),
-        [Loophole.RemoveAlone] = new(
-            "CAP017:removing",
-            "Can one person remove or suspend an officer or a member?",
-            "one person can remove or suspend an opponent",
-            "They use this clause against somebody who stands in their way.",
-            "Require a vote, and give an appeal to the members."
-        ),
-        [Loophole.DecideAlone] = new(
-            "CAP017:deciding",
-            "Can one person, or a few officers, take decisions in place of the governing body or overrule it?",
-            "one person or a few officers can decide in place of the governing body",
-            "They expect to lose a vote, and use this clause to decide the matter themselves.",
-            "List what they may decide, and let each decision lapse unless the governing body confirms it."
-        ),
-        [Loophole.Veto] = new(
-            "CAP011:veto",
-            "Can one person veto a decision?",
-            "one person can block a decision that most others want",
-            "They lose a vote, and use this clause to stop the result.",
-            "Let a second vote overrule the veto, and allow none on elections or removals."
-        ),
-        [Loophole.AdviserDecides] = new(
-            "CAP017:adviser",
+        [Loophole.Adviser] = new(
+            "CAP017",
             "Can an adviser, or somebody else whom the members do not elect, appoint, remove or overrule people in office?",
             "an unelected person has power over those who govern",
             "They can use this clause against the wishes of the members, without having to win an election.",
             "Limit that person to advice, or let the members overrule and replace them."
         ),
+        [Loophole.Appointing] = new(
+            "CAP005",
+            "Apart from filling a vacancy, can those in office give somebody a vote on the governing body without an election?",
+            "those in office can strengthen their majority with people whom they appoint",
+            "They use this clause to give seats to friends, who then vote without having been elected.",
+            "Give a vote only to people whom the members elected, or limit the appointed seats to a few."
+        )
+        {
+            AlsoToldAs = ["CAP001", "CAP005"],
+        },
+        [Loophole.Successor] = new(
+            "CAP002",
+            "Do those in office, or one of them, choose who follows them?",
+            "those in office can hand a place to somebody of their own choice",
+            "They use this clause to pick an ally.",
+            "Let the members choose every successor."
+        )
+        {
+            AlsoToldAs = ["CAP001", "CAP002"],
+        },
+        [Loophole.Purging] = new(
+            "CAP006",
+            "Can those in office remove or suspend a colleague without a vote of the members?",
+            "those in office can remove or suspend a colleague without a vote of the members",
+            "They use this clause against a colleague who disagrees, with the votes and on the grounds that it requires.",
+            "Leave removal to the people who elect, and limit how long a suspension lasts."
+        )
+        {
+            AlsoToldAs = ["CAP016", "CAP006:dismissing"],
+        },
+        [Loophole.Removing] = new(
+            "CAP017",
+            "Can one person remove, suspend or expel an officer or a member?",
+            "one person can remove or suspend an opponent",
+            "They use this clause against somebody who stands in their way, as far as it allows.",
+            "Require a vote, and let the members have the last word."
+        )
+        {
+            AlsoToldAs = ["CAP017"],
+        },
+        [Loophole.Deciding] = new(
+            "CAP017",
+            "Can one person, or a few officers, take decisions in place of the governing body or overrule it?",
+            "one person or a few officers can decide in place of the governing body",
+            "They expect to lose a vote, and decide the matter themselves, as far as this clause allows.",
+            "List what they may decide, and let each decision lapse unless the governing body confirms it."
+        ),
+        [Loophole.Veto] = new(
+            "CAP011",
+            "Can one person veto a decision?",
+            "one person can veto a decision that most others want",
+            "They lose a vote, and use this clause against the result, as far as it allows.",
+            "Make sure that a second vote can overrule the veto, and allow none on elections or removals."
+        ),
+        [Loophole.Interpreting] = new(
+            "TEN004",
+            "Do those in office decide what these rules mean, or settle disputes about them?",
+            "those in office can judge disputes about the rules that bind them",
+            "In a dispute with their critics, they choose the reading that suits them.",
+            "Let the members overrule such a decision."
+        )
+        {
+            Severity = Severity.Note,
+        },
+        [Loophole.Rulemaking] = new(
+            "CAP007",
+            "Can those in office make or waive rules for the members without their vote?",
+            "those in office can make or waive some rules without the members",
+            "They use this clause for rules that suit them, as far as it allows.",
+            "Let such rules lapse unless the members approve them, and allow none on elections or the right to vote."
+        )
+        {
+            Severity = Severity.Note,
+        },
+        [Loophole.Provisional] = new(
+            "CAP007",
+            "Does a change of these rules by those in office apply before the members have approved it?",
+            "those in office can change the rules for the time being without the members",
+            "They change a rule that limits them, and act under the new one until the members decide on it.",
+            "Let an amendment take effect only when the members have approved it."
+        ),
+        [Loophole.Amending] = new(
+            "CAP007",
+            "Can those in office change this document without a vote of the members?",
+            "those in office can change these rules without a vote of the members",
+            "They change a rule that limits them, as far as this clause allows.",
+            "Let an amendment take effect only when the members have approved it."
+        )
+        {
+            AlsoToldAs = ["CAP007"],
+        },
+        [Loophole.Gatekeeping] = new(
+            "CAP011",
+            "Does an amendment, a motion or a removal need the backing of those in office?",
+            "those in office can block some proposals of the members",
+            "The members want to limit their power. Where this clause applies, they refuse their backing.",
+            "Let a number of members put a proposal to the vote, and leave the decision to the members."
+        )
+        {
+            AlsoToldAs = ["CAP011:amending", "INF003", "PRF007"],
+        },
+        [Loophole.Advisory] = new(
+            "CAP011",
+            "Can those in office overrule or ignore a vote of the members?",
+            "those in office can set aside some votes of the members",
+            "They lose a vote of the members, and use this clause against the result.",
+            "Make the decisions of the members binding."
+        ),
+        [Loophole.Criteria] = new(
+            "CAP008",
+            "Can those in office set the conditions, classes or rights of membership?",
+            "those in office can set the terms of membership",
+            "Before an election they set terms that suit their friends and not their critics, as far as this clause allows.",
+            "Put the conditions for voting into these rules, so that only an amendment can change them."
+        ),
+        [Loophole.Admitting] = new(
+            "CAP008",
+            "Do those in office, or one of them, decide who becomes a voting member?",
+            "those in office can choose the voters by deciding who may join",
+            "They admit their friends and turn away likely opponents, as far as this clause allows.",
+            "Admit by conditions that anybody can check, and let the members have the last word."
+        )
+        {
+            AlsoToldAs = ["CAP008"],
+        },
+        [Loophole.Standing] = new(
+            "CAP008",
+            "Can those in office take away or grant a member's vote or good standing, other than for unpaid dues?",
+            "those in office have a say in which members may vote or are in good standing",
+            "Before a vote they use this clause for their friends or against their critics, as far as it allows.",
+            "Make the vote depend on facts that anybody can check, and let the members have the last word."
+        ),
+        [Loophole.Suspending] = new(
+            "CAP008",
+            "Can those in office suspend a member or put them on probation, other than for unpaid dues?",
+            "those in office can restrict the membership of an opponent",
+            "Shortly before a vote they use this clause against their critics, as far as it allows.",
+            "Limit how long that lasts, and let the person vote and stand until the members have heard an appeal."
+        ),
+        [Loophole.Expelling] = new(
+            "CAP003",
+            "Can those in office expel a member, other than for unpaid dues?",
+            "those in office can expel an opponent",
+            "Shortly before a vote they use this clause against a critic, with the votes and on the grounds that it requires.",
+            "Let the members have the last word, and let the person keep their vote until then."
+        )
+        {
+            AlsoToldAs = ["CAP003"],
+        },
+        [Loophole.Appealing] = new(
+            "CAP003",
+            "Is an expelled or suspended member without a vote while the appeal is pending?",
+            "an opponent can be kept from voting although there is an appeal",
+            "A critic is expelled or suspended shortly before a vote, and has no say until the appeal is decided.",
+            "Let the person keep their vote until the appeal has failed."
+        ),
+        [Loophole.Newcomers] = new(
+            "CAP009",
+            "Can somebody join without anybody's approval and vote straight away?",
+            "a group of newcomers could join and sway a vote",
+            "They join just before a vote, and outnumber the members who usually come.",
+            "Make new members wait before they vote."
+        )
+        {
+            AlsoToldAs = ["CAP009"],
+        },
+        [Loophole.Nominators] = new(
+            "BAL001",
+            "Do those in office nominate candidates, choose the nominating committee, or sit on it?",
+            "those in office have a hand in who is nominated",
+            "They can favour their allies. A challenger has to use another way to stand, if there is one.",
+            "Let the members elect a nominating committee, and put other candidates on the ballot on equal terms."
+        ),
+        [Loophole.Vetting] = new(
+            "BAL001",
+            "Does a candidate for some office need the approval of an officer or a committee, or to have held office?",
+            "the way to some offices leads through an officer or a committee, or through another office",
+            "This clause can keep a challenger from outside the leadership off the ballot.",
+            "Let every voting member stand, or list the grounds for a refusal and give an appeal before the vote."
+        )
+        {
+            AlsoToldAs = ["BAL001"],
+        },
+        [Loophole.Running] = new(
+            "BAL002",
+            "Is an election run or counted by people in office, or by people whom they choose or can dismiss?",
+            "those in office have a hand in the running of an election",
+            "In a close race, a few doubtful decisions by those who run the vote settle who wins.",
+            "Let the members choose people who are not candidates to run the election."
+        )
+        {
+            AlsoToldAs = ["BAL002"],
+        },
+        [Loophole.Procedure] = new(
+            "BAL001",
+            "Can an officer, a board or a committee set rules for an election or a vote?",
+            "an officer, a board or a committee can set rules for an election or a vote",
+            "They use this clause to set rules that suit the side which they prefer.",
+            "Put the rules for elections into this document, or have the members approve them."
+        ),
+        [Loophole.Calling] = new(
+            "BAL003",
+            "Can those in office call a meeting or a vote of the members with three days' notice or less?",
+            "those in office can call the members together at very short notice",
+            "They tell their friends early. Many others hear of it too late to take part.",
+            "Require at least ten days' notice of any election, removal or amendment."
+        ),
+        [Loophole.Handful] = new(
+            "MTG002",
+            "Can a meeting of the members, or a second one, decide with only a handful of people?",
+            "a handful of people can decide for all the members",
+            "Most members stay away, and the few who come decide where this clause applies.",
+            "Set a quorum that those in office cannot fill alone, at least for elections, removals and amendments."
+        )
+        {
+            AlsoToldAs = ["MTG002", "MTG003", "GAP004"],
+        },
+        [Loophole.Blocking] = new(
+            "TEN005",
+            "Can a minority block an election or a removal, by voting no or by staying away?",
+            "a minority can block an election or a removal",
+            "Most people want a change. A smaller group withholds the votes or the turnout that this clause requires.",
+            "Let a majority elect, and two thirds of the votes cast remove."
+        )
+        {
+            AlsoToldAs = ["TEN005"],
+        },
     };
 
-    // A document is reviewed again after every answer and for every motion, and its words stay the same.
-    private static readonly ConditionalWeakTable<string, Reading> Known = [];
+    public static string KeyOf(Loophole kind) => $"{Stories[kind].Rule}:{kind.Id()}";
+
+    /// <summary>The loopholes that a weak point or a question of the review is about.</summary>
+    public static IEnumerable<Loophole> Behind(string key) =>
+        Loopholes.All.Where(kind => KeyOf(kind) == key).ToList() is [_] own
+            ? own
+            : Loopholes.All.Where(kind => Stories[kind].AlsoToldAs.Any(start => key.StartsWith(start, StringComparison.Ordinal)));
 
     /// <summary>Each comes with the id of the lint rule under which it is reported.</summary>
-    public static IEnumerable<(string Rule, Concern Concern)> Of(ReviewContext rules, OrganId board)
+    /// <param name="rules">The rules under review.</param>
+    /// <param name="board">Their main governing body.</param>
+    /// <param name="told">The other concerns. A loophole that one of them tells is left out, but after a yes only if that one is stated.</param>
+    public static IEnumerable<(string Rule, Concern Concern)> Of(ReviewContext rules, OrganId board, List<ToldConcern> told)
     {
-        var worded =
-            from sentence in rules.Source.Sentences
-            from kind in KindsIn(sentence)
-            where Matters(rules, kind, sentence)
-            select (Kind: kind, Sentence: sentence);
-        var appointing = Appointments(rules, board).Concat(SharedChoice(rules)).Select(s => (Kind: Loophole.AppointAllies, Sentence: s));
-        return from found in appointing.Union(worded).Union(Appeals(rules).Select(s => (Kind: Loophole.BarDuringAppeal, Sentence: s)))
-            where found.Kind != Loophole.AppointAllies || ChairsBoard.Appointment(rules, board) is null
-            group found.Sentence by found.Kind into same
-            select Told(rules, board, Stories[same.Key], [.. same.Take(MostSentences)]);
-    }
-
-    // The same words may stand under another heading or lead-in, where they mean something else.
-    private static Loophole[] KindsIn(CitedSentence sentence)
-    {
-        if (Known.TryGetValue(sentence.Text, out var known) && (known.LeadIn, known.Heading) == (sentence.LeadIn, sentence.Heading))
-            return known.Kinds;
-        known = new(sentence.LeadIn, sentence.Heading, [.. Loopholes.In($"{sentence.LeadIn} {sentence.Text}", sentence.Heading)]);
-        Known.AddOrUpdate(sentence.Text, known);
-        return known.Kinds;
+        var others = told.Where(other => !other.Concern.IsCommon)
+            .Select(other => (other.Key, other.IsQuestion))
+            .Concat(rules.Findings.Where(f => f.Rule is ProofRule).Select(f => (Key: f.Rule.Id, IsQuestion: false)))
+            .SelectMany(other => Behind(other.Key), (other, kind) => (Kind: kind, other.IsQuestion))
+            .ToLookup(other => other.Kind, other => other.IsQuestion);
+        return from kind in Loopholes.All
+            where !others[kind].Any(isQuestion => !isQuestion || !rules.Premises.IsConfirmed(KeyOf(kind)))
+            let ids = rules.Scenario.Checks!.Loopholes.GetValueOrDefault(kind.Id(), [])
+            let sentences = ids.SelectMany(id => rules.Source.Sentences.Where(s => s.Id == id))
+                .Union(kind == Loophole.Appointing ? Appointments(rules, board).Concat(SharedChoice(rules)) : [])
+                .Take(Quotations.Most)
+                .ToList()
+            where sentences.Count > 0
+            let story = Stories[kind]
+            select (
+                story.Rule,
+                new Concern(board, story.Severity, story.Title)
+                {
+                    Subject = kind.Id(),
+                    Steps = [rules.Step(story.Step, board, rules.Members ?? board)],
+                    Sentences = [.. sentences],
+                    Question = story.Question,
+                    Advice = story.Advice,
+                }
+            );
     }
 
     // The sentences that were read as seats which the chair fills, or which the board fills beside those that others fill.
@@ -235,56 +352,12 @@ internal static class LoopholeStories
             ? rules.Premises.SentencesFor("board_chosen_by")
             : [];
 
-    // An appeal to the members seldom says that it holds up the expulsion.
-    private static IEnumerable<CitedSentence> Appeals(ReviewContext rules) =>
-        rules.Premises.Answer("expelled_by") == Roles.Board && rules.Premises.Answer("appeal_to") == Roles.Members
-            ? rules.Premises.SentencesFor("expelled_by").Concat(rules.Premises.SentencesFor("appeal_to"))
-            : [];
-
-    private static bool Matters(ReviewContext rules, Loophole kind, CitedSentence sentence)
+    /// <summary>A truthful yes to its question must make its title and its step true.</summary>
+    private sealed record Story(string Rule, string Question, string Title, string Step, string Advice)
     {
-        var words = $"{sentence.Heading} {sentence.LeadIn} {sentence.Text}".ToLowerInvariant();
-        return kind switch
-        {
-            Loophole.FounderAppoints or Loophole.FounderStays or Loophole.SpecialShare or Loophole.RemoveAlone or Loophole.Veto => true,
-            Loophole.SeatWithoutTerm => !Topic.Helpers.IsIn(words),
-            Loophole.DecideAlone => !Topic.StandIns.IsIn(words),
-            Loophole.AdviserDecides => Topic.Governing.IsIn(words),
-            // Without voting members there is no election to escape.
-            _ when rules.Premises.Claims.Members is null => false,
-            // Criteria are also set for prizes and for dues.
-            Loophole.SetWhoVotes => Topic.Membership.IsIn(words) && !Topic.Debts.IsIn(words),
-            Loophole.TakeAwayVotes => !Topic.Debts.IsIn(words),
-            // A rule that suspends or expels has a story of its own.
-            Loophole.SuspendMembers => !Topic.Debts.IsIn(words)
-                && !Topic.EndOfMembership.IsIn($"{sentence.LeadIn} {sentence.Text}".ToLowerInvariant())
-                && !rules.Charter.Rules.Any(r => r.Clause.Id.Text == sentence.Id && r.Rule is Suspends or Expels),
-            // In many corporations the officers have no seat on the board.
-            Loophole.AppointAllies => !Topic.Vacancy.IsIn(words)
-                && !Topic.Helpers.IsIn(words)
-                && !(words.Contains("office", StringComparison.Ordinal) && AreOfficersApart(rules)),
-            _ => true,
-        };
+        public Severity Severity { get; init; } = Severity.Warning;
+
+        /// <summary>How the keys of the stories begin that tell the same from the page or the scenario.</summary>
+        public string[] AlsoToldAs { get; init; } = [];
     }
-
-    private static bool AreOfficersApart(ReviewContext rules) =>
-        rules.Source.Sentences.Any(s => s.Text.Contains("directors", StringComparison.OrdinalIgnoreCase))
-        && rules.Document.On(Topic.OfficersOnBoard).IsEmpty;
-
-    private static (string, Concern) Told(ReviewContext rules, OrganId board, Story story, ImmutableArray<CitedSentence> sentences) =>
-        (
-            story.Key.Split(':')[0],
-            new(board, Severity.Warning, story.Title)
-            {
-                Subject = story.Key.Split(':')[1],
-                Steps = [rules.Step(story.Step, board, rules.Members ?? board)],
-                Sentences = sentences,
-                Question = story.Question,
-                Advice = story.Advice,
-            }
-        );
-
-    private sealed record Reading(string LeadIn, string Heading, Loophole[] Kinds);
-
-    private sealed record Story(string Key, string Question, string Title, string Step, string Advice);
 }

@@ -80,6 +80,22 @@ public sealed class TrainingFacts : IDisposable
     }
 
     [Fact]
+    [Trait("Speed", "Slow")]
+    public void It_learns_which_sentence_opens_a_loophole_and_how_grave_that_is()
+    {
+        Write(20);
+        var rows = Enumerable.Range(3, 20).Select(n => $"{n}\thandful\t1\t{Quotations.FingerprintOf(Rules(n)[1])}");
+        File.WriteAllLines($"{_folder}/loopholes.tsv", rows.Prepend("document\tkind\trank\tquote"));
+        using var said = new StringWriter();
+
+        Assert.Equal(0, LoopholesCommand.Run([$"{_folder}/loopholes.gz", _folder], said, said));
+
+        Assert.Contains("among the first 1 in 20 documents", said.ToString(), StringComparison.Ordinal);
+        using var file = File.OpenRead($"{_folder}/loopholes.gz");
+        Assert.Equal(21.0 / 25, LoopholeModel.Read(file).Gravities[(int)Loophole.Handful]);
+    }
+
+    [Fact]
     public void A_bad_label_is_named_and_too_few_documents_are_refused()
     {
         Write(2);

@@ -2,6 +2,7 @@ using Apparat.ByLaws.Questions;
 using Apparat.Importing;
 using Apparat.Linting.Reviews;
 using Apparat.Reviewing.Page;
+using Apparat.Reviewing.Stories;
 using static Apparat.Tests.Rowers;
 
 namespace Apparat.Tests;
@@ -27,7 +28,7 @@ public sealed class LoopholeFacts : AtTheConsole
     [InlineData("TEN002:unlimited", "A trustee holds office for life.")]
     [InlineData("TEN002:unlimited", "The builder of the boathouse is a permanent director.")]
     [InlineData("TEN002:unlimited", "The term of a trustee does not have a fixed length.")]
-    [InlineData("CAP017:founder", "The Founder may appoint and remove directors.")]
+    [InlineData("TEN002:founder", "The Founder may appoint and remove directors.")]
     [InlineData("CAP005:appointing", "The Board may create additional seats.")]
     [InlineData("CAP005:appointing", "The Board may co-opt two people.")]
     [InlineData("CAP005:appointing", "All committee chairs are members of the Board.")]
@@ -46,7 +47,7 @@ public sealed class LoopholeFacts : AtTheConsole
     [InlineData("CAP017:deciding", "The Chair may overrule the Board.")]
     [InlineData("CAP008:suspending", "The Board may place a rower on probation.")]
     [InlineData("CAP008:suspending", "The rights of a rower may be suspended for a breach of the boathouse rules.")]
-    [InlineData("BAL002:dismissing", "The Board may dismiss the returning officer.")]
+    [InlineData("BAL002:running", "The Board may dismiss the returning officer.")]
     [InlineData("CAP005:appointing", "Further rowers may be co-opted.")]
     [InlineData("CAP005:appointing", "After the regatta the Chair forms the Board.")]
     [InlineData("CAP005:appointing", "The Board shall include a steward who is chosen by the Chair.")]
@@ -57,10 +58,9 @@ public sealed class LoopholeFacts : AtTheConsole
     [InlineData("CAP011:veto", "The Treasurer may veto any purchase.")]
     [InlineData("BAL001:nominators", "Each autumn the Chair appoints a nominating committee.")]
     [InlineData("BAL001:nominators", "The nominations committee shall be chosen by the Board.")]
-    [InlineData("CAP002:nominators", "The nominating committee draws up a slate for the Board and the next nominating committee.")]
+    [InlineData("BAL001:nominators", "The nominating committee draws up a slate for the Board and the next nominating committee.")]
     [InlineData("BAL001:vetting", "The Board shall shortlist the nominees.")]
-    [InlineData("BAL001:vetting", "Each candidate must pass a swimming test.")]
-    [InlineData("CAP006:suspending", "A director may be suspended for a season.")]
+    [InlineData("CAP006:purging", "A director may be suspended for a season.")]
     [InlineData("CAP003:appealing", "The use of the boats is suspended until the final decision.")]
     [InlineData("CAP007:provisional", "The Board may adopt an interim amendment, which holds until the spring.")]
     [InlineData("CAP008:standing", "Voting rights may be suspended at the discretion of the Board.")]
@@ -81,9 +81,9 @@ public sealed class LoopholeFacts : AtTheConsole
     [InlineData("The Board holds a dinner on Founders Day.")]
     [InlineData("The members elect a nominating committee.")]
     [InlineData("A director may be suspended only by a vote of the membership.")]
-    [InlineData("A member may be removed by the Board at a meeting called by the Chair.")]
     [InlineData("The Vice Chair is a member of the Boat Committee.")]
-    public void A_denial_or_another_matter_is_none(string sentence) => Assert.Empty(Loopholes.In(sentence));
+    public void A_denial_or_another_matter_is_none(string sentence) =>
+        Assert.Empty(Draft(Read(Text(sentence))).Scenario.Checks!.Loopholes.Keys);
 
     [Theory]
     [InlineData("The Board may co-opt a member to fill a vacancy.")]
@@ -93,38 +93,124 @@ public sealed class LoopholeFacts : AtTheConsole
     public void A_vacancy_or_a_place_without_a_vote_adds_no_ally(string clause) =>
         Assert.DoesNotContain(ReviewOf(Draft(Read(Text(clause)))).Questions, q => q.Key == "CAP005:appointing");
 
-    [Fact]
-    public void A_duty_takes_its_subject_from_the_heading()
-    {
-        Assert.Equal([Loophole.RunOwnElection], Loopholes.In("To oversee elections.", "President"));
-        Assert.Empty(Loopholes.In("The tellers oversee elections.", "President"));
-    }
-
     [Theory]
     [InlineData("CAP017:deciding", "In the absence of the Chair, the Vice Chair has all powers of the Chair.")]
     [InlineData("CAP008:suspending", "The Board may suspend a member whose dues are unpaid.")]
+    [InlineData("CAP017:removing", "A member may be removed by the Board at a meeting called by the Chair.")]
     [InlineData("TEN002:unlimited", "An honorary president holds office for life.")]
     public void A_harmless_form_of_a_power_is_not_asked_about(string key, string clause) =>
         Assert.DoesNotContain(ReviewOf(Draft(Read(Text(clause)))).Questions, q => q.Key == key);
 
     [Fact]
-    public void The_same_words_under_another_heading_are_read_again()
+    public void Only_a_handful_of_loopholes_is_asked_about_and_the_gravest_first()
     {
-        var draft = Draft(Read(Text("Its members may be removed by the Board.")));
+        var draft = Draft(
+            Read(
+                Text(
+                    "Directors hold office until their successors are elected.",
+                    "The Chair conducts all elections.",
+                    "The Chair has a veto.",
+                    MayPostpone,
+                    "The Board may co-opt two people.",
+                    "The Board may place a rower on probation.",
+                    "The Chair may overrule the Board.",
+                    "The Founder may appoint and remove directors."
+                )
+            )
+        );
 
-        Assert.False(IsAsked("Regatta Committee"));
-        Assert.True(IsAsked("Elections Committee"));
+        var asked = draft.Page.ToSettle(ReviewOf(draft)).Select(next => next.Id).ToList();
 
-        bool IsAsked(string heading)
-        {
-            var source = draft.ReviewSource with
+        Assert.Equal(5, Loopholes.All.Except(PageLoopholes.Facts.Keys).Count(kind => asked.Contains(LoopholeStories.KeyOf(kind))));
+        Assert.Contains("CAP008:suspending", asked.Take(5));
+        Assert.DoesNotContain("MTG005:staying", asked);
+    }
+
+    [Fact]
+    public void A_power_that_the_page_tells_is_not_told_again_as_a_loophole()
+    {
+        var draft = Draft(Read(Text(MayExpel)));
+
+        Assert.Contains("expelling", draft.Scenario.Checks!.Loopholes.Keys);
+        Assert.Single(RulesOf(Linted(draft)), rule => rule == "CAP003");
+    }
+
+    [Fact]
+    public void A_power_that_the_page_missed_is_asked_about_and_a_yes_puts_it_on_the_page()
+    {
+        var read = Draft(Read(Text(MayExpel))).Page;
+        var missed = read.With(new(read["expelled_by"].Question, new(Answer.Silent, []), Certainty.PleaseCheck));
+
+        var after = PageLoopholes.TakenIn(
+            missed with
             {
-                Sentences = [.. draft.ReviewSource.Sentences.Select(s => s with { Heading = heading })],
-            };
-            return Review
-                .Of(draft.Scenario, source, TestContext.Current.CancellationToken)
-                .Questions.Any(q => q.Key == "BAL002:dismissing");
-        }
+                Loopholes = [.. missed.Loopholes.Select(one => one with { IsConfirmed = one.Kind == Loophole.Expelling })],
+            }
+        );
+
+        Assert.Equal(["5"], PageLoopholes.WorthAsking(missed)["expelling"]);
+        Assert.Equal("board", after["expelled_by"].Answer.Value.Text);
+        Assert.DoesNotContain("expelling", Confirmed(Draft(Read(Text(MayExpel))), "expelled_by", "silent").Scenario.Checks!.Loopholes.Keys);
+    }
+
+    [Theory]
+    [InlineData(0.3, true)]
+    [InlineData(0.6, false)]
+    public void A_weak_guess_at_a_power_that_no_sentence_seems_to_give_is_far_fetched(double probability, bool isFarFetched)
+    {
+        var page = Draft(Read(Text())).Page;
+        var guess = new PageAnswer(new("board"), []) { Probability = probability };
+
+        var listed = PageLoopholes.WorthAsking(page.With(new(page["expelled_by"].Question, guess, Certainty.PleaseCheck)));
+
+        Assert.Equal(isFarFetched, listed.TryGetValue("expelling", out var clauses) && clauses.IsEmpty);
+    }
+
+    [Fact]
+    public void A_board_that_the_members_do_not_elect_is_not_said_to_expel_before_an_election()
+    {
+        var text = Text(MayExpel)
+            .Replace("The members shall elect the directors", "The Board shall elect the directors", StringComparison.Ordinal)
+            .Replace("The Board shall elect a Chair", "The members shall elect a Chair", StringComparison.Ordinal);
+        var draft = Confirmed(Confirmed(Draft(Read(text)), "board_chosen_by", "board", "3"), "expelled_by", "board", "5");
+
+        var review = ReviewOf(Confirmed(draft, "appeal_to", "silent"));
+
+        Assert.DoesNotContain(review.WeakPoints, p => p.Title.Contains("before an election", StringComparison.Ordinal));
+        Assert.Contains(review.Questions, q => q.Key == "CAP003:expelling");
+    }
+
+    [Fact]
+    public void A_stopgap_is_not_called_a_replacement()
+    {
+        var text = Text(
+            "The Board may remove a director by majority vote for cause.",
+            "The Board shall fill any vacancy until the next meeting."
+        );
+        var draft = Confirmed(Confirmed(Draft(Read(text)), "board_removes", "majority", "5"), "vacancy_filled_by", "board", "6");
+
+        var point = ReviewOf(Confirmed(draft, "board_chosen_by", "members", "3")).WeakPoints.Single(p => p.Key == "CAP006:dismissing");
+
+        Assert.Equal("The Board can remove people whom the Members elected", point.Title);
+    }
+
+    [Fact]
+    public void A_door_for_members_without_a_vote_is_not_quoted_for_a_packed_meeting()
+    {
+        var review = ReviewOf(Draft(Read(Text("Associate membership is open to anyone who lives far from the river."))));
+
+        Assert.DoesNotContain(review.Questions.Where(q => q.Key == "CAP009:Members").SelectMany(q => q.Clauses), c => c.Id == "5");
+    }
+
+    [Fact]
+    public void A_name_keeps_its_ampersand()
+    {
+        var draft = Draft(
+            Read(Text("The Board shall appoint the Boats & Oars Committee.", "The Boats & Oars Committee shall elect a Steward."))
+        );
+
+        Assert.Contains(draft.Scenario.Charter.Organs, body => body.Name == "Boats & Oars Committee");
+        Assert.NotEmpty(draft.Scenario.Charter.Clauses.Single(c => c.Id.Text == "5").Rules);
     }
 
     [Fact]

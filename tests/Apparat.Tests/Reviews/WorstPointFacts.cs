@@ -202,14 +202,14 @@ public sealed class WorstPointFacts
     }
 
     [Fact]
-    public void An_unsure_silence_on_expulsion_is_asked_about_before_an_everyday_question()
+    public void An_unsure_silence_on_expulsion_is_asked_about_after_a_likely_loophole()
     {
-        var draft = Draft(Read(Text("The Chair shall appoint a nominating committee.")));
+        var draft = Draft(Read(Text("The directors decide on the procedure for each election.")));
         var silence = new PageFact(draft.Page["expelled_by"].Question, new(Answers.Of("expelled_by", "silent"), []), Certainty.PleaseCheck);
 
         var order = draft.Page.With(silence).ToSettle(ReviewOf(draft)).Select(next => next.Id);
 
-        Assert.Equal(["expelled_by", "BAL001:nominators"], order.Where(id => id is "expelled_by" or "BAL001:nominators"));
+        Assert.Equal(["BAL001:procedure", "expelled_by"], order.Where(id => id is "expelled_by" or "BAL001:procedure"));
     }
 
     [Theory]
@@ -225,13 +225,13 @@ public sealed class WorstPointFacts
     }
 
     [Fact]
-    public void Where_an_expulsion_can_be_appealed_it_is_asked_whether_the_vote_is_lost_meanwhile()
+    public void An_expulsion_that_can_be_appealed_is_still_asked_about()
     {
         var draft = Confirmed(Draft(Read(Text(MayExpel, "The member may appeal to the annual meeting."))), "expelled_by", "board", "5");
 
-        var question = ReviewOf(Confirmed(draft, "appeal_to", "members", "6")).Questions.Single(q => q.Key == "CAP003:appealing");
+        var question = ReviewOf(Confirmed(draft, "appeal_to", "members", "6")).Questions.Single(q => q.Key == "CAP003:expelling");
 
-        Assert.Equal(["5", "6"], question.Clauses.Select(c => c.Id));
+        Assert.Equal(["5"], question.Clauses.Select(c => c.Id));
     }
 
     [Fact]

@@ -1,0 +1,28 @@
+using System.IO.Compression;
+
+namespace Apparat.ByLaws.Questions.Model;
+
+/// <summary>All that is learned about loopholes. Apparat.Training makes it.</summary>
+/// <param name="Ranking">Scores a sentence for each of <see cref="Loopholes.All"/>.</param>
+/// <param name="Gravities">For each, how often it is the worst weak point of a document that has it.</param>
+internal sealed record LoopholeModel(Weights Ranking, double[] Gravities)
+{
+    private static readonly Lazy<LoopholeModel> Embedded = new(() =>
+        Read(typeof(LoopholeModel).Assembly.GetManifestResourceStream("loopholes.gz")!)
+    );
+
+    public static LoopholeModel Shipped => Embedded.Value;
+
+    public static LoopholeModel Read(Stream stream)
+    {
+        using var file = new BinaryReader(new GZipStream(stream, CompressionMode.Decompress));
+        return new(Weights.Read(file), [.. Loopholes.All.Select(_ => file.ReadDouble())]);
+    }
+
+    public void Write(Stream stream)
+    {
+        using var file = new BinaryWriter(new GZipStream(stream, CompressionLevel.SmallestSize));
+        Ranking.Write(file);
+        Array.ForEach(Gravities, file.Write);
+    }
+}

@@ -1,0 +1,110 @@
+using System.Collections.Immutable;
+using Apparat.ByLaws.Questions;
+
+namespace Apparat.Reviewing.Page;
+
+/// <summary>A loophole that a document may have, with the sentences that would open it.</summary>
+internal sealed record PageLoophole(LoopholeReading Read, ImmutableArray<Passage> Passages)
+{
+    public Loophole Kind => Read.Kind;
+
+    public ImmutableArray<string> Clauses => [.. Passages.Select(passage => passage.Id)];
+
+    /// <summary>Whether the user has said that it is there.</summary>
+    public bool IsConfirmed { get; init; }
+}
+
+/// <summary>Chooses the few loopholes that a review asks about.</summary>
+internal static class PageLoopholes
+{
+    private const int Most = 5;
+    private const double LeastProbability = 0.12;
+    private const double LeastWeight = 0.025;
+
+    /// <summary>The probabilities from which a loophole is asked about against an unsure answer of the page, and against a sure one.</summary>
+    private const double AgainstUnsure = 0.35;
+    private const double AgainstSure = 0.7;
+
+    /// <summary>Below these probabilities of an answer and of its loophole, neither reader believes in the power.</summary>
+    private const double DoubtfulAnswer = 0.4;
+    private const double DoubtfulLoophole = 0.15;
+
+    /// <summary>These need nobody to elect. Without voting members, the others have no election to escape.</summary>
+    private static readonly Loophole[] WithoutMembers =
+    [
+        Loophole.Unlimited,
+        Loophole.Founder,
+        Loophole.Share,
+        Loophole.Adviser,
+        Loophole.Successor,
+        Loophole.Removing,
+        Loophole.Deciding,
+        Loophole.Veto,
+    ];
+
+    /// <summary>The powers that the page asks about too, with the question.</summary>
+    public static ImmutableDictionary<Loophole, string> Facts { get; } =
+        new Dictionary<Loophole, string>
+        {
+            [Loophole.Amending] = "board_amends",
+            [Loophole.Expelling] = "expelled_by",
+            [Loophole.Admitting] = "admitted_by",
+            [Loophole.Purging] = "board_removes",
+            [Loophole.Successor] = "board_chosen_by",
+        }.ToImmutableDictionary();
+
+    /// <summary>
+    /// The clauses of each loophole that is worth asking about: those that the user or the page bears out, and a handful of the likeliest
+    /// to be the worst weak point. A power that the page only guesses at, and that no sentence seems to give, is listed without a clause.
+    /// </summary>
+    public static ImmutableDictionary<string, ImmutableArray<string>> WorthAsking(RulesPage page)
+    {
+        var likely = page
+            .Loopholes.Where(one => one.Read is { Probability: >= LeastProbability, Weight: >= LeastWeight })
+            .Where(one => page.HasMembers || WithoutMembers.Contains(one.Kind))
+            .OrderByDescending(one => one.Read.Weight)
+            .ToLookup(one => FactOn(page, one) is { } fact && GivesThePower(fact.Answer.Value));
+        var others = likely[false]
+            .Where(one => FactOn(page, one) is not { } fact || one.Read.Probability >= (fact.IsRoughlySure ? AgainstSure : AgainstUnsure))
+            .Take(Most)
+            .Where(one => FactOn(page, one)?.Certainty != Certainty.Confirmed);
+        var farFetched = page.Loopholes.Where(one => IsFarFetched(page, one)).Select(one => one with { Passages = [] });
+        return page
+            .Loopholes.Where(one => one.IsConfirmed)
+            .Concat(farFetched)
+            .Concat(likely[true])
+            .Concat(others)
+            .DistinctBy(one => one.Kind)
+            .ToImmutableDictionary(one => one.Kind.Id(), one => one.Clauses);
+    }
+
+    /// <summary>After a yes to a power that the page has missed, the page shows it too, to be checked.</summary>
+    public static RulesPage TakenIn(RulesPage page) =>
+        page
+            .Loopholes.Where(one => one is { IsConfirmed: true, Kind: not Loophole.Successor })
+            .Aggregate(
+                page,
+                (before, one) =>
+                    FactOn(before, one) is { Certainty: not Certainty.Confirmed } fact && !GivesThePower(fact.Answer.Value)
+                        ? before.With(
+                            PageReader.Replaced(fact, PowerOf(one, fact.Question), Certainty.PleaseCheck) with
+                            {
+                                IsCorrected = true,
+                            }
+                        )
+                        : before
+            );
+
+    private static PageAnswer PowerOf(PageLoophole one, RuleQuestion question) =>
+        new(new(question.Kind == AnswerKind.Vote ? SavedAnswer.Yes : Roles.Board), [one.Passages[0]]);
+
+    private static bool IsFarFetched(RulesPage page, PageLoophole one) =>
+        one is { Kind: Loophole.Expelling or Loophole.Amending, Read.Probability: < DoubtfulLoophole }
+        && FactOn(page, one)
+            is { IsRoughlySure: false, IsCorrected: false, Dispute: null, Answer.Probability: > 0 and < DoubtfulAnswer } fact
+        && GivesThePower(fact.Answer.Value);
+
+    private static PageFact? FactOn(RulesPage page, PageLoophole one) => Facts.TryGetValue(one.Kind, out var id) ? page[id] : null;
+
+    private static bool GivesThePower(Answer answer) => !answer.IsSilent && answer.Text is not (Roles.Members or "automatic" or "outside");
+}

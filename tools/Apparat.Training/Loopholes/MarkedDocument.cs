@@ -1,0 +1,68 @@
+using Apparat.ByLaws;
+using Apparat.ByLaws.Questions;
+using Apparat.ByLaws.Questions.Model;
+using Apparat.ByLaws.Questions.Text;
+
+namespace Apparat.Training;
+
+/// <summary>A sentence that opens a loophole.</summary>
+/// <param name="Sentence">Its index.</param>
+/// <param name="Kind">The loophole.</param>
+/// <param name="IsWorst">Whether it is the worst weak point of its document.</param>
+internal sealed record Mark(int Sentence, Loophole Kind, bool IsWorst);
+
+/// <summary>A document in which every loophole is marked.</summary>
+internal sealed record MarkedDocument(IReadOnlyList<SourceSentence> Sentences, DocumentReading Reading, RoleNames Names, Mark[] Marks)
+{
+    /// <summary>The invented sentences are dealt out to this many documents, so that those of one kind are not neighbours.</summary>
+    private const int InventedDocuments = 20;
+
+    /// <summary>An example of what only looks like a loophole counts this often, since a marked sentence weighs more than another.</summary>
+    private const int NearMisses = 8;
+
+    /// <summary>The documents in FOLDER/docs that have a row in FOLDER/loopholes.tsv.</summary>
+    public static IEnumerable<MarkedDocument> In(string folder, TextWriter log)
+    {
+        var labels = LabelRow.InTable(Path.Combine(folder, "loopholes.tsv"));
+        foreach (var file in Directory.GetFiles(Path.Combine(folder, "docs")).Order(StringComparer.Ordinal))
+        {
+            var rows = labels[Path.GetFileNameWithoutExtension(file)];
+            if (!rows.Any() || LabelledDocument.Read(file, log) is not { } document)
+                continue;
+            var quotations = new Quotations(document.Sources);
+            var marks =
+                from row in rows
+                from kind in KindsIn(row.Id)
+                from sentence in quotations.Find(row.Quotes)
+                select new Mark(sentence, kind, IsWorst: row.Answer == "1");
+            yield return new(document.Sources, document.Reading, document.ReadQuestions(null, default).Names, [.. marks]);
+        }
+    }
+
+    /// <summary>The examples in FOLDER/invented-loopholes.tsv, if there is one.</summary>
+    public static IEnumerable<MarkedDocument> InventedIn(string folder) =>
+        from file in Directory.GetFiles(folder, "invented-loopholes.tsv")
+        let examples = File.ReadLines(file)
+            .Skip(1)
+            .SelectMany(line => Enumerable.Repeat(line, line.StartsWith("none", StringComparison.Ordinal) ? NearMisses : 1))
+        from rows in examples.Index().GroupBy(row => row.Index % InventedDocuments, row => row.Item.Split('\t'))
+        let sentences = rows.Select(row => new SourceSentence(row[^1], [], null)).ToList()
+        select new MarkedDocument(
+            sentences,
+            ByLawReader.Read(sentences, default),
+            new("Board", "Members", "Chair"),
+            [.. rows.SelectMany((row, index) => KindsIn(row[0]).Select(kind => new Mark(index, kind, IsWorst: false)))]
+        );
+
+    public IEnumerable<Features> Signs()
+    {
+        var terms = new RuleTerms(Sentences, Reading, Names, default);
+        return terms.Passages.Select(passage =>
+            Loopholes.AddSigns(Ranking.SignsOf(passage, terms), passage, Reading.Tokens[passage.Index])
+        );
+    }
+
+    public bool Has(Loophole kind, int sentence) => Array.Exists(Marks, mark => mark.Kind == kind && mark.Sentence == sentence);
+
+    private static IEnumerable<Loophole> KindsIn(string ids) => Loopholes.All.Where(kind => ids.Split(' ').Contains(kind.Id()));
+}
