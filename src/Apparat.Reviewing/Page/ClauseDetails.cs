@@ -12,9 +12,9 @@ internal sealed partial class ClauseDetails(ImmutableArray<Body> bodies, RoleNam
     private const RegexOptions Words = RegexOptions.IgnoreCase | RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture;
     private const int Reach = 130;
 
-    // "Voting members" and "entitled to vote" say who may vote, not who does.
+    // "Voting members" and "entitled to vote" say who may vote, not who does. "Voting in favour" says how.
     [GeneratedRegex(
-        @"(?<cast>\bvalid (\w+ )?votes|\b(votes?|ballots?) (validly |actually )?(cast|returned|received)|\bwho (actually )?vote\b|(?<!\b(the|all|of|eligible|active|total|with|having|its|full) )\bvoting\b(?! (member|right|power|interest|director|delegate|share|board|officer)))"
+        @"(?<cast>\bvalid (\w+ )?votes|\b(votes?|ballots?) (validly |actually )?(cast|returned|received)|\bwho (actually )?vote\b|(?<!\b(the|all|of|eligible|active|total|with|having|its|full) )\bvoting\b(?! (member|right|power|interest|director|delegate|share|board|officer|in favou?r|in the affirmative|affirmatively|yes)))"
             + @"|(?<present>\bpresent\b|\battend(ing|ance|s|ees)?\b|\brepresented\b)"
             + @"|(?<all>\b(entire|whole|total|full(?! member)|all|in office|then serving|authori[sz]ed number|sitting)\b)",
         Words,

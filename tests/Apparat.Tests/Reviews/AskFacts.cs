@@ -137,6 +137,11 @@ public sealed class AskFacts
     )]
     [InlineData("These rules may be amended by two thirds of the voters present.", "11 for, 3 against and 4 abstentions", "no")]
     [InlineData("These rules may be amended by a majority vote at two consecutive general meetings.", "25 for and 2 against", null)]
+    [InlineData(
+        "These rules may be amended by a majority of the total membership voting in favour.",
+        "25 for, 1 against, and we have 80 members",
+        "no"
+    )]
     [InlineData(ByTurnout, "25 for and 1 against at the AGM, where 26 of our 80 members voted", "no")]
     [InlineData(ByTurnout, "39 for and 1 against at the AGM, where 40 of our 80 members voted", "yes")]
     [InlineData(
