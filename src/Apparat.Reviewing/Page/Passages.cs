@@ -87,9 +87,17 @@ internal sealed class Passages
 
     /// <summary>
     /// The sentences that a quotation is from, in each place where it stands. Only letters and digits are compared, and "…" marks a gap
-    /// within one clause.
+    /// within one clause. The number of the clause may have been copied with it.
     /// </summary>
-    public IEnumerable<ImmutableArray<Passage>> Find(string quotation)
+    public IEnumerable<ImmutableArray<Passage>> Find(string quotation) =>
+        Places(quotation).Any() || quotation.Trim().Split(' ', 2) is not [var number, var words] || !IsNumber(number)
+            ? Places(quotation)
+            : Places(words);
+
+    private static bool IsNumber(string word) =>
+        word.EndsWith(')') || (word.Contains('.', StringComparison.Ordinal) && char.IsDigit(word[0]));
+
+    private IEnumerable<ImmutableArray<Passage>> Places(string quotation)
     {
         var parts = quotation.Replace("...", "…", StringComparison.Ordinal).Split('…').Select(Letters).Where(p => p.Length > 0).ToArray();
         // A few letters could be anywhere, so they count only as a whole sentence: "No proxies."

@@ -227,6 +227,7 @@ public sealed class AskPermissionFacts
     [InlineData("board_term", "24", "The members elect the directors at the annual meeting", "How many years is a director's term?", "2")]
     [InlineData("board_size", "5-7", "The Board consists of seven directors", "Could we have eleven directors?", "no")]
     [InlineData("chair_chosen_by", "board", "The Board elects the President from among", "Do the members elect the president?", "no")]
+    [InlineData("chair_chosen_by", "board", "2.2 The Board elects the President from", "Do the members elect the president?", "no")]
     [InlineData("appeal_to", "silent", "", "I was expelled. Can I appeal?", "silent")]
     [InlineData("members_call_meeting", "silent", "", "We are 80 members. How many must sign to force a special meeting?", "silent")]
     public void A_confirmed_answer_decides(string id, string answer, string quote, string question, string verdict)
