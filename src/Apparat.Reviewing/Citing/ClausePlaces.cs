@@ -12,6 +12,7 @@ internal sealed partial class ClausePlaces
 {
     private readonly string _title;
     private readonly HashSet<Division> _earlier;
+    private readonly HashSet<string> _restarting;
     private readonly Dictionary<Division, Division> _rehung = [];
     private readonly Dictionary<Division, Division> _lastOfList = [];
     private readonly HashSet<Division> _items = [];
@@ -38,6 +39,7 @@ internal sealed partial class ClausePlaces
                 _firstOf.TryAdd(division, first);
         }
         _byLabel = divisions.ToLookup(division => division.Label);
+        _restarting = [.. _byLabel.Where(same => same.Count(d => d.Parent is null) > 2).Select(same => same.First().Word)];
         _byCitation = divisions.ToLookup(division => division.Citation);
         _aboveHeading = sentences
             .Where(s => s.Clause.Headings is [_, _, ..])
@@ -118,7 +120,7 @@ internal sealed partial class ClausePlaces
         var outermost = division.Path.Last();
         var rivals = (outermost.Word.Length > 0 ? _byLabel[outermost.Label] : _byCitation[outermost.Citation]).ToList();
         var isRepeated = _byCitation[division.Citation].Count() > 1;
-        if (!isRepeated && (rivals.Count == 1 || division.Path.Any(d => d.IsDotted)))
+        if (!isRepeated && ((rivals.Count == 1 && StandsAlone(outermost)) || division.Path.Any(d => d.IsDotted)))
             return WithoutCover(Proof.Cite(sentence, division), sentence);
         if (rivals.Count > 1 && HeadingOf(outermost) is { } heading && rivals.Count(rival => HeadingOf(rival) == heading) == 1)
             return heading == division.Heading ? $"{citation} ({heading})" : $"{citation} under “{heading}”";
@@ -126,6 +128,10 @@ internal sealed partial class ClausePlaces
             ? $"{citation} ({division.Heading})"
             : $"{citation} (which begins “{Prose.Opening(_firstOf[division].Text)}”)";
     }
+
+    // Where the sections start again in each part, "Section 4" is the only one by chance. An item "(2)" is always one of something.
+    private bool StandsAlone(Division outermost) =>
+        outermost.Word.Length > 0 ? !_restarting.Contains(outermost.Word) : outermost.Mark == '.';
 
     // Directors and officers may each have a section "Removal".
     private string Under(ImportedSentence sentence) =>

@@ -175,6 +175,33 @@ public sealed class PlainMotionFacts
             clause => clause.Quote.Contains(words, StringComparison.Ordinal)
         );
 
+    [Theory]
+    [InlineData(
+        "Section 1: Tea is free.|Section 1: Cake is not.|Section 1: The members elect the Board.|Section 2: Books are lent.",
+        "Section 2"
+    )]
+    [InlineData("(1) The members elect the Board.|(2) Books are lent.", "clause (2)")]
+    public void A_number_that_is_one_of_many_lists_is_cited_with_its_first_words(string text, string number)
+    {
+        var document = Read(text.Replace("|", "\n\n", StringComparison.Ordinal), "txt");
+
+        Assert.StartsWith(
+            $"{number} (which begins “Books",
+            ClausePlaces.Of(document)[document.Sentences[^1].Id].Citation,
+            StringComparison.Ordinal
+        );
+    }
+
+    [Fact]
+    public void A_quorum_without_a_figure_is_quoted() =>
+        Assert.Contains(
+            "thrice",
+            Step("Make sure", $"Article II. Meetings|Its quorum is thrice the number of filled committee posts.|{ByTwoThirds}")
+                .Clauses[0]
+                .Quote,
+            StringComparison.Ordinal
+        );
+
     [Fact]
     public void Tabs_are_the_headings_of_their_panels()
     {

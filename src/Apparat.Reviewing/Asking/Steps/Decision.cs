@@ -13,8 +13,7 @@ internal sealed class Decision(VoteRules vote)
     private string Body =>
         _asked.Forum switch
         {
-            Forum.Board when !vote.Power.Exists(p => p.Terms.Whole.Any(term => term.Role == Roles.Board)) =>
-                "the body that the clause means",
+            Forum.Board when !vote.Power.Exists(NamesBoard) => "the body that the clause means",
             Forum.Members
                 when _rules.Page.Names.Members is not "Members" and var name && !PageWording.SheetOf(_rules.Page).BearsOut(name) =>
                 "the members",
@@ -45,6 +44,9 @@ internal sealed class Decision(VoteRules vote)
         select other.Source;
 
     private bool IsQuorumPlain => !vote.IsBodyOpen && Quorum.AreClear && !OwnQuorum.Union(RivalQuorums).Except(Quorum.Sources).Any();
+
+    private bool NamesBoard(Provision sentence) =>
+        PlainText.Stems(_rules.Page.Names.Board).Where(PassageSearch.IsTelling).Append("board").Any(sentence.Stems.Contains);
 
     private bool IsRival(Requirement figure) =>
         figure is { Purpose: Purpose.Quorum, IsSecondQuorum: false, Source.IsOfCommittee: false }
@@ -89,7 +91,8 @@ internal sealed class Decision(VoteRules vote)
             1 => "Apparat found no figure that it can count, so follow these words.",
             _ => "More than one clause may set it, so follow these words and meet the strictest that applies.",
         };
-        return new(Due.AtTheVote, $"Make sure of a quorum. {advice}", candidates.Count > 0 ? candidates : vote.Mentioning("quorum"));
+        var quoted = candidates.Count > 0 ? candidates : vote.Mentioning("quorum").FindAll(p => !IsQuorumForOthers(p));
+        return new(Due.AtTheVote, $"Make sure of a quorum. {advice}", quoted);
     }
 
     public IEnumerable<ProcedureStep> Vote()

@@ -40,14 +40,16 @@ internal sealed class VoteRules(RuleIndex rules, Inquiry asked, List<Provision> 
     public bool IsBodyOpen { get; init; }
 
     /// <summary>Where no figure was found: the sentences that mention a subject, and the one that adopts rules of order to fill such gaps.</summary>
-    public List<Provision> Mentioning(string subject) =>
-        [
-            .. rules
-                .All.Where(p => p.Subjects.Contains(subject) && IsGeneral(p) && !p.Subjects.Contains("waive"))
-                .Where(p => subject == "quorum" || p.Says.Contains("meeting") || Names(p.Heading, "meeting"))
-                .Take(MostMentions),
-            .. rules.All.Where(p => p.Says.Contains("rules-of-order") && !p.IsFragment).Take(1),
-        ];
+    public List<Provision> Mentioning(string subject)
+    {
+        var all = rules.All.Where(p => p.Subjects.Contains(subject) && !p.Subjects.Contains("waive") && !p.IsFragment);
+        // Any sentence on a quorum may be the one, but notice is given of many things.
+        var likely =
+            subject == "quorum"
+                ? all.OrderByDescending(IsGeneral)
+                : all.Where(p => IsGeneral(p) && (p.Says.Contains("meeting") || Names(p.Heading, "meeting")));
+        return [.. likely.Take(MostMentions), .. rules.All.Where(p => p.Says.Contains("rules-of-order") && !p.IsFragment).Take(1)];
+    }
 
     /// <summary>Every sentence of the clause or section that gives the power.</summary>
     public List<Provision> Clause =>
