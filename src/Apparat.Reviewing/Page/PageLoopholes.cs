@@ -61,7 +61,7 @@ internal static class PageLoopholes
     {
         var likely = page
             .Loopholes.Where(one => one.Read is { Probability: >= LeastProbability, Weight: >= LeastWeight })
-            .Where(one => page.HasMembers || WithoutMembers.Contains(one.Kind))
+            .Where(one => CanMatter(page, one.Kind))
             .OrderByDescending(one => one.Read.Weight)
             .ToLookup(one => FactOn(page, one) is { } fact && GivesThePower(fact.Answer.Value));
         var others = likely[false]
@@ -85,7 +85,9 @@ internal static class PageLoopholes
             .Aggregate(
                 page,
                 (before, one) =>
-                    FactOn(before, one) is { Certainty: not Certainty.Confirmed } fact && !GivesThePower(fact.Answer.Value)
+                    FactOn(before, one) is { Certainty: not Certainty.Confirmed } fact
+                    && !GivesThePower(fact.Answer.Value)
+                    && !fact.Answer.Value.Names(Roles.Board)
                         ? before.With(
                             PageReader.Replaced(fact, PowerOf(one, fact.Question), Certainty.PleaseCheck) with
                             {
@@ -94,6 +96,10 @@ internal static class PageLoopholes
                         )
                         : before
             );
+
+    // Rules of lower rank do little harm where the board cannot change the document that limits them.
+    private static bool CanMatter(RulesPage page, Loophole kind) =>
+        (page.HasMembers || WithoutMembers.Contains(kind)) && !(kind == Loophole.Rulemaking && page["board_amends"].Answer.Value.IsSilent);
 
     private static PageAnswer PowerOf(PageLoophole one, RuleQuestion question) =>
         new(new(question.Kind == AnswerKind.Vote ? SavedAnswer.Yes : Roles.Board), [one.Passages[0]]);
@@ -106,5 +112,6 @@ internal static class PageLoopholes
 
     private static PageFact? FactOn(RulesPage page, PageLoophole one) => Facts.TryGetValue(one.Kind, out var id) ? page[id] : null;
 
-    private static bool GivesThePower(Answer answer) => !answer.IsSilent && answer.Text is not (Roles.Members or "automatic" or "outside");
+    private static bool GivesThePower(Answer answer) =>
+        !answer.IsSilent && !answer.Names(Roles.Members) && answer.Text is not ("automatic" or "outside");
 }

@@ -97,6 +97,7 @@ public sealed class LoopholeFacts : AtTheConsole
     [InlineData("CAP017:deciding", "In the absence of the Chair, the Vice Chair has all powers of the Chair.")]
     [InlineData("CAP008:suspending", "The Board may suspend a member whose dues are unpaid.")]
     [InlineData("CAP017:removing", "A member may be removed by the Board at a meeting called by the Chair.")]
+    [InlineData("CAP007:rulemaking", "The Board may make regulations that bind all members.")]
     [InlineData("TEN002:unlimited", "An honorary president holds office for life.")]
     public void A_harmless_form_of_a_power_is_not_asked_about(string key, string clause) =>
         Assert.DoesNotContain(ReviewOf(Draft(Read(Text(clause)))).Questions, q => q.Key == key);
