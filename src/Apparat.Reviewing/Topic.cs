@@ -265,6 +265,12 @@ internal sealed record Topic(string Name, params string[][] Stems)
 
     public static Topic OtherOpenings { get; } = new("open meetings, votes and books", ["meeting", " vote ", "inspect"]);
 
+    public static Topic HigherHurdle { get; } =
+        new(
+            "a larger majority or a second vote",
+            ["thirds", "2/3", "three-quarters", "three quarters", "fourths", "3/4", "unanim", "separate"]
+        );
+
     public static Topic VotesCast { get; } = new("a share of the votes cast", ["votes cast", "and voting", "those voting", "who vote"]);
 
     public static Topic Membership { get; } = new("membership", ["membership", "voting", "voter"]);

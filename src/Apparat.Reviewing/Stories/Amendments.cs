@@ -99,6 +99,13 @@ internal static class Amendments
             ],
             Causes = [name],
             RestsOn = Basis.Figure,
+            // Two thirds of another body may have to propose it first.
+            Unless =
+            [
+                .. rules
+                    .Document.Beside(rules.Clause(name), Topic.HigherHurdle)
+                    .Intersect(rules.Document.Beside(rules.Clause(name), Topic.Amending)),
+            ],
             Needs =
                 MayNeedTheBoard(rules, name, body) && rules.ElectedBy(body) is { } board
                     ? [new("amendment_consent", $"Can the members change the rules without the approval of {rules.The(board)}?")]

@@ -50,7 +50,7 @@ internal static class LoopholeStories
             "TEN002",
             "Does a founder or developer hold a post or a power without having to be elected?",
             "a founder or developer has a post or a power without an election",
-            "For as long as this clause applies, they keep it even if most members want somebody else.",
+            "For as long as this clause applies, they keep it without having to win an election.",
             "Let them stand for election like anybody else, or end their special place on a fixed day."
         ),
         [Loophole.Share] = new(

@@ -174,6 +174,24 @@ public sealed class WorstPointFacts
     }
 
     [Theory]
+    [InlineData("", true)]
+    [InlineData(" An amendment must first be proposed by two thirds of the delegates.", false)]
+    public void A_larger_majority_beside_a_simple_one_makes_the_finding_a_question(string beside, bool isStated)
+    {
+        var text = Text("40% of the members are a quorum.", $"The members may amend these by-laws by a majority of those present.{beside}");
+
+        var review = ReviewOf(Confirmed(Import.Draft(Read(text), Importing.InventedByLaws.NoChoices), "members_amend", "majority", "6"));
+
+        Assert.Equal(
+            (isStated, !isStated),
+            (
+                review.WeakPoints.Any(p => p.Key.StartsWith("CAP012", StringComparison.Ordinal)),
+                review.Questions.Any(q => q.Key.StartsWith("CAP012", StringComparison.Ordinal))
+            )
+        );
+    }
+
+    [Theory]
     [InlineData("", ", provided that at least half of all members attend.")]
     [InlineData("", ". At least half of all members must be present for such a vote.")]
     [InlineData(" For an amendment of these by-laws, the quorum is half of the members.", ".")]
