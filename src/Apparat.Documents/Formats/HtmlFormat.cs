@@ -45,10 +45,10 @@ internal sealed class HtmlFormat(Extraction into, HtmlStyles styles, int firstLi
     // Tabs stand in a row before their panels, and each is the heading of the panel that it controls (WAI-ARIA 1.2, "tab").
     private static Dictionary<IElement, IElement> TabsIn(IDocument page)
     {
-        var tabs = page.QuerySelectorAll("[role=tab][aria-controls]").ToLookup(tab => tab.GetAttribute("aria-controls"));
+        var byPanel = page.QuerySelectorAll("[role=tab][aria-controls]").ToLookup(tab => tab.GetAttribute("aria-controls"));
         return page.QuerySelectorAll("[role=tabpanel][id]")
-            .Where(panel => tabs[panel.Id].Any() && panel.QuerySelector("h1, h2, h3, h4") is null)
-            .ToDictionary(panel => panel, panel => tabs[panel.Id].First());
+            .Where(panel => byPanel[panel.Id].Any() && panel.QuerySelector("h1, h2, h3, h4") is null)
+            .ToDictionary(panel => panel, panel => byPanel[panel.Id].First());
     }
 
     private static bool IsBlock(string name) =>
