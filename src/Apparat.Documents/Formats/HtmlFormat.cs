@@ -47,7 +47,7 @@ internal sealed class HtmlFormat(Extraction into, HtmlStyles styles, int firstLi
     {
         var byPanel = page.QuerySelectorAll("[role=tab][aria-controls]").ToLookup(tab => tab.GetAttribute("aria-controls"));
         return page.QuerySelectorAll("[role=tabpanel][id]")
-            .Where(panel => byPanel[panel.Id].Any() && panel.QuerySelector("h1, h2, h3, h4") is null)
+            .Where(panel => byPanel[panel.Id].FirstOrDefault()?.Contains(panel) == false && panel.QuerySelector("h1, h2, h3, h4") is null)
             .ToDictionary(panel => panel, panel => byPanel[panel.Id].First());
     }
 
