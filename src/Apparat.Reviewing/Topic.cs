@@ -260,7 +260,16 @@ internal sealed record Topic(string Name, params string[][] Stems)
     public static Topic Stopgaps { get; } =
         new(
             "a seat that others fill in the end",
-            ["until the next", "interim", "temporar", "by-election", "special election", "approval of", "ratif"]
+            [
+                "until the next",
+                "interim",
+                "temporar",
+                "by-election",
+                "special election",
+                "approval of the member",
+                "approval of the general",
+                "ratif",
+            ]
         );
 
     public static Topic OtherOpenings { get; } = new("open meetings, votes and books", ["meeting", " vote ", "inspect"]);

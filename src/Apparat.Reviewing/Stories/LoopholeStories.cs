@@ -310,7 +310,7 @@ internal static class LoopholeStories
     /// <param name="told">The other concerns. A loophole that one of them tells is left out, but after a yes only if that one is stated.</param>
     public static IEnumerable<(string Rule, Concern Concern)> Of(ReviewContext rules, OrganId board, List<ToldConcern> told)
     {
-        var others = told.Where(other => !other.Concern.IsCommon)
+        var others = told.Where(other => !other.Concern.IsCommon && !IsAnotherMatter(other, board))
             .Select(other => (other.Key, other.IsQuestion))
             .Concat(rules.Findings.Where(f => f.Rule is ProofRule).Select(f => (Key: f.Rule.Id, IsQuestion: false)))
             .SelectMany(other => Behind(other.Key), (other, kind) => (Kind: kind, other.IsQuestion))
@@ -336,6 +336,10 @@ internal static class LoopholeStories
                 }
             );
     }
+
+    // The quorum of the board says nothing of that of the members, nor a minority's veto on newcomers of what the board may do.
+    private static bool IsAnotherMatter(ToldConcern other, OrganId board) =>
+        other.Key == "CAP008:minority" || (other.Key.StartsWith("MTG002", StringComparison.Ordinal) && other.Concern.Body == board);
 
     // The sentences that were read as seats which the chair fills, or which the board fills beside those that others fill.
     private static IEnumerable<CitedSentence> Appointments(ReviewContext rules, OrganId board) =>

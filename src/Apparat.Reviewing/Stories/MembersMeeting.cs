@@ -15,9 +15,7 @@ internal static class MembersMeeting
     {
         if (rules.Elections(board).FirstOrDefault(e => rules.AreMembers(e.Holder))?.Holder is not { } voters)
             yield break;
-        // Where the linter has a finding on this quorum, its story tells of the small meeting.
-        var isLinted = rules.Findings.Any(f => f.Rule.Id == "MTG002" && rules.Bodies(f).Contains(voters));
-        if (!isLinted && SmallMeeting.Of(rules, voters) is { } small)
+        if (SmallMeeting.Of(rules, voters) is { } small)
             yield return ("MTG002", small);
         if (InsiderQuorum(rules, board, voters) is { } quorum)
             yield return ("MTG002", quorum);
