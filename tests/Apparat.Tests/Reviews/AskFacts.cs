@@ -105,6 +105,7 @@ public sealed class AskFacts
     [InlineData("Of our 200 members, an amendment got 8 for and 1 against. Did it pass?", "no quorum")]
     [InlineData("Notice of the AGM went out 3 days before. Was that too late?", "That notice is not in time")]
     [InlineData("We had 6 days' notice of a special board meeting. Was that enough?", "how the days are counted")]
+    [InlineData("Sam sent notice on Monday for an AGM on Friday of the following week. Was that enough?", "cannot answer this itself")]
     [InlineData("Who holds the key of the tower?", "cannot answer this itself")]
     [InlineData("Can the secretary sell old ropes?", "cannot answer this itself")]
     [InlineData("The treasurer is away. Can I sell old ropes?", "cannot answer this itself")]

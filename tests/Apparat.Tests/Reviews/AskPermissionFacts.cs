@@ -185,6 +185,16 @@ public sealed class AskPermissionFacts
         "Only the chair and the treasurer came to the board meeting. Quorate?",
         "no"
     )]
+    [InlineData(
+        "The quorum of the Board is three directors.",
+        "Only the treasurer and secretary came to the board meeting. The president says we had a quorum. Did we?",
+        "no"
+    )]
+    [InlineData(
+        "The quorum of the Board is three directors.",
+        "Only the chair, the treasurer and Bob came to the board meeting. Quorate?",
+        null
+    )]
     [InlineData("The quorum is a tenth of the members.", "I hold five shares. Does that give me five votes?", null)]
     public void A_short_document_gives_what_it_can(string clause, string question, string? verdict) =>
         Assert.Equal(verdict, Asked(question, DraftOf(Choir + clause)).Verdict);

@@ -203,6 +203,25 @@ public sealed class PlainMotionFacts
         );
 
     [Fact]
+    public void A_tab_that_holds_its_panel_keeps_its_words() =>
+        Assert.Contains(
+            Read("<div role=tab aria-controls=p><div role=tabpanel id=p><p>The members elect the Board.</div></div>", "html").Sentences,
+            sentence => sentence.Text == "The members elect the Board."
+        );
+
+    [Fact]
+    public void A_power_to_amend_or_annul_is_the_members_own() =>
+        Assert.Contains(
+            "vote of the Members",
+            Step(
+                "Put it",
+                $"{WithQuorum}|Article IV. Amendments|This constitution may be amended by two-thirds of the members, who may alter or annul any part.",
+                "members_amend=2/3=may be amended by two-thirds of the members"
+            ).Text,
+            StringComparison.Ordinal
+        );
+
+    [Fact]
     public void Tabs_are_the_headings_of_their_panels()
     {
         var document = Read(

@@ -60,20 +60,16 @@ internal static class CountReader
     private static Tally With(Tally tally, Counted what, int count, double points) =>
         new(tally.Counts.SetItem(what, count), tally.Support.SetItem(what, points), tally.Unplaced, tally.Points + points);
 
-    // "Only the chair and the treasurer came" gives a count without a number. "And one other" or "but not the secretary" would spoil it.
+    // "Only the chair and the treasurer came" gives a count without a number, if the list has nothing but offices.
     private static int OfficersPresent(string[] stems)
     {
-        var cues = Phrasebook.Cues.NamesIn(stems);
-        var isWholeList =
-            cues.Contains("only-officers")
-            && !cues.Contains("is-away")
-            && !stems.Any(stem => stem is "other" or "member" or "vp" or "me" or "i" || PlainText.Number(stem) > 1);
-        return isWholeList
-            ? stems
-                .Where((stem, at) => Phrasebook.Cues.Lists("office", stem) && stems.ElementAtOrDefault(at - 1) != "vic")
-                .Distinct()
-                .Count()
-            : 0;
+        if (
+            stems.Any(stem => PlainText.Number(stem) is not null)
+            || Phrasebook.Cues.Words("only-officers", stems).ToList() is not [var words]
+        )
+            return 0;
+        var named = Array.FindAll(words[1..^1], stem => stem is not ("the" or "our" or "and" or ","));
+        return named.All(stem => stem != "vic" && Phrasebook.Cues.Lists("office", stem)) ? named.Length : 0;
     }
 
     private static double Arithmetic(Tally tally)

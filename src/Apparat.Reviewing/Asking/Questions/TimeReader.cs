@@ -85,8 +85,9 @@ internal sealed partial class TimeReader
             (Array.IndexOf(week, held.Item) - Array.IndexOf(week, sent.Item) + week.Length) % week.Length
         );
         var isLater = between[^1] is "next" or "follow";
-        var isNear = between.Intersect(["for", "about", "meet"]).Any() || between[^1] is "that" || stems.Contains("sam");
-        return !isNear || isLater != (days == 0) || (stems.Contains("week") && !stems.Contains("sam")) ? null
+        var isSameWeek = stems.AsSpan().IndexOf(PlainText.Stems("same week")) >= 0;
+        var isNear = isSameWeek || between[^1] is "that" || between.Intersect(["for", "about", "meet"]).Any();
+        return !isNear || isLater != (days == 0) || (stems.Contains("week") && !isSameWeek) ? null
             : isLater ? week.Length
             : days;
     }

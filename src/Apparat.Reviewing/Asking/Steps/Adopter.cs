@@ -9,8 +9,9 @@ internal static class Adopter
     {
         var (members, board) = (Words("members_amend"), Words("board_amends"));
         var says = Phrasebook.Steps.NamesIn(PlainText.Stems(string.Join(' ', members)));
+        // "The members may amend or annul these rules" leaves the board nothing to be overturned.
         if (members.Count == 0 || board.Count == 0)
-            return !says.Contains("overturn");
+            return !says.Contains("overturn") || says.Contains("amend-or-annul");
         return says.Contains("permission")
             && !says.Overlaps(["overturn", "second-say"])
             && (says.Contains("either-body") || !members.Intersect(board).Any());

@@ -99,14 +99,15 @@ internal sealed class Decision(VoteRules vote)
     {
         if (_matter is null)
             yield break;
-        if (vote.IsByBallot && !vote.IsBodyOpen)
+        if (vote.IsByBallot)
         {
             yield return new(
                 Due.AtTheVote,
                 "Hold the referendum or ballot as these clauses say. A vote at a meeting does not take its place.",
                 vote.Power
             );
-            yield break;
+            if (!vote.IsBodyOpen)
+                yield break;
         }
         var asked = vote.Part(InquiryKind.Vote, _matter);
         var read = new RuleFinder(_rules, asked).Requirement(Purpose.Vote).Likely;

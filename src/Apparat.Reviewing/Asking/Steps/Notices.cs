@@ -22,6 +22,8 @@ internal sealed class Notices(VoteRules vote)
                 .Union(_asked.Matter == "amend" ? Periods(_asked.Forum, "amend").Where(p => IsForAmendment(p.Source)) : []),
         ];
 
+    private ILookup<Provision, NoticePeriod> PeriodsBySentence => field ??= _rules.Periods.ToLookup(period => period.Source);
+
     public IEnumerable<ProcedureStep> OfTheMatter()
     {
         var differ = Deadlines.Select(KindOf).OfType<string>().Distinct().Count() > 1;
@@ -86,7 +88,7 @@ internal sealed class Notices(VoteRules vote)
     }
 
     private int Longest(Provision sentence) =>
-        _rules.Periods.Where(p => p.Source == sentence).Max(p => (int?)p.Least.Days.Least)
+        PeriodsBySentence[sentence].Max(p => (int?)p.Least.Days.Least)
         ?? (sentence.Says.Contains("ahead") ? Timing.DaysAhead(sentence.Text) ?? 0 : 0);
 
     private static bool IsOnReport(Provision sentence) =>
