@@ -261,7 +261,8 @@ internal sealed record Topic(string Name, params string[][] Stems)
         new(
             "a seat that others fill in the end",
             [
-                "until the next",
+                "until the next meeting",
+                "until the next regular",
                 "interim",
                 "temporar",
                 "by-election",
