@@ -222,6 +222,14 @@ public sealed class PlainMotionFacts
         );
 
     [Fact]
+    public void A_part_on_voting_that_is_not_quoted_is_named() =>
+        Assert.Contains(
+            "“Voting”",
+            Step("Read all", $"{Plain}|Article V. Voting|Hands are never raised, and pebbles are dropped into a jar.").Text,
+            StringComparison.Ordinal
+        );
+
+    [Fact]
     public void Tabs_are_the_headings_of_their_panels()
     {
         var document = Read(

@@ -1,3 +1,4 @@
+using Apparat.English;
 using Apparat.Reviewing.Page;
 
 namespace Apparat.Reviewing.Asking;
@@ -34,7 +35,29 @@ internal sealed class Conditions(VoteRules vote, IReadOnlyCollection<ProcedureSt
                 "Read the rest of the clause first, and follow it where it applies.",
                 vote.Clause.Union(BesideProposal())
             ),
+            .. OtherParts(),
         ];
+    }
+
+    // A rule for all votes can have any wording, but it stands under one of a few headings.
+    private IEnumerable<ProcedureStep> OtherParts()
+    {
+        string[] subjects = vote.Asked.Matter is "remove" or "expel" ? ["vote", "quorum", "remove", "expel"] : ["vote", "quorum"];
+        var headings = vote
+            .Rules.All.Where(p => !_shown.Contains(p) && !p.IsFragment)
+            .SelectMany(p => p.Sentence.Clause.Headings.Where(IsOnVotes).Take(1))
+            .Distinct()
+            .Select(heading => $"“{heading}”")
+            .Take(MostToRead)
+            .ToList();
+        if (headings.Count > 0)
+            yield return new(
+                Due.Reading,
+                $"Read all that stands under {Writing.List(headings)}, and follow it where it applies. These steps do not quote all of it.",
+                []
+            );
+
+        bool IsOnVotes(string heading) => Phrasebook.Subjects.NamesIn(PlainText.Stems(heading), everyday: false).Overlaps(subjects);
     }
 
     // The paragraph that says who may propose mostly goes on to say how.
