@@ -3,6 +3,7 @@ using Apparat.English;
 using Apparat.Importing;
 using Apparat.Linting.Reviews;
 using Apparat.Reviewing.Asking;
+using Apparat.Tallying;
 
 namespace Apparat.Site;
 

@@ -77,25 +77,34 @@ internal sealed record RequiredCount(Quantity Amount)
         };
 
     /// <summary>The fewest people who are enough out of so many.</summary>
-    public int Needed(int size) =>
-        OrNumber is not { } number ? PartOf(size)
-        : TakesFewer ? Math.Min(PartOf(size), number)
-        : Math.Max(PartOf(size), number);
+    public int Needed(int size) => (int)Limit(size, step: 1, atMost: false);
 
-    /// <summary>The sum that gives <see cref="Needed"/>.</summary>
-    public string ShowSum(int size, string ofWhom)
+    /// <summary>The same for votes that come in parts of a step, or else the most that are allowed.</summary>
+    public decimal Limit(decimal size, decimal step, bool atMost) =>
+        OrNumber is not { } number ? PartOf(size, step, atMost)
+        : TakesFewer ? Math.Min(PartOf(size, step, atMost), number)
+        : Math.Max(PartOf(size, step, atMost), number);
+
+    /// <summary>The sum that gives <see cref="Limit"/>.</summary>
+    public string ShowSum(decimal size, string ofWhom, decimal step = 1, bool atMost = false)
     {
+        var part = Figure(PartOf(size, step, atMost));
         if (!Amount.IsShare)
-            return Amount.Number == 0 ? "Any number is enough." : $"The clause asks for {Amount.Number}.";
+            return atMost ? $"The clause allows {part}."
+                : Amount.Number == 0 ? "Any number is enough."
+                : $"The clause asks for {part}.";
         var rounding =
-            Amount.MoreThan || (long)Amount.Number * size % Amount.OutOf == 0 ? ""
-            : RoundsDown ? ", rounded down,"
+            Amount.MoreThan || Amount.Number * size % (Amount.OutOf * step) == 0 ? ""
+            : RoundsDown || atMost ? ", rounded down,"
             : ", rounded up,";
-        var sum = $"{Writing.Capital(Share)} of {size} {ofWhom}{rounding} is {PartOf(size)}.";
+        var sum = $"{Writing.Capital(Share)} of {Figure(size)} {ofWhom}{rounding} is {part}.";
         return OrNumber is { } number
-            ? $"{sum} The {(TakesFewer ? "smaller" : "larger")} of {PartOf(size)} and {number} is {Needed(size)}."
+            ? $"{sum} The {(TakesFewer ? "smaller" : "larger")} of {part} and {number} is {Figure(Limit(size, step, atMost))}."
             : sum;
     }
+
+    /// <summary>"1200", "33.5".</summary>
+    public static string Figure(decimal number) => Invariant($"{number:0.########}");
 
     /// <summary>For a scenario, which has no sums: the share itself where that gives the same at this size, and otherwise the head count.</summary>
     public Quantity At(int size) =>
@@ -112,7 +121,15 @@ internal sealed record RequiredCount(Quantity Amount)
             _ => $"{Part} of {people}{Rest}{(RoundsDown ? ", rounded down" : "")}",
         };
 
-    private int PartOf(int size) => Math.Max(1, (RoundsDown ? Amount.AtMostIn(size) : Amount.In(size)) + Plus);
+    private decimal PartOf(decimal size, decimal step, bool atMost)
+    {
+        var steps = (Amount.IsShare ? Amount.Number * size / Amount.OutOf : Amount.Number) / step;
+        var part =
+            RoundsDown ? Math.Floor(steps * step)
+            : atMost ? Math.Floor(steps) * step
+            : (Amount.MoreThan ? Math.Floor(steps) + 1 : Math.Ceiling(steps)) * step;
+        return Math.Max(atMost ? 0 : step, part + Plus);
+    }
 
     private static Answer Spell(Quantity share) => share == Quantity.Majority ? new("majority") : Answer.Share(share.Number, share.OutOf);
 }

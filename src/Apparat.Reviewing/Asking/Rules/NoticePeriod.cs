@@ -2,18 +2,6 @@ using Apparat.English;
 
 namespace Apparat.Reviewing.Asking;
 
-/// <summary>How a period is counted.</summary>
-internal enum DayKind
-{
-    Plain,
-    Clear,
-    Working,
-
-    /// <summary>School days and the like, which no calendar of Apparat knows.</summary>
-    Own,
-    Months,
-}
-
 /// <summary>A length of time as it was written.</summary>
 internal readonly record struct Span(int Count, DayKind Kind)
 {
@@ -62,21 +50,9 @@ internal readonly record struct Span(int Count, DayKind Kind)
         return token.Unit == Numbers.Month ? new(token.Value, DayKind.Months) : new(token.Value * token.Unit, kind);
     }
 
-    /// <summary>The day that lies exactly so long before another. Working days are Monday to Friday.</summary>
-    public DateOnly Before(DateOnly day)
-    {
-        if (Kind != DayKind.Working)
-            return Kind == DayKind.Months ? day.AddMonths(-Count) : day.AddDays(-Days.Least);
-        for (var left = Count; left > 0; left -= day.DayOfWeek is DayOfWeek.Saturday or DayOfWeek.Sunday ? 0 : 1)
-            day = day.AddDays(-1);
-        return day;
-    }
+    public DateOnly Before(DateOnly day) => DayCount.Before(day, Count, Kind);
 
-    /// <summary>The last day to send on which leaves the whole period between that day and the meeting, however it is counted.</summary>
-    public DateOnly SafelyBefore(DateOnly day) =>
-        Kind == DayKind.Clear
-            ? Before(day)
-            : (this with { Count = Count + (Kind == DayKind.Months ? 0 : 1) }).Before(day).AddDays(Kind == DayKind.Months ? -1 : 0);
+    public DateOnly SafelyBefore(DateOnly day) => DayCount.SafelyBefore(day, Count, Kind);
 }
 
 /// <summary>How long before a meeting or a vote something must be sent.</summary>
