@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Apparat.Cli.Assisting;
 using Apparat.Cli.Fitting;
 using Apparat.Cli.Importing;
 using Apparat.Cli.Playing;
@@ -47,6 +48,7 @@ internal static class Commands
             new("Voting", PowerCommand.Make(), "Show how often each voter decides the result"),
             new("Voting", CoalitionsCommand.Make(), "Show which coalitions win, and which are stable"),
             new("Voting", ControlCommand.Make(), "Show which body controls which through its votes"),
+            new("Tools", McpCommand.Make(), "Check the quotations and sums of your AI assistant"),
             new("Tools", SiteCommand.Make(), "Save the web site for a web host or a USB stick"),
             new("Tools", MergeCommand.Make(), "Combine results that were simulated in slices"),
             new("Tools", VerifyCommand.Make(), "Repeat saved runs and check every number"),

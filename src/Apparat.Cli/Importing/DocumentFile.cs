@@ -50,7 +50,8 @@ internal static class DocumentFile
     private static ImportedDocument AsRules(DocumentSource[] sources, IProgress<double> progress, CancellationToken cancel) =>
         Import.ReadAll(sources, new InstalledPrograms(), progress, cancel);
 
-    private static T Watched<T>(
+    /// <summary>The same for files that are in memory already.</summary>
+    public static T Watched<T>(
         DocumentSource[] sources,
         Func<DocumentSource[], IProgress<double>, CancellationToken, T> read,
         CancellationToken cancel

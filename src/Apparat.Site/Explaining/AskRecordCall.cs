@@ -23,7 +23,7 @@ internal sealed record AskRecordCall(string Scenario, string Line) : ScenarioCal
         return new() { AskRecord = new(answer.Verdict ?? Verdict.NotInTheRecord, says, [.. groups]) };
     }
 
-    private static IEnumerable<(string Heading, IEnumerable<RecordedFact> Facts)> Groups(Answer answer)
+    public static IEnumerable<(string Heading, IEnumerable<RecordedFact> Facts)> Groups(Answer answer)
     {
         if (answer.Judged is { } judged && judged.Verdict == answer.Verdict)
         {

@@ -46,7 +46,7 @@ public sealed class PlainEnglish : AtTheConsole
         "help",
         "store",
         "version",
-        "site DIR/site && open --help",
+        "site DIR/site && open --help && mcp --help",
         "recount history/bolshevik-party --full --html DIR/a.html && recount votes/legal-tender --html DIR/b.html",
         $"beliefs {Party} --runs 2",
         "schema",

@@ -111,7 +111,7 @@ internal sealed record NoticePeriod(Provision Source, Span Least, Span? Most) : 
     }
 
     // In "10 to 60 days" the first number takes the unit of the second.
-    private static Span? Borrowed(Token[] tokens, int at)
+    public static Span? Borrowed(Token[] tokens, int at)
     {
         if (tokens[at].Symbol != Token.Number)
             return null;

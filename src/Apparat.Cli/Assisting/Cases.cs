@@ -1,0 +1,28 @@
+using System.Collections.Concurrent;
+using Apparat.Site;
+
+namespace Apparat.Cli.Assisting;
+
+/// <summary>The cases that come with Apparat. The tools take only their names, and never a path.</summary>
+internal sealed class Cases
+{
+    private readonly ConcurrentDictionary<string, OpenScenario> _open = new();
+
+    public OpenScenario Open(Arguments arguments) => _open.GetOrAdd(arguments.Text("case")!, OpenScenario.Shipped);
+
+    /// <summary>Puts the names that each tool takes into the list of tools.</summary>
+    public string FillIn(string tools)
+    {
+        var scenarios = OpenScenario.ShippedNames().ToList();
+        var votes = Directory.EnumerateDirectories(OpenScenario.FolderOf("votes")).Select(folder => $"votes/{Path.GetFileName(folder)}");
+        (string Mark, IEnumerable<string> Names)[] lists =
+        [
+            ("with a record", scenarios.Where(name => Claims.LedgerFiles.Any(file => Path.Exists(In(name, file))))),
+            ("with votes", scenarios.Where(name => Path.Exists(In(name, "recount"))).Concat(votes.Order(StringComparer.Ordinal))),
+            ("with a question", scenarios.Where(name => File.ReadLines(In(name, ScenarioFile.MainFile)).Any(line => line == "question:"))),
+        ];
+        return lists.Aggregate(tools, (text, list) => text.Replace($"CASES {list.Mark}", string.Join("\", \"", list.Names)));
+
+        static string In(string name, string file) => Path.Combine(OpenScenario.FolderOf(name), file);
+    }
+}

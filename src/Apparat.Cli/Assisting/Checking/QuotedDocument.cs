@@ -1,0 +1,90 @@
+using System.Text.Json.Nodes;
+using Apparat.Importing;
+using Apparat.Reviewing.Asking;
+using Apparat.Reviewing.Page;
+
+namespace Apparat.Cli.Assisting;
+
+/// <summary>A document made ready to be quoted. Its words leave the server only in fields whose name ends in "quote".</summary>
+internal sealed class QuotedDocument
+{
+    private const int LongestNumber = 20;
+
+    private readonly Passages _passages;
+    private readonly Dictionary<string, Provision> _byId;
+
+    public QuotedDocument(string id, string? file, ScenarioDraft draft, CancellationToken cancel)
+    {
+        (Id, File, Draft) = (id, file, draft);
+        (Rules, _passages) = (new(draft.Source, draft.Page, cancel), new(draft.Source));
+        _byId = Rules.All.ToDictionary(sentence => sentence.Passage.Id);
+        // Now, so that no count waits for it.
+        _ = (Rules.Requirements, Rules.Periods, Rules.Search);
+    }
+
+    public string Id { get; }
+
+    /// <summary>Null if the assistant sent the text.</summary>
+    public string? File { get; }
+
+    public ScenarioDraft Draft { get; }
+
+    public RuleIndex Rules { get; }
+
+    /// <summary>What limits every check of it; null if nothing does.</summary>
+    public string? Caveat =>
+        File is null ? "The quotations were checked against the assistant's copy of the text, not against a file."
+        : !Rules.IsWhole ? "Parts of the file could not be read. A rule that seems to be missing may stand there."
+        : Rules.All.Any(rule => rule.Sentence.Sentence.IsRecognised) ? "The text was recognised from a scan, which can misread a number."
+        : null;
+
+    /// <summary>Some words with their place. Where a clause has no number, its heading stands for one.</summary>
+    public static JsonObject Show(ImportedSentence sentence, string words, bool withHeading = false)
+    {
+        var isNumber =
+            sentence.Number.Length is > 0 and <= LongestNumber && (sentence.Heading == "" || !sentence.Number.Contains(sentence.Heading));
+        return new()
+        {
+            ["clause"] = isNumber ? sentence.Number : null,
+            ["heading_quote"] = withHeading || !isNumber ? sentence.Heading : null,
+            ["quote"] = words,
+        };
+    }
+
+    public static JsonObject Show(Provision sentence) => Show(sentence.Sentence, sentence.Passage.Quote);
+
+    /// <summary>Null if the rules do not have these words.</summary>
+    public Quotation? Find(string words) =>
+        _passages.Find(words).Select(place => Quotation.In([.. place.Select(p => _byId[p.Id])], words)).OfType<Quotation>().ToList()
+            is [var first, ..] places
+            ? first with
+            {
+                Places = places.Count,
+            }
+            : null;
+
+    /// <summary>The sentences that answer some words, the best first.</summary>
+    public IEnumerable<Provision> Search(string words) =>
+        Rules.Closest(Ask.Read(Draft, words[..Math.Min(words.Length, Ask.MostLetters)]), least: 0.35);
+
+    /// <summary>Refuses a call unless all its quotations are in the document.</summary>
+    public void Require(IEnumerable<(string Place, string Words)> quotations)
+    {
+        if (quotations.Where(quotation => Find(quotation.Words) is null).ToList() is not [_, ..] missing)
+            return;
+        throw new ToolException(
+            $"{string.Join(", ", missing.Select(m => m.Place))}: refused. These words are not in the document's rules, or are too few to find. "
+                + "Copy five or more whole words exactly from one clause, without its number or heading. Write … for a gap.",
+            new() { ["nearest"] = Terminal.List(missing.Take(8), m => Nearest(m.Place, m.Words)) }
+        );
+    }
+
+    private JsonObject Nearest(string place, string words)
+    {
+        var stems = ByLaws.Words.Stemming.Split(words).ToHashSet();
+        var best = Rules.All.MaxBy(sentence => sentence.Stems.Intersect(stems).Count() - (sentence.Stems.Length / 1000.0));
+        var shown = best is null ? [] : Show(best);
+        shown.Insert(0, "for", place);
+        return shown;
+    }
+}

@@ -1,0 +1,84 @@
+using System.Text.RegularExpressions;
+using Apparat.ByLaws.Figures;
+using Apparat.ByLaws.Words;
+using Apparat.Reviewing.Asking;
+using Apparat.Tallying;
+
+namespace Apparat.Cli.Assisting;
+
+/// <summary>Finds the figures and quoted words in an assistant's own sentences that nothing bears out.</summary>
+internal static partial class StatedFigures
+{
+    [GeneratedRegex("[\"“](?<words>[^\"“”]*)[\"”]", RegexOptions.ExplicitCapture, Timeout.Infinite)]
+    private static partial Regex Quoted { get; }
+
+    // "Clause 4", "rules 4 and 5", "IV.2", "4(a)".
+    [GeneratedRegex(
+        @"\b((?i:clause|section|article|rule|paragraph|by-?law|art\.)( [0-9][\w.-]*|s [0-9][\w.]*((,| and| to) [0-9][\w.]*)+)|([0-9]+|[A-Z]+)(\.\w+)+\b(?! ?%| per)|[0-9]+\([a-z]+\))(\(\w+\))*|§ ?[0-9.]+",
+        RegexOptions.ExplicitCapture,
+        Timeout.Infinite
+    )]
+    private static partial Regex Reference { get; }
+
+    /// <summary>Where they stand in the text, in order.</summary>
+    /// <param name="text">The assistant's words.</param>
+    /// <param name="grounds">The sentences that it quotes, and the sums that were checked.</param>
+    /// <param name="document">Has any words that stand in quotation marks.</param>
+    public static List<Range> Unsupported(string text, IEnumerable<string> grounds, QuotedDocument document)
+    {
+        var known = grounds.SelectMany(Provision.Tokens).ToList();
+        var misquoted = Quoted
+            .Matches(text)
+            .Where(quoted => quoted.Value.Count(' ') >= 3 && document.Find(quoted.Groups["words"].Value) is null)
+            .Select(quoted => (Start: quoted.Index, End: quoted.Index + quoted.Length))
+            .ToList();
+        var tokens = Provision.Tokens(text);
+        var passed = Reference
+            .Matches(text)
+            .Select(found => (Start: found.Index, End: found.Index + found.Length))
+            .Concat(misquoted)
+            .ToList();
+        var figures = tokens
+            .Where((_, at) => !IsBorneOut(tokens, at, known))
+            .Select(token => (token.Start, token.End))
+            .Where(figure => !passed.Exists(words => figure.Start < words.End && figure.End > words.Start));
+        return [.. misquoted.Concat(figures).Order().Select(place => place.Start..place.End)];
+    }
+
+    private static bool IsBorneOut(Token[] tokens, int at, List<Token> known)
+    {
+        var token = tokens[at];
+        return token.Symbol switch
+        {
+            // "One person" is seldom a figure. The first of "10 to 60 days" has no unit of its own.
+            Token.Number => token.Text.Equals("one", StringComparison.OrdinalIgnoreCase)
+                || known.Exists(k =>
+                    k.Value == token.Value
+                    && (k.Symbol == Token.Number || (k.Symbol == Token.Length && NoticePeriod.Borrowed(tokens, at) is not null))
+                ),
+            Token.Length => known.Exists(k =>
+                k.Symbol == Token.Length && InDays(k) == InDays(token) && (KindOf(token) is null || KindOf(k) == KindOf(token))
+            )
+                || known
+                    .Where((_, i) => NoticePeriod.Borrowed([.. known.Skip(i).Take(7)], 0) is { } first && first == Span.In(tokens, at))
+                    .Any(),
+            Token.Share => known.Exists(IsSameShare),
+            "unanimous" or "unanimously" or "unanimity" => known.Exists(k => IsSameShare(k) || k.Symbol is "all" or "every" or "consensus"),
+            // "A majority of the board" is said of any body, and is wrong only against another share.
+            "majority" => token.Count is null
+                || FigureReader.IsPartOfAnother(tokens, at)
+                || known.Exists(IsSameShare)
+                || !known.Exists(k => k.Count?.Amount is { IsShare: true } share && 2 * share.Number > share.OutOf),
+            _ => !token.Text.Any(char.IsNumber) || known.Exists(k => k.Text == token.Text),
+        };
+
+        static DayKind? KindOf(Token length) => Span.In([length], 0) is { Kind: DayKind.Clear or DayKind.Working } span ? span.Kind : null;
+
+        bool IsSameShare(Token other) =>
+            other.Count?.Amount is { IsShare: true } share
+            && (share.Number, share.OutOf) == (token.Count?.Amount.Number, token.Count?.Amount.OutOf);
+
+        // A year is twelve months.
+        static int InDays(Token length) => length.Value * (length.Unit == Numbers.Year ? 12 * Numbers.Month : length.Unit);
+    }
+}

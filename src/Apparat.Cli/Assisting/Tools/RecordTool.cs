@@ -1,0 +1,96 @@
+using System.Text.Json.Nodes;
+using Apparat.Analysis;
+using Apparat.Model;
+using Apparat.Reporting.Cards;
+using Apparat.Reporting.Claims;
+using Apparat.Site.Explaining;
+
+namespace Apparat.Cli.Assisting;
+
+/// <summary><c>search_record</c>: dated facts with their sources, and verdicts on claims.</summary>
+internal static class RecordTool
+{
+    private const int MostFacts = 10;
+    private const int MostDisputes = 4;
+
+    private static readonly Lock OneAtATime = new();
+
+    public static JsonObject Run(Cases cases, Arguments call)
+    {
+        if (!new[] { "query", "from", "until", "claims" }.Any(call.Has))
+            throw new ToolException("Give a query, the days from and until, or claims.");
+        if (call.Day("from") > call.Day("until"))
+            throw call.Wrong("until", "give a day that is not before from.");
+        // The lexer keeps what it has read.
+        lock (OneAtATime)
+        {
+            var claims = AskRecordCall.ClaimsOf(cases.Open(call));
+            var lines = call.Texts("claims");
+            var result = new JsonObject
+            {
+                ["claims"] = Terminal.List(lines, line => Judge(claims, line, Math.Min(4, MostFacts / lines.Length))),
+            };
+            if (call.Has("query") || call.Has("from") || call.Has("until"))
+                Search(claims, call, result);
+            result["note"] =
+                "Cite the source with each fact. A language model compared this record with its sources, many of them web pages. No historian has checked it. What it lacks may still be true.";
+            return result;
+        }
+    }
+
+    private static void Search(Claims claims, Arguments call, JsonObject result)
+    {
+        var days = new Stretch(call.Day("from") ?? DateOnly.MinValue, call.Day("until") ?? DateOnly.MaxValue);
+        var words = call.Text("query") is { } query ? claims.Finder.Lexer.Read(query[..Math.Min(query.Length, Ask.MostLetters)]) : null;
+        var near = words is null ? [] : claims.Finder.Index.Near(words.Where(word => word.IsContent && word.Keys.Length > 0));
+        var disputed = near.Take(MostFacts)
+            .Where(found => found.IsDisputed)
+            .SelectMany(found => found.Rows)
+            .Where(IsInTime)
+            .Distinct()
+            .ToList();
+        var rows = words is null
+            ? claims.InOrderOfTime()
+            : claims.Finder.Nearest(words).Concat(near.Where(found => !found.IsDisputed).SelectMany(found => found.Rows));
+        var facts = rows.Where(IsInTime).Except(disputed).DistinctBy(fact => (fact.When, fact.Text)).ToList();
+        result["facts"] = Terminal.List(facts.Take(MostFacts), fact => Show(claims, fact));
+        result["disputes"] = Terminal.List(disputed.Take(MostDisputes), fact => Show(claims, fact));
+        result["next"] =
+            facts.Count + disputed.Count == 0 ? "The record has nothing on this. Try other words or days."
+            : facts.Count > MostFacts ? $"{facts.Count - MostFacts} more match. Narrow the query or the days."
+            : null;
+
+        bool IsInTime(RecordedFact fact) => days == Stretch.Always || fact.When?.Meets(days) == true;
+    }
+
+    private static JsonObject Judge(Claims claims, string line, int most)
+    {
+        var answer = claims.Ask(line[..Math.Min(line.Length, Ask.MostLetters)]);
+        var groups = AskRecordCall.Groups(answer).Where(group => group.Facts.Any()).ToList();
+        var facts = groups.SelectMany(
+            group => group.Facts.Take(Math.Max(1, most / groups.Count)),
+            (group, fact) => Show(claims, fact, group.Heading)
+        );
+        return new()
+        {
+            ["claim"] = line,
+            ["verdict"] = answer.IsOpenQuestion
+                ? "none, since this is a question"
+                : ClaimPhrases.Of(answer.Verdict ?? Verdict.NotInTheRecord),
+            ["facts"] = Terminal.List(facts.Take(Math.Max(2, most)), fact => fact),
+        };
+    }
+
+    private static JsonObject Show(Claims claims, RecordedFact fact, string? bearing = null) =>
+        new()
+        {
+            ["bearing"] = bearing,
+            ["date"] = ClaimPhrases.Of(fact.When),
+            ["fact"] = fact.Text,
+            ["note"] = fact.Grounds.Note,
+            ["source"] = fact.Grounds.IsChecked
+                ? new Citing(claims.Scenario, inFull: true).Sources(fact.Grounds.Sources)
+                : Grounds.Unchecked,
+            ["confidence"] = ClaimPhrases.Of(fact.Grounds.Confidence),
+        };
+}

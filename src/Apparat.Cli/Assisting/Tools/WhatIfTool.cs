@@ -1,0 +1,73 @@
+using System.Text.Json.Nodes;
+using Apparat.Model;
+using Apparat.Numerics;
+using Apparat.Reporting;
+using Apparat.Simulation;
+using Apparat.WhatIfs;
+
+namespace Apparat.Cli.Assisting;
+
+/// <summary><c>what_if</c>: a shipped case with and without a change, as <c>apparat compare</c> runs it. It stores nothing.</summary>
+internal static class WhatIfTool
+{
+    private const int UsualRuns = 100;
+    private const int UsualSeed = 1922;
+
+    public static JsonObject Run(Cases cases, Arguments call, Work work)
+    {
+        work.Report(0);
+        var (scenario, changes) = (cases.Open(call).Scenario, call.Texts("changes"));
+        if (changes is [])
+            return Choices(scenario);
+        var readings = Array.ConvertAll(changes, words => WhatIf.Read(scenario, words));
+        if (Array.FindIndex(readings, reading => reading.Change is null) is >= 0 and var at)
+            throw call.Wrong($"changes[{at}]", $"{readings[at].Says} Choose from these instead.", Choices(scenario));
+        var change = RulesTool.Read(call, () => ScenarioFile.Change(scenario, readings.Select(reading => reading.Change!), [])!);
+        var (runs, seed) = (call.Whole("runs") ?? UsualRuns, call.Whole("seed") ?? UsualSeed);
+        var answer = Counterfactual
+            .Run(scenario, null, change, Counterfactual.About(scenario, null), (ulong)seed, runs, new LocalRunner(), work, work.Cancel)
+            .GetAwaiter()
+            .GetResult();
+        work.Cancel.ThrowIfCancellationRequested();
+        var lead = ComparisonReport.Of(scenario.Name, answer, null, "").Lead;
+        return new()
+        {
+            ["understood_as"] = string.Join(' ', readings.Select(reading => reading.Says)),
+            ["answer"] = string.Join(' ', lead),
+            ["percent_as_it_was"] = Show(answer.Difference.First),
+            ["percent_with_the_change"] = Show(answer.Difference.Second),
+            ["runs"] = runs,
+            ["seed"] = seed,
+            ["caveats"] = Terminal.List(
+                answer
+                    .Cautions.Select(caution => caution.What)
+                    .Except(lead)
+                    .Take(3)
+                    .Prepend("This is what the model does, not what history would have done."),
+                text => text
+            ),
+        };
+    }
+
+    private static JsonObject Choices(Scenario scenario) =>
+        new()
+        {
+            ["case"] = scenario.Name,
+            ["outcome"] = Counterfactual.About(scenario, null).Sentence,
+            ["contenders"] = Terminal.List(scenario.Cast.Contenders, person => scenario[person].Name),
+            ["changes"] = Terminal.List(
+                scenario
+                    .Phrasebook.Questions.Select(known => known.Question)
+                    .Concat(scenario.Factors.Select(factor => $"without {factor.Name}")),
+                text => text
+            ),
+        };
+
+    private static JsonObject Show(Estimate share) =>
+        new()
+        {
+            ["value"] = Math.Round(100 * share.Value, 1),
+            ["low"] = Math.Round(100 * share.Low, 1),
+            ["high"] = Math.Round(100 * share.High, 1),
+        };
+}
