@@ -22,7 +22,9 @@ jobs:
           node-version: 22
       - name: Check that the tag names this version
         run: test "$GITHUB_REF_NAME" = "v$(dotnet msbuild src/Apparat.Cli -getProperty:Version)"
-      - run: .ci/release out/release
+      - name: Get the schema of server.json
+        run: curl -fsSL https://static.modelcontextprotocol.io/schemas/2025-12-11/server.schema.json -o "$RUNNER_TEMP/server.schema.json"
+      - run: SERVER_SCHEMA="$RUNNER_TEMP/server.schema.json" .ci/release out/release
       - run: .ci/surface src/Apparat.Cli/bin/Release/net10.0
       - name: Take the notes from the changelog
         run: |
@@ -33,6 +35,8 @@ jobs:
           name: release
           path: |
             out/release/*.zip
+            out/release/*.mcpb
+            out/release/server.json
             out/release/SHA256SUMS
             out/release/notes.md
       - uses: actions/upload-pages-artifact@v4
@@ -47,7 +51,7 @@ jobs:
       - uses: actions/download-artifact@v5
         with:
           name: release
-      - run: gh release create "$GITHUB_REF_NAME" ./*.zip SHA256SUMS --verify-tag --notes-file notes.md
+      - run: gh release create "$GITHUB_REF_NAME" ./*.zip ./*.mcpb server.json SHA256SUMS --verify-tag --notes-file notes.md
         env:
           GH_TOKEN: ${{ github.token }}
           GH_REPO: ${{ github.repository }}
