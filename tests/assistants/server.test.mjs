@@ -203,6 +203,8 @@ test("the record gives facts with sources, disputes and verdicts", async () => {
   assert.ok(facts.length <= 10 && disputes.length > 0 && facts.every((fact) => fact.source && fact.confidence));
   const dated = await ask("search_record", { ...history, from: "1927-11-01", until: "1927-11-30" });
   assert.ok(dated.facts.every((fact) => fact.date.includes("1927")));
+  const figures = await ask("search_record", { ...history, query: "How many provincial secretaries were appointed from above?" });
+  assert.match(figures.facts[0].fact, /secretaries.*: \d+/);
   const { claims } = await ask("search_record", { ...history, claims: ["Trotsky held Politburo on 1927-06-01"] });
   assert.equal(claims[0].verdict, "contradicted");
 });

@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using Apparat.Analysis;
+using Apparat.FactChecking.Reading;
 using Apparat.Model;
 using Apparat.Reporting.Cards;
 using Apparat.Reporting.Claims;
@@ -11,6 +12,7 @@ namespace Apparat.Cli.Assisting;
 internal static class RecordTool
 {
     private const int MostFacts = 10;
+    private const int MostFigures = 3;
     private const int MostDisputes = 4;
 
     private static readonly Lock OneAtATime = new();
@@ -51,7 +53,11 @@ internal static class RecordTool
             .ToList();
         var rows = words is null
             ? claims.InOrderOfTime()
-            : claims.Finder.Nearest(words).Concat(near.Where(found => !found.IsDisputed).SelectMany(found => found.Rows));
+            : Figures(claims, words)
+                .Where(IsInTime)
+                .Take(MostFigures)
+                .Concat(claims.Finder.Nearest(words))
+                .Concat(near.Where(found => !found.IsDisputed).SelectMany(found => found.Rows));
         var facts = rows.Where(IsInTime).Except(disputed).DistinctBy(fact => (fact.When, fact.Text)).ToList();
         result["facts"] = Terminal.List(facts.Take(MostFacts), fact => Show(claims, fact));
         result["disputes"] = Terminal.List(disputed.Take(MostDisputes), fact => Show(claims, fact));
@@ -61,6 +67,26 @@ internal static class RecordTool
             : null;
 
         bool IsInTime(RecordedFact fact) => days == Stretch.Always || fact.When?.Meets(days) == true;
+    }
+
+    // The index of statements has no counts, votes or events. These are found by their words, and each vote once.
+    private static IEnumerable<RecordedFact> Figures(Claims claims, IEnumerable<Token> words)
+    {
+        var (record, asked) = (
+            claims.Record,
+            words.Where(word => word is { IsContent: true, Keys: [_, ..] }).DistinctBy(word => word.Key).ToList()
+        );
+        var counts = record.Counts.Select(row => new RecordedFact(
+            row.When,
+            Invariant($"{record.CountNames[row.Count.Index]}: {row.Value}"),
+            row.Grounds
+        ));
+        return from fact in counts.Where(count => !count.Text.StartsWith("votes ", StringComparison.Ordinal)).Concat(claims.InOrderOfTime())
+            let keys = claims.Finder.Lexer.Read(fact.Text).SelectMany(word => word.Keys).ToHashSet()
+            let shared = asked.Count(word => keys.Overlaps(word.Keys))
+            where shared > 0 && shared >= Math.Min(asked.Count, Math.Max(2, asked.Count / 2))
+            orderby shared descending
+            select fact;
     }
 
     private static JsonObject Judge(Claims claims, string line, int most)
