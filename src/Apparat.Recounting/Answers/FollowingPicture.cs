@@ -1,4 +1,3 @@
-using Apparat.Numerics;
 using Apparat.Recounting.Counting;
 using Apparat.Recounting.Reports;
 using Apparat.Reporting.Renderers;
@@ -10,7 +9,7 @@ internal static class FollowingPicture
 {
     public static Html Of(Following following)
     {
-        (string Name, string Means, Estimate? Gap)[] all =
+        (string Name, string Means, ClusteredGap? Gap)[] all =
         [
             ("Against colleagues", "In the same vote. This includes choosing people who already agree.", following.AgainstColleagues),
             (
@@ -34,7 +33,7 @@ internal static class FollowingPicture
 
         double X(double value) => 4 + (92 * (value - low) / (high - low));
 
-        Html Row(string name, string means, Estimate gap) =>
+        Html Row(string name, string means, ClusteredGap gap) =>
             Html.In(
                 "div",
                 $"<p><b>{name}</b>{means}</p><svg aria-hidden=\"true\"><line class=\"zero\" x1=\"{X(0)}%\" x2=\"{X(0)}%\" y2=\"100%\"/>",

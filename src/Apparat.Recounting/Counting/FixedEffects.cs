@@ -5,6 +5,9 @@ namespace Apparat.Recounting.Counting;
 /// <summary>One ballot in a regression. Votes and people are numbered from 0, without gaps.</summary>
 internal readonly record struct Observation(int Vote, int Person, bool X, bool Y, bool Z = false);
 
+/// <summary>A difference of shares with its 95% interval. The factor is its standard error over the one for independent ballots.</summary>
+internal sealed record ClusteredGap(double Value, double Low, double High, double StandardError, double? Factor);
+
 /// <summary>Least squares of y on x, with an effect for each vote, each person, both or neither. The interval is clustered by person.</summary>
 internal sealed class FixedEffects(Observation[] ballots, bool perVote, bool perPerson)
 {
@@ -16,7 +19,7 @@ internal sealed class FixedEffects(Observation[] ballots, bool perVote, bool per
 
     /// <summary>Null if the effects leave no variation in x.</summary>
     /// <param name="withZ">Whether to hold z constant too.</param>
-    public Estimate? Slope(bool withZ = false)
+    public ClusteredGap? Slope(bool withZ = false)
     {
         var (x, y) = (Residuals(b => b.X), Residuals(b => b.Y));
         if (withZ && Residuals(b => b.Z) is var z && Dot(z, z) is > 1e-6 and var spread)
@@ -32,7 +35,8 @@ internal sealed class FixedEffects(Observation[] ballots, bool perVote, bool per
         var scores = ByPerson(i => x[i] * (y[i] - (slope * x[i])));
         var error = Math.Sqrt(Dot(scores, scores) * people / (people - 1)) / variation;
         var reach = Student975(people - 1) * error;
-        return new(slope, slope - reach, slope + reach, error, ballots.Length, IntervalKind.Normal);
+        var unclustered = Math.Sqrt(((Dot(y, y) / variation) - (slope * slope)) / (ballots.Length - 1));
+        return new(slope, slope - reach, slope + reach, error, unclustered > 1e-6 ? error / unclustered : null);
     }
 
     /// <summary>The standard error from leaving out one person at a time; null if that takes too long, or leaves no variation.</summary>

@@ -1,4 +1,3 @@
-using Apparat.Numerics;
 using Apparat.Recounting.Evidence;
 
 namespace Apparat.Recounting.Counting;
@@ -54,17 +53,19 @@ internal sealed class Siding
     public int SeenBothWays => TheirPeople + OtherPeople - People;
 
     /// <summary>How much more often the first kind took the holder's side; null if there are too few people to say.</summary>
-    public Estimate? Gap(bool perVote = false, bool perPerson = false) =>
+    public ClusteredGap? Gap(bool perVote = false, bool perPerson = false) =>
         (perPerson ? SeenBothWays : Math.Min(TheirPeople, OtherPeople)) < FewestPeople
             ? null
             : new FixedEffects(_ballots, perVote, perPerson).Slope();
 
     /// <summary>Of the gap within both the vote and the person.</summary>
-    public double? JackknifeError() => new FixedEffects(_ballots, perVote: true, perPerson: true).JackknifeError();
+    public double? JackknifeError => SeenBothWays < FewestPeople ? null : field ??= WithinBoth.JackknifeError();
 
     /// <summary>That gap, allowing for being in the holder's group; null if nobody is.</summary>
-    public Estimate? GapBeyondTheGroup() =>
-        Array.Exists(_ballots, b => b.Z) ? new FixedEffects(_ballots, perVote: true, perPerson: true).Slope(withZ: true) : null;
+    public ClusteredGap? GapBeyondTheGroup =>
+        SeenBothWays < FewestPeople || !Array.Exists(_ballots, b => b.Z) ? null : field ??= WithinBoth.Slope(withZ: true);
+
+    private FixedEffects WithinBoth => new(_ballots, perVote: true, perPerson: true);
 
     private static bool IsOfTheirGroup(Vote vote, Stance stance) =>
         vote.HolderGroup.Length > 0 && vote.HolderGroup.Equals(stance.Seat.Group, StringComparison.OrdinalIgnoreCase);
@@ -101,20 +102,20 @@ internal sealed class Following
     public int Appointers { get; }
 
     /// <summary>The difference of the two shares, with nothing held constant.</summary>
-    public Estimate? Plain { get; }
+    public ClusteredGap? Plain { get; }
 
     /// <summary>Within the same vote. This includes choosing people who already agree.</summary>
-    public Estimate? AgainstColleagues { get; }
+    public ClusteredGap? AgainstColleagues { get; }
 
-    public Estimate? WithinPerson { get; }
+    public ClusteredGap? WithinPerson { get; }
 
     /// <summary>Within the same vote and the same person. This comes closer to owing one's place.</summary>
-    public Estimate? AgainstThemselves { get; }
+    public ClusteredGap? AgainstThemselves { get; }
 
     /// <summary>The ballots of new and of old members in contested votes, no matter who appointed them.</summary>
     public Siding NewMembers { get; }
 
-    public Estimate? NewAgainstOld { get; }
+    public ClusteredGap? NewAgainstOld { get; }
 
     /// <summary>Of the holder's wins in which an appointee voted, those in which the others were tied or against the holder. A tie is no win.</summary>
     public Frequency WinsThatNeedAppointees { get; }

@@ -1,5 +1,4 @@
 using Apparat.English;
-using Apparat.Numerics;
 using Apparat.Recounting.Counting;
 using Apparat.Reporting;
 
@@ -59,7 +58,7 @@ internal sealed class FollowingWording(Recounted recount)
                 : "";
 
     /// <summary>"5.8 (0.6 to 11.0)", or with a unit "5.8 points (95% interval 0.6 to 11.0)".</summary>
-    public static string Points(Estimate gap, string unit = "") =>
+    public static string Points(ClusteredGap gap, string unit = "") =>
         unit.Length == 0
             ? $"{Tenths(gap.Value)} ({Tenths(gap.Low)} to {Tenths(gap.High)})"
             : $"{Tenths(gap.Value)} {unit} (95% interval {Tenths(gap.Low)} to {Tenths(gap.High)})";

@@ -2,8 +2,8 @@ using System.Buffers;
 using System.Text;
 using System.Text.Encodings.Web;
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using Apparat.English;
-using Apparat.Numerics;
 using Apparat.Recounting.Counting;
 using Apparat.Recounting.Evidence;
 using Apparat.Reporting;
@@ -59,6 +59,8 @@ internal sealed class RecountJson(Utf8JsonWriter json, ArrayBufferWriter<byte> b
         }
         else if (recount.Seats is not null)
             Objects("contrasts", ContestTables.Contrasts(recount.Seats, recount.SeatsBefore), Write);
+        if ((contest?.Seats ?? recount.Seats, contest?.SeatsBefore ?? recount.SeatsBefore) is ({ } seats, { } before))
+            Write("lost_seat_change", JsonRenderer.Of(Frequency.Difference(seats.Difference, before.Difference)));
         json.WriteEndObject();
         Flush();
     }
@@ -91,18 +93,17 @@ internal sealed class RecountJson(Utf8JsonWriter json, ArrayBufferWriter<byte> b
         Points("against_colleagues", following.AgainstColleagues);
         Points("against_themselves", following.AgainstThemselves);
         Points("within_person", following.WithinPerson);
+        Points("allowing_for_party", following.Appointees.GapBeyondTheGroup);
+        Rounded("jackknife_error", 100 * following.Appointees.JackknifeError);
         Write("appointees", following.Appointees, following.Plain);
         Write("new_members", following.NewMembers, following.NewAgainstOld);
         json.WriteNumber("wins", following.WinsThatNeedAppointees.OutOf);
         json.WriteNumber("wins_that_need_appointees", following.WinsThatNeedAppointees.Count);
-        if (following.WinsThatNeedTheEffect is { } lost)
-            json.WriteNumber("wins_that_need_the_effect", Math.Round(lost, 1));
-        else
-            json.WriteNull("wins_that_need_the_effect");
+        Rounded("wins_that_need_the_effect", following.WinsThatNeedTheEffect, 1);
         json.WriteEndObject();
     }
 
-    private void Write(string name, Siding ballots, Estimate? gap)
+    private void Write(string name, Siding ballots, ClusteredGap? gap)
     {
         json.WriteStartObject(name);
         json.WriteNumber("votes", ballots.Votes);
@@ -114,7 +115,7 @@ internal sealed class RecountJson(Utf8JsonWriter json, ArrayBufferWriter<byte> b
         json.WriteEndObject();
     }
 
-    private void Points(string name, Estimate? gap)
+    private void Points(string name, ClusteredGap? gap)
     {
         if (gap is null)
         {
@@ -122,9 +123,25 @@ internal sealed class RecountJson(Utf8JsonWriter json, ArrayBufferWriter<byte> b
             return;
         }
         json.WriteStartObject(name);
-        foreach (var (field, share) in new[] { ("value", gap.Value), ("low", gap.Low), ("high", gap.High) })
-            json.WriteNumber(field, Math.Round(100 * share, 4) + 0);
+        Rounded("value", 100 * gap.Value);
+        Rounded("low", 100 * gap.Low);
+        Rounded("high", 100 * gap.High);
+        Rounded("standard_error", 100 * gap.StandardError);
+        Rounded("clustering_factor", gap.Factor);
         json.WriteEndObject();
+    }
+
+    // Adding 0 turns -0 into 0.
+    private void Rounded(string name, double? number, int digits = 4) =>
+        Write(name, number is { } some ? Math.Round(some, digits) + 0 : null);
+
+    private void Write(string name, JsonNode? node)
+    {
+        json.WritePropertyName(name);
+        if (node is null)
+            json.WriteNullValue();
+        else
+            node.WriteTo(json);
     }
 
     private void Write(Contrast contrast)
@@ -133,11 +150,7 @@ internal sealed class RecountJson(Utf8JsonWriter json, ArrayBufferWriter<byte> b
         json.WriteBoolean("checked", contrast.First.IsChecked && contrast.Second.IsChecked);
         Range("first", contrast.First.Count, contrast.First.OutOf);
         Range("second", contrast.Second.Count, contrast.Second.OutOf);
-        json.WritePropertyName("difference");
-        if (JsonRenderer.Of(contrast.Difference) is { } difference)
-            difference.WriteTo(json);
-        else
-            json.WriteNullValue();
+        Write("difference", JsonRenderer.Of(contrast.Difference));
     }
 
     private void Write(AppointerCount count)

@@ -75,7 +75,7 @@ public sealed class FollowingFacts : OnFilesOfVotes
             new FixedEffects(ballots, perVote: true, perPerson: true).Slope(withZ: true)!.Value,
             8
         );
-        Assert.Equal(MathNet.Numerics.Distributions.StudentT.InvCDF(0, 1, 13, 0.975), slope.HalfWidth / slope.StandardError, 3);
+        Assert.Equal(MathNet.Numerics.Distributions.StudentT.InvCDF(0, 1, 13, 0.975), (slope.High - slope.Value) / slope.StandardError, 3);
     }
 
     // Without effects the slope is a difference of two shares. Leaving out each of the four gives -0.5, 0.5, 0.5 and -0.5.
@@ -85,6 +85,15 @@ public sealed class FollowingFacts : OnFilesOfVotes
         Observation[] ballots = [new(0, 0, true, true), new(0, 1, true, false), new(0, 2, false, true), new(0, 3, false, false)];
 
         Assert.Equal(Math.Sqrt(0.75), new FixedEffects(ballots, perVote: false, perPerson: false).JackknifeError()!.Value, 9);
+    }
+
+    // Ten copies of each ballot add nothing, but would seem to: the variance is 1/3 by person, and 1/39 by ballot.
+    [Fact]
+    public void The_factor_shows_what_clustering_adds()
+    {
+        Observation[] ballots = [.. Enumerable.Range(0, 40).Select(i => new Observation(i / 4, i % 4, i % 4 < 2, i % 2 == 0))];
+
+        Assert.Equal(Math.Sqrt(13), new FixedEffects(ballots, perVote: false, perPerson: false).Slope()!.Factor!.Value, 9);
     }
 
     [Fact]
