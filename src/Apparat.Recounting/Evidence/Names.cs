@@ -16,11 +16,29 @@ internal sealed class Names
             var (title, key) = Parts(name);
             var namesakes = _byKey.TryGetValue(key, out var known) ? known : _byKey[key] = [];
             var same = Fitting(namesakes, title, other => AreManAndWoman(title, other));
-            namesakes.Add((title, _found[name] = same.FirstOrDefault() ?? new(name)));
+            namesakes.Add((title, _found[name] = same.FirstOrDefault() ?? new(VoteReader.OnOneLine(name))));
         }
     }
 
     public IEnumerable<string> All => _byKey.Values.SelectMany(n => n).Select(n => n.Member.Name).Distinct();
+
+    /// <summary>People whose names differ by one word, or by one letter that was left out.</summary>
+    public IEnumerable<(Member Short, Member Long)> Alike =>
+        from name in _byKey
+        let words = name.Key.Split(' ')
+        from shorter in words
+            .Select((_, at) => string.Join(' ', words.Where((_, i) => i != at)))
+            .Concat(
+                name.Key.Select(
+                    (c, at) =>
+                        c == '-' ? name.Key[..at].Trim()
+                        : char.IsLetter(c) && words.Length > 1 ? name.Key.Remove(at, 1)
+                        : ""
+                )
+            )
+            .Distinct()
+        where _byKey.ContainsKey(shorter)
+        select (_byKey[shorter][0].Member, name.Value[0].Member);
 
     /// <summary>Null if the name is nobody's, or could be either of two people's.</summary>
     public Member? Find(string name)

@@ -101,6 +101,8 @@ internal sealed record VoteChoices
             ),
         };
 
+    public bool Names(string heading) => Columns.Values.Any(chosen => chosen.Length > 0 && Roles.KeyOf(chosen) == Roles.KeyOf(heading));
+
     public MajorityRule RuleFor(params string[] texts) =>
         Rules
             .Where(r => Array.Exists(texts, text => text.Contains(r.Words, StringComparison.OrdinalIgnoreCase)))

@@ -10,6 +10,7 @@ internal sealed class VoteReader
 {
     private const int MostStances = 10_000_000;
     private const int LongestMeeting = 31;
+    private const int MostAlike = 10;
     private const int FinestWeight = 10_000;
 
     private readonly TableFolder _folder;
@@ -79,7 +80,7 @@ internal sealed class VoteReader
 
     private static string TitleIn(TableRow row) => OnOneLine(row["vote"]);
 
-    private static string OnOneLine(string title) => string.Join(' ', title.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
+    public static string OnOneLine(string title) => string.Join(' ', title.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
 
     private string KeyIn(TableRow row) => _keys.TryGetValue(row["vote"], out var key) ? key : _keys[row["vote"]] = KeyOf(row["vote"]);
 
@@ -278,15 +279,23 @@ internal sealed class VoteReader
         ImmutableArray<Renewal> renewals = [.. ReadRenewals().OrderBy(r => r.Date)];
         return HasErrors
             ? null
-            : new([.. ordered], _rosters.Rosters, [.. _folder.Notices, .. Assumptions(unlisted, scale)])
+            : new([.. ordered], _rosters.Rosters, [.. _folder.Notices, .. Assumptions(votes, unlisted, scale)])
             {
                 Renewals = renewals,
                 HasSeatsFromBallots = _rosters.IsFromBallots,
             };
     }
 
-    private IEnumerable<string> Assumptions(long unlisted, int scale)
+    private IEnumerable<string> Assumptions(List<Vote> votes, long unlisted, int scale)
     {
+        var alike = _rosters.People.Alike.Where(pair =>
+            (_rosters.IsFromBallots || _folder.HasConvertedBallots)
+            && !votes.Exists(v =>
+                v.Stances.Count(s => s.Basis == Basis.Ballot && (s.Seat.Member == pair.Short || s.Seat.Member == pair.Long)) > 1
+            )
+        );
+        if (string.Join("; ", alike.Take(MostAlike).Select(pair => $"\"{pair.Short.Name}\" and \"{pair.Long.Name}\"")) is [_, ..] pairs)
+            yield return $"Some names are nearly the same and never stand in one vote, such as {pairs}. They count as two people. If they are one, spell them alike in the file.";
         if (!_isDated)
             yield return "The votes have no dates, so everybody is taken to sit in all of them. If a column has the dates, name it with --column date=HEADING.";
         else if (_rosters.IsFromBallots)

@@ -9,7 +9,7 @@ internal static class VoteWords
     {
         (
             Side.For,
-            "for, yes, y, aye, ayes, yea, yeas, yay, in favour, in favor, favour, favor, voted for, voted yes, support, approve, agree, pro, content, "
+            "for, yes, y, aye, ayes, yea, yeas, yay, in favour, in favor, favour, favor, voted for, voted in favour, voted yes, support, approve, agree, pro, content, "
                 + "majority, concur, concurring, concurrence, oui, pour, ja, si, sí, sì, sim, voor, dafür, a favor, afirmativo, favorevole, za"
         ),
         (
@@ -20,18 +20,18 @@ internal static class VoteWords
         (
             Side.Abstain,
             "abstain, abstained, abstains, abstaining, abstention, abstentions, present, present not voting, enthaltung, enthalten, abstención, "
-                + "abstencion, abstenção, abstencao, astenuto, onthouding, avstår"
+                + "abstencion, abstenção, abstencao, astenuto, onthouding, avstår, wstrzymał się"
         ),
         (
             Side.Absent,
-            "absent, absence, excused, excused absence, absent excused, recused, recuse, recusal, not present, not voting, non voting, nonvoting, nv, "
+            "absent, absence, excused, excused absence, absent excused, recused, recuse, recusal, not present, not voting, non voting, nv, "
                 + "did not vote, didn't vote, not voted, did not participate, not participating, no vote recorded, apologies, away, on leave, "
-                + "leave of absence, conflict, conflict of interest, declared conflict, ineligible, abwesend, nicht abgegeben, nichtabgegeben, "
-                + "ausente, assente, afwezig, frånvarande, non votant"
+                + "leave of absence, conflict, conflict of interest, declared conflict, ineligible, abwesend, nicht abgegeben, "
+                + "ausente, assente, afwezig, frånvarande, nieobecny, non votant"
         ),
         (Side.Unknown, "unknown"),
     }
-        .SelectMany(side => side.Words.Split(", "), (side, word) => (word, side.Side))
+        .SelectMany(side => side.Words.Split(", "), (side, word) => (word.Replace(" ", "", StringComparison.Ordinal), side.Side))
         .ToDictionary();
 
     private static readonly string[] Failures =
@@ -47,14 +47,14 @@ internal static class VoteWords
 
     /// <summary>Null for any other word. A remark in brackets, as in "Absent (ill)", makes no difference.</summary>
     public static Side? SideOf(string text) =>
-        Sides.TryGetValue(Words(text.Split('(')[0]), out var side) && !text.Contains("(pair", StringComparison.OrdinalIgnoreCase)
+        Sides.TryGetValue(Words(text.Split('(')[0], ""), out var side) && !text.Contains("(pair", StringComparison.OrdinalIgnoreCase)
             ? side
             : null;
 
     /// <summary>Whether a result such as "Cloture Motion Agreed to" says that the motion carried; null if it says neither.</summary>
     public static bool? IsCarried(string text)
     {
-        var said = $" {Words(string.Concat(text.Select(c => char.IsLetter(c) ? c : ' ')))} ";
+        var said = $" {Words(string.Concat(text.Select(c => char.IsLetter(c) ? c : ' ')), " ")} ";
         // "No" is a result only by itself: "Carried, 5 yes, 2 no".
         bool Says(string word) =>
             word is "yes" or "no" or "true" or "false" ? said == $" {word} " : said.Contains($" {word} ", StringComparison.Ordinal);
@@ -64,6 +64,6 @@ internal static class VoteWords
             : null;
     }
 
-    private static string Words(string text) =>
-        string.Join(' ', PlainText.Keyword(text).Split([' ', '_', '-', ','], StringSplitOptions.RemoveEmptyEntries));
+    private static string Words(string text, string between) =>
+        string.Join(between, PlainText.Keyword(text).Split([' ', '_', '-', ','], StringSplitOptions.RemoveEmptyEntries));
 }

@@ -1,3 +1,6 @@
+using Apparat.Language.Files;
+using Apparat.Recounting.Evidence;
+
 namespace Apparat.Recounting.Published;
 
 /// <summary>A file of any layout, seen as a list with a row for each ballot.</summary>
@@ -39,9 +42,29 @@ internal sealed class BallotList(Sheet sheet, string layout, int count, Func<int
 
     public IEnumerable<Column> Unused => Columns.Except(Taken.Values).Except(Used);
 
+    public string[] Headings => VoteOf is null && HasHeadings ? sheet.Rows[^(count + 1)].Cells : [];
+
     public int LineOf(int row) => lineOf(row);
 
     public Column? Find(string heading) => Columns.Find(c => c.Heading == heading) ?? Columns.Find(c => c.Key == Roles.KeyOf(heading));
+
+    /// <summary>Takes each side for a figure that the member wanted, such as an interest rate.</summary>
+    public void CompareWith(Column decision)
+    {
+        var wanted = Taken[Roles.Note] = Taken[Roles.Side];
+        Taken[Roles.Side] = new(
+            "",
+            count,
+            i =>
+                Grid.AreSame(wanted[i], decision[i]) ? "for"
+                : CellValue.IsMissing(wanted[i]) || VoteWords.SideOf(wanted[i]) is Side.Absent or Side.Abstain ? wanted[i]
+                : "against"
+        );
+        Taken.TryAdd(Roles.Vote, new("", count, i => $"{decision.Heading} {decision[i]}"));
+        Taken[Roles.Result] = new("", count, _ => "carried");
+        Used.Add(decision);
+        Reading.Add($"Each cell is what a member wanted. It counts as for if it equals \"{decision.Heading}\", and else as against.");
+    }
 
     /// <summary>Gives a role to what is worked out from some columns.</summary>
     public void Derive(string role, Func<int, string> cell, params Column[] from)

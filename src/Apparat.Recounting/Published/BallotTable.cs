@@ -38,8 +38,11 @@ internal sealed class BallotTable
             );
         if (_days.Keys.Any(Dates.HasShortYear))
             list.Notices.Add("Years with two digits are taken to lie between 1950 and 2049.");
-        if (list.VoteOf is null && list.Taken.GetValueOrDefault(Roles.Vote) is { } title && DescribesMembers(title))
-            list.Taken.Remove(Roles.Vote);
+        var groups = _rows.Select(row => (Name: _name(row), Group: Cell(Roles.Group, row))).Distinct().CountBy(seat => seat.Name);
+        if (list.Taken.ContainsKey(Roles.Group) && groups.FirstOrDefault(member => member.Value > 1).Key is { } changer)
+            list.Notices.Add(
+                $"Some members change their group, such as {changer}. Each has one group a day, and an empty cell changes nothing."
+            );
         _identity = new(list, _rows, Day, _name);
         list.Used.UnionWith(_identity.Further);
         if (_identity.Further.Count > 0)
@@ -52,28 +55,21 @@ internal sealed class BallotTable
     public TableText? Write(Language.Diagnostics diagnostics)
     {
         if (_days.Keys.FirstOrDefault(cell => !CellValue.IsMissing(cell) && !Dates.IsDate(cell)) is { } noDate)
-        {
-            var column = _list.Taken[Roles.Date];
-            diagnostics.Error(
+            return Refuse(
                 "APP120",
-                new(_list.Sheet.File.Name, _list.LineOf(_rows.First(row => column[row] == noDate)), 1, 1),
-                $"\"{noDate}\"{(column.Heading.Length > 0 ? $" under \"{column.Heading}\"" : "")} is not a date.",
-                repair: "Write it like 2023-06-30. If another column has the dates, put its heading after the = of this option. To go without dates, add it as it is:\n--column date="
+                _rows.First(row => Cell(Roles.Date, row) == noDate),
+                $"\"{noDate}\"{(_list.Taken[Roles.Date].Heading is [_, ..] heading ? $" under \"{heading}\"" : "")} is not a date.",
+                "Write it like 2023-06-30. If another column has the dates, put its heading after the = of this option. To go without dates, add it as it is:\n--column date="
             );
-            return null;
-        }
         var (votes, repeats) = (_identity.Votes, _identity.Repeats);
         // A column that numbers the rows parts any votes, but into pieces.
         if (_identity.Further is [var parting, ..] && votes.Max() + 1 is >= FewestPieces and var pieces && votes.Length <= 2 * pieces)
-        {
-            diagnostics.Error(
+            return Refuse(
                 "APP883",
-                new(_list.Sheet.File.Name, _list.LineOf(_rows[0]), 1, 1),
+                _rows[0],
                 $"Members stand more than once in a vote, and \"{parting.Heading}\" would cut the votes into pieces of one or two ballots.",
-                repair: "Name the column with the members after --column name=, and the one with the votes after --column vote=. Delete rows that repeat the ballots under another name."
+                "Name the column with the members after --column name=, and the one with the votes after --column vote=. Delete rows that repeat the ballots under another name."
             );
-            return null;
-        }
         var clashes = repeats.FindAll(r => SideOf(_rows[r.First]) != SideOf(_rows[r.Again]));
         var (mixed, again) = (clashes.Select(r => votes[r.Again]).ToHashSet(), repeats.Select(r => r.Again).ToHashSet());
         if (clashes is [var (one, other), ..])
@@ -81,13 +77,10 @@ internal sealed class BallotTable
             var example = Invariant(
                 $"{_name(_rows[one])} has two sides in one vote, in lines {_list.LineOf(_rows[one])} and {_list.LineOf(_rows[other])}."
             );
+            const string repair =
+                "If these are two votes, name the column that numbers the votes with --column vote=HEADING. If they are two people, give them different names.";
             if (5 * mixed.Count > votes.Max() + 1)
-            {
-                var repair =
-                    "If these are two votes, name the column that numbers the votes with --column vote=HEADING. If they are two people, give them different names.";
-                diagnostics.Error("APP883", new(_list.Sheet.File.Name, _list.LineOf(_rows[other]), 1, 1), example, repair: repair);
-                return null;
-            }
+                return Refuse("APP883", _rows[other], example, repair);
             _list.Notices.Add($"Left out: {Writing.Count(mixed.Count, "vote")} that no column tells from another. {example}");
         }
         if (repeats.FindAll(r => !mixed.Contains(votes[r.Again])) is [var repeat, ..] same)
@@ -107,6 +100,12 @@ internal sealed class BallotTable
             headings,
             kept.Select(i => (_list.LineOf(_rows[i]), Array.ConvertAll(cells, cell => cell(i))))
         );
+
+        TableText? Refuse(string code, int row, string message, string repair)
+        {
+            diagnostics.Error(code, new(_list.Sheet.File.Name, _list.LineOf(row), 1, 1), message, repair: repair);
+            return null;
+        }
     }
 
     // Namesakes with different ids are different people.
@@ -125,15 +124,6 @@ internal sealed class BallotTable
         var shared = names.Values.CountBy(PersonName.Key).Where(n => n.Value > 1).Select(n => n.Key).ToHashSet();
         names = names.ToDictionary(p => p.Key, p => shared.Contains(PersonName.Key(p.Value)) ? $"{p.Value} ({p.Key})" : p.Value);
         return row => names.GetValueOrDefault(Column.Code(id[row])) ?? name[row];
-    }
-
-    // A "title" that stays the same in all the rows of each member is theirs, such as "Dr", and no name of a vote.
-    private bool DescribesMembers(Column column)
-    {
-        var values = new Dictionary<string, string>();
-        return Array.TrueForAll(_rows, row => values.TryAdd(_name(row), column[row]) || values[_name(row)] == column[row])
-            && _rows.Length >= 2 * values.Count
-            && values.Values.Distinct().Count() > 1;
     }
 
     private Side? SideOf(int row) => _words.Of(_sides[row]).Side;

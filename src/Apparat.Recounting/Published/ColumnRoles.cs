@@ -8,12 +8,12 @@ namespace Apparat.Recounting.Published;
 internal sealed class ColumnRoles(BallotList list, VoteChoices choices)
 {
     private const int LongestResult = 25;
+    private const int RowsCompared = 5000;
 
     private static readonly string[] OtherDates =
         "birth born death died dob term appoint elect join since updat creat modif publi argu referr intro enact withdr".Split(' ');
     private static readonly string[] OwnDates = "vot meeting sitting session sitzung abstimm event action decision division".Split(' ');
     private static readonly string[] OfVotes = "motion bill item case resolution title subject question division proposal roll".Split(' ');
-    private static readonly string[] Honours = "dr prof mr mrs ms miss sir dame lord baroness hon cllr councillor sen rep".Split(' ');
 
     public static bool MayBeTheDate(string heading) =>
         Roles.KeyOf(heading) is var key && key is not ("from" or "to" or "start" or "end") && !Array.Exists(OtherDates, key.Contains);
@@ -35,43 +35,37 @@ internal sealed class ColumnRoles(BallotList list, VoteChoices choices)
             else if (role != Roles.Result || !list.Used.Contains(column))
                 list.Taken[role] = column;
         }
+        // Whole numbers could be codes.
+        var decision = choices.Columns.GetValueOrDefault(Roles.Side) is [_, ..] ? list.Taken.GetValueOrDefault(Roles.Result) : null;
+        if (decision?.Sample.Exists(cell => CellValue.Number(cell) % 1 > 0) == true)
+            list.CompareWith(decision);
         foreach (var role in Roles.All.Where(IsOpen))
             Take(role, Roles.Candidates(role, list.Unused).FirstOrDefault(column => Suits(role, column)));
         JoinNames();
         JoinDescriptions();
         // Without a usual heading.
         TakeDate();
-        Take(
-            Roles.Result,
-            Free(Roles.Result)
-                .FirstOrDefault(c =>
-                    c.IsMostly(cell =>
-                        cell.Length is > 1 and < LongestResult
-                        && VoteWords.SideOf(cell) is null
-                        && VoteWords.IsCarried(cell) is not null
-                        && cell.ToLowerInvariant() is not ("true" or "false")
-                    )
-                )
-        );
-        Take(
+        TakeFirst(Roles.Result, c => c.IsMostly(IsResultInWords));
+        TakeFirst(
             Roles.Vote,
-            Free(Roles.Vote)
-                .FirstOrDefault(c =>
-                    (Array.Exists(OfVotes, c.Key.Contains) || (c.Subject == Subject.Votes && HasWords(c))) && Suits(Roles.Vote, c)
-                )
+            c => (IsOfVotes(c) || (c.Subject == Subject.Votes && (HasWords(c) || c.Key == "columna"))) && Suits(Roles.Vote, c)
         );
-        Take(
+        TakeFirst(
             Roles.Name,
-            Free(Roles.Name)
-                .FirstOrDefault(c =>
-                    c.Subject == Subject.Members
-                        ? HasWords(c)
-                        : c.Key.EndsWith("name", StringComparison.Ordinal) && !Array.Exists(OfVotes, c.Key.Contains)
-                )
+            c => c.Subject == Subject.Members ? HasWords(c) : c.Key.EndsWith("name", StringComparison.Ordinal) && !IsOfVotes(c)
         );
-        Take(Roles.Name, list.Taken.GetValueOrDefault(Roles.MemberId));
+        if (IsOpen(Roles.Name) && list.Taken.TryGetValue(Roles.MemberId, out var id) && list.Taken.TryAdd(Roles.Name, id))
+            list.Notices.Add("The members have only ids. If another file has their names, give the folder with both.");
         CompareResults();
     }
+
+    private static bool IsOfVotes(Column column) => Array.Exists(OfVotes, column.Key.Contains);
+
+    private static bool IsResultInWords(string cell) =>
+        cell.Length is > 1 and < LongestResult
+        && VoteWords.SideOf(cell) is null
+        && VoteWords.IsCarried(cell) is not null
+        && !bool.TryParse(cell, out _);
 
     private static bool HasDates(Column column) =>
         column.IsMostly(Array.Exists(["date", "datum", "fecha", "data"], column.Key.EndsWith) ? Dates.IsDate : Dates.IsDay);
@@ -122,6 +116,8 @@ internal sealed class ColumnRoles(BallotList list, VoteChoices choices)
 
     private IEnumerable<Column> Free(string role) => IsOpen(role) ? list.Unused.Where(column => Roles.Fits(role, column)) : [];
 
+    private void TakeFirst(string role, Func<Column, bool> fits) => Take(role, Free(role).FirstOrDefault(fits));
+
     private void Take(string role, Column? column)
     {
         if (column is not null && IsOpen(role))
@@ -131,14 +127,9 @@ internal sealed class ColumnRoles(BallotList list, VoteChoices choices)
     private bool Suits(string role, Column column) =>
         role switch
         {
-            // A member's title is not the vote's.
-            Roles.Vote
-            or Roles.Description
-                when column.Key.StartsWith("tit", StringComparison.Ordinal)
-                    && column.IsMostly(cell => cell.Length < LongestResult && Honours.Contains(Roles.KeyOf(cell.Split(' ', '.')[0]))) =>
-                false,
+            Roles.Vote or Roles.Description when TellsOfSides(column) || TellsOfMembers(column) => false,
             Roles.Description when Roles.IsKindOfMotion(column) => HasWords(column)
-                && !column.IsMostly(cell => VoteWords.IsCarried(cell) is not null || VoteWords.SideOf(cell) is not null),
+                && !column.IsMostly(cell => VoteWords.IsCarried(cell) is not null),
             // Merged cells leave most rows empty too, but never the first.
             Roles.Vote or Roles.Description when list is { VoteOf: null, Count: > 0 } && column[0].Length == 0 && !column.IsMostlyFilled =>
                 false,
@@ -155,6 +146,35 @@ internal sealed class ColumnRoles(BallotList list, VoteChoices choices)
             Roles.Yes or Roles.No => column.IsMostly(cell => CellValue.Number(cell) is not null),
             _ => column.Sample.Count > 0,
         };
+
+    // The sides may stand there twice, in words and in codes.
+    private bool TellsOfSides(Column column) =>
+        column.IsMostly(cell => cell.Length > 1 && VoteWords.SideOf(cell) is not null)
+        || (
+            Roles.IsHeadingOf(Roles.Side, column.Heading)
+            && column.IsMostly(cell => Column.IsCode(cell, 2))
+            && RowsForEach(column, Roles.Side) > 0
+        );
+
+    // Such as "Dr". Where each member has a single row, only a "title" can be meant so.
+    private bool TellsOfMembers(Column column) =>
+        RowsForEach(column, Roles.Name, Roles.FirstName, Roles.LastName, Roles.MemberId)
+        >= (column.Key.StartsWith("tit", StringComparison.Ordinal) ? 1 : 2);
+
+    // How many rows each value of some roles has, if the column changes with them and hardly otherwise. Else 0.
+    private int RowsForEach(Column column, params string[] roles)
+    {
+        var (by, rows) = (
+            roles.Select(list.Taken.GetValueOrDefault).ToList(),
+            list.VoteOf is null ? Math.Min(list.Count, RowsCompared) : 0
+        );
+        var pairs = Enumerable
+            .Range(0, rows)
+            .Select(row => (By: string.Join('\n', by.Select(c => c?[row])), Cell: column[row]))
+            .ToHashSet();
+        var values = pairs.DistinctBy(p => p.By).Count();
+        return 10 * pairs.Count <= 11 * values && pairs.DistinctBy(p => p.Cell).Count() > 1 ? rows / values : 0;
+    }
 
     // The majority that a motion needs may stand in any of them. Its kind comes first, since labels are cut short.
     private void JoinDescriptions()
@@ -181,31 +201,31 @@ internal sealed class ColumnRoles(BallotList list, VoteChoices choices)
             );
     }
 
-    // Beside a first name, "name" is the surname, unless it has both.
+    // Beside one half of a name, "name" is the other half, unless it has both.
     private void JoinNames()
     {
         var (first, last, name) = (Remove(Roles.FirstName), Remove(Roles.LastName), list.Taken.GetValueOrDefault(Roles.Name));
         if (choices.Columns.ContainsKey(Roles.Name) || name is { Heading: "" })
             return;
-        if (
-            first is not null
-            && (last ?? name) is { } surname
-            && (last is not null || !surname[0].Contains(first[0], StringComparison.Ordinal))
-        )
-        {
-            var whole = new Dictionary<(string, string), string>();
+        if (name is not null && (first ?? (name.IsMostly(cell => cell.Contains(' ')) ? null : last)) is { } half && !IsMostlyIn(half))
+            (first, last) = (first ?? name, last ?? name);
+        var whole = new Dictionary<(string, string), string>();
+        if (first is null || last is null)
+            Take(Roles.Name, last);
+        else
             list.Derive(
                 Roles.Name,
                 row =>
-                    whole.TryGetValue((first[row], surname[row]), out var known)
+                    whole.TryGetValue((first[row], last[row]), out var known)
                         ? known
-                        : whole[(first[row], surname[row])] = $"{first[row]} {surname[row]}".Trim(),
+                        : whole[(first[row], last[row])] = $"{first[row]} {last[row]}".Trim(),
                 first,
-                surname
+                last
             );
-        }
-        else
-            Take(Roles.Name, last);
+
+        bool IsMostlyIn(Column part) =>
+            2 * Enumerable.Range(0, list.Count).Count(row => name[row].Contains(part[row], StringComparison.OrdinalIgnoreCase))
+            > list.Count;
 
         Column? Remove(string role) => list.Taken.Remove(role, out var column) ? column : null;
     }

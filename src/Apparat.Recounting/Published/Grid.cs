@@ -18,16 +18,16 @@ internal sealed record Grid(Sheet Sheet, List<int> Rows, List<int> Columns, int 
     public int? Decision { get; private init; }
 
     /// <summary>Sides in words, such as yes and no.</summary>
-    public static Grid? OfWords(Sheet sheet, SideWords words) =>
-        Of(sheet, words.IsSide, _ => true, IsYesOrNoOfAVote)?.WithSparseRows(words);
+    public static Grid? OfWords(Sheet sheet, SideWords words, VoteChoices choices) =>
+        Of(sheet, words.IsSide, _ => true, heading => IsYesOrNoOfAVote(heading) || choices.Names(heading))?.WithSparseRows(words);
 
     /// <summary>Sides in short codes, such as 1 and 0.</summary>
-    public static Grid? OfCodes(Sheet sheet, SideWords words) =>
+    public static Grid? OfCodes(Sheet sheet, SideWords words, VoteChoices choices) =>
         Of(
             sheet,
             cell => words.IsSide(cell) || Column.IsCode(cell, 2),
             column => sheet.Rows.Skip(1).Select((_, row) => sheet[row + 1, column]).Distinct().Count() <= MostCodes,
-            Roles.IsKnown
+            heading => Roles.IsKnown(heading) || choices.Names(heading)
         );
 
     /// <summary>A dated row for each decision, such as an interest rate, with the figure that each member wanted.</summary>
@@ -116,14 +116,16 @@ internal sealed record Grid(Sheet Sheet, List<int> Rows, List<int> Columns, int 
     private static Grid? Of(Sheet sheet, Func<string, bool> isBallot, Func<int, bool> mayHaveBallots, Func<string, bool> isOtherHeading)
     {
         var below = Enumerable.Range(1, sheet.Rows.Count - 1).SkipWhile(row => sheet.Rows[row].Cells.Count(isBallot) < 2).ToList();
-        var columns = Enumerable
-            .Range(0, sheet.Width)
-            .Where(column => IsMostly(sheet, below, column, isBallot) && mayHaveBallots(column))
-            .ToList();
+        var columns = Enumerable.Range(0, sheet.Width).Where(column => HasBallots(column, isBallot)).ToList();
         if (columns.Count < 2)
             return null;
         var rows = below.SkipWhile(row => 2 * Cells(row).Count(isBallot) <= Cells(row).Count()).Where(IsData).ToList();
-        return Headed(sheet, rows, columns, isOtherHeading);
+        // A member may mostly have a word that is not known, or means no ballot. Then the others have it too.
+        var seen = rows.SelectMany(Cells).ToHashSet();
+        bool IsLikeThem(int column) => rows.Exists(row => isBallot(sheet[row, column])) && HasBallots(column, seen.Contains);
+        return Headed(sheet, rows, [.. Enumerable.Range(0, sheet.Width).Where(c => columns.Contains(c) || IsLikeThem(c))], isOtherHeading);
+
+        bool HasBallots(int column, Func<string, bool> passes) => IsMostly(sheet, below, column, passes) && mayHaveBallots(column);
 
         IEnumerable<string> Cells(int row) => columns.Select(column => sheet[row, column]).Where(cell => cell.Length > 0);
 

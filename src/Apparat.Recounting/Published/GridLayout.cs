@@ -1,5 +1,4 @@
 using Apparat.English;
-using Apparat.Language.Files;
 using Apparat.Recounting.Evidence;
 
 namespace Apparat.Recounting.Published;
@@ -86,26 +85,24 @@ internal sealed class GridLayout
             list.Taken[Roles.Date] = new("", count, i => days[_sheet[_grid.HeadingRow, _cells[i].Column]]);
         }
         if (_grid.Decision is { } at)
-            Compare(list, beside[_beside.FindIndex(b => b.At == at)]);
+            list.CompareWith(beside[_beside.FindIndex(b => b.At == at)]);
+        if (Strangers().FirstOrDefault() is { } odd)
+            list.Notices.Add(
+                $"\"{odd}\" counts as a {(inRows ? "member" : "vote")}, but has other words than the rest. If it is none, add --column \"note={odd}\"."
+            );
         return list;
     }
 
-    private static void Compare(BallotList list, Column decision)
-    {
-        var wanted = list.Taken[Roles.Note] = list.Taken[Roles.Side];
-        list.Taken[Roles.Side] = new(
-            "",
-            list.Count,
-            i =>
-                Grid.AreSame(wanted[i], decision[i]) ? "for"
-                : CellValue.IsMissing(wanted[i]) || VoteWords.SideOf(wanted[i]) is Side.Absent or Side.Abstain ? wanted[i]
-                : "against"
-        );
-        list.Taken[Roles.Vote] = new("", list.Count, i => $"{decision.Heading} {decision[i]}");
-        list.Taken[Roles.Result] = new("", list.Count, _ => "carried");
-        list.Used.Add(decision);
-        list.Reading.Add($"Each cell is what a member wanted. It counts as for if it equals \"{decision.Heading}\", and else as against.");
-    }
+    // Columns with a rare word for a side, such as Yes where the members say Yea.
+    private IEnumerable<string> Strangers() =>
+        from column in _grid.Columns
+        from cell in Cells(column).Distinct(StringComparer.OrdinalIgnoreCase)
+        group column by cell.ToLowerInvariant() into word
+        group word by VoteWords.SideOf(word.Key) into side
+        where side.Key is Side.For or Side.Against
+        from word in side
+        where 3 * word.Count() <= side.Max(other => other.Count())
+        select _sheet[_grid.HeadingRow, word.First()];
 
     private static bool AreDated(IEnumerable<string> cells) => Most(cells, cell => Dates.In(cell).Length > 0);
 
@@ -153,8 +150,10 @@ internal sealed class GridLayout
             )
         )
             return true;
+        if (_beside.Count == 0)
+            return choices.Columns.ContainsKey(Roles.Vote) ? true : null;
         if (HasFigures(Names))
-            return _beside.Count > 0 && !HasFigures(Cells(_beside[0].At)) ? false : null;
-        return _beside.Count > 0 && (Has(Roles.Vote, Roles.Result) || HasFigures(Cells(_beside[0].At))) ? true : null;
+            return HasFigures(Cells(_beside[0].At)) ? null : false;
+        return Has(Roles.Vote, Roles.Result) || HasFigures(Cells(_beside[0].At)) ? true : null;
     }
 }

@@ -12,14 +12,17 @@ internal sealed class ListLayout(Sheet sheet, VoteChoices choices, SideWords wor
     /// <summary>The table below the likeliest row of headings, whatever it holds.</summary>
     public BallotList Table => field ??= Read();
 
+    /// <summary>Whether each member has several rows. Its figures and codes are then no grid, unless the user names the votes.</summary>
+    public bool RepeatsMembers => Who is { Sample: var names } && 2 * names.Distinct().Count() < names.Count && Chosen(Roles.Vote) is null;
+
+    private Column? Who =>
+        Chosen(Roles.Name)
+        ?? new[] { Roles.Name, Roles.LastName, Roles.MemberId }.SelectMany(role => Roles.Candidates(role, Table.Columns)).FirstOrDefault();
+
     /// <summary>Null unless a column names members, and one has sides.</summary>
     public BallotList? Find()
     {
-        var who =
-            Chosen(Roles.Name)
-            ?? new[] { Roles.Name, Roles.LastName, Roles.MemberId }
-                .SelectMany(role => Roles.Candidates(role, Table.Columns))
-                .FirstOrDefault();
+        var who = Who;
         var withSides = Table.Columns.FindAll(c => c.IsMostly(words.IsSide));
         var usual = Roles.Candidates(Roles.Side, Table.Columns).ToList();
         var others = withSides.FindAll(c =>
@@ -40,7 +43,11 @@ internal sealed class ListLayout(Sheet sheet, VoteChoices choices, SideWords wor
             Table.Taken[Roles.Side] = found;
         else if (who is null || !HasMarks())
             return null;
-        Table.IsGuess = who is null || who.Sample.Distinct().Count() == who.Sample.Count;
+        // Codes under "position" or "value" may be anything.
+        Table.IsGuess =
+            who is null
+            || who.Sample.Distinct().Count() == who.Sample.Count
+            || (side is { Key: "position" or "value" } && !withSides.Contains(side));
         return Table;
     }
 

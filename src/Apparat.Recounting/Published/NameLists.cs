@@ -38,15 +38,6 @@ internal static partial class NameLists
             .Select(b => b.Row)
             .ToHashSet();
         ballots.RemoveAll(b => unnamed.Contains(b.Row));
-        string[] notices =
-            unnamed.Count == 0
-                ? []
-                :
-                [
-                    Invariant(
-                        $"Left out: {Writing.Count(unnamed.Count, "vote")} with \"all\" or \"unanimous\" in place of names, the first in line {table.LineOf(unnamed.Min())}."
-                    ),
-                ];
         var list = new BallotList(
             table.Sheet,
             "a row for each vote, with the names on each side",
@@ -65,7 +56,12 @@ internal static partial class NameLists
                 [Roles.Side] = new("", ballots.Count, i => ballots[i].Side),
             },
         };
-        list.Notices.AddRange(notices);
+        if (unnamed.Count > 0)
+            list.Notices.Add(
+                Invariant(
+                    $"Left out: {Writing.Count(unnamed.Count, "vote")} with \"all\" or \"unanimous\" in place of names, the first in line {table.LineOf(unnamed.Min())}."
+                )
+            );
         return list;
     }
 }

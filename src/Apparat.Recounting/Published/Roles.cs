@@ -33,7 +33,7 @@ internal static class Roles
         (
             Side,
             Subject.Anything,
-            "side votecast votevalue voteposition membervote votedecision votechoice voteoption votetype vote position ballot voted "
+            "side votecast votevalue voteposition membervote votedecision votechoice voteoption votedesc votetext votetype vote position ballot voted "
                 + "howvoted cast choice option response stance voting voto stimme rost value decision"
         ),
         (
@@ -59,14 +59,14 @@ internal static class Roles
         (
             Vote,
             Subject.Votes,
-            "vote voteid votenumber voteno votenum rollcallid rollcallnumber rollnumber rollcall roll rcid divisionid divisionnumber divisionno division "
+            "vote voteid voteeventid votenumber voteno votenum rollcallid rollcallnumber rollnumber rollcall roll rcid divisionid divisionnumber divisionno division "
                 + "votingid pollid caseid motionid motionnumber agendaitemnumber agendaitemnum agendaitem itemnumber item billnumber bill resolution citation docket motion case "
-                + "casename votetitle votename title titel titre título abstimmung scrutin votación votação subject question proposal measure issue description id"
+                + "casename votetitle votename title titel titre título abstimmung scrutin votación votação subject question proposal measure issue description id file"
         ),
         (
             Description,
             Subject.Votes,
-            "description title votetitle displaytitle agendaitemtitle agendadescription itemdescription itemtitle billtitle casename motion motiontext "
+            "description title votetitle displaytitle agendaitemtitle agendadescription itemdescription itemtitle billtitle casename motion motiontitle motiontext "
                 + "subject question votequestion votedescription votedesc topic titel titre título betreff gegenstand "
                 + Kinds
         ),
@@ -74,7 +74,7 @@ internal static class Roles
         (
             Group,
             Subject.Members,
-            "group party partyname politicalparty politicalgroup groupcode faction caucus bloc fraktion fraktiongruppe partei parti partido partito partij fractie groupe grupo gruppo"
+            "group party partyname politicalparty politicalgroup groupcode faction caucus bloc fraktion fraktiongruppe partei parti partido partito partij fractie groupe grupo gruppo club klub epg"
         ),
         (
             AppointedBy,
@@ -88,8 +88,8 @@ internal static class Roles
         ("holder_side", Subject.Votes, "holderside"),
         ("holder_group", Subject.Votes, "holdergroup holderparty"),
         (Note, Subject.Anything, "note"),
-        (Yes, Subject.Votes, "for yes ayes yeas yeacount yescount yesvotes votesfor countfor totalyes totalfor"),
-        (No, Subject.Votes, "against no noes nays naycount nocount novotes votesagainst countagainst totalno totalagainst"),
+        (Yes, Subject.Votes, "for yes ayes yea yeas yeacount yescount yesvotes votesfor countfor countsyes totalyes totalfor"),
+        (No, Subject.Votes, "against no noes nay nays naycount nocount novotes votesagainst countagainst countsno totalno totalagainst"),
         (
             Other,
             Subject.Anything,
@@ -98,29 +98,13 @@ internal static class Roles
         ),
     ];
 
+    private static readonly string[] Officers = ["casting_vote", "holder", "holder_side", "holder_group"];
     private static readonly Dictionary<string, string[]> Headings = Usual.ToDictionary(u => u.Role, u => u.Headings.Split(' '));
     private static readonly HashSet<string> Known = [.. Headings.Values.SelectMany(h => h)];
 
     /// <summary>The columns of ballots.csv that a published file can fill. The user may choose each.</summary>
     public static ImmutableArray<string> Chosen { get; } =
-    [
-        Vote,
-        Date,
-        Name,
-        Side,
-        Description,
-        Result,
-        Body,
-        Group,
-        AppointedBy,
-        Weight,
-        Majority,
-        "casting_vote",
-        "holder",
-        "holder_side",
-        "holder_group",
-        Note,
-    ];
+    [Vote, Date, Name, Side, Description, Result, Body, Group, AppointedBy, Weight, Majority, .. Officers, Note];
 
     /// <summary>In the order in which they take their columns.</summary>
     public static IEnumerable<string> All => Usual.Select(u => u.Role).Where(role => role != Other);

@@ -15,6 +15,9 @@ internal sealed record Sheet(VoteFile File, string Name, List<(int Line, string[
 
     public int Width { get; } = Rows.Select(r => r.Cells.Length).DefaultIfEmpty().Max();
 
+    /// <summary>Those that it was put together from, if any.</summary>
+    public List<Sheet> Parts { get; private init; } = [];
+
     public string Said => Name.Length == 0 ? File.Name : $"{File.Name}, sheet \"{Name}\"";
 
     public string this[int row, int column] => Rows[row].Cells is var cells && column < cells.Length ? cells[column] : "";
@@ -47,6 +50,16 @@ internal sealed record Sheet(VoteFile File, string Name, List<(int Line, string[
         }
         folder.Forget(file);
         return [new(file, "", rows, () => folder.Text(file) ?? "")];
+    }
+
+    /// <summary>Lists with the same headings, one below the other, with the file of each row in front.</summary>
+    public static Sheet Stacked(List<BallotList> lists)
+    {
+        List<(int, string[])> rows = [(1, ["file", .. lists[0].Headings])];
+        foreach (var (list, name) in lists.Select(list => (list, Path.GetFileNameWithoutExtension(list.Sheet.File.Name))))
+            list.Sheet.Rows[^list.Count..].ForEach(row => rows.Add((rows.Count + 1, [name, .. row.Cells])));
+        var file = lists[0].Sheet.File with { Name = $"*{Path.GetExtension(lists[0].Sheet.File.Name)}" };
+        return new(file, "", [.. rows], () => Workbook.Text(rows)) { Parts = lists.ConvertAll(list => list.Sheet) };
     }
 
     /// <summary>The lines on how to read it ("# read as: day-first"), and an empty one for each other. A large file's text would fill the memory.</summary>

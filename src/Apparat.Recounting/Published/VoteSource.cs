@@ -52,7 +52,7 @@ internal sealed class VoteSource(TableFolder folder, VoteChoices choices)
         if (folder.Diagnostics.HasErrors || Ballots([.. sheets.Where(sheet => main.Contains(sheet.File))], main) is not { } list)
             return null;
         List = list;
-        var passedOver = sheets.FindAll(sheet => sheet != list.Sheet && !Joins.Add(list, sheet));
+        var passedOver = sheets.FindAll(sheet => sheet != list.Sheet && !list.Sheet.Parts.Contains(sheet) && !Joins.Add(list, sheet));
         Headings.AddRange(list.Columns.Select(c => c.Heading));
         Databases.Decode(list);
         new ColumnRoles(list, choices).Assign();
@@ -127,32 +127,47 @@ internal sealed class VoteSource(TableFolder folder, VoteChoices choices)
             );
             return null;
         }
-        var found = sheets.Select(Layout).OfType<BallotList>().GroupBy(list => list.IsGuess).MinBy(lists => lists.Key)?.ToList();
-        if (found?.Select(list => list.Sheet.File.Name).Distinct().ToList() is [_, _, ..] names)
-            throw new VoteChoiceException($"Several files have ballots: {Quoted(names)}. Choose one of them.");
-        if (found is not null)
-            return found[0];
+        if (sheets.Select(Layout).OfType<BallotList>().OrderBy(list => list.IsGuess).ToList() is [var best, ..] found)
+        {
+            var same = found.FindAll(list => list == best || (list.Headings is [_, ..] && list.Headings.SequenceEqual(best.Headings)));
+            var names = found
+                .Where(list => list.IsGuess == best.IsGuess)
+                .Union(same)
+                .Select(list => list.Sheet.File.Name)
+                .Distinct()
+                .ToList();
+            var all =
+                names.Count == 1 ? best
+                : names.TrueForAll(name => same.Exists(list => list.Sheet.File.Name == name)) ? Layout(Sheet.Stacked(same))
+                : null;
+            if (all != best)
+                all?.Reading.Add($"It stands for these files: {Quoted(names)}. If each is another body, add --column body=file.");
+            return all
+                ?? throw new VoteChoiceException(
+                    $"Several files have ballots, and are not lists with the same headings: {Quoted(names)}. Choose one of them."
+                );
+        }
         var sheet = sheets.MaxBy(s => s.Rows.Count)!;
-        var table = new ListLayout(sheet, choices, _words).Table;
+        var rows = new ListLayout(sheet, choices, _words);
         Quote(sheet);
-        Headings.AddRange(table.Columns.Select(c => c.Heading));
-        if (
-            (Grid.OfWords(sheet, _words) ?? Grid.OfCodes(sheet, _words)) is { } grid
-            && new GridLayout(grid).Headings.FirstOrDefault() is { } first
-        )
-            Ask(
-                sheet,
-                sheet.Rows[grid.HeadingRow].Line,
-                "Apparat cannot tell whether the rows of this grid are votes or members.",
-                $"Add the right one:{VoteChoices.Typed("column", $"vote={first}")}{VoteChoices.Typed("column", $"name={first}")}"
+        Headings.AddRange(rows.Table.Columns.Select(c => c.Heading));
+        var grid = Grid.OfWords(sheet, _words, choices) ?? (rows.RepeatsMembers ? null : Grid.OfCodes(sheet, _words, choices));
+        var (message, repair) =
+            grid is null
+                ? (
+                    "Apparat finds no ballots here. It needs a row for each ballot, or a grid of votes and members.",
+                    $"If a column has the sides, name it. If they are figures, such as rates, also name the decided one with --column result=HEADING. {Choose(Roles.Side, rows.Table.Columns)}"
+                )
+            : new GridLayout(grid).Headings.FirstOrDefault() is { } first
+                ? (
+                    "Apparat cannot tell whether the rows of this grid are votes or members.",
+                    $"Add the right one:{VoteChoices.Typed("column", $"vote={first}")}{VoteChoices.Typed("column", $"name={first}")}"
+                )
+            : (
+                "The rows of this grid have no names. If they are votes, say that no column names them.",
+                "If they are members, add a column with their names. For votes, add this as it is:\n--column vote="
             );
-        else
-            Ask(
-                sheet,
-                sheet.Rows[0].Line,
-                "Apparat finds no ballots here. It needs a row for each ballot, or a grid of votes and members.",
-                $"If a column has the sides, name it. {Choose(Roles.Side, table.Columns)}"
-            );
+        Ask(sheet, sheet.Rows[grid?.HeadingRow ?? 0].Line, message, repair);
         return null;
     }
 
@@ -161,11 +176,11 @@ internal sealed class VoteSource(TableFolder folder, VoteChoices choices)
         var rows = new ListLayout(sheet, choices, _words);
         if ((Databases.Knows(rows.Table) ? rows.Table : rows.Find()) is { } list)
             return list;
-        if ((Grid.OfWords(sheet, _words) ?? Grid.OfFigures(sheet, choices)) is { } grid)
+        if ((Grid.OfWords(sheet, _words, choices) ?? (rows.RepeatsMembers ? null : Grid.OfFigures(sheet, choices))) is { } grid)
             return new GridLayout(grid).List(choices);
         if (NameLists.In(rows.Table, _words) is { } minutes)
             return minutes;
-        var coded = Grid.OfCodes(sheet, _words) is { } codes ? new GridLayout(codes).List(choices) : null;
+        var coded = !rows.RepeatsMembers && Grid.OfCodes(sheet, _words, choices) is { } codes ? new GridLayout(codes).List(choices) : null;
         coded?.IsGuess = true;
         return coded;
     }
@@ -196,7 +211,8 @@ internal sealed class VoteSource(TableFolder folder, VoteChoices choices)
         return Ask(
             sheet,
             list.LineOf(Enumerable.Range(0, list.Count).First(row => sides[row] == open)),
-            $"Apparat does not know which side is meant by {Quoted(unknown)}{(sides.Heading.Length > 0 ? $" under \"{sides.Heading}\"" : "")}.",
+            $"Apparat does not know which side is meant by {Quoted(unknown)}{(sides.Heading.Length > 0 ? $" under \"{sides.Heading}\"" : "")}."
+                + (list.VoteOf is null ? "" : $" As it reads the file, {list.Reading[0]}"),
             "Add this, with for, against, abstain, absent or none in place of unknown:"
                 + string.Concat(unknown.Take(MostListed).Select(word => VoteChoices.Typed("side", $"{Column.Code(word)}=unknown")))
         );

@@ -82,7 +82,7 @@ internal static class Workbook
     private static string OneLine(string text) =>
         string.Join(' ', PlainText.Of(text).Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
 
-    private static string Text(List<(int Line, string[] Cells)> rows)
+    public static string Text(List<(int Line, string[] Cells)> rows)
     {
         var (text, at) = (new StringBuilder(), 1);
         foreach (var (line, cells) in rows)

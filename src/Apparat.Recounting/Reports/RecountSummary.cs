@@ -23,7 +23,8 @@ internal sealed class RecountSummary(Recounted recount)
 
     public int Decided => Count(SeatVerdict.MadeTheMajority) + Count(SeatVerdict.Blocked);
 
-    public IEnumerable<string> Lead => new[] { Verdict, Reasons }.Concat(Doubts).Append(_following.Range).Where(p => p.Length > 0);
+    public IEnumerable<string> Lead =>
+        new[] { Verdict, Reasons }.Concat(Doubts).Concat([_following.Range, AssumedRule]).Where(p => p.Length > 0);
 
     /// <summary>Asks for the rule, if it does not give every recorded result.</summary>
     public IEnumerable<string> Doubts
@@ -35,11 +36,16 @@ internal sealed class RecountSummary(Recounted recount)
             var (all, vote) = (first.Everybody.Heads, first.Vote);
             var repair = doubted.TrueForAll(v => v.All.AtWorst == VoteResult.Tied)
                 ? $"If a member has a casting vote, name them with --casting-vote. If somebody else breaks ties, add --casting-vote {Officers.Outsider}."
-                : "Give the rule with --majority \"two thirds\", or for the votes with some words in them with --majority \"WORDS=two thirds\". Other votes may need it too.";
+                : "Give the rule, such as --majority \"two thirds\" or \"half of all\", or for the votes with some words in them with --majority \"WORDS=two thirds\". Other votes may need it too.";
             yield return $"Which rule applied? In {Votes(doubted.Count)} the rule does not give the recorded result, so there is no verdict. "
                 + $"\"{Label(vote)}\" is recorded as {Result(first)} with {Score(all)}, but Apparat took it to need {vote.Rule}. {repair}";
         }
     }
+
+    private string AssumedRule =>
+        recount.Votes.Count(v => v.Vote.RecordedAsCarried is null && v.Vote.Rule == MajorityRule.Simple) is > 0 and var count
+            ? $"No result is recorded{(count < recount.Votes.Length ? $" for {Votes(count)}" : "")}, so Apparat works it out by simple majority: more than half of the votes cast. If a motion needed more, add --majority."
+            : "";
 
     // Nobody said who is new, and no list says when they came.
     private bool IsUnasked =>

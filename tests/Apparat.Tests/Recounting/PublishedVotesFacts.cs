@@ -53,6 +53,9 @@ public sealed class PublishedVotesFacts : OnFilesOfVotes
     [InlineData("Sell 2 1", "Motion,Date,Approved,Ann,Bob,Cy / Sell,2023-06-01,yes,yes,no,yes")]
     [InlineData("Sell 2 1", "Date,Motion,Ayes,Noes / 2023-06-01,Sell,Ann & Cy,Bob / 2023-07-21,Audit,Unanimous,")]
     [InlineData("Sell 2 1|Audit 2 2", "Name,Sell,Audit / Date,2023-06-01,2023-07-21 / Abe,,no / Ann,yes,yes / Bob,no,no / Cy,yes,yes")]
+    [InlineData("7 2 1", "roll_call_id,name,vote,vote_desc / 7,Ann,1,Yea / 7,Bob,2,Nay / 7,Cy,1,Yea")]
+    [InlineData("v1 1 1|v2 2 1", "name,surname,v1,v2 / Jo,Lee,For,For / Jo,Ray,Against,For / Al,Roe,NotVoting,Against")]
+    [InlineData("7 2 1|8 1 1|9 1 0", ",Ann,Bob,Cy / 7,yes,no,yes / 8,yes,no,vacant / 9,vacant,yes,vacant")]
     public async Task No_ballot_is_lost_and_none_is_invented(string scores, string rows) =>
         Assert.Equal(scores.Split('|'), Scores(await Count(Table("votes.csv", rows))));
 
@@ -150,6 +153,70 @@ public sealed class PublishedVotesFacts : OnFilesOfVotes
         Assert.Equal(["1 2 1", "2 0 2"], Scores(json));
         Assert.Equal(["Ann Lee (1)", "Ann Lee (2)", "Bob Ray"], json["shown"]![0]!["members"]!.AsArray().Select(m => (string)m!["name"]!));
         Assert.Contains(Notices(json), notice => notice.StartsWith("In 1 vote the names do not add up", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public async Task A_file_for_each_vote_is_read_as_one_list()
+    {
+        Table("sell.csv", "Name,Vote / Ann,yes / Bob,no / Cy,yes");
+        Table("audit.csv", "Name,Vote / Ann,no / Bob,no / Cy,yes / Cy,yes");
+
+        Assert.Equal(["audit 1 2", "sell 2 1"], Scores(await Count(Path(""))));
+    }
+
+    [Fact]
+    public async Task A_ballot_that_two_files_have_counts_once()
+    {
+        Table("old.csv", "Motion,Name,Vote / Sell,Ann,yes / Sell,Bob,no / Let,Ann,no / Let,Bob,no");
+        Table("new.csv", "Motion,Name,Vote / Let,Ann,no / Let,Bob,no / Buy,Ann,yes / Buy,Bob,yes");
+
+        Assert.Equal(["Buy 2 0", "Let 0 2", "Sell 1 1"], Scores(await Count(Path(""))));
+    }
+
+    [Fact]
+    public async Task A_list_of_rates_is_no_grid()
+    {
+        var file = Table(
+            "a.csv",
+            List("date,set_rate,member,wanted,skew", (vote, name, yes) => $"{vote.Day},0.5,{name},{(yes ? "0.5" : "0.75")},0.5")
+                + " / 2023-08-01,1,Ann,1,1"
+        );
+
+        Assert.Contains("finds no ballots", (await Run("recount", file, "--json")).Error, StringComparison.Ordinal);
+        Assert.Equal(
+            ["set_rate 0.5 3 2", "set_rate 0.5 2 3", "set_rate 1 1 0"],
+            Scores(await Count(file, "--column", "side=wanted", "--column", "result=set_rate"))
+        );
+    }
+
+    [Theory]
+    [InlineData("Motion,Al Roe,B. Al Roe,Cy / Sell,y,,n / Let,,y,n", "\"Al Roe\" and \"B. Al Roe\"", true)]
+    [InlineData("Motion,Al Shultz,Al Schultz,Cy / Sell,y,,n / Let,,y,n", "\"Al Shultz\" and \"Al Schultz\"", true)]
+    [InlineData("Motion,Al Roe,B. Al Roe,Cy / Sell,y,y,n / Let,,y,n", "nearly the same", false)]
+    [InlineData(
+        "Motion,Name,Party,Vote / Sell,Al,Red,y / Sell,Cy,Red,n / Let,Al,,y / Let,Cy,Red,y",
+        "change their group, such as Al",
+        true
+    )]
+    [InlineData("Motion,Al,Bo,Cy / Sell,y,y,n", "by simple majority", true)]
+    [InlineData("Motion,Result,Al,Bo,Cy / Sell,carried,y,y,n", "by simple majority", false)]
+    public async Task What_is_assumed_is_said(string rows, string words, bool isSaid)
+    {
+        var json = await Count(Table("a.csv", rows));
+
+        Assert.Equal(
+            isSaid,
+            Notices(json).Append((string)json["answer"]!.AsArray()[^1]!).Any(n => n.Contains(words, StringComparison.Ordinal))
+        );
+    }
+
+    [Fact]
+    public async Task A_column_in_other_words_than_the_members_is_named_and_can_be_left_out()
+    {
+        var file = Table("a.csv", "Motion,Amended,Ann,Bob,Cy / Sell,Yes,Yea,Nay,Yea / Let,No,Yea,Yea,Yea");
+
+        Assert.Contains(Notices(await Count(file)), notice => notice.EndsWith("--column \"note=Amended\".", StringComparison.Ordinal));
+        Assert.Equal(["Let 3 0", "Sell 2 1"], Scores(await Count(file, "--column", "note=Amended")));
     }
 
     [Fact]
@@ -275,6 +342,7 @@ public sealed class PublishedVotesFacts : OnFilesOfVotes
     [InlineData("Votes of June / Ann Roe,Sim / Bob Roe,Não / Cy Roe,Sim / Dee Roe,Ausente", "--column", "name=column A")]
     [InlineData("Name,Vote / Ann,yes / Bob,no / Cy,yes / Dee,--", "--side", "--=unknown")]
     [InlineData("Motion,Date,Ann,Bob,Cy / Sell,2023-06-31,y,n,y", "--column", "date=")]
+    [InlineData("Ann,Bob,Cy / y,n,y / y,y,y", "--column", "vote=")]
     public async Task The_option_that_an_error_offers_settles_it(string rows, string option, string value)
     {
         var file = Table("a.csv", rows);
@@ -307,6 +375,7 @@ public sealed class PublishedVotesFacts : OnFilesOfVotes
     [InlineData("Verkauf", "Verkauf", "Verkauf 2 1")]
     [InlineData("Dr.", "", "a 2 1")]
     [InlineData("", "von", "a 2 1")]
+    [InlineData("von", "de", "a 2 1")]
     public async Task A_title_is_the_votes_unless_it_is_a_members(string first, string others, string score)
     {
         var file = Table("a.csv", $"Name;Partei;Titel;Stimme / Ann;Rot;{first};Ja / Bob;Blau;{others};Nein / Cy;Rot;{first};Ja");
