@@ -22,6 +22,7 @@ await visit(await onWebHost(), async (page, { press, drop, settled, inspect, dow
   await press("Mayor");
   await verdict("members appointed by Mayor decided 2 of 3 votes");
   await settled();
+  assert.equal(await page.locator(".verdict, form").first().getAttribute("class"), "verdict");
   assert.match(await page.locator(".agreement").textContent(), /<b>Eve/);
   await inspect("votes");
   assert.match(await download("Save the list of members"), /^Dee,2023-06-01,,Mayor,$/m);

@@ -43,6 +43,8 @@ function Votes() {
   const [{ files, options, view }, show] = useState({ ...kept });
   const isOver = useDrop(take);
   const isExample = Object.keys(files).length === 0;
+  // The settings stand between the two.
+  const [verdict, pictures] = view?.answer.split("</header>") ?? [];
   const keep = (part: Partial<typeof kept>) => show({ ...Object.assign(kept, part) });
   const change = (part: Partial<RecountOptions>) => keep({ options: { ...kept.options, ...part } });
 
@@ -72,7 +74,7 @@ function Votes() {
 
   function count(event: Event) {
     event.preventDefault();
-    task.run("Counting", (watch) => read(kept.files, kept.options, watch));
+    task.run("Counting", (watch) => read(kept.files, kept.options, watch).then(() => scrollTo(0, 0)));
   }
 
   const save = () =>
@@ -101,6 +103,7 @@ function Votes() {
                 {choose}
               </div>
               {view.question && <p class="notice problem question">{view.question}</p>}
+              {view.answer && <Markup html={verdict!} />}
               <form onSubmit={count}>
                 {!isExample && <Reading view={view} options={options} change={change} />}
                 {view.members.length > 0 && (
@@ -126,7 +129,7 @@ function Votes() {
                   )}
                 </div>
               </form>
-              {view.answer && <Markup html={view.answer} />}
+              {view.answer && <Markup html={pictures!} name="answer-page" />}
             </>
           ) : (
             <>
