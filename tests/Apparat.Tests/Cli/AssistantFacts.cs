@@ -17,7 +17,12 @@ public sealed class AssistantFacts
             Path.Combine(AppContext.BaseDirectory, "Apparat.Cli.dll"),
         ];
         using var node = Process.Start(
-            new ProcessStartInfo("node", files) { RedirectStandardOutput = true, RedirectStandardError = true }
+            new ProcessStartInfo("node", files)
+            {
+                RedirectStandardOutput = true,
+                RedirectStandardError = true,
+                UseShellExecute = false,
+            }
         )!;
         var said = await Task.WhenAll(node.StandardOutput.ReadToEndAsync(), node.StandardError.ReadToEndAsync());
         await node.WaitForExitAsync();
