@@ -91,7 +91,7 @@ internal static class CommandLine
             Terminal.Say($"apparat: {e.Message}");
             return e.Damaged ? ExitCode.BadInput : ExitCode.WrongUse;
         }
-        catch (Exception e) when (e is IOException or UnauthorizedAccessException or UsageException)
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException or UsageException or Reviewing.Convening.MeetingException)
         {
             Terminal.Say($"apparat: {e.Message}");
             return ExitCode.WrongUse;

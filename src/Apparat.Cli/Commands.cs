@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Apparat.Cli.Assisting;
+using Apparat.Cli.Convening;
 using Apparat.Cli.Fitting;
 using Apparat.Cli.Importing;
 using Apparat.Cli.Playing;
@@ -19,6 +20,7 @@ internal static class Commands
             new("Start", ExplainCommand.Make(), "Say how far an office explains an outcome"),
             new("By-laws", RulesCommand.Make(), "Show your rules on one page, and confirm them"),
             new("By-laws", AskCommand.Make(), "Answer a question on quorums, votes or notice"),
+            new("By-laws", MeetingCommand.Make(), "Get the deadlines, quorum and count of a meeting"),
             new("By-laws", ImportCommand.Make(), "Draft a scenario from your by-laws"),
             new("By-laws", ReadCommand.Make(), "Show how Apparat understood each clause"),
             new("By-laws", AmendCommand.Make(), "Suggest the smallest changes that fix a weak point"),

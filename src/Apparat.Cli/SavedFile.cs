@@ -23,6 +23,9 @@ internal static class SavedFile
         Inputs.UnionWith(names.Where(name => File.Exists(name.Value)).Select(name => Target(name.Value).FullName));
     }
 
+    /// <summary>The same for a file that an option names.</summary>
+    public static void Protect(string file) => Inputs.Add(Target(file).FullName);
+
     /// <summary>A file, or the one that a link leads to.</summary>
     public static FileInfo Target(string file) =>
         new(File.ResolveLinkTarget(Path.GetFullPath(file), returnFinalTarget: true)?.FullName ?? file);

@@ -55,6 +55,9 @@ public sealed record CountTest(MeetingNumber Counted, Quantity Amount, MeetingNu
     /// <summary>Whether the smaller of the share and <see cref="OrNumber"/> holds, and not the larger.</summary>
     public bool TakesFewer { get; init; }
 
+    /// <summary>How many members its base leaves out: one in "two thirds of the other directors".</summary>
+    public int LeavesOut { get; init; }
+
     /// <summary>Whether it counts people although their votes have weights, as a quorum of "twenty owners" does.</summary>
     public bool CountsHeads { get; init; }
 

@@ -28,6 +28,19 @@ public static class MeetingCount
         };
     }
 
+    /// <summary>The quorum alone. Votes only show who was there.</summary>
+    internal static CountResult OfQuorum(ImmutableArray<CountTest> tests, MeetingTally facts)
+    {
+        var results = Apply(tests, facts);
+        return new(
+            AllHold(results) is not { } holds ? CountVerdict.Open
+                : holds ? CountVerdict.Quorate
+                : CountVerdict.NoQuorum,
+            results,
+            []
+        );
+    }
+
     /// <summary>One test. A number that is missing does no harm if every value that it could have gives the same result.</summary>
     internal static CountedTest Apply(CountTest test, MeetingTally facts, string? ofWhom = null)
     {
@@ -35,6 +48,8 @@ public static class MeetingCount
         var (count, step) = (test.Required, test.CountsHeads ? 1 : facts.Step);
         var had = facts.Range(test.Counted, test.CountsHeads);
         var whole = test.Amount.IsShare ? facts.Range(test.Of, test.CountsHeads) : (0, 0);
+        if (test.LeavesOut > 0 && !isWeighted)
+            whole = (Math.Max(0, whole.Least - test.LeavesOut), whole.Most is { } most ? Math.Max(0, most - test.LeavesOut) : null);
         decimal? Limit(decimal? size) => size is { } known ? count.Limit(known, step, test.AtMost) : null;
         var (low, high) = (Limit(whole.Least), Limit(whole.Most) ?? (test.TakesFewer ? test.OrNumber : null));
         var (isUnder, isOver) = test.AtMost ? (had.Most <= low, had.Least > high) : (had.Most < low, had.Least >= high);
@@ -50,7 +65,11 @@ public static class MeetingCount
             : isOver || isForecast
                 ? (whole.Most, test.Of == MeetingNumber.Cast ? " That is if all of them vote." : " That is if all of them come.")
             : ((decimal?)null, "");
-        var sum = size is { } of ? count.ShowSum(of, ofWhom ?? NameOf(test.Of, isWeighted), step, test.AtMost) : "";
+        ofWhom =
+            whole.Least != whole.Most && isUnder && test.Of != MeetingNumber.Cast
+                ? "who took part"
+                : ofWhom ?? (test.LeavesOut > 0 && !isWeighted ? "others" : NameOf(test.Of, isWeighted));
+        var sum = size is { } of ? count.ShowSum(of, ofWhom, step, test.AtMost) : "";
         return new(test, holds, Limit(size) ?? (isOver ? high : null), had.Least == had.Most || isOver ? had.Least : null, sum + proviso)
         {
             Missing =

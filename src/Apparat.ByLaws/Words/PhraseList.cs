@@ -56,6 +56,9 @@ internal sealed class PhraseList
     /// <summary>What a valid vote needs.</summary>
     public static PhraseList Steps => field ??= new("steps.txt");
 
+    /// <summary>What matters to the count of a meeting.</summary>
+    public static PhraseList Meetings => field ??= new("meetings.txt", Cues);
+
     /// <summary>What matters to a motion.</summary>
     public static PhraseList Motions => field ??= new("motions.txt");
 

@@ -45,7 +45,7 @@ internal sealed class AskCommand
             throw new UsageException("Put the question in quotation marks. To read several documents as one set of rules, add --together.");
         if (Ask.Problem(question) is { } problem)
             throw new UsageException(problem);
-        var day = parse.GetValue(meeting) is { } text ? Day(text) : (DateOnly?)null;
+        var day = parse.GetValue(meeting) is { } text ? Day(meeting, text) : (DateOnly?)null;
 
         var document = DocumentFile.Read(files, cancel);
         var choices = options.Apply(parse, document, RuleSet.OfDocuments(files).ChoicesFor(document, DateOnly.FromDateTime(DateTime.Now)));
@@ -56,12 +56,14 @@ internal sealed class AskCommand
         if (parse.GetValue(json))
             Terminal.Write(AskOutput.Json(draft, question, answer));
         else
-            Terminal.Prose(AskOutput.Text(answer));
+            Terminal.Prose(
+                AskOutput.Text(answer, string.Join(' ', files.Select(ImportSummary.Typed)) + (files.Length > 1 ? " --together" : ""))
+            );
         return ExitCode.Done;
     }
 
-    private static DateOnly Day(string text) =>
+    public static DateOnly Day(Option option, string text) =>
         DateText.Span(text) is var (first, last) && first == last
             ? first
-            : throw new UsageException($"--meeting takes a day such as 2027-03-15 or \"15 March 2027\", not \"{text}\".");
+            : throw new UsageException($"{option.Name} takes a day such as 2027-03-15 or \"15 March 2027\", not \"{text}\".");
 }

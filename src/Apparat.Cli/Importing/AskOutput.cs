@@ -1,5 +1,6 @@
 using System.Text;
 using System.Text.Json.Nodes;
+using Apparat.Cli.Convening;
 using Apparat.English;
 using Apparat.Importing;
 using Apparat.Linting.Reviews;
@@ -13,7 +14,7 @@ internal static class AskOutput
 {
     private const int Width = 112;
 
-    public static string Text(RuleAnswer answer)
+    public static string Text(RuleAnswer answer, string documents)
     {
         var text = new StringBuilder();
         Wrap(answer.Text, "", "");
@@ -30,6 +31,8 @@ internal static class AskOutput
         Section("The document says", clauses.Take(answer.Deciding).Select(Quoted));
         Section(answer.Deciding > 0 ? "Related passages" : "Closest passages", clauses.Skip(answer.Deciding).Select(Quoted));
         Section("The law adds", answer.Law);
+        if (answer.Form is { } form)
+            text.Append($"\nTo check the rule and count by it\n  apparat meeting {documents} {MeetingOptions.Spell(form)}\n");
         text.Append('\n');
         Wrap(string.Join(' ', answer.Caveats.Add(ByLawReview.NoLegalAdvice)), "", "");
         return text.ToString();
@@ -60,6 +63,7 @@ internal static class AskOutput
             ["steps"] = Terminal.List(answer.Steps, Step),
             ["clauses"] = Terminal.List(answer.Clauses, clause => clause.Id),
             ["quotes"] = Terminal.List(answer.Clauses, clause => clause.Quote),
+            ["form"] = answer.Form is { } form ? MeetingOptions.Spell(form) : null,
             ["law"] = Terminal.List(answer.Law, section => section),
             ["confirmed"] = answer.IsConfirmed,
             ["caveats"] = Terminal.List(answer.Caveats, caveat => caveat),

@@ -67,7 +67,7 @@ internal sealed class RulesCommand
             Terminal.Data(Questionnaire.Text);
             return ExitCode.Done;
         }
-        var files = FilesOf(parse);
+        var files = FilesOf(parse.GetValue(documents), options.AreTogether(parse), "rules");
         if (comparison.AreGiven(parse))
         {
             if (Array.Find<Option>([confirm, reply, html], option => parse.GetResult(option) is { Implicit: false }) is { } other)
@@ -110,11 +110,11 @@ internal sealed class RulesCommand
         return ExitCode.Done;
     }
 
-    private string[] FilesOf(ParseResult parse) =>
-        (parse.GetValue(documents) ?? []).Distinct().ToArray() switch
+    public static string[] FilesOf(string[]? named, bool areTogether, string command) =>
+        (named ?? []).Distinct().ToArray() switch
         {
-            [] => throw new UsageException("Name your by-laws, as in: apparat rules by-laws.docx"),
-            [_, _, ..] when !options.AreTogether(parse) => throw new UsageException(
+            [] => throw new UsageException($"Name your by-laws, as in: apparat {command} by-laws.docx"),
+            [_, _, ..] when !areTogether => throw new UsageException(
                 "To read these documents as one set of rules, add --together. Otherwise name one at a time."
             ),
             var files => files,

@@ -21,8 +21,10 @@ internal sealed class Answerer(ScenarioDraft draft, CancellationToken cancel)
             return Presented(PlainAnswers.To(Completion.Of(inquiry), Rules), inquiry);
         var (model, sentences) = (AskModel.Shipped, Sentences(inquiry));
         inquiry = inquiry.With(Ranks.Of(sentences.Select(choice => choice.Value), model.Ranking.Probabilities(sentences), Rules));
+        if (TellerAnswers.To(inquiry, Rules) is { } counted)
+            return Presented(counted, inquiry);
         var proposals = Propose(inquiry);
-        return Presented(Proposals.Conclude(proposals, model.Choosing.Probabilities(proposals)), inquiry);
+        return Presented(new Accounting(Rules).Check(Proposals.Conclude(proposals, model.Choosing.Probabilities(proposals))), inquiry);
     }
 
     /// <summary>What the first model chooses from.</summary>

@@ -4,6 +4,7 @@ using Apparat.Importing;
 using Apparat.Language;
 using Apparat.Language.Files;
 using Apparat.Model;
+using Apparat.Reviewing.Convening;
 
 namespace Apparat.Reviewing.Page;
 
@@ -18,6 +19,7 @@ internal static class AnswersFile
 
     private const string Ending = ".answers.yaml";
     private const string VerdictsKey = "weak points";
+    private const string MeetingsKey = "meetings";
     private const string SuggestedKey = "suggested";
     private const string SeenKey = "checked against";
     private const string VersionKey = "version";
@@ -43,19 +45,22 @@ internal static class AnswersFile
         var root = Parse(file, bytes);
         if (
             EntriesOf(root)
-                .FirstOrDefault(e => e.Key.Text is not (NamesKey or AnswersKey or VerdictsKey or SuggestedKey or VersionsKey))
+                .FirstOrDefault(e =>
+                    e.Key.Text is not (NamesKey or AnswersKey or VerdictsKey or MeetingsKey or SuggestedKey or VersionsKey)
+                )
                 .Key is
             { } odd
         )
             Refuse(
                 odd,
-                $"There is no section \"{odd.Text}\". Use \"{NamesKey}\", \"{AnswersKey}\", \"{VerdictsKey}\" or \"{SuggestedKey}\"."
+                $"There is no section \"{odd.Text}\". Use \"{NamesKey}\", \"{AnswersKey}\", \"{VerdictsKey}\", \"{MeetingsKey}\" or \"{SuggestedKey}\"."
             );
         return new()
         {
             Names = ConfirmedNamesIn(root[NamesKey], Refuse),
             Confirmed = AnswersIn(root[AnswersKey], Refuse, root[VersionsKey]),
             Verdicts = Section(root[VerdictsKey], root[VersionsKey], Verdict),
+            Meetings = Section(root[MeetingsKey], root[VersionsKey], MeetingRule),
             SuggestedNames = NamesIn(root[SuggestedKey], Refuse),
             Suggested = AnswersIn(root[SuggestedKey]?[AnswersKey], Refuse, root[VersionsKey]),
             Text = text!,
@@ -63,6 +68,16 @@ internal static class AnswersFile
         };
 
         static void Refuse(Node place, string problem) => throw new AnswersException($"{place.File.Path}:{place.Line}: {problem}");
+
+        static SavedAnswer? MeetingRule(Node key, SavedAnswer entry)
+        {
+            if (RuleWords.PartOf(key.Text, entry.Answer) is null)
+                Refuse(
+                    key,
+                    $"\"{entry.Answer}\" is no rule for {key.Text}. Write it as \"apparat meeting\" shows it, or delete the entry."
+                );
+            return entry;
+        }
 
         static SavedAnswer? Verdict(Node key, SavedAnswer entry)
         {
@@ -83,6 +98,7 @@ internal static class AnswersFile
         ChangeNames(root, before.Names.GetValueOrDefault, after.Names.GetValueOrDefault);
         Change(root, AnswersKey, before.Confirmed, after.Confirmed);
         Change(root, VerdictsKey, before.Verdicts, after.Verdicts);
+        Change(root, MeetingsKey, before.Meetings, after.Meetings);
         var suggested = root.Open(SuggestedKey, Unconfirmed);
         ChangeNames(suggested, role => before.SuggestedNames?.Of(role), role => after.SuggestedNames?.Of(role));
         Change(suggested, AnswersKey, before.Suggested, after.Suggested);
@@ -228,7 +244,9 @@ internal static class AnswersFile
     private static void KeepVersions(CommentedYaml root, SavedAnswers saved)
     {
         var (used, versions) = (root.ValuesOf(VersionKey).ToHashSet(), root.Open(VersionsKey, Versions));
-        foreach (var entry in saved.Confirmed.Values.Concat(saved.Verdicts.Values).Concat(saved.Suggested.Values))
+        foreach (
+            var entry in saved.Confirmed.Values.Concat(saved.Verdicts.Values).Concat(saved.Meetings.Values).Concat(saved.Suggested.Values)
+        )
         {
             if (VersionOf(entry) is { } version)
                 versions.Set(version, Marks(entry.Sentences));

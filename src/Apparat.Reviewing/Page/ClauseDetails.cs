@@ -99,7 +99,8 @@ internal sealed class ClauseDetails(ImmutableArray<Body> bodies, RoleNames names
             ?.Symbol
         ?? "";
 
-    private static IEnumerable<string> FindConditions(Token[] tokens)
+    /// <summary>The words of a sentence that set a condition or make an exception.</summary>
+    public static IEnumerable<string> FindConditions(Token[] tokens)
     {
         for (var found = Condition.Find(tokens); found is not null; )
         {

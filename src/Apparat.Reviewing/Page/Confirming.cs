@@ -38,5 +38,9 @@ internal static class Confirming
         return saved with { Verdicts = saved.Verdicts.SetItem(question.Key, verdict) };
     }
 
+    /// <summary>What to save of any answer with its sentences.</summary>
+    public static SavedAnswer ToSave(ScenarioDraft draft, string key, string answer, ImmutableArray<Passage> passages) =>
+        ReaderOf(draft).ToSave(key, answer, passages);
+
     private static PageReader ReaderOf(ScenarioDraft draft) => new(draft.Source, draft.Choices.Answers, CancellationToken.None);
 }

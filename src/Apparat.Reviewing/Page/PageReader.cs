@@ -79,6 +79,10 @@ internal sealed class PageReader
                 ),
             Reply = reply,
             Verdicts = verdicts.ToImmutableDictionary(verdict => verdict.Key, verdict => verdict.IsYes),
+            Meetings = _saved
+                .Meetings.Select(rule => (rule.Key, rule.Value.Answer, Passages: Placed(rule.Key, rule.Value)))
+                .Where(rule => rule.Passages is not null)
+                .ToImmutableDictionary(rule => rule.Key, rule => (rule.Answer, rule.Passages!.Value)),
             Loopholes = [.. _reading.Loopholes.Select(AsJudged)],
             Notices =
             [
@@ -232,9 +236,9 @@ internal sealed class PageReader
     }
 
     private string Named(string id) =>
-        RuleQuestion.Find(id) is { } question
-            ? $"“{new PageWording(_reading.Names).Ask(question)}”"
-            : $"the question on {id.Split(':')[^1]} ({id.Split(':')[0]})";
+        RuleQuestion.Find(id) is { } question ? $"“{new PageWording(_reading.Names).Ask(question)}”"
+        : _saved.Meetings.ContainsKey(id) ? $"“{id}”"
+        : $"the question on {id.Split(':')[^1]} ({id.Split(':')[0]})";
 
     private IEnumerable<string> MarksOf(IEnumerable<Passage> passages) => passages.SelectMany(_passages.MarksOfClause);
 

@@ -35,6 +35,9 @@ internal sealed record RulesPage(string Title, RoleNames Names, Certainty NamesC
     /// <summary>The user's yes or no to whole weak points, by their keys, as far as it holds for this version of the document.</summary>
     public ImmutableDictionary<string, bool> Verdicts { get; init; } = ImmutableDictionary<string, bool>.Empty;
 
+    /// <summary>Those of <see cref="SavedAnswers.Meetings"/> that hold for this version.</summary>
+    public ImmutableDictionary<string, (string Words, ImmutableArray<Passage> Sources)> Meetings { get; init; } = [];
+
     /// <summary>One for each of <see cref="ByLaws.Questions.Loopholes.All"/>, in that order.</summary>
     public required ImmutableArray<PageLoophole> Loopholes { get; init; }
 

@@ -21,6 +21,9 @@ internal sealed record SavedAnswers
     /// <summary>The user's yes or no to weak points that the page cannot settle, by their keys.</summary>
     public ImmutableSortedDictionary<string, SavedAnswer> Verdicts { get; init; } = Empty;
 
+    /// <summary>The rules of meetings that the user has confirmed, by keys such as "annual quorum".</summary>
+    public ImmutableSortedDictionary<string, SavedAnswer> Meetings { get; init; } = Empty;
+
     /// <summary>Who is who by a reply to the questionnaire; null if none said so.</summary>
     public RoleNames? SuggestedNames { get; init; }
 

@@ -27,6 +27,7 @@ public sealed class PlainEnglish : AtTheConsole
         "words",
         $"rules {Importing.InventedByLaws.PathOf("food-coop.md")} --no-questions --html DIR/rules.html && rules --questionnaire",
         $"ask {Importing.InventedByLaws.PathOf("food-coop.md")} \"How do we amend the by-laws?\" --members 80 --meeting 2027-03-15",
+        $"meeting {Importing.InventedByLaws.PathOf("food-coop.md")} --on 2027-03-15 --members 80 --present 30 --notice DIR/n.txt --sheet DIR/s.html",
         $"import {Importing.InventedByLaws.PathOf("food-coop.md")} --out DIR/coop --no-questions",
         $"check {Board}",
         $"check {Board} --as-of 2019-01-01",

@@ -7,6 +7,8 @@ namespace Apparat.Reviewing.Asking;
 /// <summary>Answers on quorums, votes and signatures. There is a verdict only if every likely reading gives the same one.</summary>
 internal static class CountAnswers
 {
+    public const string NoQuorumTested = "Apparat has not checked the quorum.";
+
     /// <summary>Null if the document has no figure that fits.</summary>
     public static RuleAnswer? To(Inquiry inquiry, Purpose purpose, RuleIndex rules) =>
         By(new RuleFinder(rules, inquiry).Requirement(purpose), inquiry, rules);
@@ -41,11 +43,14 @@ internal static class CountAnswers
             // "Twice the number of the committee, plus one".
             (not null, Purpose.Request) when best.Source.Cues.Contains("formula") => Unchecked(answer, best),
             (RuleAnswer.Yes, Purpose.Vote) => WithQuorum(answer, inquiry, best, rules),
-            (RuleAnswer.No, Purpose.Vote) => WithTie(answer, inquiry, rules),
+            (RuleAnswer.No, Purpose.Vote) => WithTie(answer with { Caveats = [NoQuorumTested] }, inquiry, rules),
             (RuleAnswer.Yes, Purpose.Quorum) => WithOfficers(answer, inquiry, best.Source, rules),
             _ => answer,
         };
-        return answer.RestingOn(found.Likely.SelectMany(r => new[] { r.Source, r.Definition }).Concat(answer.Grounds), found.IsConfirmed);
+        return (answer with { CountedBy = (best, inquiry) }).RestingOn(
+            found.Likely.SelectMany(r => new[] { r.Source, r.Definition }).Concat(answer.Grounds),
+            found.IsConfirmed
+        );
     }
 
     // Who gives the numbers for a vote in the room does not ask about the postal ballot that the same sentence allows.
@@ -101,10 +106,7 @@ internal static class CountAnswers
     // A tie loses, unless the document lets somebody break it.
     private static RuleAnswer WithTie(RuleAnswer answer, Inquiry inquiry, RuleIndex rules) =>
         inquiry[Counted.For] == inquiry[Counted.Against]
-        && rules
-            .All.Where(p => p.Subjects.Contains("tie") && p.Leaning * inquiry.Leaning >= 0)
-            .FirstOrDefault(p => !PhraseList.Permissions.NamesIn(p.Stems).Contains("forbids-casting"))
-            is { } tie
+        && rules.OnTies(inquiry.Forum).FirstOrDefault(p => !PhraseList.Permissions.NamesIn(p.Stems).Contains("forbids-casting")) is { } tie
             ? answer.Instead($"The vote is tied, which is not enough by itself. See {tie.Passage.Citation} on ties.", null, tie)
             : answer;
 
@@ -176,7 +178,11 @@ internal static class CountAnswers
                 Arithmetic = [.. answer.Arithmetic, .. quorum.Arithmetic.Select(sum => $"Quorum: {sum}")],
                 Grounds = quorum.Grounds,
             },
-            RuleAnswer.Yes => answer with { Caveats = ["Apparat has not checked that the vote was properly called."] },
+            RuleAnswer.Yes => answer with
+            {
+                Arithmetic = [.. answer.Arithmetic, $"The quorum is met. {quorum.Arithmetic[0]}"],
+                Caveats = ["Apparat has not checked that the vote was properly called."],
+            },
             _ => answer with { Caveats = ["Apparat has not checked the quorum, or that the vote was properly called."] },
         };
     }

@@ -1,4 +1,4 @@
-using Apparat.Model;
+using Apparat.Reviewing.Convening;
 using Apparat.Reviewing.Page;
 
 namespace Apparat.Reviewing.Asking;
@@ -11,40 +11,11 @@ internal sealed record VoteSum(int Needed, int? Had, string Sum)
 {
     /// <summary>The number that the question must give before this reading can be worked out.</summary>
     public Counted? Missing { get; init; }
-
-    public static VoteSum Lacking(Counted what) => new(0, null, "") { Missing = what };
 }
 
-/// <summary>Applies a requirement to the numbers of a question, once for each way in which its words can be taken.</summary>
+/// <summary>Has the numbers of a question counted, once for each way to take them and the words of a requirement.</summary>
 internal sealed class Headcount(RuleIndex rules, Inquiry inquiry)
 {
-    public List<VoteSum> Of(Requirement rule)
-    {
-        var bases =
-            !rule.Amount!.Value.IsShare ? [new(0, "")]
-            : rule.Purpose == Purpose.Vote ? VoteBases(rule)
-            : rule.IsSecondQuorum ? FirstQuorum()
-            : rule is { Purpose: Purpose.Request, Of: MajorityBase.Present } ? [new(InRoom, "present", Counted.Present)]
-            : WholeBody(rule);
-        return
-        [
-            .. (
-                from whole in bases
-                from had in Had(rule)
-                let size = whole.Size ?? 0
-                select whole.Size is null
-                    ? FailsAnyway(rule, had.Count) ?? VoteSum.Lacking(whole.Lacks)
-                    : new VoteSum(rule.Count!.Needed(size), had.Count, $"{rule.Count.ShowSum(size, whole.Name)} {had.Sum}".TrimEnd())
-            ).Distinct(),
-        ];
-    }
-
-    /// <summary>The number that is to be enough.</summary>
-    public static Counted CountedFor(Purpose purpose) =>
-        purpose == Purpose.Vote ? Counted.For
-        : purpose == Purpose.Quorum ? Counted.Present
-        : Counted.Signed;
-
     private int? InOffice =>
         inquiry[Counted.Members] is { } members && !IsSeats(members) ? members : Seats - (inquiry[Counted.Vacant] ?? 0);
 
@@ -64,144 +35,192 @@ internal sealed class Headcount(RuleIndex rules, Inquiry inquiry)
         ?? (Cast + (inquiry[Counted.Abstaining] ?? 0))
         ?? (inquiry[Counted.Remote] is null ? null : 0);
 
-    // Too few of those who voted are too few of any larger number.
-    private VoteSum? FailsAnyway(Requirement rule, int? had) =>
-        rule.Purpose == Purpose.Vote && Cast is { } cast && rule.Count!.Needed(cast) is var least && had < least
-            ? new(least, had, $"{rule.Count.ShowSum(cast, "votes cast")} Of a larger number it is no fewer.")
-            : null;
+    private int Proxies => inquiry[Counted.Proxies] ?? (inquiry[Counted.ProxiesFor] ?? 0) + (inquiry[Counted.ProxiesAgainst] ?? 0);
+
+    /// <summary>The numbers as they were told. Proxies that the votes in the room leave out are added to their side.</summary>
+    public MeetingTally Told
+    {
+        get
+        {
+            var areApart = !(Cast > inquiry[Counted.Present]) && !inquiry.Stems.Contains("includ");
+            int Add(Counted proxies) => areApart ? inquiry[proxies] ?? 0 : 0;
+            var members = InOffice ?? inquiry[Counted.Eligible];
+            return new()
+            {
+                Members = members,
+                Vacancies = Math.Max(0, Seats - members ?? 0),
+                Present = inquiry[Counted.Present] + (inquiry[Counted.Remote] ?? 0),
+                Guests = inquiry[Counted.Present] is null ? 0 : inquiry[Counted.Guests] ?? 0,
+                Proxies = Proxies,
+                Yes = inquiry[Counted.For] + Add(Counted.ProxiesFor),
+                No = inquiry[Counted.Against] + Add(Counted.ProxiesAgainst),
+                Abstain = inquiry[Counted.Abstaining],
+                Signed = inquiry[Counted.Signed],
+            };
+        }
+    }
+
+    public List<VoteSum> Of(Requirement rule)
+    {
+        var readings = RuleBook.Confirmed(rules, inquiry, rule) ?? CountReading.Of(rule, rules, inquiry.Forum, inquiry.Matter);
+        List<(bool IsOfAll, VoteSum Sum)> ways =
+        [
+            .. from reading in readings.SelectMany(reading => reading.Settle(Proxies > 0))
+            from numbers in Numbers(rule)
+            select (reading.Tests[0].Of is MeetingNumber.Members or MeetingNumber.Seats, Work(reading, numbers)),
+        ];
+        // "A majority vote of the Board" is one of those who meet if only they are told, and one of all if only the size is.
+        if (rule.Purpose == Purpose.Vote && ways.Exists(way => !way.IsOfAll))
+        {
+            if (inquiry.WantsNumber && InRoom is null && rule.Cues.Contains("names-people") && ways.Exists(way => way.IsOfAll))
+                ways.RemoveAll(way => !way.IsOfAll);
+            else if (Told.Members is null)
+                ways.RemoveAll(way => way.IsOfAll);
+        }
+        return [.. ways.Select(way => way.Sum).Distinct()];
+    }
+
+    /// <summary>The number that is to be enough.</summary>
+    public static Counted CountedFor(Purpose purpose) =>
+        purpose == Purpose.Vote ? Counted.For
+        : purpose == Purpose.Quorum ? Counted.Present
+        : Counted.Signed;
 
     // "We have nine directors, but two seats are empty" gives the seats if nine is the size that the document sets.
     private bool IsSeats(int members) =>
         inquiry[Counted.Vacant] > 0 && (inquiry[Counted.Seats] ?? Answers.Whole(rules.Page[BoardSize].Answer.Value.Text)) == members;
 
-    private IEnumerable<(int? Count, string Sum)> Had(Requirement rule) =>
-        inquiry.WantsNumber ? [(null, "")]
-        : rule.Purpose == Purpose.Quorum ? Attendance(rule)
-        : [(inquiry[CountedFor(rule.Purpose)], "")];
-
-    private IEnumerable<(int? Count, string Sum)> Attendance(Requirement rule)
+    private VoteSum Work(CountReading reading, Way way)
     {
-        IEnumerable<(int? Count, string Sum)> ways = [(InRoom, "")];
-        if (inquiry[Counted.Proxies] is { } proxies)
+        var tests = reading.Tests.Select(test => MeetingCount.Apply(test, way.Tally, NameOf(test, way))).ToList();
+        var (first, had) = (reading.Tests[0], inquiry.WantsNumber ? null : tests[0].Had);
+        if (tests.Find(test => test.Needed is null || (had is not null && test.Holds is null)) is { } open)
+            return new(0, null, "") { Missing = Lacking(open.Missing ?? open.Test.Of) };
+        var proxies =
+            had is null || Proxies == 0 ? ""
+            : first.Counted == MeetingNumber.Present ? $" With the {Proxies} by proxy, {had} take part."
+            : first.Counted == MeetingNumber.InPerson ? $" The {Proxies} by proxy are not counted."
+            : had > inquiry[Counted.For] ? $" With the {had - inquiry[Counted.For]} by proxy, {had} are in favour."
+            : "";
+        return new(
+            (int)tests.Max(test => test.Needed!.Value),
+            (int?)had,
+            string.Join(' ', tests.Select(test => test.Sum)) + proxies + (had is null ? "" : way.Remark)
+        );
+    }
+
+    private string? NameOf(CountTest test, Way way) =>
+        test.Of switch
         {
-            var near = rules.Around(rule.Source, 2).Where(p => p.Subjects.Contains("quorum")).Prepend(rule.Source);
-            var counts =
-                near.FirstOrDefault(p => p.Subjects.Contains("proxy")) is { } said ? !said.Stems.Contains("not")
-                : rule.Source.Stems.Any(stem => stem.StartsWith("represent", StringComparison.Ordinal)) ? true
-                : rules.Page[MembersProxies].Answer.Value.Text == "no"
-                || (rule.Source.Cues.Contains("in-person") && !rule.Source.Cues.Contains("or-from-afar"))
-                    ? false
-                : (bool?)null;
-            ways = With(ways, proxies, counts, "by proxy");
-        }
-        if (inquiry[Counted.Remote] is { } remote)
-            ways = With(ways, remote, Array.Exists(rules.All, CountsFromAfar) ? true : null, "from afar");
-        return ways;
+            MeetingNumber.Present or MeetingNumber.Cast => way.IsOfAll ? "(if all of them vote)" : null,
+            _ when test.LeavesOut > 0 => null,
+            MeetingNumber.Seats when way.Tally.Vacancies > 0 => null,
+            _ => way.Members ?? (inquiry.Forum == Forum.Board ? "in office" : null),
+        };
+
+    private Counted Lacking(MeetingNumber number) =>
+        number switch
+        {
+            MeetingNumber.Members or MeetingNumber.Seats => Counted.Members,
+            MeetingNumber.Cast when !inquiry.WantsNumber => Counted.Against,
+            _ => Counted.Present,
+        };
+
+    private IEnumerable<Way> Numbers(Requirement rule) =>
+        from way in rule.IsSecondQuorum && rule.Amount!.Value.IsShare ? FirstQuorum() : Everybody(rule)
+        from attended in rule.Purpose == Purpose.Vote ? [WithVotes(way, rule)] : WithAttendance(way, rule)
+        select attended;
+
+    private IEnumerable<Way> Everybody(Requirement rule)
+    {
+        var all = new Way(Told);
+        var eligible = new Way(all.Tally with { Members = inquiry[Counted.Eligible] }) { Members = "members who may vote" };
+        return inquiry.Forum == Forum.Board || inquiry[Counted.Eligible] is null ? [all]
+            : InOffice is null || rule.Cues.Contains("qualified") ? [eligible]
+            : [all, eligible];
+    }
+
+    // "At the second meeting, half of the required quorum".
+    private IEnumerable<Way> FirstQuorum()
+    {
+        var first = Inquiry.About(InquiryKind.Quorum, inquiry.Forum, null) with { Counts = inquiry.Counts, WantsNumber = true };
+        return new RuleFinder(rules, first)
+            .Requirement(Purpose.Quorum)
+            .Likely.Where(r => r.Amount is not null && !r.IsSecondQuorum)
+            .SelectMany(new Headcount(rules, first).Of)
+            .Select(way => way.Missing is null ? way.Needed : (int?)null)
+            .DefaultIfEmpty()
+            .Select(quorum => new Way(Told with { Members = quorum }) { Members = "(the first quorum)" });
+    }
+
+    private IEnumerable<Way> WithAttendance(Way way, Requirement rule)
+    {
+        // Those who voted may include the proxies.
+        var inRoom = way with
+        {
+            Tally = way.Tally with
+            {
+                Present = inquiry[Counted.Present] is null && Cast is not null ? InRoom - Math.Min(Proxies, Cast.Value) : InRoom,
+            },
+        };
+        if (rule.Purpose != Purpose.Quorum || inquiry[Counted.Remote] is not { } remote)
+            return [inRoom];
+        var with = inRoom with
+        {
+            Tally = inRoom.Tally with { Present = InRoom + remote },
+            Remark = $" With the {remote} from afar, {InRoom + remote} take part.",
+        };
+        return Array.Exists(rules.All, CountsFromAfar)
+            ? [with]
+            : [with, inRoom with { Remark = $" The {remote} from afar are not counted." }];
 
         bool CountsFromAfar(Provision provision) =>
             provision.About("remote") >= 0.7
             && (provision == rule.Source || provision.Cues.Overlaps(["presence", "joins"]))
             && !provision.Stems.Contains("not");
-
-        static IEnumerable<(int?, string)> With(IEnumerable<(int? Count, string Sum)> ways, int more, bool? counts, string how) =>
-            from way in ways
-            from isCounted in counts is { } known ? [known] : new[] { true, false }
-            select isCounted
-                ? (way.Count + more, $"{way.Sum} With the {more} {how}, {way.Count + more} take part.".TrimStart())
-                : (way.Count, $"{way.Sum} The {more} {how} are not counted.".TrimStart());
     }
 
-    private List<Whole> VoteBases(Requirement rule)
+    private Way WithVotes(Way way, Requirement rule)
     {
+        var tally = way.Tally;
+        var voted = (int?)(inquiry[Counted.Cast] ?? tally.Yes + tally.No);
+        var present =
+            tally.Present - tally.Guests + Proxies
+            ?? InOffice - inquiry[Counted.Absent]
+            ?? voted + (inquiry[Counted.Abstaining] ?? 0)
+            ?? InRoom;
+        // Where neither the clause nor the question speaks of those present, the share is one of everybody. So it is for somebody who
+        // says only that "six of our ten" were in favour of what a share "of the Board" decides.
+        var isOfAll = inquiry.WantsNumber
+            ? inquiry.Cues.Overlaps(["everyone-votes", "everyone-comes"]) || (rule.Of == null && inquiry.Stems is not [])
+            : rule is { Of: null } && rule.Cues.Contains("names-people");
+        if (isOfAll && present is null && Told.Members is { } all)
+            return way with { Tally = tally with { Present = all, Proxies = 0, Cast = all }, IsOfAll = true };
         // Somebody who asks how many votes it takes expects those present to vote.
-        var present = new Whole(
-            InRoom + (inquiry[Counted.Present] is null ? 0 : (inquiry[Counted.Proxies] ?? 0) + (inquiry[Counted.Remote] ?? 0)),
-            "present",
-            Counted.Present
-        );
-        var voting = present.Size - (inquiry[Counted.Abstaining] ?? 0);
-        var cast = new Whole(
-            Cast ?? (inquiry.WantsNumber || inquiry[Counted.Abstaining] is not null ? voting : null),
-            "votes cast",
-            inquiry.WantsNumber ? Counted.Present : Counted.Against
-        );
-        // Where neither the clause nor the question speaks of those present, the share is one of everybody.
-        var isOfAll = inquiry.Cues.Overlaps(["everyone-votes", "everyone-comes"]) || (rule.Of == null && inquiry.Stems is not []);
-        // So does somebody who says only that "six of our ten" were in favour of what a share "of the Board" decides.
-        var isToldOfAll = inquiry.WantsNumber ? isOfAll : rule is { Of: null } && rule.Cues.Contains("names-people");
-        if (isToldOfAll && present.Size is null && (InOffice ?? inquiry[Counted.Eligible]) is { } all)
-            present = cast = new(all, "(if all of them vote)");
-        var casts = cast.Size is null && present.Size is not null && !inquiry.WantsNumber ? UnknownCast(present) : [cast];
-        var ignoresAbstentions = Array.Exists(rules.All, p => p.Cues.Contains("no-abstentions"));
-        return rule.Of switch
+        var doAllVote = inquiry.WantsNumber || inquiry[Counted.Abstaining] is not null || inquiry.Cues.Contains("everyone-votes");
+        var cast = voted ?? (doAllVote ? present - (inquiry[Counted.Abstaining] ?? 0) : null);
+        return way with
         {
-            null when inquiry.Matter == "unmet" => WholeBody(rule),
-            MajorityBase.Voting => casts,
-            MajorityBase.Present => ignoresAbstentions && cast.Size is not null ? [present, cast] : [present],
-            MajorityBase.Members => WholeBody(rule),
-            _ when rule.Cues.Contains("whole-body") || (rule.Cues.Contains("others") && InRoom is null) => WholeBody(rule),
-            _ when rule.Cues.Contains("names-people") && inquiry.WantsNumber && (InRoom ?? Cast) is null => WholeBody(rule),
-            _ when rule.Cues.Contains("names-people") && rule.Cues.Contains("at-meeting") => [present],
-            _ when rule.Cues.Contains("names-people") && rule.Cues.Overlaps(["in-office", "others"]) => WholeBody(rule),
-            _ when rule.Cues.Contains("names-people") => [.. WholeBody(rule).Where(whole => whole.Size is not null), .. casts, present],
-            _ when rule.Cues.Contains("absolute") => [present, .. WholeBody(rule).Where(whole => whole.Size is not null)],
-            _ => ignoresAbstentions ? casts : [.. casts, present],
+            Tally = tally with
+            {
+                Present = present,
+                Guests = 0,
+                Proxies = 0,
+                Cast = cast,
+                Yes = inquiry.WantsNumber ? null : tally.Yes,
+                No = inquiry.WantsNumber ? null : tally.No,
+            },
         };
     }
 
-    // The question does not say what those did who were not in favour.
-    private List<Whole> UnknownCast(Whole present)
+    /// <summary>One way to take the numbers of a question.</summary>
+    private sealed record Way(MeetingTally Tally)
     {
-        var all = present with { Name = "present (if all of them voted)" };
-        return inquiry.Cues.Contains("everyone-votes") ? [all] : [all, new(inquiry[Counted.For], "votes (if the others abstained)")];
-    }
+        /// <summary>What its members are, if not simply all.</summary>
+        public string? Members { get; init; }
 
-    // "At the second meeting, half of the required quorum".
-    private List<Whole> FirstQuorum()
-    {
-        var first = Inquiry.About(InquiryKind.Quorum, inquiry.Forum, null) with { Counts = inquiry.Counts, WantsNumber = true };
-        var ways = new RuleFinder(rules, first)
-            .Requirement(Purpose.Quorum)
-            .Likely.Where(r => r.Amount is not null && !r.IsSecondQuorum)
-            .SelectMany(new Headcount(rules, first).Of);
-        return
-        [
-            .. ways.Select(way => new Whole(way.Missing is null ? way.Needed : null, "(the first quorum)")).DefaultIfEmpty(new(null, "")),
-        ];
-    }
+        public bool IsOfAll { get; init; }
 
-    // The person who is to be removed may not count.
-    private List<Whole> WholeBody(Requirement rule)
-    {
-        var wholes = Everybody(rule);
-        var others = wholes.ConvertAll(whole => whole with { Size = whole.Size - 1, Name = "others" });
-        var near = rules.Around(rule.Source, 1).SelectMany(p => p.Cues).ToHashSet();
-        var isOneOfThem = inquiry is { Matter: "remove" } or { Matter: "expel", Forum: not Forum.Board };
-        return rule.Purpose != Purpose.Vote || !isOneOfThem ? wholes
-            : near.Contains("left-out") || rule.Cues.Contains("others") ? others
-            : inquiry.Forum == Forum.Board && near.Contains("not-voting") ? [.. wholes, .. others]
-            : wholes;
+        public string Remark { get; init; } = "";
     }
-
-    private List<Whole> Everybody(Requirement rule)
-    {
-        if (inquiry.Forum != Forum.Board)
-        {
-            var (all, eligible) = (new Whole(InOffice, "members"), new Whole(inquiry[Counted.Eligible], "members who may vote"));
-            return eligible.Size is null ? [all]
-                : all.Size is null || rule.Cues.Contains("qualified") ? [eligible]
-                : [all, eligible];
-        }
-        var (inOffice, seats) = (new Whole(InOffice ?? inquiry[Counted.Eligible], "in office"), new Whole(Seats, "seats"));
-        return inOffice.Size == seats.Size
-            || seats.Size is null
-            || rule.Cues.Contains("in-office")
-            || Array.Exists(rules.All, p => p.Cues.Contains("no-vacancies"))
-                ? [inOffice]
-            : rule.Cues.Contains("all-seats") ? [seats]
-            : [seats, inOffice];
-    }
-
-    /// <summary>What a share is taken of, and the number to ask for if its size is not known.</summary>
-    private sealed record Whole(int? Size, string Name, Counted Lacks = Counted.Members);
 }

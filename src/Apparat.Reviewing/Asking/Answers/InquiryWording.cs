@@ -36,6 +36,9 @@ internal static class InquiryWording
             Counted.For => "In favour",
             Counted.Cast => "Votes cast",
             Counted.Signed => "Signatures",
+            Counted.Guests => "Of them without a vote",
+            Counted.ProxiesFor => "Proxies in favour",
+            Counted.ProxiesAgainst => "Proxies against",
             _ => what.ToString(),
         };
 

@@ -37,7 +37,11 @@ internal static class NoticeAnswers
         {
             var isPlainCount =
                 periods is [{ Least.Kind: not DayKind.Months }] && inquiry.MeetingDay is null && !inquiry.Asking.Contains("week");
-            answer = new($"{takes}.", isPlainCount ? $"{best.Least.Count}" : null);
+            var by =
+                periods is [{ Least: { Kind: not DayKind.Own } least }] && inquiry.MeetingDay is { Year: >= FirstYear } day
+                    ? $"By {DateText.Said(least.SafelyBefore(day))}. "
+                    : "";
+            answer = new($"{by}{takes}.", isPlainCount ? $"{best.Least.Count}" : null);
         }
         if (answer.Verdict == RuleAnswer.Yes && Unread(inquiry, rules) is { } other)
             answer = new($"{takes}, but {other.Passage.Citation} names a longer period. Read it, too.") { Grounds = [other] };

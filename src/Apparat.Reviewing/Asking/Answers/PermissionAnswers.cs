@@ -29,7 +29,9 @@ internal static class PermissionAnswers
         let allows = Says(thing, provision.Stems)
         let norm = Array.Find(provision.Norms, norm => Says(thing, norm.Stems) is not null)
         // The exception to "no other business" is the business of the notice, and the condition of a casting vote is the tie.
-        select thing is "other-business" or "casting" or "plurality" ? Ruling.Of(provision, allows)
+        select thing == "casting" && provision.Excepted.Overlaps(inquiry.Subjects.Intersect(Matters.All))
+            ? new(provision, false, "leaves out this case") { IsPlain = true }
+        : thing is "other-business" or "casting" or "plurality" ? Ruling.Of(provision, allows)
         : norm is not null ? Ruling.Of(norm, norm.Force != Force.Forbids && Says(thing, norm.Stems) == true, inquiry)
         : Ruling.Of(provision, provision.Cues.Overlaps(["exception", "approval"]) ? null : allows);
 

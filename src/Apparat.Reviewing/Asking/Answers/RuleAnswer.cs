@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Apparat.English;
+using Apparat.Reviewing.Convening;
 
 namespace Apparat.Reviewing.Asking;
 
@@ -36,6 +37,12 @@ internal sealed record RuleAnswer(string Text, string? Verdict = null)
 
     /// <summary>What the chosen law says on the subject, each with its section.</summary>
     public ImmutableArray<string> Law { get; init; } = [];
+
+    /// <summary>The numbers of the question in the form of a meeting, if they got no verdict.</summary>
+    public MeetingForm? Form { get; init; }
+
+    /// <summary>The figure that it was counted by, and the reading of the question; null if nothing was counted.</summary>
+    internal (Requirement Rule, Inquiry Asked)? CountedBy { get; init; }
 
     /// <summary>Whether it holds whatever other sentence is closer, as an "only" does, or the lack of any sum of money.</summary>
     internal bool IsPlain { get; init; }

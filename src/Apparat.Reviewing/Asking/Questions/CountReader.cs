@@ -49,20 +49,36 @@ internal static class CountReader
     private static IEnumerable<Tally> With(Tally tally, List<(Counted? What, double Points)> meanings, string[] stems, int at)
     {
         var number = ValueAt(stems, at)!.Value;
-        yield return new(tally.Counts, tally.Support, tally.Unplaced.Add(number), tally.Points + ForNoMeaning);
+        yield return tally with
+        {
+            Unplaced = tally.Unplaced.Add(number),
+            Points = tally.Points + ForNoMeaning,
+        };
         foreach (var (meaning, points) in meanings)
         {
             // "The other eight" are all but the person concerned.
             var count = meaning == Counted.Members && stems[Math.Max(0, at - 1)..].Take(3).Contains("other") ? number + 1 : number;
             if (meaning is not { } what)
-                yield return new(tally.Counts, tally.Support, tally.Unplaced, tally.Points + points);
+                yield return tally with
+                {
+                    Unused = MayCountPeople(stems, at) ? tally.Unused.Add(number) : tally.Unused,
+                    Points = tally.Points + points,
+                };
             else if ((tally[what] ?? count) == count)
                 yield return With(tally, what, count, points);
         }
     }
 
     private static Tally With(Tally tally, Counted what, int count, double points) =>
-        new(tally.Counts.SetItem(what, count), tally.Support.SetItem(what, points), tally.Unplaced, tally.Points + points);
+        tally with
+        {
+            Counts = tally.Counts.SetItem(what, count),
+            Support = tally.Support.SetItem(what, points),
+            Points = tally.Points + points,
+        };
+
+    private static bool MayCountPeople(string[] stems, int at) =>
+        Stemming.Number(stems[at]) is > 1 and not (> 1900 and < 2100) && !PhraseList.Meetings.NamesAround(stems, at).Contains("no-people");
 
     // "Only the chair and the treasurer came" gives a count without a number, if the list has nothing but offices.
     private static int OfficersPresent(string[] stems)

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Apparat.ByLaws.Figures;
 using Apparat.Reviewing.Page;
 
 namespace Apparat.Reviewing.Asking;
@@ -32,6 +33,11 @@ internal enum Counted
     Abstaining,
     Cast,
     Signed,
+
+    /// <summary>Those of the people present who have no vote.</summary>
+    Guests,
+    ProxiesFor,
+    ProxiesAgainst,
 }
 
 /// <summary>A question as Apparat understands it. A form gives the same without any wording.</summary>
@@ -57,6 +63,12 @@ internal sealed record Inquiry(InquiryKind Kind, Forum Forum, string? Matter)
 
     /// <summary>The numbers whose meaning was not understood.</summary>
     public ImmutableArray<int> Unplaced { get; init; } = [];
+
+    /// <summary>The numbers that may count people, and are none of <see cref="Counts"/>.</summary>
+    public ImmutableArray<int> Unused { get; init; } = [];
+
+    /// <summary>The share that it tells of, if it has just one.</summary>
+    public RequiredCount? Share { get; init; }
 
     /// <summary>Up to 1, if its words plainly name the forum.</summary>
     public double SureOfForum { get; init; } = 1;

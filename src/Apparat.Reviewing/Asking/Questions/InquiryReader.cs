@@ -1,3 +1,5 @@
+using Apparat.ByLaws.Figures;
+
 namespace Apparat.Reviewing.Asking;
 
 /// <summary>Reads a question in a member's own words. Each kind of question is weighed with each meaning of its numbers.</summary>
@@ -64,6 +66,7 @@ internal static class InquiryReader
             Cues = [.. cues.Where(cue => !cue.StartsWith("ask-", StringComparison.Ordinal)), .. asks],
             WantsNumber = asks.Overlaps(["ask-number", "ask-time"]) && !asks.Contains("ask-more"),
             IsTurned = asks.Contains("ask-fault") && asking is not [.., "or", "not", _],
+            Share = FigureReader.In(Provision.Tokens(question)) is [{ Symbol: Token.Share, Count: var share }] ? share : null,
             Notice = time.Period,
             MeetingDay = time.MeetingDay,
         };
@@ -156,7 +159,7 @@ internal static class InquiryReader
     // Further counts follow from words such as "the rest".
     private static Inquiry With(Inquiry read, Tally tally)
     {
-        read = read with { Counts = tally.Counts, Unplaced = tally.Doubtful };
+        read = read with { Counts = tally.Counts, Unplaced = tally.Doubtful, Unused = tally.Unused };
         // In "it lost 12 to 10" the larger number comes first all the same. A grave motion can be lost with more for than against.
         if (
             read.Cues.Contains("was-lost")

@@ -29,6 +29,7 @@ internal static class Matters
             InquiryKind.Signatures when matter is null && read.Subjects.Contains("agenda") => "agenda",
             InquiryKind.Quorum when read.Subjects.Contains("adjourn") => "adjourn",
             InquiryKind.Quorum when matter is "vacancy" or "unmet" or "spend" => null,
+            InquiryKind.Vote when matter is "nominate" && read.Subjects.Contains("elect") => "elect",
             InquiryKind.Vote when matter is "vacancy" && read[Counted.Vacant] is not null => null,
             InquiryKind.Notice when matter is "unmet" or "spend" => null,
             _ => matter,

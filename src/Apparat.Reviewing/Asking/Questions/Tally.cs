@@ -14,6 +14,9 @@ internal sealed record Tally(
     double Points
 )
 {
+    /// <summary>See <see cref="Inquiry.Unused"/>.</summary>
+    public ImmutableArray<int> Unused { get; init; } = [];
+
     /// <summary>The numbers that no verdict may rest on. One meaning can be told from the others, but two would be a guess.</summary>
     public ImmutableArray<int> Doubtful =>
         Counts.Where(count => Support[count.Key] <= 0).Select(count => count.Value).ToList() is [_, _, ..] guessed
@@ -26,16 +29,21 @@ internal sealed record Tally(
     public static string? Contradiction(IReadOnlyDictionary<Counted, int> counts)
     {
         int? Of(Counted what) => counts.TryGetValue(what, out var count) ? count : null;
-        int Sum(params Counted[] parts) => parts.Sum(counts.GetValueOrDefault);
-        var votes = Math.Max(Sum(Counted.For, Counted.Against, Counted.Abstaining), Sum(Counted.Cast));
-        var taking = Sum(Counted.Present, Counted.Proxies, Counted.Remote);
-        var all = Of(Counted.Members) ?? Of(Counted.Seats) ?? Of(Counted.Eligible);
-        return Of(Counted.Present) is not null && votes > taking ? $"{votes} voted or abstained, but only {taking} took part"
-            : Sum(Counted.For, Counted.Against) > Of(Counted.Cast) ? $"only {Of(Counted.Cast)} votes were cast"
-            : Math.Max(Math.Max(votes, taking), Math.Max(Sum(Counted.Signed), Sum(Counted.Eligible))) > all
-                ? $"more people took part than the {all} that there are"
-            : all == 0 ? "there must be at least one member"
+        var tally = new MeetingTally
+        {
+            Members = Of(Counted.Members) ?? Of(Counted.Seats) ?? Of(Counted.Eligible),
+            Present = Of(Counted.Present) + (Of(Counted.Remote) ?? 0),
+            Guests = Of(Counted.Guests) ?? 0,
+            Proxies = Of(Counted.Proxies) ?? (Of(Counted.ProxiesFor) ?? 0) + (Of(Counted.ProxiesAgainst) ?? 0),
+            Yes = Of(Counted.For),
+            No = Of(Counted.Against),
+            // "Ballots cast" may include the blank ones.
+            Abstain = Of(Counted.Cast) is null ? Of(Counted.Abstaining) : null,
+            Cast = Of(Counted.Cast),
+            Signed = Of(Counted.Signed),
+        };
+        return Of(Counted.Eligible) > tally.Members ? $"more people may vote than the {tally.Members} that there are"
             : Of(Counted.Vacant) >= Of(Counted.Seats) ? "no seat would be filled"
-            : null;
+            : tally.FindContradiction();
     }
 }

@@ -109,7 +109,7 @@ internal sealed class Provision(ImportedSentence sentence, Passage passage, Term
     {
         if (PhraseList.Cues.StartOf("leaves-out", Stems) is not { } start)
             return [];
-        var end = start + Stems[start..].TakeWhile(stem => stem is not ("," or ";" or "shal" or "may" or "must" or "that")).Count();
+        var end = start + Stems[start..].TakeWhile(stem => stem is not ("," or ";" or "is" or "shal" or "may" or "must" or "that")).Count();
         return [.. Subjects.Except(PhraseList.Subjects.NamesIn([.. Stems[..start], .. Stems[end..]], everyday: false))];
     }
 

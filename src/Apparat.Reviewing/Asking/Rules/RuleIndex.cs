@@ -49,6 +49,16 @@ internal sealed class RuleIndex
     public Provision? OnService =>
         Array.Find(All, p => p.About("notice") > 0 && p.Cues.Contains("deemed") && !p.Subjects.Contains("waive"));
 
+    /// <summary>The sentences on a tied vote that are not plainly about the other body.</summary>
+    public IEnumerable<Provision> OnTies(Forum forum) =>
+        from p in All
+        where p.Subjects.Contains("tie") && (forum == Forum.Unknown || p.Leaning * (forum == Forum.Board ? -1 : 1) >= 0)
+        // "Votes cast" has the stem of "casting".
+        where
+            p.Passage.Tokens.Has("casting")
+            || PhraseList.Subjects.NamesIn([.. p.Stems.Where(stem => stem != "cast")], everyday: false).Contains("tie")
+        select p;
+
     public IEnumerable<Provision> Of(PageAnswer answer) => answer.Passages.Select(p => _byId.GetValueOrDefault(p.Id)).OfType<Provision>();
 
     /// <summary>The sentences behind an answer of the page; none if that is silent or no.</summary>

@@ -1,0 +1,99 @@
+using Apparat.Model;
+using Apparat.Reviewing.Page;
+
+namespace Apparat.Reviewing.Asking;
+
+/// <summary>One way to take the words of a quorum, a majority or a request.</summary>
+/// <param name="Tests">All must hold. An election without any goes to the most votes.</param>
+internal sealed record CountReading(params ImmutableArray<CountTest> Tests)
+{
+    /// <summary>Whether the words leave open if proxies count towards the quorum.</summary>
+    public bool IsOpenOnProxies { get; init; }
+
+    /// <summary>The readings of a figure, the usual one first.</summary>
+    public static List<CountReading> Of(Requirement rule, RuleIndex rules, Forum forum, string? matter)
+    {
+        var proxiesCount = rule.Purpose == Purpose.Quorum ? CountsProxies(rule.Source, rules) : true;
+        var counted = rule.Purpose switch
+        {
+            Purpose.Vote => MeetingNumber.Yes,
+            Purpose.Quorum => proxiesCount == false ? MeetingNumber.InPerson : MeetingNumber.Present,
+            _ => MeetingNumber.Signed,
+        };
+        var test = CountTest.From(rule.Count!, counted, MeetingNumber.Members) with
+        {
+            CountsHeads =
+                rule.Purpose == Purpose.Quorum
+                && !(rule.Count!.Amount.IsShare && PhraseList.Meetings.NamesIn(rule.Source.Stems).Contains("of-votes")),
+        };
+        var tests = rule switch
+        {
+            { Amount.IsShare: false } or { IsSecondQuorum: true } => [test],
+            { Purpose: Purpose.Vote } => OfVote(
+                test,
+                rule,
+                rules,
+                WithoutTheAccused(OfAll(test, rule, rules, forum), rule, rules, forum, matter),
+                matter
+            ),
+            { Purpose: Purpose.Request, Of: MajorityBase.Present } => [test with { Of = MeetingNumber.Present }],
+            _ => OfAll(test, rule, rules, forum),
+        };
+        return [.. tests.Select(one => new CountReading(one) { IsOpenOnProxies = proxiesCount is null })];
+    }
+
+    /// <summary>Itself, or one reading with the proxies and one without if that can matter.</summary>
+    public CountReading[] Settle(bool hasProxies) =>
+        IsOpenOnProxies && hasProxies
+            ? [new(Tests), new([.. Tests.Select(test => test with { Counted = MeetingNumber.InPerson })])]
+            : [this];
+
+    private static bool? CountsProxies(Provision source, RuleIndex rules)
+    {
+        var near = rules.Around(source, 2).Where(p => p.Subjects.Contains("quorum")).Prepend(source);
+        return near.FirstOrDefault(p => p.Subjects.Contains("proxy")) is { } said ? !said.Stems.Contains("not")
+            : source.Stems.Any(stem => stem.StartsWith("represent", StringComparison.Ordinal)) ? true
+            : rules.Page[MembersProxies].Answer.Value.Text == "no"
+            || (source.Cues.Contains("in-person") && !source.Cues.Contains("or-from-afar"))
+                ? false
+            : null;
+    }
+
+    private static CountTest[] OfVote(CountTest test, Requirement rule, RuleIndex rules, CountTest[] all, string? matter)
+    {
+        var (cast, present) = (test with { Of = MeetingNumber.Cast }, test with { Of = MeetingNumber.Present });
+        var (ignoresAbstentions, namesPeople) = (
+            Array.Exists(rules.All, p => p.Cues.Contains("no-abstentions")),
+            rule.Cues.Contains("names-people")
+        );
+        return rule.Of switch
+        {
+            MajorityBase.Voting => [cast],
+            MajorityBase.Present => ignoresAbstentions ? [present, cast] : [present],
+            MajorityBase.Members => all,
+            _ when matter == "unmet" || rule.Cues.Contains("whole-body") => all,
+            _ when namesPeople && rule.Cues.Contains("at-meeting") => [present],
+            _ when namesPeople && rule.Cues.Overlaps(["in-office", "others"]) => all,
+            _ when namesPeople => [.. all, cast, present],
+            _ when rule.Cues.Contains("absolute") => [present, .. all],
+            _ => ignoresAbstentions ? [cast] : [cast, present],
+        };
+    }
+
+    // Empty seats may count or not.
+    private static CountTest[] OfAll(CountTest test, Requirement rule, RuleIndex rules, Forum forum) =>
+        forum != Forum.Board || rule.Cues.Contains("in-office") || Array.Exists(rules.All, p => p.Cues.Contains("no-vacancies")) ? [test]
+        : rule.Cues.Contains("all-seats") ? [test with { Of = MeetingNumber.Seats }]
+        : [test with { Of = MeetingNumber.Seats }, test];
+
+    // The person who is to be removed may not count.
+    private static CountTest[] WithoutTheAccused(CountTest[] all, Requirement rule, RuleIndex rules, Forum forum, string? matter)
+    {
+        var others = Array.ConvertAll(all, test => test with { LeavesOut = 1 });
+        var near = rules.Around(rule.Source, 1).SelectMany(p => p.Cues).ToHashSet();
+        return (matter, forum) is not (("remove", _) or ("expel", not Forum.Board)) ? all
+            : near.Contains("left-out") || rule.Cues.Contains("others") ? others
+            : forum == Forum.Board && near.Contains("not-voting") ? [.. all, .. others]
+            : all;
+    }
+}

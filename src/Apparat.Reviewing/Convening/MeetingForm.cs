@@ -1,0 +1,111 @@
+using Apparat.Reviewing.Asking;
+
+namespace Apparat.Reviewing.Convening;
+
+/// <summary>Who meets, and on what occasion.</summary>
+internal enum MeetingKind
+{
+    Annual,
+    Special,
+
+    /// <summary>Any other meeting of the members.</summary>
+    Regular,
+    Board,
+}
+
+/// <summary>What the user has filled in. Each part of a meeting needs only its own fields.</summary>
+/// <param name="Kind">Who meets.</param>
+/// <param name="Tally">Who came, and how they voted.</param>
+/// <param name="Holidays">The weekdays that are no working days.</param>
+/// <param name="Day">The day of the meeting.</param>
+/// <param name="Time">Its time, for the notice.</param>
+/// <param name="Place">Its place, for the notice.</param>
+/// <param name="Decision">The id of the rule that the votes are counted by.</param>
+/// <param name="Motion">What was moved, for the minutes.</param>
+/// <param name="CastingVote">Whether a casting vote was for the motion; null if none was cast.</param>
+internal sealed record MeetingForm(
+    MeetingKind Kind,
+    MeetingTally Tally,
+    DateOnly[] Holidays,
+    DateOnly? Day = null,
+    string? Time = null,
+    string? Place = null,
+    string? Decision = null,
+    string? Motion = null,
+    bool? CastingVote = null
+);
+
+/// <summary>A meeting, worked out as far as its form is filled in.</summary>
+/// <param name="Title">That of the document.</param>
+/// <param name="Name">"Annual meeting".</param>
+/// <param name="Deadlines">The earliest first.</param>
+/// <param name="OnDays">What could make a deadline earlier.</param>
+/// <param name="Quorum">The general quorum.</param>
+/// <param name="Door">Whether it is met; null without any numbers.</param>
+/// <param name="Decisions">Each kind of decision.</param>
+/// <param name="Count">The result of the vote; null without any votes.</param>
+internal sealed record MeetingView(
+    string Title,
+    string Name,
+    DeadlineView[] Deadlines,
+    string[] OnDays,
+    RuleView Quorum,
+    CountView? Door,
+    DecisionView[] Decisions,
+    CountView? Count
+);
+
+/// <summary>See <see cref="MeetingRule"/>.</summary>
+/// <param name="Id">By which it is confirmed.</param>
+/// <param name="Title">What it is for.</param>
+/// <param name="Words">The rule, or why there is none.</param>
+/// <param name="Readings">Each way to take it, as it can be typed.</param>
+/// <param name="Clauses">Its quotations.</param>
+/// <param name="Caution">What the clauses also say; mostly empty.</param>
+/// <param name="IsConfirmed">Whether the user has confirmed it.</param>
+/// <param name="Examples">What could be typed in its place.</param>
+internal sealed record RuleView(
+    string Id,
+    string Title,
+    string Words,
+    string[] Readings,
+    Excerpt[] Clauses,
+    string Caution,
+    bool IsConfirmed,
+    string Examples
+);
+
+/// <summary>A deadline. Its days are null until the meeting has one.</summary>
+/// <param name="Rule">Its rule.</param>
+/// <param name="Text">The days in words.</param>
+/// <param name="SafeDay">The last day that is in time however the days are counted.</param>
+/// <param name="LastDay">The last day if that day itself counts.</param>
+/// <param name="FirstDay">The first day, if the rule has a longest period.</param>
+internal sealed record DeadlineView(
+    RuleView Rule,
+    string Text,
+    DateOnly? SafeDay = null,
+    DateOnly? LastDay = null,
+    DateOnly? FirstDay = null
+);
+
+/// <summary>A kind of decision, its own quorum if it has one, and the votes that it takes of those who came.</summary>
+internal sealed record DecisionView(RuleView Rule, RuleView? Quorum, string Needed);
+
+/// <summary>A quorum or a vote, counted on every reading.</summary>
+/// <param name="Verdict">Open if the readings differ.</param>
+/// <param name="Text">The result in a sentence or two.</param>
+/// <param name="Sums">The arithmetic of each reading.</param>
+internal sealed record CountView(CountVerdict Verdict, string Text, string[] Sums)
+{
+    /// <summary>The fewest who are enough on each reading; null if that is not known.</summary>
+    public decimal? Needed { get; init; }
+
+    public string[] Elected { get; init; } = [];
+
+    /// <summary>What else bears on the result.</summary>
+    public string[] Notes { get; init; } = [];
+
+    /// <summary>The sentences for the minutes; empty while the result is open.</summary>
+    public string Minutes { get; init; } = "";
+}

@@ -1,0 +1,158 @@
+using Apparat.ByLaws.Figures;
+using Apparat.Model;
+using Apparat.Reviewing.Asking;
+using Provision = Apparat.Reviewing.Asking.Provision;
+
+namespace Apparat.Reviewing.Convening;
+
+/// <summary>A rule of a meeting in words. What is shown can be typed back, and is what the file of answers holds.</summary>
+internal static class RuleWords
+{
+    public const string None = "none";
+    public const string Or = "; or ";
+
+    private const string MostVotes = "the most votes";
+    private const int LongestPeriod = 1000;
+
+    /// <summary>Each of its readings.</summary>
+    public static string[] Of(MeetingRule rule, Forum forum) =>
+        [.. rule.Readings.Select(reading => Of(reading, forum)).Concat(rule.Times.Select(Of)).Distinct()];
+
+    public static string Of(LeadTime time) => $"at least {time.Least}{(time.Most is { } most ? $" and at most {most}" : "")}";
+
+    public static string Of(CountReading reading, Forum forum) =>
+        reading.Tests.IsEmpty ? MostVotes : string.Join(" and ", reading.Tests.Select(test => Of(test, forum, reading.IsOpenOnProxies)));
+
+    /// <summary>What to type, for a message.</summary>
+    public static string Examples(RulePart part) =>
+        part switch
+        {
+            RulePart.Deadline => "\"21 days\", \"14 clear days\", \"5 working days\" or \"10 days and at most 60 days\"",
+            RulePart.Quorum =>
+                "\"20 members\", \"one third of the members, in person\", \"25% of all votes\" or \"10% or 20, whichever is fewer\"",
+            _ => $"\"two thirds of the votes cast\", \"a majority of those present\", \"75% of all members\" or \"{MostVotes}\"",
+        };
+
+    /// <summary>The rule with these words in place of its figure; null if they give none.</summary>
+    public static MeetingRule? Read(MeetingRule rule, string words)
+    {
+        string[] ways = words.Trim().Equals(None, StringComparison.OrdinalIgnoreCase) ? [] : words.Split(Or);
+        var times = rule.Part == RulePart.Deadline ? Array.ConvertAll(ways, ReadTime) : [];
+        var readings = rule.Part == RulePart.Deadline ? [] : Array.ConvertAll(ways, way => ReadCount(way, rule.Part));
+        return times.Contains(null) || readings.Contains(null)
+            ? null
+            : rule with
+            {
+                Times = [.. times.OfType<LeadTime>()],
+                Readings = [.. readings.OfType<CountReading>()],
+            };
+    }
+
+    /// <summary>What words under an id of the user's own can be; null if they are no rule.</summary>
+    public static RulePart? PartOf(string id, string words) =>
+        (id.EndsWith(RuleBook.QuorumId, StringComparison.Ordinal) ? [RulePart.Quorum] : new[] { RulePart.Majority, RulePart.Deadline })
+            .Cast<RulePart?>()
+            .FirstOrDefault(part => Read(new(id, "", part!.Value), words) is not null);
+
+    private static string Of(CountTest test, Forum forum, bool isOpenOnProxies)
+    {
+        var (count, isVote) = (test.Required with { OrNumber = null }, test.Counted == MeetingNumber.Yes);
+        var whom = (test.Of, test.LeavesOut > 0) switch
+        {
+            (MeetingNumber.Cast, _) => "the votes cast",
+            (MeetingNumber.Present, _) => "those present",
+            (MeetingNumber.InPerson, _) => "those present in person",
+            (MeetingNumber.Seats, var others) => others ? "the other seats" : "all seats",
+            (_, true) => "the other members",
+            _ when forum == Forum.Board => "those in office",
+            _ => isVote ? "all members"
+            : test.CountsHeads ? "the members"
+            : "all votes",
+        };
+        var figure =
+            isVote && !test.Amount.IsShare
+                ? English.Writing.Count(test.Amount.Number, "vote")
+                : count.Say(whom).Replace("all of all", "all", StringComparison.Ordinal);
+        var choice = test.OrNumber is { } number ? $" or {number}, whichever is {(test.TakesFewer ? "fewer" : "more")}" : "";
+        var how =
+            isVote || isOpenOnProxies ? ""
+            : test.Counted == MeetingNumber.InPerson ? ", in person"
+            : ", in person or by proxy";
+        return figure + choice + how;
+    }
+
+    private static LeadTime? ReadTime(string words)
+    {
+        var tokens = Provision.Tokens(words);
+        // A number without its unit would be lost.
+        return tokens.Select((_, at) => Span.In(tokens, at)).OfType<Span>().ToList() switch
+        {
+            var spans
+                when spans.Exists(span => span.Count >= LongestPeriod)
+                    || tokens.Count(t => t.Symbol is Token.Number or Token.Length) > spans.Count => null,
+            [var least] => new(least, null),
+            [var least, var most] when most.Days.Least > least.Days.Least => new(least, most),
+            _ => null,
+        };
+    }
+
+    private static CountReading? ReadCount(string words, RulePart part)
+    {
+        var stems = Stemming.Split(words);
+        if (part == RulePart.Majority && PhraseList.Meetings.NamesIn(stems).Contains("most-votes"))
+            return new();
+        // "Present and voting" is one test; "two thirds of those present and a majority of all members" are two.
+        var parts = new List<string>();
+        foreach (var piece in words.Split(" and "))
+        {
+            if (parts.Count > 0 && FigureReader.In(Provision.Tokens(piece)) is [])
+                parts[^1] += $" and {piece}";
+            else
+                parts.Add(piece);
+        }
+        var tests = parts.ConvertAll(piece => ReadTest(piece, part));
+        return tests.Contains(null)
+            ? null
+            : new([.. tests.OfType<CountTest>()])
+            {
+                IsOpenOnProxies = part == RulePart.Quorum && !stems.Any(stem => stem is "person" or "proxy"),
+            };
+    }
+
+    private static CountTest? ReadTest(string words, RulePart part)
+    {
+        var (tokens, stems) = (Provision.Tokens(words), Stemming.Split(words));
+        bool Has(params string[] any) => any.Select(Stemming.Stem).Any(stems.Contains);
+        var count = FigureReader.In(tokens) switch
+        {
+            [] when stems is ["all", ..] => new(new(1, 1))
+            {
+                Base =
+                    Has("cast") ? MajorityBase.Voting
+                    : Has("present") ? MajorityBase.Present
+                    : MajorityBase.Members,
+            },
+            [] when part == RulePart.Quorum && Has("any", "anyone", "present") => new(Quantity.WhoeverIsPresent),
+            // "Half plus one" is typed as it is meant.
+            [var one] => one.Counts.FirstOrDefault(c => c.Plus != 0) ?? one.Count,
+            [var first, var second] when tokens.Has("whichever") => FigureReader
+                .Join(tokens, first, second, eitherWillDo: false)
+                .FirstOrDefault(),
+            _ => null,
+        };
+        if (count is null || (count.Amount.IsShare && count.Amount.Number > count.Amount.OutOf))
+            return null;
+        var present = Has("person") && !Has("proxy") ? MeetingNumber.InPerson : MeetingNumber.Present;
+        var all = Has("seat") ? MeetingNumber.Seats : MeetingNumber.Members;
+        if (part == RulePart.Quorum)
+            return CountTest.From(count, present, all) with { CountsHeads = !Has("vote") };
+        MeetingNumber? of = count.Base switch
+        {
+            _ when !count.Amount.IsShare => MeetingNumber.Members,
+            MajorityBase.Voting => MeetingNumber.Cast,
+            MajorityBase.Present => present,
+            _ => count.Base is not null || Has("seat", "office", "other") ? all : null,
+        };
+        return of is null ? null : CountTest.From(count, MeetingNumber.Yes, of.Value) with { LeavesOut = Has("other") ? 1 : 0 };
+    }
+}

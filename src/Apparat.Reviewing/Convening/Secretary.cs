@@ -1,0 +1,110 @@
+using Apparat.English;
+using Apparat.Reviewing.Asking;
+
+namespace Apparat.Reviewing.Convening;
+
+/// <summary>Works out a meeting from its rules and its form.</summary>
+internal sealed class Secretary(RuleBook book, MeetingForm form)
+{
+    private const int FirstYear = 1900;
+    private const int LastYear = 9000;
+
+    /// <exception cref="MeetingException">The day, the decision or the numbers cannot be right.</exception>
+    public MeetingView WorkOut()
+    {
+        if (form.Day is { Year: < FirstYear or > LastYear })
+            throw new MeetingException($"Give a day of the meeting between the years {FirstYear} and {LastYear}.");
+        if (form.Tally.FindContradiction() is { } problem)
+            throw new MeetingException($"These numbers do not fit: {problem}. Count them again.");
+        if (form.Tally.Candidates.GroupBy(candidate => candidate.Name).FirstOrDefault(same => same.Count() > 1) is { } twice)
+            throw new MeetingException($"Two candidates are called \"{twice.Key}\". Give each a name of their own.");
+        var (teller, decision) = (new Teller(book, form), Decision());
+        return new(
+            book.Rules.Page.Title,
+            $"{form.Kind} meeting",
+            [.. book[RulePart.Deadline].Select(Date).OrderBy(deadline => deadline.SafeDay ?? DateOnly.MaxValue)],
+            [.. OnDays()],
+            Show(book.Quorum),
+            form.Tally is { Members: null, Present: null, Weights: null } ? null : teller.CountQuorum(book.Quorum),
+            [
+                .. book[RulePart.Majority]
+                    .Select(rule => new DecisionView(
+                        Show(rule),
+                        book.QuorumFor(rule) is var own && own.Id != RuleBook.QuorumId ? Show(own) : null,
+                        teller.SayNeeded(rule)
+                    )),
+            ],
+            form.Tally is { Yes: null, No: null, Candidates: [] } ? null : teller.CountVote(decision)
+        );
+    }
+
+    // Votes are never counted by a rule that nobody chose.
+    private MeetingRule Decision() =>
+        book.Find(form.Decision ?? (form.Tally.Candidates.IsEmpty ? RuleBook.OrdinaryId : "elect")) is { Part: RulePart.Majority } rule
+        && (form.Decision is not null || form.Tally is { Yes: null, No: null } || !form.Tally.Candidates.IsEmpty)
+            ? rule
+            : throw new MeetingException(
+                $"{(form.Decision is null ? "Say which decision was voted on" : $"There is no decision \"{form.Decision}\"")}. Choose {Writing.List(book[RulePart.Majority].Select(known => known.Id), "or")}."
+            );
+
+    private RuleView Show(MeetingRule rule)
+    {
+        var readings = RuleWords.Of(rule, book.Forum);
+        var words = (rule.HasFigure, rule.IsConfirmed, rule.Sources.IsEmpty) switch
+        {
+            (true, _, _) => string.Join(RuleWords.Or, readings),
+            (_, true, _) => RuleWords.None,
+            (_, _, true) => "Apparat found no rule",
+            _ => "Apparat could not work out the figure",
+        };
+        var caution =
+            !rule.Unread.IsEmpty ? $"Not counted, so check it yourself: {Writing.List(rule.Unread)}."
+            : rule is { HasFigure: true, IsConfirmed: false, Sources: [] } ? "Apparat found no clause on this, and takes the usual rule."
+            : "";
+        caution = rule.Replaces is { } read ? $"This is your correction. Apparat read: {read}. {caution}".TrimEnd() : caution;
+        return new(
+            rule.Id,
+            rule.Title,
+            words,
+            readings,
+            [.. rule.Sources.Select(p => new Excerpt(p.Id, p.Citation, p.Quote))],
+            caution,
+            rule.IsConfirmed,
+            RuleWords.Examples(rule.Part)
+        );
+    }
+
+    private DeadlineView Date(MeetingRule rule)
+    {
+        if (form.Day is not { } day || rule.Times.IsEmpty)
+            return new(Show(rule), "");
+        if (rule.Times.Any(time => time.Least.Kind == DayKind.Own))
+            return new(Show(rule), "Count those days in your own calendar.");
+        DateOnly Safe(Span span) => DayCount.SafelyBefore(day, span.Count, span.Kind, form.Holidays);
+        DateOnly Last(Span span) => DayCount.Before(day, span.Count, span.Kind, form.Holidays);
+        var times = rule.Times.OrderBy(time => Safe(time.Least)).ToList();
+        var (safe, last, first) = (
+            Safe(times[0].Least),
+            Last(times[0].Least),
+            times.Max(time => time.Most is { } most ? Last(most) : (DateOnly?)null)
+        );
+        var text =
+            $"By {DateText.Said(safe)}"
+            + (last > safe ? $" ({DateText.Said(last)} if that day itself counts)" : "")
+            + (first < safe ? $", and not before {DateText.Said(first.Value)}." : ".")
+            + string.Concat(
+                times
+                    .Where(time => Safe(time.Least) > safe)
+                    .Select(time => $" If {time.Least} are enough, by {DateText.Said(Safe(time.Least))}.")
+            );
+        return new(Show(rule), text, safe, last, first < safe ? first : null);
+    }
+
+    private IEnumerable<string> OnDays()
+    {
+        if (form.Holidays.Length == 0 && book[RulePart.Deadline].Any(rule => rule.Times.Any(time => time.Least.Kind == DayKind.Working)))
+            yield return "Working days are Monday to Friday. Add your public holidays.";
+        if (book.Rules.OnService is { Passage: var service })
+            yield return $"A notice may have to go out earlier. {Writing.Capital(service.Citation)}: “{service.Quote}”";
+    }
+}

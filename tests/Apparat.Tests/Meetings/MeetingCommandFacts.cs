@@ -1,0 +1,172 @@
+using System.Text;
+using System.Text.Json.Nodes;
+using Apparat.Cli;
+
+namespace Apparat.Tests;
+
+/// <summary><c>apparat meeting</c>: deadlines, the door, the count, and rules that the user corrects.</summary>
+[Collection(OneConsole.Name)]
+public sealed class MeetingCommandFacts : AtTheConsole
+{
+    private static readonly string ByLaws = Rowers.Text(
+        "Notice of the annual general meeting must be sent at least 21 clear days before it.",
+        "Nominations must reach the Secretary at least five working days before the annual general meeting.",
+        "A proxy must be lodged with the Secretary at least 48 hours before the general meeting.",
+        "The quorum at a general meeting is one third of the members.",
+        "All questions at a general meeting are decided by a majority of the votes cast. The Chair has a casting vote.",
+        "The members may amend these by-laws by a two-thirds vote at a general meeting.",
+        "The club may be dissolved by three quarters of the members present, if at least half of the members are present.",
+        "The boathouse may be sold by a vote of 80% of all members, unless it has burnt down."
+    );
+
+    private string Document => field ??= Write("by-laws.md", ByLaws);
+
+    [Fact]
+    public async Task One_day_gives_every_deadline_a_calendar_and_a_notice()
+    {
+        var place = $"Hall 2, Weir;\nEND:VEVENT {new string('é', 60)}";
+        var said = await Meeting(
+            "--on 2027-04-20 --holiday 2027-04-16",
+            "--place",
+            place,
+            "--calendar",
+            Path("m.ics"),
+            "--notice",
+            Path("n.txt")
+        );
+
+        Assert.Equal(
+            ["notice 2027-03-29 2027-03-29", "nominations 2027-04-09 2027-04-12", "proxies 2027-04-17 2027-04-18"],
+            said["deadlines"]!.AsArray().Select(d => $"{d!["id"]} {d["safe_day"]} {d["last_day"]}")
+        );
+        var calendar = await File.ReadAllTextAsync(Path("m.ics"), TestContext.Current.CancellationToken);
+        Assert.All(calendar.Split("\r\n"), line => Assert.InRange(Encoding.UTF8.GetByteCount(line), 0, 75));
+        var lines = calendar.Replace("\r\n ", "").Split("\r\n");
+        Assert.Equal(4, lines.Count(line => line == "END:VEVENT"));
+        Assert.Contains($@"LOCATION:Hall 2\, Weir\;\nEND:VEVENT {new string('é', 60)}", lines);
+        Assert.Contains(
+            "Nominations: by 9 April 2027 (clause 6).",
+            await File.ReadAllTextAsync(Path("n.txt"), TestContext.Current.CancellationToken)
+        );
+    }
+
+    [Theory]
+    [InlineData(
+        "--present 30 --decision ordinary --for 14 --against 10 --abstain 6",
+        "carried",
+        "It needed a majority of the votes cast, that is 13"
+    )]
+    [InlineData("--present 25 --guests 6 --decision ordinary --for 19 --against 0", "no_quorum", "It takes 20, and you have 19")]
+    [InlineData("--present 30 --decision ordinary --for 15 --against 15", "tied", "The Chair has a casting vote")]
+    [InlineData("--present 30 --decision ordinary --for 15 --against 15 --casting-vote for", "carried", "carried on a casting vote")]
+    [InlineData(
+        "--present 30 --decision amend --for 18 --against 6",
+        "open",
+        "votes cast: Carried. With two thirds of those present: Lost"
+    )]
+    [InlineData("--present 18 --proxies 4 --decision ordinary --for 20 --against 2", "open", "in person: No quorum")]
+    [InlineData("--present 25 --decision dissolve --for 24 --against 1", "no_quorum", "It takes 30, and you have 25")]
+    [InlineData("--present 50 --decision clause-12 --for 47 --against 3", "lost", "80% of 60 members is 48")]
+    [InlineData("--decision ordinary --for 9 --against 3", "carried", "The quorum was not tested")]
+    [InlineData("--present 30 --candidate Ada=16 --candidate Bo=9 --candidate Cy=5", "elected", "Ada 16, Bo 9 and Cy 5. Ada was elected")]
+    public async Task A_vote_is_counted_on_every_reading(string numbers, string verdict, string words)
+    {
+        var count = (await Meeting($"--members 60 {numbers}"))["count"]!;
+        Assert.Equal(verdict, (string)count["verdict"]!);
+        Assert.Contains(words, count.ToJsonString());
+    }
+
+    [Fact]
+    public async Task A_correction_serves_every_command_until_its_clause_changes()
+    {
+        await Meeting("", "--confirm", "amend=two thirds of those present", "--confirm", "quorum=25 members");
+
+        Assert.Equal("lost", (string)(await Meeting("--present 30 --decision amend --for 18 --against 6"))["count"]!["verdict"]!);
+        var asked = await Run("ask", Document, "An amendment got 18 for, 6 against and 6 abstentions. Did it pass?", "--json");
+        Assert.Equal("no", (string)asked.Json["verdict"]!);
+        Assert.Equal(25, (int)(await Run("ask", Document, "We have 90 members. What is the quorum?", "--json")).Json["verdict"]!);
+
+        Write("by-laws.md", ByLaws.Replace("two-thirds vote", "three-quarters vote"));
+        await Run("rules", Document, "--confirm", "members_quorum=1/3@8");
+        var later = await Meeting("");
+        Assert.Equal("one third of the members", (string)later["quorum"]!["readings"]![0]!);
+        Assert.False((bool)later["decisions"]!.AsArray().Single(d => (string)d!["id"]! == "amend")!["confirmed"]!);
+    }
+
+    [Theory]
+    [InlineData("quorum", "one third of the members plus 1, in person")]
+    [InlineData("quorum", "10% of the members or 20, whichever is fewer, in person or by proxy")]
+    [InlineData("quorum", "30% of all votes")]
+    [InlineData("quorum", "those who are present")]
+    [InlineData("amend", "more than two thirds of those present and a majority of all members")]
+    [InlineData("amend", "all of the votes cast; or 40 votes")]
+    [InlineData("remove", "two thirds of the other members")]
+    [InlineData("elect", "the most votes")]
+    [InlineData("accounts", "at least 10 clear days and at most 2 months")]
+    public async Task A_rule_reads_back_as_it_was_typed(string id, string words)
+    {
+        var said = await Meeting("", "--confirm", $"{id}={words}@10");
+        var rule = said["deadlines"]!
+            .AsArray()
+            .Concat(said["decisions"]!.AsArray())
+            .Append(said["quorum"])
+            .Single(r => (string)r!["id"]! == id)!;
+        Assert.Equal((words, true), (string.Join("; or ", rule["readings"]!.AsArray()), (bool)rule["confirmed"]!));
+    }
+
+    [Theory]
+    [InlineData("name,present,proxy for,guest\nAda,yes,\"Bo, Cy\",\nBo,,,\nCy,x,,\nDi,no,Ed,\nEd,,,\nFay,yes,,yes", "5 3 1 1   ")]
+    [InlineData(
+        "Our members\n\nFirst name;Last name;Attended;Proxy;Weight\nAda;Lee;✓;;1,5\nBo;Ek;;Lee, Ada;2,25\nCy;Oz;;;4\nTotal;;;;7,75",
+        "3 1 0 1 7.75 1.5 2.25"
+    )]
+    [InlineData("Member\tStatus\nAda\tPresent\nBo\tby proxy\nCy\tApologies\nDi\tGuest", "3 2 1 1   ")]
+    public async Task A_list_is_counted_as_it_was_saved(string list, string numbers) =>
+        Assert.Equal(
+            numbers,
+            string.Join(' ', (await Meeting("", "--list", Write("list.csv", list)))["attendance"]!.AsObject().Select(n => n.Value))
+        );
+
+    [Theory]
+    [InlineData("--list", "name,present\nAda,maybe", "list.csv, line 2: \"maybe\" under \"present\" is not understood")]
+    [InlineData("--list", "name,present,proxy for\nAda,yes,Zed", "\"Zed\" gives a proxy, but is not on the list")]
+    [InlineData("--confirm", "amend=two thirds", "Write it as in \"two thirds of the votes cast\"")]
+    [InlineData("--confirm", "amend@99", "no clause \"99\"")]
+    [InlineData("--for", "12", "Say which decision")]
+    [InlineData("--sheet", "by-laws.md", "is what this command reads")]
+    public async Task What_cannot_be_used_is_refused_with_the_repair(string option, string value, string message)
+    {
+        var said = await Run(
+            "meeting",
+            Document,
+            option,
+            option == "--list" ? Write("list.csv", value)
+                : option == "--sheet" ? Path(value)
+                : value
+        );
+        Assert.Equal(ExitCode.WrongUse, said.Code);
+        Assert.Contains(message, said.Error);
+    }
+
+    [Fact]
+    public async Task The_sheet_says_what_is_not_confirmed_or_not_counted()
+    {
+        var list = Write(
+            "list.csv",
+            string.Concat(Enumerable.Range(0, 10_000).Select(n => $"Rower {n},{n % 2}\n").Prepend("name,present\n"))
+        );
+        await Meeting("--confirm quorum", "--list", list, "--sheet", Path("sheet.html"));
+        var sheet = await File.ReadAllTextAsync(Path("sheet.html"), TestContext.Current.CancellationToken);
+
+        Assert.Contains("<cite>clause 8</cite> </p>", sheet);
+        Assert.Contains("It takes 3334, and you have 5000.", sheet);
+        Assert.Matches("unless it has burnt down.*not confirmed.*<b>8000</b>", sheet);
+    }
+
+    private async Task<JsonObject> Meeting(string options, params string[] more)
+    {
+        var said = await Run(["meeting", Document, "--json", .. options.Split(' ', StringSplitOptions.RemoveEmptyEntries), .. more]);
+        Assert.True(said.Code == ExitCode.Done, said.Error);
+        return said.Json;
+    }
+}
