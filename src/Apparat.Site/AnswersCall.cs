@@ -24,6 +24,8 @@ internal sealed record AnswersChange
 
     public GivenVerdict? Verdict { get; init; }
 
+    public GivenRule? Rule { get; init; }
+
     /// <summary>The id of a question whose confirmed answer is taken back.</summary>
     public string? Forget { get; init; }
 
@@ -50,6 +52,7 @@ internal sealed record AnswersChange
             },
             { Answer: { } given } => Confirming.Answer(draft, given.Id, given.In(draft)),
             { Verdict: { } given } => Confirming.Verdict(draft, given.Among(review()), given.IsThere),
+            { Rule: { } given } => given.AddTo(draft),
             { Forget: { } id } => saved with { Confirmed = saved.Confirmed.Remove(id) },
             { File: { } file } => AnswersFile.Read(file.Name, file.Bytes ?? []),
             _ => saved,

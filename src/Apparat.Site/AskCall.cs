@@ -3,6 +3,7 @@ using Apparat.English;
 using Apparat.Importing;
 using Apparat.Linting.Reviews;
 using Apparat.Reviewing.Asking;
+using Apparat.Reviewing.Convening;
 using Apparat.Tallying;
 
 namespace Apparat.Site;
@@ -68,7 +69,8 @@ internal sealed record AskView(
     QuotedClause[] Deciding,
     QuotedClause[] Related,
     string[] Law,
-    string[] Caveats
+    string[] Caveats,
+    MeetingForm? Form
 )
 {
     public static AskView Of(RuleAnswer answer)
@@ -82,7 +84,8 @@ internal sealed record AskView(
             [.. clauses.Take(answer.Deciding)],
             [.. clauses.Skip(answer.Deciding)],
             [.. answer.Law],
-            [.. answer.Caveats]
+            [.. answer.Caveats],
+            answer.Form
         );
     }
 

@@ -2,6 +2,7 @@ using System.Text.Json.Serialization;
 using Apparat.Importing;
 using Apparat.Model;
 using Apparat.Reviewing.Comparing;
+using Apparat.Reviewing.Convening;
 using Apparat.Site.Explaining;
 using Apparat.Site.Playing;
 
@@ -19,6 +20,9 @@ namespace Apparat.Site;
 [JsonDerivedType(typeof(CheckCall), "check")]
 [JsonDerivedType(typeof(AnswersCall), "answers")]
 [JsonDerivedType(typeof(AskCall), "ask")]
+[JsonDerivedType(typeof(MeetingCall), "meeting")]
+[JsonDerivedType(typeof(PaperCall), "paper")]
+[JsonDerivedType(typeof(AttendanceCall), "attendance")]
 [JsonDerivedType(typeof(MotionsCall), "motions")]
 [JsonDerivedType(typeof(ChangesCall), "changes")]
 [JsonDerivedType(typeof(DownloadCall), "download")]
@@ -112,6 +116,12 @@ internal sealed record Reply
     public AnswersView? Answers { get; init; }
 
     public AskView? Ask { get; init; }
+
+    public MeetingView? Meeting { get; init; }
+
+    public string? Paper { get; init; }
+
+    public AttendanceView? Attendance { get; init; }
 
     public MotionsView? Motions { get; init; }
 

@@ -11,6 +11,7 @@ using Apparat.Reporting.Reviews;
 using Apparat.Reviewing;
 using Apparat.Reviewing.Asking;
 using Apparat.Reviewing.Comparing;
+using Apparat.Reviewing.Convening;
 using Apparat.Reviewing.Page;
 
 namespace Apparat.Site;
@@ -21,6 +22,7 @@ internal sealed class OpenDocument(ImportedDocument document)
     private readonly Recent<ScenarioDraft> _drafts = new(3);
     private readonly Recent<ByLawReview> _reviews = new(3);
     private readonly Recent<Answerer> _answerers = new(1);
+    private readonly Recent<RuleBook> _books = new(1);
     private readonly Recent<OpenScenario> _played = new(1);
     private readonly ConcurrentDictionary<string, ReadingView> _readings = new();
 
@@ -29,6 +31,10 @@ internal sealed class OpenDocument(ImportedDocument document)
         var draft = DraftFor(call, cancel);
         if (call is AskCall asked)
             return new() { Ask = AskView.Of(AnswererFor(call, draft, cancel).Answer(asked.InquiryOn(draft))) };
+        if (call is MeetingCall meeting)
+            return new() { Meeting = WorkOut(meeting.Form) };
+        if (call is PaperCall paper)
+            return new() { Paper = Meeting.Write(paper.Paper, WorkOut(paper.Form), paper.Form, call.Today) };
         if (call is DownloadCall download)
             return new() { Download = Write(download.Kind, draft, cancel) };
 
@@ -38,6 +44,12 @@ internal sealed class OpenDocument(ImportedDocument document)
             return Reviewed(call, draft, scenario, cancel);
         var withMotions = KeyOf(call.Choices, call.Today);
         return inner.Answer(_played.Find(withMotions) ?? _played.Add(withMotions, new(scenario)), _ => { }, cancel);
+
+        MeetingView WorkOut(MeetingForm form)
+        {
+            var key = $"{form.Kind} {KeyOf(call.Choices, call.Today)}";
+            return Meeting.WorkOut(_books.Find(key) ?? _books.Add(key, new(AnswererFor(call, draft, cancel).Rules, form.Kind)), form);
+        }
     }
 
     public Reply ChangesSince(OpenDocument earlier, ChangesCall call, CancellationToken cancel) =>

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Apparat.Documents;
 using Apparat.Model;
+using Apparat.Reviewing.Convening;
 using Apparat.Reviewing.Page;
 using Apparat.Site.Explaining;
 using Apparat.Site.Playing;
@@ -28,6 +29,7 @@ internal sealed class PageCalls(IDocumentPrograms? programs = null)
                 DocumentCall call => Read(call.Document, progress, cancel)?.Answer(call, cancel) ?? new() { NeedsBytes = true },
                 ShelfCall => new() { Shelf = ShelfCall.Items() },
                 EssayCall call => call.Answer(AskRecordCall.ClaimsOf(Open(call.Scenario, files: null)), programs, cancel),
+                AttendanceCall call => new() { Attendance = call.Answer(cancel) },
                 RecountCall call => new() { Recount = call.Answer(cancel) },
                 ScenarioCall call => call.Answer(Open(call.Scenario, call.Files), progress, cancel),
                 _ => throw new JsonException(),
@@ -54,7 +56,7 @@ internal sealed class PageCalls(IDocumentPrograms? programs = null)
     private static string InWords(Exception failure) =>
         failure switch
         {
-            DocumentException or AnswersException or RefusedCallException => failure.Message,
+            DocumentException or AnswersException or MeetingException or RefusedCallException => failure.Message,
             ScenarioException { Result: var read } => read.Diagnostics.First(d => d.Severity == Severity.Error).Message,
             OutOfMemoryException =>
                 "There is not enough memory for this document. Save the by-laws as a file of their own, without pictures.",

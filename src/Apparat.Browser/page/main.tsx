@@ -3,12 +3,13 @@ import { byLaws } from "./by-laws/ByLaws";
 import { isNative } from "./engine/engine";
 import { startEngine } from "./engine/in-browser";
 import { explain } from "./explain/Explain";
+import { meeting } from "./meeting/Meeting";
 import { play } from "./play/Play";
 import { address } from "./shell/address";
 import { doorAt, Site } from "./shell/Site";
 import { votes } from "./votes/Votes";
 
-const doors = [byLaws, explain, play, votes];
+const doors = [byLaws, meeting, explain, play, votes];
 const warmUp = () => doorAt(doors, address()).warmUp?.();
 
 render(<Site doors={doors} />, document.getElementById("page")!);

@@ -44,7 +44,7 @@ public sealed class PageTypes
         var info = CallJson.Default.GetTypeInfo(type)!;
         if (info.ElementType is { } element)
             return info.KeyType is null ? $"{Name(element)}[]" : $"Record<string, {Name(element)}>";
-        if (type.IsPrimitive)
+        if (type.IsPrimitive || type == typeof(decimal))
             return type == typeof(bool) ? "boolean" : "number";
         if (info.Kind == JsonTypeInfoKind.None && !type.IsEnum)
             return "string";

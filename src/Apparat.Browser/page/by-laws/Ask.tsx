@@ -1,6 +1,8 @@
 import { useState } from "preact/hooks";
 import type { AskForm, AskView } from "../engine/calls";
 import { ask, type Version } from "../engine/engine";
+import { packed } from "../meeting/form";
+import { address, linkTo } from "../shell/address";
 import { TaskStatus, useTask } from "../shell/task";
 import { CommonQuestion, forms } from "./CommonQuestion";
 import { Remarks } from "./Findings";
@@ -60,7 +62,7 @@ export function Ask({ version }: { version: Version }) {
   );
 }
 
-function Answer({ text, steps, understood, arithmetic, deciding, related, law, caveats }: AskView) {
+function Answer({ text, steps, understood, arithmetic, deciding, related, law, caveats, form }: AskView) {
   return (
     <div class="answer">
       <p>
@@ -79,6 +81,11 @@ function Answer({ text, steps, understood, arithmetic, deciding, related, law, c
       <Remarks title="Understood as" texts={understood ? [understood] : []} />
       <Remarks title="Arithmetic" texts={arithmetic} />
       {quotes(deciding)}
+      {form && (
+        <p>
+          <a href={linkTo({ page: "meeting", document: address().document, form: packed(form) })}>Check the rule and count by it</a>
+        </p>
+      )}
       {related.length > 0 && (
         <details open={deciding.length === 0}>
           <summary>{deciding.length > 0 ? "Related passages" : "Closest passages"}</summary>

@@ -91,6 +91,7 @@ export function Workspace({ opened, session, at, isBusy }: Props) {
           </h1>
           <span class="hint">
             {fileNames(version.source)} · <a href="#">Check another document</a> ·{" "}
+            <a href={linkTo({ page: "meeting", document: work.id })}>Hold a meeting</a> ·{" "}
             <a href={linkTo({ page: "play", document: work.id })}>Play these rules</a>
           </span>
         </div>

@@ -2,7 +2,7 @@ import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { AnswersChange, CheckView, Choices } from "../engine/calls";
 import { ask, type Version } from "../engine/engine";
 import type { Watch } from "../engine/transport";
-import { linkTo } from "../shell/address";
+import { address, linkTo } from "../shell/address";
 import type { Task } from "../shell/task";
 import { answersIn, exampleSource, firstVersion, isAnswers, noChoices, versionOf } from "./sources";
 import { loadWork, saveWork, type Work } from "./storage";
@@ -78,7 +78,7 @@ export function useSession(id: string | undefined, task: Task) {
       return task.run("Reading the document", async (watch) => {
         const version = await versionOf(files, noChoices, watch);
         await show({ id: version.source.id, versions: [version], at: 0 }, watch);
-        location.hash = linkTo({ document: version.source.id });
+        location.hash = linkTo({ page: address().page, document: version.source.id });
       });
     },
     settle: (change: AnswersChange) => answer(() => change),

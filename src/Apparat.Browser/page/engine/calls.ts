@@ -13,6 +13,9 @@ export type Call =
   | ({ call: "check" } & CheckCall)
   | ({ call: "answers" } & AnswersCall)
   | ({ call: "ask" } & AskCall)
+  | ({ call: "meeting" } & MeetingCall)
+  | ({ call: "paper" } & PaperCall)
+  | ({ call: "attendance" } & AttendanceCall)
   | ({ call: "motions" } & MotionsCall)
   | ({ call: "changes" } & ChangesCall)
   | ({ call: "download" } & DownloadCall)
@@ -32,6 +35,9 @@ export interface Reply {
   check?: CheckView;
   answers?: AnswersView;
   ask?: AskView;
+  meeting?: MeetingView;
+  paper?: string;
+  attendance?: AttendanceView;
   motions?: MotionsView;
   changes?: VersionChanges;
   download?: string;
@@ -103,6 +109,26 @@ export interface AskCall {
   document: SentDocument;
   choices: Choices;
   today: string;
+}
+
+export interface MeetingCall {
+  form: MeetingForm;
+  document: SentDocument;
+  choices: Choices;
+  today: string;
+}
+
+export interface PaperCall {
+  form: MeetingForm;
+  paper: MeetingPaper;
+  document: SentDocument;
+  choices: Choices;
+  today: string;
+}
+
+export interface AttendanceCall {
+  name: string;
+  bytes: string;
 }
 
 export interface MotionsCall {
@@ -225,6 +251,23 @@ export interface AskView {
   related: QuotedClause[];
   law: string[];
   caveats: string[];
+  form?: MeetingForm;
+}
+
+export interface MeetingView {
+  title: string;
+  name: string;
+  deadlines: DeadlineView[];
+  onDays: string[];
+  quorum: RuleView;
+  door?: CountView;
+  decisions: DecisionView[];
+  count?: CountView;
+}
+
+export interface AttendanceView {
+  tally: MeetingTally;
+  notes: string[];
 }
 
 export interface MotionsView {
@@ -317,6 +360,7 @@ export interface AnswersChange {
   names?: string[];
   answer?: GivenAnswer;
   verdict?: GivenVerdict;
+  rule?: GivenRule;
   forget?: string;
   file?: SentDocument;
   reply?: string;
@@ -331,6 +375,20 @@ export interface AskForm {
   sent?: string;
   meeting?: string;
 }
+
+export interface MeetingForm {
+  kind: MeetingKind;
+  tally: MeetingTally;
+  holidays: string[];
+  day?: string;
+  time?: string;
+  place?: string;
+  decision?: string;
+  motion?: string;
+  castingVote?: boolean;
+}
+
+export type MeetingPaper = "Calendar" | "Notice" | "Sheet";
 
 export type DownloadKind = "Report" | "Scenario" | "Sarif" | "Questionnaire" | "Motions";
 
@@ -488,6 +546,58 @@ export interface QuotedClause {
   shown: string;
 }
 
+export interface DeadlineView {
+  rule: RuleView;
+  text: string;
+  safeDay?: string;
+  lastDay?: string;
+  firstDay?: string;
+}
+
+export interface RuleView {
+  id: string;
+  title: string;
+  words: string;
+  readings: string[];
+  clauses: Excerpt[];
+  caution: string;
+  isConfirmed: boolean;
+  examples: string;
+}
+
+export interface CountView {
+  verdict: CountVerdict;
+  text: string;
+  sums: string[];
+  needed?: number;
+  elected: string[];
+  notes: string[];
+  minutes: string;
+}
+
+export interface DecisionView {
+  rule: RuleView;
+  quorum?: RuleView;
+  needed: string;
+}
+
+export interface MeetingTally {
+  members?: number;
+  vacancies: number;
+  present?: number;
+  guests: number;
+  proxies: number;
+  weights?: VoteWeights;
+  yes?: number;
+  no?: number;
+  abstain?: number;
+  cast?: number;
+  candidates: CandidateVotes[];
+  places: number;
+  signed?: number;
+  meetingsPassed?: number;
+}
+
 export interface MotionView {
   wording: string;
   changes: string[];
@@ -593,6 +703,13 @@ export interface GivenVerdict {
   isThere: boolean;
 }
 
+export interface GivenRule {
+  kind: MeetingKind;
+  id: string;
+  words?: string;
+  clause?: string;
+}
+
 export type InquiryKind = "Other" | "Quorum" | "Vote" | "Signatures" | "Notice" | "Steps";
 
 export type Forum = "Unknown" | "Members" | "Board";
@@ -601,6 +718,8 @@ export interface FormNumber {
   what: Counted;
   value: number;
 }
+
+export type MeetingKind = "Annual" | "Special" | "Regular" | "Board";
 
 export interface DeedCount {
   deed: string;
@@ -717,6 +836,25 @@ export interface SizeView {
   isMembership: boolean;
 }
 
+export interface Excerpt {
+  id: string;
+  citation: string;
+  quote: string;
+}
+
+export type CountVerdict = "Open" | "Quorate" | "NoQuorum" | "Carried" | "Lost" | "Tied" | "Elected" | "NobodyElected";
+
+export interface VoteWeights {
+  all?: number;
+  inPerson?: number;
+  byProxy: number;
+}
+
+export interface CandidateVotes {
+  name: string;
+  votes: number;
+}
+
 export interface AmendedClause {
   citation: string;
   words: AmendedWords[];
@@ -770,7 +908,7 @@ export interface EssaySentence {
 
 export type CauseUse = "Weighed" | "Asserted" | "Omitted";
 
-export type Counted = "Members" | "Eligible" | "Seats" | "Vacant" | "Present" | "Remote" | "Proxies" | "Absent" | "For" | "Against" | "Abstaining" | "Cast" | "Signed";
+export type Counted = "Members" | "Eligible" | "Seats" | "Vacant" | "Present" | "Remote" | "Proxies" | "Absent" | "For" | "Against" | "Abstaining" | "Cast" | "Signed" | "Guests" | "ProxiesFor" | "ProxiesAgainst";
 
 export interface VoteView {
   result: string;

@@ -13,6 +13,8 @@ export interface Address {
   sentence?: string;
   show?: string;
   fix?: string;
+  /** The numbers of a meeting: see meeting/form.ts. */
+  form?: string;
   // A game: see play/link.ts.
   scenario?: string;
   players?: string;

@@ -1,0 +1,138 @@
+import { useEffect, useState } from "preact/hooks";
+import { DocumentInput } from "../by-laws/DocumentInput";
+import { useSession, type Opened, type Session } from "../by-laws/session";
+import { examples, nameAfter } from "../by-laws/sources";
+import { listWork, type Work } from "../by-laws/storage";
+import type { MeetingPaper, MeetingView } from "../engine/calls";
+import { ask, unwatched } from "../engine/engine";
+import { linkTo, useAddress } from "../shell/address";
+import { download } from "../shell/files";
+import { Footer, type Door } from "../shell/Site";
+import { TaskStatus, useTask, type Task } from "../shell/task";
+import { ChoiceField } from "../votes/fields";
+import { fieldsIn, formOf, kindOf, kinds, type Candidate, type Fields } from "./form";
+import { AtTheDoor, Before, TheCount } from "./parts";
+
+export const meeting: Door = { id: "meeting", title: "Meeting", Page: Meeting };
+
+const parts = ["Before", "At the door", "The count"] as const;
+const endings = { Calendar: "-meeting.ics", Notice: "-notice.txt", Sheet: "-sheet.html" };
+
+/** The pause in typing after which the meeting is worked out again, in milliseconds. */
+const pause = 200;
+
+function Meeting() {
+  const [at, task] = [useAddress(), useTask()];
+  const session = useSession(at.document, task);
+  const { opened } = session;
+  return (
+    <>
+      <main class="meeting">
+        {opened ? (
+          <Form key={opened.work.id} opened={opened} session={session} task={task} start={fieldsIn(at.form)} />
+        ) : (
+          <Choose session={session} />
+        )}
+        <div class="floating">
+          <TaskStatus task={task} />
+        </div>
+      </main>
+      <Footer>
+        <span>The rules that you confirm are saved in this browser. Names and votes are not. This is not legal advice.</span>
+      </Footer>
+    </>
+  );
+}
+
+function Choose({ session }: { session: Session }) {
+  const [saved, setSaved] = useState<Work[]>([]);
+  useEffect(() => void listWork().then(setSaved), []);
+  const example = examples[0]!;
+  const known = [...saved.filter(({ id }) => id !== example.id), { id: example.id, title: `An example: ${example.name.toLowerCase()}` }];
+  return (
+    <>
+      <h1>A meeting, from the notice to the minutes</h1>
+      <p>Get the deadlines, the quorum and the result of each vote from your own by-laws.</p>
+      <DocumentInput invitation="Drop your by-laws or constitution here" onFiles={session.take} />
+      <ul class="shelf">
+        {known.map(({ id, title }) => (
+          <li key={id}>
+            <a href={linkTo({ page: meeting.id, document: id })}>{title}</a>
+          </li>
+        ))}
+      </ul>
+    </>
+  );
+}
+
+function Form({
+  opened: { work, version, view: document },
+  session,
+  task,
+  start,
+}: {
+  opened: Opened;
+  session: Session;
+  task: Task;
+  start: Fields;
+}) {
+  const [fields, setFields] = useState(start);
+  const [candidates, setCandidates] = useState<Candidate[]>([]);
+  const [part, setPart] = useState<(typeof parts)[number]>(start.decision ? "The count" : start.kind ? "At the door" : "Before");
+  const [{ view, problem }, setResult] = useState<{ view?: MeetingView; problem: string }>({ problem: "" });
+
+  useEffect(() => {
+    let isCurrent = true;
+    const workOut = async (typed: Fields, standing: Candidate[]) => ask("meeting", version, { form: formOf(typed, standing) }, unwatched);
+    const timer = setTimeout(async () => {
+      const result = await workOut(fields, candidates).then(
+        (view) => ({ view, problem: "" }),
+        // The rules are shown whatever is wrong with the numbers.
+        async (failure: Error) => ({ view: await workOut({ kind: fields.kind }, []).catch(() => undefined), problem: failure.message }),
+      );
+      if (isCurrent) setResult(result);
+    }, pause);
+    return () => {
+      isCurrent = false;
+      clearTimeout(timer);
+    };
+  }, [version, fields, candidates]);
+
+  const set = (change: Fields) => setFields((now) => ({ ...now, ...change }));
+  const confirm = (id: string, words?: string, clause?: string) => session.settle({ rule: { kind: kindOf(fields), id, words, clause } });
+  const save = (paper: MeetingPaper) =>
+    task.run("Writing the file", async (watch) =>
+      download(nameAfter(version.source, endings[paper]), await ask("paper", version, { form: formOf(fields, candidates), paper }, watch)),
+    );
+  const props = view && { view, problem, fields, set, save, by: { clauses: document.clauses, task, confirm } };
+  return (
+    <>
+      <h1>{document.title}</h1>
+      <p class="hint">
+        <a href={linkTo({ document: work.id })}>Your rules and saved answers</a> ·{" "}
+        <a href={linkTo({ page: meeting.id })}>Another document</a>
+      </p>
+      {document.alerts.map((alert) => (
+        <p class="notice problem">{alert}</p>
+      ))}
+      <ChoiceField
+        label="Which meeting"
+        value={kindOf(fields)}
+        onChange={(kind) => set({ kind, decision: undefined, vacancies: "" })}
+        choices={kinds}
+      />
+      <div class="meeting-parts" role="group" aria-label="Parts of the meeting">
+        {parts.map((name) => (
+          <button aria-pressed={name === part} onClick={() => setPart(name)}>
+            {name}
+          </button>
+        ))}
+      </div>
+      <h2>{part}</h2>
+      {!props && <p role="status">{problem || "Reading the rules…"}</p>}
+      {props && part === "Before" && <Before {...props} />}
+      {props && part === "At the door" && <AtTheDoor {...props} />}
+      {props && part === "The count" && <TheCount {...props} candidates={candidates} setCandidates={setCandidates} />}
+    </>
+  );
+}

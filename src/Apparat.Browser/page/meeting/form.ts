@@ -1,0 +1,83 @@
+import type { MeetingForm, MeetingKind, MeetingTally } from "../engine/calls";
+
+const people = ["members", "vacancies", "present", "guests", "proxies", "places"] as const;
+const votes = ["allVotes", "votesPresent", "votesByProxy", "yes", "no", "abstain", "cast"] as const;
+const texts = ["kind", "day", "time", "place", "holidays", "decision", "motion", "casting"] as const;
+
+/** What is typed into the fields. */
+export type Fields = Partial<Record<(typeof people | typeof votes | typeof texts)[number], string>>;
+
+export interface Candidate {
+  name: string;
+  votes: string;
+}
+
+export const kinds: [MeetingKind, string][] = [
+  ["Annual", "Annual meeting of the members"],
+  ["Special", "Special meeting of the members"],
+  ["Regular", "Another meeting of the members"],
+  ["Board", "Meeting of the board"],
+];
+
+export const kindOf = (fields: Fields) => kinds.find(([kind]) => kind === fields.kind)?.[0] ?? "Annual";
+
+function number(text: string | undefined, isWhole = false) {
+  if (!text) return undefined;
+  const value = Number(text);
+  if (value >= 0 && value <= (isWhole ? 1e9 : 1e12) && (!isWhole || Number.isInteger(value))) return value;
+  throw new Error(`${text} is no ${isWhole ? "number of people" : "number of votes"}. Type a number from 0.`);
+}
+
+/** Throws a message for the visitor if a number cannot be used. */
+export function formOf(fields: Fields, candidates: Candidate[]): MeetingForm {
+  const [members, vacancies = 0, present, guests = 0, proxies = 0, places = 1] = people.map((key) => number(fields[key], true));
+  const [all, inPerson, byProxy, yes, no, abstain, cast] = votes.map((key) => number(fields[key]));
+  const standing = candidates.flatMap(({ name, votes }, at) =>
+    votes ? [{ name: name.trim() || `Candidate ${at + 1}`, votes: number(votes)! }] : [],
+  );
+  const weights = (all ?? inPerson ?? byProxy) === undefined ? undefined : { all, inPerson, byProxy: byProxy ?? 0 };
+  return {
+    kind: kindOf(fields),
+    tally: { members, vacancies, present, guests, proxies, weights, yes, no, abstain, cast, candidates: standing, places },
+    holidays: fields.holidays?.split(" ").filter(isDay) ?? [],
+    day: isDay(fields.day ?? "") ? fields.day : undefined,
+    time: fields.time,
+    place: fields.place,
+    decision: fields.decision ?? "ordinary",
+    motion: fields.motion,
+    castingVote: fields.casting ? fields.casting === "for" : undefined,
+  };
+}
+
+// While a year is being typed, the field holds the years 2, 20 and 202.
+const isDay = (text: string) => /^[2-8]\d{3}-\d\d-\d\d$/.test(text);
+
+const shown = (value?: number) => value?.toString() ?? "";
+
+/** The fields on who came. */
+export const attendanceOf = ({ members, present, guests, proxies, weights }: MeetingTally): Fields => ({
+  members: shown(members),
+  present: shown(present),
+  guests: shown(guests || undefined),
+  proxies: shown(proxies || undefined),
+  allVotes: shown(weights?.all),
+  votesPresent: shown(weights?.inPerson),
+  votesByProxy: shown(weights?.byProxy),
+});
+
+/** A form for an address, from which `fieldsIn` fills the fields. */
+export function packed({ kind, decision, tally }: MeetingForm) {
+  const { vacancies, yes, no, abstain } = tally;
+  const fields = {
+    ...attendanceOf(tally),
+    kind,
+    decision,
+    vacancies: shown(vacancies || undefined),
+    yes: shown(yes),
+    no: shown(no),
+    abstain: shown(abstain),
+  };
+  return `${new URLSearchParams(Object.entries(fields).filter((entry): entry is [string, string] => !!entry[1]))}`;
+}
+
+export const fieldsIn = (form = ""): Fields => Object.fromEntries(new URLSearchParams(form));

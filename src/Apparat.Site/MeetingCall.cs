@@ -1,0 +1,36 @@
+using Apparat.Convening;
+using Apparat.Importing;
+using Apparat.Recounting.Evidence;
+using Apparat.Reviewing.Asking;
+using Apparat.Reviewing.Convening;
+using Apparat.Reviewing.Page;
+using Apparat.Tallying;
+
+namespace Apparat.Site;
+
+/// <summary>Work out a meeting as <c>apparat meeting</c> does.</summary>
+internal sealed record MeetingCall(SentDocument Document, Choices Choices, DateOnly Today, MeetingForm Form)
+    : DocumentCall(Document, Choices, Today);
+
+/// <summary>Write its calendar, its notice or the chair's sheet.</summary>
+internal sealed record PaperCall(SentDocument Document, Choices Choices, DateOnly Today, MeetingForm Form, MeetingPaper Paper)
+    : DocumentCall(Document, Choices, Today);
+
+/// <summary>Count a list of members. Nothing keeps it.</summary>
+internal sealed record AttendanceCall(string Name, byte[] Bytes) : Call
+{
+    public AttendanceView Answer(CancellationToken cancel)
+    {
+        var (tally, notes) = MemberList.Count(new VoteFile(Name, () => new MemoryStream(Bytes)), cancel);
+        return new(tally, notes);
+    }
+}
+
+internal sealed record AttendanceView(MeetingTally Tally, string[] Notes);
+
+/// <summary>See <see cref="RuleBook.Confirm"/>.</summary>
+internal sealed record GivenRule(MeetingKind Kind, string Id, string? Words = null, string? Clause = null)
+{
+    public SavedAnswers AddTo(ScenarioDraft draft) =>
+        new RuleBook(new RuleIndex(draft.Source, draft.Page), Kind).Confirm(draft, Id, Words, Clause);
+}
