@@ -34,8 +34,8 @@ internal sealed record MeetingRule(string Id, string Title, RulePart Part)
 
     public bool IsConfirmed { get; init; }
 
-    /// <summary>What was read from its clause, if the user has given another rule for it.</summary>
-    public string? Replaces { get; init; }
+    /// <summary>Whether the user has given another rule than was read from its clause.</summary>
+    public bool IsCorrected { get; init; }
 
     /// <summary>The line of the page of rules that says the same, if any.</summary>
     public RuleQuestion? Question { get; init; }

@@ -38,7 +38,7 @@ internal sealed class RuleBook
                     is { } given
                 && AgreesWithThePage(given)
             )
-                Put(given with { IsConfirmed = true, Replaces = FindReplaced(rule, given) });
+                Put(given with { IsConfirmed = true, IsCorrected = Differ(rule, given) });
         }
     }
 
@@ -119,12 +119,10 @@ internal sealed class RuleBook
         );
 
     // A quorum that only says more about proxies begins with the same words.
-    private string? FindReplaced(MeetingRule read, MeetingRule given) =>
+    private bool Differ(MeetingRule read, MeetingRule given) =>
         read.Sources.SequenceEqual(given.Sources)
         && RuleWords.Of(read, Forum) is [_, ..] words
-        && !RuleWords.Of(given, Forum).Any(own => words.Any(one => own.StartsWith(one, StringComparison.Ordinal)))
-            ? string.Join(RuleWords.Or, words)
-            : null;
+        && !RuleWords.Of(given, Forum).Any(own => words.Any(one => own.StartsWith(one, StringComparison.Ordinal)));
 
     private void Put(MeetingRule rule)
     {

@@ -61,7 +61,7 @@ internal sealed class Secretary(RuleBook book, MeetingForm form)
             !rule.Unread.IsEmpty ? $"Not counted, so check it yourself: {Writing.List(rule.Unread)}."
             : rule is { HasFigure: true, IsConfirmed: false, Sources: [] } ? "Apparat found no clause on this, and takes the usual rule."
             : "";
-        caution = rule.Replaces is { } read ? $"This is your correction. Apparat read: {read}. {caution}".TrimEnd() : caution;
+        caution = rule.IsCorrected ? $"This is your correction. {caution}".TrimEnd() : caution;
         return new(
             rule.Id,
             rule.Title,
