@@ -19,6 +19,7 @@ const twoThirds = share("two thirds of the members present", "yes", "2/3", "pres
 const majority = { quote: "decided by a simple majority", count: ["yes"], more_than: "1/2", of: ["yes", "no"] };
 const committee = { ...share("one third of its members plus one", "present", "1/3", "in_office"), plus: 1 };
 const notice = { quote: "at least 21 clear days’ notice", at_least: "21", days: "clear" };
+const within = { quote: "must be held within two months", at_most: "2", days: "months" };
 const point = (story, quotes, more) => ({ title: "A weak point", severity: "grave", story, quotes, ...more });
 const save = (...weak_points) => ask("save_review", { document, assistant: "Ada <b>", weak_points });
 
@@ -72,6 +73,10 @@ test("a count gives its verdict, or what it takes", async () => {
     [/^No quorum/, { members: 200, present: 14, yes: 14 }, quorum, twoThirds],
     [/^Carried/, { members: 200, present: 10, proxies: 5, yes: 10 }, { ...quorum, count: ["present", "proxies"] }, twoThirds],
     [/^Tied/, { members: 80, present: 20, yes: 10, no: 10 }, quorum, majority],
+    [/^Tied/, { present: 12, yes: 6, no: 6 }, quorum, majority],
+    [/^Enough/, { sent: "2026-11-30", meeting: "2027-01-30" }, within],
+    [/^Not valid/, { sent: "2026-11-30", meeting: "2027-01-31" }, within],
+    [/last day for the meeting is Saturday 30 January/, { sent: "2026-11-30" }, within],
     [/fewest who can carry it are 6, if 8 are present/, { members: 80 }, quorum, twoThirds],
     [/^The quorum is 4/, { in_office: 7 }, committee],
     [/For a verdict, give "members"/, { present: 9, yes: 9 }, quorum, twoThirds],
@@ -107,6 +112,8 @@ test("an altered quotation is refused, and nothing is saved", async () => {
     "5 members or 10% of the members",
     "15 members or 1.0% of the members",
     "15% members or 10 of the members",
+    "7.5% of the members, whichever is fewer",
+    "(25) members may call a meeting",
     "Any member may vote by post.",
     "at least 2 … clear days' notice",
     "The Committee admits members … the Chair has a casting vote",
@@ -116,6 +123,51 @@ test("an altered quotation is refused, and nothing is saved", async () => {
     assert.ok(nearest[0].quote);
   }
   assert.deepEqual(fs.readdirSync(folder), ["club.md"]);
+});
+
+test("a quotation may begin with its own number, and a sentence that it leaves out shows as a gap", async () => {
+  const text = `1.1 The Chair may close a meeting. The annual meeting is different. The Chair decides alone.
+
+1.2 The Board may:
+
+(a) admit new members to the club;
+
+(b) expel any member of the club.`;
+  const quotes = ["1.1 The Chair may close a meeting … The Chair decides alone", "(b) expel any member", "1.2(b) expel any member"];
+  const { tests } = await ask("count", {
+    document: (await ask("read_document", { text })).document,
+    tests: quotes.map((quote) => ({ ...majority, quote })),
+  });
+  assert.equal(tests[0].quote, "The Chair may close a meeting. … The Chair decides alone.");
+  assert.deepEqual(
+    tests.map((one) => one.clause),
+    ["1.1", "1.2(b)", "1.2(b)"],
+  );
+});
+
+test("an upper limit is marked unless the quotation sets one", async () => {
+  const heads = (counted, at_most) => ({ count: [counted], at_most });
+  const cases = [
+    [false, "A motion is adopted unless at least five members object.", heads("no", "4")],
+    [false, "No more than 20 members may attend a hearing.", heads("present", "20")],
+    [false, "A hearing is for 12 members or fewer.", heads("present", "12")],
+    [false, "Notice is sent 10 to 60 days before the meeting.", { at_most: "60", days: "plain" }],
+    [false, "The meeting is held no later than 30 days after the request.", { at_most: "30", days: "plain" }],
+    [false, "The hearing is held within two months.", { at_most: "2", days: "months" }],
+    [true, "The appeal is heard within three months.", { at_least: "3", days: "months" }],
+    [true, "No more than 30 members may attend a dinner.", heads("present", "29")],
+    [true, "At least 15 members must be present in person.", heads("present", "14")],
+    [true, "The Secretary gives 21 days' notice of a meeting.", { at_most: "21", days: "plain" }],
+  ];
+  const text = cases.map(([, quote], at) => `${at + 1}. ${quote}`).join("\n\n");
+  const { tests } = await ask("count", {
+    document: (await ask("read_document", { text })).document,
+    tests: cases.map(([, quote, limit]) => ({ quote, ...limit })),
+  });
+  assert.deepEqual(
+    tests.map((one) => [!!one.assistants_reading, one.quote]),
+    cases.map(([isMarked, quote]) => [isMarked, quote]),
+  );
 });
 
 test("an altered figure is marked, and an honest one is not", async () => {
@@ -148,10 +200,13 @@ test("a saved review says whose it is, marks what is not borne out, and replaces
     point("Nobody can remove the Committee.", []),
     point("It takes 21 members.", [notice.quote]),
     point("It takes 21 working days.", [notice.quote]),
+    point("They serve 2.5 years.", ["a Committee of seven (7) members for two years"]),
+    point("It says 'the Chair may expel anybody'.", [notice.quote]),
+    point("The members' right is the Chair's too: ‘the Chair has a casting vote’.", [notice.quote]),
   );
   assert.deepEqual(
     weak_points.map((one) => !!one.assistants_reading),
-    [false, false, true, true, true, true, true, true, true],
+    [false, false, true, true, true, true, true, true, true, true, true, false],
   );
   const page = fs.readFileSync(saved, "utf8");
   assert.match(page, /the reading of an AI assistant \(Ada &lt;b&gt;\)/);
@@ -248,6 +303,7 @@ test("a bad argument is an error with its place and repair", async () => {
     [/^facts\.present: give a whole number/, "count", { document, tests, facts: { present: 2.5 } }],
     [/^facts\.sent: give a day such as/, "count", { document, tests, facts: { sent: "3/4/2027" } }],
     [/^facts: they do not fit together/, "count", { document, tests, facts: { present: 10, yes: 11 } }],
+    [/^facts: they do not fit together/, "count", { document, tests: [quorum], facts: { members: 80, eligible: 60, present: 70 } }],
     [/^tests: this is missing/, "count", { document }],
     [/^tests\[0\]\.at_least: give a number or a share/, "count", { document, tests: [{ ...twoThirds, at_least: "3/2" }] }],
     [/^tests\[0\]: give exactly one of/, "count", { document, tests: [{ ...twoThirds, at_most: "1" }] }],

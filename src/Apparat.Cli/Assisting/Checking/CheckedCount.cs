@@ -38,7 +38,8 @@ internal sealed class CheckedCount
 
     public CheckedTest[] Tests { get; }
 
-    public bool IsTied => _result.Verdict == CountVerdict.Tied;
+    /// <summary>Whatever is known of the quorum.</summary>
+    public bool IsTied => MeetingCount.Of(new CountRule { Majority = _rule.Majority }, Facts.Tally).Verdict == CountVerdict.Tied;
 
     public bool LacksQuorum => _rule.Quorum.IsEmpty && _rule.Majority.Any(test => test.Counted == MeetingNumber.Yes);
 
@@ -136,7 +137,12 @@ internal sealed class CheckedCount
             null
         );
 
-        DateOnly Limit(DateOnly end) => DayCount.Before(end, period.Count, period.Kind, holidays);
+        // Two months from 30 November end on 30 January, although two months before the 31st is 30 November too.
+        DateOnly Limit(DateOnly end)
+        {
+            var start = DayCount.Before(end, period.Count, period.Kind, holidays);
+            return test.AtMost && period.Kind == DayKind.Months && start.Day < end.Day ? start.AddDays(1) : start;
+        }
 
         static string Said(DateOnly date) => $"{date.DayOfWeek} {DateText.Said(date)}";
     }

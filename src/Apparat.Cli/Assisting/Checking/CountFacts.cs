@@ -40,7 +40,7 @@ internal sealed class CountFacts
             Signed = facts.Number("signed"),
             MeetingsPassed = facts.Whole("meetings_passed"),
         };
-        if (Tally.FindContradiction() is { } contradiction)
+        if ((Tally.FindContradiction() ?? (Tally with { Members = facts.Whole("eligible") }).FindContradiction()) is { } contradiction)
             throw facts.Wrong("", $"they do not fit together: {contradiction}. Check the numbers with the user.");
     }
 

@@ -47,16 +47,7 @@ internal sealed partial record Quotation(Provision[] Sentences, string Text, Lis
     public static Quotation? In(Provision[] sentences, string words)
     {
         var text = WordsOf(sentences).Replace("ﬁ", "fi", StringComparison.Ordinal);
-        // The number of the clause may have been copied too.
-        var pieces =
-            Locate(text, words)
-            ?? (
-                words.Trim().Split(' ', 2)
-                    is [[.., '.' or ')'] or [>= '0' and <= '9', .., '.', _] or [>= '0' and <= '9', .., '.', _, _], var rest]
-                    ? Locate(text, rest)
-                    : null
-            );
-        return pieces is null ? null : new(sentences, text, pieces);
+        return Locate(text, words) is { } pieces ? new(sentences, text, pieces) : null;
     }
 
     /// <summary>Whether a word of its sentences is at least partly quoted.</summary>
@@ -72,14 +63,11 @@ internal sealed partial record Quotation(Provision[] Sentences, string Text, Lis
     private static string WordsOf(Provision[] sentences) =>
         sentences is [var only]
             ? only.Passage.Quote
-            : string.Concat(
-                sentences.Select(
-                    (one, at) =>
-                        at == 0
-                            ? one.Text
-                            : (ReferenceEquals(one.Sentence.Clause, sentences[at - 1].Sentence.Clause) ? " " : " … ") + one.Sentence.Text
-                )
-            );
+            : sentences[0].Text
+                + string.Concat(sentences.Zip(sentences.Skip(1), (last, next) => (RunsOn(last, next) ? " " : " … ") + next.Sentence.Text));
+
+    private static bool RunsOn(Provision last, Provision next) =>
+        next.Index == last.Index + 1 && ReferenceEquals(next.Sentence.Clause, last.Sentence.Clause);
 
     private static List<(int Start, int End)>? Locate(string text, string words)
     {

@@ -54,14 +54,14 @@ internal sealed class QuotedDocument
     public static JsonObject Show(Provision sentence) => Show(sentence.Sentence, sentence.Passage.Quote);
 
     /// <summary>Null if the rules do not have these words.</summary>
-    public Quotation? Find(string words) =>
-        _passages.Find(words).Select(place => Quotation.In([.. place.Select(p => _byId[p.Id])], words)).OfType<Quotation>().ToList()
-            is [var first, ..] places
-            ? first with
-            {
-                Places = places.Count,
-            }
-            : null;
+    public Quotation? Find(string words)
+    {
+        var places = PlacesOf(words).ToList();
+        // The number of the clause may have been copied too.
+        if (places is [] && words.Trim().Split(' ', 2) is [var number, var rest])
+            places = [.. PlacesOf(rest).Where(place => IsNumberOf(place.Sentences[0].Sentence, number))];
+        return places is [var first, ..] ? first with { Places = places.Count } : null;
+    }
 
     /// <summary>The sentences that answer some words, the best first.</summary>
     public IEnumerable<Provision> Search(string words) =>
@@ -78,6 +78,18 @@ internal sealed class QuotedDocument
             new() { ["nearest"] = Terminal.List(missing.Take(8), m => Nearest(m.Place, m.Words)) }
         );
     }
+
+    // "1.7(b)" or "(b)", but not a figure such as "7.5%" or "(25)" that was put in place of the document's own.
+    private static bool IsNumberOf(ImportedSentence sentence, string word)
+    {
+        return word.AsSpan().ContainsAny('.', ')') && Parts(sentence.Number).EndsWith(Parts(word), StringComparison.OrdinalIgnoreCase);
+
+        static string Parts(string number) =>
+            $" {string.Join(' ', number.Split(['.', '(', ')', ' '], StringSplitOptions.RemoveEmptyEntries))}";
+    }
+
+    private IEnumerable<Quotation> PlacesOf(string words) =>
+        _passages.Find(words).Select(place => Quotation.In([.. place.Select(p => _byId[p.Id])], words)).OfType<Quotation>();
 
     private JsonObject Nearest(string place, string words)
     {

@@ -15,6 +15,23 @@ internal sealed partial class QuotedTest
 
     private static readonly string[] Bounds = ["at_least", "more_than", "at_most"];
     private static readonly string[] OfHeadCounts = ["count", "of", "plus", "round", "or_number", "whichever"];
+    private static readonly string[] Caps =
+    [
+        "atmost",
+        "within",
+        "unless",
+        "except",
+        "than",
+        "not",
+        "no",
+        "nor",
+        "only",
+        "under",
+        "below",
+        "limit",
+        "limited",
+        "maximum",
+    ];
 
     public QuotedTest(Arguments given, Quotation quotation, CountFacts facts)
     {
@@ -114,7 +131,9 @@ internal sealed partial class QuotedTest
         if (Quotation.Doubt is { } cut)
             return cut;
         if (Period is { } period)
-            return Quotation.Tokens.Where((token, at) => Quotation.Has(token) && States(at, period) && !IsTurned(token)).Any()
+            return Quotation
+                .Tokens.Where((token, at) => Quotation.Has(token) && States(at, period) && !IsTurned(token) && (!AtMost || IsCap(token)))
+                .Any()
                 ? null
                 : $"The quotation does not say {(AtMost ? "at most" : "at least")} {period}.";
         var count = Count!;
@@ -125,7 +144,11 @@ internal sealed partial class QuotedTest
                 && Figures is []
                 ? null
                 : $"The quotation does not say {count.Required.InWords}.{(Figures is [var only] ? $" Apparat reads it as {only.Count!.InWords}." : "")}";
-        if (figure.Count!.Amount == count.Amount && IsTurned(figure))
+        // "No more than 20" allows 20. Votes against are an upper limit in any words: "five members may block it".
+        var isMiscapped = Before(figure) is [.., { Symbol: "atmost" }]
+            ? figure.Count!.Amount.Number != count.Amount.Number
+            : count.Counted != MeetingNumber.No && !IsCap(figure);
+        if ((figure.Count!.Amount == count.Amount && IsTurned(figure)) || (AtMost && isMiscapped))
             return $"The quotation does not say {(AtMost ? "at most" : "at least")} {count.Required.InWords}.";
         var isShared = all.Any(other => other != this && other.Quotation.Text == Quotation.Text && other.Count?.Counted == count.Counted);
         if (count.OrNumber is not null && !Pairs.Any(pair => (pair.OrNumber, pair.TakesFewer) == (count.OrNumber, count.TakesFewer)))
@@ -179,9 +202,24 @@ internal sealed partial class QuotedTest
 
     // Whether the words before a figure make it the opposite limit. "No later than" can be either.
     private bool IsTurned(Token figure) =>
-        Quotation.Tokens.TakeWhile(token => token != figure).LastOrDefault() is { } before
-        && before.Symbol == (AtMost ? "atleast" : "atmost")
-        && !before.Has("later", "latest");
+        Before(figure) is [.., var last] before
+        && (AtMost ? last.Symbol == "atleast" : last.Symbol == "atmost" || (last.Symbol == "within" && !before.Has("not", "no", "nor")))
+        && !last.Has("later", "latest");
+
+    // A bare figure is the least that it takes. An upper limit needs words for that, or ends a range: "10 to 60 days".
+    private bool IsCap(Token figure) =>
+        Before(figure) is var before
+        && (
+            before.Has(Caps)
+            || before.TakeLast(2).Any(word => word.Symbol is Token.Number or Token.Length or Token.Share || word.Has("later", "latest"))
+            || Quotation.Tokens.Skip(before.Length + 1).Take(3).ToArray()
+                is [{ Symbol: "atmost" }, ..]
+                    or [_, { Symbol: "atmost" }, ..]
+                    or [{ Symbol: "or" }, { Symbol: "less" or "fewer" }, ..]
+                    or [_, { Symbol: "or" }, { Symbol: "less" or "fewer" }]
+        );
+
+    private Token[] Before(Token figure) => [.. Quotation.Tokens.TakeWhile(token => token != figure)];
 
     private bool States(int at, Span period)
     {

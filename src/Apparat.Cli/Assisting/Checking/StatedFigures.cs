@@ -9,12 +9,16 @@ namespace Apparat.Cli.Assisting;
 /// <summary>Finds the figures and quoted words in an assistant's own sentences that nothing bears out.</summary>
 internal static partial class StatedFigures
 {
-    [GeneratedRegex("[\"“](?<words>[^\"“”]*)[\"”]", RegexOptions.ExplicitCapture, Timeout.Infinite)]
+    [GeneratedRegex(
+        @"[""“](?<words>[^""“”]*)[""”]|(?<!\w)['‘](?<words>\w[^‘\n]*?)['’](?!\w)",
+        RegexOptions.ExplicitCapture,
+        Timeout.Infinite
+    )]
     private static partial Regex Quoted { get; }
 
     // "Clause 4", "rules 4 and 5", "IV.2", "4(a)".
     [GeneratedRegex(
-        @"\b((?i:clause|section|article|rule|paragraph|by-?law|art\.)( [0-9][\w.-]*|s [0-9][\w.]*((,| and| to) [0-9][\w.]*)+)|([0-9]+|[A-Z]+)(\.\w+)+\b(?! ?%| per)|[0-9]+\([a-z]+\))(\(\w+\))*|§ ?[0-9.]+",
+        @"\b((?i:clause|section|article|rule|paragraph|by-?law|art\.)( [0-9][\w.-]*|s [0-9][\w.]*((,| and| to) [0-9][\w.]*)+)|([0-9]+|[A-Z]+)(\.\w+)+\b(?! ?%| per| (hours|days|weeks|months|years|times|million)\b)|[0-9]+\([a-z]+\))(\(\w+\))*|§ ?[0-9.]+",
         RegexOptions.ExplicitCapture,
         Timeout.Infinite
     )]
