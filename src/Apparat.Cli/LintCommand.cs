@@ -67,17 +67,18 @@ internal static class LintCommand
         var html = new Option<string?>("--html")
         {
             Description =
-                "Save a report to take to a meeting: the rules on one page, and the review on two. Without a file name: <name>-review.html in the current folder.",
+                "Save a report to take to a meeting: the review on one page, and the rules on another. Without a file name: <name>-review.html in the current folder.",
             HelpName = "FILE",
             Arity = ArgumentArity.ZeroOrOne,
         };
         var motions = new Option<string?>("--motions")
         {
             Description =
-                "Save the notice and the motions as one Word file, with each clause before and after. Without a file name: <name>-motions.docx in the current folder.",
+                "Show the motions and the steps to pass them, and save them with the notice as one Word file. Without a file name: <name>-motions.docx in the current folder.",
             HelpName = "FILE",
             Arity = ArgumentArity.ZeroOrOne,
         };
+        var all = Options.Flag("--all", "For by-laws: show every weak point and question, and not only the five gravest.");
         var force = Options.Force();
         var asserts = new Option<string[]>("--assert")
         {
@@ -95,6 +96,7 @@ internal static class LintCommand
             since,
             outs,
             json,
+            all,
             html,
             motions,
             failOn,
@@ -141,6 +143,7 @@ internal static class LintCommand
                     Changes = ScenarioFile.Changes(parse.GetValue(with) ?? []),
                     Accepted = Accepting(parse.GetValue(baseline), today),
                     Changed = changed,
+                    WantsMotions = wantsMotions || wanted.Exists(o => o.Kind == "json"),
                 };
                 // A report on a folder is on its one scenario, whatever documents lie beside it.
                 if ((wantsPage || wantsMotions) && inputs.FindAll(set => !set.IsFound) is [_] named)
@@ -168,23 +171,9 @@ internal static class LintCommand
                     : (Severity?)null;
                 var written = new OutputFiles(isComplete: true);
                 foreach (var output in wanted.OrderBy(o => o.File != "-"))
-                    output.Write(linter, threshold, written, parse.GetValue(force));
-                if (
-                    shown.Contains("text")
-                    && charters.Exists(c =>
-                        ScenarioSearch.IsDocument(c.File) && c.Source!.Assumed.Values.Any(a => a.HasFlag(AssumedFacts.Size))
-                    )
-                )
-                    Terminal.Say(
-                        "For your real numbers, add --members, --turnout and --seats."
-                            + (wantsPage ? "" : " For a report to print, add --html.")
-                    );
-                if (shown.Contains("text") && charters.Find(c => c.Review is { Sheet: not null, Questions.IsEmpty: false }) is { } asked)
-                    Terminal.Say($"To settle the questions with one key each: apparat rules {ImportSummary.Typed(asked.File)}");
-                if (shown.Contains("text") && charters.Exists(c => c is { Scenario.Law: null, Source.LawReason.Length: > 0 }))
-                    Terminal.Say($"To say which law applies, add --law with one of: {string.Join(", ", DocumentOptions.LawIds)}.");
-                if (shown.Contains("text") && charters.Count(c => ScenarioSearch.IsDocument(c.File)) > 1)
-                    Terminal.Say("Each document was checked alone. If they are one set of rules, add --together.");
+                    (output with { Tell = Tell }).Write(linter, threshold, written, parse.GetValue(force));
+                if (shown.Contains("text"))
+                    Terminal.SayAll(Hints(charters, hasAsked: wantsPage || wantsMotions));
                 if (wantsPage && charters is [var only])
                     SaveReport(only, parse.GetValue(html), parse.GetValue(force), written, cancel);
                 if (wantsMotions && charters is [var amended])
@@ -201,9 +190,31 @@ internal static class LintCommand
                 return unread.Count > 0 ? ExitCode.BadInput
                     : (found || !holds) && !parse.GetValue(exitZero) ? ExitCode.Findings
                     : written.End(ExitCode.Done);
+
+                string Tell(ByLawReview review) =>
+                    (parse.GetValue(all) ? ReviewText.Render(review) : ReviewText.InBrief(review))
+                    + (wantsMotions ? ReviewText.Motions(review) : "");
             }
         );
         return command;
+    }
+
+    private static IEnumerable<string> Hints(List<LintedCharter> charters, bool hasAsked)
+    {
+        var documents = charters.FindAll(c => ScenarioSearch.IsDocument(c.File));
+        if (documents.Count > 1)
+            yield return "Each document was checked alone. If they are one set of rules, add --together.";
+        if (documents.Find(c => c.Review!.Top.Any(point => !point.IsCertain)) is { } asked)
+            yield return $"To accept or dismiss each likely point with one key: apparat rules {ImportSummary.Typed(asked.File)}";
+        if (documents is [var only] && !hasAsked)
+            yield return "Add --motions for motions to table, or --html for a report to print."
+                + (
+                    only.Source!.Assumed.Values.Any(a => a.HasFlag(AssumedFacts.Size))
+                        ? " For head counts, add --members, --turnout and --seats."
+                        : ""
+                );
+        if (charters.Exists(c => c is { Scenario.Law: null, Source.LawReason.Length: > 0 }))
+            yield return $"To say which law applies, add --law with one of: {string.Join(", ", DocumentOptions.LawIds)}.";
     }
 
     private static void SaveReport(LintedCharter charter, string? file, bool force, OutputFiles written, CancellationToken cancel)
@@ -227,7 +238,7 @@ internal static class LintCommand
         if (review.WeakPoints.All(point => point.Motion is null))
         {
             Terminal.Say(
-                $"No file of motions was saved, because Apparat has no motion to offer.{(review.Questions.IsEmpty ? "" : " A question gets one only when it is settled.")}"
+                $"No file of motions was saved, because Apparat has no motion to offer.{(review.Questions.IsEmpty ? "" : " A likely point gets one only when you have accepted it.")}"
             );
             return Task.CompletedTask;
         }

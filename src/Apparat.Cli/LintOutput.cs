@@ -1,5 +1,6 @@
 using Apparat.Cli.Importing;
 using Apparat.Linting;
+using Apparat.Linting.Reviews;
 using Apparat.Model;
 
 namespace Apparat.Cli;
@@ -19,6 +20,9 @@ internal sealed record LintOutput(string Kind, string File)
             : new LintOutput(parts[0], parts.Length == 1 ? "-" : parts[1]);
     }
 
+    /// <summary>How a review is put into text.</summary>
+    public Func<ByLawReview, string> Tell { get; init; } = ReviewText.InBrief;
+
     public void Write(RuleSetLinter linter, Severity? threshold, OutputFiles written, bool force)
     {
         var (charters, unread) = (linter.Charters, linter.Unread);
@@ -30,7 +34,7 @@ internal sealed record LintOutput(string Kind, string File)
             "github" => GithubFindings.Render(FromRoot(charters), FromRoot(unread)),
             "markdown" => MarkdownFindings.Render(charters, unread),
             "badge" => Badge.Render(charters, unread),
-            _ => TextFindings.Render(charters, unread),
+            _ => TextFindings.Render(charters, unread, Tell),
         };
         if (File != "-")
             written.Write(File, () => text, force);

@@ -34,6 +34,12 @@ internal sealed record Concern(OrganId Body, Severity Severity, string Title)
 {
     public ImmutableArray<StoryStep> Steps { get; init; } = [];
 
+    /// <summary>What it lets whom do, where the first steps would only repeat the title.</summary>
+    public string? Effect { get; init; }
+
+    /// <summary>Whether nearly every organisation of its kind has it, so that it is never among the few points.</summary>
+    public bool IsUsual { get; init; }
+
     /// <summary>What tells it from other concerns of its rule; null if its body does.</summary>
     public string? Subject { get; init; }
 

@@ -27,7 +27,7 @@ internal static class OtherReadings
                 foreach (
                     var told in Storyteller.Tell(other, findings.Where(isWanted)).Where(told => told.Doubts.Any(doubt => doubt.Fact == id))
                 )
-                    yield return (other, told);
+                    yield return (other, told with { Against = id });
             }
         }
     }

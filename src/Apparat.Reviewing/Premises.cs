@@ -47,7 +47,7 @@ internal sealed class Premises(ReviewContext rules)
         if (_checks is null)
             return false;
         // A no answers the question that was put. What the page bears out under the same key was no part of that.
-        if (_checks.Confirmed.GetValueOrDefault(key) == SavedAnswer.No && doubts.Any(doubt => doubt.Fact is null))
+        if (_checks.Confirmed.GetValueOrDefault(key) == SavedAnswer.No && !doubts.IsEmpty)
             return true;
         if (doubts.Any(doubt => IsFarFetched(doubt.Fact)))
             return true;
@@ -154,7 +154,7 @@ internal sealed class Premises(ReviewContext rules)
         if (basis == Basis.Words || isSlate || ClaimOf(provision, about) is not var (id, own))
             return new();
         if (Assured(id, exactly: basis == Basis.Figure) is not { } answer)
-            return new(new(id, Ask(id, rule, provision)));
+            return new(new(id, Ask(id, rule, provision), IsExact: basis == Basis.Figure));
         if (rules.Clause(provision).DefaultOf is not null)
             return null;
         var isBorneOut = id.Kind switch

@@ -6,6 +6,7 @@ using Apparat.Linting.Reviews;
 using Apparat.Linting.Rules;
 using Apparat.Model;
 using Apparat.Reviewing.Proofreading;
+using Apparat.Reviewing.Stories;
 using Apparat.Vocabulary;
 
 namespace Apparat.Reviewing;
@@ -27,19 +28,26 @@ internal static class ReviewWriter
             .Where(told => told.IsWeakPoint)
             .OrderBy(told => Storyteller.RankOf(told.Findings[0]))
             .Select(told => WeakPoint(rules, told));
-        ImmutableArray<WeakPoint> points = [.. stories.Concat(SlipReport.Of(slips.Where(isWanted))).OrderByDescending(p => p.Severity)];
+        var proofread = SlipReport.Of(slips.Where(isWanted)).ToList();
+        ImmutableArray<WeakPoint> points = [.. stories.Concat(proofread).OrderByDescending(p => p.Severity)];
         ImmutableArray<OpenQuestion> questions =
         [
             .. all.Where(t => t.Told.IsQuestion)
                 .OrderBy(t => t.Told.Concern.IsCommon)
                 .ThenByDescending(t => t.Told.Concern.Severity)
                 .ThenBy(t => Storyteller.RankOf(t.Told.Findings[0]))
-                .Select(t => Question(t.Rules, t.Told, isOtherReading: t.Rules != rules)),
+                .Select(t => Question(t.Rules, t.Told)),
         ];
         var common = all.Select(t => t.Told).Where(t => t.Concern.IsCommon && !t.IsQuestion).ToList();
         var gaps = common.Select(t =>
             $"{Writing.Capital(t.Concern.Title)} [{t.Findings[0].Rule.Id}].{(t.Concern.Lacks is null && t.Findings[0].Caveat is { } caveat ? $" {caveat}" : "")}"
         );
+        // A loophole stands in only for a question that is still open, so that one which was accepted or switched off stays hidden.
+        var open = questions.SelectMany(question => LoopholeStories.Behind(question.Key)).ToList();
+        var plainer = Storyteller
+            .TellLoopholes(rules, [.. all.Select(t => t.Told).Where(told => told.IsWeakPoint)], _ => true)
+            .Where(told => LoopholeStories.Behind(told.Key).Any(open.Contains))
+            .Select(told => (Rules: rules, Told: told));
         var canJudge = rules.Scenario.Checks?.IsLittleUnderstood != true;
         return new ByLawReview(
             rules.Scenario.Name,
@@ -49,6 +57,13 @@ internal static class ReviewWriter
             [.. Basis(rules)]
         )
         {
+            Opening = WhoControls.Of(rules),
+            Top = TopPoints.Choose(
+                all.Concat(plainer)
+                    .Where(t => !t.Told.Concern.IsCommon)
+                    .Select(t => TopPoints.Of(t.Rules, t.Told))
+                    .Concat(proofread.Select(TopPoints.Of))
+            ),
             CouldJudge = canJudge,
             Sheet = rules.Source.Sheet,
             Questions = questions,
@@ -74,13 +89,15 @@ internal static class ReviewWriter
                 : $" It has {Writing.Count(questions, "question")} for you, and {(questions == 1 ? "it" : "each")} may show a weak point."
         );
 
-    private static OpenQuestion Question(ReviewContext rules, ToldConcern told, bool isOtherReading)
+    private static OpenQuestion Question(ReviewContext rules, ToldConcern told)
     {
         var (concern, doubts) = (told.Concern, told.Doubts);
         // Where a yes or no is needed anyway, it may as well settle everything. Only the page can take up another reading.
-        var premises = told.NeedsVerdict && !isOtherReading ? [] : doubts.Select(doubt => doubt.Premise).OfType<Premise>().ToList();
-        var asked = premises.Count > 0 ? string.Join(' ', premises.Select(premise => premise.Question)) : concern.Question;
-        var text = concern.IsCommon || asked is null ? $"Is it true that {concern.Title}?" : $"{asked} If so, {concern.Title}.";
+        var premises = told.NeedsVerdict && told.Against is null ? [] : doubts.Select(doubt => doubt.Premise).OfType<Premise>().ToList();
+        var odds = new Odds(rules, told);
+        var text = concern.IsCommon
+            ? $"Is it true that {concern.Title}?"
+            : $"It may be that {concern.Title}. {TopPoints.CheckOf(told, odds.Weakest!)}";
         var causes =
             concern.Causes.IsEmpty && concern.Sentences.IsEmpty && concern.Lacks is null
                 ? [.. told.Findings[0].Evidence.Where(e => e.Clause is not null).Select(e => e.Name)]
@@ -99,6 +116,7 @@ internal static class ReviewWriter
         )
         {
             TurnsOn = [.. premises.Select(premise => premise.Fact.Id)],
+            Probability = odds.Probability,
         };
     }
 

@@ -69,6 +69,7 @@ internal sealed record Topic(string Entries, string Name = "", bool IsPerBody = 
     public static Topic Petition { get; } = new("way-round");
     public static Topic Ratifying { get; } = new("ratifying");
     public static Topic OneMatter { get; } = new("one-matter");
+    public static Topic MembersAgree { get; } = new("members-agree");
     public static Topic Veto { get; } = new("veto");
     public static Topic Limits { get; } = new("limits");
     public static Topic NarrowExpulsion { get; } = new("narrow-expulsion");

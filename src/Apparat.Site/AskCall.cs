@@ -80,7 +80,7 @@ internal sealed record AskView(
             answer.Text,
             answer.Understood,
             [.. answer.Arithmetic],
-            [.. answer.Steps.Select(step => new StepView(step.Text, Quoted(step.Clauses)))],
+            [.. answer.Steps.Select(step => new StepView(step.Text, Quoted(step.Clauses), step.Due == Due.Reading))],
             [.. clauses.Take(answer.Deciding)],
             [.. clauses.Skip(answer.Deciding)],
             [.. answer.Law],
@@ -93,4 +93,4 @@ internal sealed record AskView(
         [.. clauses.Select(clause => new QuotedClause(clause.Id, Writing.Capital(clause.Citation), clause.Quote, IsVerbatim: true))];
 }
 
-internal sealed record StepView(string Text, QuotedClause[] Clauses);
+internal sealed record StepView(string Text, QuotedClause[] Clauses, bool IsReading);

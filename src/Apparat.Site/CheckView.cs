@@ -10,7 +10,9 @@ internal sealed record CheckView(
     string Title,
     string[] Alerts,
     RulesView Rules,
-    string Summary,
+    string Opening,
+    PointView[] Points,
+    string Rest,
     FindingView[] Findings,
     QuestionView[] Questions,
     string CommonGaps,
@@ -38,9 +40,11 @@ internal sealed record CheckView(
                 ),
             ],
             RulesView.Of(draft.Page, review),
-            review.Summary,
+            $"{review.Opening} {review.NoPoint}".Trim(),
+            [.. review.Top.Select(PointView.Of)],
+            review.Rest,
             [.. review.WeakPoints.Select(FindingView.Of)],
-            [.. review.Questions.Select(QuestionView.Of)],
+            [.. review.Doubtful.Select(open => QuestionView.Of(open, review))],
             review.CommonGaps,
             [.. review.Basis],
             [.. draft.Notices.Except(draft.Scenario.Unread).Except(draft.Page.Notices)],
@@ -49,6 +53,33 @@ internal sealed record CheckView(
             clauses,
             SettingsView.Of(draft, addedByLaw),
             powers
+        );
+}
+
+/// <summary>A <see cref="ReviewPoint"/> with its story.</summary>
+internal sealed record PointView(
+    string Key,
+    Severity Severity,
+    string Certainty,
+    string Statement,
+    string Effect,
+    QuotedClause? Clause,
+    string Check,
+    string Fix,
+    StoryStep[] Steps
+)
+{
+    public static PointView Of(ReviewPoint point) =>
+        new(
+            point.Key,
+            point.Severity,
+            point.Certainty,
+            point.Statement,
+            point.Effect,
+            point.Clause,
+            point.Check,
+            point.Fix,
+            [.. point.Steps]
         );
 }
 
@@ -86,13 +117,21 @@ internal sealed record MotionView(string Wording, string[] Changes, string Needs
     /// <summary>Absent from the choices that earlier versions saved.</summary>
     public AmendedClause[]? Clauses { get; init; }
 
+    /// <summary>What stands above those clauses. Absent likewise.</summary>
+    public string? Preamble { get; init; }
+
+    /// <summary>The further clauses to read. Absent likewise.</summary>
+    public string? AlsoRead { get; init; }
+
     /// <summary>What it takes to pass, step by step. Absent likewise.</summary>
     public string[]? Steps { get; init; }
 
     public static MotionView Of(DraftMotion motion, ByLawReview review, WeakPoint point) =>
         new(motion.Wording, [.. motion.Changes], motion.Needs, motion.Blockers, motion.Paper(review.Title, point))
         {
-            Clauses = [.. motion.Clauses],
-            Steps = [.. motion.Steps.Select(step => step.Text)],
+            Clauses = [.. motion.Redline],
+            Preamble = motion.Preamble,
+            Steps = [.. motion.Steps.Where(step => !step.IsReading).Select(step => step.Text)],
+            AlsoRead = motion.Steps.FirstOrDefault(step => step.IsReading)?.Text,
         };
 }

@@ -131,7 +131,8 @@ internal sealed class OpenDocument(ImportedDocument document)
             return Questionnaire.Text;
         if (kind == DownloadKind.Scenario)
             return draft.FormattedYaml;
-        var linted = Review.AddTo(Lint.Document(draft, draft.Source.Document.FileName, [], cancel), cancel);
+        var linted = Lint.Document(draft, draft.Source.Document.FileName, [], cancel);
+        linted = kind == DownloadKind.Motions ? Review.AddTo(linted, cancel) : Review.WithoutMotions(linted, cancel);
         return kind switch
         {
             DownloadKind.Report => ReviewPage.Render(linted.Review!),

@@ -38,7 +38,13 @@ public static class Review
     }
 
     /// <summary>A linted charter with the review of its findings and their motions. Accepted findings are left out of it.</summary>
-    public static LintedCharter AddTo(LintedCharter charter, CancellationToken cancel = default)
+    public static LintedCharter AddTo(LintedCharter charter, CancellationToken cancel = default) =>
+        AddTo(charter, withMotions: true, cancel);
+
+    internal static LintedCharter WithoutMotions(LintedCharter charter, CancellationToken cancel) =>
+        AddTo(charter, withMotions: false, cancel);
+
+    private static LintedCharter AddTo(LintedCharter charter, bool withMotions, CancellationToken cancel)
     {
         ArgumentNullException.ThrowIfNull(charter);
         var rules = new ReviewContext(charter.Scenario!, charter.Source, cancel);
@@ -49,7 +55,7 @@ public static class Review
             {
                 Basis = review.Basis.Add($"Not shown: {Writing.Count(hidden, "finding")} that you accepted or switched off."),
             };
-        return charter with { Review = new MotionDrafter(rules).AddTo(review) };
+        return charter with { Review = withMotions ? new MotionDrafter(rules).AddTo(review) : review };
 
         bool IsWanted(Finding finding)
         {

@@ -56,7 +56,7 @@ const scripts = asScripts(files);
 const engine = { scripts: scripts.map(([name]) => name), files: files.map(([name, bytes]) => [name, bytes.length]) };
 const define = { ENGINE: JSON.stringify(engine), PREPARED: read(replies).toString() };
 const bundles = [
-  ["apparat.js", await bundle("main.tsx", { loader: { ".md": "text" }, define })],
+  ["apparat.js", await bundle("main.tsx", { loader: { ".md": "text", ".yaml": "text" }, define })],
   ["apparat.css", await bundle("styles/site.css")],
 ];
 // With its version in its address, a bundle is downloaded once for both the page and the offline copy.

@@ -17,6 +17,7 @@ internal sealed class AskCommand
         Description = "The day of the meeting, such as 2027-03-15. Deadlines are counted back from it.",
         HelpName = "DAY",
     };
+    private readonly Option<bool> quotes = Options.Flag("--quotes", "Show the document's own words under each step.");
     private readonly Option<bool> json = Options.Json();
     private readonly DocumentOptions options = new();
 
@@ -30,6 +31,7 @@ internal sealed class AskCommand
         {
             own.words,
             own.meeting,
+            own.quotes,
             own.json,
         };
         own.options.AddTo(command);
@@ -57,7 +59,11 @@ internal sealed class AskCommand
             Terminal.Write(AskOutput.Json(draft, question, answer));
         else
             Terminal.Prose(
-                AskOutput.Text(answer, string.Join(' ', files.Select(ImportSummary.Typed)) + (files.Length > 1 ? " --together" : ""))
+                AskOutput.Text(
+                    answer,
+                    string.Join(' ', files.Select(ImportSummary.Typed)) + (files.Length > 1 ? " --together" : ""),
+                    parse.GetValue(quotes)
+                )
             );
         return ExitCode.Done;
     }

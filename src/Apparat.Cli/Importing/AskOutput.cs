@@ -14,18 +14,17 @@ internal static class AskOutput
 {
     private const int Width = 112;
 
-    public static string Text(RuleAnswer answer, string documents)
+    public static string Text(RuleAnswer answer, string documents, bool withQuotes)
     {
         var text = new StringBuilder();
         Wrap(answer.Text, "", "");
         foreach (var (index, step) in answer.Steps.Index())
         {
-            text.Append('\n');
-            Wrap(step.Text, $"{index + 1, 2}. ", "    ");
-            foreach (var clause in step.Clauses)
+            Wrap(step.Text, step.Due == Due.Reading ? "" : $"{index + 1, 2}. ", "    ");
+            foreach (var clause in withQuotes ? step.Clauses : [])
                 Wrap(Quoted(clause), "    > ", "    > ");
         }
-        Section("Understood as", answer.Understood.Length > 0 ? [answer.Understood] : []);
+        Section("Understood as", answer.Understood.Length > 0 && answer.Steps.IsEmpty ? [answer.Understood] : []);
         Section("Arithmetic", answer.Arithmetic);
         var clauses = answer.Steps.IsEmpty ? answer.Clauses : [];
         Section("The document says", clauses.Take(answer.Deciding).Select(Quoted));

@@ -66,11 +66,11 @@ internal sealed class PageInterview(ScenarioDraft first, Func<SavedAnswers, Save
             Take(Confirming.Answer(_draft, fact.Id, choices[index]));
     }
 
-    private void AskVerdict(OpenQuestion question)
+    private void AskVerdict(Doubtful question)
     {
         Terminal.Say($"\n{question.Text}");
         Terminal.SayAll(question.Clauses.Select(clause => $"  {clause.Citation}: {clause.Shown}"));
-        var key = OneKey.Ask("y yes, n no, s or Enter skip, q quit: ", "yn");
+        var key = OneKey.Ask("y yes (accept), n no (dismiss), s or Enter skip, q quit: ", "yn");
         _hasQuit = key == OneKey.Quit;
         if (key is 'y' or 'n')
             Take(Confirming.Verdict(_draft, question, key == 'y'));

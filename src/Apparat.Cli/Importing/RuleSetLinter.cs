@@ -24,6 +24,8 @@ internal sealed class RuleSetLinter(SettingsInForce settings, DateOnly today, Ca
     /// <summary>Null to check a set even if none of its files has changed.</summary>
     public ChangedFiles? Changed { get; init; }
 
+    public bool WantsMotions { get; init; }
+
     public List<LintedCharter> Charters { get; } = [];
 
     public List<UnreadCharter> Unread { get; } = [];
@@ -52,7 +54,11 @@ internal sealed class RuleSetLinter(SettingsInForce settings, DateOnly today, Ca
                 ? Document(set)
                 : With(Lint.File(file, Changes, cancel), set.Draft is null ? null : StaleDraft.Of(set.Draft, cancel));
             charter = settings.Apply(charter with { Accepted = Accepted(charter.Name), DraftFile = draft }, rules);
-            Charters.Add(charter.Source is null ? charter : Review.AddTo(charter, cancel));
+            Charters.Add(
+                charter.Source is null ? charter
+                : WantsMotions ? Review.AddTo(charter, cancel)
+                : Review.WithoutMotions(charter, cancel)
+            );
             Terminal.SayAll(charter.SettingsWithoutEffect);
         }
         catch (DocumentException e)

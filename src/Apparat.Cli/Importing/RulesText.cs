@@ -9,7 +9,7 @@ namespace Apparat.Cli.Importing;
 internal static class RulesText
 {
     private const int Width = 112;
-    private const int MostToCheck = 8;
+    private const int MostToCheck = 3;
     private const string Indent = "                ";
 
     public static string Of(RulesSheet sheet, bool withQuotes)
@@ -23,7 +23,7 @@ internal static class RulesText
             foreach (var line in section.Lines)
                 Line(line);
         }
-        Wrap(text.Append('\n'), $"{RulesSheet.Key} {ByLawReview.NoLegalAdvice}", "", "");
+        Wrap(text.Append('\n'), "“Please check” is Apparat's best guess. This is not legal advice.", "", "");
         return text.ToString();
 
         void Line(SheetLine line)
@@ -39,56 +39,24 @@ internal static class RulesText
         }
     }
 
-    /// <summary>What to settle first, and then the other open questions, each with the option that settles it. Empty if nothing is open.</summary>
+    /// <summary>The few things that are most worth a check, each with its clause. Empty if nothing is open.</summary>
     public static string ToCheck(RulesPage page, ByLawReview review, string documents)
     {
         var (text, wording) = (new StringBuilder(), new PageWording(page.Names));
-        foreach (var role in page.NamesCertainty == Certainty.PleaseCheck ? page.OpenRoles : [])
-            Item(PageWording.QuestionOn(role), [], page.NameChoices[role].Select(name => $"{role}={name}"));
-        var first = page.ToSettle(review).Where(next => next.Severity != Severity.Note).Take(MostToCheck).ToList();
-        foreach (var (id, _, question) in first)
-        {
-            if (question is not null)
-                Item(question.Text, question.Clauses.Select(c => $"{c.Citation}: {c.Shown}"), [$"{id}=yes", $"{id}=no"]);
-            else
-                Choices(page[id]);
-        }
-        var how = $"To answer, add an option to: apparat rules {documents}";
-        if (text.Length > 0)
-            text.Insert(0, $"\nCheck these first: findings turn on them. {how}\n");
-        var rest = review.Questions.Except(first.Select(next => next.Question).OfType<OpenQuestion>()).ToList();
-        if (rest.Count > 0)
-            text.Append($"\nOpen questions of the review. {how}\n");
-        foreach (var question in rest)
-        {
-            var answers = question.TurnsOn.IsEmpty ? [$"{question.Key}=yes", $"{question.Key}=no"] : question.TurnsOn.SelectMany(AnswersTo);
-            Item($"{question.Text} [{question.Key}]", [], answers);
-        }
-        return text.ToString();
+        var things = page.ToSettle(review).Where(next => next.Severity != Severity.Note).Take(MostToCheck).Select(Say).ToList();
+        if (things.Count == 0)
+            return "";
+        text.Append("\nWorth checking\n");
+        foreach (var (index, thing) in things.Index())
+            Wrap(text, thing, $"  {index + 1}. ", "     ");
+        return text.Append($"To answer with one key each, run this in a terminal: apparat rules {documents}\n").ToString();
 
-        IEnumerable<string> AnswersTo(string id) => page[id].Choices.Select(choice => $"{id}={choice.Value}");
+        string Say(ToSettle next) =>
+            next.Question is { } question
+                ? $"{question.Text}{See(question.Clauses.Select(clause => clause.Citation))} [{next.Id}]"
+                : $"{wording.Ask(page[next.Id].Question)}{See(page[next.Id].ToRead.Select(passage => Writing.Capital(passage.Citation)))} [{next.Id}]";
 
-        // Each sentence stands under the answer that it gives, so that none seems to bear out another.
-        void Choices(PageFact fact)
-        {
-            Wrap(text.Append('\n'), wording.Ask(fact.Question), "  ", "  ");
-            foreach (var choice in fact.Choices)
-            {
-                text.Append("    --confirm ").Append(ImportSummary.Typed($"{fact.Id}={choice.Value}")).Append('\n');
-                foreach (var passage in fact.FirstShownWith(choice))
-                    Wrap(text, $"{Writing.Capital(passage.Citation)}: “{passage.Quote}”", "      > ", "      > ");
-            }
-            foreach (var passage in fact.AlsoToRead)
-                Wrap(text, $"See also {passage.Citation}: “{passage.Quote}”", "    ", "    ");
-        }
-
-        void Item(string question, IEnumerable<string> quotes, IEnumerable<string> answers)
-        {
-            Wrap(text.Append('\n'), question, "  ", "  ");
-            foreach (var quote in quotes)
-                Wrap(text, quote, "    > ", "    > ");
-            text.Append("    ").AppendJoin("  or  ", answers.Select(answer => $"--confirm {ImportSummary.Typed(answer)}")).Append('\n');
-        }
+        static string See(IEnumerable<string> places) => places.FirstOrDefault() is { } place ? $" See {place}." : "";
     }
 
     private static void Wrap(StringBuilder text, string words, string first, string further) =>

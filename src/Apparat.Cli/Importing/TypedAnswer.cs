@@ -23,9 +23,7 @@ internal static class TypedAnswer
         return draft;
 
         bool IsOpen(ScenarioDraft state, string key) =>
-            Review
-                .Of(state.Scenario, state.ReviewSource, cancel)
-                .Questions.Any(q => q.TurnsOn.IsEmpty && q.Key.Equals(key, StringComparison.OrdinalIgnoreCase));
+            Review.Of(state.Scenario, state.ReviewSource, cancel).Doubtful.Any(q => q.Key.Equals(key, StringComparison.OrdinalIgnoreCase));
     }
 
     /// <exception cref="UsageException">There is no such question, answer or clause.</exception>
@@ -39,13 +37,11 @@ internal static class TypedAnswer
                 : throw new UsageException($"The document does not name \"{given}\". Write the name as it stands there.");
         if (RuleQuestion.Find(id) is not null)
             return Confirming.Answer(draft, id, AnswerOf(draft, draft.Page[id], given ?? draft.Page[id].Answer.Value.Text));
-        var open = Review.Of(draft.Scenario, draft.ReviewSource, cancel).Questions;
-        if (open.FirstOrDefault(q => q.Key.Equals(id, StringComparison.OrdinalIgnoreCase)) is not { } question)
+        var open = Review.Of(draft.Scenario, draft.ReviewSource, cancel).Doubtful.ToList();
+        if (open.Find(q => q.Key.Equals(id, StringComparison.OrdinalIgnoreCase)) is not { } question)
             throw new UsageException(
                 $"There is no open question \"{id}\". Use one of: {string.Join(", ", [.. open.Select(q => q.Key), .. Roles.Named, .. RuleQuestion.All.Select(q => q.Id)])}."
             );
-        if (!question.TurnsOn.IsEmpty)
-            throw new UsageException($"{id} turns on the page of rules. Confirm or correct: {string.Join(", ", question.TurnsOn)}.");
         if (given?.ToLowerInvariant() is not (SavedAnswer.Yes or SavedAnswer.No))
             throw new UsageException($"Answer {id} with =yes or =no. {question.Text}");
         return Confirming.Verdict(draft, question, given.Equals(SavedAnswer.Yes, StringComparison.OrdinalIgnoreCase));

@@ -79,8 +79,20 @@ public static class JsonFindings
         if (!c.RulesOff.IsEmpty)
             charter["rules_off"] = Array(c.RulesOff, r => JsonValue.Create(r));
         if (c.Review is { } review)
-            charter["review"] = ReviewJson.Of(review);
+            charter["review"] = Review(c, review);
         return charter;
+    }
+
+    // A finding becomes a question as soon as its reading is in doubt, and a script must find the same fields in both.
+    private static JsonObject Review(LintedCharter c, ByLawReview review)
+    {
+        var json = ReviewJson.Of(review);
+        foreach (var (question, entry) in review.Questions.Zip(json["questions"]!.AsArray()))
+        {
+            foreach (var (name, value) in Finding(c, question.Findings[0]).AsObject())
+                entry!.AsObject().TryAdd(name, value?.DeepClone());
+        }
+        return json;
     }
 
     private static JsonNode Cost(CaptureSets cost) =>

@@ -46,11 +46,18 @@ public static class TextFindings
     /// <summary>Several charters, one after the other, and then a line on each with the total.</summary>
     /// <param name="charters">The charters.</param>
     /// <param name="unread">What could not be read.</param>
-    public static string Render(IReadOnlyList<LintedCharter> charters, IReadOnlyCollection<UnreadCharter> unread)
+    public static string Render(IReadOnlyList<LintedCharter> charters, IReadOnlyCollection<UnreadCharter> unread) =>
+        Render(charters, unread, ReviewText.Render);
+
+    internal static string Render(
+        IReadOnlyList<LintedCharter> charters,
+        IReadOnlyCollection<UnreadCharter> unread,
+        Func<ByLawReview, string> tell
+    )
     {
         ArgumentNullException.ThrowIfNull(charters);
         ArgumentNullException.ThrowIfNull(unread);
-        var all = string.Join('\n', charters.Select(Render));
+        var all = string.Join('\n', charters.Select(c => c.Review is { } review ? tell(review) : Render(c)));
         if (charters.Count + unread.Count < 2)
             return all;
         var lines = charters

@@ -54,10 +54,10 @@ internal sealed record ClausePlace(Instrument Instrument, string Citation, strin
 /// <summary>One thing to do in order to pass a motion, with the clauses that ask for it.</summary>
 internal sealed record VoteStep(string Text, ImmutableArray<string> Quotes)
 {
-    /// <summary>Some steps as one paragraph, with each quotation where it is first needed.</summary>
-    public static string InBrief(ImmutableArray<VoteStep> steps) =>
-        string.Join(
-            ' ',
-            steps.SelectMany((step, at) => step.Quotes.Prepend(steps.Length > 1 ? $"({at + 1}) {step.Text}" : step.Text)).Distinct()
-        );
+    /// <summary>Whether it is the last line, which only lists further clauses to read.</summary>
+    public bool IsReading { get; init; }
+
+    /// <summary>A line for each step.</summary>
+    public static IEnumerable<string> Numbered(ImmutableArray<VoteStep> steps) =>
+        steps.Select((step, at) => step.IsReading || steps.Length == 1 ? step.Text : $"{at + 1}. {step.Text}");
 }

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Apparat.English;
 using Apparat.Model;
 
 namespace Apparat.Linting.Reviews;
@@ -19,6 +20,64 @@ public sealed record ByLawReview(
 {
     /// <summary>Goes with every review and every motion.</summary>
     public const string NoLegalAdvice = "This is not legal advice. Check the quoted clauses and the law before you act.";
+
+    /// <summary>Who controls the organisation, in two sentences.</summary>
+    public string Opening { get; init; } = "";
+
+    /// <summary>The points that are shown unless all are asked for: at most five, the gravest first.</summary>
+    public ImmutableArray<ReviewPoint> Top { get; init; } = [];
+
+    /// <summary>One line that counts the other weak points, questions and gaps, and names their rules; empty if there are none.</summary>
+    public string Rest
+    {
+        get
+        {
+            var all = WeakPoints
+                .Select(point => (point.Key, point.Findings))
+                .Concat(Questions.Select(question => (question.Key, question.Findings)))
+                .Concat(CommonFindings.GroupBy(finding => finding.Rule.Id, (rule, same) => (Key: rule, Findings: same.ToImmutableArray())));
+            var rules = all.Select(one =>
+                    one.Findings.Select(finding => finding.Rule.Id)
+                        .Except(Top.Where(point => point.Key == one.Key).Select(point => point.Rule))
+                        .ToList()
+                )
+                .Where(ids => ids.Count > 0)
+                .ToList();
+            return rules.Count == 0
+                ? ""
+                : $"Not shown: {Writing.Count(rules.Count, "smaller or less likely point")} ({string.Join(", ", rules.SelectMany(ids => ids).Distinct())}).";
+        }
+    }
+
+    /// <summary>All that a yes or no can settle, by key: the likely points, and then the other questions.</summary>
+    internal IEnumerable<Doubtful> Doubtful =>
+        Top.Where(point => !point.IsCertain)
+            .Select(point => new Doubtful(
+                point.Key,
+                point.Severity,
+                $"{point.Statement}. {point.Check}",
+                Questions.FirstOrDefault(question => question.Key == point.Key)?.Clauses ?? [point.Clause!]
+            ))
+            .Concat(Questions.Select(question => new Doubtful(question.Key, question.Severity, question.Text, question.Clauses)))
+            .DistinctBy(one => one.Key);
+
+    /// <summary>The weak points that have a motion, in the order in which to move them.</summary>
+    internal List<WeakPoint> WithMotions => [.. WeakPoints.Where(point => point.Motion is not null).OrderBy(point => point.Motion!.Turn)];
+
+    /// <summary>The steps to pass those motions, each set once. A document has one set for all.</summary>
+    internal IEnumerable<ImmutableArray<VoteStep>> WaysToPass =>
+        WithMotions.Select(point => point.Motion!.Steps).DistinctBy(steps => string.Concat(steps.Select(step => step.Text)));
+
+    /// <summary>What to say where there is no point to show.</summary>
+    internal string NoPoint =>
+        !Top.IsEmpty || !CouldJudge
+            ? ""
+            : "Apparat found no weak point that is both grave and likely"
+                + (
+                    NotUnderstood.IsEmpty
+                        ? "."
+                        : $", but it did not understand {Writing.Count(NotUnderstood.Length, "sentence")} that may be about power."
+                );
 
     /// <summary>What must stand above everything else, such as the pages that were not read.</summary>
     public ImmutableArray<string> Alerts { get; init; } = [];
@@ -101,14 +160,6 @@ public sealed record WeakPoint
         {
             ("What limits it today", string.Join(' ', Safeguards)),
             ("What would stop it", Advice),
-            ("Motion", Motion?.Wording ?? ""),
-            ("No motion", WhyNoMotion),
-            ("Before", Motion?.Compared(clause => clause.Before) ?? ""),
-            ("After", Motion?.Compared(clause => clause.After) ?? ""),
-            (
-                "The vote",
-                Motion is { RepeatsSteps: true } ? $"As for the first motion. {Motion.SideEffects}".TrimEnd() : Motion?.Prospects ?? ""
-            ),
             ("Check", string.Join(' ', Caveats)),
         }.Where(d => d.Text.Length > 0);
 }
@@ -164,6 +215,14 @@ public sealed record DraftMotion(
     /// <summary>The clauses that it changes; empty if the document is not at hand.</summary>
     internal ImmutableArray<AmendedClause> Clauses { get; init; } = [];
 
+    /// <summary>The clauses to show in place of the wording, where it strikes out words. A motion that only adds words is clear as it is.</summary>
+    internal ImmutableArray<AmendedClause> Redline =>
+        Clauses.Any(clause => clause.Words.Any(words => words.Fate == Fate.Struck)) ? Clauses : [];
+
+    /// <summary>The words that introduce the <see cref="Redline"/>.</summary>
+    internal string Preamble =>
+        $"{Wording.Split(" be amended")[0]} be amended as follows, by deleting the words that are struck through and inserting those that are underlined:";
+
     /// <summary>What it takes to pass, step by step.</summary>
     internal ImmutableArray<VoteStep> Steps
     {
@@ -173,18 +232,6 @@ public sealed record DraftMotion(
 
     /// <summary>When to move it. A new quorum or way to amend would bind the motions after it.</summary>
     internal MotionTurn Turn { get; init; }
-
-    /// <summary>Whether an earlier motion of its review has the same steps.</summary>
-    internal bool RepeatsSteps { get; init; }
-
-    /// <summary>One side of each clause that it changes. A motion that only adds a clause has shown it already.</summary>
-    internal string Compared(Func<AmendedClause, string> side) =>
-        string.Join(
-            ' ',
-            Clauses
-                .Where(c => c.Before.Length > 0)
-                .Select(c => side(c) is [_, ..] words ? $"{c.Citation}: “{words}”" : $"{c.Citation} is struck out.")
-        );
 
     /// <summary>Everything there is to say about the vote, as one paragraph.</summary>
     public string Prospects => string.Join(' ', new[] { Needs, Blockers, SideEffects }.Where(t => t.Length > 0));
@@ -201,12 +248,12 @@ public sealed record DraftMotion(
 
             MOTION
             {Wording}
-            {(Compared(c => c.Before) is [_, ..] before ? $"\nBEFORE\n{before}\n\nAFTER\n{Compared(c => c.After)}\n" : "")}
+
             REASON
             The rules as written have this weak point: {against.Title}. Nobody is said to have made use of it.
 
             NOTES FOR THE PROPOSER
-            {string.Join('\n', [against.Story, Prospects, .. against.Caveats, ByLawReview.NoLegalAdvice])}
+            {string.Join('\n', [against.Story, .. VoteStep.Numbered(Steps), SideEffects, ByLawReview.NoLegalAdvice])}
 
             """;
 }

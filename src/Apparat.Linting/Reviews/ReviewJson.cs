@@ -15,6 +15,8 @@ public static class ReviewJson
             ["title"] = review.Title,
             ["alerts"] = Texts(review.Alerts),
             ["summary"] = review.Summary,
+            ["opening"] = review.Opening,
+            ["top"] = JsonFindings.Array(review.Top, Of),
             ["weak_points"] = JsonFindings.Array(review.WeakPoints, Of),
             ["could_judge"] = review.CouldJudge,
             ["questions"] = JsonFindings.Array(review.Questions, Of),
@@ -47,6 +49,20 @@ public static class ReviewJson
             ["side_effects"] = motion.SideEffects,
         };
     }
+
+    private static JsonObject Of(ReviewPoint point) =>
+        new()
+        {
+            ["key"] = point.Key,
+            ["rule"] = point.Rule,
+            ["severity"] = point.Severity.ToString().ToLowerInvariant(),
+            ["certainty"] = point.Certainty,
+            ["statement"] = point.Statement,
+            ["effect"] = point.Effect,
+            ["clause"] = point.Clause is { } clause ? Of(clause) : null,
+            ["fix"] = point.Fix,
+            ["check"] = point.Check,
+        };
 
     private static JsonObject Of(WeakPoint point) =>
         new()
@@ -93,6 +109,7 @@ public static class ReviewJson
             ["text"] = question.Text,
             ["clauses"] = JsonFindings.Array(question.Clauses, Of),
             ["turns_on"] = Texts(question.TurnsOn),
+            ["probability"] = Math.Round(question.Probability, 2),
             ["fingerprint"] = question.Findings[0].Fingerprint,
             ["fingerprints"] = Texts(question.Findings.Select(f => f.Fingerprint)),
         };

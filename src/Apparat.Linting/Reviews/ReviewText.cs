@@ -7,15 +7,54 @@ public static class ReviewText
 {
     private const string Indent = "   ";
 
+    /// <summary>The review as most readers need it: who is in control, the few gravest points, and one line on the rest.</summary>
+    public static string InBrief(ByLawReview review)
+    {
+        var text = Head(review);
+        if (review.CouldJudge)
+            TextFindings.Wrap(text, $"{review.Opening} {review.NoPoint}".Trim(), "", "");
+        foreach (var (index, point) in review.Top.Index())
+        {
+            TextFindings.Wrap(text.Append('\n'), $"{index + 1}. {point.Statement} ({point.Certainty}) [{point.Rule}]", "", Indent);
+            TextFindings.Wrap(text, point.Effect, Indent, Indent);
+            if (point.Clause is { } clause)
+                TextFindings.Wrap(text, $"{clause.Citation}: {clause.Shown}", Indent, Indent + "  ");
+            if (!point.IsCertain)
+                TextFindings.Wrap(text, $"Check: {point.Check}", Indent, Indent + "  ");
+            TextFindings.Wrap(text, $"Fix: {point.Fix}", Indent, Indent + "  ");
+        }
+        text.Append('\n');
+        if (review.Rest.Length > 0)
+            TextFindings.Wrap(text, $"{review.Rest} See --all.", "", "");
+        return text.Append("This is not legal advice.\n").ToString();
+    }
+
+    /// <summary>The motions of a review, and once the steps to pass them.</summary>
+    internal static string Motions(ByLawReview review)
+    {
+        var text = new StringBuilder();
+        var points = review.WithMotions;
+        foreach (var (index, point) in points.Index())
+        {
+            TextFindings.Wrap(text.Append('\n'), $"Motion {index + 1}, against: {point.Title}", "", Indent);
+            TextFindings.Wrap(text, point.Motion!.Wording, Indent, Indent);
+        }
+        foreach (var steps in review.WaysToPass)
+        {
+            text.Append("\nHow to pass it\n");
+            foreach (var line in VoteStep.Numbered(steps))
+                TextFindings.Wrap(text, line, Indent, Indent + Indent);
+        }
+        foreach (var point in review.WeakPoints.Where(point => point.WhyNoMotion.Length > 0))
+            TextFindings.Wrap(text.Append('\n'), $"No motion against: {point.Title}. {point.WhyNoMotion}", "", Indent);
+        return text.Length == 0 ? "" : $"{text}\n{ByLawReview.NoLegalAdvice}\n";
+    }
+
     /// <summary>The whole review.</summary>
     public static string Render(ByLawReview review)
     {
-        ArgumentNullException.ThrowIfNull(review);
-        var text = new StringBuilder();
-        TextFindings.Wrap(text, review.CouldJudge ? review.Title : $"Apparat could not judge: {review.Title}", "", "");
-        foreach (var alert in review.Alerts)
-            TextFindings.Wrap(text, alert, "! ", "  ");
-        TextFindings.Wrap(text, review.Summary, "", "");
+        var text = Head(review);
+        TextFindings.Wrap(text, $"{review.Opening} {review.Summary}".Trim(), "", "");
         foreach (var (index, point) in review.WeakPoints.Index())
         {
             TextFindings.Wrap(text.Append('\n'), $"{index + 1}. {point.Level}: {point.Title} [{point.Findings[0].Rule.Id}]", "", Indent);
@@ -34,6 +73,16 @@ public static class ReviewText
         return text.ToString();
     }
 
+    private static StringBuilder Head(ByLawReview review)
+    {
+        ArgumentNullException.ThrowIfNull(review);
+        var text = new StringBuilder();
+        TextFindings.Wrap(text, review.CouldJudge ? review.Title : $"Apparat could not judge: {review.Title}", "", "");
+        foreach (var alert in review.Alerts)
+            TextFindings.Wrap(text, alert, "! ", "  ");
+        return text;
+    }
+
     private static void Questions(StringBuilder text, string heading, List<OpenQuestion> questions, bool inFull)
     {
         if (questions.Count > 0)
@@ -43,7 +92,7 @@ public static class ReviewText
             var places =
                 inFull || question.Clauses.IsEmpty ? "" : $" See {string.Join("; ", question.Clauses.Select(c => c.Citation).Distinct())}.";
             var level = inFull ? $"{WeakPoint.LevelOf(question.Severity)}: " : "";
-            TextFindings.Wrap(text, $"{level}{question.Text}{places} [{question.Findings[0].Rule.Id}]", "?  ", Indent);
+            TextFindings.Wrap(text, $"{level}{question.Text}{places} [{question.Key}]", "?  ", Indent);
             foreach (var clause in inFull ? question.Clauses : [])
                 TextFindings.Wrap(text, $"{clause.Citation}: {clause.Shown}", Indent + "> ", Indent + "> ");
         }

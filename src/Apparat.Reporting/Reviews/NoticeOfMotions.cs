@@ -12,7 +12,7 @@ internal static class NoticeOfMotions
 
     public static byte[] Write(ByLawReview review)
     {
-        var points = review.WeakPoints.Where(point => point.Motion is not null).OrderBy(point => point.Motion!.Turn).ToList();
+        var points = review.WithMotions;
         var file = new WordFile();
         file.Add(Style.Title, Title);
         file.Add(Style.Subtitle, review.TitleOfAmended ?? review.Title);
@@ -28,25 +28,16 @@ internal static class NoticeOfMotions
     private static void AddMotion(WordFile file, int number, WeakPoint point)
     {
         file.Add(Style.Heading1, $"Motion {number}");
-        file.Add(Style.Motion, point.Motion!.Wording);
-        foreach (var clause in point.Motion.Clauses)
+        file.Add(Style.Motion, point.Motion!.Redline is [] ? point.Motion.Wording : point.Motion.Preamble);
+        foreach (var clause in point.Motion.Redline)
         {
             file.Add(Style.Heading2, clause.Citation);
-            file.AddTable(
-                ["Before", "After"],
-                Side(clause, Fate.Inserted, "(No such clause.)"),
-                Side(clause, Fate.Struck, "(Struck out.)")
-            );
+            file.Add(Style.Normal, clause.Words.SkipWhile(words => words.Text == " "));
         }
         file.Add(Style.Heading2, "Reason");
         file.Add(Style.Reason, $"{point.Title}. This is about the rules as they stand, and accuses nobody.");
         file.Add(Style.Blank, $"Proposed by: {Blank}   Seconded by: {Blank}");
     }
-
-    private static List<AmendedWords> Side(AmendedClause clause, Fate hidden, string ifEmpty) =>
-        clause.Words.Where(w => w.Fate != hidden).SkipWhile(w => w.Text == " ").ToList() is [_, ..] words
-            ? words
-            : [new(ifEmpty, Fate.Kept)];
 
     private static void AddNotes(WordFile file, ByLawReview review, List<WeakPoint> points)
     {
@@ -55,17 +46,8 @@ internal static class NoticeOfMotions
         foreach (var alert in review.Alerts)
             file.Add(Style.Normal, alert);
         file.Add(Style.Heading2, "How to pass the motions");
-        foreach (
-            var steps in points.Select(point => point.Motion!.Steps).DistinctBy(steps => string.Concat(steps.Select(step => step.Text)))
-        )
-        {
-            foreach (var (index, step) in steps.Index())
-            {
-                file.Add(Style.Step, $"{index + 1}. {step.Text}");
-                foreach (var quote in step.Quotes)
-                    file.Add(Style.Quote, quote);
-            }
-        }
+        foreach (var line in review.WaysToPass.SelectMany(VoteStep.Numbered))
+            file.Add(Style.Step, line);
         foreach (var (index, point) in points.Index())
         {
             file.Add(Style.Heading2, $"Why motion {index + 1}");

@@ -6,32 +6,22 @@ namespace Apparat.Reporting.Reviews;
 /// <summary>A review as a page to take to a meeting. It has no scripts and loads nothing.</summary>
 public static class ReviewPage
 {
-    // What review.css fits on two pages of A4 or US Letter, with a margin for other fonts.
-    private const int LinesOnTwoPages = 100;
-    private const int LettersInALine = 112;
-
-    /// <summary>
-    /// The page. On a screen it shows everything. In print, the rules of a document take one page and the review two more; weak points that
-    /// do not fit keep only their titles.
-    /// </summary>
+    /// <summary>The page. In print, the review takes one sheet and the rules of a document another. A screen also has the other points.</summary>
     public static string Render(ByLawReview review)
     {
         ArgumentNullException.ThrowIfNull(review);
-        var printed = PrintedInFull(review);
-        var header =
-            $"<header><p class=\"level\">Review of the rules</p><h1>{E(review.Title)}</h1>{Alerts(review)}<p>{E(review.Summary)}</p></header>";
         return Whole(
             $"Review: {review.Title}",
             $"""
-            {header}
-            {(review.Sheet is { } sheet ? Sheet(sheet) : "")}
-            {string.Concat(review.WeakPoints.Select((point, index) => Section(point, index + 1, index < printed)))}{Rest(review, printed)}
-            {Questions(review)}
+            <header><p class="level">Review of the rules</p><h1>{E(review.Title)}</h1>{Alerts(review)}<p>{E(review.Opening)} {E(
+                review.NoPoint
+            )}</p></header>
+            {string.Concat(review.Top.Select(Point))}
             <footer>
-            <p>{E(review.CommonGaps)}</p>
-            <p class="basis">{E(string.Join(' ', review.Basis))}</p>
-            <p><b>{E(ByLawReview.NoLegalAdvice)}</b></p>
-            {NotUnderstood(review)}</footer>
+            {Rest(review)}
+            <p class="basis">{E(ByLawReview.NoLegalAdvice)}</p>
+            </footer>
+            {(review.Sheet is { } sheet ? Sheet(sheet) : "")}
             """
         );
     }
@@ -81,31 +71,37 @@ public static class ReviewPage
             + $"<span class=\"level\">{E(line.Certainty)}</span></li>";
     }
 
-    private static string Questions(ByLawReview review) =>
-        review.Questions.IsEmpty
-            ? ""
-            : $"<section><h2>Questions to settle</h2><ul class=\"questions\">{string.Concat(review.Questions.Select(Question))}</ul></section>";
-
-    private static string Question(OpenQuestion question) =>
-        $"<li class=\"{question.Severity.ToString().ToLowerInvariant()}\">{E(question.Text)} <span class=\"level\">{E(WeakPoint.LevelOf(question.Severity))}</span>"
-        + $"<div class=\"screen\">{Quotes(question.Clauses)}</div></li>";
-
     private static string Alerts(ByLawReview review) => string.Concat(review.Alerts.Select(a => $"<p class=\"alert\">{E(a)}</p>"));
 
-    private static string Section(WeakPoint point, int number, bool isPrinted) =>
+    private static string Point(ReviewPoint point, int index) =>
         $"""
-            <section class="{point.Severity.ToString().ToLowerInvariant()}{(isPrinted ? "" : " screen")}">
-            <h2>{number}. {E(point.Title)} <span class="level">{E(point.Level)}</span></h2>
-            <p>{E(point.Story)}</p>
-            {Quotes(point.Clauses)}
-            {string.Concat(
-                point.Details.Select(d =>
-                    $"<p{(d.Text == point.Motion?.Wording ? " class=\"motion\"" : "")}><b>{E(d.Label)}:</b> {E(d.Text)}</p>"
-                )
-            )}
+            <section class="point {point.Severity.ToString().ToLowerInvariant()}">
+            <h2>{index + 1}. {E(point.Statement)} <span class="level">{point.Certainty}</span></h2>
+            <p>{E(point.Effect)}</p>
+            {Quotes(point.Clause is { } clause ? [clause] : [])}
+            {(point.IsCertain ? "" : $"<p><b>Check:</b> {E(point.Check)}</p>")}
+            <p><b>Fix:</b> {E(point.Fix)}</p>
             </section>
-
             """;
+
+    private static string Rest(ByLawReview review)
+    {
+        var others = review
+            .WeakPoints.Select(point =>
+                (point.Key, Text: $"{point.Title}. {point.Story} {string.Join(' ', point.Caveats)} {point.Advice}", point.Clauses)
+            )
+            .Concat(review.Questions.Select(question => (question.Key, question.Text, question.Clauses)))
+            .ExceptBy(review.Top.Select(point => point.Key), one => one.Key)
+            .Select(one => $"<li>{E(one.Text)}{Quotes(one.Clauses)}</li>");
+        return $"""
+            <p class="paper">{E(review.Rest)}</p>
+            <details class="screen"><summary>{E(review.Rest.Length > 0 ? review.Rest : "What this review rests on")}</summary>
+            <ul>{string.Concat(others)}</ul>
+            <p>{E(review.CommonGaps)}</p>
+            <p class="basis">{E(string.Join(' ', review.Basis))}</p>
+            {NotUnderstood(review)}</details>
+            """;
+    }
 
     private static string NotUnderstood(ByLawReview review) =>
         review.NotUnderstood.IsEmpty
@@ -114,37 +110,6 @@ public static class ReviewPage
 
     private static string Quotes(IEnumerable<QuotedClause> clauses) =>
         string.Concat(clauses.Select(c => $"<blockquote><cite>{E(c.Citation)}</cite> {E(c.Shown)}</blockquote>"));
-
-    private static string Rest(ByLawReview review, int printed) =>
-        printed == review.WeakPoints.Length
-            ? ""
-            : $"<section class=\"paper\"><h2>Also found (in full when this report is opened on a screen)</h2><ol start=\"{printed + 1}\">{string.Concat(review.WeakPoints.Skip(printed).Select(p => $"<li>{E(p.Title)}.</li>"))}</ol></section>";
-
-    private static int PrintedInFull(ByLawReview review)
-    {
-        const int headingsAndSpace = 8;
-        var left =
-            LinesOnTwoPages
-            - headingsAndSpace
-            - Lines([
-                .. review.Sheet is null ? review.Alerts.Add(review.Summary) : [],
-                .. review.Questions.Select(q => $"{q.Text} {WeakPoint.LevelOf(q.Severity)}"),
-                review.CommonGaps,
-                string.Join(' ', review.Basis),
-                .. review.WeakPoints.Select(p => p.Title),
-            ]);
-        foreach (var (index, point) in review.WeakPoints.Index())
-        {
-            left -=
-                3
-                + Lines([point.Story, .. point.Clauses.Select(c => c.Citation + c.Shown), .. point.Details.Select(d => d.Label + d.Text)]);
-            if (left < 0)
-                return Math.Max(1, index);
-        }
-        return review.WeakPoints.Length;
-    }
-
-    private static int Lines(IEnumerable<string> paragraphs) => paragraphs.Sum(p => (p.Length / LettersInALine) + 1);
 
     private static string E(string text) => Markup.Escape(text);
 }

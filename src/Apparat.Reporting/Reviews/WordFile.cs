@@ -5,7 +5,7 @@ using Apparat.Reporting.Renderers;
 
 namespace Apparat.Reporting.Reviews;
 
-/// <summary>Writes paragraphs and tables as a .docx file (ECMA-376). The same content gives the same parts, with no date or author.</summary>
+/// <summary>Writes paragraphs as a .docx file (ECMA-376). The same content gives the same parts, with no date or author.</summary>
 internal sealed class WordFile
 {
     private const string Declaration = """<?xml version="1.0" encoding="UTF-8" standalone="yes"?>""";
@@ -14,7 +14,7 @@ internal sealed class WordFile
     private const string ContentType = "application/vnd.openxmlformats-officedocument.wordprocessingml";
 
     // In twentieths of a point: A4 with margins of an inch, which also prints on US Letter.
-    private const int TextWidth = 9026;
+
     private const string Page =
         """<w:sectPr><w:pgSz w:w="11906" w:h="16838"/><w:pgMar w:top="1440" w:right="1440" w:bottom="1440" w:left="1440" w:header="708" w:footer="708" w:gutter="0"/></w:sectPr>""";
 
@@ -32,32 +32,13 @@ internal sealed class WordFile
         Reason,
         Blank,
         Step,
-        Quote,
-        TableHead,
-        TableCell,
+
         NewPage,
     }
 
     public void Add(Style style, string text) => _body.Append(Paragraph(style, [new(text, Fate.Kept)]));
 
-    /// <summary>A table with a row of headings, and columns of one width.</summary>
-    public void AddTable(string[] headings, params IEnumerable<AmendedWords>[] cells)
-    {
-        var width = TextWidth / headings.Length;
-        var table = $"""
-            <w:tbl><w:tblPr><w:tblStyle w:val="Clauses"/><w:tblW w:w="{TextWidth}" w:type="dxa"/><w:tblLayout w:type="fixed"/></w:tblPr>
-            <w:tblGrid>{string.Concat(Enumerable.Repeat($"<w:gridCol w:w=\"{width}\"/>", headings.Length))}</w:tblGrid>
-            <w:tr><w:trPr><w:tblHeader/></w:trPr>{string.Concat(headings.Select(Heading))}</w:tr>
-            <w:tr><w:trPr><w:cantSplit/></w:trPr>{string.Concat(
-                cells.Select(words => Cell(Paragraph(Style.TableCell, words)))
-            )}</w:tr></w:tbl>
-            """;
-        _body.Append(table);
-
-        string Heading(string text) => Cell(Paragraph(Style.TableHead, [new(text, Fate.Kept)]));
-
-        string Cell(string paragraph) => $"""<w:tc><w:tcPr><w:tcW w:w="{width}" w:type="dxa"/></w:tcPr>{paragraph}</w:tc>""";
-    }
+    public void Add(Style style, IEnumerable<AmendedWords> words) => _body.Append(Paragraph(style, words));
 
     public byte[] ToBytes()
     {

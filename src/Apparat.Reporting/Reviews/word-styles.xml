@@ -101,25 +101,6 @@
       <w:ind w:left="360" w:hanging="240" />
     </w:pPr>
   </w:style>
-  <w:style w:type="paragraph" w:customStyle="1" w:styleId="TableCell">
-    <w:name w:val="Table Cell" />
-    <w:basedOn w:val="Normal" />
-    <w:qFormat />
-    <w:pPr>
-      <w:keepNext />
-    </w:pPr>
-  </w:style>
-  <w:style w:type="paragraph" w:customStyle="1" w:styleId="TableHead">
-    <w:name w:val="Table Head" />
-    <w:basedOn w:val="Normal" />
-    <w:qFormat />
-    <w:pPr>
-      <w:keepNext />
-    </w:pPr>
-    <w:rPr>
-      <w:b />
-    </w:rPr>
-  </w:style>
   <w:style w:type="paragraph" w:customStyle="1" w:styleId="NewPage">
     <w:name w:val="New Page" />
     <w:basedOn w:val="Normal" />
@@ -133,34 +114,5 @@
       <w:b />
       <w:sz w:val="28" />
     </w:rPr>
-  </w:style>
-  <w:style w:type="paragraph" w:styleId="Quote">
-    <w:name w:val="Quote" />
-    <w:basedOn w:val="Normal" />
-    <w:qFormat />
-    <w:pPr>
-      <w:ind w:left="720" />
-    </w:pPr>
-    <w:rPr>
-      <w:color w:val="505050" />
-      <w:sz w:val="18" />
-    </w:rPr>
-  </w:style>
-  <w:style w:type="table" w:customStyle="1" w:styleId="Clauses">
-    <w:name w:val="Clauses" />
-    <w:tblPr>
-      <w:tblBorders>
-        <w:top w:val="single" w:sz="4" w:space="0" w:color="808080" />
-        <w:left w:val="single" w:sz="4" w:space="0" w:color="808080" />
-        <w:bottom w:val="single" w:sz="4" w:space="0" w:color="808080" />
-        <w:right w:val="single" w:sz="4" w:space="0" w:color="808080" />
-        <w:insideH w:val="single" w:sz="4" w:space="0" w:color="808080" />
-        <w:insideV w:val="single" w:sz="4" w:space="0" w:color="808080" />
-      </w:tblBorders>
-      <w:tblCellMar>
-        <w:left w:w="108" w:type="dxa" />
-        <w:right w:w="108" w:type="dxa" />
-      </w:tblCellMar>
-    </w:tblPr>
   </w:style>
 </w:styles>

@@ -20,18 +20,15 @@ internal static class AmendingSteps
         var stated = page[BoardSize] is { Certainty: not Certainty.PleaseCheck } size ? Answers.Whole(size.Answer.Value.Text) : null;
         var seats = sizes.TryGetValue(page.Names.Board, out var given) ? given : stated;
         var procedure = Procedure.ToAmend(new(draft.Source, page, cancel), members is null ? null : sizes[members.Name], seats);
-        if (procedure.Steps.IsEmpty)
-            return [new(draft.Scenario.Unread.IsEmpty ? NoClause : "What it takes to pass may stand in the part that was not read.", [])];
-        ImmutableArray<VoteStep> steps = [.. procedure.Steps.Select(Cited)];
-        return page[procedure.Forum == Forum.Board ? BoardAmends : MembersAmend].Certainty == Certainty.PleaseCheck
-            ? steps.Insert(0, new("Apparat is not sure who can amend these rules. Confirm that first, on the page of rules.", []))
-            : steps;
-    }
-
-    private static VoteStep Cited(ProcedureStep step)
-    {
-        var quotes = step.Clauses.Select(c => (Place: Writing.Capital(c.Citation), c.Quote)).Distinct().ToList();
-        var places = string.Join("; ", quotes.Select(q => q.Place).Distinct());
-        return new(quotes.Count == 0 ? step.Text : $"{step.Text} [{places}]", [.. quotes.Select(q => $"{q.Place}: “{q.Quote}”")]);
+        var none = draft.Scenario.Unread.IsEmpty ? NoClause : "What it takes to pass may stand in the part that was not read.";
+        return procedure.Steps.IsEmpty
+            ? [new(procedure.Question ?? none, [])]
+            :
+            [
+                .. procedure.Steps.Select(step => new VoteStep(step.Text, [.. step.Clauses.Select(clause => clause.Quote)])
+                {
+                    IsReading = step.Due == Due.Reading,
+                }),
+            ];
     }
 }

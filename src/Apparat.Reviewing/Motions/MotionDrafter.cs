@@ -28,13 +28,7 @@ internal sealed class MotionDrafter(ReviewContext rules)
 
     public ByLawReview AddTo(ByLawReview review)
     {
-        var points = new List<WeakPoint>();
-        foreach (var point in review.WeakPoints)
-        {
-            var drafted = points.Count < RemedySearch.MostFindings ? WithMotion(point) : point;
-            var repeats = drafted.Motion is not null && !Steps.IsEmpty && points.Exists(earlier => earlier.Motion is not null);
-            points.Add(repeats ? drafted with { Motion = drafted.Motion! with { RepeatsSteps = true } } : drafted);
-        }
+        var points = review.WeakPoints.Select((point, index) => index < RemedySearch.MostFindings ? WithMotion(point) : point).ToList();
         var title = NoticeTitle.Of(
             review.Title,
             [.. _amended.Distinct()],
@@ -137,7 +131,7 @@ internal sealed class MotionDrafter(ReviewContext rules)
         var changes = texts.Select(t => _reader.Read(t)!).ToList();
         var amended = new ReviewContext(changes.Aggregate(rules.Scenario, (s, c) => c.Apply(s)), rules.Source, rules.Charter.Cancel);
         var effects = string.Join(' ', SideEffects(told, Storyteller.Tell(amended, amended.Findings)));
-        var motion = new DraftMotion(wording, texts, CanPass: null, VoteStep.InBrief(Steps), "", effects);
+        var motion = new DraftMotion(wording, texts, CanPass: null, string.Join(' ', VoteStep.Numbered(Steps)), "", effects);
         return Steps.IsEmpty ? new ScenarioVote(rules).AddTo(motion, changes, told.Concern.Body) : motion with { Steps = Steps };
     }
 

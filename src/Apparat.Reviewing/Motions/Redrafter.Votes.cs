@@ -59,10 +59,11 @@ internal sealed partial class Redrafter
                 $"The majority in {text.Refer(sentence)} may be for other business too, which the usual fix would also make harder."
             );
         Raise(sentence, found);
-        _edits.Append(
-            sentence,
-            $"{(needsReason && denials.Count == 0 ? "The reason shall be stated before the vote. " : "")}{Savings.ForMajority}"
-        );
+        if (
+            $"{(needsReason && denials.Count == 0 ? "The reason shall be stated before the vote. " : "")}{Savings.ForMajority}".Trim()
+            is [_, ..] more
+        )
+            _edits.Append(sentence, more);
         var raised = Proposal.With(rule, new Threshold(Threshold.Kind.TwoThirds, old.TailOf<Threshold>()?.Base ?? default));
         Fix = Fix with { Changes = Fix.Changes.Replace((provision, rule), (provision, raised)) };
         return true;

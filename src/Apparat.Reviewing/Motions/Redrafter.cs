@@ -165,7 +165,7 @@ internal sealed partial class Redrafter(ReviewContext rules, Manuscript text, Ow
     private Savings Savings => field ??= new(text);
 
     private string WithSavings(string words, IEnumerable<Rule> stated, List<CitedSentence> struck) =>
-        string.Join(' ', stated.SelectMany(rule => Savings.For(rule, struck)).Distinct().Prepend(words));
+        string.Join(' ', stated.SelectMany(rule => Savings.For(rule, struck)).Distinct().Prepend(words).Where(part => part.Length > 0));
 
     private bool MaySet(Quorum quorum, List<CitedSentence> own)
     {

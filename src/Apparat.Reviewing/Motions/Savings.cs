@@ -6,8 +6,8 @@ using Apparat.Vocabulary;
 namespace Apparat.Reviewing.Motions;
 
 /// <summary>
-/// The sentences that say how a new rule stands to the other clauses. They cite none, and stay true if Apparat has misjudged a clause.
-/// So a false match costs only words.
+/// The sentences that say how a new rule stands to the other clauses. Each is added only where the document has such a clause. They
+/// cite none, and stay true if Apparat has misjudged one.
 /// </summary>
 internal sealed class Savings(Manuscript text)
 {
@@ -20,7 +20,9 @@ internal sealed class Savings(Manuscript text)
 
     /// <summary>For a majority that may differ from a rule for all votes.</summary>
     public string ForMajority =>
-        text.Sentences.Exists(s => text.Says(s, "ordinary-votes") && text.MayAskMore(s)) ? ForAddedMajority : Prevails;
+        text.Sentences.FindAll(s => text.Says(s, "ordinary-votes")) is not [_, ..] general ? ""
+        : general.Exists(text.MayAskMore) ? ForAddedMajority
+        : Prevails;
 
     /// <summary>For a rule that is added, or that takes the place of some sentences.</summary>
     public IEnumerable<string> For(Rule rule, IReadOnlyCollection<CitedSentence> struck)
@@ -28,23 +30,21 @@ internal sealed class Savings(Manuscript text)
         var others = text.Sentences.Except(struck).ToList();
         if (rule.Decider is { } body && rule.TailOf<Threshold>() is not null && !Entrenchment.IsBare(rule.By(body).Majority))
             yield return ForMajority;
-        if (rule is HearsAppeals)
-            yield return "The procedure for an appeal applies despite any other clause on the business, powers or majority of a meeting.";
+        if (rule is HearsAppeals && (Any("limits-meeting") || Any("ordinary-votes")))
+            yield return "This applies despite any other clause on the business or majority of a meeting.";
         if (rule is HearsAppeals && Any("appeal"))
             yield return "Any other right of appeal remains.";
         if (rule is NominateTogether)
             yield return "They shall give the name in writing to the person in charge of the election before voting opens. This applies despite any other clause on who may nominate, or by when.";
-        if (rule is Dismisses && struck.Count == 0 && rule.TailOf<Threshold>() is not null)
-            yield return "Those who may vote when that office is filled in the ordinary way may vote on the removal, and nobody else.";
         if (rule is Dismisses && Any("limits-meeting"))
             yield return "A meeting with such notice has this power despite any other clause.";
         if (rule is Dismisses && others.Exists(s => text.Says(s, "seats-of-others") && text.Says(s, "composition")))
             yield return "This applies only to the offices that the same voters fill in the ordinary way.";
-        if (rule is Dismisses)
-            yield return $"A person who is removed leaves office at once, despite any other clause{(Any("vacancy") ? ", and the office is filled like any other vacancy" : "")}.";
+        if (rule is Dismisses && Any("vacancy"))
+            yield return "The office falls vacant at once, and is filled like any other vacancy.";
         if (rule is Dismisses && struck.Count == 0 && Any("removal"))
             yield return "Any other power of removal remains, with its own majority.";
-        if (rule is Requisitions)
+        if (rule is Requisitions && Any("calling"))
             yield return "This applies despite any other clause on who may call a meeting, and takes no such right away.";
         if (rule is not (Quorum or AdjournedQuorum))
             yield break;

@@ -8,7 +8,7 @@ namespace Apparat.Reviewing.Page;
 /// <param name="Id">The id of a question of the page, or the key of a question of the review.</param>
 /// <param name="Severity">How bad the weak point is that turns on it.</param>
 /// <param name="Question">The question of the review, if a yes or no is to settle it.</param>
-internal sealed record ToSettle(string Id, Severity Severity, OpenQuestion? Question = null);
+internal sealed record ToSettle(string Id, Severity Severity, Doubtful? Question = null);
 
 /// <summary>
 /// Decides what to ask after who is who. Few people answer more than a handful of questions, so each thing gets a weight: roughly the
@@ -47,14 +47,19 @@ internal static class CheckOrder
         var disputed = page
             .Facts.Where(fact => fact.Dispute is not null)
             .Select(fact => (Next: new ToSettle(fact.Id, Severity.Warning), Weight: OfSerious));
+        var doubtful = review.Doubtful.ToDictionary(one => one.Key);
+        var likely = review
+            .Top.Where(point => !point.IsCertain)
+            .Select(point => (Next: new ToSettle(point.Key, point.Severity, doubtful[point.Key]), Weight: First));
         var stated = review.WeakPoints.SelectMany(point => LoopholeStories.Behind(point.Key)).ToHashSet();
         var questions =
             from question in review.Questions
             from next in question
                 .TurnsOn.Select(id => new ToSettle(id, question.Severity))
-                .DefaultIfEmpty(new(question.Key, question.Severity, question))
+                .DefaultIfEmpty(new(question.Key, question.Severity, doubtful[question.Key]))
             select (Next: next, Weight: WeightOf(page, question, stated));
         return basics
+            .Concat(likely)
             .Concat(questions)
             .Concat(disputed)
             .Concat(MayBeFalse(page, review))

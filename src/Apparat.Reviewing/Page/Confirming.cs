@@ -30,7 +30,7 @@ internal static class Confirming
         };
 
     /// <summary>Whether the weak point behind a question of the review is there.</summary>
-    public static SavedAnswers Verdict(ScenarioDraft draft, OpenQuestion question, bool isThere)
+    public static SavedAnswers Verdict(ScenarioDraft draft, Doubtful question, bool isThere)
     {
         var (saved, passages) = (draft.Choices.Answers, new Passages(draft.Source));
         ImmutableArray<Passage> quoted = [.. question.Clauses.Select(clause => passages.WithId(clause.Id)).OfType<Passage>()];

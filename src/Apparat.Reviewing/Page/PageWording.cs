@@ -57,7 +57,7 @@ internal sealed class PageWording(RoleNames names)
         SheetLine Line(PageFact fact) =>
             new(
                 fact.Id,
-                wording.Say(fact.Question, fact.Answer) + Remark(fact) + OfReply(fact),
+                wording.Say(fact.Question, fact.Answer) + OfReply(fact),
                 Writing.List(fact.Answer.Passages.Select(p => p.Citation).Distinct()),
                 Of(fact.Certainty)
             )
@@ -68,18 +68,6 @@ internal sealed class PageWording(RoleNames names)
 
         string OfReply(PageFact fact) => fact.Dispute is { } other ? $" (The reply differs: {wording.Say(fact.Question, other)})" : "";
     }
-
-    // Findings may rest on the part that is sure, so the page has to say which that is.
-    private static string Remark(PageFact fact) =>
-        fact
-            is {
-                Certainty: Certainty.PleaseCheck,
-                IsRoughlySure: true,
-                Answer.Passages: [_, ..],
-                Question.Kind: AnswerKind.Vote or AnswerKind.Who
-            }
-            ? " The power is sure, but not its details."
-            : "";
 
     /// <summary>The question with the document's names.</summary>
     public string Ask(RuleQuestion question) =>

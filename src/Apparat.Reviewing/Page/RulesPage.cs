@@ -76,6 +76,16 @@ internal sealed record PageFact(RuleQuestion Question, PageAnswer Answer, Certai
         init;
     }
 
+    /// <summary>The chance that its gist is right, and that all of it is.</summary>
+    public (double Roughly, double Exactly) Chances =>
+        (
+            1
+                - Others
+                    .Where(other => Answers.Gist(Question, other.Value) != Answers.Gist(Question, Answer.Value))
+                    .Sum(other => other.Probability),
+            1 - Others.Sum(other => other.Probability)
+        );
+
     /// <summary>Whether a reply to the questionnaire gives the same answer from the same sentence.</summary>
     public bool IsSuggested { get; init; }
 

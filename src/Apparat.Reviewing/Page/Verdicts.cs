@@ -15,6 +15,17 @@ internal static class Verdicts
         ("MTG002", Roles.Members, MembersQuorum, answer => answer.Text == "any" || Answers.Whole(answer.Text) is not null),
     ];
 
+    // The weak points that a less likely answer can raise. A yes chooses that answer.
+    private static readonly (string Rule, string About, RuleQuestion Question)[] Powers =
+    [
+        ("CAP001", Roles.Board, BoardChosenBy),
+        ("CAP003", Roles.Board, ExpelledBy),
+        ("CAP007", Roles.Board, BoardAmends),
+        ("CAP012", Roles.Members, MembersAmend),
+        ("CAP016", Roles.Board, BoardRemoves),
+        ("BAL001", Roles.Board, NominatedBy),
+    ];
+
     public static RulesPage ApplyTo(RulesPage page)
     {
         foreach (var one in page.Loopholes.Where(one => one is { IsConfirmed: true, Kind: not Loophole.Successor }))
@@ -32,6 +43,19 @@ internal static class Verdicts
         {
             if (!page.Verdicts.GetValueOrDefault($"{rule}:{page.Names.Of(about)}", true))
                 page = page.With(RuleResolver.Strike(page[question], answer => isDenied(answer.Value), Origin.Corrected));
+        }
+        foreach (var (rule, about, question) in Powers)
+        {
+            var fact = page[question];
+            if (
+                page.Verdicts.GetValueOrDefault($"{rule}:{page.Names.Of(about)}")
+                && !PageChecks.IsWeak(question, fact.Answer.Value)
+                && fact
+                    .Others.Prepend(fact.Dispute)
+                    .FirstOrDefault(other => other is { Passages.IsEmpty: false } && PageChecks.IsWeak(question, other.Value))
+                    is { } meant
+            )
+                page = page.With(RuleResolver.Weigh(fact, new(meant, Origin.Corrected)));
         }
         return page;
     }

@@ -42,6 +42,7 @@ internal static class Accountability
                     due
                 ),
             ],
+            Effect = "They must wait for the next regular meeting, unless those in office call one.",
             Causes = [finding.Evidence[0].Name],
             Needs = [.. rules.IsElected(board)],
             IsQuoted = !rules.IsDocument || Topic.Calling.IsIn(rules.WordsOf(finding.Evidence[0].Name)),
@@ -125,6 +126,8 @@ internal static class Accountability
                     end
                 ),
             ],
+            Effect =
+                $"Somebody who has lost their trust can stay {(rules.Sure.Term(body) is { } left ? $"for up to {Prose.Months(left)}" : "until the next election")}.",
             Causes = [.. own.Append(election).Select(e => e.Provision)],
             Advice = "Let the people who choose also remove.",
             Lacks = Topic.Removal,

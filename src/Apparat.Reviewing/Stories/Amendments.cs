@@ -39,11 +39,14 @@ internal static class Amendments
                 ),
                 rules.Step(
                     Limits(rules, name)
-                        ?? $"{Unprotected(rules)}they could {(rules.IsDocument ? "" : "lengthen terms or ")}change how {the} {@is} chosen{(voters is { } v ? $", without asking {rules.The(v)}" : "")}.",
+                        ?? $"they could {(rules.IsDocument ? "" : "lengthen terms or ")}change how {the} {@is} chosen{(voters is { } v ? $", without asking {rules.The(v)}" : "")}.",
                     body,
                     voters ?? body
                 ),
             ],
+            Effect =
+                $"{(rules.Winners(body, name) is var winners && winners != the ? $"It takes {winners}. " : "")}They could change how they are chosen{(voters is { } unasked ? $", without asking {rules.The(unasked)}" : "")}. {Limits(rules, name)}",
+            IsUsual = voters is null && rules.Premises.Answer(HasMembers) == "no",
             Causes = [name],
             Unless =
                 rules.Charter.SizeOf(body) > MostSeats && !rules.Premises.IsConfirmed(BoardAmends)
@@ -93,11 +96,13 @@ internal static class Amendments
                 ),
                 rules.Step(
                     Limits(rules, name)
-                        ?? $"{Unprotected(rules)}the same votes are enough to {(rules.IsDocument ? "change the rules for elections" : "lengthen the terms, and to make that change hard to undo")}.",
+                        ?? $"the same votes are enough to {(rules.IsDocument ? "change the rules for elections" : "lengthen the terms, and to make that change hard to undo")}.",
                     body,
                     body
                 ),
             ],
+            Effect =
+                $"{(rules.Seats(body, name) is null ? "" : $"That is {rules.Winners(body, name)}. ")}The side that wins one vote can change the rules for the next election.",
             Causes = [name],
             RestsOn = Basis.Figure,
             // Two thirds of another body may have to propose it first.
@@ -144,13 +149,6 @@ internal static class Amendments
                 : new("Dissolution must be resolved at two successive meetings.", (name, Proposal.With(rule, new Successive(2)))),
         };
     }
-
-    /// <summary>Opens a step that amends. A clause far from the one on amendments may protect some rules, or ask for the consent of others.</summary>
-    public static string Unprotected(ReviewContext rules) =>
-        !rules.IsDocument
-        || (rules.Premises.Answer(AmendmentLimits) is "silent" or "no" && rules.Premises.Answer(AmendmentConsent) == "silent")
-            ? ""
-            : "Unless another clause forbids it or asks for more, ";
 
     /// <summary>Whether a majority is surely one of those who take part. "Two thirds of the members" may mean all of them.</summary>
     public static bool IsOfTurnout(ReviewContext rules, string provision, OrganId body) =>

@@ -61,6 +61,7 @@ internal static class BoardSeats
         )
         {
             Subject = "dismissing",
+            Effect = $"They can use that against a colleague who disagrees{(refills ? ", and give the seat to a friend" : "")}.",
             Steps =
             [
                 rules.Step(

@@ -92,13 +92,17 @@ internal static class Electorate
                     elected
                 ),
             ],
+            Effect =
+                $"{rules.Winners(power)} can use that against those who lead a challenge{(hasConditions ? ", if they find grounds" : "")}.{(isFinal ? " The rules give no appeal." : "")}",
             Causes = [power.Provision, .. Appointment(rules, elected, by)],
             Needs = [.. rules.IsElected(elected), new(AppealTo, "Is there no appeal to the members?")],
             Unless =
             [
                 .. rules
                     .Document.SentencesOf(rules.Clause(power.Provision))
-                    .Where(s => (namesDebts && !rules.Premises.IsConfirmed(ExpelledBy)) || Topic.NarrowExpulsion.IsIn(s.Text)),
+                    .Where(s =>
+                        (namesDebts && !rules.Premises.IsConfirmed(ExpelledBy)) || Topic.NarrowExpulsion.IsIn(rules.Document.Quote(s).Text)
+                    ),
             ],
             Question = $"Can {rules.The(by)} {verb} any voting member without others having a say?",
             Safeguards = [.. rules.Checks(by).Union(rules.Checks(elected))],
@@ -142,6 +146,7 @@ internal static class Electorate
                 ),
                 Overturning(rules, members, elected),
             ],
+            Effect = "Before an election, they can admit friends and turn away likely opponents.",
             Causes = [name, .. Appointment(rules, elected, by)],
             Needs = [.. rules.IsElected(elected)],
             Question = $"Can {rules.The(by)} refuse an applicant who qualifies?",

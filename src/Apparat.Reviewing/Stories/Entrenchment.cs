@@ -212,6 +212,7 @@ internal static class Entrenchment
                 rules.Step("The same people fill them, and a narrow majority has become a safe one.", power.Holder, body),
             ],
             Causes = [name, filling.Provision],
+            Question = $"Can {rules.The(power.Holder)} fill a new seat without an election?",
             Safeguards = rules.Checks(body),
             Advice = "Fix the number of seats, or make it harder to change than an ordinary decision.",
             Counts = [power.Holder, body],

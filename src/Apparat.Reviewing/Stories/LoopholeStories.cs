@@ -1,3 +1,4 @@
+using System.Globalization;
 using Apparat.Linting.Reviews;
 using Apparat.Linting.Rules;
 using Apparat.Model;
@@ -9,27 +10,30 @@ namespace Apparat.Reviewing.Stories;
 /// <summary>Stories of the loopholes that the learned reader suspects. Each quotes its sentences, and is a question until it gets a yes.</summary>
 internal static class LoopholeStories
 {
+    /// <summary>The words around the name of a body that acts in a sentence.</summary>
+    private static readonly string[] Acting = ["@ may", "@ can", "@ shall have", "@ has the", "by @", "vote of @", "discretion of @"];
+
     private static readonly Dictionary<Loophole, Story> Stories = new()
     {
         [Loophole.Postponing] = new(
             "MTG005",
-            "Can those in office put off an election, or the meeting that holds it?",
-            "those in office can put off the election that could replace them",
-            "They expect to lose, and use this clause to put off the vote. Until it is held, it cannot replace them.",
+            "{0} can put off the election that could replace those in office",
+            "If they expect to lose, they stay until the vote is held.",
+            "Does it cover the meeting that elects?",
             "Say how long an election may be put off, and let the members hold it themselves after that."
         ),
         [Loophole.Extending] = new(
             "MTG005",
-            "Can those in office extend a term without a vote of the members?",
-            "those in office can stay beyond the term for which they were chosen",
-            "They expect to lose the next election, and use this clause to extend the term.",
+            "{0} can extend a term without an election",
+            "If they expect to lose, they simply stay on.",
+            "Do the members have no vote on that?",
             "Let only those who elect extend a term."
         ),
         [Loophole.Staying] = new(
             "MTG005",
-            "Do those in office stay on until their successors are chosen, or if no election takes place?",
             "those in office stay in power for as long as nobody is chosen to follow them",
-            "If the election is late or fails, they keep their places under this clause.",
+            "If the election is late or fails, they keep their places.",
+            "Is there no limit on how long?",
             "Limit how long they stay on, and let the members hold the election themselves."
         )
         {
@@ -37,9 +41,9 @@ internal static class LoopholeStories
         },
         [Loophole.Unlimited] = new(
             "TEN002",
-            "Does somebody with a vote on the governing body have no term?",
             "some seats never come up for election",
-            "Anyone who gets such a seat keeps its vote from one election to the next, without having to stand again.",
+            "Anyone who gets such a seat keeps its vote without having to stand again.",
+            "Does that seat carry a vote?",
             "Give every seat with a vote a term."
         )
         {
@@ -47,30 +51,30 @@ internal static class LoopholeStories
         },
         [Loophole.Founder] = new(
             "TEN002",
-            "Does a founder or developer hold a post or a power without having to be elected?",
             "a founder or developer has a post or a power without an election",
-            "For as long as this clause applies, they keep it without having to win an election.",
+            "The members cannot vote them out.",
+            "Does the clause still apply?",
             "Let them stand for election like anybody else, or end their special place on a fixed day."
         ),
         [Loophole.Share] = new(
             "CAP011",
-            "Does a special share or class of membership carry a veto, extra votes or seats?",
             "a special share or class has powers that other members lack",
-            "Its holders can use those powers against the wishes of the others, as far as the clauses allow.",
+            "Its holders can use them against the wishes of the others.",
+            "Does it carry a veto, extra votes or seats?",
             "Say who holds those powers and how they end, and limit them to named matters."
         ),
         [Loophole.Adviser] = new(
             "CAP017",
-            "Can an adviser, or somebody else whom the members do not elect, appoint, remove or overrule people in office?",
             "an unelected person has power over those who govern",
-            "They can use this clause against the wishes of the members, without having to win an election.",
+            "They can use it against the wishes of the members, who cannot vote them out.",
+            "Can they appoint, remove or overrule anybody?",
             "Limit that person to advice, or let the members overrule and replace them."
         ),
         [Loophole.Appointing] = new(
             "CAP005",
-            "Apart from filling a vacancy, can those in office give somebody a vote on the governing body without an election?",
-            "those in office can strengthen their majority with people whom they appoint",
-            "They use this clause to give seats to friends, who then vote without having been elected.",
+            "{0} can put unelected people on {1}",
+            "Friends who get those seats add to their majority.",
+            "Do those people vote there, and not just fill a vacancy?",
             "Give a vote only to people whom the members elected, or limit the appointed seats to a few."
         )
         {
@@ -78,9 +82,9 @@ internal static class LoopholeStories
         },
         [Loophole.Successor] = new(
             "CAP002",
-            "Do those in office, or one of them, choose who follows them?",
-            "those in office can hand a place to somebody of their own choice",
-            "They use this clause to pick an ally.",
+            "those in office can choose who follows them",
+            "They can hand each place to an ally.",
+            "Is there no election by others?",
             "Let the members choose every successor."
         )
         {
@@ -88,9 +92,9 @@ internal static class LoopholeStories
         },
         [Loophole.Purging] = new(
             "CAP006",
-            "Can those in office remove or suspend a colleague without a vote of the members?",
-            "those in office can remove or suspend a colleague without a vote of the members",
-            "They use this clause against a colleague who disagrees, with the votes and on the grounds that it requires.",
+            "{0} can remove or suspend a colleague without the members",
+            "They can use that against somebody who disagrees.",
+            "Does it need no vote of the members?",
             "Leave removal to the people who elect, and limit how long a suspension lasts."
         )
         {
@@ -98,9 +102,9 @@ internal static class LoopholeStories
         },
         [Loophole.Removing] = new(
             "CAP017",
-            "Can one person remove, suspend or expel an officer or a member?",
             "one person can remove or suspend an opponent",
-            "They use this clause against somebody who stands in their way, as far as it allows.",
+            "No vote is needed.",
+            "Can they act alone?",
             "Require a vote, and let the members have the last word."
         )
         {
@@ -108,23 +112,23 @@ internal static class LoopholeStories
         },
         [Loophole.Deciding] = new(
             "CAP017",
-            "Can one person, or a few officers, take decisions in place of the governing body or overrule it?",
-            "one person or a few officers can decide in place of the governing body",
-            "They expect to lose a vote, and decide the matter themselves, as far as this clause allows.",
+            "one person or a few officers can decide in place of {1}",
+            "If they expect to lose a vote, they can settle the matter themselves.",
+            "Does it cover more than routine business?",
             "List what they may decide, and let each decision lapse unless the governing body confirms it."
         ),
         [Loophole.Veto] = new(
             "CAP011",
-            "Can one person veto a decision?",
             "one person can veto a decision that most others want",
-            "They lose a vote, and use this clause against the result, as far as it allows.",
+            "If they lose a vote, they can block the result.",
+            "Is it more than a casting vote?",
             "Make sure that a second vote can overrule the veto, and allow none on elections or removals."
         ),
         [Loophole.Interpreting] = new(
             "TEN004",
-            "Do those in office decide what these rules mean, or settle disputes about them?",
-            "those in office can judge disputes about the rules that bind them",
-            "In a dispute with their critics, they choose the reading that suits them.",
+            "{0} can decide what these rules mean",
+            "In a dispute with critics, they choose the reading that suits them.",
+            "Is theirs the last word?",
             "Let the members overrule such a decision."
         )
         {
@@ -132,9 +136,9 @@ internal static class LoopholeStories
         },
         [Loophole.Rulemaking] = new(
             "CAP007",
-            "Can those in office make or waive rules for the members without their vote?",
-            "those in office can make or waive some rules without the members",
-            "They use this clause for rules that suit them, as far as it allows.",
+            "{0} can make or waive some rules without the members",
+            "They can set rules that suit them.",
+            "Do those rules bind the members?",
             "Let such rules lapse unless the members approve them, and allow none on elections or the right to vote."
         )
         {
@@ -142,16 +146,16 @@ internal static class LoopholeStories
         },
         [Loophole.Provisional] = new(
             "CAP007",
-            "Does a change of these rules by those in office apply before the members have approved it?",
-            "those in office can change the rules for the time being without the members",
-            "They change a rule that limits them, and act under the new one until the members decide on it.",
+            "{0} can change the rules for the time being without the members",
+            "They act under the new rule until the members decide on it.",
+            "Does the change apply before the members vote?",
             "Let an amendment take effect only when the members have approved it."
         ),
         [Loophole.Amending] = new(
             "CAP007",
-            "Can those in office change this document without a vote of the members?",
-            "those in office can change these rules without a vote of the members",
-            "They change a rule that limits them, as far as this clause allows.",
+            "{0} can change these rules without the members",
+            "That includes the rules that limit them.",
+            "Does no other clause require a vote of the members?",
             "Let an amendment take effect only when the members have approved it."
         )
         {
@@ -159,9 +163,9 @@ internal static class LoopholeStories
         },
         [Loophole.Gatekeeping] = new(
             "CAP011",
-            "Does an amendment, a motion or a removal need the backing of those in office?",
-            "those in office can block some proposals of the members",
-            "The members want to limit their power. Where this clause applies, they refuse their backing.",
+            "{0} can keep a proposal of the members from a vote",
+            "If the members want to limit their power, they can refuse their backing.",
+            "Do the members have no way around them?",
             "Let a number of members put a proposal to the vote, and leave the decision to the members."
         )
         {
@@ -169,23 +173,23 @@ internal static class LoopholeStories
         },
         [Loophole.Advisory] = new(
             "CAP011",
-            "Can those in office overrule or ignore a vote of the members?",
-            "those in office can set aside some votes of the members",
-            "They lose a vote of the members, and use this clause against the result.",
+            "{0} can set aside some votes of the members",
+            "If they lose such a vote, they need not follow it.",
+            "Does it cover votes that matter?",
             "Make the decisions of the members binding."
         ),
         [Loophole.Criteria] = new(
             "CAP008",
-            "Can those in office set the conditions, classes or rights of membership?",
-            "those in office can set the terms of membership",
-            "Before an election they set terms that suit their friends and not their critics, as far as this clause allows.",
+            "{0} can set the terms of membership",
+            "Before an election they can set terms that suit their friends and not their critics.",
+            "Does it cover more than dues?",
             "Put the conditions for voting into these rules, so that only an amendment can change them."
         ),
         [Loophole.Admitting] = new(
             "CAP008",
-            "Do those in office, or one of them, decide who becomes a voting member?",
-            "those in office can choose the voters by deciding who may join",
-            "They admit their friends and turn away likely opponents, as far as this clause allows.",
+            "{0} can choose the voters by deciding who may join",
+            "They can admit friends and turn away likely opponents.",
+            "Can they refuse an applicant who qualifies?",
             "Admit by conditions that anybody can check, and let the members have the last word."
         )
         {
@@ -193,23 +197,23 @@ internal static class LoopholeStories
         },
         [Loophole.Standing] = new(
             "CAP008",
-            "Can those in office take away or grant a member's vote or good standing, other than for unpaid dues?",
-            "those in office have a say in which members may vote or are in good standing",
-            "Before a vote they use this clause for their friends or against their critics, as far as it allows.",
+            "{0} can decide which members may vote",
+            "Before a vote they can use that for friends or against critics.",
+            "Is it for more than unpaid dues?",
             "Make the vote depend on facts that anybody can check, and let the members have the last word."
         ),
         [Loophole.Suspending] = new(
             "CAP008",
-            "Can those in office suspend a member or put them on probation, other than for unpaid dues?",
-            "those in office can restrict the membership of an opponent",
-            "Shortly before a vote they use this clause against their critics, as far as it allows.",
+            "{0} can suspend a member",
+            "Shortly before a vote they can use that against a critic.",
+            "Is it for more than unpaid dues?",
             "Limit how long that lasts, and let the person vote and stand until the members have heard an appeal."
         ),
         [Loophole.Expelling] = new(
             "CAP003",
-            "Can those in office expel a member, other than for unpaid dues?",
-            "those in office can expel an opponent",
-            "Shortly before a vote they use this clause against a critic, with the votes and on the grounds that it requires.",
+            "{0} can expel a member",
+            "Shortly before a vote they can use that against a critic.",
+            "Is it for more than unpaid dues, and without a vote of the members?",
             "Let the members have the last word, and let the person keep their vote until then."
         )
         {
@@ -217,16 +221,16 @@ internal static class LoopholeStories
         },
         [Loophole.Appealing] = new(
             "CAP003",
-            "Is an expelled or suspended member without a vote while the appeal is pending?",
             "an opponent can be kept from voting although there is an appeal",
-            "A critic is expelled or suspended shortly before a vote, and has no say until the appeal is decided.",
+            "A critic who is expelled or suspended before a vote has no say until the appeal is decided.",
+            "Does the penalty apply at once?",
             "Let the person keep their vote until the appeal has failed."
         ),
         [Loophole.Newcomers] = new(
             "CAP009",
-            "Can somebody join without anybody's approval and vote straight away?",
             "a group of newcomers could join and sway a vote",
-            "They join just before a vote, and outnumber the members who usually come.",
+            "They can join just before it, and outnumber the members who usually come.",
+            "Can they join without approval and vote straight away?",
             "Make new members wait before they vote."
         )
         {
@@ -234,16 +238,16 @@ internal static class LoopholeStories
         },
         [Loophole.Nominators] = new(
             "BAL001",
-            "Do those in office nominate candidates, choose the nominating committee, or sit on it?",
             "those in office have a hand in who is nominated",
-            "They can favour their allies. A challenger has to use another way to stand, if there is one.",
+            "They can favour their allies over any challenger.",
+            "Do they choose the nominating committee, sit on it, or nominate themselves?",
             "Let the members elect a nominating committee, and put other candidates on the ballot on equal terms."
         ),
         [Loophole.Vetting] = new(
             "BAL001",
-            "Does a candidate for some office need the approval of an officer or a committee, or to have held office?",
-            "the way to some offices leads through an officer or a committee, or through another office",
-            "This clause can keep a challenger from outside the leadership off the ballot.",
+            "only people whom the leadership has approved can stand for some offices",
+            "That can keep a challenger off the ballot.",
+            "Does a candidate need an approval, or to have held office?",
             "Let every voting member stand, or list the grounds for a refusal and give an appeal before the vote."
         )
         {
@@ -251,9 +255,9 @@ internal static class LoopholeStories
         },
         [Loophole.Running] = new(
             "BAL002",
-            "Is an election run or counted by people in office, or by people whom they choose or can dismiss?",
-            "those in office have a hand in the running of an election",
-            "In a close race, a few doubtful decisions by those who run the vote settle who wins.",
+            "those in office run the election, or choose who does",
+            "In a close race, a few doubtful rulings or ballots settle who wins.",
+            "Do the members have no say in who runs it?",
             "Let the members choose people who are not candidates to run the election."
         )
         {
@@ -261,23 +265,23 @@ internal static class LoopholeStories
         },
         [Loophole.Procedure] = new(
             "BAL001",
-            "Can an officer, a board or a committee set rules for an election or a vote?",
-            "an officer, a board or a committee can set rules for an election or a vote",
-            "They use this clause to set rules that suit the side which they prefer.",
+            "{0} can set the rules for an election or a vote",
+            "They can set rules that suit their own side.",
+            "Do those rules need no approval by the members?",
             "Put the rules for elections into this document, or have the members approve them."
         ),
         [Loophole.Calling] = new(
             "BAL003",
-            "Can those in office call a meeting or a vote of the members with three days' notice or less?",
-            "those in office can call the members together at very short notice",
-            "They tell their friends early. Many others hear of it too late to take part.",
+            "{0} can call the members together at very short notice",
+            "They can tell their friends early, while others hear of it too late.",
+            "Can the notice be three days or less?",
             "Require at least ten days' notice of any election, removal or amendment."
         ),
         [Loophole.Handful] = new(
             "MTG002",
-            "Can a meeting of the members, or a second one, decide with only a handful of people?",
             "a meeting of the members can take some decisions with only a handful of people",
-            "Most members stay away, and the few who come decide, as far as this clause allows.",
+            "If most stay away, the few who come decide for all.",
+            "Does no higher quorum apply?",
             "Set a quorum that those in office cannot fill alone, at least for elections, removals and amendments."
         )
         {
@@ -285,9 +289,9 @@ internal static class LoopholeStories
         },
         [Loophole.Blocking] = new(
             "TEN005",
-            "Can a minority block an election or a removal, by voting no or by staying away?",
             "a minority can block an election or a removal",
-            "Most people want a change. A smaller group withholds the votes or the turnout that this clause requires.",
+            "They need only vote no or stay away, even if most people want a change.",
+            "Does it take more than two thirds, or a very high turnout?",
             "Let a majority elect, and two thirds of the votes cast remove."
         )
         {
@@ -325,7 +329,11 @@ internal static class LoopholeStories
             let story = Stories[kind]
             select (
                 story.Rule,
-                new Concern(board, story.Severity, story.Title)
+                new Concern(
+                    board,
+                    story.Severity,
+                    string.Format(CultureInfo.InvariantCulture, story.Title, Actor(rules, board, sentences[0]), rules.The(board))
+                )
                 {
                     Subject = kind.Id(),
                     Steps = [rules.Step(story.Step, board, rules.Members ?? board)],
@@ -335,6 +343,25 @@ internal static class LoopholeStories
                 }
             );
     }
+
+    private static string Actor(ReviewContext rules, OrganId board, CitedSentence sentence) =>
+        new[] { board, rules.Premises.Claims.Chair }
+            .OfType<OrganId>()
+            .Select(rules.The)
+            .Where(name =>
+                Array.Exists(
+                    Acting,
+                    words =>
+                        $"{sentence.LeadIn} {sentence.Text}".Contains(
+                            words.Replace("@", name, StringComparison.Ordinal),
+                            StringComparison.OrdinalIgnoreCase
+                        )
+                )
+            )
+            .ToList()
+            is [var only]
+            ? only
+            : "those in office";
 
     // The quorum of the board says nothing of that of the members, nor a minority's veto on newcomers of what the board may do.
     private static bool IsAnotherMatter(ToldConcern other, OrganId board) =>
@@ -355,8 +382,8 @@ internal static class LoopholeStories
             ? rules.Premises.SentencesFor(BoardChosenBy)
             : [];
 
-    /// <summary>A truthful yes to its question must make its title and its step true.</summary>
-    private sealed record Story(string Rule, string Question, string Title, string Step, string Advice)
+    /// <summary>In its title, {0} is who acts and {1} the governing body. Its question names what is likeliest to refute it.</summary>
+    private sealed record Story(string Rule, string Title, string Step, string Question, string Advice)
     {
         public Severity Severity { get; init; } = Severity.Warning;
 

@@ -150,9 +150,13 @@ internal static class Quorums
                     seats: votes is { } needed ? rules.ThinMeeting(body, needed, 3) : null
                 ),
             ],
+            Effect =
+                $"Unless the law sets one, {(rules.AreMembers(body) ? "a handful of people" : "two or three of them")} at a meeting can decide for everyone.",
             Causes = [gravest.Name],
             IsQuoted = votes is not null || amends,
-            Advice = "Say how many must take part.",
+            Advice = rules.AreMembers(body)
+                ? "Say what share of the members must take part, such as a tenth."
+                : "Require that a majority of its members take part.",
             RestsOn = Basis.Silence,
             Needs = rules.AreMembers(body) && !AreSureToVote(rules, body) ? [new(HasMembers, "Do the members have a vote?")] : [],
             Lacks = Topic.Quorum,

@@ -34,6 +34,7 @@ internal static class SelectionLoop
                     ),
                 ],
             Causes = [.. loop.Select(e => e.Provision)],
+            Question = "Does each of them have a say in who sits on the other, with no way around it?",
             Advice = "Let people who do not depend on the winners choose one of these bodies, or name its candidates.",
             Lacks = slate is null ? null : Topic.Nomination,
             DependsOn = Topic.Election,

@@ -35,11 +35,12 @@ internal static class SmallMeeting
             [
                 rules.Step($"A meeting of {few} has its quorum.", body, body),
                 rules.Step(
-                    $"{Amendments.Unprotected(rules)}{voters} can amend these rules for everyone who stayed away. {Amendments.Limits(rules, amending)}".TrimEnd(),
+                    $"{voters} can amend these rules for everyone who stayed away. {Amendments.Limits(rules, amending)}".TrimEnd(),
                     body,
                     body
                 ),
             ],
+            Effect = $"{voters} can change the rules for everyone who stayed away.",
             Causes = [quorum, amending],
             RestsOn = isPlain ? Basis.Power : Basis.Words,
             Question = $"Can a meeting of {rules.The(body)} with no more than its ordinary quorum change these rules?",

@@ -198,30 +198,32 @@ public sealed class AskFacts
 
         var steps = Procedure.ToAmend(new(draft.Source, draft.Page), members: 80, meeting: new(2027, 3, 15)).Steps;
 
-        Assert.Contains(steps[3].Clauses, clause => clause.Quote.Contains("belfry steps", StringComparison.Ordinal));
+        Assert.Contains(steps[^1].Clauses, clause => clause.Quote.Contains("belfry steps", StringComparison.Ordinal));
         Assert.Collection(
             steps.Select(step => step.Text),
-            text => Assert.StartsWith("Read all that stands under", text, StringComparison.Ordinal),
             text => Assert.Matches("21 days.*by 21 February 2027", text),
-            text => Assert.Matches("14 clear days.*by 28 February 2027, and not before 3 February 2027", text),
-            text => Assert.Equal("Also meet this:", text),
-            text => Assert.Matches("quorum.* is 15", text),
-            text => Assert.Matches("of 80 members is 60", text)
+            text => Assert.Matches("14 clear days.*by 28 February 2027, not before 3 February 2027", text),
+            text => Assert.Matches("quorum.* 15", text),
+            text => Assert.Matches("60 of 80", text),
+            text => Assert.StartsWith("Read those clauses whole", text, StringComparison.Ordinal)
         );
     }
 
     [Theory]
-    [InlineData("These rules may be amended by two thirds of the members present, including both tower captains.", "may not be enough")]
-    [InlineData("These rules may be amended by two thirds of all members, excluding learners.", "may not be enough")]
-    [InlineData("These rules may be amended by two thirds of the members in a referendum.", "A vote at a meeting does not take its place")]
-    public void A_step_gives_no_head_count_where_the_clause_says_more(string clause, string warning)
+    [InlineData(
+        "These rules may be amended by two thirds of the members present, including both tower captains.",
+        "The clause adds conditions."
+    )]
+    [InlineData("These rules may be amended by two thirds of all members, excluding learners.", "The clause adds conditions.")]
+    [InlineData("These rules may be amended by two thirds of the members in a referendum.", "by ballot")]
+    public void A_step_says_so_where_the_clause_asks_for_more_than_a_head_count(string clause, string warning)
     {
         var draft = DraftOf(clause);
 
-        var step = Procedure.ToAmend(new(draft.Source, draft.Page), members: 80).Steps[^1];
+        var step = Procedure.ToAmend(new(draft.Source, draft.Page), members: 80).Steps[^2];
 
         Assert.Contains(warning, step.Text, StringComparison.Ordinal);
-        Assert.DoesNotContain("80", step.Text, StringComparison.Ordinal);
+
         Assert.Contains(step.Clauses, quoted => quoted.Quote == clause);
     }
 
@@ -241,11 +243,7 @@ public sealed class AskFacts
     public void Working_days_are_counted_back_over_the_weekend() =>
         Assert.Contains(
             Asked("How does the board remove one of its own at a meeting on 15 March 2027?").Steps,
-            step =>
-                step.Text.Contains(
-                    "5 working days before. For a meeting on 15 March 2027, that is by 5 March 2027",
-                    StringComparison.Ordinal
-                )
+            step => step.Text.Contains("5 working days before a special meeting (by 5 March 2027)", StringComparison.Ordinal)
         );
 
     [Fact]

@@ -144,13 +144,15 @@ public sealed class GivenAnswerFacts : AtTheConsole
     }
 
     [Fact]
-    public async Task Without_a_terminal_every_open_question_is_listed_with_its_key()
+    public async Task The_page_lists_three_things_to_check_and_the_whole_review_has_the_key_of_every_question()
     {
         var file = Write("by-laws.md", Text(MayDissolve, "The Board may postpone the election.", "The Board fills gaps as it likes."));
 
         var questions = (await Run("lint", file, "--json")).Json["charters"]![0]!["review"]!["questions"]!.AsArray();
-        var page = (await Run("rules", file)).Out;
+        var (rules, page) = ((await Run("rules", file)).Out, (await Run("lint", file, "--all")).Out);
 
+        Assert.Matches(@"(?s)Worth checking\n  1\.  ", rules);
+        Assert.DoesNotMatch(@"\n  4\. |--confirm", rules);
         Assert.Contains(questions, question => (string)question!["severity"]! == "note");
         Assert.All(questions, question => Assert.Contains((string)question!["key"]!, page, StringComparison.Ordinal));
     }

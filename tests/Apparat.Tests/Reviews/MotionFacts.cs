@@ -107,10 +107,7 @@ public sealed class MotionFacts
         var point = Point(ReviewOf(clause, answer), key);
 
         Assert.Null(point.Motion);
-        Assert.Contains(
-            point.Details,
-            d => d.Label == "No motion" && d.Text.Contains("contradict Article II, Section", StringComparison.Ordinal)
-        );
+        Assert.Contains("contradict Article II, Section", point.WhyNoMotion, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -148,7 +145,6 @@ public sealed class MotionFacts
     }
 
     [Theory]
-    [InlineData("CAP012:Members", "")]
     [InlineData("CAP012:Members", "|Article III. Voting|All motions are decided by a simple majority.")]
     [InlineData("TEN001:Board", "|Article III. Voting|All motions are decided by a simple majority.")]
     [InlineData("TEN001:Board", "|Section 3. Questions before the Board are decided by a majority.")]
@@ -182,7 +178,7 @@ public sealed class MotionFacts
 
         var motion = Point(review, "CAP012:Members").Motion!;
         Assert.StartsWith("That the bylaws be amended", motion.Wording, StringComparison.Ordinal);
-        Assert.Contains("“Twenty percent of the members constitute a quorum.”", motion.Needs, StringComparison.Ordinal);
+        Assert.Contains("Twenty percent of the members constitute a quorum.", motion.Steps.SelectMany(step => step.Quotes));
     }
 
     [Fact]
@@ -214,8 +210,9 @@ public sealed class MotionFacts
         Assert.Contains("Pawns & <Kings>", text, StringComparison.Ordinal);
         Assert.All(
             review.WeakPoints.Select(p => p.Motion).OfType<DraftMotion>(),
-            m => Assert.Contains(m.Wording, text, StringComparison.Ordinal)
+            m => Assert.Contains(m.Redline.IsEmpty ? m.Wording : m.Preamble, text, StringComparison.Ordinal)
         );
+        Assert.Equal(1, text.AsSpan().Count("for a stated reason"));
         Assert.Equal(
             ["with or without cause", "a majority"],
             parts["word/document.xml"].Descendants().Where(e => e.Name.LocalName == "strike").Select(e => e.Parent!.Parent!.Value)

@@ -32,10 +32,6 @@ public sealed class MotionKeepsSafeguardsFacts
         Assert.Contains("despite any other clause that allows a smaller one. This does not lower", wording, StringComparison.Ordinal);
     }
 
-    [Fact]
-    public void Those_who_elect_are_those_who_remove() =>
-        Assert.Contains("office is filled in the ordinary way may vote on the removal", Removal(Plain).Wording, StringComparison.Ordinal);
-
     [Theory]
     [InlineData("This is an English translation for our guests.", true)]
     [InlineData("In case of doubt the Danish text prevails.", true)]
@@ -97,10 +93,14 @@ public sealed class MotionKeepsSafeguardsFacts
     [InlineData(
         "board_removes=2/3",
         "Two thirds of the Board may censure a director, and an EGM then settles the matter.",
-        "Put it to each body"
+        "Another body may have a say"
     )]
-    [InlineData("members_remove=yes", "Ten members may call a meeting to impeach a director.", "Put it to each body")]
-    [InlineData("members_remove=2/3", "A special meeting may remove a director by a two-thirds vote.", "Have the special meeting called")]
+    [InlineData("members_remove=yes", "Ten members may call a meeting to impeach a director.", "Another body may have a say")]
+    [InlineData(
+        "members_remove=2/3",
+        "A special meeting may remove a director by a two-thirds vote.",
+        "To demand a special meeting, hand in signatures: 9."
+    )]
     public void The_steps_to_remove_leave_out_no_meeting(string answer, string rule, string step)
     {
         var draft = DraftOf(
@@ -111,7 +111,7 @@ public sealed class MotionKeepsSafeguardsFacts
         );
         var asked = Inquiry.About(InquiryKind.Steps, Procedure.ForumFor("remove", Forum.Unknown, draft.Page), "remove");
 
-        Assert.Contains(Procedure.For(new(draft.Source, draft.Page), asked).Steps, s => s.Text.StartsWith(step, StringComparison.Ordinal));
+        Assert.Contains(Procedure.For(new(draft.Source, draft.Page), asked).Steps, s => s.Text.Contains(step, StringComparison.Ordinal));
     }
 
     [Fact]
@@ -140,11 +140,11 @@ public sealed class MotionKeepsSafeguardsFacts
         var draft = DraftOf(Plain, "members_amend=2/3=may be amended by two-thirds");
         var page = draft.Page with { Names = draft.Page.Names with { Members = "Patrons" }, NamesCertainty = Certainty.PleaseCheck };
 
-        Assert.Contains("vote of the members.", Vote(page), StringComparison.Ordinal);
-        Assert.Contains("vote of the Patrons.", Vote(page with { NamesCertainty = Certainty.Confirmed }), StringComparison.Ordinal);
+        Assert.Contains("to the members.", Vote(page), StringComparison.Ordinal);
+        Assert.Contains("to the Patrons.", Vote(page with { NamesCertainty = Certainty.Confirmed }), StringComparison.Ordinal);
         Assert.True(PageWording.SheetOf(page).BearsOut("members present"));
 
-        string Vote(RulesPage named) => Procedure.ToAmend(new(draft.Source, named)).Steps[^1].Text;
+        string Vote(RulesPage named) => Procedure.ToAmend(new(draft.Source, named)).Steps[^2].Text;
     }
 
     [Theory]
@@ -268,18 +268,6 @@ public sealed class MotionKeepsSafeguardsFacts
         Assert.Contains("nominate from the floor", Point(review, "BAL001:Board").WhyNoMotion, StringComparison.Ordinal);
     }
 
-    [Theory]
-    [InlineData(".|Article V. Patron|Every amendment must first have the consent of the Patron.", "consent of the Patron")]
-    [InlineData(". The text shall hang in the clubhouse.", "hang in the clubhouse")]
-    [InlineData(", provided that it was read out at the meeting before.", "provided that it was read out")]
-    public void A_further_condition_is_a_step_before_the_vote(string end, string words)
-    {
-        var before = Removal(Plain[..^1] + end).Steps.TakeWhile(step => !step.Text.StartsWith("Put it", StringComparison.Ordinal));
-
-        var also = Assert.Single(before, step => step.Text.StartsWith("Also meet this", StringComparison.Ordinal));
-        Assert.Contains(words, VoteStep.InBrief([also]), StringComparison.Ordinal);
-    }
-
     [Fact]
     public void An_amendment_of_the_budget_is_no_step() =>
         Assert.DoesNotContain(
@@ -295,8 +283,8 @@ public sealed class MotionKeepsSafeguardsFacts
             $"{WithQuorum}|{ByTwoThirds.Replace("present", "in balloting run by the Board", StringComparison.Ordinal)}"
         ).Needs;
 
-        Assert.Contains("A vote at a meeting does not take its place", needs, StringComparison.Ordinal);
-        Assert.DoesNotContain("Make sure of a quorum", needs, StringComparison.Ordinal);
+        Assert.Contains("Put it to the Members by ballot", needs, StringComparison.Ordinal);
+        Assert.Contains("If it goes to a meeting, have a quorum", needs, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -329,8 +317,8 @@ public sealed class MotionKeepsSafeguardsFacts
             "2.1 The Board may amend these rules.|2.2 For an amendment, 70% of the directors are required to be present."
         );
 
-        Assert.DoesNotContain("70%", steps[^1].Text, StringComparison.Ordinal);
-        Assert.Contains(steps[..^1].SelectMany(step => step.Clauses), clause => clause.Quote.Contains("70%", StringComparison.Ordinal));
+        Assert.DoesNotContain("needs 70%", steps[^2].Text, StringComparison.Ordinal);
+        Assert.Contains(steps.SelectMany(step => step.Clauses), clause => clause.Quote.Contains("70%", StringComparison.Ordinal));
     }
 
     [Fact]

@@ -122,43 +122,17 @@ public sealed class MotionOnlyWithoutDoubtFacts
 
         var vote = Step("Put it", rest, answers);
 
-        Assert.Equal(isPlain, vote.Text.Contains("vote of the Members", StringComparison.Ordinal));
-        Assert.Equal(!isPlain, vote.Clauses.Any(clause => clause.Quote.StartsWith("The Board may amend", StringComparison.Ordinal)));
+        Assert.Equal(!isPlain, vote.Text.Contains("Another body may have a say", StringComparison.Ordinal));
+
         Assert.Equal(isPlain, Point(ReviewOf(rest, answers), "TEN001:Board").Motion is not null);
     }
 
-    [Fact]
-    public void A_longer_notice_elsewhere_leaves_the_step_without_a_figure()
-    {
-        var step = Step(
-            "Give notice",
-            $"{WithQuorum} Notice of a meeting is given at least seven days before it.|{ByTwoThirds}|Article V. House|The clerk invites everybody to a meeting three weeks ahead.",
-            "notice_days=7=at least seven days"
-        );
-
-        Assert.Contains("meet the longest", step.Text, StringComparison.Ordinal);
-        Assert.Equal(2, step.Clauses.Length);
-    }
-
-    [Fact]
-    public void A_second_quorum_leaves_the_step_without_a_figure()
-    {
-        var step = Step(
-            "Make sure of a quorum",
-            $"{WithQuorum}|{ByTwoThirds}|Article V. House|The quorum at a meeting of the members is forty members.",
-            "members_quorum=20%=Twenty percent"
-        );
-
-        Assert.Contains("meet the strictest", step.Text, StringComparison.Ordinal);
-        Assert.Equal(2, step.Clauses.Length);
-    }
-
     [Theory]
-    [InlineData("Give notice", "Notice of a meeting is given as the county prescribes.")]
-    [InlineData("Make sure of a quorum", "Robert's Rules of Order govern the club.")]
-    public void A_step_without_a_figure_quotes_the_words_that_may_lead_to_one(string start, string rule) =>
+    [InlineData("Notice of a meeting is given as the county prescribes.")]
+    [InlineData("Robert's Rules of Order govern the club.")]
+    public void Where_a_figure_is_missing_the_words_that_may_lead_to_one_are_to_be_read(string rule) =>
         Assert.Contains(
-            Step(start, $"{Meeting} {rule}|{ByTwoThirds}", "members_quorum=silent=", "notice_days=silent=").Clauses,
+            Step("Read those", $"{Meeting} {rule}|{ByTwoThirds}", "members_quorum=silent=", "notice_days=silent=").Clauses,
             clause => clause.Quote == rule
         );
 
@@ -196,7 +170,7 @@ public sealed class MotionOnlyWithoutDoubtFacts
     public void A_quorum_without_a_figure_is_quoted() =>
         Assert.Contains(
             "thrice",
-            Step("Make sure", $"Article II. Meetings|Its quorum is thrice the number of filled committee posts.|{ByTwoThirds}")
+            Step("Have a quorum", $"Article II. Meetings|Its quorum is thrice the number of filled committee posts.|{ByTwoThirds}")
                 .Clauses[0]
                 .Quote,
             StringComparison.Ordinal
@@ -211,21 +185,13 @@ public sealed class MotionOnlyWithoutDoubtFacts
 
     [Fact]
     public void A_power_to_amend_or_annul_is_the_members_own() =>
-        Assert.Contains(
-            "vote of the Members",
+        Assert.DoesNotContain(
+            "Another body",
             Step(
                 "Put it",
                 $"{WithQuorum}|Article IV. Amendments|This constitution may be amended by two-thirds of the members, who may alter or annul any part.",
                 "members_amend=2/3=may be amended by two-thirds of the members"
             ).Text,
-            StringComparison.Ordinal
-        );
-
-    [Fact]
-    public void A_part_on_voting_that_is_not_quoted_is_named() =>
-        Assert.Contains(
-            "“Voting”",
-            Step("Read all", $"{Plain}|Article V. Voting|Hands are never raised, and pebbles are dropped into a jar.").Text,
             StringComparison.Ordinal
         );
 

@@ -94,13 +94,13 @@ public sealed class MotionPlaceFacts
     }
 
     [Theory]
-    [InlineData(".", "If only a quorum of 24 come and all vote, that is 16. If all 120 come and vote, that is 80 votes.")]
-    [InlineData(", provided that notice was sent 10 days before.", "that is 80 votes.")]
-    [InlineData(" in the Alder clubhouse.", "that is 80 votes.")]
-    [InlineData(" from each class.", "That alone may not be enough")]
-    [InlineData(" with the approval of the Board.", "That alone may not be enough")]
-    [InlineData(" at two meetings in a row.", "That alone may not be enough")]
-    public void A_vote_has_a_head_count_only_if_its_sentence_asks_for_nothing_more(string end, string step)
+    [InlineData(".", "16 if only the quorum of 24 vote, 80 if all 120 vote. [")]
+    [InlineData(", provided that notice was sent 10 days before.", "80 if all 120 vote.")]
+    [InlineData(" in the Alder clubhouse.", "80 if all 120 vote.")]
+    [InlineData(" from each class.", "The clause adds conditions.")]
+    [InlineData(" with the approval of the Board.", "The clause adds conditions.")]
+    [InlineData(" at two meetings in a row.", "The clause adds conditions.")]
+    public void A_vote_has_its_head_count_and_says_if_its_sentence_asks_for_more(string end, string step)
     {
         string[] notice = end.Contains("notice", StringComparison.Ordinal) ? ["amendment_notice=10=notice was sent 10 days before"] : [];
 
@@ -136,7 +136,7 @@ public sealed class MotionPlaceFacts
             steps,
             s => s.Contains("60 days", StringComparison.Ordinal) || s.Contains("signatures", StringComparison.Ordinal)
         );
-        Assert.Contains(steps, s => s.Contains("quorum of the Members: 24.", StringComparison.Ordinal));
+        Assert.Contains(steps, s => s.Contains("quorum of the Members: 20%, so 24 of 120.", StringComparison.Ordinal));
     }
 
     [Fact]
@@ -147,7 +147,7 @@ public sealed class MotionPlaceFacts
             "members_quorum=20%=twenty percent of the members"
         );
 
-        Assert.Contains(steps, s => s.StartsWith("Make sure of a quorum. Apparat found no figure", StringComparison.Ordinal));
+        Assert.Contains(steps, s => s.StartsWith("Apparat found no quorum", StringComparison.Ordinal));
     }
 
     [Fact]
@@ -158,7 +158,7 @@ public sealed class MotionPlaceFacts
                 + $"{Amending}|Article V. Special meetings|The quorum at a special meeting of the members is half of the members."
         );
 
-        Assert.Contains(steps, s => s.Contains("Half of 120 members is 60.", StringComparison.Ordinal));
+        Assert.Contains(steps, s => s.Contains("At a special meeting: half, so 60 of 120.", StringComparison.Ordinal));
     }
 
     [Fact]

@@ -203,13 +203,13 @@ public sealed class RulesPageFacts
     }
 
     [Fact]
-    public void The_report_begins_with_the_page_and_the_words_of_the_document_stay_text()
+    public void The_report_ends_with_the_page_and_the_words_of_the_document_stay_text()
     {
         var draft = Confirmed(Draft(Read(Text("The Board may expel a member \\<b\\>at once\\</b\\>."))), "expelled_by", "board", "5");
 
         var report = ReviewPage.Render(Linted(draft).Review!);
 
-        Assert.Matches("(?s)Your rules on one page.*&lt;b&gt;at once.*can expel opponents", report);
+        Assert.Matches("(?s)can expel opponents.*Your rules on one page.*&lt;b&gt;at once", report);
         Assert.DoesNotContain("<b>at once", report, StringComparison.Ordinal);
     }
 

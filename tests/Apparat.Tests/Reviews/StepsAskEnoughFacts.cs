@@ -12,7 +12,7 @@ public sealed class StepsAskEnoughFacts
     private const string Notice = "Notice of the annual meeting shall be sent to each member at least three days before it.";
 
     [Theory]
-    [InlineData("An amendment of Article I must be passed by three-fourths of the members present.", "different majorities")]
+    [InlineData("An amendment of Article I must be passed by three-fourths of the members present.", "Some cases need three")]
     [InlineData("An amendment of Article I must be passed by a majority of the members present.", "two thirds")]
     public void The_vote_is_never_given_a_figure_that_is_too_low_for_one_part(string rule, string words)
     {

@@ -160,8 +160,8 @@ public sealed class TrueFindingFacts : AtTheConsole
 
         var review = Linted(Confirmed(draft, "nominated_by", "board+committee", "5")).Review!;
 
-        Assert.StartsWith(
-            "Does every candidate for the Board need the backing of the Board?",
+        Assert.EndsWith(
+            "every candidate for the Board need the backing of the Board?",
             review.Questions.Single(q => q.Key == "BAL001:Board").Text,
             StringComparison.Ordinal
         );
@@ -172,7 +172,14 @@ public sealed class TrueFindingFacts : AtTheConsole
     {
         var draft = Draft(Read(Text()));
         var question = Linted(draft).Review!.Questions.Single(q => q.Key == "GAP006:Board");
-        var choices = draft.Choices with { Answers = Reviewing.Page.Confirming.Verdict(draft, question, isThere: true) };
+        var choices = draft.Choices with
+        {
+            Answers = Reviewing.Page.Confirming.Verdict(
+                draft,
+                new(question.Key, question.Severity, question.Text, question.Clauses),
+                isThere: true
+            ),
+        };
 
         Assert.Contains("GAP006", StatedIn(Linted(Import.Draft(draft.Source, choices))));
         Assert.DoesNotContain("GAP006", StatedIn(Linted(Import.Draft(Read(Text("No two directors share a roof.")), choices))));
@@ -222,7 +229,7 @@ public sealed class TrueFindingFacts : AtTheConsole
         );
 
         var question = review.Questions.Single(q => q.Key == stated.Key);
-        Assert.StartsWith("Can the Board change these rules alone? If so,", question.Text, StringComparison.Ordinal);
+        Assert.EndsWith("Can the Board change these rules alone?", question.Text, StringComparison.Ordinal);
         Assert.Equal((stated.Severity, stated.Findings[0].Fingerprint), (question.Severity, question.Findings[0].Fingerprint));
     }
 
@@ -239,7 +246,7 @@ public sealed class TrueFindingFacts : AtTheConsole
         Assert.Empty(asked.Json["charters"]![0]!["findings"]!.AsArray());
         Assert.Contains(fingerprint, await File.ReadAllTextAsync(Path("baseline.json")), StringComparison.Ordinal);
         foreach (var format in new[] { "text", "sarif", "junit", "github", "markdown" })
-            Assert.Matches("Is it true that the Board can dissolve", (await Run("lint", file, "--out", format)).Out);
+            Assert.Matches("It may be that the Board can dissolve", (await Run("lint", file, "--all", "--out", format)).Out);
 
         await Run("rules", file, "--confirm", "CAP015:Board=yes");
         Assert.Equal(fingerprint, (string)(await Run("lint", file, "--json")).Json["charters"]![0]!["findings"]![0]!["fingerprint"]!);

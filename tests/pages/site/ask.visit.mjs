@@ -17,6 +17,6 @@ await visit(await onWebHost(), async (page, { press, drop, findings, inspect }) 
   await page.getByLabel("Present", { exact: true }).fill("18");
   await page.getByLabel("Day of the meeting").fill("2027-03-15");
   await press("Work it out");
-  assert.match(await answer.textContent(), /by 28 February 2027.*quorum.*of 18 present is 10/);
+  assert.match(await answer.textContent(), /by 28 February 2027.*quorum.*10 if all 18 present vote/);
   await inspect("ask-form");
 });

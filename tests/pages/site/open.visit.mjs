@@ -2,14 +2,15 @@
 import assert from "node:assert/strict";
 import { underApparatOpen, visit } from "./visitor.mjs";
 
-await visit(await underApparatOpen(), async (page, { press, findings, settleAll, download }) => {
+await visit(await underApparatOpen(), async (page, { press, findings, download }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   for (const example of ["A rowing club", "The friends of a museum", "A housing co-operative"]) {
     await page.getByRole("link", { name: example }).click();
-    await press("Findings (");
-    await settleAll();
+
     assert.ok((await findings()).length >= 2, example);
-    await press("Fix it");
+    assert.equal(await page.locator(".rules > div [data-certainty]:not([data-certainty=confirmed])").count(), 0, example);
+    assert.ok(await page.locator(".finding").first().locator(".map").isVisible(), example);
+    await page.getByText("Fix it").nth(1).click();
     assert.match(await download("Download the motion"), /not legal advice/);
     await press("Close");
 

@@ -59,7 +59,7 @@ await visit(await onWebHost(), async (page, { press, settled, drop, findings, ru
 
   // The questions, on a phone and by keyboard, until none is left.
   await page.setViewportSize({ width: 390, height: 844 });
-  await press("Findings (");
+  await press("Weak points (");
   await inspect("questions");
   const skipped = await asked.textContent();
   await press("Skip");

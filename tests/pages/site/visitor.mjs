@@ -114,11 +114,11 @@ function visitorOf(page) {
       [name, Buffer.from(content).toString("base64")],
     );
 
-  /** The titles of the findings. */
+  /** The titles of the findings that need no check, those under the fold included. */
   async function findings() {
     await page.locator(".workspace, [role=alert]").first().waitFor();
     await settled();
-    return page.locator(".finding h3").allTextContents();
+    return page.locator(".finding:not(.likely) h3").allTextContents();
   }
 
   /** The lines of the page of rules by their ids, each as its sentence and how sure it is. */
@@ -129,13 +129,16 @@ function visitorOf(page) {
     return Object.fromEntries(await page.locator(".rules > div .line").evaluateAll(read));
   }
 
-  /** Takes the first answer to every question, by keyboard. */
+  /** Accepts every likely point, and takes the first answer to every question, by keyboard. */
   async function settleAll() {
     await findings();
-    for (let asked; ([asked] = await page.locator(".next-question").elementHandles()).length > 0;) {
-      const names = await asked.$(".names > button");
-      await (names ? names.press("Enter") : page.locator(".next-question h3").press("1"));
-      await page.waitForFunction((card) => !card.isConnected || document.querySelector("[role=alert]"), asked);
+    for (let asked; ([asked] = await page.locator(".likely, .next-question").elementHandles()).length > 0;) {
+      const button = await asked.$(".names > button, .likely .primary");
+      await (button ? button.press("Enter") : page.locator(".next-question h3").press("1"));
+      await page.waitForFunction(
+        (card) => !card.matches(".likely, .next-question") || !card.isConnected || document.querySelector("[role=alert]"),
+        asked,
+      );
       await settled();
     }
   }

@@ -68,15 +68,13 @@ function Answer({ text, steps, understood, arithmetic, deciding, related, law, c
       <p>
         <b>{text}</b>
       </p>
+      {steps.length > 0 && <ol>{steps.map((step) => !step.isReading && <li>{step.text}</li>)}</ol>}
+      {steps.map((step) => step.isReading && <p>{step.text}</p>)}
       {steps.length > 0 && (
-        <ol>
-          {steps.map((step) => (
-            <li>
-              {step.text}
-              {quotes(step.clauses)}
-            </li>
-          ))}
-        </ol>
+        <details>
+          <summary>The words of these clauses</summary>
+          {quotes([...new Map(steps.flatMap((step) => step.clauses).map((clause) => [clause.id, clause])).values()])}
+        </details>
       )}
       <Remarks title="Understood as" texts={understood ? [understood] : []} />
       <Remarks title="Arithmetic" texts={arithmetic} />

@@ -5,7 +5,7 @@ import { Dialog } from "../shell/Dialog";
 import { Footer, type Door } from "../shell/Site";
 import { TaskStatus, useTask } from "../shell/task";
 import { useSession } from "./session";
-import { examples, exampleSource, firstVersion } from "./sources";
+import { examples, exampleVersion } from "./sources";
 import { Start } from "./Start";
 import { clearWork } from "./storage";
 import { Workspace } from "./Workspace";
@@ -13,7 +13,7 @@ import { Workspace } from "./Workspace";
 /** The engine is slow the first time it does anything. It checks an example while the visitor looks for their file. */
 async function warmUp() {
   if (address().document) return;
-  await ask("check", firstVersion(exampleSource(examples[0]!.id)!), {}, unwatched);
+  await ask("check", exampleVersion(examples[0]!.id)!, {}, unwatched);
 }
 
 const goToStart = () => (location.hash = "");

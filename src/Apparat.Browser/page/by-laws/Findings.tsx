@@ -1,61 +1,105 @@
 import type { ComponentChildren } from "preact";
 import { useId } from "preact/hooks";
-import type { CheckView, FindingView } from "../engine/calls";
+import type { CheckView, FindingView, PointView } from "../engine/calls";
 import { amendAddress } from "../shell/address";
-import { quotes } from "./Quote";
+import { BodyMap } from "./BodyMap";
+import type { Settle } from "./Check";
+import { Quote, quotes } from "./Quote";
 
-export function Findings({ view, children }: { view: CheckView; children: ComponentChildren }) {
+/** Who is in control, the few gravest points, and the other weak points one step away. */
+export function Findings({ view, settle, children }: { view: CheckView; settle: Settle; children: ComponentChildren }) {
+  const others = view.findings.filter(({ key }) => !view.points.some((point) => point.key === key));
   return (
     <section class="findings" aria-labelledby="findings">
       <h2 id="findings">What can go wrong</h2>
-      <p class="summary">{view.summary}</p>
+      <p class="summary">{view.opening}</p>
       {children}
-      {view.findings.map((finding) => (
-        <Finding key={finding.key} finding={finding} />
+      {view.points.map((point, rank) => (
+        <Point key={point.key} point={point} settle={settle} canFix={view.findings.some(({ key }) => key === point.key)}>
+          {rank === 0 && <BodyMap powers={view.powers} steps={point.steps} at={0} />}
+        </Point>
       ))}
-      <div class="afterword">
+      <details class="afterword">
+        <summary>{view.rest || "What this check rests on"}</summary>
+        {others.map((finding) => (
+          <Finding key={finding.key} finding={finding} />
+        ))}
         <Remarks title="Common gaps" texts={[view.commonGaps]} />
         <Remarks title="What this check rests on" texts={[...view.basis, view.noLegalAdvice]} />
-      </div>
+      </details>
     </section>
+  );
+}
+
+function Point({ point, settle, canFix, children }: { point: PointView; settle: Settle; canFix: boolean; children: ComponentChildren }) {
+  const title = useId();
+  const { key, check, clause } = point;
+  // The second half of a double click would judge the next point unseen.
+  const judge = (isThere: boolean) => (event: MouseEvent) => event.detail <= 1 && settle({ verdict: { key, isThere } });
+  return (
+    <article class={`card finding ${point.certainty}`} aria-labelledby={title}>
+      <span class={`badge ${check ? "Warning" : "Error"}`}>{point.certainty}</span>
+      <h3 id={title}>{point.statement}</h3>
+      <p>{point.effect}</p>
+      {children}
+      {clause && <Quote {...clause} />}
+      {check && <Detail label="Check" text={check} />}
+      <Detail label="Fix" text={point.fix} />
+      {check && (
+        <div class="actions">
+          <button aria-describedby={title} class="primary" onClick={judge(true)}>
+            Yes, accept
+          </button>
+          <button aria-describedby={title} onClick={judge(false)}>
+            No, dismiss
+          </button>
+        </div>
+      )}
+      {canFix && <Actions about={key} title={title} />}
+    </article>
   );
 }
 
 function Finding({ finding }: { finding: FindingView }) {
   const title = useId();
-  const [cause, ...others] = quotes(finding.clauses);
   return (
     <article class="card finding" aria-labelledby={title}>
       <span class={`badge ${finding.severity}`}>{finding.level}</span>
       <h3 id={title}>{finding.title}</h3>
       <p>{finding.steps.map((step) => step.text).join(" ")}</p>
-      {cause}
-      {others.length > 0 && (
-        <details>
-          <summary>{others.length === 1 ? "1 more clause" : `${others.length} more clauses`}</summary>
-          {others}
-        </details>
-      )}
+      {quotes(finding.clauses)}
       <Details finding={finding} />
-      <div class="actions">
-        <button aria-describedby={title} onClick={() => amendAddress({ show: finding.key })}>
-          Show me
-        </button>
-        <button aria-describedby={title} class="primary" onClick={() => amendAddress({ fix: finding.key })}>
-          Fix it
-        </button>
-      </div>
+      <Actions about={finding.key} title={title} />
     </article>
+  );
+}
+
+function Actions({ about, title }: { about: string; title: string }) {
+  return (
+    <div class="actions">
+      <button aria-describedby={title} onClick={() => amendAddress({ show: about })}>
+        Show me
+      </button>
+      <button aria-describedby={title} class="primary" onClick={() => amendAddress({ fix: about })}>
+        Fix it
+      </button>
+    </div>
+  );
+}
+
+function Detail({ label, text }: { label: string; text: string }) {
+  return (
+    <p class="detail">
+      <b>{label}:</b> {text}
+    </p>
   );
 }
 
 export function Details({ finding }: { finding: FindingView }) {
   return (
     <>
-      {finding.details.map(({ label, text }) => (
-        <p class="detail">
-          <b>{label}:</b> {text}
-        </p>
+      {finding.details.map((detail) => (
+        <Detail {...detail} />
       ))}
     </>
   );

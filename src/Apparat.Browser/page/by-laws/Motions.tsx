@@ -1,6 +1,6 @@
 import { h } from "preact";
 import { useEffect, useState } from "preact/hooks";
-import type { AmendedClause, Fate, FindingView, MotionView } from "../engine/calls";
+import type { AmendedClause, FindingView, MotionView } from "../engine/calls";
 import { ask, type Version } from "../engine/engine";
 import { Dialog } from "../shell/Dialog";
 import { download } from "../shell/files";
@@ -61,15 +61,18 @@ export function Motions({ finding, opened: { version, view }, onTry, onClose }: 
             </div>
           )}
           <blockquote class="motion" aria-live="polite">
-            {shown.motion.wording}
+            {shown.motion.clauses?.length ? shown.motion.preamble : shown.motion.wording}
           </blockquote>
-          {shown.motion.clauses?.map((clause) => clause.before && <Amended clause={clause} />)}
+          {shown.motion.clauses?.map((clause) => (
+            <Amended clause={clause} />
+          ))}
           <h3 class="label">How to pass it</h3>
           <ol>
             {shown.motion.steps?.map((step) => (
               <li>{step}</li>
             ))}
           </ol>
+          <p>{shown.motion.alsoRead}</p>
           <h3 class="label">If it passes</h3>
           <Difference before={view} after={shown.after} />
           <div class="actions">
@@ -87,17 +90,13 @@ export function Motions({ finding, opened: { version, view }, onTry, onClose }: 
   );
 }
 
-/** A clause before and after a motion. */
+/** A clause with the words that a motion strikes out and inserts. */
 function Amended({ clause: { citation, words } }: { clause: AmendedClause }) {
   const marked = { Kept: "span", Struck: "del", Inserted: "ins" } as const;
-  const without = (hidden: Fate) => words.filter(({ fate }) => fate !== hidden).map(({ text, fate }) => h(marked[fate], null, text));
   return (
-    <>
-      <h3 class="label">{citation}: before</h3>
-      <blockquote>{without("Inserted")}</blockquote>
-      <h3 class="label">After</h3>
-      <blockquote>{without("Struck")}</blockquote>
-    </>
+    <blockquote>
+      <b>{citation}</b> {words.map(({ text, fate }) => h(marked[fate], null, text))}
+    </blockquote>
   );
 }
 

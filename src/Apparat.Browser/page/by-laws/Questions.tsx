@@ -2,9 +2,11 @@ import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { CheckView, QuestionView, ToSettleView } from "../engine/calls";
 import { CheckFact, CheckNames, CheckVerdict, pleaseCheck, pressByDigit, whoIsWho, type Settle } from "./Check";
 
-/** What to ask, in order: who is who, and then only what a finding turns on. */
-const toSettle = ({ rules }: CheckView): ToSettleView[] =>
-  rules.names.certainty === pleaseCheck ? [{ id: whoIsWho, severity: "Error" }, ...rules.toSettle] : rules.toSettle;
+/** What to ask, in order: who is who, and then only what a finding turns on. A likely point has its own buttons. */
+function toSettle({ rules, points }: CheckView): ToSettleView[] {
+  const rest = rules.toSettle.filter(({ id }) => !points.some(({ key }) => key === id));
+  return rules.names.certainty === pleaseCheck ? [{ id: whoIsWho, severity: "Error" }, ...rest] : rest;
+}
 
 /** Asks one thing at a time, and lists the weak points that may be there. */
 export function Questions({ view, settle }: { view: CheckView; settle: Settle }) {
@@ -16,7 +18,7 @@ export function Questions({ view, settle }: { view: CheckView; settle: Settle })
 
   const all = toSettle(view);
   const inTurn = all.toSorted((a, b) => skipped.lastIndexOf(a.id) - skipped.lastIndexOf(b.id));
-  const next = all.find(({ id }) => id === wanted) ?? inTurn[0];
+  const next = [...all, ...view.rules.toSettle].find(({ id }) => id === wanted) ?? inTurn[0];
   if (!next)
     return moves === 0 ? null : (
       <h2 class="all-settled" ref={heading} tabIndex={-1}>
@@ -59,7 +61,7 @@ export function Questions({ view, settle }: { view: CheckView; settle: Settle })
         </div>
       </div>
       {view.questions.length > 0 && (
-        <details open={view.findings.length === 0}>
+        <details>
           <summary>{view.questions.length === 1 ? "1 weak point" : `${view.questions.length} weak points`} that may be there</summary>
           <ul>
             {view.questions.map((open) => (

@@ -31,7 +31,7 @@ interface Props {
 /** The page of rules, or the document behind it, next to the questions and findings. A narrow screen shows one of the two at a time. */
 export function Workspace({ opened, session, at, isBusy }: Props) {
   const { work, version, view, before } = opened;
-  const [pane, setPane] = useState<Pane>(at.sentence ? "document" : "rules");
+  const [pane, setPane] = useState<Pane>(at.sentence ? "document" : "review");
   const [dialog, setDialog] = useState<"compare" | "download" | "answers">();
   const [dismissed, setDismissed] = useState<Opened>();
   // The note on a change stands on the other side, so that it covers nothing that is in use.
@@ -115,11 +115,11 @@ export function Workspace({ opened, session, at, isBusy }: Props) {
         </p>
       ))}
       <div class="pane-switch">
+        <button aria-pressed={pane === "review"} onClick={() => turnTo("review")}>
+          Weak points ({view.points.length})
+        </button>
         <button aria-pressed={pane !== "review"} onClick={() => turnTo("rules")}>
           Your rules
-        </button>
-        <button aria-pressed={pane === "review"} onClick={() => turnTo("review")}>
-          Findings ({view.findings.length}), questions ({view.questions.length})
         </button>
       </div>
       <OpenText.Provider value={{ sentences, show: showDocument }}>
@@ -145,12 +145,12 @@ export function Workspace({ opened, session, at, isBusy }: Props) {
             />
           )}
           <div class="review">
-            <Ask version={version} />
-            <Questions view={view} settle={settle} />
-            <Findings view={view}>
-              <Settings settings={view.settings} choices={version.choices} choose={session.choose} isBusy={isBusy} />
+            <Findings view={view} settle={settle}>
               <TriedMotions version={version} onStop={() => session.choose(() => ({ motions: [] }))} />
             </Findings>
+            <Settings settings={view.settings} choices={version.choices} choose={session.choose} isBusy={isBusy} />
+            <Ask version={version} />
+            <Questions view={view} settle={settle} />
           </div>
         </div>
       </OpenText.Provider>

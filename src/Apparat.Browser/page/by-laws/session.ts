@@ -4,7 +4,7 @@ import { ask, type Version } from "../engine/engine";
 import type { Watch } from "../engine/transport";
 import { address, linkTo } from "../shell/address";
 import type { Task } from "../shell/task";
-import { answersIn, exampleSource, firstVersion, isAnswers, noChoices, versionOf } from "./sources";
+import { answersIn, exampleVersion, isAnswers, noChoices, versionOf } from "./sources";
 import { loadWork, saveWork, type Work } from "./storage";
 
 const stepsKept = 200;
@@ -55,8 +55,8 @@ export function useSession(id: string | undefined, task: Task) {
 
   function open(id: string) {
     task.run("Reading the document", async (watch) => {
-      const example = exampleSource(id);
-      const work = (await loadWork(id)) ?? (example && { id, versions: [firstVersion(example)], at: 0 });
+      const example = exampleVersion(id);
+      const work = (await loadWork(id)) ?? (example && { id, versions: [example], at: 0 });
       if (!work) throw new Error("This document is not in this browser. A link never carries the document, so choose the file here.");
       await show(work, watch);
     });

@@ -1,21 +1,45 @@
 import { mostBytes, type AnswersChange, type Choices } from "../engine/calls";
 import { ask, base64, type Source, type Version } from "../engine/engine";
 import type { Watch } from "../engine/transport";
+import coOpAnswers from "../examples/housing-co-op.confirmed.yaml";
 import coOp from "../examples/housing-co-op.md";
+import museumAnswers from "../examples/museum.confirmed.yaml";
 import museum from "../examples/museum.md";
+import rowingClubAnswers from "../examples/rowing-club.confirmed.yaml";
 import rowingClub from "../examples/rowing-club.md";
 
 export const examples = [
-  { id: "rowing-club", text: rowingClub, name: "A rowing club", about: "Anyone may join, and few come to the annual meeting." },
-  { id: "museum", text: museum, name: "The friends of a museum", about: "The president picks the people who pick the board." },
-  { id: "housing-co-op", text: coOp, name: "A housing co-operative", about: "The rules are strict, and hard to change." },
+  {
+    id: "rowing-club",
+    text: rowingClub,
+    answers: rowingClubAnswers,
+    name: "A rowing club",
+    about: "Anyone may join, and few come to the annual meeting.",
+  },
+  {
+    id: "museum",
+    text: museum,
+    answers: museumAnswers,
+    name: "The friends of a museum",
+    about: "The president picks the people who pick the board.",
+  },
+  {
+    id: "housing-co-op",
+    text: coOp,
+    answers: coOpAnswers,
+    name: "A housing co-operative",
+    about: "The rules are strict, and hard to change.",
+  },
 ];
 
 const newId = () => crypto.getRandomValues(new BigUint64Array(1))[0]!.toString(36);
 
-export function exampleSource(id: string): Source | undefined {
+/** An example, with its page of rules confirmed. */
+export function exampleVersion(id: string): Version | undefined {
   const example = examples.find((e) => e.id === id);
-  return example && { id: newId(), name: `${id}.md`, bytes: new TextEncoder().encode(example.text).buffer };
+  if (!example) return undefined;
+  const source = { id: newId(), name: `${id}.md`, bytes: new TextEncoder().encode(example.text).buffer };
+  return { source, choices: { ...noChoices, answers: example.answers } };
 }
 
 export const isAnswers = (file: File) => /\.ya?ml$/i.test(file.name);
@@ -53,8 +77,6 @@ async function opened(file: File): Promise<Source> {
 }
 
 export const noChoices: Choices = { readings: {}, sizes: {}, motions: [] };
-
-export const firstVersion = (source: Source): Version => ({ source, choices: noChoices });
 
 /** The name of a file made from a document: "rules.docx" and "-report.html" give "rules-report.html". */
 export const nameAfter = (source: Source, ending: string) => `${source.name.replace(/\.[^.]*$/, "")}${ending}`;

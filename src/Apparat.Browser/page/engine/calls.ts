@@ -224,7 +224,9 @@ export interface CheckView {
   title: string;
   alerts: string[];
   rules: RulesView;
-  summary: string;
+  opening: string;
+  points: PointView[];
+  rest: string;
   findings: FindingView[];
   questions: QuestionView[];
   commonGaps: string;
@@ -493,6 +495,18 @@ export interface RulesView {
   toSettle: ToSettleView[];
 }
 
+export interface PointView {
+  key: string;
+  severity: Severity;
+  certainty: string;
+  statement: string;
+  effect: string;
+  clause?: QuotedClause;
+  check: string;
+  fix: string;
+  steps: StoryStep[];
+}
+
 export interface FindingView {
   key: string;
   severity: Severity;
@@ -536,6 +550,7 @@ export interface PowerArrow {
 export interface StepView {
   text: string;
   clauses: QuotedClause[];
+  isReading: boolean;
 }
 
 export interface QuotedClause {
@@ -605,6 +620,8 @@ export interface MotionView {
   blockers: string;
   text: string;
   clauses?: AmendedClause[];
+  preamble?: string;
+  alsoRead?: string;
   steps?: string[];
 }
 

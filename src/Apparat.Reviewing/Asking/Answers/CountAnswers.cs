@@ -160,7 +160,9 @@ internal static class CountAnswers
                 : To(inquiry with { Kind = InquiryKind.Quorum }, Purpose.Quorum, rules);
         // "If at least 40% take part" is a quorum for this vote alone.
         var isOwn = quorum?.Grounds.Contains(rule.Source) == true;
-        var hasSecondFigure = StepFigures.CountIn(rule.Source) > (rule.Amount is { Number: 1, OutOf: 1 or 2 } ? 0 : 1);
+        var hasSecondFigure =
+            rule.Source.Passage.Tokens.Count(token => token.Symbol is Token.Number or Token.Share)
+            > (rule.Amount is { Number: 1, OutOf: 1 or 2 } ? 0 : 1);
         if (rule.Source.Cues.Contains("turnout") && hasSecondFigure && !(isOwn && quorum!.Verdict is not null))
             return Unchecked(answer, rule);
         // Without the number present, some may have come and not voted.

@@ -6,7 +6,7 @@ namespace Apparat.Reviewing.Asking;
 internal static class NoticeAnswers
 {
     // Counting back from an earlier day could leave the calendar.
-    private const int FirstYear = 1000;
+    public const int FirstYear = 1000;
 
     // On the scale of the search, where the closest sentence has 1.
     private const double Near = 0.6;

@@ -8,8 +8,6 @@ internal static class PlainAnswers
     private const string NoAnswer = "Apparat cannot answer this itself. These passages come closest.";
     private const string NoPassage = "Apparat found no passage with these words. Try others.";
     private const string NoWords = "The document seems to be silent on this: it has none of the usual words for the subject.";
-    private const string OnSteps =
-        "The steps rest on Apparat's reading. Check each against its clause. Other clauses or the law may ask for more.";
 
     /// <summary>It has a verdict only if no other likely reading of the question gives another.</summary>
     public static RuleAnswer To(Inquiry inquiry, RuleIndex rules)
@@ -99,12 +97,14 @@ internal static class PlainAnswers
     }
 
     private static RuleAnswer? Steps(Inquiry inquiry, RuleIndex rules) =>
-        Procedure.For(rules, inquiry) is { Steps: [_, ..] steps } procedure
-            ? new($"To {InquiryWording.Aim(inquiry.Matter)}, take these steps.")
+        Procedure.For(rules, inquiry) switch
+        {
+            { Steps: [_, ..] steps, Grounds: var grounds } => new($"To {InquiryWording.Aim(inquiry.Matter)}:")
             {
                 Steps = steps,
-                Grounds = [.. procedure.Grounds.Take(1)],
-                Caveats = [OnSteps],
-            }
-            : null;
+                Grounds = [grounds[0]],
+            },
+            { Question: { } question, Grounds: var grounds } => new(question) { Grounds = [grounds[0]] },
+            _ => null,
+        };
 }

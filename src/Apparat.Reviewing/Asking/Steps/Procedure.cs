@@ -4,14 +4,19 @@ using Apparat.Reviewing.Page;
 namespace Apparat.Reviewing.Asking;
 
 /// <summary>
-/// The steps to change the rules, remove somebody or force a meeting. Figures come first, from <see cref="Notices"/> and
-/// <see cref="Decision"/>. Whatever those do not quote is left to <see cref="Conditions"/>.
+/// The steps to change the rules, remove somebody or force a meeting: at most seven, from <see cref="Notices"/> and
+/// <see cref="Decision"/>, and a line with the further clauses that bear on the vote.
 /// </summary>
 /// <param name="Forum">Who decides.</param>
 /// <param name="Grounds">The sentences that give the power.</param>
-/// <param name="Steps">Empty if Apparat found no such sentence.</param>
+/// <param name="Steps">Empty if Apparat found no such sentence, or is not sure who amends.</param>
 internal sealed record Procedure(Forum Forum, IReadOnlyList<Provision> Grounds, ImmutableArray<ProcedureStep> Steps)
 {
+    private const int MostToRead = 12;
+
+    /// <summary>What to ask in place of any step, where it is not sure who can change the rules; otherwise null.</summary>
+    public string? Question { get; init; }
+
     /// <summary>The steps for the members, or for the board if only the board can amend.</summary>
     /// <param name="rules">The document.</param>
     /// <param name="members">How many members there are, if that is known.</param>
@@ -44,27 +49,56 @@ internal sealed record Procedure(Forum Forum, IReadOnlyList<Provision> Grounds, 
         var fact = inquiry.Matter == "expel" ? rules.Page[ExpelledBy] : inquiry.FactOn(rules.Page, purpose)!;
         if (rules.Of(fact.Answer).ToList() is not [_, ..] power)
             return new(inquiry.Forum, [], []);
-        var isOpen = inquiry.Matter == "amend" && (fact.Certainty == Certainty.PleaseCheck || !Adopter.IsPlain(rules.Page));
-        if (isOpen)
-            power = [.. power.Union(rules.Answering(MembersAmend)).Union(rules.Answering(BoardAmends))];
-        var vote = new VoteRules(rules, inquiry with { WantsNumber = true, Stems = [], Asking = [] }, power) { IsBodyOpen = isOpen };
-        if (inquiry.Matter is "remove" or "expel" && MayTakeBothBodies(inquiry.Forum, power))
-            vote = new(rules, vote.Asked, [.. power.Union(vote.Core.Where(StatesVote))]) { IsBodyOpen = true };
+        if (inquiry.Matter == "amend" && !fact.IsRoughlySure)
+            return new(inquiry.Forum, power, [])
+            {
+                Question =
+                    $"Who can change these rules? Apparat's guess is {rules.NameOf(inquiry.Forum)} ({rules.Cite(power[0])}). Confirm or correct that on the page of rules, and it gives the steps.",
+            };
+        var vote = new VoteRules(rules, inquiry with { WantsNumber = true, Stems = [], Asking = [] }, power)
+        {
+            TakesBothBodies =
+                inquiry.Matter == "amend"
+                    ? !Adopter.IsPlain(rules.Page)
+                    : inquiry.Matter != "call" && MayTakeBothBodies(inquiry.Forum, power),
+        };
         var (notices, decision) = (new Notices(vote), new Decision(vote));
         List<ProcedureStep> steps =
         [
             .. decision.Propose(),
             .. notices.OfTheMatter(),
-            .. vote.IsByBallot
-                ? InCaseOfAMeeting([.. notices.OfTheMeeting(), decision.Gather()])
-                : [.. notices.OfTheMeeting(), decision.Gather()],
+            .. notices.OfTheMeeting(),
+            decision.Gather(),
             .. decision.Vote(),
+            .. SayOfOthers(vote, decision),
         ];
-        steps.AddRange(Afterwards(rules, inquiry, steps));
-        steps.AddRange(new Conditions(vote, [.. steps]).Steps());
-        return new(inquiry.Forum, power, [.. steps.OrderBy(Turn).Select(step => step.Quoted(rules))]);
+        steps.Add(FurtherReading(rules, steps, vote.Bearing.Concat(decision.Rivals).Concat(notices.Rivals).Concat(vote.ForAnyBusiness)));
+        return new(
+            inquiry.Forum,
+            power,
+            [.. steps.OrderBy(step => step.Due).ThenByDescending(step => step.DaysAhead).Select(step => step.Cited(rules))]
+        );
+    }
 
-        bool StatesVote(Provision sentence) => rules.Requirements.Any(r => r.Source == sentence && r.Purpose == Purpose.Vote);
+    // The items of a list are read with its lead-in, and a table of contents has no rules.
+    private static ProcedureStep FurtherReading(RuleIndex rules, List<ProcedureStep> steps, IEnumerable<Provision> bearing)
+    {
+        var cited = steps.SelectMany(step => step.Sources).ToList();
+        var all = bearing.Except(cited).Where(p => !p.IsFragment && !p.Sentence.Clause.Headings.Any(IsContents)).ToList();
+        var ids = all.Concat(cited).Select(p => p.Sentence.Id).ToHashSet();
+        var places = all.Where(p => !ids.Contains(p.Sentence.Sentence.LeadIn?.Id ?? ""))
+            .ExceptBy(cited.Select(rules.Cite), rules.Cite)
+            .Take(MostToRead)
+            .OrderBy(p => p.Index)
+            .Select(rules.Cite)
+            .ToList();
+        return new(
+            Due.Reading,
+            $"Read those clauses whole{(places.Count == 0 ? "" : $", and also {string.Join("; ", places)}")}.",
+            [.. all.OrderBy(p => p.Index)]
+        );
+
+        static bool IsContents(string heading) => heading.EndsWith("contents", StringComparison.OrdinalIgnoreCase);
     }
 
     // The board's vote may only bring about a special meeting, and the members may only be able to ask for a vote of others.
@@ -73,25 +107,24 @@ internal sealed record Procedure(Forum Forum, IReadOnlyList<Provision> Grounds, 
             ? power.Exists(p => p.Says.Contains("second-meeting") && !p.Says.Contains("either-body") && !p.Subjects.Contains("appeal"))
             : power.TrueForAll(p => p.Says.Contains("petition") && !p.Says.Contains("decides"));
 
-    // What is due ahead comes by its deadline, and without one in the order of the document.
-    private static (Due, int, int) Turn(ProcedureStep step) =>
-        step.Due == Due.Ahead
-            ? (step.Due, -step.DaysAhead, step is { DaysAhead: 0, Sources: [var first, ..] } ? first.Index : -1)
-            : (step.Due, 0, 0);
-
-    // The notice and the quorum of a meeting may not apply to a ballot, but nothing shows that they never do.
-    private static List<ProcedureStep> InCaseOfAMeeting(List<ProcedureStep> steps) =>
-        steps.SelectMany(step => step.Sources).ToList() is [_, ..] sources
-            ? [new(Due.Ahead, "If the ballot goes with a meeting, or these words apply to it, follow them too:", sources)]
-            : [];
-
-    private static IEnumerable<ProcedureStep> Afterwards(RuleIndex rules, Inquiry inquiry, List<ProcedureStep> steps)
+    private static IEnumerable<ProcedureStep> SayOfOthers(VoteRules vote, Decision decision)
     {
-        var ofChair = rules.Answering(ChairRemovedBy).Except(steps.SelectMany(step => step.Sources)).ToList();
-        if (inquiry.Matter == "remove" && inquiry.Subjects.Contains("chair") && ofChair.Count > 0)
-            return [new(Due.AtTheVote, "For the highest office, this clause may replace the steps above or add to them.", ofChair)];
-        return inquiry.Matter == "expel" && rules.Answering(AppealTo) is [_, ..] appeal
-            ? [new(Due.AfterTheVote, "Allow for an appeal.", appeal)]
-            : [];
+        var (rules, matter) = (vote.Rules, vote.Asked.Matter);
+        if (matter == "expel" && rules.Answering(AppealTo) is [var appeal, ..])
+            yield return new(Due.AfterTheVote, $"Allow for an appeal to {decision.Who(AppealTo, "or")}.", appeal);
+        if (matter != "amend")
+            yield break;
+        var onPage = rules
+            .Answering(AmendmentConsent)
+            .Find(p => rules.Page[AmendmentConsent].Certainty == Certainty.Confirmed || !vote.IsAside(p));
+        if ((onPage ?? vote.Core.Find(p => p.Says.Contains("others-approve"))) is not { } consent)
+            yield break;
+        var approval =
+            onPage is null || rules.Page[AmendmentConsent].Answer.Value.Names("outside")
+                ? "the approval that the clause asks for"
+                : $"the approval of {decision.Who(AmendmentConsent, "and")}";
+        yield return Timing.Of(consent.Text) == Due.AfterTheVote
+            ? new(Due.AfterTheVote, $"After the vote, get {approval}.", consent)
+            : new(Due.First, $"Get {approval}.", consent);
     }
 }

@@ -1,11 +1,10 @@
-using System.Collections.Immutable;
+using Apparat.English;
 
 namespace Apparat.Reviewing.Asking;
 
 /// <summary>When a step is due. The steps come in this order.</summary>
 internal enum Due
 {
-    Reading,
     Proposal,
 
     /// <summary>An approval that must be had before the change is put forward.</summary>
@@ -15,34 +14,33 @@ internal enum Due
     Ahead,
     AtTheVote,
     AfterTheVote,
+
+    /// <summary>The last line, which lists the further clauses to read.</summary>
+    Reading,
 }
 
 /// <summary>One thing to do, with the sentences of the document that ask for it.</summary>
-internal sealed record ProcedureStep(Due Due, string Text, IReadOnlyList<Provision> Sources)
+internal sealed record ProcedureStep(Due Due, string Text, params IReadOnlyList<Provision> Sources)
 {
-    /// <summary>How many days before the meeting it is due. A notice whose period is not known counts as the earliest.</summary>
+    /// <summary>How many days before the meeting it is due.</summary>
     public int DaysAhead { get; init; }
 
-    /// <summary>The words of its sentences, once <see cref="Quoted"/> has filled them in.</summary>
+    /// <summary>The words of its sentences, once <see cref="Cited"/> has filled them in.</summary>
     public ImmutableArray<Excerpt> Clauses { get; private init; } = [];
 
-    /// <summary>The quotation of a lead-in has its items, which are not quoted again. "#." is markup for the number of an item.</summary>
-    public ProcedureStep Quoted(RuleIndex rules) =>
-        this with
+    /// <summary>The step with the numbers of its clauses, and their words for those who ask. "#." is markup for the number of an item.</summary>
+    public ProcedureStep Cited(RuleIndex rules)
+    {
+        var places = Sources.Select(rules.Cite).Distinct().ToList();
+        return this with
         {
+            Text = Due == Due.Reading || places.Count == 0 ? Text : $"{Text} [{Writing.Capital(string.Join("; ", places))}]",
             Clauses =
             [
-                .. from sentence in Sources.Distinct()
-                where !Sources.Any(leadIn => Quotes(leadIn, sentence))
-                select new Excerpt(
-                    sentence.Passage.Id,
-                    rules.Cite(sentence),
-                    sentence.Passage.Quote.Replace("#. ", "", StringComparison.Ordinal)
-                ),
+                .. Sources
+                    .Distinct()
+                    .Select(p => new Excerpt(p.Passage.Id, rules.Cite(p), p.Passage.Quote.Replace("#. ", "", StringComparison.Ordinal))),
             ],
         };
-
-    private static bool Quotes(Provision leadIn, Provision item) =>
-        leadIn.Sentence.Id == item.Sentence.Sentence.LeadIn?.Id
-        && leadIn.Passage.Quote.Contains(item.Sentence.Text, StringComparison.Ordinal);
+    }
 }

@@ -36,8 +36,15 @@ internal sealed class VoteRules(RuleIndex rules, Inquiry asked, List<Provision> 
 
     public List<Provision> Power => power;
 
-    /// <summary>Whether it is not plain which body decides. The steps then name none, and quote the rules of each.</summary>
-    public bool IsBodyOpen { get; init; }
+    /// <summary>Whether both the board and the members may have a say.</summary>
+    public bool TakesBothBodies { get; init; }
+
+    /// <summary>All sentences on this decision, the likeliest to void a vote first.</summary>
+    public IEnumerable<Provision> Bearing =>
+        Core.Concat(asked.Matter == "amend" ? new[] { AmendmentLimits, MembersAmend, BoardAmends }.SelectMany(rules.Answering) : [])
+            .Concat(asked.Matter == "remove" && asked.Subjects.Contains("chair") ? rules.Answering(ChairRemovedBy) : [])
+            .Concat(Elsewhere)
+            .Concat(Referred);
 
     /// <summary>Where no figure was found: the sentences that mention a subject, and the one that adopts rules of order to fill such gaps.</summary>
     public List<Provision> Mentioning(string subject)
@@ -87,7 +94,7 @@ internal sealed class VoteRules(RuleIndex rules, Inquiry asked, List<Provision> 
     /// <summary>Whose meeting it takes. A board may have to take its vote at a meeting of the members.</summary>
     public Forum[] Forums =>
         field ??=
-            IsBodyOpen || (asked.Forum == Forum.Board && Core.Any(p => p.Leaning >= 1 || p.Says.Contains("general-meeting")))
+            TakesBothBodies || (asked.Forum == Forum.Board && Core.Any(p => p.Leaning >= 1 || p.Says.Contains("general-meeting")))
                 ? [Forum.Board, Forum.Members]
                 : [asked.Forum];
 
@@ -205,7 +212,7 @@ internal sealed class VoteRules(RuleIndex rules, Inquiry asked, List<Provision> 
         && !Names(Stemming.Split(heading), "history")
         && !Names(Stemming.Split(heading), "as-amended");
 
-    private bool IsGeneral(Provision sentence) =>
+    public bool IsGeneral(Provision sentence) =>
         !sentence.IsFragment
         && Array.Exists(Forums, forum => IsFor(sentence, forum))
         && !IsForOtherMatter(sentence)

@@ -1,0 +1,40 @@
+using Apparat.Model;
+
+namespace Apparat.Linting.Reviews;
+
+/// <summary>One of the few points that a review shows: a <see cref="WeakPoint"/> or an <see cref="OpenQuestion"/> in brief.</summary>
+public sealed record ReviewPoint
+{
+    /// <summary>The key of its weak point or question.</summary>
+    public required string Key { get; init; }
+
+    /// <summary>The id of its lint rule.</summary>
+    public required string Rule { get; init; }
+
+    /// <summary>How bad it is.</summary>
+    public required Severity Severity { get; init; }
+
+    /// <summary>What is wrong, in one line without a full stop.</summary>
+    public required string Statement { get; init; }
+
+    /// <summary>What that lets whom do, in a sentence or two.</summary>
+    public required string Effect { get; init; }
+
+    /// <summary>The words that show it, cut short if they are long; null if the point is that the rules are silent.</summary>
+    public QuotedClause? Clause { get; init; }
+
+    /// <summary>What would stop it, in a sentence.</summary>
+    public required string Fix { get; init; }
+
+    /// <summary>The one question to which a no would refute it; empty if it is certain.</summary>
+    public string Check { get; init; } = "";
+
+    /// <summary>Whether it needs no check.</summary>
+    public bool IsCertain => Check.Length == 0;
+
+    /// <summary>"certain" or "likely".</summary>
+    public string Certainty => IsCertain ? "certain" : "likely";
+
+    /// <summary>Its whole story, to be played on the map of bodies.</summary>
+    internal ImmutableArray<StoryStep> Steps { get; init; } = [];
+}

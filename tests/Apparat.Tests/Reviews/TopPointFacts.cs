@@ -1,0 +1,99 @@
+using System.Text.Json.Nodes;
+using Apparat.Importing;
+using Apparat.Linting;
+using Apparat.Linting.Reviews;
+using Apparat.Reporting.Reviews;
+using Apparat.Reviewing.Page;
+using Apparat.Tests.Importing;
+using static Apparat.Tests.Rowers;
+
+namespace Apparat.Tests;
+
+/// <summary>A review shows at most five points, the same in every form, and names the rest in one line.</summary>
+public sealed class TopPointFacts
+{
+    private const string Suspends = "The Board may suspend a member for any conduct that it dislikes.";
+
+    [Theory]
+    [MemberData(nameof(InventedByLaws.Names), MemberType = typeof(InventedByLaws))]
+    public void Every_form_shows_the_same_few_points_and_names_each_rule_that_fails(string name)
+    {
+        var linted = Linted(InventedByLaws.Draft(name));
+        var review = linted.Review!;
+        var (text, page) = (
+            string.Join(' ', ReviewText.InBrief(review).Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries)),
+            ReviewPage.Render(review)
+        );
+
+        Assert.InRange(review.Top.Length, 0, 5);
+        Assert.InRange(text.Split(' ').Length, 1, 560);
+        Assert.Equal(
+            review.Top.Select(point => point.Key),
+            ReviewJson.Of(review)["top"]!.AsArray().Select(point => (string)point!["key"]!)
+        );
+        Assert.Equal(review.Top.Length, page.AsSpan().Count("<section class=\"point "));
+        Assert.All(review.Top, point => Assert.Contains($"{point.Statement} ({point.Certainty})", text, StringComparison.Ordinal));
+        Assert.All(RulesOf(linted), rule => Assert.Contains(rule, text, StringComparison.Ordinal));
+        Assert.DoesNotContain(review.Top, point => point.Rule == "GAP006");
+    }
+
+    [Fact]
+    public void It_opens_with_who_is_in_control_and_then_the_gravest_point()
+    {
+        var review = Linted(
+            Confirmed(Draft(Read(Text("The Board may amend these by-laws by a majority vote."))), "board_amends", "majority", "5")
+        ).Review!;
+
+        Assert.StartsWith(
+            "The Board is chosen by the Members. The rules can be changed by the Board",
+            review.Opening,
+            StringComparison.Ordinal
+        );
+        Assert.Equal(("CAP007", true, "5"), (review.Top[0].Rule, review.Top[0].IsCertain, review.Top[0].Clause!.Id));
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void One_answer_accepts_or_dismisses_each_likely_point(bool isThere)
+    {
+        var likely = InventedByLaws
+            .Names.Select(row => InventedByLaws.Draft(row.Data))
+            .SelectMany(draft => ReviewOf(draft).Top.Where(point => !point.IsCertain).Take(1), (draft, point) => (draft, point.Key))
+            .ToList();
+
+        Assert.NotEmpty(likely);
+        Assert.All(
+            likely,
+            one =>
+            {
+                var asked = ReviewOf(one.draft).Doubtful.First(open => open.Key == one.Key);
+                var after = ReviewOf(
+                    Import.Draft(one.draft.Source, one.draft.Choices with { Answers = Confirming.Verdict(one.draft, asked, isThere) })
+                );
+                Assert.Equal(isThere, after.WeakPoints.Any(point => point.Key == one.Key));
+                Assert.DoesNotContain(after.Doubtful, open => open.Key == one.Key);
+            }
+        );
+    }
+
+    [Theory]
+    [InlineData("The Board may expel a member by majority vote, subject to ratification by a vote of the members.")]
+    [InlineData("An expulsion must be proposed by the Board and approved by two thirds of the members.")]
+    public void A_point_is_not_shown_with_words_that_may_refute_it(string clause) =>
+        Assert.DoesNotContain(ReviewOf(Draft(Read(Text(clause)))).Top, point => point.Rule == "CAP003");
+
+    [Fact]
+    public void A_question_has_every_field_of_a_finding_and_does_not_repeat_itself()
+    {
+        var charter = JsonNode.Parse(JsonFindings.Render([Linted(Draft(Read(Text(MayExpel, Suspends))))]))!["charters"]![0]!;
+        var fields = charter["findings"]![0]!.AsObject().Select(field => field.Key).ToList();
+        var questions = charter["review"]!["questions"]!.AsArray();
+
+        Assert.NotEmpty(questions);
+        Assert.All(questions, question => Assert.Empty(fields.Except(question!.AsObject().Select(field => field.Key))));
+        Assert.All(questions, question => Assert.Equal(1, ((string)question!["text"]!).AsSpan().Count('?')));
+    }
+
+    private static ByLawReview ReviewOf(ScenarioDraft draft) => Review.Of(draft.Scenario, draft.ReviewSource);
+}
