@@ -133,7 +133,7 @@ function visitorOf(page) {
   async function settleAll() {
     await findings();
     for (let asked; ([asked] = await page.locator(".likely, .next-question").elementHandles()).length > 0;) {
-      const button = await asked.$(".names > button, .likely .primary");
+      const button = await asked.$(".names > button, :scope > .actions > .primary");
       await (button ? button.press("Enter") : page.locator(".next-question h3").press("1"));
       await page.waitForFunction(
         (card) => !card.matches(".likely, .next-question") || !card.isConnected || document.querySelector("[role=alert]"),

@@ -165,7 +165,7 @@ internal sealed class Decision(VoteRules vote)
         ).OfType<string>().ToList();
         return !count.Amount.IsShare
             ? ""
-            : (count.Base is null ? " (it does not say of whom)" : "") + (heads.Count == 0 ? "" : $": {string.Join(", ", heads)}");
+            : (count.Base is null ? " (check of whom)" : "") + (heads.Count == 0 ? "" : $": {string.Join(", ", heads)}");
     }
 
     private bool IsPetition(Requirement figure) =>
