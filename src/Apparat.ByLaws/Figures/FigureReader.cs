@@ -129,7 +129,7 @@ internal static class FigureReader
         var link = between[Math.Max(0, between.Length - 4)..];
         var words = tokens.Has("whichever") ? tokens[Array.IndexOf(tokens, first)..] : tokens;
         bool[] takesFewer =
-            link.Has("including", "whom") ? []
+            link.Has("including", "whom") || (between.Has("if") && !tokens.Has("whichever")) || IsOrMore(link) ? []
             : link.Has("or") && Fewer.IsIn(words) != Greater.IsIn(words) ? [Fewer.IsIn(words)]
             : link.Has("atmost") ? [true]
             : link.Has("or") ? (eitherWillDo ? [true] : [true, false])
@@ -145,6 +145,11 @@ internal static class FigureReader
             ),
         ];
     }
+
+    // In "five or more, a majority", the "or" offers no choice.
+    private static bool IsOrMore(Token[] link) =>
+        Array.FindLastIndex(link, token => token.Symbol == "or") is >= 0 and var at
+        && link.At(at + 1) is "more" or "larger" or "greater" or "less" or "fewer";
 
     /// <summary>Whether its figures are only parts of a formula, as in "twice the number of the committee, plus one".</summary>
     public static bool IsFormula(Token[] tokens) => Formula.IsIn(tokens) && !tokens.Has("majority") && !tokens.Any(t => t.Count?.Plus > 0);

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using Apparat.ByLaws.Figures;
 using Apparat.ByLaws.Questions;
+using Apparat.ByLaws.Words;
 using Apparat.Documents;
 using Apparat.Importing;
 using Apparat.Model;
@@ -129,6 +130,17 @@ public sealed class AgreementLaws
     [InlineData("The members may amend these by-laws by a two-thirds vote, with the text sent to all members in advance.")]
     public void Words_about_something_else_give_no_base(string clause) =>
         Assert.Null(Draft(Read(Text(clause))).Page[MembersAmend].Answer.Count!.Base);
+
+    [Theory]
+    [InlineData("The Board may amend these by-laws by a majority of those present if the Board has 5 members or more.")]
+    [InlineData("If the Board is 5 members or larger, a majority of those present may amend these by-laws.")]
+    public void The_size_of_a_body_is_no_alternative_to_a_share(string clause)
+    {
+        var tokens = Tokenizer.Read(clause);
+        var figures = Array.FindAll(tokens, token => token.Count is not null);
+
+        Assert.Empty(FigureReader.Join(tokens, figures[0], figures[1], eitherWillDo: false));
+    }
 
     [Theory]
     [MemberData(nameof(InventedByLaws.Names), MemberType = typeof(InventedByLaws))]
