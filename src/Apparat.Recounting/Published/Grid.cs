@@ -120,9 +120,11 @@ internal sealed record Grid(Sheet Sheet, List<int> Rows, List<int> Columns, int 
         if (columns.Count < 2)
             return null;
         var rows = below.SkipWhile(row => 2 * Cells(row).Count(isBallot) <= Cells(row).Count()).Where(IsData).ToList();
-        // A member may mostly have a word that is not known, or means no ballot. Then the others have it too.
+        // A member may mostly have a word that is not known, or means no ballot. Then the others have it too, or stand on both sides.
         var seen = rows.SelectMany(Cells).ToHashSet();
-        bool IsLikeThem(int column) => rows.Exists(row => isBallot(sheet[row, column])) && HasBallots(column, seen.Contains);
+        bool IsLikeThem(int column) =>
+            rows.Exists(row => isBallot(sheet[row, column]))
+            && (HasBallots(column, seen.Contains) || (columns[0] < column && column < columns[^1] && mayHaveBallots(column)));
         return Headed(sheet, rows, [.. Enumerable.Range(0, sheet.Width).Where(c => columns.Contains(c) || IsLikeThem(c))], isOtherHeading);
 
         bool HasBallots(int column, Func<string, bool> passes) => IsMostly(sheet, below, column, passes) && mayHaveBallots(column);

@@ -283,6 +283,11 @@ public sealed class PublishedVotesFacts : OnFilesOfVotes
         "--side \"A=unknown\""
     )]
     [InlineData("a.csv", "Motion,Date,Member,Vote / Sell,2023-06-01,Ann,+ / Sell,2023-06-01,Bob,-", "\"+\" and \"-\"")]
+    [InlineData(
+        "a.csv",
+        "Motion,Date,Ann,Bob,Cy / Sell,2023-06-01,Y,presides,Y / Buy,2023-06-02,N,presides,N / Let,2023-06-03,N,Y,Y",
+        "presides"
+    )]
     [InlineData("a.csv", ",Hall,Dues / Ann,yes,no / Bob,no,no", "--column \"name=column A\"")]
     [InlineData("a.csv", "Motion,Date,Who,Vote / Sell,2023-06-01,Ann,yes / Sell,2023-06-01,Bob,no", "--column \"name=Who\"")]
     [InlineData(
