@@ -24,7 +24,11 @@ internal enum Basis
 /// <param name="Fact">The question of the page.</param>
 /// <param name="Question">Asks whether it is as the concern takes it.</param>
 /// <param name="IsExact">Whether its figure matters too.</param>
-internal sealed record Premise(RuleQuestion Fact, string Question, bool IsExact = false);
+internal sealed record Premise(RuleQuestion Fact, string Question, bool IsExact = false)
+{
+    /// <summary>Whether it holds only if the answer on the page is wrong.</summary>
+    public bool IsContrary { get; init; }
+}
 
 /// <summary>A finding as a story tells it, before it is checked against the document.</summary>
 /// <param name="Body">The body it is about.</param>

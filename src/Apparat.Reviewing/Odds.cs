@@ -79,7 +79,7 @@ internal sealed class Odds(ReviewContext rules, ToldConcern told)
                 : Either(PastUnreadWords, doubt.Unread is [_, ..] ? [] : _kinds);
         var (roughly, exactly) = rules.Source.Chances.GetValueOrDefault(premise.Fact.Id, (Unknown, Unknown));
         var chance = premise.IsExact ? exactly : roughly;
-        chance = premise.Fact == told.Against ? 1 - chance : chance;
+        chance = premise.IsContrary || premise.Fact == told.Against ? 1 - chance : chance;
         return Either(
             chance,
             _kinds.FindAll(kind => !premise.IsExact && PageLoopholes.Facts.TryGetValue(kind, out var fact) && fact == premise.Fact)

@@ -45,7 +45,7 @@ internal static class ReviewWriter
         // A loophole stands in only for a question that is still open, so that one which was accepted or switched off stays hidden.
         var open = questions.SelectMany(question => LoopholeStories.Behind(question.Key)).ToList();
         var plainer = Storyteller
-            .TellLoopholes(rules, [.. all.Select(t => t.Told).Where(told => told.IsWeakPoint)], _ => true)
+            .TellLoopholes(rules, [.. all.Select(t => t.Told).Where(told => told.IsWeakPoint)], isWanted)
             .Where(told => LoopholeStories.Behind(told.Key).Any(open.Contains))
             .Select(told => (Rules: rules, Told: told));
         var canJudge = rules.Scenario.Checks?.IsLittleUnderstood != true;

@@ -30,10 +30,13 @@ internal static class TopPoints
 
     public static ImmutableArray<ReviewPoint> Choose(IEnumerable<RankedPoint> all)
     {
+        var worthShowing = all.Where(one => one.Probability >= Likely && one.Probability * one.Gravity >= LeastWeight).ToList();
+        var proven = worthShowing.Where(one => one.Point.IsCertain).Select(one => one.Point.Clause?.Id).OfType<string>().ToHashSet();
         var words = 0;
         return
         [
-            .. all.Where(one => one.Probability >= Likely && one.Probability * one.Gravity >= LeastWeight)
+            .. worthShowing
+                .Where(one => one.Point.IsCertain || !proven.Contains(one.Point.Clause?.Id ?? ""))
                 .OrderByDescending(one => one.Probability * one.Gravity)
                 .Select(one => one.Point)
                 .DistinctBy(point => point.Clause?.Id ?? point.Key)

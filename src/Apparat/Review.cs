@@ -48,19 +48,20 @@ public static class Review
     {
         ArgumentNullException.ThrowIfNull(charter);
         var rules = new ReviewContext(charter.Scenario!, charter.Source, cancel);
-        var hidden = 0;
+        var hidden = new HashSet<string>();
         var review = ReviewWriter.Write(rules, IsWanted) with { Alerts = [.. charter.Alerts.Select(a => a.Message)] };
-        if (hidden > 0)
-            review = review with
-            {
-                Basis = review.Basis.Add($"Not shown: {Writing.Count(hidden, "finding")} that you accepted or switched off."),
-            };
+        if (hidden.Count > 0)
+        {
+            var said = $"Not shown: {Writing.Count(hidden.Count, "finding")} that you accepted or switched off.";
+            review = review with { Basis = review.Basis.Add(said), Accepted = said };
+        }
         return charter with { Review = withMotions ? new MotionDrafter(rules).AddTo(review) : review };
 
         bool IsWanted(Finding finding)
         {
             var isHidden = charter.Accepted.ContainsKey(finding.Fingerprint) || charter.RulesOff.Contains(finding.Rule.Id);
-            hidden += isHidden ? 1 : 0;
+            if (isHidden)
+                hidden.Add(finding.Fingerprint);
             return !isHidden;
         }
     }

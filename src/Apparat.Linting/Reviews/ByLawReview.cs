@@ -49,13 +49,16 @@ public sealed record ByLawReview(
         }
     }
 
-    /// <summary>All that a yes or no can settle, by key: the likely points, and then the other questions.</summary>
+    /// <summary>Says how many findings are left out because they were accepted or switched off; empty if none are.</summary>
+    internal string Accepted { get; init; } = "";
+
+    /// <summary>All that a yes or no can settle, by key: the points that are no stated weak points, and then the other questions.</summary>
     internal IEnumerable<Doubtful> Doubtful =>
-        Top.Where(point => !point.IsCertain)
+        Top.Where(point => !WeakPoints.Any(stated => stated.Key == point.Key) || !point.IsCertain)
             .Select(point => new Doubtful(
                 point.Key,
                 point.Severity,
-                $"{point.Statement}. {point.Check}",
+                $"{point.Statement}. {point.Check}".TrimEnd(),
                 Questions.FirstOrDefault(question => question.Key == point.Key)?.Clauses ?? [point.Clause!]
             ))
             .Concat(Questions.Select(question => new Doubtful(question.Key, question.Severity, question.Text, question.Clauses)))

@@ -45,6 +45,7 @@ public static class ReviewJson
             ["changes"] = Texts(motion.Changes),
             ["can_pass"] = motion.CanPass,
             ["needs"] = motion.Needs,
+            ["steps"] = JsonFindings.Array(motion.Steps, step => new JsonObject { ["text"] = step.Text, ["quotes"] = Texts(step.Quotes) }),
             ["blockers"] = motion.Blockers,
             ["side_effects"] = motion.SideEffects,
         };

@@ -26,6 +26,8 @@ public static class ReviewText
         text.Append('\n');
         if (review.Rest.Length > 0)
             TextFindings.Wrap(text, $"{review.Rest} See --all.", "", "");
+        if (review.Accepted.Length > 0)
+            text.Append(review.Accepted).Append('\n');
         return text.Append("This is not legal advice.\n").ToString();
     }
 

@@ -41,7 +41,8 @@ internal static class Verdicts
         }
         foreach (var (rule, about, question, isDenied) in Denials)
         {
-            if (!page.Verdicts.GetValueOrDefault($"{rule}:{page.Names.Of(about)}", true))
+            // Where the power is sure, the no was to something else, such as an appeal.
+            if (!page.Verdicts.GetValueOrDefault($"{rule}:{page.Names.Of(about)}", true) && page[question].Certainty != Certainty.Sure)
                 page = page.With(RuleResolver.Strike(page[question], answer => isDenied(answer.Value), Origin.Corrected));
         }
         foreach (var (rule, about, question) in Powers)

@@ -86,7 +86,7 @@ internal static class MembersMeeting
             ],
             Causes = [name],
             RestsOn = Basis.Figure,
-            Needs = [new(BoardSize, $"Can {the} have {heads} seats, or nearly as many?", IsExact: true)],
+            Needs = [new(BoardSize, $"Can {the} have {heads} seats, or nearly as many?", IsExact: true) { IsContrary = seats < heads }],
             Unless =
             [
                 .. rules.Document.SentencesOf(rules.Clause(name)).Where(s => Topic.Insiders.IsIn(s.Text) || Topic.OneMatter.IsIn(s.Text)),

@@ -101,6 +101,15 @@ public sealed class AmendingStepFacts
         Assert.Contains(Steps(Plain[..^1] + end), step => !step.IsReading && step.Text.Contains(words, StringComparison.Ordinal));
 
     [Fact]
+    public void A_vote_at_a_special_meeting_is_counted_for_the_quorum_of_that_meeting() =>
+        Assert.Contains(
+            Steps(
+                $"{Plain[..^1]} at a special meeting.|Article V. Special meetings|The quorum at a special meeting of the members is half of the members."
+            ),
+            step => step.Text.Contains("40 if only the quorum of 60 vote", StringComparison.Ordinal)
+        );
+
+    [Fact]
     public void The_annual_and_a_special_meeting_each_have_their_notice() =>
         Assert.Contains(
             Steps(

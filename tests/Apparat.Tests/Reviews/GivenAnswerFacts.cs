@@ -151,7 +151,7 @@ public sealed class GivenAnswerFacts : AtTheConsole
         var questions = (await Run("lint", file, "--json")).Json["charters"]![0]!["review"]!["questions"]!.AsArray();
         var (rules, page) = ((await Run("rules", file)).Out, (await Run("lint", file, "--all")).Out);
 
-        Assert.Matches(@"(?s)Worth checking\n  1\.  ", rules);
+        Assert.Matches(@"(?s)Worth checking\n  1\. ", rules);
         Assert.DoesNotMatch(@"\n  4\. |--confirm", rules);
         Assert.Contains(questions, question => (string)question!["severity"]! == "note");
         Assert.All(questions, question => Assert.Contains((string)question!["key"]!, page, StringComparison.Ordinal));

@@ -132,7 +132,7 @@ public sealed class MotionOnlyWithoutDoubtFacts
     [InlineData("Robert's Rules of Order govern the club.")]
     public void Where_a_figure_is_missing_the_words_that_may_lead_to_one_are_to_be_read(string rule) =>
         Assert.Contains(
-            Step("Read those", $"{Meeting} {rule}|{ByTwoThirds}", "members_quorum=silent=", "notice_days=silent=").Clauses,
+            Steps($"{Meeting} {rule}|{ByTwoThirds}", "members_quorum=silent=", "notice_days=silent=").SelectMany(step => step.Clauses),
             clause => clause.Quote == rule
         );
 
@@ -170,7 +170,10 @@ public sealed class MotionOnlyWithoutDoubtFacts
     public void A_quorum_without_a_figure_is_quoted() =>
         Assert.Contains(
             "thrice",
-            Step("Have a quorum", $"Article II. Meetings|Its quorum is thrice the number of filled committee posts.|{ByTwoThirds}")
+            Step(
+                "Apparat found no quorum",
+                $"Article II. Meetings|Its quorum is thrice the number of filled committee posts.|{ByTwoThirds}"
+            )
                 .Clauses[0]
                 .Quote,
             StringComparison.Ordinal

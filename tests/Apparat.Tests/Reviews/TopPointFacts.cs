@@ -83,6 +83,18 @@ public sealed class TopPointFacts
     public void A_point_is_not_shown_with_words_that_may_refute_it(string clause) =>
         Assert.DoesNotContain(ReviewOf(Draft(Read(Text(clause)))).Top, point => point.Rule == "CAP003");
 
+    [Theory]
+    [MemberData(nameof(InventedByLaws.Names), MemberType = typeof(InventedByLaws))]
+    public void A_rule_that_is_switched_off_has_no_point(string name)
+    {
+        var linted = Lint.Document(InventedByLaws.Draft(name), "by-laws.md", []) with { RulesOff = ["CAP003", "CAP006"] };
+
+        Assert.DoesNotContain(
+            Review.WithoutMotions(linted, TestContext.Current.CancellationToken).Review!.Top,
+            point => point.Rule is "CAP003" or "CAP006"
+        );
+    }
+
     [Fact]
     public void A_question_has_every_field_of_a_finding_and_does_not_repeat_itself()
     {

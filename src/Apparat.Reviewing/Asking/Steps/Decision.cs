@@ -33,6 +33,17 @@ internal sealed class Decision(VoteRules vote)
 
     private int? Size => _asked[Counted.Members];
 
+    private Requirement? UsualQuorum => OnPage(Purpose.Quorum) is { } page && !page.Source.Excepted.Contains(_matter ?? "") ? page : null;
+
+    private Requirement? SpecialQuorum =>
+        Figures(Purpose.Quorum)
+            .FirstOrDefault(r =>
+                r.Count is not null
+                && r.AsAnswer != UsualQuorum?.AsAnswer
+                && vote.OnlyMeeting != "annual"
+                && r.Source.About("special") >= VoteRules.Clearly
+            );
+
     // A quorum in the clause on the matter replaces the usual one. The majority may stand in the same sentence.
     private Requirement? OwnQuorum =>
         Figures(Purpose.Quorum)
@@ -63,7 +74,7 @@ internal sealed class Decision(VoteRules vote)
 
     public ProcedureStep Gather()
     {
-        var usual = OnPage(Purpose.Quorum) is { } page && !page.Source.Excepted.Contains(_matter ?? "") ? page : null;
+        var usual = UsualQuorum;
         var have = $"{(vote.IsByBallot ? "If it goes to a meeting, have" : "Have")} a quorum of {Body}";
         if (OwnQuorum is { } own)
             return new(
@@ -71,26 +82,15 @@ internal sealed class Decision(VoteRules vote)
                 $"{have}: {Heads(own.Count!)}{(usual?.Count is { } other ? $", in place of the usual {other.InWords}" : "")}.",
                 own.Source
             );
-        if (usual?.Count is not { } count)
-            return
-                (
-                    usual?.Source
-                    ?? vote.Mentioning("quorum")
-                        .Union(Uncounted)
-                        .FirstOrDefault(p => p.Says.Contains("own-quorum") && !_rules.Requirements.Any(r => r.Source == p))
-                )
-                    is { } words
-                ? new(Due.AtTheVote, $"{have}, as the clause works it out.", words)
-                : new(Due.AtTheVote, $"Apparat found no quorum of {Body} for this. Follow your law, or your rules of order.");
-        var special = Figures(Purpose.Quorum)
-            .Where(r =>
-                r.Count is not null
-                && r.AsAnswer != usual.AsAnswer
-                && vote.OnlyMeeting != "annual"
-                && r.Source.About("special") >= VoteRules.Clearly
-            )
-            .Take(1)
-            .ToList();
+        if (usual is null)
+            return new(
+                Due.AtTheVote,
+                $"Apparat found no quorum of {Body} that it can count. Check the document and your law.",
+                [.. Uncounted.Union(vote.Mentioning("quorum")).Take(1)]
+            );
+        if (usual.Count is not { } count)
+            return new(Due.AtTheVote, $"{have}, as the clause works it out.", usual.Source);
+        Requirement[] special = SpecialQuorum is { } higher ? [higher] : [];
         return new(
             Due.AtTheVote,
             $"{have}: {Heads(count)}.{string.Concat(special.Select(r => $" At a special meeting: {Heads(r.Count!)}."))}",
@@ -151,7 +151,8 @@ internal sealed class Decision(VoteRules vote)
     private string Votes(RequiredCount count)
     {
         var quorum =
-            (OwnQuorum ?? OnPage(Purpose.Quorum))?.Count is { Amount.Number: > 0 } least && (Size is not null || !least.Amount.IsShare)
+            (OwnQuorum ?? (vote.OnlyMeeting == "special" ? SpecialQuorum : null) ?? UsualQuorum)?.Count is { Amount.Number: > 0 } least
+            && (Size is not null || !least.Amount.IsShare)
                 ? least.Needed(Size ?? 0)
                 : (int?)null;
         var ofAll = Size is { } size ? $"{count.Needed(size)} of {size}" : null;

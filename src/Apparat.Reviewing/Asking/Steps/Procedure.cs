@@ -86,12 +86,12 @@ internal sealed record Procedure(Forum Forum, IReadOnlyList<Provision> Grounds, 
         var cited = steps.SelectMany(step => step.Sources).ToList();
         var all = bearing.Except(cited).Where(p => !p.IsFragment && !p.Sentence.Clause.Headings.Any(IsContents)).ToList();
         var ids = all.Concat(cited).Select(p => p.Sentence.Id).ToHashSet();
-        var places = all.Where(p => !ids.Contains(p.Sentence.Sentence.LeadIn?.Id ?? ""))
+        var others = all.Where(p => !ids.Contains(p.Sentence.Sentence.LeadIn?.Id ?? ""))
             .ExceptBy(cited.Select(rules.Cite), rules.Cite)
-            .Take(MostToRead)
-            .OrderBy(p => p.Index)
-            .Select(rules.Cite)
             .ToList();
+        var places = others.Take(MostToRead).OrderBy(p => p.Index).Select(rules.Cite).ToList();
+        if (others.Count > MostToRead)
+            places.Add($"{others.Count - MostToRead} more among the quotations");
         return new(
             Due.Reading,
             $"Read those clauses whole{(places.Count == 0 ? "" : $", and also {string.Join("; ", places)}")}.",
