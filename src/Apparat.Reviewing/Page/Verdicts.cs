@@ -41,8 +41,11 @@ internal static class Verdicts
         }
         foreach (var (rule, about, question, isDenied) in Denials)
         {
-            // Where the power is sure, the no was to something else, such as an appeal.
-            if (!page.Verdicts.GetValueOrDefault($"{rule}:{page.Names.Of(about)}", true) && page[question].Certainty != Certainty.Sure)
+            // Where the power is sure and another answer behind the weak point is not, the no was to that one.
+            var isToAnother =
+                page[question].IsRoughlySure
+                && (!page[BoardChosenBy].IsRoughlySure || (question == ExpelledBy && !page[AppealTo].IsRoughlySure));
+            if (!page.Verdicts.GetValueOrDefault($"{rule}:{page.Names.Of(about)}", true) && !isToAnother)
                 page = page.With(RuleResolver.Strike(page[question], answer => isDenied(answer.Value), Origin.Corrected));
         }
         foreach (var (rule, about, question) in Powers)
