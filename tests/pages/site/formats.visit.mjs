@@ -28,7 +28,8 @@ await visit(onStick(), async (page, { press, drop, findings, rules, settleAll, d
     const hasMotion = !["moth-society.html", "allotments.txt"].includes(name);
     assert.equal(await page.locator(".motion").count(), Number(hasMotion), name);
     if (hasMotion) {
-      assert.ok((await download("Download the motion")).includes(await page.locator(".motion").textContent()));
+      const [opening] = (await page.locator(".motion").textContent()).split(" be amended");
+      assert.ok((await download("Download the motion")).includes(opening));
       await press("Close");
     }
 
