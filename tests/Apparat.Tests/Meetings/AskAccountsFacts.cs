@@ -9,6 +9,16 @@ public sealed class AskAccountsFacts
     private const string Amend = "These by-laws may be amended by two-thirds of the members present at a general meeting.";
     private const string Elect = "Each officer is elected by a majority of the members present and voting.";
 
+    [Fact]
+    public void The_turnout_of_an_election_is_no_candidate()
+    {
+        var draft = Rowers.Draft(Rowers.Read(Rowers.Text(Elect)));
+
+        var answer = Ask.About(draft).Answer(Ask.Read(draft, "30 of 40 members voted for Chair: Ada 12, Bo 10, Cy 8. Who is elected?"));
+
+        Assert.DoesNotContain("Totals: 30", answer.Understood, StringComparison.Ordinal);
+    }
+
     [Theory]
     [InlineData(
         "We had 45 people in the hall, including 9 visitors. The amendment got 25 yes and 11 no. Did it pass?",

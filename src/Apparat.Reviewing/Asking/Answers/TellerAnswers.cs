@@ -51,6 +51,8 @@ internal static class TellerAnswers
                 _ when clues[nameof(Counted.Present)] >= Plainly && next != "vot" => tally with { Present = number },
                 _ when next == "ballot" => tally with { Cast = number },
                 _ when next == "member" && stems.ElementAtOrDefault(at + 2) != "vot" => tally with { Members = number },
+                // Neither number in "30 of 40 voted" is the total of a candidate.
+                _ when next == "of" && Stemming.Number(stems.ElementAtOrDefault(at + 2) ?? "") is not null => null,
                 _ when says.Contains("is-total") && next is not ("yes" or "no" or "against" or "proxy" or "%") => tally with
                 {
                     Candidates = tally.Candidates.Add(new(Name(tally, number), number)),
