@@ -111,7 +111,7 @@ public sealed class TableText
     /// <summary>Every row of a text whose headings are not known, at the separator that gives most of its first rows the same number of cells.</summary>
     internal static IEnumerable<(int Line, string[] Cells, bool IsBroken)> Cells(string text)
     {
-        return Split(text, Stated(text) ?? Separators.MaxBy(UsualWidth), hasRemarks: false);
+        return Split(text, Stated(text) ?? (HasHashesBetweenCells(text) ? '#' : Separators.MaxBy(UsualWidth)), hasRemarks: false);
 
         (int Rows, int Width) UsualWidth(char separator)
         {
@@ -239,6 +239,11 @@ public sealed class TableText
             : first.Equals("sep=", StringComparison.OrdinalIgnoreCase) ? '\t'
             : null;
     }
+
+    // A # is more often a number sign, so it parts cells only if the headings have no other separator and every row fits them.
+    private static bool HasHashesBetweenCells(string text) =>
+        !text.AsSpan(0, EndOfLine(text, 0)).ContainsAny(Separators)
+        && Split(text, '#').Where(r => Width(r.Cells) > 0).Take(RowsAboveHeadings).Select(r => r.Cells.Length).Distinct().ToList() is [> 1];
 
     private static int Width(string[] cells) => Array.FindLastIndex(cells, c => c.Length > 0) + 1;
 

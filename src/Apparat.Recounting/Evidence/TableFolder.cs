@@ -1,11 +1,13 @@
 using System.Collections.Frozen;
 using System.Text;
 using System.Text.Unicode;
+using Apparat.English;
 using Apparat.Language;
 using Apparat.Language.Binding;
 using Apparat.Language.Files;
 using Apparat.Model;
 using Apparat.Recounting.Published;
+using Apparat.Recounting.Tables;
 
 namespace Apparat.Recounting.Evidence;
 
@@ -21,7 +23,6 @@ internal sealed class TableFolder(IEnumerable<VoteFile> files, IEnumerable<Sourc
     public const string Works = "sources.bib";
 
     private const string OtherLetters = " On the command line, you can name its encoding instead: --encoding windows-1250.";
-    private const int MostBytes = 128 << 20;
 
     private readonly List<VoteFile> _files = [.. files];
     private readonly Dictionary<VoteFile, string?> _texts = [];
@@ -34,6 +35,13 @@ internal sealed class TableFolder(IEnumerable<VoteFile> files, IEnumerable<Sourc
 
     /// <inheritdoc cref="VoteChoices.Encoding"/>
     public Encoding? Encoding { get; init; }
+
+    public TableLimits Limits { get; init; } = TableLimits.OfVotes;
+
+    public CancellationToken Cancel => cancel;
+
+    /// <summary>The sheets that were not read because their workbook hides them.</summary>
+    public List<string> HiddenSheets { get; } = [];
 
     public Diagnostics Diagnostics { get; } = new();
 
@@ -124,20 +132,33 @@ internal sealed class TableFolder(IEnumerable<VoteFile> files, IEnumerable<Sourc
     public byte[]? Bytes(VoteFile file)
     {
         using var stream = file.Open();
-        // A buffer that grows takes four times the room.
-        var bytes = stream is { CanSeek: true, Length: > 0 and <= MostBytes }
-            ? new BinaryReader(stream).ReadBytes((int)stream.Length)
-            : InputFile.Read(stream, MostBytes);
-        if (bytes.Length <= MostBytes)
-            return bytes;
-        Diagnostics.Error(
-            "APP101",
-            new(file.Name, 1, 1, 1),
-            $"This file is larger than {MostBytes >> 20} MB, the most that a recount reads.",
-            repair: "Split the votes by period, into several folders."
-        );
+        var length = stream.CanSeek ? stream.Length : 0;
+        if (length <= Limits.Bytes)
+        {
+            // A buffer that grows takes four times the room.
+            var bytes = length > 0 ? new BinaryReader(stream).ReadBytes((int)length) : InputFile.Read(stream, Limits.Bytes);
+            if (bytes.Length <= Limits.Bytes)
+                return bytes;
+        }
+        RefuseAsTooLarge(file, $"is larger than {Limits.Bytes >> 20} MB");
         return null;
     }
+
+    /// <summary>False, with an error, if a file has too many rows or cells.</summary>
+    public bool Admits(VoteFile file, long rows, long cells)
+    {
+        cancel.ThrowIfCancellationRequested();
+        if (rows <= Limits.Rows && cells <= Limits.Cells)
+            return true;
+        RefuseAsTooLarge(
+            file,
+            $"has more than {(rows > Limits.Rows ? Writing.Count(Limits.Rows, "row") : Writing.Count(Limits.Cells, "cell"))}"
+        );
+        return false;
+    }
+
+    public void RefuseAsTooLarge(VoteFile file, string excess) =>
+        Diagnostics.Error("APP101", new(file.Name, 1, 1, 1), $"This file {excess}, the most that {Limits.Purpose}.", repair: Limits.Repair);
 
     private VoteFile? Find(string table) => _files.FindLast(file => file.Is(table));
 

@@ -1,3 +1,5 @@
+using System.Text;
+
 namespace Apparat.Recounting.Evidence;
 
 /// <summary>A file on a disk or in a browser.</summary>
@@ -18,7 +20,13 @@ internal sealed record VoteFile(string Name, Func<Stream> Open)
     public bool IsTable =>
         (IsWorkbook || HasEnding(TableEndings)) && !Name.StartsWith("~$", StringComparison.Ordinal) && !Name.StartsWith('.');
 
-    public static VoteFile At(string path) => new(Path.GetFileName(path), () => File.OpenRead(path));
+    /// <summary>A spreadsheet program keeps a file open for writing while it shows it.</summary>
+    public static VoteFile At(string path) =>
+        new(Path.GetFileName(path), () => new FileStream(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite));
+
+    public static VoteFile Of(string name, byte[] bytes) => new(name, () => new MemoryStream(bytes));
+
+    public static VoteFile Pasted(string text) => Of("the pasted table", Encoding.UTF8.GetBytes(text));
 
     public static IEnumerable<VoteFile> In(string folder) =>
         Directory.Exists(folder) ? Directory.EnumerateFiles(folder).Order(StringComparer.Ordinal).Select(At) : [];

@@ -57,5 +57,5 @@ internal sealed class Column(string heading, int count, Func<int, string> cell, 
 
     public Dictionary<string, int> Values() => Enumerable.Range(0, count).CountBy(cell).ToDictionary();
 
-    private static string Letters(int at) => $"{(at < 26 ? "" : Letters((at / 26) - 1))}{(char)('A' + (at % 26))}";
+    public static string Letters(int at) => $"{(at < 26 ? "" : Letters((at / 26) - 1))}{(char)('A' + (at % 26))}";
 }

@@ -1,5 +1,6 @@
 using Apparat.Language.Files;
 using Apparat.Recounting.Evidence;
+using Apparat.Recounting.Tables;
 
 namespace Apparat.Recounting.Published;
 

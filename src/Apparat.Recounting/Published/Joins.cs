@@ -1,3 +1,5 @@
+using Apparat.Recounting.Tables;
+
 namespace Apparat.Recounting.Published;
 
 /// <summary>Adds what another file says of each vote or each member, where the ballots have only their ids.</summary>

@@ -2,6 +2,7 @@ using Apparat.English;
 using Apparat.Model;
 using Apparat.Recounting.Evidence;
 using Apparat.Recounting.Reports;
+using Apparat.Recounting.Tables;
 
 namespace Apparat.Recounting.Published;
 

@@ -4,6 +4,7 @@ using Apparat.Language.Files;
 using Apparat.Model;
 using Apparat.Recounting.Evidence;
 using Apparat.Recounting.Published;
+using Apparat.Recounting.Tables;
 using Apparat.Reviewing.Convening;
 using Apparat.Tallying;
 

@@ -1,7 +1,8 @@
 using Apparat.Language.Files;
 using Apparat.Recounting.Evidence;
+using Apparat.Recounting.Published;
 
-namespace Apparat.Recounting.Published;
+namespace Apparat.Recounting.Tables;
 
 /// <summary>The cells of a CSV file or of one sheet of a workbook, before anything is known of their layout.</summary>
 /// <param name="File">Where it comes from.</param>
@@ -18,6 +19,8 @@ internal sealed record Sheet(VoteFile File, string Name, List<(int Line, string[
     /// <summary>Those that it was put together from, if any.</summary>
     public List<Sheet> Parts { get; private init; } = [];
 
+    public SheetLook Look { get; init; } = new();
+
     public string Said => Name.Length == 0 ? File.Name : $"{File.Name}, sheet \"{Name}\"";
 
     public string this[int row, int column] => Rows[row].Cells is var cells && column < cells.Length ? cells[column] : "";
@@ -31,6 +34,7 @@ internal sealed record Sheet(VoteFile File, string Name, List<(int Line, string[
             return [];
         // Most cells repeat a name, a date or a side.
         var (rows, known) = (new List<(int Line, string[] Cells)>(), new HashSet<string>());
+        var width = 0L;
         foreach (var (line, cells, isBroken) in TableText.Cells(text))
         {
             if (isBroken && !cells[0].StartsWith('#'))
@@ -48,8 +52,11 @@ internal sealed record Sheet(VoteFile File, string Name, List<(int Line, string[
                 else
                     known.Add(cells[i]);
             }
-            if (Array.Exists(cells, cell => cell.Length > 0))
+            if (Array.Exists(cells, cell => cell.Length > 0) && !IsRuledLine(cells))
                 rows.Add((line, cells));
+            width = Math.Max(width, cells.Length);
+            if (!folder.Admits(file, rows.Count, rows.Count * width))
+                return [];
         }
         folder.Forget(file);
         if (HasRowNames(rows))
@@ -105,6 +112,10 @@ internal sealed record Sheet(VoteFile File, string Name, List<(int Line, string[
                 ))
                 .Where((column, at) => (isHeaded && this[headings, at].Length > 0) || column.Sample.Count > 0),
         ];
+
+    // Markdown and printed reports draw one below the headings.
+    private static bool IsRuledLine(string[] cells) =>
+        Array.TrueForAll(cells, cell => !cell.AsSpan().ContainsAnyExcept("-=_:+ ")) && Array.Exists(cells, cell => cell.Length > 2);
 
     // R writes no heading above the names of the rows. A usual heading in front shows that the cell too many is another.
     private static bool HasRowNames(List<(int Line, string[] Cells)> rows) =>

@@ -1,0 +1,169 @@
+using Apparat.Recounting.Published;
+
+namespace Apparat.Recounting.Tables;
+
+/// <summary>Finds the rows of headings in a sheet, and so its lists: one, or several side by side or below each other.</summary>
+internal sealed class BlockFinder(Sheet sheet, Func<string, string?> roleOf)
+{
+    private const int LongestHeading = 120;
+    private const int NoHeadings = -1;
+
+    public Sheet Sheet => sheet;
+
+    /// <summary>The lines above the first headings.</summary>
+    public int LinesAbove { get; private set; }
+
+    /// <summary>None if the sheet has no list.</summary>
+    public List<TableBlock> Blocks => field ??= Find();
+
+    private List<TableBlock> Find()
+    {
+        if (sheet.Rows.Count < 2)
+            return [];
+        var first = FirstHeadings();
+        LinesAbove = Math.Max(0, first);
+        var names = first == NoHeadings ? 0 : Math.Max(0, Array.FindIndex(sheet.Rows[first].Cells, IsOfNames));
+        List<int> starts = [first, .. Between(first + 2, sheet.Rows.Count).Where(row => StartsAnotherList(row, names, first))];
+        return
+        [
+            .. starts.Zip(starts.Skip(1).Append(sheet.Rows.Count)).SelectMany(part => Below(part.First, part.Second, starts.Count > 1)),
+        ];
+    }
+
+    private static IEnumerable<int> Between(int from, int end) => Enumerable.Range(from, Math.Max(0, end - from));
+
+    private string? RoleOf(string cell) => cell.Length is > 0 and <= LongestHeading ? roleOf(cell) : null;
+
+    private bool IsOfNames(string cell) => TableBlock.IsOfNames(RoleOf(cell));
+
+    private IEnumerable<string> Filled(int row) => sheet.Rows[row].Cells.Where(cell => cell.Length > 0);
+
+    // "Member" and "Present" are headings, but also what many rows say.
+    private int FirstHeadings()
+    {
+        var top = Between(0, Math.Min(sheet.Rows.Count, Sheet.RowsAboveHeadings))
+            .DistinctBy(row => string.Join('\n', Filled(row)))
+            .ToList();
+        var times = top.SelectMany(row => sheet.Rows[row].Cells.Index()).CountBy(cell => cell).ToDictionary();
+        var known = top.ToDictionary(row => row, row => Filled(row).Count(cell => RoleOf(cell) is not null));
+        var usualWidth = top.Select(row => Filled(row).Count()).Order().ElementAt(top.Count / 2);
+        var headed = top.FindAll(row => known[row] > 0 && row < sheet.Rows.Count - 1 && !HasValues(row));
+        if (headed.Count > 0)
+        {
+            var most = headed.Max(row => known[row]);
+            return headed.MaxBy(row =>
+                (Filled(row).Any(IsOfNames), 2 * known[row] > most || IsAllKnown(row), Filled(row).Count() >= usualWidth)
+            );
+        }
+        var widest = top.Find(row => Filled(row).Count() >= usualWidth);
+        return HasValues(widest) || usualWidth == 1 ? NoHeadings : widest;
+
+        bool IsAllKnown(int row) => known[row] > 1 && known[row] == Filled(row).Count();
+
+        bool HasValues(int row) =>
+            !sheet.Rows[row].Cells.Index().Any(cell => IsOfNames(cell.Item) && (times[cell] == 1 || IsAllKnown(row)))
+            && sheet.Rows[row].Cells.Index().Any(cell => cell.Item.Length > 0 && times[cell] > 1 && !IsOfNames(cell.Item));
+    }
+
+    private bool StartsAnotherList(int row, int names, int first)
+    {
+        if (sheet[row, names].Length > 0 && RoleOf(sheet[row, names]) is null && !FollowsAGap(row))
+            return false;
+        if (first != NoHeadings && Filled(row).SequenceEqual(Filled(first), StringComparer.OrdinalIgnoreCase))
+            return true;
+        var cells = Filled(row).ToList();
+        var isHeadingOfNames =
+            IsOfNames(sheet[row, names]) || (cells.Exists(IsOfNames) && cells.TrueForAll(cell => RoleOf(cell) is not null));
+        var isSetOff = FollowsAGap(row) || Filled(row - 1).Count() == 1 || cells.TrueForAll(cell => RoleOf(cell) is not null);
+        return isHeadingOfNames && isSetOff && cells.Count > 1 && cells.TrueForAll(cell => cell.Any(char.IsLetter));
+    }
+
+    private bool FollowsAGap(int row) => row == 0 || sheet.Rows[row].Line > sheet.Rows[row - 1].Line + 1;
+
+    private bool IsTitle(int row) => row >= 0 && Filled(row).ToList() is [var text] && (FollowsAGap(row) || RowWords.IsGroup(text));
+
+    private IEnumerable<TableBlock> Below(int headingRow, int end, bool isOneOfSeveral)
+    {
+        var hasTwoRows = headingRow != NoHeadings && headingRow + 1 < end && ContinuesHeadings(headingRow);
+        var headings = Between(0, sheet.Width).Select(at => HeadingAt(headingRow, at, hasTwoRows)).ToList();
+        var endsInTitle = end < sheet.Rows.Count && IsTitle(end - 1);
+        var rows = Between(headingRow + (hasTwoRows ? 2 : 1), endsInTitle ? end - 1 : end).ToList();
+        var starts = StartsSideBySide(headings, rows);
+        foreach (var (from, to) in starts.Zip(starts.Skip(1).Append(sheet.Width)))
+        {
+            var places = Between(from, to).Where(at => headings[at].Length > 0 || rows.Exists(row => sheet[row, at].Length > 0)).ToList();
+            var columns = places.ConvertAll(at => ColumnAt(at, headings[at]));
+            var title = isOneOfSeveral && IsTitle(headingRow - 1) ? Filled(headingRow - 1).First() : "";
+            yield return new(sheet, columns, rows.FindAll(row => places.Exists(at => sheet[row, at].Length > 0)))
+            {
+                Title = starts.Count > 1 ? TitleBeside(headingRow, places) : title,
+                Label = starts.Count > 1 ? Column.Letters(from) : "",
+                OverlongLines = headingRow == NoHeadings ? [] : Overlong(rows, sheet.Rows[headingRow].Cells.Length),
+            };
+        }
+    }
+
+    private TableColumn ColumnAt(int at, string heading) =>
+        new(at, Column.Named(heading, at), RoleOf(Column.Named(heading, at)), sheet.Look.HiddenColumns.Contains(at));
+
+    private HashSet<int> Overlong(List<int> rows, int width) =>
+        [
+            .. rows.Select(row => sheet.Rows[row])
+                .Where(row => row.Cells.Length > width && row.Cells.Skip(width).Any(cell => cell.Length > 0))
+                .Select(row => row.Line),
+        ];
+
+    private string TitleBeside(int headingRow, List<int> places)
+    {
+        var above = headingRow > 0 && Filled(headingRow - 1).Count() > 1 ? places.Select(at => sheet[headingRow - 1, at]) : [];
+        var own = sheet[headingRow, places[0]];
+        return above.FirstOrDefault(cell => cell.Length > 0) ?? (RowWords.IsGroup(own) ? own : "");
+    }
+
+    // "Attendance" may span "In person" and "By proxy". The second row then names nobody.
+    private bool ContinuesHeadings(int row)
+    {
+        var names = Array.FindIndex(sheet.Rows[row].Cells, IsOfNames);
+        var isNameless = names >= 0 && (sheet[row + 1, names].Length == 0 || IsOfNames(sheet[row + 1, names]));
+        var fillsAGap = Between(0, sheet.Width).Any(at => sheet[row, at].Length == 0 && sheet[row + 1, at].Length > 0);
+        return isNameless && Filled(row + 1).Count() > 1 && (fillsAGap || sheet[row + 1, names] == sheet[row, names]);
+    }
+
+    private string HeadingAt(int row, int at, bool hasTwoRows)
+    {
+        if (row == NoHeadings)
+            return "";
+        if (hasTwoRows && sheet[row + 1, at] is [_, ..] lower)
+            return lower;
+        return sheet[row, at].Length == 0 && row > 0 && RoleOf(sheet[row - 1, at]) is not null ? sheet[row - 1, at] : sheet[row, at];
+    }
+
+    // Lists side by side repeat the heading of the names, or the one that follows the names.
+    private List<int> StartsSideBySide(List<string> headings, List<int> rows)
+    {
+        var keys = headings.ConvertAll(heading =>
+            Roles.KeyOf(heading is [.. var stem, '.' or '_' or ' ', >= '1' and <= '9'] ? stem : heading)
+        );
+        foreach (var same in keys.Index().GroupBy(key => key.Item, key => key.Index).Where(same => same.Count() > 1))
+        {
+            if (RoleOf(headings[same.First()]) is not { } role)
+                continue;
+            var names = same.Select(at => TableBlock.IsOfNames(role) ? at : at - 1).ToList();
+            if (names[0] < 0 || !names.TrueForAll(at => TableBlock.AreLikeNames(rows.Select(row => sheet[row, at]))))
+                continue;
+            if (
+                names.TrueForAll(at => KeyAt(at + 1) == KeyAt(names[0] + 1) || SameBefore(names[0], at) > 0)
+                || keys.Distinct().Count() == 1
+            )
+                return [0, .. names.Zip(names.Skip(1), (before, at) => at - SameBefore(before, at))];
+        }
+        return [0];
+
+        string KeyAt(int at) => keys.ElementAtOrDefault(at) ?? "";
+
+        int SameBefore(int before, int at) =>
+            Between(1, at - before)
+                .TakeWhile(back => KeyAt(at - back).Length > 0 && KeyAt(at - back) == KeyAt(keys.IndexOf(keys[before]) - back))
+                .Count();
+    }
+}

@@ -1,0 +1,109 @@
+using Apparat.English;
+using Apparat.Recounting.Evidence;
+using Apparat.Recounting.Published;
+
+namespace Apparat.Recounting.Tables;
+
+/// <summary>Goes from a file to its sheets, from these to their blocks, and from these to the rows that are people.</summary>
+internal sealed class PeopleReader(Func<string, string?> roleOf, TableChoices choices, CancellationToken cancel)
+{
+    private const int MostAsked = 8;
+
+    private readonly TableAccount _account = new();
+    private readonly List<PersonRow> _people = [];
+    private readonly List<(string Question, PersonRow Row)> _doubts = [];
+
+    /// <exception cref="TableException">The file cannot be read, or a question needs an answer.</exception>
+    public PeopleTable Read(VoteFile file)
+    {
+        var folder = new TableFolder([file], [], cancel) { Limits = TableLimits.OfPeople };
+        var all = Sheet.In(file, folder).ConvertAll(sheet => new BlockFinder(sheet, RoleOf));
+        PeopleTable.ThrowFirstError(folder.Diagnostics);
+        var sheets = SheetChoice.Among(all, choices, _account);
+        folder.HiddenSheets.ForEach(name => _account.LeaveOutSheet(name, "hidden"));
+        if (sheets.Sum(sheet => sheet.LinesAbove) is > 0 and var above)
+            _account.LeaveOut($"{Writing.Count(above, "line")} above the headings");
+        var (blocks, columns) = (sheets.SelectMany(sheet => sheet.Blocks).ToList(), new List<TableColumn>());
+        blocks.ForEach(block => block.AlignWith(columns));
+        folder.Admits(file, 0, (long)columns.Count * sheets.Sum(sheet => sheet.Sheet.Rows.Count));
+        PeopleTable.ThrowFirstError(folder.Diagnostics);
+        Sort(blocks, columns.Count, hasSeveralSheets: sheets.Count > 1);
+        AskAboutDoubts();
+        if (_people.Count == 0)
+            throw new TableException(
+                $"{file.Name} has no list of members. Give it a row of headings, such as \"name\", and a row for each person."
+            );
+        return new(blocks, columns, _people, choices, _account);
+    }
+
+    private string? RoleOf(string heading)
+    {
+        foreach (var (role, chosen) in choices.Columns)
+        {
+            if (PeopleTable.IsChosen(heading, chosen))
+                return role;
+        }
+        var usual = roleOf(heading);
+        var isReplaced = usual is not null && choices.Columns.ContainsKey(TableBlock.IsOfNames(usual) ? Roles.Name : usual);
+        return isReplaced ? null : usual;
+    }
+
+    private void Sort(List<TableBlock> blocks, int width, bool hasSeveralSheets)
+    {
+        foreach (var ofSheet in blocks.GroupBy(block => block.Sheet.Name))
+        {
+            var name = hasSeveralSheets ? ofSheet.Key : "";
+            var section = name;
+            foreach (var block in ofSheet)
+            {
+                // A section runs on below headings that a new page repeats, but not into a block beside it.
+                var inherited = block.Label.Length > 0 ? name : section;
+                block.Label = $"{name} {block.Label}".Trim();
+                section = Sort(block, block.Read(width), block.Title.Length > 0 ? block.Title : inherited);
+            }
+        }
+    }
+
+    // Gives the section in which the block ends.
+    private string Sort(TableBlock block, List<PersonRow> rows, string section)
+    {
+        foreach (var (row, kind) in rows.Zip(new RowJudge(block, rows).Kinds()))
+        {
+            cancel.ThrowIfCancellationRequested();
+            var isKept = choices.Keeps(row);
+            row.Section = section.TrimEnd(':', ' ');
+            if (isKept is null && QuestionOn(row, kind) is { } question)
+                _doubts.Add((question, row));
+            else if (isKept ?? kind == RowKind.Person)
+                _people.Add(row);
+            else
+            {
+                _account.LeaveOut(row, isKept is null ? kind.ToString().ToLowerInvariant() : "as you said");
+                section = kind is RowKind.Heading or RowKind.Doubtful ? row.Label : section;
+            }
+        }
+        return section;
+    }
+
+    private static string? QuestionOn(PersonRow row, RowKind kind) =>
+        kind switch
+        {
+            RowKind.Doubtful => "may be no person, but a heading, a remark or a sum",
+            RowKind.Person when row.IsCrossedOut => "may no longer count, because the name is crossed out",
+            RowKind.Person when row.Block.OverlongLines.Contains(row.Line) =>
+                "may be misread, because there are more cells than headings. If a text has a comma, put it in quotes",
+            _ => null,
+        };
+
+    private void AskAboutDoubts()
+    {
+        if (_doubts.GroupBy(doubt => doubt.Question, doubt => doubt.Row).FirstOrDefault() is not { } rows)
+            return;
+        var them = rows.Count() > 1 ? "these rows" : "this row";
+        throw new TableException(
+            $"{rows.First().Block.Sheet.Said}: {TableAccount.Name(rows, MostAsked)} {rows.Key}. Should Apparat count {them}?",
+            new(TableChoices.LeaveOut, TableChoices.Spell(rows), $"Leave out {them}"),
+            new(TableChoices.Keep, TableChoices.Spell(rows), $"Count {them}")
+        );
+    }
+}

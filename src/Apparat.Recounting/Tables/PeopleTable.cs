@@ -1,0 +1,189 @@
+using System.Globalization;
+using Apparat.English;
+using Apparat.Language;
+using Apparat.Language.Files;
+using Apparat.Model;
+using Apparat.Recounting.Evidence;
+using Apparat.Recounting.Published;
+
+namespace Apparat.Recounting.Tables;
+
+/// <summary>
+/// A list of people as somebody keeps it. Every row, sheet and deciding column is used, left out with a reason, or asked about
+/// in a <see cref="TableException"/>. <see cref="Account"/> says which.
+/// </summary>
+internal sealed class PeopleTable
+{
+    private const int MostColumnsNamed = 8;
+
+    private readonly List<TableBlock> _blocks;
+    private readonly TableAccount _account;
+    private readonly HashSet<TableColumn> _used = [];
+    private readonly List<ValueFormat> _formats;
+    private readonly Diagnostics _diagnostics = new();
+
+    public PeopleTable(List<TableBlock> blocks, List<TableColumn> columns, List<PersonRow> rows, TableChoices choices, TableAccount account)
+    {
+        (_blocks, Columns, Rows, Choices, _account) = (blocks, columns, rows, choices, account);
+        ImmutableArray<string> readings =
+        [
+            .. choices.Readings,
+            .. ReadingChoices.SaidIn(blocks[0].Sheet.Rows.Select(row => string.Join(',', row.Cells))),
+        ];
+        _formats = columns.ConvertAll(column => new ValueFormat(
+            $"the column {column.Heading}",
+            readings,
+            () => rows.Select(row => (row[column], row.Line)),
+            () => _formats!
+        ));
+        foreach (var (role, heading) in choices.Columns.Where(chosen => chosen.Value.Length > 0 && Candidates(chosen.Key) is []))
+            throw AskForColumn(role, $"There is no column \"{heading}\".", columns);
+        foreach (
+            var index in blocks
+                .SelectMany(block => block.Places.Where(place => block.Names.Contains(place.Value)))
+                .Select(place => place.Key)
+        )
+            Use(columns[index]);
+    }
+
+    public List<TableColumn> Columns { get; }
+
+    public List<PersonRow> Rows { get; }
+
+    public TableChoices Choices { get; }
+
+    public IEnumerable<TableColumn> Unused => Columns.Except(_used);
+
+    /// <summary>The file, with the sheets that are read.</summary>
+    public string Source =>
+        _blocks.Select(block => block.Sheet.Name).Distinct().ToList() is [_, _, ..] sheets
+            ? $"{_blocks[0].Sheet.File.Name}, sheets {TableAccount.Some(sheets.Select(TableAccount.Quote), MostColumnsNamed)}"
+            : _blocks[0].Sheet.Said;
+
+    /// <summary>The line that stands beside a verdict.</summary>
+    public string Account =>
+        TableAccount.Join(
+            $"Read {Writing.Count(Rows.Count, "row")} of {Source}, by {Writing.List(Columns.Where(_used.Contains).Select(Describe))}.",
+            TableAccount.Sentence("Counted although hidden", TableAccount.Name(Rows.Where(row => row.IsHidden))),
+            _account.LeftOut,
+            TableAccount.Sentence(
+                "Not used",
+                TableAccount.Some(Unused.OrderBy(column => column.Role is null).Select(Describe), MostColumnsNamed)
+            )
+        );
+
+    /// <param name="file">A workbook, or text with any separator.</param>
+    /// <param name="roleOf">What the column under a heading is for; null if it is not known. Names have their <see cref="Roles"/>.</param>
+    /// <param name="choices">The answers to earlier questions.</param>
+    /// <param name="cancel">Ends the reading.</param>
+    public static PeopleTable Read(VoteFile file, Func<string, string?> roleOf, TableChoices choices, CancellationToken cancel) =>
+        new PeopleReader(roleOf, choices, cancel).Read(file);
+
+    /// <summary>Whether the user means this heading. "Online + In person" means two.</summary>
+    public static bool IsChosen(string heading, string chosen) =>
+        heading == chosen || (Roles.KeyOf(heading) is [_, ..] key && chosen.Split(" + ").Any(part => Roles.KeyOf(part) == key));
+
+    public static void ThrowFirstError(Diagnostics diagnostics)
+    {
+        if (diagnostics.All.FirstOrDefault(one => one.Severity == Severity.Error) is { } error)
+            throw new TableException($"{error.Span.File}, line {error.Span.Line}: {error.Message} {error.Repair}".TrimEnd());
+    }
+
+    /// <summary>The user's choice for a role, or else all whose headings fit. A hidden column gives way to a visible one.</summary>
+    public List<TableColumn> Candidates(string role)
+    {
+        var all = Choices.Columns.TryGetValue(role, out var chosen)
+            ? Columns.FindAll(column => IsChosen(column.Heading, chosen) || IsChosen(ByLetter(column), chosen))
+            : Columns.FindAll(column => column.Role == role);
+        return all.FindAll(column => !column.IsHidden) is [_, ..] visible ? visible : all;
+    }
+
+    /// <summary>Uses the column for a role, and asks if several differ. The purpose goes on from "Which column".</summary>
+    public TableColumn? Take(string role, string purpose)
+    {
+        var all = Candidates(role);
+        var filled = all.FindAll(column => Rows.Exists(row => row[column].Length > 0));
+        if (filled.Skip(1).Any(other => Rows.Exists(row => row[other] != row[filled[0]])))
+            throw AskForColumn(role, $"Which column {purpose}?", filled);
+        return Use(filled.Concat(all).FirstOrDefault());
+    }
+
+    /// <summary>Enters a column in the account, and refuses one in which a formula has failed.</summary>
+    public TableColumn? Use(TableColumn? column)
+    {
+        if (column is null || !_used.Add(column))
+            return column;
+        if (Rows.Find(row => CellError.Is(row[column]) && Choices.MeaningOf(row[column]) is null) is { } broken)
+            throw new TableException(
+                $"{DescribeError(broken, column)} {CellError.Repair} Or do without such rows.",
+                new TableAnswer(
+                    TableChoices.LeaveOut,
+                    TableChoices.Spell(Rows.Where(row => CellError.Is(row[column]))),
+                    "Leave out these rows"
+                )
+            );
+        return column;
+    }
+
+    public static string DescribeError(PersonRow row, TableColumn column) =>
+        $"{row.Place}: the cell {row.AddressOf(column)} under \"{column.Heading}\" has {CellError.Describe(row[column])}.";
+
+    public TableException AskForColumn(string role, string question, IEnumerable<TableColumn> columns, params TableAnswer[] others) =>
+        new(
+            $"{Source}: {question}",
+            [.. columns.Select(NameOf).Select(name => new TableAnswer(TableChoices.Column, $"{role}={name}", name)), .. others]
+        );
+
+    /// <summary>Its heading, or its letter if another column has the same heading.</summary>
+    public string NameOf(TableColumn column) =>
+        Columns.Count(other => IsChosen(other.Heading, column.Heading)) > 1 ? ByLetter(column) : column.Heading;
+
+    public void LeaveOut(IEnumerable<PersonRow> rows, string reason)
+    {
+        var gone = rows.ToHashSet();
+        foreach (var row in Rows.Where(gone.Contains))
+            _account.LeaveOut(row, reason);
+        Rows.RemoveAll(gone.Contains);
+    }
+
+    /// <summary>Null if the cell has none. A sign of percent makes no difference.</summary>
+    public decimal? Number(PersonRow row, TableColumn column)
+    {
+        var text =
+            _formats[column.Index].Number(row[column], SpanOf(row), _diagnostics)
+            ?? throw AskForReading(
+                row,
+                row[column],
+                (ReadingChoices.DecimalPoint, "1,500 is fifteen hundred"),
+                (ReadingChoices.DecimalComma, "1,500 is one and a half")
+            );
+        return decimal.TryParse(text.TrimEnd('%', ' '), NumberStyles.Float, CultureInfo.InvariantCulture, out var number) ? number : null;
+    }
+
+    /// <summary>The day in a text from a cell. The whole column shows whether the day or the month comes first.</summary>
+    public DateOnly Day(PersonRow row, TableColumn column, string text)
+    {
+        if (DateText.Read(text) is null)
+            throw new TableException($"{row.Place}: \"{text}\" under \"{column.Heading}\" is not a date. Write it like 2027-06-30.");
+        return _formats[column.Index].Day(text, SpanOf(row), _diagnostics)
+            ?? throw AskForReading(
+                row,
+                text,
+                (ReadingChoices.DayFirst, "The day comes first"),
+                (ReadingChoices.MonthFirst, "The month comes first")
+            );
+    }
+
+    private static TableException AskForReading(PersonRow row, string text, params (string Name, string Label)[] readings) =>
+        new(
+            $"{row.Place}: \"{text}\" can be read in two ways, and nothing in the list shows which.",
+            [.. readings.Select(one => new TableAnswer(TableChoices.ReadAs, one.Name, one.Label))]
+        );
+
+    private static SourceSpan SpanOf(PersonRow row) => new(row.Block.Sheet.File.Name, row.Line, 1, 1);
+
+    private static string Describe(TableColumn column) => $"{TableAccount.Quote(column.Heading)}{(column.IsHidden ? " (hidden)" : "")}";
+
+    private string ByLetter(TableColumn column) =>
+        Column.Named("", _blocks.First(block => block.Places.ContainsKey(column.Index)).Places[column.Index]);
+}

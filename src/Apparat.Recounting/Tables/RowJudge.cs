@@ -1,0 +1,208 @@
+using Apparat.Language.Files;
+using Apparat.Recounting.Published;
+
+namespace Apparat.Recounting.Tables;
+
+internal enum RowKind
+{
+    Person,
+    Sum,
+    Heading,
+    Remark,
+    Doubtful,
+}
+
+/// <summary>Tells the people of a block from its sums, headings and remarks, by their words and by how they differ from the other rows.</summary>
+internal sealed class RowJudge
+{
+    private const int RowsSampled = 300;
+    private const int FewestSummed = 3;
+
+    private readonly List<PersonRow> _rows;
+    private readonly HashSet<int> _names;
+    private readonly List<PersonRow> _peers;
+    private readonly Shape _rareShapes;
+    private readonly int _fewestDetails;
+    private readonly int _lastWithDetails;
+
+    public RowJudge(TableBlock block, List<PersonRow> rows)
+    {
+        _rows = rows;
+        _names = [.. block.Places.Where(place => block.Names.Contains(place.Value)).Select(place => place.Key)];
+        var named = rows.Where(row => row.Name.Length > 0 && !IsLabelledAsSum(row));
+        _peers = [.. named.Where(row => Details(row).Any()).Take(RowsSampled)];
+        if (_peers.Count == 0)
+            _peers.AddRange(named.Take(RowsSampled));
+        var shapes = _peers.ConvertAll(ShapeOf);
+        _rareShapes = Enum.GetValues<Shape>()
+            .Where(shape => 4 * shapes.Count(other => other.HasFlag(shape)) <= shapes.Count)
+            .Aggregate(Shape.None, (all, shape) => all | shape);
+        _fewestDetails = _peers.Select(row => Details(row).Count()).DefaultIfEmpty().Min();
+        _lastWithDetails = rows.FindLastIndex(row => Details(row).Any());
+    }
+
+    [Flags]
+    private enum Shape
+    {
+        None = 0,
+        OneWord = 1,
+        Capitals = 2,
+        Digits = 4,
+        EndsInSmallLetters = 8,
+        Colon = 16,
+        Bold = 32,
+        Merged = 64,
+        Group = 128,
+        Remark = 256,
+        Ornament = 512,
+    }
+
+    /// <summary>The kind of each row, in their order.</summary>
+    public IEnumerable<RowKind> Kinds()
+    {
+        var (section, isFooter) = (new List<PersonRow>(), false);
+        for (var at = 0; at < _rows.Count; at++)
+        {
+            var row = _rows[at];
+            var kind = row.Cells.Count(cell => cell.Length > 0) == 1 ? OfSingleCell(at) : OfSeveralCells(at, section);
+            // Below the closing sums and remarks, a name may be a signature.
+            if (kind == RowKind.Person && isFooter && row.Name.Length > 0)
+                kind = RowKind.Doubtful;
+            if (kind != RowKind.Doubtful)
+                isFooter = kind is RowKind.Sum or RowKind.Remark && at >= _lastWithDetails && _lastWithDetails >= 0;
+            if (kind == RowKind.Person)
+                section.Add(row);
+            else if (kind != RowKind.Remark)
+                section.Clear();
+            yield return kind;
+        }
+    }
+
+    private static bool IsLabelledAsSum(PersonRow row) =>
+        RowWords.In(row.Label) is var words && (RowWords.MentionsASum(words) || RowWords.OnlyCount(words));
+
+    private static bool IsFigure(string cell) => cell == CellError.NotCalculated || cell is [>= '0' and <= '9' or '=', ..];
+
+    private static Shape ShapeOf(PersonRow row)
+    {
+        var name = row.Label.Split(" (")[0];
+        var words = name.Split(' ');
+        return If(words.Length == 1, Shape.OneWord)
+            | If(name.Any(char.IsUpper) && !name.Any(char.IsLower), Shape.Capitals)
+            | If(name.Any(char.IsDigit), Shape.Digits)
+            | If(words is [[>= 'A' and <= 'Z', ..], .., [>= 'a' and <= 'z', ..]], Shape.EndsInSmallLetters)
+            | If(name.Contains(':'), Shape.Colon)
+            | If(name is ['-' or '=' or '[' or '—' or '#', ..] or ['*', '*', ..], Shape.Ornament)
+            | If(row.IsBold, Shape.Bold)
+            | If(row.Block.Columns.Exists(column => row.Block.Sheet.Look.MergedAcross.Contains((row.Line, column.Index))), Shape.Merged)
+            | If(RowWords.IsGroup(row.Label), Shape.Group)
+            | If(RowWords.IsRemark(row.Label), Shape.Remark);
+
+        static Shape If(bool holds, Shape shape) => holds ? shape : Shape.None;
+    }
+
+    private IEnumerable<string> Details(PersonRow row) => row.Cells.Where((cell, at) => cell.Length > 0 && !_names.Contains(at));
+
+    private bool FollowsAGap(int at) =>
+        at > 0 && _rows[at].Line > _rows[at - 1].Line + 1 && _rows[^1].Line - _rows[0].Line < 2 * (_rows.Count - 1);
+
+    private RowKind OfSingleCell(int at)
+    {
+        var row = _rows[at];
+        var (text, words, odd) = (row.Label, RowWords.In(row.Label), ShapeOf(row) & _rareShapes);
+        if (RowWords.IsVacancy(text) || CellError.Is(text) || IsValueWithoutName(row))
+            return RowKind.Person;
+        if (row.Name.Length == 0 && words is [])
+            return AddsUp(row, _rows, at) ? RowKind.Sum : RowKind.Person;
+        if (RowWords.OnlyCount(words) && (RowWords.MentionsASum(words) || odd.HasFlag(Shape.Digits)))
+            return RowKind.Sum;
+        if (text.EndsWith(':') || odd.HasFlag(Shape.Ornament))
+            return RowKind.Heading;
+        if ((odd & (Shape.Remark | Shape.Colon)) != 0)
+            return RowKind.Remark;
+        var isInitial = text.Length == 1 && odd.HasFlag(Shape.OneWord);
+        if ((odd & (Shape.Group | Shape.Merged)) != 0 || row.Name.Length == 0 || isInitial)
+            return at == _rows.Count - 1 ? RowKind.Remark : RowKind.Heading;
+        return ByWeakSigns(at, odd);
+    }
+
+    // An absent member has a name and nothing else too. One sign asks, and it takes more to decide.
+    private RowKind ByWeakSigns(int at, Shape odd)
+    {
+        var isBare = _fewestDetails > 1;
+        var isSetOff = FollowsAGap(at);
+        if (odd == Shape.None)
+            return (isSetOff && (isBare || at > _lastWithDetails)) || (isBare && at == 0) ? RowKind.Doubtful : RowKind.Person;
+        bool[] signs =
+        [
+            isBare,
+            isSetOff,
+            odd.HasFlag(Shape.Bold),
+            odd.HasFlag(Shape.Capitals),
+            (odd & ~(Shape.Bold | Shape.Capitals)) != 0,
+        ];
+        return signs.Count(sign => sign) > 1 && at < _lastWithDetails ? RowKind.Heading : RowKind.Doubtful;
+    }
+
+    private bool IsValueWithoutName(PersonRow row)
+    {
+        var at = Array.FindIndex(row.Cells, cell => cell.Length > 0);
+        return row.Name.Length == 0 && (_peers.Count == 0 || _peers.Exists(peer => peer.Cells[at] == row.Cells[at]));
+    }
+
+    private RowKind OfSeveralCells(int at, List<PersonRow> section)
+    {
+        var row = _rows[at];
+        var label = row.Name.Any(char.IsLetter)
+            ? row.Name
+            : row.Cells.FirstOrDefault(cell => cell.Any(char.IsLetter) && !IsFigure(cell), "");
+        var words = RowWords.In(label);
+        var hasOnlyFigures = Details(row).All(cell => cell == label || IsFigure(cell));
+        if (RowWords.OnlyCount(words) && (row.Name.Length > 0 || RowWords.MentionsASum(words) || IsNearTheEnd(at)))
+            return RowKind.Sum;
+        if (RowWords.In(row.Cells[0]) is ["total" or "totals" or "subtotal"])
+            return RowKind.Sum;
+        if (RowWords.MentionsASum(words) && hasOnlyFigures)
+            return IsASum() || RowWords.IsGroup(label) || words.Contains("subtotal") ? RowKind.Sum : RowKind.Doubtful;
+        if (label.EndsWith(':'))
+            return RowWords.IsGroup(label) && !hasOnlyFigures ? RowKind.Doubtful : RowKind.Remark;
+        if (hasOnlyFigures && _peers.Count > 0 && IsNearTheEnd(at) && IsASum())
+            return label.Length == 0 ? RowKind.Sum : OfNamedSum(at);
+        return row.Name.Length > 0 && IsNearTheEnd(at) && (ShapeOf(row) & _rareShapes).HasFlag(Shape.Remark)
+            ? OfRemarkWithDetails(row)
+            : RowKind.Person;
+
+        bool IsASum() => AddsUp(row, section, section.Count) || AddsUp(row, _rows, at);
+    }
+
+    private bool IsNearTheEnd(int at) => _rows.Count - at <= Sheet.RowsAboveHeadings;
+
+    // One owner may have as many shares as all those above together.
+    private RowKind OfNamedSum(int at) =>
+        at == _lastWithDetails || (ShapeOf(_rows[at]) & _rareShapes) != 0 ? RowKind.Doubtful : RowKind.Person;
+
+    // "Signed, J. Smith" shares no value with the people, but "Friends at the Mill, yes" does.
+    private RowKind OfRemarkWithDetails(PersonRow row) =>
+        _peers.Exists(peer => peer != row && Details(peer).Intersect(Details(row)).Any()) ? RowKind.Person : RowKind.Doubtful;
+
+    // Whether a figure is the sum of those above it, or the number of marks above it.
+    private static bool AddsUp(PersonRow row, List<PersonRow> above, int count)
+    {
+        // Each test reads a whole column, so a long list has only its last rows tested.
+        if (count < FewestSummed || above.Count - count > Sheet.RowsAboveHeadings)
+            return false;
+        return row
+            .Cells.Index()
+            .Any(cell => cell.Item == CellError.NotCalculated ? row.Name.Length == 0 : IsSum(cell.Index, Figure(cell.Item)));
+
+        bool IsSum(int column, double? figure)
+        {
+            if (figure is not > 0)
+                return false;
+            var parts = above.Take(count).Select(other => Figure(other.Cells[column])).OfType<double>().Where(part => part > 0).ToList();
+            return parts is [] ? row.Name.Length == 0 : parts.Count >= FewestSummed && Math.Abs(parts.Sum() - figure.Value) < 1e-3 * figure;
+        }
+    }
+
+    private static double? Figure(string cell) => cell is [.., ',', _, _, _] ? CellValue.Number(cell.Replace(",", "")) : Grid.Figure(cell);
+}
