@@ -16,12 +16,17 @@ internal static class AccountOption
     /// <param name="parse">The command line.</param>
     /// <param name="scenario">The scenario asked for.</param>
     /// <param name="account">The option.</param>
-    public static (string Scenario, ImmutableArray<string> Edits) Of(ParseResult parse, string scenario, Option<string?> account)
+    public static (string Scenario, ImmutableArray<string> Edits) Of(
+        Terminal terminal,
+        ParseResult parse,
+        string scenario,
+        Option<string?> account
+    )
     {
         if (parse.GetValue(account) is not { } name)
             return (scenario, []);
         var loaded = Accounts.Load(scenario, name);
-        Terminal.Say(
+        terminal.Say(
             $"{loaded.Account.Id}, {loaded.Account.Title}: {Path.GetFileName(loaded.ModelFile)} with {loaded.Sentences.Length} changes."
         );
         return (loaded.ModelFile, loaded.Sentences);

@@ -6,9 +6,9 @@ using Apparat.Reporting;
 namespace Apparat.Cli;
 
 /// <summary><c>apparat accounts</c>: compares historians' interpretations with one another and with the record.</summary>
-internal static class AccountsCommand
+internal sealed class AccountsCommand(Terminal terminal)
 {
-    public static Command Make()
+    public Command Make()
     {
         var (file, json, seed, threads) = (Options.Scenario(), Options.Json(), Options.Seed(), Options.Threads());
         var progress = Options.Progress();
@@ -16,7 +16,7 @@ internal static class AccountsCommand
         var more = Options.Texts("--account", "FILE", "Also include an interpretation from a file of your own.");
         var full = Options.Flag("--full", "Also print every recorded fact compared and every assumption.");
         var fresh = Options.Fresh();
-        var cluster = new ClusterOptions();
+        var cluster = new ClusterOptions(terminal);
         var command = new Command(
             "accounts",
             "Compare historians' interpretations of the same events: how likely each makes the main outcome, which fits the recorded facts best, and how reliable that choice is."
@@ -35,9 +35,9 @@ internal static class AccountsCommand
         command.SetAction(
             async (parse, cancel) =>
             {
-                var runner = StudyOptions.Storing(cluster.Runner(parse.GetValue(threads)), parse.GetValue(fresh));
+                var runner = StudyOptions.Storing(terminal, cluster.Runner(parse.GetValue(threads)), parse.GetValue(fresh));
                 AccountsAnswer answer;
-                using (var teller = ProgressTeller.Of(parse.GetValue(progress)))
+                using (var teller = ProgressTeller.Of(terminal, parse.GetValue(progress)))
                 {
                     try
                     {
@@ -58,12 +58,12 @@ internal static class AccountsCommand
                 }
                 var report = AccountsReport.Of(answer, ProgramVersion.Line);
                 if (parse.GetValue(json))
-                    Terminal.Data(JsonRenderer.Render(report));
+                    terminal.Data(JsonRenderer.Render(report));
                 else
-                    Screen.Show(parse.GetValue(full) ? report : Brief.Of(report));
+                    terminal.Show(parse.GetValue(full) ? report : Brief.Of(report));
                 if (answer.IsComplete)
                     return ExitCode.Done;
-                return Terminal.Stopped();
+                return terminal.Stopped();
             }
         );
         return cluster.AddTo(command);

@@ -12,16 +12,16 @@ using Apparat.Reporting;
 namespace Apparat.Cli;
 
 /// <summary><c>apparat amend</c>: the smallest amendments that bring a finding below a threshold, with the price of each.</summary>
-internal static class AmendCommand
+internal sealed class AmendCommand(Terminal terminal)
 {
-    private static int Width => Terminal.Fit(112);
+    private int Width => terminal.Fit(112);
 
     // Nobody compares more at a prompt; --pick counts on through those of --json.
     private const int Told = 8;
 
-    public static Command Make()
+    public Command Make()
     {
-        var (file, json, force) = (new RulesArgument(), Options.Json(), Options.Force());
+        var (file, json, force) = (new RulesArgument(terminal), Options.Json(), Options.Force());
         var finding = Options.Text(
             "--finding",
             "ID",
@@ -62,17 +62,17 @@ internal static class AmendCommand
                 if (id is { Length: 6 } && CharterLinter.Find(id) is null)
                     throw new UsageException($"There is no lint rule called {id}. For all rules: apparat help");
                 if (parse.GetValue(output) is { } wanted)
-                    SavedFile.EnsureWritable(wanted, parse.GetValue(force));
+                    terminal.Files.EnsureWritable(wanted, parse.GetValue(force));
                 var scenario = file.Load(parse, cancel);
                 var goal = new AmendGoal(parse.GetValue(below), parse.GetValue(cost));
                 AmendReport report;
-                using (var teller = new PartTeller())
+                using (var teller = new PartTeller(terminal))
                     report = Amend.Report(scenario, id, goal, parse.GetValue(most), progress: teller, cancel: cancel);
                 var answers = report.Answers;
                 if (parse.GetValue(json))
-                    Terminal.Write(ToJson(scenario, report));
+                    terminal.Write(ToJson(scenario, report));
                 else
-                    Terminal.Data(
+                    terminal.Data(
                         answers.IsEmpty
                             ? $"{scenario.Name}: lint finds nothing to fix.\n"
                             : string.Join('\n', answers.Select(answer => ToText(answer, file.Document(parse)))) + ToText(report.Rest)
@@ -89,7 +89,7 @@ internal static class AmendCommand
         return command;
     }
 
-    private static void Write(Scenario scenario, ImmutableArray<AmendAnswer> answers, int pick, string file, bool force)
+    private void Write(Scenario scenario, ImmutableArray<AmendAnswer> answers, int pick, string file, bool force)
     {
         if (answers.Length > 1)
             throw new UsageException(
@@ -102,10 +102,10 @@ internal static class AmendCommand
             .Append("# One change per line. Use this file with --with in apparat lint, compare, run, tell and explain.\n");
         foreach (var change in answer.Remedies[pick - 1].Changes)
             text.Append(change).Append('\n');
-        Terminal.Say($"Saved amendment {pick} in {SavedFile.Write(file, text.ToString(), force)}");
+        terminal.Say($"Saved amendment {pick} in {terminal.Files.Write(file, text.ToString(), force)}");
     }
 
-    private static string ToText(ImmutableArray<Finding> rest)
+    private string ToText(ImmutableArray<Finding> rest)
     {
         if (rest.IsEmpty)
             return "";
@@ -120,7 +120,7 @@ internal static class AmendCommand
     }
 
     // A scenario leaves out much of what a document asks of an amendment. Only the steps of a motion quote it all.
-    private static string ToText(AmendAnswer answer, string? document)
+    private string ToText(AmendAnswer answer, string? document)
     {
         var text = new StringBuilder();
         Wrap(
@@ -165,7 +165,7 @@ internal static class AmendCommand
         return text.ToString();
     }
 
-    private static void Append(StringBuilder text, AmendAnswer answer, int i, bool withVote)
+    private void Append(StringBuilder text, AmendAnswer answer, int i, bool withVote)
     {
         var remedy = answer.Remedies[i];
         text.Append('\n');
@@ -221,7 +221,7 @@ internal static class AmendCommand
     private static string Shown(double value) =>
         double.IsPositiveInfinity(value) ? "impossible" : value.ToString("0.##", CultureInfo.InvariantCulture);
 
-    private static void Wrap(StringBuilder text, string first, string words)
+    private void Wrap(StringBuilder text, string first, string words)
     {
         var indent = new string(' ', first.Length == 0 ? 2 : first.TrimStart('\n').Length);
         foreach (var (line, i) in Writing.Lines(words, Width - first.Length).Select((line, i) => (line, i)))

@@ -29,7 +29,7 @@ internal sealed record Assertion(string Text, string Name, string Operator, doub
 
     /// <summary>Says of each condition that does not hold what the number is; true if all hold.</summary>
     /// <exception cref="UsageException">There is no such number.</exception>
-    public static bool AllHold(IReadOnlyList<Assertion> assertions, IReadOnlyDictionary<string, double> values)
+    public static bool AllHold(Terminal terminal, IReadOnlyList<Assertion> assertions, IReadOnlyDictionary<string, double> values)
     {
         var all = true;
         foreach (var a in assertions)
@@ -37,7 +37,7 @@ internal sealed record Assertion(string Text, string Name, string Operator, doub
             if (a.Holds(values[a.Name]))
                 continue;
             all = false;
-            Terminal.Say($"apparat: {a.Text} is not true: {a.Name} is {(double.IsNaN(values[a.Name]) ? "not defined" : values[a.Name])}.");
+            terminal.Say($"apparat: {a.Text} is not true: {a.Name} is {(double.IsNaN(values[a.Name]) ? "not defined" : values[a.Name])}.");
         }
         return all;
     }

@@ -6,7 +6,7 @@ using Apparat.Reporting;
 namespace Apparat.Cli;
 
 /// <summary><c>apparat beliefs</c>: the recorded votes, replayed with and without the powers of the office.</summary>
-internal sealed class BeliefsCommand
+internal sealed class BeliefsCommand(Terminal terminal)
 {
     private const int MostRuns = 100_000;
     private const double MostDeference = 10;
@@ -30,7 +30,7 @@ internal sealed class BeliefsCommand
     private readonly Option<string?> _progress = Options.Progress();
     private readonly Option<bool> _json = Options.Json();
 
-    public static Command Make() => new BeliefsCommand().Build();
+    public static Command Make(Terminal terminal) => new BeliefsCommand(terminal).Build();
 
     private static double? Number(ParseResult parse, Option<string?> option, double most) =>
         parse.GetValue(option) is not { } text ? null
@@ -73,13 +73,13 @@ internal sealed class BeliefsCommand
             );
         if (support is not null && beliefs.Supports is [null])
             throw new UsageException("This scenario has no branches whose members could support anybody. Leave --support out.");
-        var path = parse.GetValue(_save) ? SavedFile.EnsureWritable(BeliefFile.PathOf(name), parse.GetValue(_force), false) : null;
+        var path = parse.GetValue(_save) ? terminal.Files.EnsureWritable(BeliefFile.PathOf(name), parse.GetValue(_force), false) : null;
 
         var isAsUsual =
             path is null && parse.GetResult(_runs) is null or { Implicit: true } && parse.GetResult(_seed) is null or { Implicit: true };
         var (file, problem) = isAsUsual ? BeliefFile.Find(name, beliefs) : default;
         if (problem is not null)
-            Terminal.Say(problem);
+            terminal.Say(problem);
         if (file is null || !file.Table.Versions.Any(IsChosen))
             file = Simulate(parse, beliefs, support, deference, cancel);
 
@@ -87,10 +87,10 @@ internal sealed class BeliefsCommand
         {
             Colophon = [$"To repeat this: {file.Command}"],
         };
-        Terminal.Data(parse.GetValue(_json) ? file.ToJson(indented: true) : Screen.Text(report));
-        var files = new OutputFiles(true);
+        terminal.Data(parse.GetValue(_json) ? file.ToJson(indented: true) : terminal.Render(report));
+        var files = new OutputFiles(terminal, true);
         if (path is not null && files.Write(path, () => file.ToJson(indented: false), parse.GetValue(_force)) is { } written)
-            Terminal.Say($"Saved: {written}");
+            terminal.Say($"Saved: {written}");
         return files.End(ExitCode.Done);
 
         bool IsChosen(BeliefVersion version) => version.HasPowers && version.Support == support && version.Deference == deference;
@@ -106,7 +106,7 @@ internal sealed class BeliefsCommand
             command += $" --deference {deference}";
         beliefs.Supports = [.. beliefs.Supports.Union([support]).Order()];
         beliefs.Deferences = [.. beliefs.Deferences.Union([deference]).Order()];
-        using var teller = ProgressTeller.Of(parse.GetValue(_progress));
+        using var teller = ProgressTeller.Of(terminal, parse.GetValue(_progress));
         return BeliefFile.Of(beliefs, beliefs.Run(seed, runs, parse.GetValue(_threads), teller.Now, cancel), command);
     }
 }

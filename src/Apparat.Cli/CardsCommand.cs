@@ -13,11 +13,11 @@ using Apparat.Simulation;
 namespace Apparat.Cli;
 
 /// <summary><c>apparat cards</c>: mechanisms under textbook names, for a class.</summary>
-internal static class CardsCommand
+internal sealed class CardsCommand(Terminal terminal)
 {
     private static readonly JsonSerializerOptions Readable = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
-    public static Command Make()
+    public Command Make()
     {
         var (file, json, seed, threads, progress) = (
             Options.Scenario(),
@@ -87,22 +87,22 @@ internal static class CardsCommand
                         $"{scenario.Name} has no {(scenario.Question is null ? "question" : "cards")}. Add them to the scenario: see docs/reference/scenario-files.md."
                     );
                 var two = Two(parse.GetValue(compare) ?? [], cards);
-                var site = parse.GetValue(forSite) is { } wanted ? SavedFile.EnsureWritable(wanted, parse.GetValue(force)) : null;
+                var site = parse.GetValue(forSite) is { } wanted ? terminal.Files.EnsureWritable(wanted, parse.GetValue(force)) : null;
                 var unnamed = parse.GetValue(html) is null;
                 var page =
                     (two is not null || site is not null) && unnamed
                         ? null
-                        : SavedFile.EnsureWritable(
-                            parse.GetValue(html) ?? $"{SavedFile.NameOf(parse.GetValue(file)!)}-cards.html",
+                        : terminal.Files.EnsureWritable(
+                            parse.GetValue(html) ?? $"{SavedFiles.NameOf(parse.GetValue(file)!)}-cards.html",
                             parse.GetValue(force),
                             unnamed
                         );
                 if (parse.GetValue(output) is { } kept)
-                    SavedFile.EnsureWritable(kept, parse.GetValue(force));
-                var runner = StudyOptions.Storing(new LocalRunner(parse.GetValue(threads)), parse.GetValue(fresh));
+                    terminal.Files.EnsureWritable(kept, parse.GetValue(force));
+                var runner = StudyOptions.Storing(terminal, new LocalRunner(parse.GetValue(threads)), parse.GetValue(fresh));
                 var claims = page is null ? [] : Often(parse.GetValue(file)!, cards);
                 var fromTheRecord = new CaseAnswer(parse.GetValue(file)!, scenario, cancel);
-                Terminal.SayAll(fromTheRecord.Notices);
+                terminal.SayAll(fromTheRecord.Notices);
                 var watch = Stopwatch.StartNew();
                 CardTable answer;
                 string made;
@@ -118,7 +118,7 @@ internal static class CardsCommand
                         parse.GetValue(all) ? CardStudy.All(cards.Length)
                         : two is var (a, b) && page is null ? CardStudy.Two(cards.Length, a, b)
                         : CardStudy.OneByOne(cards.Length);
-                    using var teller = ProgressTeller.Of(parse.GetValue(progress));
+                    using var teller = ProgressTeller.Of(terminal, parse.GetValue(progress));
                     answer = await Cards.Play(
                         scenario,
                         settings,
@@ -149,16 +149,16 @@ internal static class CardsCommand
                 var provisions = Explain.Provisions(scenario);
                 var data = CardJson.Of(answer, ProgramVersion.Line, made);
                 if (parse.GetValue(json))
-                    Terminal.Write(data);
+                    terminal.Write(data);
                 else
                 {
                     var report =
                         two is var (first, second) && answer.Pair(first, second) is not null
                             ? CardReport.OfTwo(answer, first, second, colophon, provisions)
                             : CardReport.Of(answer, colophon, provisions);
-                    Screen.Show(parse.GetValue(full) ? report : Brief.Of(report));
+                    terminal.Show(parse.GetValue(full) ? report : Brief.Of(report));
                 }
-                var files = new OutputFiles(answer.IsComplete);
+                var files = new OutputFiles(terminal, answer.IsComplete);
                 if (parse.GetValue(output) is { } keep)
                     files.Write(keep, () => data.ToJsonString(Readable) + "\n", parse.GetValue(force));
                 if (
@@ -166,15 +166,15 @@ internal static class CardsCommand
                     && files.Write(page, () => CardPage.Of(answer, colophon, claims, provisions), parse.GetValue(force), unnamed)
                         is { } written
                 )
-                    Terminal.Say($"Saved the page with switches, essay plan and lesson: {written}");
-                Terminal.Say(
+                    terminal.Say($"Saved the page with switches, essay plan and lesson: {written}");
+                terminal.Say(
                     parse.GetValue(table) is { } filled
                         ? $"{Figures.Count(answer.Histories)} runs, read from {filled}."
                         : $"{answer.Histories} runs in {watch.Elapsed.TotalSeconds:0.0} s; {runner.Stored} of them were already stored."
                 );
                 if (site is not null && answer.IsComplete)
                 {
-                    using var teller = ProgressTeller.Of(parse.GetValue(progress));
+                    using var teller = ProgressTeller.Of(terminal, parse.GetValue(progress));
                     var (fit, frame) = (
                         FitFile.Find(parse.GetValue(file)!, scenario).Fit,
                         new Frame(ProgramVersion.Line, made, provisions)
@@ -184,7 +184,7 @@ internal static class CardsCommand
                 }
                 if (answer.IsComplete)
                     return files.End(ExitCode.Done);
-                Terminal.Say(
+                terminal.Say(
                     $"Stopped early: the answer uses only the {Figures.Count(answer.Settings.Length)} settings that were finished."
                 );
                 return ExitCode.Cancelled;

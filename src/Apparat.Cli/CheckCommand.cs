@@ -6,11 +6,11 @@ using Apparat.Model.Scenarios;
 namespace Apparat.Cli;
 
 /// <summary><c>apparat check</c>: reads a scenario and reports every mistake in its files.</summary>
-internal static class CheckCommand
+internal sealed class CheckCommand(Terminal terminal)
 {
     public const string Name = "check";
 
-    public static Command Make()
+    public Command Make()
     {
         var file = Options.Scenario();
         var json = Options.Json();
@@ -32,14 +32,14 @@ internal static class CheckCommand
         return command;
     }
 
-    private static int Check(string name, bool json, DateOnly? asOf)
+    private int Check(string name, bool json, DateOnly? asOf)
     {
         var result = Apparat.Check.Run(name, asOf);
         var all = result.Read.Diagnostics.Concat(result.Hindsight).ToList();
         var errors = all.Count(d => d.Severity == Severity.Error);
         if (json)
         {
-            Terminal.Write(
+            terminal.Write(
                 new JsonObject
                 {
                     ["schema"] = "apparat/check/1",
@@ -62,33 +62,33 @@ internal static class CheckCommand
         }
         else
         {
-            Terminal.Say(result.Read, all);
+            terminal.Say(result.Read, all);
             if (result.Read.Scenario is { } s)
                 Summarise(s, result);
             var (warnings, notes) = (all.Count(d => d.Severity == Severity.Warning), all.Count(d => d.Severity == Severity.Note));
-            Terminal.DataLine($"{Numbered(errors, "error")}, {Numbered(warnings, "warning")}, {Numbered(notes, "note")}");
+            terminal.DataLine($"{Numbered(errors, "error")}, {Numbered(warnings, "warning")}, {Numbered(notes, "note")}");
         }
         return errors > 0 ? ExitCode.BadInput
             : result.HasFindings ? ExitCode.Findings
             : ExitCode.Done;
     }
 
-    private static void Summarise(Scenario s, CheckResult result)
+    private void Summarise(Scenario s, CheckResult result)
     {
-        Terminal.DataLine(s.Name);
-        Terminal.DataLine(
+        terminal.DataLine(s.Name);
+        terminal.DataLine(
             $"  {s.Charter.Organs.Length} bodies and offices, {s.Charter.Clauses.Length} clauses, {s.Cast.People.Length} people and {s.Cast.Cadres} other eligible people, {s.Events.Length} events, {s.Parameters.Count()} parameters, {s.Calendar.Turns} {(s.Calendar.Step.IsEven ? $"{s.Calendar.Step.Unit}s" : $"time steps by the {s.Calendar.Step.Name}")}"
         );
-        Terminal.DataLine($"  {s.Charter.Coverage}");
+        terminal.DataLine($"  {s.Charter.Coverage}");
         foreach (var outcome in result.Verdicts.GroupBy(v => v.Outcome))
         {
             var holds = outcome.Where(v => v.Holds).Select(v => v.Person).ToList();
-            Terminal.DataLine(
+            terminal.DataLine(
                 $"  what really happened by {s.Calendar.Until:yyyy-MM-dd}: {outcome.Key}(X) is true of {(holds.Count == 0 ? "nobody" : string.Join(", ", holds))}"
             );
         }
         if (result.HeadlineHolds == false)
-            Terminal.DataLine(
+            terminal.DataLine(
                 "  The question asks about something that did not happen: according to the record, the main outcome is not true."
             );
     }

@@ -10,7 +10,7 @@ using Apparat.Simulation;
 namespace Apparat.Cli;
 
 /// <summary><c>apparat claims</c>: what is claimed of a case, checked against its dated record.</summary>
-internal static class ClaimsCommand
+internal sealed class ClaimsCommand(Terminal terminal)
 {
     private static readonly string[] Groups =
     [
@@ -24,7 +24,7 @@ internal static class ClaimsCommand
         "mine",
     ];
 
-    public static Command Make()
+    public Command Make()
     {
         var (file, json) = (Options.Scenario(), Options.Json());
         var claims = Options.Text(
@@ -90,8 +90,8 @@ internal static class ClaimsCommand
             {
                 if (parse.GetValue(sample) is { } start)
                 {
-                    Terminal.DataLine(SavedFile.Write(start, Claims.Sample(), parse.GetValue(force)));
-                    Terminal.Say($"Next: apparat claims {parse.GetValue(file)} --claims {start}");
+                    terminal.DataLine(terminal.Files.Write(start, Claims.Sample(), parse.GetValue(force)));
+                    terminal.Say($"Next: apparat claims {parse.GetValue(file)} --claims {start}");
                     return ExitCode.Done;
                 }
                 if (
@@ -100,7 +100,7 @@ internal static class ClaimsCommand
                 )
                     throw new UsageException($"--essay and {other.Name} do not go together. Run them one after the other.");
                 var read = Claims.Load(parse.GetValue(file)!, parse.GetValue(claims), Options.Day(parse.GetValue(asOf)));
-                Terminal.Say(read.Read, read.Read.Diagnostics);
+                terminal.Say(read.Read, read.Read.Diagnostics);
                 var title = $"Claims about {read.Scenario.Name}";
                 if (parse.GetValue(essay) is { } text)
                     return Mark(read, parse.GetValue(file)!, text, parse.GetValue(json), cancel);
@@ -116,7 +116,7 @@ internal static class ClaimsCommand
                 {
                     var named = parse.GetValue(file)!;
                     PopularAnswer answer;
-                    using (var teller = ProgressTeller.Of(parse.GetValue(progress)))
+                    using (var teller = ProgressTeller.Of(terminal, parse.GetValue(progress)))
                     {
                         try
                         {
@@ -124,7 +124,7 @@ internal static class ClaimsCommand
                                 named,
                                 parse.GetValue(seed),
                                 runs,
-                                StudyOptions.Storing(new LocalRunner(parse.GetValue(threads)), fresh: false),
+                                StudyOptions.Storing(terminal, new LocalRunner(parse.GetValue(threads)), fresh: false),
                                 teller,
                                 cancel
                             );
@@ -137,19 +137,19 @@ internal static class ClaimsCommand
                     var again = $"apparat claims {named} --play {runs} --seed {answer.Seed}";
                     var report = PopularReport.Of(read.Ledger, answer, $"{ProgramVersion.Line} To repeat this: {again}");
                     if (parse.GetValue(json))
-                        Terminal.Data(JsonRenderer.Render(report));
+                        terminal.Data(JsonRenderer.Render(report));
                     else
-                        Screen.Show(report);
+                        terminal.Show(report);
                     if (answer.IsComplete)
                         return ExitCode.Done;
-                    return Terminal.Stopped("Cancelled. The answer uses only the runs finished until then.");
+                    return terminal.Stopped("Cancelled. The answer uses only the runs finished until then.");
                 }
             }
         );
         return command;
     }
 
-    private static int Show(Claims claims, string title, string[] only, bool json)
+    private int Show(Claims claims, string title, string[] only, bool json)
     {
         if (claims.Ledger.Claims.IsEmpty)
             throw new UsageException(
@@ -163,9 +163,9 @@ internal static class ClaimsCommand
         var accounts = only.Length == 0 || only.Contains("accounts");
         ImmutableArray<JudgedClaim> shown = [.. claims.Ledger.Claims.Where(c => only.Length == 0 || Array.Exists(only, o => Is(c, o)))];
         if (json)
-            Terminal.Write(ClaimsJson.Of(claims.Scenario.Name, claims.Ledger, shown, accounts));
+            terminal.Write(ClaimsJson.Of(claims.Scenario.Name, claims.Ledger, shown, accounts));
         else
-            Terminal.Prose(ClaimsText.Of(title, claims.Ledger, shown, accounts, claims.Scenario.Sources));
+            terminal.Prose(ClaimsText.Of(title, claims.Ledger, shown, accounts, claims.Scenario.Sources));
         // That a shipped ledger holds errors of others is what it is for; one's own are a finding.
         return claims.Ledger.Claims.Any(c => claims.Added.Contains(c.Claim.Id) && c.Verdict == Verdict.Contradicted)
             ? ExitCode.Findings
@@ -185,32 +185,32 @@ internal static class ClaimsCommand
             };
     }
 
-    private static int Mark(Claims claims, string scenario, string file, bool json, CancellationToken cancel)
+    private int Mark(Claims claims, string scenario, string file, bool json, CancellationToken cancel)
     {
-        var essay = DocumentFile.Read(
+        var essay = new DocumentFile(terminal).Read(
             [file],
             "essay.txt",
             (sources, progress, stop) => Essay.Check(claims, scenario, sources[0], new InstalledPrograms(), progress, stop),
             cancel
         );
         if (json)
-            Terminal.Write(EssayJson.Of(claims.Scenario.Name, essay));
+            terminal.Write(EssayJson.Of(claims.Scenario.Name, essay));
         else
-            Terminal.Prose(EssayText.Of(essay, claims.Scenario.Sources));
+            terminal.Prose(EssayText.Of(essay, claims.Scenario.Sources));
         return essay.Count(SentenceMark.Contradicted) > 0 ? ExitCode.Findings : ExitCode.Done;
     }
 
-    private static int Answer(Claims claims, string[] asked, bool json)
+    private int Answer(Claims claims, string[] asked, bool json)
     {
         ImmutableArray<Answer> answers = [.. asked.SelectMany(one => claims.AskInTurn(Lines(one)))];
         if (json)
-            Terminal.Write(ClaimsJson.Of(claims.Scenario.Name, answers));
+            terminal.Write(ClaimsJson.Of(claims.Scenario.Name, answers));
         else
-            Terminal.Prose(ClaimsText.Of(answers, claims.Scenario.Sources));
+            terminal.Prose(ClaimsText.Of(answers, claims.Scenario.Sources));
         return answers.Any(a => a.Verdict == Verdict.Contradicted) ? ExitCode.Findings : ExitCode.Done;
     }
 
-    private static int Account(Claims claims, string id)
+    private int Account(Claims claims, string id)
     {
         var account =
             claims.Ledger.Accounts.FirstOrDefault(a => a.Account.Id == id)
@@ -219,7 +219,7 @@ internal static class ClaimsCommand
                     ? $"{claims.Scenario.Name} has no popular accounts ({Claims.AccountsFile})."
                     : $"There is no account \"{id}\". Use one of {string.Join(", ", claims.Ledger.Accounts.Select(a => a.Account.Id))}."
             );
-        Terminal.Data(AccountFile.Of(account));
+        terminal.Data(AccountFile.Of(account));
         return ExitCode.Done;
     }
 

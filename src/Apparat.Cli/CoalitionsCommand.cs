@@ -9,11 +9,11 @@ using Apparat.Reporting;
 namespace Apparat.Cli;
 
 /// <summary><c>apparat coalitions</c>: which coalitions just win, whether majorities run in circles, and who is left if members expel one another.</summary>
-internal static class CoalitionsCommand
+internal sealed class CoalitionsCommand(Terminal terminal)
 {
-    public static Command Make()
+    public Command Make()
     {
-        var game = new GameOptions();
+        var game = new GameOptions(terminal);
         var json = Options.Json();
         var power = Options.Text(
             "--power",
@@ -42,13 +42,13 @@ internal static class CoalitionsCommand
                     .Select(g => GameOptions.Guarded(() => Find(g.Game, parse.GetValue(power), share, listed, cancel)))
                     .ToList();
                 if (parse.GetValue(json))
-                    Terminal.Write(
+                    terminal.Write(
                         found.Count == 1
                             ? CoalitionReport.ToJson(found[0], listed)
                             : new JsonArray([.. found.Select(f => CoalitionReport.ToJson(f, listed))])
                     );
                 else
-                    found.ForEach(f => Screen.Show(CoalitionReport.Of(f, listed)));
+                    found.ForEach(f => terminal.Show(CoalitionReport.Of(f, listed)));
                 return Task.FromResult(ExitCode.Done);
             }
         );

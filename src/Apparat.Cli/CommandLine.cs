@@ -10,7 +10,7 @@ using Apparat.Linting;
 namespace Apparat.Cli;
 
 /// <summary>Runs the command that was typed. Each exception has its exit code and says what to do.</summary>
-internal static class CommandLine
+internal sealed class CommandLine(Terminal terminal)
 {
     public const string Program = "apparat";
     private const int HelpWidth = 110;
@@ -25,29 +25,29 @@ internal static class CommandLine
 
     private static readonly Option<string[]> Words = OutsideWords.Make();
 
-    public static Command Make()
+    public Command Make()
     {
         // A plain command, since a root command would take its name from whatever file started it.
         var root = new Command(Program, "Apparat shows who can gain control of an organisation under its own rules.");
-        var commands = Commands.Make();
+        var commands = Commands.Make(terminal);
         foreach (var listed in commands)
             root.Subcommands.Add(listed.Command);
         var help = new HelpOption();
-        help.Action = new TeachingHelp(new HelpAction { MaxWidth = Terminal.Fit(HelpWidth) }, commands);
+        help.Action = new TeachingHelp(terminal, new HelpAction { MaxWidth = terminal.Fit(HelpWidth) }, commands);
         root.Options.Add(help);
-        root.Options.Add(VersionCommand.AsOption());
+        root.Options.Add(new VersionCommand(terminal).AsOption());
         root.Options.Add(Questions.ReadAs());
         root.Options.Add(Words);
         return root;
     }
 
     /// <summary>Runs a command; when cancelled it keeps what is finished, says so and gives 130.</summary>
-    public static async Task<int> Run(string[] args, CancellationToken cancel = default)
+    public async Task<int> Run(string[] args, CancellationToken cancel = default)
     {
         var program = Make();
         if (args is [])
         {
-            Terminal.Prose(TeachingHelp.FirstSteps(program));
+            terminal.Prose(TeachingHelp.FirstSteps(program));
             return ExitCode.Done;
         }
         var parsed = program.Parse(args);
@@ -55,8 +55,8 @@ internal static class CommandLine
         if (faults.Count > 0 && parsed.Action is not TeachingHelp)
         {
             foreach (var fault in faults)
-                Terminal.Say($"apparat: {fault}");
-            Terminal.Say(
+                terminal.Say($"apparat: {fault}");
+            terminal.Say(
                 parsed.CommandResult.Command is { Name: not Program } command
                     ? $"Help: apparat {command.Name} --help"
                     : "Help: apparat --help"
@@ -64,46 +64,53 @@ internal static class CommandLine
             return ExitCode.WrongUse;
         }
         ReadingChoices.Current = Questions.Of(
+            terminal,
             parsed.GetValue<string[]>("--read-as") ?? [],
             tells: parsed.CommandResult.Command.Name != CheckCommand.Name
         );
         try
         {
-            SavedFile.Protect(parsed);
+            terminal.Files.Protect(parsed);
             OutsideWords.Add(parsed.GetValue(Words) ?? []);
             return await parsed.InvokeAsync(
-                new InvocationConfiguration { EnableDefaultExceptionHandler = false, ProcessTerminationTimeout = null },
+                new InvocationConfiguration
+                {
+                    Output = terminal.Output,
+                    Error = terminal.Error,
+                    EnableDefaultExceptionHandler = false,
+                    ProcessTerminationTimeout = null,
+                },
                 cancel
             );
         }
         catch (ScenarioException e)
         {
-            Terminal.Say(e.Result, e.Result.Diagnostics);
+            terminal.Say(e.Result, e.Result.Diagnostics);
             return ExitCode.BadInput;
         }
         catch (Exception e) when (e is BaselineException or DocumentException or OpenQuestionException or Reviewing.Page.AnswersException)
         {
-            Terminal.Say($"apparat: {e.Message}");
+            terminal.Say($"apparat: {e.Message}");
             return ExitCode.BadInput;
         }
         catch (ResultException e)
         {
-            Terminal.Say($"apparat: {e.Message}");
+            terminal.Say($"apparat: {e.Message}");
             return e.Damaged ? ExitCode.BadInput : ExitCode.WrongUse;
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or UsageException or Reviewing.Convening.MeetingException)
         {
-            Terminal.Say($"apparat: {e.Message}");
+            terminal.Say($"apparat: {e.Message}");
             return ExitCode.WrongUse;
         }
         catch (OperationCanceledException)
         {
-            Terminal.Say("apparat: cancelled.");
+            terminal.Say("apparat: cancelled.");
             return ExitCode.Cancelled;
         }
         catch (Exception e)
         {
-            Terminal.Say(InternalFault.Tell(e, args));
+            terminal.Say(InternalFault.Tell(e, args));
             return ExitCode.Ours;
         }
     }

@@ -11,11 +11,11 @@ using Apparat.WhatIfs;
 namespace Apparat.Cli;
 
 /// <summary><c>apparat compare</c>: what a change would have done to an outcome, with the same random draws.</summary>
-internal static class CompareCommand
+internal sealed class CompareCommand(Terminal terminal)
 {
-    public static Command Make()
+    public Command Make()
     {
-        var study = new StudyOptions(10_000, "Number of runs for each of the two versions.");
+        var study = new StudyOptions(terminal, 10_000, "Number of runs for each of the two versions.");
         var assert = Options.Assert();
         var strike = Options.Texts(
             "--strike",
@@ -91,7 +91,9 @@ internal static class CompareCommand
                 var questions = ScenarioFile.Changes(study.With(parse)).Where(WhatIf.IsQuestion);
                 report = report with { Lead = [.. questions.Select(q => $"{q} {WhatIf.Read(scenario, q).Says}"), .. report.Lead] };
                 var told = study.Tell(parse, report, () => ToJson(scenario, answer, attack), answer.IsComplete);
-                return told == ExitCode.Done && !Assertion.AllHold(assertions, Values(answer.Difference)) ? ExitCode.Findings : told;
+                return told == ExitCode.Done && !Assertion.AllHold(terminal, assertions, Values(answer.Difference))
+                    ? ExitCode.Findings
+                    : told;
             }
         );
         return command;

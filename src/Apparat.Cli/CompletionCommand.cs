@@ -3,7 +3,7 @@ using System.CommandLine;
 namespace Apparat.Cli;
 
 /// <summary><c>apparat completion bash</c>: the script with which a shell completes commands, options and scenarios.</summary>
-internal static class CompletionCommand
+internal sealed class CompletionCommand(Terminal terminal)
 {
     private static readonly Dictionary<string, string> Scripts = new(StringComparer.OrdinalIgnoreCase)
     {
@@ -46,7 +46,7 @@ internal static class CompletionCommand
             """,
     };
 
-    public static Command Make()
+    public Command Make()
     {
         var shell = new Argument<string?>("shell")
         {
@@ -73,10 +73,10 @@ internal static class CompletionCommand
             if (parse.GetValue(line) is { } typed)
             {
                 foreach (var next in After(typed, parse.RootCommandResult.Command))
-                    Terminal.DataLine(next);
+                    terminal.DataLine(next);
                 return ExitCode.Done;
             }
-            Terminal.Data(
+            terminal.Data(
                 parse.GetValue(shell) is { } name && Scripts.TryGetValue(name, out var script)
                     ? script.ReplaceLineEndings("\n")
                     : throw new UsageException($"Name your shell: apparat completion {string.Join('|', Scripts.Keys)}")

@@ -6,9 +6,9 @@ using Apparat.Reporting;
 namespace Apparat.Cli;
 
 /// <summary><c>apparat control</c>: who controls whom by the votes they hold in one another.</summary>
-internal static class ControlCommand
+internal sealed class ControlCommand(Terminal terminal)
 {
-    public static Command Make()
+    public Command Make()
     {
         var scenario = Options.Scenario();
         var threshold = new Option<string>("--threshold")
@@ -33,9 +33,9 @@ internal static class ControlCommand
             var part = Part(parse.GetValue(threshold)!);
             var relation = GameOptions.Guarded(() => ControlOf.Votes(read));
             if (parse.GetValue(json))
-                Terminal.Write(ControlReport.ToJson(relation, part));
+                terminal.Write(ControlReport.ToJson(relation, part));
             else
-                Screen.Show(ControlReport.Of(read.Name, relation, part));
+                terminal.Show(ControlReport.Of(read.Name, relation, part));
             return ExitCode.Done;
         });
         return command;

@@ -9,11 +9,12 @@ using Apparat.Reporting;
 namespace Apparat.Cli;
 
 /// <summary><c>apparat decided</c>: when was it decided?</summary>
-internal static class DecidedCommand
+internal sealed class DecidedCommand(Terminal terminal)
 {
-    public static Command Make()
+    public Command Make()
     {
         var study = new StudyOptions(
+            terminal,
             new DecidedSizes().Runs,
             "Number of runs for each month examined. Each turning point found is tested with the same number of new runs."
         );
@@ -43,7 +44,7 @@ internal static class DecidedCommand
             "decided",
             "Show when the outcome was decided: its probability month by month, the turning points, and what people could still have changed at each."
         );
-        var saved = new SavedFitOption();
+        var saved = new SavedFitOption(terminal);
         study.AddTo(command);
         command.AddOptions(on, run, step, turns, moves, saved.Prior);
         command.SetAction(

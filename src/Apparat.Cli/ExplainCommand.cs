@@ -13,7 +13,7 @@ using Apparat.Simulation;
 namespace Apparat.Cli;
 
 /// <summary><c>apparat explain</c>: how far an office explains an outcome.</summary>
-internal sealed class ExplainCommand
+internal sealed class ExplainCommand(Terminal terminal)
 {
     private const int MostExactFactors = 12;
 
@@ -27,7 +27,7 @@ internal sealed class ExplainCommand
         "--exact",
         "Calculate each factor's contribution from every combination of factors instead of a sample. Nine factors make 512 versions, so give a smaller --runs."
     );
-    private readonly SavedFitOption _fit = new();
+    private readonly SavedFitOption _fit = new(terminal);
     private readonly Option<int> _runs = Options.Runs(
         new ExplainSizes().Pair,
         "Number of runs for each version in the first comparison; the other parts grow with it. By default 400 to 2500, fewer for a large scenario."
@@ -53,10 +53,10 @@ internal sealed class ExplainCommand
     private readonly Option<string[]> _with = Options.With();
     private readonly Option<string?> _progress = Options.Progress();
     private readonly Option<bool> _json = Options.Json();
-    private readonly Exports _exports = new();
-    private readonly ClusterOptions _cluster = new();
+    private readonly Exports _exports = new(terminal);
+    private readonly ClusterOptions _cluster = new(terminal);
 
-    public static Command Make() => new ExplainCommand().Build();
+    public static Command Make(Terminal terminal) => new ExplainCommand(terminal).Build();
 
     private Command Build()
     {
@@ -87,11 +87,11 @@ internal sealed class ExplainCommand
             _json,
             .. _exports.Options,
         ]);
-        command.SetAction((parse, cancel) => new Call(this, parse, cancel).Run());
+        command.SetAction((parse, cancel) => new Call(terminal, this, parse, cancel).Run());
         return _cluster.AddTo(command);
     }
 
-    private sealed class Call(ExplainCommand options, ParseResult parse, CancellationToken cancel)
+    private sealed class Call(Terminal terminal, ExplainCommand options, ParseResult parse, CancellationToken cancel)
     {
         private readonly string _name = parse.GetValue(options._scenario)!;
         private readonly ulong _seed = parse.GetValue(options._seed);
@@ -131,10 +131,10 @@ internal sealed class ExplainCommand
             var page =
                 !isNamed && Has(options._json)
                     ? null
-                    : SavedFile.EnsureWritable(parse.GetValue(options._html) ?? $"{SavedFile.NameOf(_name)}.html", Forces, !isNamed);
+                    : terminal.Files.EnsureWritable(parse.GetValue(options._html) ?? $"{SavedFiles.NameOf(_name)}.html", Forces, !isNamed);
             options._exports.Check(parse, Forces);
             if (Has(options._save))
-                SavedFile.EnsureWritable(
+                terminal.Files.EnsureWritable(
                     IsUsual
                         ? KnownResults.PathOf(_name)
                         : throw new UsageException(
@@ -145,7 +145,7 @@ internal sealed class ExplainCommand
             var answer = new CaseAnswer(_name, filed, cancel);
             var isBrief = !Has(options._json) && !Has(options._full);
             if (isBrief)
-                Print([scenario.Question!.Text, .. answer.Opening]);
+                Print(terminal, [scenario.Question!.Text, .. answer.Opening]);
             var (results, origin) = await Results(
                 scenario,
                 Task.Run(() => answer.OfTheRecord(IsAsFiled), CancellationToken.None),
@@ -153,39 +153,39 @@ internal sealed class ExplainCommand
             );
             var report = answer.Report(results, _frame);
             if (isBrief)
-                Print(answer.Opening.IsEmpty ? report.Lead : [new ModelWording(results).TwoSentences]);
+                Print(terminal, answer.Opening.IsEmpty ? report.Lead : [new ModelWording(results).TwoSentences]);
             else
-                Terminal.Data(Has(options._json) ? JsonRenderer.Render(report) : Screen.Text(report));
+                terminal.Data(Has(options._json) ? JsonRenderer.Render(report) : terminal.Render(report));
             var isComplete = !cancel.IsCancellationRequested;
-            var files = new OutputFiles(isComplete);
+            var files = new OutputFiles(terminal, isComplete);
             var drawn = new Lazy<string>(() =>
                 (answer.Page(results, report, isOnSite: false) with { IsInFull = Has(options._full) || Has(options._everything) }).Document
             );
             string? written;
-            using (var teller = ProgressTeller.Of(parse.GetValue(options._progress)))
+            using (var teller = ProgressTeller.Of(terminal, parse.GetValue(options._progress)))
             {
                 teller.Now("drawing the page");
                 written = page is null ? null : files.Write(page, () => drawn.Value, Forces, !isNamed);
                 await options._exports.Write(parse, report, scenario, _study?.Shares ?? [], drawn, files, Forces, teller.Now, cancel);
             }
-            Terminal.SayAll(answer.Notices.Append(origin));
+            terminal.SayAll(answer.Notices.Append(origin));
             if (written is not null)
-                Terminal.Say($"The page, with pictures and sources: {written}");
+                terminal.Say($"The page, with pictures and sources: {written}");
             if (isBrief && _frame.Named.Length > 0)
-                Terminal.Say(
+                terminal.Say(
                     answer.Votes is null
                         ? $"Next, the whole study: {_frame.Command} --full"
                         : $"Next, the votes behind the answer: apparat recount {_name}"
                 );
-            return isComplete ? files.End(ExitCode.Done) : Terminal.Stopped();
+            return isComplete ? files.End(ExitCode.Done) : terminal.Stopped();
         }
 
-        private static void Print(IEnumerable<string> paragraphs) =>
-            Terminal.Data(
+        private static void Print(Terminal terminal, IEnumerable<string> paragraphs) =>
+            terminal.Data(
                 string.Concat(
                     paragraphs
                         .Where(p => p.Length > 0)
-                        .Select(p => $"{string.Join('\n', Writing.Lines(p, Terminal.Fit(TextRenderer.Usual)))}\n\n")
+                        .Select(p => $"{string.Join('\n', Writing.Lines(p, terminal.Fit(TextRenderer.Usual)))}\n\n")
                 )
             );
 
@@ -193,7 +193,7 @@ internal sealed class ExplainCommand
 
         private (Scenario Filed, Scenario Changed) Load()
         {
-            var (model, edits) = AccountOption.Of(parse, _name, options._account);
+            var (model, edits) = AccountOption.Of(terminal, parse, _name, options._account);
             var filed = ScenarioFile.Load(model);
             var scenario = ScenarioFile.Amended(
                 filed,
@@ -229,15 +229,15 @@ internal sealed class ExplainCommand
             if (known is not null && !Has(options._fresh))
                 return (known.AsKnown(_frame.Command), KnownResults.Origin);
             Signals.Allow(TimeSpan.FromSeconds(10));
-            var runner = StudyOptions.Storing(options._cluster.Runner(parse.GetValue(options._threads)), Has(options._fresh));
+            var runner = StudyOptions.Storing(terminal, options._cluster.Runner(parse.GetValue(options._threads)), Has(options._fresh));
             var watch = Stopwatch.StartNew();
-            using var teller = ProgressTeller.Of(parse.GetValue(options._progress));
+            using var teller = ProgressTeller.Of(terminal, parse.GetValue(options._progress));
             if (Has(options._save))
             {
                 var made = await KnownResults.Make(scenario, fit, _seed, runs.Value, _frame, runner, teller, cancel);
                 return (
                     (await made.For(scenario, fit, cancel))!,
-                    $"Saved the results: {SavedFile.Write(KnownResults.PathOf(_name), made.ToJson(), Forces)}"
+                    $"Saved the results: {terminal.Files.Write(KnownResults.PathOf(_name), made.ToJson(), Forces)}"
                 );
             }
             var set = new EnsembleSet();
@@ -266,7 +266,7 @@ internal sealed class ExplainCommand
                 return (_askedRuns, null);
             if (saved is not null && await saved.For(scenario, fit, cancel) is { } results)
                 return (saved.Runs, results);
-            Terminal.Say($"The saved results are out of date, and are not used. To renew them: apparat explain {_name} --save --force");
+            terminal.Say($"The saved results are out of date, and are not used. To renew them: apparat explain {_name} --save --force");
             return (_askedRuns, null);
         }
 

@@ -6,7 +6,7 @@ using Apparat.Reporting;
 namespace Apparat.Cli;
 
 /// <summary>The export options of <c>apparat explain</c>, and the files that they write.</summary>
-internal sealed class Exports
+internal sealed class Exports(Terminal terminal)
 {
     private const string Together = "figures.pdf";
     private readonly Option<string?> _markdown = File("--markdown", "Also save the full report in Markdown.");
@@ -36,7 +36,7 @@ internal sealed class Exports
         foreach (var option in new[] { _markdown, _latex, _bibtex, _perRun, _pdf })
         {
             if (parse.GetValue(option) is { } file)
-                SavedFile.EnsureWritable(file, force);
+                terminal.Files.EnsureWritable(file, force);
         }
         if (parse.GetValue(_figures) is { } folder && !force && Directory.Exists(folder) && Directory.EnumerateFiles(folder).Any(IsFigure))
             throw new UsageException($"{folder} already has figures. Add --force to replace them, or choose another folder.");
@@ -91,7 +91,7 @@ internal sealed class Exports
             if (cancel.IsCancellationRequested)
                 return;
             now(what);
-            await files.Write(pdf, () => Chromium.PrintText(browser, html, SavedFile.EnsureWritable(pdf, force), cancel));
+            await files.Write(pdf, () => Chromium.PrintText(browser, html, terminal.Files.EnsureWritable(pdf, force), cancel));
         }
     }
 

@@ -8,11 +8,11 @@ using Apparat.Reporting.Forecasting;
 namespace Apparat.Cli;
 
 /// <summary><c>apparat forecast</c>: the model's bands against what happened, for one scenario or all in a folder.</summary>
-internal static class ForecastCommand
+internal sealed class ForecastCommand(Terminal terminal)
 {
-    public static Command Make()
+    public Command Make()
     {
-        var study = new StudyOptions(1000, "Number of runs.");
+        var study = new StudyOptions(terminal, 1000, "Number of runs.");
         study.Scenario.Description = "The scenario, or a folder of scenarios that have their observed values next to them.";
         var observed = Options.Text(
             "--observed",
@@ -31,7 +31,7 @@ internal static class ForecastCommand
         return command;
     }
 
-    private static async Task<int> Run(ParseResult parse, StudyOptions study, string? observed, CancellationToken cancel)
+    private async Task<int> Run(ParseResult parse, StudyOptions study, string? observed, CancellationToken cancel)
     {
         var (given, seed, runs) = (parse.GetValue(study.Scenario)!, parse.GetValue(study.Seed), parse.GetValue(study.Runs));
         var all = ScenarioFile.All(given);
@@ -72,11 +72,11 @@ internal static class ForecastCommand
     }
 
     // Too few people or an event that never happens spoil a forecast. A missing source does not.
-    private static bool Check(string scenario)
+    private bool Check(string scenario)
     {
         const string NoSource = "APP504";
         var read = ScenarioFile.Read(scenario);
-        Terminal.Say(
+        terminal.Say(
             read,
             read.Diagnostics.Where(d => d is { Severity: Severity.Error } or { Severity: Severity.Warning, Code: not NoSource })
         );

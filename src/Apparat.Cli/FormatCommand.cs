@@ -4,9 +4,9 @@ using System.Text.Json.Nodes;
 namespace Apparat.Cli;
 
 /// <summary><c>apparat fmt</c>: formats scenario files.</summary>
-internal static class FormatCommand
+internal sealed class FormatCommand(Terminal terminal)
 {
-    public static Command Make()
+    public Command Make()
     {
         var files = new Argument<string[]>("scenarios")
         {
@@ -28,15 +28,15 @@ internal static class FormatCommand
         return command;
     }
 
-    private static int Run(string[] names, bool check, bool json)
+    private int Run(string[] names, bool check, bool json)
     {
         var results = names.Select(Format.Run).ToList();
         foreach (var bad in results.Where(r => !r.IsReadable))
-            Terminal.Say(bad.Read, bad.Read.Diagnostics);
+            terminal.Say(bad.Read, bad.Read.Diagnostics);
         foreach (var result in results.Where(r => r.Changes && !check))
             Format.Write(result);
         if (json)
-            Terminal.Write(
+            terminal.Write(
                 new JsonObject
                 {
                     ["schema"] = "apparat/fmt/1",
@@ -54,7 +54,7 @@ internal static class FormatCommand
         else
         {
             foreach (var result in results.Where(r => r.Changes))
-                Terminal.DataLine($"{result.File}{(check ? " would change" : "")}");
+                terminal.DataLine($"{result.File}{(check ? " would change" : "")}");
         }
         return results.Exists(r => !r.IsReadable) ? ExitCode.BadInput
             : check && results.Exists(r => r.Changes) ? ExitCode.Findings

@@ -4,7 +4,7 @@ using Apparat.Model;
 namespace Apparat.Cli;
 
 /// <summary>How a game is named on the command line; <c>power</c> and <c>coalitions</c> share it.</summary>
-internal sealed class GameOptions
+internal sealed class GameOptions(Terminal terminal)
 {
     public Argument<string> Game { get; } =
         new("game")
@@ -40,7 +40,7 @@ internal sealed class GameOptions
             return Guarded(() => ImmutableArray.Create((GameFile.Load(name, parse.GetValue(Wins)), ImmutableArray<ClauseId>.Empty)));
         }
         if (parse.GetValue(Wins) is not null)
-            Terminal.Say(
+            terminal.Say(
                 "Apparat ignores --wins, because the clauses of the scenario say how the body decides. Choose one of them with --clause."
             );
         var games = Guarded(() => GameFile.OfBody(name, body, parse.GetValue(Present)));

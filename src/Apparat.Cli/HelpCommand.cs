@@ -5,9 +5,9 @@ using Apparat.Linting;
 namespace Apparat.Cli;
 
 /// <summary><c>apparat help CAP002</c>: a rule explained with an example and its source; <c>apparat help run</c>: what <c>run --help</c> says; without either, all rules.</summary>
-internal static class HelpCommand
+internal sealed class HelpCommand(Terminal terminal)
 {
-    public static Command Make()
+    public Command Make()
     {
         var topic = new Argument<string?>("topic")
         {
@@ -28,22 +28,22 @@ internal static class HelpCommand
             var program = parse.RootCommandResult.Command;
             if (parse.GetValue(topic) is not { } name)
             {
-                Terminal.DataLine(
+                terminal.DataLine(
                     "For all commands: apparat --help --all. For one of them: apparat help run. For one of these lint rules: apparat help CAP002."
                 );
-                Terminal.DataLine();
+                terminal.DataLine();
                 foreach (var each in CharterLinter.Rules)
-                    Terminal.DataLine($"{each.Id}  {each.Severity.ToString().ToLowerInvariant(), -8} {each.Title}");
+                    terminal.DataLine($"{each.Id}  {each.Severity.ToString().ToLowerInvariant(), -8} {each.Title}");
                 return ExitCode.Done;
             }
             if (program.Subcommands.Any(c => c.Name == name))
-                return program.Parse([name, "--help"]).Invoke();
+                return program.Parse([name, "--help"]).Invoke(parse.InvocationConfiguration);
             var rule =
                 CharterLinter.Find(name)
                 ?? throw new UsageException(
                     $"There is no command or lint rule called {name}. {(Nearest.To(name, Topics(program)) is { } meant ? $"Did you mean {meant}? " : "")}For all commands: apparat --help --all. For all rules: apparat help"
                 );
-            Terminal.Prose(RulePage.Of(rule).Text);
+            terminal.Prose(RulePage.Of(rule).Text);
             return ExitCode.Done;
         });
         return command;

@@ -11,9 +11,9 @@ using Apparat.Simulation.Storage;
 namespace Apparat.Cli;
 
 /// <summary><c>apparat lint</c>: what can be known of charters without playing anything, in as many forms as asked for.</summary>
-internal static class LintCommand
+internal sealed class LintCommand(Terminal terminal)
 {
-    public static Command Make()
+    public Command Make()
     {
         var files = Options.Completed(
             new Argument<string[]>("file")
@@ -124,20 +124,20 @@ internal static class LintCommand
                         "Only one output format can be printed at a time (text and github can go together). Save the other to a file, for example --out sarif=lint.sarif."
                     );
                 foreach (var output in wanted.Where(o => o.File != "-"))
-                    SavedFile.EnsureWritableAsReport(output.File, parse.GetValue(force));
+                    terminal.Files.EnsureWritableAsReport(output.File, parse.GetValue(force));
                 var today = Options.Day(parse.GetValue(asOf)) ?? DateOnly.FromDateTime(DateTime.Now);
 
                 var changed = parse.GetValue(since) is { } reference ? new ChangedFiles(reference) : null;
-                var settings = new SettingsInForce(parse.GetValue(files)!, today, areAll: changed is null);
-                var search = new DocumentSearch(settings.Skip, cancel);
-                var inputs = parse.GetValue(files)!.SelectMany(name => RuleSet.AllOf(name, search)).ToList();
+                var settings = new SettingsInForce(terminal, parse.GetValue(files)!, today, areAll: changed is null);
+                var search = new DocumentSearch(terminal, settings.Skip, cancel);
+                var inputs = parse.GetValue(files)!.SelectMany(name => RuleSet.AllOf(terminal, name, search)).ToList();
                 if (documents.AreTogether(parse))
                     inputs = RuleSet.Together(inputs);
                 if (!inputs.Exists(set => set.IsDocument))
                     documents.RefuseAny(parse);
                 var wantsPage = parse.GetResult(html) is { Implicit: false };
                 var wantsMotions = parse.GetResult(motions) is { Implicit: false };
-                var linter = new RuleSetLinter(settings, today, cancel)
+                var linter = new RuleSetLinter(terminal, settings, today, cancel)
                 {
                     WithOptions = (document, earlier) => documents.Apply(parse, document, earlier),
                     Changes = ScenarioFile.Changes(parse.GetValue(with) ?? []),
@@ -165,23 +165,23 @@ internal static class LintCommand
                     throw RuleSet.NothingIn(parse.GetValue(files)![0]);
                 settings.Tell();
                 if (changed is not null && charters.Count + unread.Count == 0)
-                    Terminal.Say($"apparat: No scenario has changed since {parse.GetValue(since)}.");
+                    terminal.Say($"apparat: No scenario has changed since {parse.GetValue(since)}.");
                 var threshold = Enum.TryParse<Severity>(parse.GetValue(failOn), ignoreCase: true, out var severity)
                     ? severity
                     : (Severity?)null;
-                var written = new OutputFiles(isComplete: true);
+                var written = new OutputFiles(terminal, isComplete: true);
                 foreach (var output in wanted.OrderBy(o => o.File != "-"))
-                    (output with { Tell = Tell }).Write(linter, threshold, written, parse.GetValue(force));
+                    (output with { Tell = Tell }).Write(terminal, linter, threshold, written, parse.GetValue(force));
                 if (shown.Contains("text"))
-                    Terminal.SayAll(Hints(charters, hasAsked: wantsPage || wantsMotions, inFull: parse.GetValue(all)));
+                    terminal.SayAll(Hints(charters, hasAsked: wantsPage || wantsMotions, inFull: parse.GetValue(all)));
                 if (wantsPage && charters is [var only])
                     SaveReport(only, parse.GetValue(html), parse.GetValue(force), written, cancel);
                 if (wantsMotions && charters is [var amended])
                     await SaveMotions(amended, parse.GetValue(motions), parse.GetValue(force), written, cancel).ConfigureAwait(false);
                 // A file that could not be read would seem to have nothing to accept.
                 if (unread.Count == 0 && parse.GetValue(write) is { } file)
-                    Terminal.Say(
-                        $"Saved {charters.Sum(c => c.Result.Findings.Length)} findings in {SavedFile.Write(file, Baseline.Write(charters), parse.GetValue(force))}. Now fill in the reason and the owner of each."
+                    terminal.Say(
+                        $"Saved {charters.Sum(c => c.Result.Findings.Length)} findings in {terminal.Files.Write(file, Baseline.Write(charters), parse.GetValue(force))}. Now fill in the reason and the owner of each."
                     );
                 var holds = Asserted(parse.GetValue(asserts) ?? [], charters);
                 var found =
@@ -216,57 +216,57 @@ internal static class LintCommand
             yield return $"To say which law applies, add --law with one of: {string.Join(", ", DocumentOptions.LawIds)}.";
     }
 
-    private static void SaveReport(LintedCharter charter, string? file, bool force, OutputFiles written, CancellationToken cancel)
+    private void SaveReport(LintedCharter charter, string? file, bool force, OutputFiles written, CancellationToken cancel)
     {
         var review = charter.Review ?? Review.AddTo(charter, cancel).Review!;
         if (
             written.Write(
-                file ?? $"{SavedFile.NameOf(charter.File)}-review.html",
+                file ?? $"{SavedFiles.NameOf(charter.File)}-review.html",
                 () => ReviewPage.Render(review),
                 force,
                 own: file is null
             ) is
             { } path
         )
-            Terminal.Say($"Saved the report: {path}");
+            terminal.Say($"Saved the report: {path}");
     }
 
-    private static Task SaveMotions(LintedCharter charter, string? file, bool force, OutputFiles written, CancellationToken cancel)
+    private Task SaveMotions(LintedCharter charter, string? file, bool force, OutputFiles written, CancellationToken cancel)
     {
         var review = charter.Review ?? Review.AddTo(charter, cancel).Review!;
         if (review.WeakPoints.All(point => point.Motion is null))
         {
-            Terminal.Say(
+            terminal.Say(
                 $"No file of motions was saved, because Apparat has no motion to offer.{(review.Questions.IsEmpty ? "" : " A likely point gets one only when you have accepted it.")}"
             );
             return Task.CompletedTask;
         }
-        var path = file ?? $"{SavedFile.NameOf(charter.File)}-motions.docx";
+        var path = file ?? $"{SavedFiles.NameOf(charter.File)}-motions.docx";
         return written.Write(
             path,
             () =>
             {
-                WholeFile.Write(SavedFile.EnsureWritable(path, force), stream => stream.Write(NoticeOfMotions.Write(review)));
-                Terminal.Say($"Saved the notice and the motions: {Path.GetFullPath(path)}");
+                WholeFile.Write(terminal.Files.EnsureWritable(path, force), stream => stream.Write(NoticeOfMotions.Write(review)));
+                terminal.Say($"Saved the notice and the motions: {Path.GetFullPath(path)}");
                 return Task.CompletedTask;
             }
         );
     }
 
     // What is accepted, by the title of the charter.
-    private static Func<string, ImmutableDictionary<string, Accepted>> Accepting(string? file, DateOnly today)
+    private Func<string, ImmutableDictionary<string, Accepted>> Accepting(string? file, DateOnly today)
     {
         if (file is null)
             return _ => ImmutableDictionary<string, Accepted>.Empty;
         var entries = Baseline.Read(file, File.ReadAllText(file));
         foreach (var gone in entries.Entries.Where(e => e.Expires < today))
-            Terminal.Say(
+            terminal.Say(
                 $"apparat: {file}: {gone.Owner} accepted {gone.Rule} until {gone.Expires:yyyy-MM-dd}. That date has passed, so it counts again."
             );
         return charter => entries.On(today, charter);
     }
 
-    private static bool Asserted(string[] texts, List<LintedCharter> charters)
+    private bool Asserted(string[] texts, List<LintedCharter> charters)
     {
         var assertions = texts.Select(Assertion.Read).ToList();
         var all = true;
@@ -274,7 +274,7 @@ internal static class LintCommand
         {
             var measures = charter.Result.Measures.Add("unread_parts", charter.Scenario!.Unread.Length);
             Assertion.Know(assertions, [.. measures.Keys]);
-            all &= Assertion.AllHold(assertions, measures);
+            all &= Assertion.AllHold(terminal, assertions, measures);
         }
         return all;
     }

@@ -23,7 +23,7 @@ internal sealed record LintOutput(string Kind, string File)
     /// <summary>How a review is put into text.</summary>
     public Func<ByLawReview, string> Tell { get; init; } = review => ReviewText.InBrief(review);
 
-    public void Write(RuleSetLinter linter, Severity? threshold, OutputFiles written, bool force)
+    public void Write(Terminal terminal, RuleSetLinter linter, Severity? threshold, OutputFiles written, bool force)
     {
         var (charters, unread) = (linter.Charters, linter.Unread);
         var text = Kind switch
@@ -39,9 +39,9 @@ internal sealed record LintOutput(string Kind, string File)
         if (File != "-")
             written.Write(File, () => text, force);
         else if (Kind == "text")
-            Terminal.Prose(text);
+            terminal.Prose(text);
         else
-            Terminal.Data(text);
+            terminal.Data(text);
     }
 
     // GitHub looks for files from the top of the repository, wherever the program was started.

@@ -4,9 +4,9 @@ using System.Text.Json.Nodes;
 namespace Apparat.Cli;
 
 /// <summary><c>apparat merge</c>: joins the slices of a plan.</summary>
-internal static class MergeCommand
+internal sealed class MergeCommand(Terminal terminal)
 {
-    public static Command Make()
+    public Command Make()
     {
         var (json, force) = (Options.Json(), Options.Force());
         var folders = new Argument<string[]>("folders")
@@ -37,7 +37,7 @@ internal static class MergeCommand
                 var to = parse.GetValue(output)!;
                 var (runs, fingerprint) = await Merge.Run(from, to, parse.GetValue(force), cancel);
                 if (parse.GetValue(json))
-                    Terminal.Write(
+                    terminal.Write(
                         new JsonObject
                         {
                             ["schema"] = "apparat/merge/1",
@@ -48,7 +48,7 @@ internal static class MergeCommand
                         }
                     );
                 else
-                    Terminal.DataLine($"Combined {from.Length} slices with {runs} runs in {to}. Fingerprint {fingerprint}.");
+                    terminal.DataLine($"Combined {from.Length} slices with {runs} runs in {to}. Fingerprint {fingerprint}.");
                 return ExitCode.Done;
             }
         );

@@ -4,9 +4,9 @@ using System.Text.Json.Nodes;
 namespace Apparat.Cli;
 
 /// <summary><c>apparat new</c>: a small commented scenario to start from.</summary>
-internal static class NewCommand
+internal sealed class NewCommand(Terminal terminal)
 {
-    public static Command Make()
+    public Command Make()
     {
         var folder = new Argument<string>("folder") { Description = "The folder to create.", DefaultValueFactory = _ => "my-organisation" };
         var kind = new Option<string>("--kind")
@@ -27,13 +27,13 @@ internal static class NewCommand
         return command;
     }
 
-    private static int Write(string folder, string kind, bool json)
+    private int Write(string folder, string kind, bool json)
     {
         try
         {
             var files = Starter.Write(folder, kind);
             if (json)
-                Terminal.Write(
+                terminal.Write(
                     new JsonObject
                     {
                         ["schema"] = "apparat/new/1",
@@ -44,8 +44,8 @@ internal static class NewCommand
             else
             {
                 foreach (var file in files)
-                    Terminal.DataLine(file);
-                Terminal.Say($"Next: apparat check {folder}, apparat run {folder}, apparat explain {folder}");
+                    terminal.DataLine(file);
+                terminal.Say($"Next: apparat check {folder}, apparat run {folder}, apparat explain {folder}");
             }
             return ExitCode.Done;
         }

@@ -9,13 +9,13 @@ using Apparat.Site;
 namespace Apparat.Cli;
 
 /// <summary><c>apparat open</c>: shows the web site and does its work.</summary>
-internal static class OpenCommand
+internal sealed class OpenCommand(Terminal terminal)
 {
     // Browsers store documents by port, so the same one is tried first at every start.
     private const int UsualPort = 19220;
     private const int PortsTried = 20;
 
-    public static Command Make()
+    public Command Make()
     {
         var port = Options.Value<int?>("--port", "N", $"The port on this computer. Default: {UsualPort}, or the next free one.");
         var noBrowser = Options.Flag("--no-browser", "Only print the address.");
@@ -36,8 +36,8 @@ internal static class OpenCommand
                     new PageCalls(new InstalledPrograms()).Answer,
                     ports
                 );
-                Terminal.DataLine(server.Address);
-                Terminal.Say("Apparat is running at this address. Keep this terminal open while you use the page. Press Ctrl+C to stop.");
+                terminal.DataLine(server.Address);
+                terminal.Say("Apparat is running at this address. Keep this terminal open while you use the page. Press Ctrl+C to stop.");
                 if (!parse.GetValue(noBrowser))
                     ShowInBrowser(server.Address);
                 await server.Serve(cancel);
@@ -55,7 +55,7 @@ internal static class OpenCommand
             _ => throw new UsageException("--port takes a number from 1024 to 65535."),
         };
 
-    private static void ShowInBrowser(string address)
+    private void ShowInBrowser(string address)
     {
         try
         {
@@ -63,7 +63,7 @@ internal static class OpenCommand
         }
         catch (Win32Exception)
         {
-            Terminal.Say("No browser could be started. Copy the address into one.");
+            terminal.Say("No browser could be started. Copy the address into one.");
         }
     }
 }

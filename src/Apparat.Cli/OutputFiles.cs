@@ -5,7 +5,7 @@ namespace Apparat.Cli;
 /// the other files; what was cancelled replaces nothing.
 /// </summary>
 /// <param name="isComplete">False if the answer was cancelled before it was whole.</param>
-internal sealed class OutputFiles(bool isComplete)
+internal sealed class OutputFiles(Terminal terminal, bool isComplete)
 {
     private bool _failed;
 
@@ -16,7 +16,7 @@ internal sealed class OutputFiles(bool isComplete)
             return null;
         try
         {
-            return SavedFile.Write(file, text(), force, own);
+            return terminal.Files.Write(file, text(), force, own);
         }
         catch (Exception e) when (IsOfFiles(e))
         {
@@ -46,16 +46,16 @@ internal sealed class OutputFiles(bool isComplete)
 
     private string? Failed(Exception e)
     {
-        Terminal.Say($"apparat: {e.Message}");
+        terminal.Say($"apparat: {e.Message}");
         _failed = true;
         return null;
     }
 
     private bool IsKept(string file)
     {
-        var kept = !isComplete && SavedFile.IsThere(file);
+        var kept = !isComplete && SavedFiles.IsThere(file);
         if (kept)
-            Terminal.Say($"{file} has not changed, because the command was cancelled.");
+            terminal.Say($"{file} has not changed, because the command was cancelled.");
         return kept;
     }
 }

@@ -54,5 +54,5 @@ internal static partial class OwnOutput
 
     // A pipe has no length, and reading it would wait for ever.
     private static string TextOf(string file) =>
-        SavedFile.Target(file).Length is > 0 and <= DocumentReader.MostBytes ? File.ReadAllText(file) : "";
+        SavedFiles.Target(file).Length is > 0 and <= DocumentReader.MostBytes ? File.ReadAllText(file) : "";
 }

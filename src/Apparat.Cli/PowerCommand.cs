@@ -8,13 +8,13 @@ using Apparat.Reporting;
 namespace Apparat.Cli;
 
 /// <summary><c>apparat power</c>: how much power each voter has, by which measure, and how that was found.</summary>
-internal static class PowerCommand
+internal sealed class PowerCommand(Terminal terminal)
 {
     private const int MostPairs = 2000;
 
-    public static Command Make()
+    public Command Make()
     {
-        var game = new GameOptions();
+        var game = new GameOptions(terminal);
         var (json, seed) = (Options.Json(), Options.Seed());
         var exact = Options.Flag("--exact", "Show every value as an exact fraction.");
         var all = Options.Flag("--all", "Calculate every index, even those that must go through all coalitions and can take long.");
@@ -77,13 +77,13 @@ internal static class PowerCommand
                 if (shown.IsEmpty && parse.GetValue(all))
                     shown = [.. Ids];
                 if (parse.GetValue(json))
-                    Terminal.Write(
+                    terminal.Write(
                         found.Count == 1 ? PowerReport.ToJson(found[0]) : new JsonArray([.. found.Select(f => PowerReport.ToJson(f))])
                     );
                 else if (parse.GetValue(csv))
-                    Terminal.Data(string.Join('\n', found.Select(PowerReport.ToCsv)));
+                    terminal.Data(string.Join('\n', found.Select(PowerReport.ToCsv)));
                 else
-                    found.ForEach(f => Screen.Show(PowerReport.Of(f, shown, request.Exact)));
+                    found.ForEach(f => terminal.Show(PowerReport.Of(f, shown, request.Exact)));
                 return Task.FromResult(found.Exists(f => f.Power.Method.MissedBy > 0) ? ExitCode.Imprecise : ExitCode.Done);
             }
         );
@@ -92,7 +92,7 @@ internal static class PowerCommand
 
     private static IEnumerable<string> Ids => PowerIndex.OfSwings.Cast<PowerIndex>().Concat(PowerIndex.OfCensus).Select(i => i.Id);
 
-    private static PowerFindings Find(
+    private PowerFindings Find(
         VotingGame game,
         ImmutableArray<ClauseId> clauses,
         PowerRequest request,
@@ -102,7 +102,7 @@ internal static class PowerCommand
     )
     {
         var chances = Chances(game, yes);
-        using var teller = new PartTeller();
+        using var teller = new PartTeller(terminal);
         var power = VotingPower.Of(game, request, teller, cancel);
         return new(
             power,

@@ -11,11 +11,11 @@ internal abstract class ProgressTeller : IProgress<EnsembleProgress>, IDisposabl
     private (long Total, int Of) _stage;
 
     /// <summary>What was asked for; on a terminal a bar, elsewhere nothing.</summary>
-    public static ProgressTeller Of(string? how) =>
-        (how ?? (Terminal.Moves ? "bar" : "none")) switch
+    public static ProgressTeller Of(Terminal terminal, string? how) =>
+        (how ?? (terminal.Moves ? "bar" : "none")) switch
         {
-            "json" => new Lines(),
-            "bar" => new Bar(),
+            "json" => new Lines(terminal),
+            "bar" => new Bar(terminal),
             _ => new Silence(),
         };
 
@@ -56,12 +56,13 @@ internal abstract class ProgressTeller : IProgress<EnsembleProgress>, IDisposabl
         protected override void Tell(EnsembleProgress value) { }
     }
 
-    private sealed class Lines : ProgressTeller
+    private sealed class Lines(Terminal terminal) : ProgressTeller
     {
-        public override void Now(string work) => Write(new JsonObject { ["schema"] = "apparat/progress/1", ["now"] = work });
+        public override void Now(string work) => Write(terminal, new JsonObject { ["schema"] = "apparat/progress/1", ["now"] = work });
 
         protected override void Tell(EnsembleProgress value) =>
             Write(
+                terminal,
                 new JsonObject
                 {
                     ["schema"] = "apparat/progress/1",
@@ -73,14 +74,14 @@ internal abstract class ProgressTeller : IProgress<EnsembleProgress>, IDisposabl
                 }
             );
 
-        private static void Write(JsonObject line) => Console.Error.Write(line.ToJsonString(Terminal.OneLine) + "\n");
+        private static void Write(Terminal terminal, JsonObject line) => terminal.Error.Write(line.ToJsonString(Terminal.OneLine) + "\n");
     }
 
-    private sealed class Bar : ProgressTeller
+    private sealed class Bar(Terminal terminal) : ProgressTeller
     {
         private const int Width = 24;
 
-        public override void Now(string work) => Console.Error.Write($"\r{work} ...\u001b[K");
+        public override void Now(string work) => terminal.Error.Write($"\r{work} ...\u001b[K");
 
         protected override void Tell(EnsembleProgress value)
         {
@@ -91,10 +92,10 @@ internal abstract class ProgressTeller : IProgress<EnsembleProgress>, IDisposabl
                     : $", version {value.Number} of {value.Of}: {Short(value.World == "as it was" ? "current rules" : value.World)}";
             var line =
                 $"[{new string('#', full)}{new string('.', Width - full)}] {value.Done} of {value.Total} runs{(value.Done == value.Total ? ", working out the answer" : worlds)}";
-            Console.Error.Write($"\r{line}\u001b[K");
+            terminal.Error.Write($"\r{line}\u001b[K");
         }
 
-        public override void Clear() => Console.Error.Write("\r\u001b[K");
+        public override void Clear() => terminal.Error.Write("\r\u001b[K");
 
         private static string Short(string world) => Terminal.Clean(world.Length <= 32 ? world : world[..29] + "...");
     }

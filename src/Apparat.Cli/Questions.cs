@@ -33,11 +33,11 @@ internal static class Questions
     /// <summary>How a command reads files.</summary>
     /// <param name="given">The readings it was given.</param>
     /// <param name="tells">Whether it is to say how it read what could have been read otherwise; not if it shows all notes anyway.</param>
-    public static ReadingChoices Of(string[] given, bool tells) =>
+    public static ReadingChoices Of(Terminal terminal, string[] given, bool tells) =>
         new(
             given,
-            Console.IsInputRedirected || Console.IsErrorRedirected ? null : open => Ask(open, Console.In, Console.Error),
-            tells ? told => Terminal.Say($"apparat: {told}") : null
+            terminal.CanAsk ? open => Ask(open, terminal.Input, terminal.Error) : null,
+            tells ? told => terminal.Say($"apparat: {told}") : null
         );
 
     /// <summary>Asks until a reading is chosen; null if the input ends.</summary>

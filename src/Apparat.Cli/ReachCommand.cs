@@ -7,11 +7,11 @@ using Apparat.Reporting;
 namespace Apparat.Cli;
 
 /// <summary><c>apparat reach</c>: whether somebody can come to hold an office under the rules, and how.</summary>
-internal static class ReachCommand
+internal sealed class ReachCommand(Terminal terminal)
 {
-    public static Command Make()
+    public Command Make()
     {
-        var file = new RulesArgument();
+        var file = new RulesArgument(terminal);
         var who = Names(
             "--who",
             "The person to ask about, or several. With --seats, several try to hold that number of seats together; without it, each tries alone."
@@ -107,10 +107,10 @@ internal static class ReachCommand
                     return everyone ? Reach.Anyone(read, question, cancel) : Reach.Ask(read, question, withCuts: true, cancel);
                 });
                 if (parse.GetValue(json))
-                    Terminal.Write(ReachReport.ToJson(answer));
+                    terminal.Write(ReachReport.ToJson(answer));
                 else
-                    Screen.Show(ReachReport.Of(answer, read.Calendar.From));
-                var holds = Assertion.AllHold(assertions, Numbers(answer));
+                    terminal.Show(ReachReport.Of(answer, read.Calendar.From));
+                var holds = Assertion.AllHold(terminal, assertions, Numbers(answer));
                 return Task.FromResult(
                     !holds ? ExitCode.Findings
                     : answer.Verdict == ReachVerdict.NotSettled ? ExitCode.Imprecise

@@ -7,11 +7,11 @@ using Apparat.Model;
 namespace Apparat.Cli;
 
 /// <summary><c>apparat read</c>: a charter read back in the English of by-laws.</summary>
-internal static class ReadCommand
+internal sealed class ReadCommand(Terminal terminal)
 {
-    public static Command Make()
+    public Command Make()
     {
-        var file = new RulesArgument();
+        var file = new RulesArgument(terminal);
         var json = Options.Json();
         var command = new Command("read", "Show how Apparat understood your rules, clause by clause, in by-law English.") { json };
         file.AddTo(command);
@@ -19,12 +19,12 @@ internal static class ReadCommand
         return command;
     }
 
-    private static int Run(Scenario scenario, bool json)
+    private int Run(Scenario scenario, bool json)
     {
         var clauses = ReadBack.Of(scenario);
         if (json)
         {
-            Terminal.Write(
+            terminal.Write(
                 new JsonObject
                 {
                     ["schema"] = "apparat/read/1",
@@ -51,7 +51,7 @@ internal static class ReadCommand
             )
                 Write((clause.Sentences.IsEmpty ? clause.Id : "").PadRight(width), words);
         }
-        Terminal.DataLine($"{scenario.Charter.Coverage}. Not legal advice.");
+        terminal.DataLine($"{scenario.Charter.Coverage}. Not legal advice.");
         return ExitCode.Done;
     }
 
@@ -82,11 +82,11 @@ internal static class ReadCommand
             ),
         };
 
-    private static void Write(string name, string text)
+    private void Write(string name, string text)
     {
-        foreach (var line in Writing.Lines(text, Terminal.Fit(110) - name.Length))
+        foreach (var line in Writing.Lines(text, terminal.Fit(110) - name.Length))
         {
-            Terminal.DataLine($"{name}{line}");
+            terminal.DataLine($"{name}{line}");
             name = new string(' ', name.Length);
         }
     }

@@ -8,7 +8,7 @@ using Apparat.Reporting;
 namespace Apparat.Cli;
 
 /// <summary><c>apparat recount</c>: recorded votes, counted again without the new members.</summary>
-internal sealed class RecountCommand
+internal sealed class RecountCommand(Terminal terminal)
 {
     private readonly Argument<string> _folder = Options.Scenario();
     private readonly Option<string?> _since = Options.Text(
@@ -91,7 +91,7 @@ internal sealed class RecountCommand
     private readonly Option<bool> _force = Options.Force();
     private readonly Option<bool> _json = Options.Json();
 
-    public static Command Make() => new RecountCommand().Build();
+    public static Command Make(Terminal terminal) => new RecountCommand(terminal).Build();
 
     private static VotingRecord Only(VotingRecord record, string words)
     {
@@ -156,11 +156,11 @@ internal sealed class RecountCommand
         if (parse.GetValue(_json))
         {
             foreach (var line in recounted.Record.Reading)
-                Terminal.Say(line);
-            RecountJson.Print(recounted, contest, report.Lead, Terminal.Data);
+                terminal.Say(line);
+            RecountJson.Print(recounted, contest, report.Lead, terminal.Data);
         }
         else
-            Terminal.Data(Screen.Text(IsInFull(parse) ? report : RecountReport.Brief(report)));
+            terminal.Data(terminal.Render(IsInFull(parse) ? report : RecountReport.Brief(report)));
         return Save(parse, recounted, contest, report);
     }
 
@@ -168,8 +168,8 @@ internal sealed class RecountCommand
 
     private int Save(ParseResult parse, Recounted recounted, Contest? contest, Report report)
     {
-        var (files, page, record) = (new OutputFiles(true), parse.GetValue(_html), recounted.Record);
-        var usual = parse.GetValue(_json) ? null : $"{SavedFile.NameOf(Path.GetFullPath(parse.GetValue(_folder)!))}-recount.html";
+        var (files, page, record) = (new OutputFiles(terminal, true), parse.GetValue(_html), recounted.Record);
+        var usual = parse.GetValue(_json) ? null : $"{SavedFiles.NameOf(Path.GetFullPath(parse.GetValue(_folder)!))}-recount.html";
         Write(
             page ?? usual,
             () => (new RecountPage(recounted, contest).With(report) with { IsInFull = IsInFull(parse) }).Document,
@@ -191,13 +191,13 @@ internal sealed class RecountCommand
             && recounted is { Appointers.IsEmpty: true, Newcomers: CameAfter }
             && parse.GetValue(_writeMembers) is null
         )
-            Terminal.Say("To say who appointed whom, add --write-members members.csv and fill in that file.");
+            terminal.Say("To say who appointed whom, add --write-members members.csv and fill in that file.");
         return files.End(ExitCode.Done);
 
         void Write(string? file, Func<string> text, string what, bool own = false)
         {
             if (file is not null && files.Write(file, text, parse.GetValue(_force), own) is { } written)
-                Terminal.Say($"Saved {what}: {written}");
+                terminal.Say($"Saved {what}: {written}");
         }
     }
 
@@ -219,7 +219,7 @@ internal sealed class RecountCommand
         try
         {
             var (choices, only) = (Choices(parse), parse.GetValue(_vote));
-            using var teller = ProgressTeller.Of(null);
+            using var teller = ProgressTeller.Of(terminal, null);
             teller.Now("reading the tables");
             var recount = Recount.Load(parse.GetValue(_folder)!, choices, parse.GetValue(_members), cancel);
             var newcomers = (parse.GetValue(_since), parse.GetValue(_by) ?? []) switch

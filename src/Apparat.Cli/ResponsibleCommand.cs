@@ -11,9 +11,9 @@ using Apparat.Reporting;
 namespace Apparat.Cli;
 
 /// <summary><c>apparat responsible</c>: who was responsible for a vote.</summary>
-internal static class ResponsibleCommand
+internal sealed class ResponsibleCommand(Terminal terminal)
 {
-    public static Command Make()
+    public Command Make()
     {
         var (file, json, seed, set, with) = (Options.Scenario(), Options.Json(), Options.Seed(), Options.Set(), Options.With());
         var run = Options.AtLeast(
@@ -106,7 +106,7 @@ internal static class ResponsibleCommand
                 int Recorded()
                 {
                     if (parse.GetValue(with) is [_, ..] || parse.GetValue(on) is not null)
-                        Terminal.Say("--with and --on do not apply to the votes on record. Add --run 0 for a simulated run.");
+                        terminal.Say("--with and --on do not apply to the votes on record. Add --run 0 for a simulated run.");
                     var (needed, rule) = Rule(parse.GetValue(majority)!);
                     var table =
                         parse.GetValue(votes)
@@ -121,7 +121,7 @@ internal static class ResponsibleCommand
                     }
                     catch (FormatException e)
                     {
-                        Terminal.Say($"apparat: {e.Message}");
+                        terminal.Say($"apparat: {e.Message}");
                         return ExitCode.BadInput;
                     }
                     if (asked is null)
@@ -148,7 +148,7 @@ internal static class ResponsibleCommand
                 int Tell(Report report, IEnumerable<JsonObject> divisions, (Section Section, JsonObject Json)? decisions = null)
                 {
                     if (parse.GetValue(json))
-                        Terminal.Write(
+                        terminal.Write(
                             new JsonObject
                             {
                                 ["schema"] = "apparat/responsible/1",
@@ -160,7 +160,9 @@ internal static class ResponsibleCommand
                             }
                         );
                     else
-                        Screen.Show(decisions is var (section, _) ? report with { Sections = report.Sections.Insert(1, section) } : report);
+                        terminal.Show(
+                            decisions is var (section, _) ? report with { Sections = report.Sections.Insert(1, section) } : report
+                        );
                     return ExitCode.Done;
                 }
 

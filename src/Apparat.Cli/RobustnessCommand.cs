@@ -4,11 +4,11 @@ using Apparat.Reporting;
 namespace Apparat.Cli;
 
 /// <summary><c>apparat robustness</c>: the main outcome under every modelling choice that could have been made otherwise.</summary>
-internal static class RobustnessCommand
+internal sealed class RobustnessCommand(Terminal terminal)
 {
-    public static Command Make()
+    public Command Make()
     {
-        var study = new StudyOptions(1000, "Number of runs per version; each model design needs two versions.");
+        var study = new StudyOptions(terminal, 1000, "Number of runs per version; each model design needs two versions.");
         var strike = Options.Texts(
             "--strike",
             "C6",

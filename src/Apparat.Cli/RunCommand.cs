@@ -13,9 +13,9 @@ using Apparat.Reporting;
 namespace Apparat.Cli;
 
 /// <summary><c>apparat run</c>: simulates a scenario many times, prints how often each outcome happens, and writes a result folder.</summary>
-internal static class RunCommand
+internal sealed class RunCommand(Terminal terminal)
 {
-    public static Command Make()
+    public Command Make()
     {
         var (file, json, seed, threads, set, with) = (
             Options.Scenario(),
@@ -64,7 +64,7 @@ internal static class RunCommand
                 result.AddError("--until must be between 0 and 0.5, such as 0.01 for one percentage point.");
         });
         var atMost = Options.Number("--at-most", 1, 100_000, "With --until: stop after this number of runs.");
-        var cluster = new ClusterOptions();
+        var cluster = new ClusterOptions(terminal);
         var command = new Command(
             "run",
             "Simulate a scenario many times. Prints how often each outcome happens and saves every run in a results folder."
@@ -95,7 +95,7 @@ internal static class RunCommand
             {
                 if (parse.GetValue(until) is not null && (parse.GetValue(slice) ?? parse.GetValue(design)) is not null)
                     throw new UsageException("--until cannot be combined with --slice or --design. Use --runs instead.");
-                var (model, edits) = AccountOption.Of(parse, parse.GetValue(file)!, account);
+                var (model, edits) = AccountOption.Of(terminal, parse, parse.GetValue(file)!, account);
                 var order = new RunOrder
                 {
                     Slice = Options.Slice(parse.GetValue(slice)),
@@ -115,7 +115,7 @@ internal static class RunCommand
                     );
                 ImmutableArray<Assertion> assertions = [.. (parse.GetValue(assert) ?? []).Select(Assertion.Read)];
                 var scenario = order.Source.Scenario;
-                Terminal.SayAll(ScenarioFile.Amended(scenario, order.With, order.Set).SettingsWithoutEffect);
+                terminal.SayAll(ScenarioFile.Amended(scenario, order.With, order.Set).SettingsWithoutEffect);
                 Assertion.Know(
                     assertions,
                     [
@@ -135,7 +135,7 @@ internal static class RunCommand
                 string? lost = null;
                 try
                 {
-                    using var teller = ProgressTeller.Of(parse.GetValue(progress));
+                    using var teller = ProgressTeller.Of(terminal, parse.GetValue(progress));
                     var runner = cluster.Runner(parse.GetValue(threads));
                     summary = await Simulate.Run(order, folder, parse.GetValue(force), runner, parse.GetValue(threads), teller, cancel);
                 }
@@ -144,26 +144,26 @@ internal static class RunCommand
                     (summary, lost) = (e.Summary, e.Message);
                 }
                 if (parse.GetValue(json))
-                    Terminal.Write(ToJson(order, summary));
+                    terminal.Write(ToJson(order, summary));
                 else
-                    Screen.Show(ToReport(order, summary));
-                Terminal.Say(
+                    terminal.Show(ToReport(order, summary));
+                terminal.Say(
                     $"{summary.Runs} runs in {watch.Elapsed.TotalSeconds:0.0} s{(summary.Folder is null ? "" : $", written to {summary.Folder}")}"
                 );
                 if (lost is not null)
-                    Terminal.Say($"apparat: {lost}");
+                    terminal.Say($"apparat: {lost}");
                 if (!summary.IsComplete)
                 {
-                    Terminal.Say(
+                    terminal.Say(
                         $"Stopped early: the {summary.Runs} finished runs are {(summary.Folder is null ? "counted above" : "kept")}."
                     );
                     return ExitCode.Cancelled;
                 }
                 var holds = summary.Worlds.All(w =>
-                    Assertion.AllHold(assertions, w.Shares.ToDictionary(s => s.Statement, s => s.Share.Value))
+                    Assertion.AllHold(terminal, assertions, w.Shares.ToDictionary(s => s.Statement, s => s.Share.Value))
                 );
                 if (!summary.IsPrecise)
-                    Terminal.Say(
+                    terminal.Say(
                         $"apparat: after {summary.Runs} runs the results are still less precise than {order.Until}. Raise --at-most."
                     );
                 return lost is not null ? ExitCode.WrongUse

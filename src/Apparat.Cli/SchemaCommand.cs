@@ -3,9 +3,9 @@ using System.CommandLine;
 namespace Apparat.Cli;
 
 /// <summary><c>apparat schema</c>: the JSON Schema of scenario files, for editors.</summary>
-internal static class SchemaCommand
+internal sealed class SchemaCommand(Terminal terminal)
 {
-    public static Command Make()
+    public Command Make()
     {
         var json = Options.Json();
         var command = new Command("schema", "Print the JSON Schema for scenario files, so that your editor can complete and check them.")
@@ -14,7 +14,7 @@ internal static class SchemaCommand
         };
         command.SetAction(_ =>
         {
-            Terminal.Data(Words.Schema());
+            terminal.Data(Words.Schema());
             return ExitCode.Done;
         });
         return command;

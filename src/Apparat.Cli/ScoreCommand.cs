@@ -4,9 +4,9 @@ using Apparat.Reporting.Forecasting;
 namespace Apparat.Cli;
 
 /// <summary><c>apparat score</c>: proper scores of probabilities from anywhere.</summary>
-internal static class ScoreCommand
+internal sealed class ScoreCommand(Terminal terminal)
 {
-    public static Command Make()
+    public Command Make()
     {
         var table = new Argument<string>("table")
         {
@@ -22,9 +22,9 @@ internal static class ScoreCommand
         {
             var scores = Forecast.Score(parse.GetValue(table)!);
             if (parse.GetValue(json))
-                Terminal.Write(ScoreReport.Json(scores));
+                terminal.Write(ScoreReport.Json(scores));
             else
-                Screen.Show(ScoreReport.Of(scores, ProgramVersion.Line));
+                terminal.Show(ScoreReport.Of(scores, ProgramVersion.Line));
             return ExitCode.Done;
         });
         return command;

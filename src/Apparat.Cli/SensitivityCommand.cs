@@ -7,11 +7,11 @@ using Apparat.Simulation;
 namespace Apparat.Cli;
 
 /// <summary><c>apparat sensitivity</c>: Sobol indices of a scenario, or of a table from any other model.</summary>
-internal static class SensitivityCommand
+internal sealed class SensitivityCommand(Terminal terminal)
 {
-    public static Command Make()
+    public Command Make()
     {
-        var study = new StudyOptions(4000, "Number of runs of a scenario.");
+        var study = new StudyOptions(terminal, 4000, "Number of runs of a scenario.");
         study.Scenario.Description = "A scenario, or a .csv or .tsv table with a column for each input and one for the result.";
         var result = Options.Text(
             "--result",

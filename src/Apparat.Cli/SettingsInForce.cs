@@ -6,7 +6,7 @@ namespace Apparat.Cli;
 /// <param name="named">The files and folders the user named.</param>
 /// <param name="today">The day on which the expiry of accepted findings is judged.</param>
 /// <param name="areAll">Whether every scenario of these folders is linted.</param>
-internal sealed class SettingsInForce(string[] named, DateOnly today, bool areAll)
+internal sealed class SettingsInForce(Terminal terminal, string[] named, DateOnly today, bool areAll)
 {
     private readonly Dictionary<string, LintSettingsFile> _byPath = [];
     private readonly List<(LintSettingsFile Settings, LintedCharter Charter)> _used = [];
@@ -39,7 +39,7 @@ internal sealed class SettingsInForce(string[] named, DateOnly today, bool areAl
         foreach (var used in _used.GroupBy(u => u.Settings, u => u.Charter))
         {
             var remarks = used.Key.Remarks([.. used], today, areAll && named.Any(n => Holds(n, used.Key.Path)));
-            Terminal.Say(remarks, remarks.Diagnostics);
+            terminal.Say(remarks, remarks.Diagnostics);
         }
     }
 

@@ -11,12 +11,17 @@ internal sealed class Signals : IDisposable
     private static TimeSpan _patience = TimeSpan.FromSeconds(0.8);
     private readonly CancellationTokenSource _source = new();
     private readonly PosixSignalRegistration[] _registrations;
+    private readonly Terminal _terminal;
 
-    public Signals() =>
-        _registrations = [
+    public Signals(Terminal terminal)
+    {
+        _terminal = terminal;
+        _registrations =
+        [
             PosixSignalRegistration.Create(PosixSignal.SIGINT, Stop),
             PosixSignalRegistration.Create(PosixSignal.SIGTERM, Stop),
         ];
+    }
 
     public CancellationToken Cancel => _source.Token;
 
@@ -36,7 +41,7 @@ internal sealed class Signals : IDisposable
             return;
         context.Cancel = true;
         new Thread(End) { IsBackground = true }.Start();
-        Terminal.Say("Stopping. Finished work is kept. Press Ctrl+C again to stop at once.");
+        _terminal.Say("Stopping. Finished work is kept. Press Ctrl+C again to stop at once.");
         _source.Cancel();
     }
 

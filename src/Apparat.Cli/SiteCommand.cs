@@ -4,9 +4,9 @@ using Apparat.Cli.Serving;
 namespace Apparat.Cli;
 
 /// <summary><c>apparat site</c>: writes the web site to a folder.</summary>
-internal static class SiteCommand
+internal sealed class SiteCommand(Terminal terminal)
 {
-    public static Command Make()
+    public Command Make()
     {
         var force = Options.Force();
         var output = new Argument<string>("folder") { Description = "The folder for the site. Other files in it are kept." };
@@ -19,9 +19,9 @@ internal static class SiteCommand
         {
             var folder = parse.GetValue(output) is { Length: > 0 } named ? named : throw new UsageException("Name a folder for the site.");
             var site = SiteFiles.Shipped();
-            site.WriteTo(folder, parse.GetValue(force));
+            site.WriteTo(terminal, folder, parse.GetValue(force));
             var (files, bytes) = (site.ByName.Count, site.ByName.Values.Sum(b => b.LongLength));
-            Terminal.Prose(
+            terminal.Prose(
                 $"Saved the site ({files} files, {bytes / 1e6:0.0} MB). Open {Path.Combine(folder, SiteFiles.FirstPage)} in a browser, or copy the folder to a web host.\n"
             );
             return ExitCode.Done;

@@ -5,11 +5,11 @@ using Apparat.English;
 namespace Apparat.Cli;
 
 /// <summary><c>apparat store</c>: the simulated runs that are kept to save time.</summary>
-internal static class StoreCommand
+internal sealed class StoreCommand(Terminal terminal)
 {
     private const double Megabyte = 1 << 20;
 
-    public static Command Make()
+    public Command Make()
     {
         var (json, clear) = (Options.Json(), Options.Flag("--clear", "Delete all stored runs."));
         var command = new Command(
@@ -22,13 +22,13 @@ internal static class StoreCommand
         };
         command.SetAction(parse =>
         {
-            var store = Explain.Store(Explain.DefaultStore);
+            var store = Explain.Store(terminal.StoreFolder);
             var before = store.Size;
             if (parse.GetValue(clear))
                 store.Clear();
             var (count, bytes) = store.Size;
             if (parse.GetValue(json))
-                Terminal.Write(
+                terminal.Write(
                     new JsonObject
                     {
                         ["schema"] = "apparat/store/1",
@@ -40,9 +40,9 @@ internal static class StoreCommand
                     }
                 );
             else if (parse.GetValue(clear))
-                Terminal.DataLine($"Removed {Told(before.Count, before.Bytes)} from {store.Folder}");
+                terminal.DataLine($"Removed {Told(before.Count, before.Bytes)} from {store.Folder}");
             else
-                Terminal.DataLine(
+                terminal.DataLine(
                     $"{Told(count, bytes)} in {store.Folder}\nThe limit is {store.Limit / Megabyte:0} MB; the runs not used for longest are deleted first. To delete all: apparat store --clear"
                 );
             return ExitCode.Done;

@@ -10,7 +10,7 @@ namespace Apparat.Cli;
 /// <summary>The options and output shared by commands that simulate to answer a question.</summary>
 /// <param name="standard">The default number of runs per version.</param>
 /// <param name="what">What the runs are.</param>
-internal sealed class StudyOptions(int standard, string what)
+internal sealed class StudyOptions(Terminal terminal, int standard, string what)
 {
     private readonly Option<bool> _fresh = Options.Fresh();
     private readonly Option<string?> _html = Options.Text("--html", "FILE", "Also save the answer as a web page.");
@@ -29,7 +29,7 @@ internal sealed class StudyOptions(int standard, string what)
     public Option<ulong> Seed { get; } = Options.Seed();
 
     /// <summary>For the commands that add these options too.</summary>
-    public ClusterOptions Cluster { get; } = new();
+    public ClusterOptions Cluster { get; } = new(terminal);
 
     public void AddTo(Command command)
     {
@@ -40,7 +40,7 @@ internal sealed class StudyOptions(int standard, string what)
     /// <summary>The scenario as read, or the model of the account asked for, and what that account switches.</summary>
     public (Scenario Scenario, ImmutableArray<string> Switches) Read(ParseResult parse, string? name = null)
     {
-        var (model, switches) = AccountOption.Of(parse, name ?? parse.GetValue(Scenario)!, _account);
+        var (model, switches) = AccountOption.Of(terminal, parse, name ?? parse.GetValue(Scenario)!, _account);
         return (ScenarioFile.Load(model), switches);
     }
 
@@ -70,9 +70,9 @@ internal sealed class StudyOptions(int standard, string what)
     public async Task<T> Ask<T>(ParseResult parse, Func<IEnsembleRunner, IProgress<EnsembleProgress>, Task<T>> ask)
     {
         if (parse.GetValue(_html) is { } page)
-            SavedFile.EnsureWritable(page, parse.GetValue(_force));
-        var runner = StudyOptions.Storing(Cluster.Runner(parse.GetValue(_threads)), parse.GetValue(_fresh));
-        using var teller = ProgressTeller.Of(parse.GetValue(_progress));
+            terminal.Files.EnsureWritable(page, parse.GetValue(_force));
+        var runner = StudyOptions.Storing(terminal, Cluster.Runner(parse.GetValue(_threads)), parse.GetValue(_fresh));
+        using var teller = ProgressTeller.Of(terminal, parse.GetValue(_progress));
         try
         {
             return await ask(runner, teller);
@@ -85,27 +85,27 @@ internal sealed class StudyOptions(int standard, string what)
 
     /// <summary>Prints the answer in the requested format and returns the exit code.</summary>
     public int Tell(ParseResult parse, Report report, Func<JsonObject> json, bool isComplete) =>
-        Tell(parse, report, () => Terminal.Write(json()), isComplete);
+        Tell(parse, report, () => terminal.Write(json()), isComplete);
 
     /// <summary>The same of an answer whose report is all that machines need.</summary>
     public int Tell(ParseResult parse, Report report, bool isComplete) =>
-        Tell(parse, report, () => Terminal.Data(JsonRenderer.Render(report)), isComplete);
+        Tell(parse, report, () => terminal.Data(JsonRenderer.Render(report)), isComplete);
 
     private int Tell(ParseResult parse, Report report, Action json, bool isComplete)
     {
         if (parse.GetValue(_json))
             json();
         else
-            Screen.Show(report);
-        var files = new OutputFiles(isComplete);
+            terminal.Show(report);
+        var files = new OutputFiles(terminal, isComplete);
         if (
             parse.GetValue(_html) is { } file
             && files.Write(file, () => HtmlRenderer.Render(report), parse.GetValue(_force)) is { } written
         )
-            Terminal.Say($"Written: {written}");
+            terminal.Say($"Written: {written}");
         if (isComplete)
             return files.End(ExitCode.Done);
-        return Terminal.Stopped();
+        return terminal.Stopped();
     }
 
     /// <summary>The command that gives the same answer again; where a page goes or how many threads play is not part of it.</summary>
@@ -153,7 +153,8 @@ internal sealed class StudyOptions(int standard, string what)
             }),
         ]);
 
-    public static StoringRunner Storing(IEnsembleRunner runner, bool fresh) => new(runner, Explain.Store(Explain.DefaultStore), fresh);
+    public static StoringRunner Storing(Terminal terminal, IEnsembleRunner runner, bool fresh) =>
+        new(runner, Explain.Store(terminal.StoreFolder), fresh);
 
     /// <summary>The options that repeat some changes and settings.</summary>
     public static IEnumerable<string> Repeating(string[]? changes, string[]? settings) =>

@@ -6,11 +6,11 @@ using Apparat.Reporting;
 namespace Apparat.Cli;
 
 /// <summary><c>apparat substitute</c>: office or person.</summary>
-internal static class SubstituteCommand
+internal sealed class SubstituteCommand(Terminal terminal)
 {
-    public static Command Make()
+    public Command Make()
     {
-        var study = new StudyOptions(1000, "Number of runs per version; each contender and the newcomer need two versions.");
+        var study = new StudyOptions(terminal, 1000, "Number of runs per version; each contender and the newcomer need two versions.");
         var office = Options.Text(
             "--office",
             "NAME",

@@ -5,7 +5,8 @@ using System.CommandLine.Invocation;
 namespace Apparat.Cli;
 
 /// <summary>Help on a command ends with its examples. Help on the program fits one screen, unless all of it is asked for.</summary>
-internal sealed class TeachingHelp(HelpAction usual, IReadOnlyList<ListedCommand> commands) : SynchronousCommandLineAction
+internal sealed class TeachingHelp(Terminal terminal, HelpAction usual, IReadOnlyList<ListedCommand> commands)
+    : SynchronousCommandLineAction
 {
     public override bool ClearsParseErrors => usual.ClearsParseErrors;
 
@@ -19,11 +20,11 @@ internal sealed class TeachingHelp(HelpAction usual, IReadOnlyList<ListedCommand
         var output = parseResult.InvocationConfiguration.Output;
         if (command.Name == CommandLine.Program)
         {
-            output.Write(Terminal.Broken(Overview(command, isWhole: parseResult.UnmatchedTokens.Contains("--all"))));
+            output.Write(terminal.Broken(Overview(command, isWhole: parseResult.UnmatchedTokens.Contains("--all"))));
             return ExitCode.Done;
         }
         usual.Invoke(parseResult);
-        output.Write(Terminal.Broken($"Examples:\n{Examples.Of(command.Name)}"));
+        output.Write(terminal.Broken($"Examples:\n{Examples.Of(command.Name)}"));
         return ExitCode.Done;
     }
 

@@ -8,9 +8,9 @@ using Apparat.Site.Playing;
 namespace Apparat.Cli;
 
 /// <summary><c>apparat tell</c>: one run as a dated chronicle.</summary>
-internal static class TellCommand
+internal sealed class TellCommand(Terminal terminal)
 {
-    public static Command Make()
+    public Command Make()
     {
         var (file, json, seed, set, with) = (Options.Scenario(), Options.Json(), Options.Seed(), Options.Set(), Options.With());
         var run = Options.AtLeast(
@@ -36,18 +36,18 @@ internal static class TellCommand
             var trace = Histories.Tell(plan.World, plan.Seed, parse.GetValue(run));
             if (parse.GetValue(json))
             {
-                Terminal.Write(ChronicleText.ToJson(Chronicle.Of(trace, plan.WorldName, parse.GetValue(all))));
+                terminal.Write(ChronicleText.ToJson(Chronicle.Of(trace, plan.WorldName, parse.GetValue(all))));
                 return ExitCode.Done;
             }
             var story = ReadStory(scenario, parse.GetValue(file)!);
             var chronicle = Chronicle.Of(story.Rename(trace), plan.VersionName, parse.GetValue(all));
-            Terminal.Prose(ChronicleText.Render(parse.GetValue(all) ? chronicle : chronicle.OnOnePage(story.Alliances)));
+            terminal.Prose(ChronicleText.Render(parse.GetValue(all) ? chronicle : chronicle.OnOnePage(story.Alliances)));
             return ExitCode.Done;
         });
         return command;
     }
 
-    private static Story ReadStory(Scenario scenario, string name)
+    private Story ReadStory(Scenario scenario, string name)
     {
         try
         {
@@ -55,7 +55,7 @@ internal static class TellCommand
         }
         catch (Exception e) when (e is RefusedCallException or IOException or UnauthorizedAccessException)
         {
-            Terminal.Say($"The story's names are not used. {e.Message}");
+            terminal.Say($"The story's names are not used. {e.Message}");
             return new(scenario, null);
         }
     }

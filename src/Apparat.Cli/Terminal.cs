@@ -1,3 +1,4 @@
+using System.Text;
 using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Nodes;
@@ -7,8 +8,11 @@ using Apparat.Model;
 
 namespace Apparat.Cli;
 
-/// <summary>Data on standard output, messages on standard error; no colour or moving line off a terminal.</summary>
-internal static class Terminal
+/// <summary>
+/// The console and surroundings that one command is handed. Data goes to the output and messages to the error stream, with no colour or
+/// moving line off a screen.
+/// </summary>
+internal sealed class Terminal
 {
     private static readonly JsonSerializerOptions Json = new()
     {
@@ -18,51 +22,100 @@ internal static class Terminal
         NewLine = "\n",
     };
 
-    /// <summary>True if talk may use a moving line.</summary>
-    public static bool Moves =>
-        !Console.IsErrorRedirected
-        && Environment.GetEnvironmentVariable("NO_COLOR") is not { Length: > 0 }
-        && Environment.GetEnvironmentVariable("TERM") != "dumb";
-
     /// <summary>For JSON Lines.</summary>
     public static readonly JsonSerializerOptions OneLine = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
-    /// <summary>True if data must be plain text: off a terminal, and where colour is not wanted.</summary>
-    public static bool IsPlain =>
-        Console.IsOutputRedirected
-        || Environment.GetEnvironmentVariable("NO_COLOR") is { Length: > 0 }
-        || Environment.GetEnvironmentVariable("TERM") == "dumb";
+    public required TextReader Input { get; init; }
 
-    /// <summary>Columns of the terminal that is written to; without end off one, where lines are never broken.</summary>
-    public static int Columns { get; set; } = int.MaxValue;
+    public required TextWriter Output { get; init; }
+
+    public required TextWriter Error { get; init; }
+
+    /// <summary>Where simulated runs are kept for later commands.</summary>
+    public required string StoreFolder { get; init; }
+
+    /// <summary>False if the input comes from a file or another program.</summary>
+    public bool HasKeyboard { get; init; }
+
+    public bool OutputIsScreen { get; init; }
+
+    public bool ErrorIsScreen { get; init; }
+
+    public bool AllowsColour { get; init; }
+
+    /// <summary>Columns of the screen; without end off one, where lines are never broken.</summary>
+    public int Columns { get; init; } = int.MaxValue;
+
+    /// <summary>Saves the command's files, and asks here before it replaces one.</summary>
+    public SavedFiles Files => field ??= new(this);
+
+    /// <summary>True if talk may use a moving line.</summary>
+    public bool Moves => ErrorIsScreen && AllowsColour;
+
+    /// <summary>True if data must be plain text.</summary>
+    public bool IsPlain => !(OutputIsScreen && AllowsColour);
+
+    /// <summary>Whether somebody can see a question and answer it.</summary>
+    public bool CanAsk => HasKeyboard && ErrorIsScreen;
+
+    public static Terminal OfThisProcess()
+    {
+        Console.OutputEncoding = new UTF8Encoding(encoderShouldEmitUTF8Identifier: false);
+        return new()
+        {
+            Input = Console.In,
+            Output = Console.Out,
+            Error = Console.Error,
+            StoreFolder = Explain.DefaultStore,
+            HasKeyboard = !Console.IsInputRedirected,
+            OutputIsScreen = !Console.IsOutputRedirected,
+            ErrorIsScreen = !Console.IsErrorRedirected,
+            AllowsColour =
+                Environment.GetEnvironmentVariable("NO_COLOR") is null or "" && Environment.GetEnvironmentVariable("TERM") != "dumb",
+            Columns = !Console.IsOutputRedirected && Console.WindowWidth is > 0 and var columns ? columns : int.MaxValue,
+        };
+    }
+
+    /// <summary>Asks before something is done that cannot be undone, and goes on only if the answer is yes.</summary>
+    /// <param name="question">A question to be answered by yes or no.</param>
+    /// <param name="settled">What to type where nobody can be asked.</param>
+    /// <exception cref="OpenQuestionException">Nobody can be asked, or the answer is no.</exception>
+    public void Confirm(string question, string settled)
+    {
+        if (!CanAsk)
+            throw new OpenQuestionException($"{question} {settled}");
+        Error.Write($"{Clean(question)} [y/N] ");
+        if (Input.ReadLine()?.Trim().ToUpperInvariant() is not ("Y" or "YES"))
+            throw new OpenQuestionException("Nothing was changed.");
+    }
 
     /// <summary>A usual width, or that of a narrower terminal.</summary>
-    public static int Fit(int usual) => Math.Min(usual, Columns);
+    public int Fit(int usual) => Math.Min(usual, Columns);
 
-    public static void Data(string text) => Console.Out.Write(Console.IsOutputRedirected ? text : Clean(text));
+    public void Data(string text) => Output.Write(OutputIsScreen ? Clean(text) : text);
 
     /// <summary>Text for people, broken to the terminal.</summary>
-    public static void Prose(string text) => Data(Broken(text));
+    public void Prose(string text) => Data(Broken(text));
 
-    public static void DataLine(string text = "") => Data(text + "\n");
+    public void DataLine(string text = "") => Data(text + "\n");
 
-    public static void Say(string text) => Console.Error.Write((Console.IsErrorRedirected ? text : Broken(Clean(text))) + "\n");
+    public void Say(string text) => Error.Write((ErrorIsScreen ? Broken(Clean(text)) : text) + "\n");
 
     /// <summary>Text without control codes, with which a name in a file could move the cursor or rewrite what stands above.</summary>
     public static string Clean(string text) => text.Any(IsControl) ? string.Concat(text.Where(c => !IsControl(c))) : text;
 
     private static bool IsControl(char c) => char.IsControl(c) && c is not ('\n' or '\t');
 
-    public static void SayAll(IEnumerable<string> lines)
+    public void SayAll(IEnumerable<string> lines)
     {
         foreach (var line in lines)
             Say(line);
     }
 
     /// <summary>Lines wider than the terminal broken between words, what follows further in. Rows of a table, which have gaps, stay whole.</summary>
-    public static string Broken(string text) => Columns == int.MaxValue ? text : string.Join('\n', text.Split('\n').SelectMany(Parts));
+    public string Broken(string text) => Columns == int.MaxValue ? text : string.Join('\n', text.Split('\n').SelectMany(Parts));
 
-    private static IEnumerable<string> Parts(string line)
+    private IEnumerable<string> Parts(string line)
     {
         var bare = line.TrimStart(' ');
         if (line.Length <= Columns || bare.Contains("  "))
@@ -72,12 +125,12 @@ internal static class Terminal
         return Writing.Lines(bare, Columns - further.Length).Select((part, i) => (i == 0 ? indent : further) + part);
     }
 
-    public static void Write(JsonNode value) => DataLine(value.ToJsonString(Json));
+    public void Write(JsonNode value) => DataLine(value.ToJsonString(Json));
 
     public static JsonArray List<T>(IEnumerable<T> items, Func<T, JsonNode?> toJson) => new([.. items.Select(toJson)]);
 
     /// <summary>Prints diagnostics with their places, then how many there are.</summary>
-    public static void Say(ReadResult result, IEnumerable<Diagnostic> diagnostics)
+    public void Say(ReadResult result, IEnumerable<Diagnostic> diagnostics)
     {
         foreach (var d in diagnostics)
             Say(DiagnosticText.Render(d, result.Lines, result.Folder));
@@ -98,7 +151,7 @@ internal static class Terminal
         };
 
     /// <summary>Says that the work was cancelled, and gives the exit code for that.</summary>
-    public static int Stopped(string text = "Stopped early: the answer uses only the finished runs.")
+    public int Stopped(string text = "Stopped early: the answer uses only the finished runs.")
     {
         Say(text);
         return ExitCode.Cancelled;

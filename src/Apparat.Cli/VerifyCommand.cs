@@ -5,9 +5,9 @@ using Apparat.English;
 namespace Apparat.Cli;
 
 /// <summary><c>apparat verify</c>: simulates a result again and compares every number.</summary>
-internal static class VerifyCommand
+internal sealed class VerifyCommand(Terminal terminal)
 {
-    public static Command Make()
+    public Command Make()
     {
         var (json, threads, progress) = (Options.Json(), Options.Threads(), Options.Progress());
         var folder = new Argument<string>("folder") { Description = "A results folder, as written by apparat run." };
@@ -26,11 +26,11 @@ internal static class VerifyCommand
             {
                 var name = parse.GetValue(folder)!;
                 Verification found;
-                using (var teller = ProgressTeller.Of(parse.GetValue(progress)))
+                using (var teller = ProgressTeller.Of(terminal, parse.GetValue(progress)))
                     found = await Verify.Run(name, parse.GetValue(threads), teller, cancel);
                 if (parse.GetValue(json))
                 {
-                    Terminal.Write(
+                    terminal.Write(
                         new JsonObject
                         {
                             ["schema"] = "apparat/verify/1",
@@ -49,24 +49,24 @@ internal static class VerifyCommand
                 else
                 {
                     if (found is { Count: > 0, HasOtherResultsVersion: true })
-                        Terminal.Prose(
+                        terminal.Prose(
                             $"{name} was made by {found.MadeBy}, which simulates some things differently (see the changelog).\n"
                                 + "The differences below do not mean that the folder is damaged. To check it number by number, use that version.\n\n"
                         );
                     foreach (var difference in found.Differences)
-                        Terminal.DataLine(difference);
+                        terminal.DataLine(difference);
                     if (found.Count > found.Differences.Length)
-                        Terminal.DataLine($"... and {found.Count - found.Differences.Length} more");
-                    Terminal.DataLine(
+                        terminal.DataLine($"... and {found.Count - found.Differences.Length} more");
+                    terminal.DataLine(
                         found.Holds
                             ? $"Apparat repeated {found.Runs} runs. The fingerprint {found.Played} and every number match {name}."
                             : $"Apparat repeated {found.Runs} runs and found {Writing.Count(found.Count, "difference")}."
                     );
                 }
                 if (found.MadeBy is { } other)
-                    Terminal.Say($"{name} was made by {other}; this is {ProgramVersion.Line}");
+                    terminal.Say($"{name} was made by {other}; this is {ProgramVersion.Line}");
                 if (!found.IsComplete)
-                    return Terminal.Stopped("Cancelled. Only the runs repeated until then were compared.");
+                    return terminal.Stopped("Cancelled. Only the runs repeated until then were compared.");
                 return found.Holds ? ExitCode.Done : ExitCode.Findings;
             }
         );

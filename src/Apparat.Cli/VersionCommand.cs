@@ -5,12 +5,12 @@ using System.Text.Json.Nodes;
 namespace Apparat.Cli;
 
 /// <summary><c>apparat version</c>: versions of the program, the model and its results.</summary>
-internal static class VersionCommand
+internal sealed class VersionCommand(Terminal terminal)
 {
     /// <summary><c>apparat --version</c>: the same in the form that most programs know.</summary>
-    public static Option AsOption() => new VersionOption { Action = new AnswerWording() };
+    public Option AsOption() => new VersionOption { Action = new AnswerWording(terminal) };
 
-    public static Command Make()
+    public Command Make()
     {
         var json = Options.Json();
         var command = new Command(
@@ -23,7 +23,7 @@ internal static class VersionCommand
         command.SetAction(parse =>
         {
             if (parse.GetValue(json))
-                Terminal.Write(
+                terminal.Write(
                     new JsonObject
                     {
                         ["schema"] = "apparat/version/1",
@@ -33,19 +33,19 @@ internal static class VersionCommand
                     }
                 );
             else
-                Terminal.DataLine(ProgramVersion.Line);
+                terminal.DataLine(ProgramVersion.Line);
             return ExitCode.Done;
         });
         return command;
     }
 
-    private sealed class AnswerWording : SynchronousCommandLineAction
+    private sealed class AnswerWording(Terminal terminal) : SynchronousCommandLineAction
     {
         public override bool ClearsParseErrors => true;
 
         public override int Invoke(ParseResult parseResult)
         {
-            Terminal.DataLine(ProgramVersion.Line);
+            terminal.DataLine(ProgramVersion.Line);
             return ExitCode.Done;
         }
     }

@@ -6,11 +6,11 @@ using Apparat.Language;
 namespace Apparat.Cli;
 
 /// <summary><c>apparat words</c>: every sentence a scenario may say.</summary>
-internal static class WordsCommand
+internal sealed class WordsCommand(Terminal terminal)
 {
-    private static int Wrap => Terminal.Fit(110);
+    private int Wrap => terminal.Fit(110);
 
-    public static Command Make()
+    public Command Make()
     {
         var word = new Argument<string[]>("word")
         {
@@ -23,7 +23,7 @@ internal static class WordsCommand
         return command;
     }
 
-    private static int Show(string asked, bool json)
+    private int Show(string asked, bool json)
     {
         var pages = asked.Length == 0 ? Words.All : Words.Find(asked);
         if (pages.IsEmpty)
@@ -31,7 +31,7 @@ internal static class WordsCommand
                 $"There is no sentence pattern called \"{asked}\" or with these words. For all of them: apparat words"
             );
         if (json)
-            Terminal.Write(new JsonObject { ["schema"] = "apparat/words/1", ["words"] = Terminal.List(pages, ToJson) });
+            terminal.Write(new JsonObject { ["schema"] = "apparat/words/1", ["words"] = Terminal.List(pages, ToJson) });
         else if (pages.Length == 1)
             Tell(pages[0]);
         else
@@ -39,7 +39,7 @@ internal static class WordsCommand
         return ExitCode.Done;
     }
 
-    private static void List(IReadOnlyCollection<WordPage> pages)
+    private void List(IReadOnlyCollection<WordPage> pages)
     {
         var width = pages.Max(p => p.Name.Length) + 2;
         foreach (var (title, about) in WordPage.Order)
@@ -47,28 +47,28 @@ internal static class WordsCommand
             var family = pages.Where(p => p.Family == title).ToList();
             if (family.Count == 0)
                 continue;
-            Terminal.DataLine($"{title}: {about}");
+            terminal.DataLine($"{title}: {about}");
             foreach (var page in family)
             {
-                Terminal.DataLine(
+                terminal.DataLine(
                     $"  {page.Name.PadRight(width)}{Words.ForPeople(page.Sentences[0])}{(page.Played ? "" : "   (not simulated)")}"
                 );
                 foreach (var line in Writing.Lines(page.ShortMeaning, Wrap - width - 2))
-                    Terminal.DataLine($"  {new string(' ', width)}  {line}");
+                    terminal.DataLine($"  {new string(' ', width)}  {line}");
             }
-            Terminal.DataLine();
+            terminal.DataLine();
         }
-        Terminal.DataLine($"{pages.Count} sentence patterns. To read more about one: apparat words NAME");
+        terminal.DataLine($"{pages.Count} sentence patterns. To read more about one: apparat words NAME");
     }
 
-    private static void Tell(WordPage page)
+    private void Tell(WordPage page)
     {
-        Terminal.DataLine(
+        terminal.DataLine(
             $"{page.Name}: {page.Family.ToLowerInvariant()}, {(page.Played ? "simulated" : "checked by lint, not simulated")}{(page.Standard ? ", used unless the scenario chooses its own" : "")}"
         );
         foreach (var line in Writing.Lines(page.Meaning, Wrap - 2))
-            Terminal.DataLine($"  {line}");
-        Terminal.DataLine();
+            terminal.DataLine($"  {line}");
+        terminal.DataLine();
         Row("sentence", page.Sentences);
         Row("example", page.Example is { } example ? [example] : []);
         Row("in by-laws", page.Wording is { } wording ? [wording] : []);
@@ -80,7 +80,7 @@ internal static class WordsCommand
         Row("parameters", page.Parameters.Select(p => $"{p.Name} = {p.Prior.Notation} ({p.Unit}): {p.Meaning} [{p.Source}]"));
     }
 
-    private static void Row(string title, IEnumerable<string> lines)
+    private void Row(string title, IEnumerable<string> lines)
     {
         foreach (
             var line in lines
@@ -88,7 +88,7 @@ internal static class WordsCommand
                 .SelectMany(l => Writing.Lines(l, Wrap - 16).Select((part, i) => i == 0 ? part : $"  {part}"))
         )
         {
-            Terminal.DataLine($"  {title, -13} {line}");
+            terminal.DataLine($"  {title, -13} {line}");
             title = "";
         }
     }

@@ -47,7 +47,7 @@ public static class Words
     {
         var text = new StringBuilder();
         text.Append("# Words\n\n");
-        text.Append("<!-- Made from the vocabulary: APPARAT_RECORD=1 dotnet run --project tests/Apparat.Tests -->\n\n");
+        text.Append("<!-- Made from the vocabulary: APPARAT_RECORD=1 ./test -->\n\n");
         text.Append(
             "Every sentence pattern that a scenario can use. Replace the parts in angle brackets with your own; you can leave out the parts in square brackets. "
         );

@@ -7,7 +7,7 @@ namespace Apparat.Bench;
 /// <summary>A copy of the built tests, in which one assembly after another is put in the place of its original.</summary>
 internal sealed class TestFolder
 {
-    private const string Built = "tests/Apparat.Tests/bin/Release/net10.0";
+    private const string Built = "tests/Apparat.Tests.Simulation/bin/Release/net10.0";
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(20);
     private static readonly TimeSpan Standstill = TimeSpan.FromMinutes(10);
     private readonly string _original;
@@ -42,7 +42,7 @@ internal sealed class TestFolder
     /// </param>
     public async Task<(bool? Passed, string Failed, TimeSpan Took)> Run(TestStage stage, TimeSpan usual)
     {
-        var start = new ProcessStartInfo(Path.Combine(_copy, "Apparat.Tests"))
+        var start = new ProcessStartInfo(Path.Combine(_copy, "Apparat.Tests.Simulation"))
         {
             WorkingDirectory = _copy,
             UseShellExecute = false,

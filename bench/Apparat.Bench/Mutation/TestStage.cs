@@ -80,7 +80,6 @@ internal sealed record TestStage(string Name, params string[] Classes)
             "AccountFacts",
             "AccountScoreFacts",
             "ClaimFiles",
-            "LintCases",
             "MergeFacts",
             "ModellingChoiceFacts",
             "RunFacts",

@@ -9,12 +9,12 @@ using ModelContextProtocol.Server;
 namespace Apparat.Cli.Assisting;
 
 /// <summary>Speaks the protocol: lists the tools, the prompt and the grammar, and turns each call into a result or an error.</summary>
-internal sealed class AssistantServer(Folders folders)
+internal sealed class AssistantServer(Terminal terminal, Folders folders)
 {
     private const string PromptName = "review_my_by_laws";
     private const string GrammarAddress = "apparat://grammar";
 
-    private readonly OpenDocuments _documents = new(folders);
+    private readonly OpenDocuments _documents = new(terminal, folders);
     private readonly Cases _cases = new();
     private readonly RulesTool _rules = new();
 
@@ -126,7 +126,7 @@ internal sealed class AssistantServer(Folders folders)
         catch (Exception e) when (e is not OperationCanceledException)
         {
             // Its message might hold words of a document.
-            Terminal.Say(e.ToString());
+            terminal.Say(e.ToString());
             return Result(new() { ["error"] = "This is a fault in Apparat. The details are in the log of this server." }, isError: true);
         }
     }

@@ -5,9 +5,9 @@ using ModelContextProtocol.Server;
 namespace Apparat.Cli.Assisting;
 
 /// <summary><c>apparat mcp</c>: serves an assistant on standard input and output, until the input ends.</summary>
-internal static class McpCommand
+internal sealed class McpCommand(Terminal terminal)
 {
-    public static Command Make()
+    public Command Make()
     {
         var folders = new Argument<string[]>("folder")
         {
@@ -24,10 +24,10 @@ internal static class McpCommand
         command.SetAction(
             async (parse, cancel) =>
             {
-                var options = new AssistantServer(new(parse.GetValue(folders) ?? [])).Options;
-                if (!Console.IsInputRedirected)
-                    Terminal.Say("This command is for an assistant to start: see docs/guides/assistants.md. Press Ctrl+C to stop.");
-                // One stray letter on standard output would spoil a reply, and no question may take a line of the input.
+                var options = new AssistantServer(terminal, new(parse.GetValue(folders) ?? [])).Options;
+                if (terminal.HasKeyboard)
+                    terminal.Say("This command is for an assistant to start: see docs/guides/assistants.md. Press Ctrl+C to stop.");
+                // One stray letter that a library prints would spoil a reply, and no question may take a line of the input.
                 Console.SetOut(Console.Error);
                 ReadingChoices.Current = new([]);
                 await using var transport = new StdioServerTransport(options);

@@ -9,7 +9,7 @@ using Apparat.Site;
 namespace Apparat.Cli.Assisting;
 
 /// <summary>The documents that were read last. The id of each is a hash of its path and content.</summary>
-internal sealed class OpenDocuments(Folders folders)
+internal sealed class OpenDocuments(Terminal terminal, Folders folders)
 {
     private const string Prefix = "doc-";
 
@@ -31,7 +31,7 @@ internal sealed class OpenDocuments(Folders folders)
     private QuotedDocument Read(DocumentSource source, string? file, Work work)
     {
         var id = Prefix + Convert.ToHexStringLower(SHA256.HashData([.. Encoding.UTF8.GetBytes($"{file}\0"), .. source.Bytes]))[..10];
-        return _kept.Find(id) ?? _kept.Add(id, DocumentFile.Watched([source], Parse, work.Cancel));
+        return _kept.Find(id) ?? _kept.Add(id, new DocumentFile(terminal).Watched([source], Parse, work.Cancel));
 
         // A single clause will do, so this does not ask that Apparat itself finds a rule.
         QuotedDocument Parse(DocumentSource[] sources, IProgress<double> watch, CancellationToken cancel)

@@ -8,7 +8,7 @@ using Apparat.Simulation;
 namespace Apparat.Cli.Clusters;
 
 /// <summary><c>--cluster slurm</c> and the options that go with it.</summary>
-internal sealed partial class ClusterOptions
+internal sealed partial class ClusterOptions(Terminal terminal)
 {
     /// <summary>The one option whose values may look like options.</summary>
     public const string Sbatch = "--sbatch";
@@ -98,7 +98,7 @@ internal sealed partial class ClusterOptions
         var folder = Path.GetFullPath(Path.Combine(parse.GetValue(_shared) ?? ".", NameOfWork(parse)));
         var slurm = new Slurm($"apparat-{parse.CommandResult.Command.Name}-{Short(folder)}", options, Slurm.Call);
         _runner = RunnerOn(slurm, folder, parse);
-        return await ClusterVisit.Run(slurm, folder, action, cancel);
+        return await ClusterVisit.Run(terminal, slurm, folder, action, cancel);
     }
 
     private SlurmRunner RunnerOn(Slurm slurm, string folder, ParseResult parse)
@@ -150,10 +150,10 @@ internal sealed partial class ClusterOptions
 
     private static string Short(string text) => Fingerprint.Of(text).ToString()[..12];
 
-    private static void SayOverTheBar(string text)
+    private void SayOverTheBar(string text)
     {
-        if (Terminal.Moves)
-            Console.Error.Write("\r\u001b[K");
-        Terminal.Say(text);
+        if (terminal.Moves)
+            terminal.Error.Write("\r\u001b[K");
+        terminal.Say(text);
     }
 }

@@ -5,7 +5,7 @@ internal static class ClusterVisit
 {
     private const UnixFileMode OwnerOnly = UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute;
 
-    public static async Task<int> Run(Slurm slurm, string folder, Func<Task<int>> command, CancellationToken cancel)
+    public static async Task<int> Run(Terminal terminal, Slurm slurm, string folder, Func<Task<int>> command, CancellationToken cancel)
     {
         // Without a cluster this fails before any file is made.
         await slurm.Tasks();
@@ -26,12 +26,12 @@ internal static class ClusterVisit
         }
         finally
         {
-            await EndJobs(slurm, isAnswered);
+            await EndJobs(terminal, slurm, isAnswered);
             await claim.DisposeAsync();
             if (isAnswered || !Directory.EnumerateFiles(folder, "*", SearchOption.AllDirectories).Any(IsFromANode))
-                Remove(folder);
+                Remove(terminal, folder);
             else
-                Terminal.Say(
+                terminal.Say(
                     $"Logs and finished runs are kept in {folder}. To go on, type the same command; add --force if it saved a partial result."
                 );
         }
@@ -57,7 +57,7 @@ internal static class ClusterVisit
         }
     }
 
-    private static async Task EndJobs(Slurm slurm, bool isAnswered)
+    private static async Task EndJobs(Terminal terminal, Slurm slurm, bool isAnswered)
     {
         try
         {
@@ -68,11 +68,11 @@ internal static class ClusterVisit
         }
         catch (IOException e)
         {
-            Terminal.Say($"{e.Message}\nJobs may be left. To cancel them: scancel --name={slurm.Name}");
+            terminal.Say($"{e.Message}\nJobs may be left. To cancel them: scancel --name={slurm.Name}");
         }
     }
 
-    private static void Remove(string folder)
+    private static void Remove(Terminal terminal, string folder)
     {
         try
         {
@@ -80,7 +80,7 @@ internal static class ClusterVisit
         }
         catch (IOException e)
         {
-            Terminal.Say($"{folder} is no longer needed, but could not be removed: {e.Message}");
+            terminal.Say($"{folder} is no longer needed, but could not be removed: {e.Message}");
         }
     }
 }

@@ -29,22 +29,22 @@ internal static class NodeTask
     }
 
     /// <summary>Takes the arguments that the script gives, and returns the exit code.</summary>
-    public static async Task<int> Start(string task, string threads, string[] wordFiles)
+    public static async Task<int> Start(Terminal terminal, string task, string threads, string[] wordFiles)
     {
         try
         {
             OutsideWords.Add(wordFiles);
-            Terminal.DataLine($"Started on {Environment.GetEnvironmentVariable("SLURMD_NODENAME")}.");
+            terminal.DataLine($"Started on {Environment.GetEnvironmentVariable("SLURMD_NODENAME")}.");
             var runner = new LocalRunner(int.Parse(threads, CultureInfo.InvariantCulture));
             await foreach (var batch in Play(new ArrayFolder("."), int.Parse(task, CultureInfo.InvariantCulture), runner))
-                Terminal.DataLine(
+                terminal.DataLine(
                     $"Saved {batch.Runs} runs as {batch.Key} after {Environment.CpuUsage.TotalTime.TotalSeconds:0.00} s of processor time."
                 );
             return ExitCode.Done;
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or UsageException or FormatException)
         {
-            Terminal.Say($"apparat: {e.Message}");
+            terminal.Say($"apparat: {e.Message}");
             return ExitCode.WrongUse;
         }
     }

@@ -7,7 +7,7 @@ using Apparat.Reviewing.Page;
 namespace Apparat.Cli.Convening;
 
 /// <summary><c>apparat meeting</c>: the deadlines before a meeting, the quorum at the door, and the count.</summary>
-internal sealed class MeetingCommand
+internal sealed class MeetingCommand(Terminal terminal)
 {
     private readonly Argument<string[]> documents = new("document")
     {
@@ -33,9 +33,9 @@ internal sealed class MeetingCommand
     private readonly Option<bool> json = Options.Json();
     private readonly Option<bool> force = Options.Force();
 
-    public static Command Make()
+    public static Command Make(Terminal terminal)
     {
-        var own = new MeetingCommand();
+        var own = new MeetingCommand(terminal);
         var command = new Command(
             "meeting",
             "Run a meeting by your by-laws: the deadlines before it, the quorum at the door, and the count with its sentence for the minutes."
@@ -51,17 +51,17 @@ internal sealed class MeetingCommand
     private int Run(ParseResult parse, CancellationToken cancel)
     {
         var files = RulesCommand.FilesOf(parse.GetValue(documents), parse.GetValue(together), "meeting");
-        var (form, today) = (fields.Read(parse, cancel), DateOnly.FromDateTime(DateTime.Now));
+        var (form, today) = (fields.Read(terminal, parse, cancel), DateOnly.FromDateTime(DateTime.Now));
         var wanted = papers
             .Select(paper => (paper.Paper, File: parse.GetValue(paper.File)!))
             .Where(paper => paper.File is not null)
             .ToList();
         if (form.Day is null && wanted.Exists(paper => paper.Paper != MeetingPaper.Sheet))
             throw new UsageException("The calendar and the notice need the day of the meeting. Add it, as in --on 2027-04-20.");
-        wanted.ForEach(paper => SavedFile.EnsureWritable(paper.File, parse.GetValue(force)));
+        wanted.ForEach(paper => terminal.Files.EnsureWritable(paper.File, parse.GetValue(force)));
 
-        var document = DocumentFile.Read(files, cancel);
-        var draft = Import.Draft(document, RuleSet.OfDocuments(files).ChoicesFor(document, today), cancel);
+        var document = new DocumentFile(terminal).Read(files, cancel);
+        var draft = Import.Draft(document, RuleSet.OfDocuments(files).ChoicesFor(terminal, document, today), cancel);
         var before = draft.Choices.Answers;
         DecisionList Rules() => new RuleIndex(draft.Source, draft.Page, cancel).Decisions(form.Kind);
         foreach (var typed in parse.GetValue(confirm) ?? [])
@@ -73,25 +73,25 @@ internal sealed class MeetingCommand
         }
         var meeting = Meeting.WorkOut(Rules(), form);
 
-        Terminal.SayAll(draft.Notices);
+        terminal.SayAll(draft.Notices);
         if (parse.GetValue(json))
-            Terminal.Write(MeetingOutput.Json(document.Document.FileName, meeting, form));
+            terminal.Write(MeetingOutput.Json(document.Document.FileName, meeting, form));
         else
-            Terminal.Prose(MeetingOutput.Text(meeting, form));
+            terminal.Prose(MeetingOutput.Text(terminal, meeting, form));
         if (draft.Choices.Answers != before)
-            Terminal.Say(Save(files[0], before, draft.Choices.Answers));
+            terminal.Say(Save(terminal, files[0], before, draft.Choices.Answers));
         foreach (var (paper, file) in wanted)
-            Terminal.Say(
-                $"Saved the {paper.ToString().ToLowerInvariant()}: {SavedFile.Write(file, Meeting.Write(paper, meeting, form, today), parse.GetValue(force))}"
+            terminal.Say(
+                $"Saved the {paper.ToString().ToLowerInvariant()}: {terminal.Files.Write(file, Meeting.Write(paper, meeting, form, today), parse.GetValue(force))}"
             );
         return ExitCode.Done;
     }
 
-    private static string Save(string document, SavedAnswers before, SavedAnswers after)
+    private static string Save(Terminal terminal, string document, SavedAnswers before, SavedAnswers after)
     {
         if (document == ScenarioFile.StandardInput)
             return "The answers were not saved, because the document has no file.";
-        AnswersBeside.Save(document, before, after);
+        AnswersBeside.Save(terminal, document, before, after);
         return $"Saved the answers: {AnswersFile.PathFor(document)}";
     }
 }

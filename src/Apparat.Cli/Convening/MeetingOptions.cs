@@ -115,10 +115,10 @@ internal sealed class MeetingOptions
     }
 
     /// <summary>A number that is given replaces that of the list.</summary>
-    public MeetingForm Read(ParseResult parse, CancellationToken cancel)
+    public MeetingForm Read(Terminal terminal, ParseResult parse, CancellationToken cancel)
     {
         decimal? Given(Option<string?> option) => parse.GetValue(option) is { } text ? Number(option, text) : null;
-        var listed = parse.GetValue(list) is { } file ? Count(file, cancel) : new();
+        var listed = parse.GetValue(list) is { } file ? Count(terminal, file, cancel) : new();
         var weights = new VoteWeights(
             Given(allVotes) ?? listed.Weights?.All,
             Given(votesPresent) ?? listed.Weights?.InPerson,
@@ -170,12 +170,12 @@ internal sealed class MeetingOptions
             ? new(text[..at].Trim(), Number(candidates, text[(at + 1)..].Trim()))
             : throw new UsageException($"--candidate takes a name and a total, such as \"Ada Lee=17\", not \"{text}\".");
 
-    private static MeetingTally Count(string file, CancellationToken cancel)
+    private static MeetingTally Count(Terminal terminal, string file, CancellationToken cancel)
     {
         var bytes = DocumentFile.Bytes(file);
-        SavedFile.Protect(file);
+        terminal.Files.Protect(file);
         var (tally, notes) = MemberList.Count(new VoteFile(Path.GetFileName(file), () => new MemoryStream(bytes)), cancel);
-        Terminal.SayAll(notes.Select(Terminal.Clean));
+        terminal.SayAll(notes.Select(Terminal.Clean));
         return tally;
     }
 }

@@ -8,7 +8,7 @@ using Apparat.Reviewing.Convening;
 namespace Apparat.Cli.Convening;
 
 /// <summary>What <c>meeting</c> prints: each rule with its clause, and then what follows from it.</summary>
-internal sealed class MeetingOutput
+internal sealed class MeetingOutput(Terminal terminal)
 {
     private const int Width = 112;
 
@@ -16,9 +16,9 @@ internal sealed class MeetingOutput
     private string? _unconfirmed;
 
     /// <summary>The parts that are filled in, or all three if none is.</summary>
-    public static string Text(MeetingView meeting, MeetingForm form)
+    public static string Text(Terminal terminal, MeetingView meeting, MeetingForm form)
     {
-        var output = new MeetingOutput();
+        var output = new MeetingOutput(terminal);
         var isBlank = form.Day is null && meeting is { Door: null, Count: null, Signatures: null } && form.Decision is null;
         output.Line($"{meeting.Name}{(form.Day is { } day ? $" on {DateText.Said(day)}" : "")}: {meeting.Title}", 0);
         if (meeting.Request is { } request && (isBlank || meeting.Signatures is not null))
@@ -172,7 +172,7 @@ internal sealed class MeetingOutput
             Writing.Wrap(
                 _text,
                 Terminal.Clean($"{Writing.Capital(clause.Citation)}: “{clause.Quote}”"),
-                Terminal.Fit(Width),
+                terminal.Fit(Width),
                 "    > ",
                 "    > "
             );
@@ -193,6 +193,6 @@ internal sealed class MeetingOutput
     private void Line(string words, int indent)
     {
         if (words.Length > 0)
-            Writing.Wrap(_text, Terminal.Clean(words.ReplaceLineEndings(" ")), Terminal.Fit(Width), new(' ', indent), new(' ', indent));
+            Writing.Wrap(_text, Terminal.Clean(words.ReplaceLineEndings(" ")), terminal.Fit(Width), new(' ', indent), new(' ', indent));
     }
 }

@@ -18,9 +18,18 @@ internal sealed class InstalledPrograms : IDocumentPrograms
         </oor:items>
         """;
 
+    /// <summary>Looks for a program under its other names too, and where its installer puts it.</summary>
+    public static ProgramRun? Find(string program) =>
+        program switch
+        {
+            "soffice" => ProgramRun.Of(program, "LibreOffice/program", "LibreOffice.app/Contents/MacOS") ?? ProgramRun.Of("libreoffice"),
+            "tesseract" => ProgramRun.Of(program, "Tesseract-OCR"),
+            _ => ProgramRun.Of(program),
+        };
+
     public byte[]? ConvertToDocx(byte[] doc, CancellationToken cancel)
     {
-        using var run = ProgramRun.Of("soffice", "LibreOffice/program", "LibreOffice.app/Contents/MacOS") ?? ProgramRun.Of("libreoffice");
+        using var run = Find("soffice");
         if (run is null)
             return null;
         run.Put("in.doc", doc);
@@ -31,7 +40,7 @@ internal sealed class InstalledPrograms : IDocumentPrograms
 
     public byte[]? Recognise(byte[] picture, bool mayBeTurned, CancellationToken cancel)
     {
-        using var run = ProgramRun.Of("tesseract", "Tesseract-OCR");
+        using var run = Find("tesseract");
         run?.Put("in", picture);
         // Mode 1 also finds out which way is up.
         var words = run?.Make(
@@ -48,7 +57,7 @@ internal sealed class InstalledPrograms : IDocumentPrograms
 
     public byte[]? Draw(byte[] pdf, int page, CancellationToken cancel)
     {
-        using var run = ProgramRun.Of("pdftoppm");
+        using var run = Find("pdftoppm");
         run?.Put("in.pdf", pdf);
         return run?.Make("out.pgm", ["-f", $"{page}", "-singlefile", "-gray", "-scale-to", LongerSideInPixels, "in.pdf", "out"], cancel);
     }

@@ -9,9 +9,13 @@ using Apparat.Reporting.Fitting;
 namespace Apparat.Cli.Fitting;
 
 /// <summary><c>apparat fit</c>: fits a scenario to its record, or a table of simulations to what was observed.</summary>
-internal sealed class FitCommand
+internal sealed class FitCommand(Terminal terminal)
 {
-    private readonly StudyOptions _study = new(20_000, "Number of runs to compare with the facts. Each stops at the last fitted day.");
+    private readonly StudyOptions _study = new(
+        terminal,
+        20_000,
+        "Number of runs to compare with the facts. Each stops at the last fitted day."
+    );
     private readonly TableFitOptions _table = new();
     private readonly Option<string?> _until = Options.Text(
         "--until",
@@ -23,9 +27,9 @@ internal sealed class FitCommand
         "Save the fit beside the scenario, where explain and decided find it. Add --force to replace an earlier one."
     );
 
-    public static Command Make()
+    public static Command Make(Terminal terminal)
     {
-        var fit = new FitCommand();
+        var fit = new FitCommand(terminal);
         var command = new Command(
             "fit",
             "Fit the model to what really happened up to a day, and check it on what came later. Ends with exit code 1 if a check fails."
@@ -73,20 +77,20 @@ internal sealed class FitCommand
             throw new UsageException($"A fit takes {FitStudy.LeastRuns} to {Figures.Count(FitStudy.MostRuns)} runs.");
         if (parse.GetValue(_save) && !_study.IsAsFiled(parse))
             throw new UsageException("--save keeps the fit of a scenario file as it is. Put your changes into a file, and fit that.");
-        var file = parse.GetValue(_save) ? SavedFile.EnsureWritable(FitFile.PathOf(name), _study.Forces(parse)) : null;
+        var file = parse.GetValue(_save) ? terminal.Files.EnsureWritable(FitFile.PathOf(name), _study.Forces(parse)) : null;
 
         var fit = await _study.Ask(
             parse,
             (runner, progress) => Fit.Run(scenario, until, parse.GetValue(_study.Seed), runs, runner, progress, cancel)
         );
         if (fit is null)
-            return Terminal.Stopped("Stopped early. The finished runs are stored: type the same command to go on.");
+            return terminal.Stopped("Stopped early. The finished runs are stored: type the same command to go on.");
         var again = _study.CommandOf(parse, "fit", "--until", parse.GetValue(_until)!);
         var report = FitReport.Of(fit, scenario.Name, $"{ProgramVersion.Line} To repeat this: {again}");
         var code = _study.Tell(parse, report, () => JsonNode.Parse(Json())!.AsObject(), isComplete: true);
-        var files = new OutputFiles(isComplete: true);
+        var files = new OutputFiles(terminal, isComplete: true);
         if (file is not null && files.Write(file, Json, _study.Forces(parse)) is { } written)
-            Terminal.Say($"Saved the fit: {written}");
+            terminal.Say($"Saved the fit: {written}");
         return files.End(code) == ExitCode.Done && !fit.Passed ? ExitCode.Findings : files.End(code);
 
         string Json() => FitFile.Of(scenario, fit, again).ToJson();

@@ -6,7 +6,7 @@ using Apparat.Model;
 namespace Apparat.Cli.Fitting;
 
 /// <summary>Finds the fit that was saved beside a scenario, unless <c>--prior</c> is given, and says so if it cannot be used.</summary>
-internal sealed class SavedFitOption
+internal sealed class SavedFitOption(Terminal terminal)
 {
     public Option<bool> Prior { get; } =
         Options.Flag("--prior", "Use only the assumed ranges, even if a fit was saved with apparat fit --save.");
@@ -22,7 +22,7 @@ internal sealed class SavedFitOption
             ? FitFile.Find(name, scenario)
             : (null, "The saved fit is not used, because it belongs to the scenario without your changes.");
         if (problem is not null)
-            Terminal.Say(problem);
+            terminal.Say(problem);
         return fit;
     }
 }

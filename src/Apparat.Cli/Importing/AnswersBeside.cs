@@ -17,7 +17,7 @@ internal static class AnswersBeside
 
     /// <summary>Saves a change to the answers, in the file as it is now: somebody else may have saved or edited it since it was read.</summary>
     /// <returns>All answers that the file then has.</returns>
-    public static SavedAnswers Save(string document, SavedAnswers before, SavedAnswers after)
+    public static SavedAnswers Save(Terminal terminal, string document, SavedAnswers before, SavedAnswers after)
     {
         var file = AnswersFile.PathFor(document);
         using var turn = WaitForTurn(file);
@@ -30,7 +30,7 @@ internal static class AnswersBeside
                 && own != other.Answer
                 && own != AnswerTo(id, before)
             )
-                Terminal.Say($"{file}: Somebody has meanwhile answered {id} with \"{other.Answer}\". Your answer \"{own}\" replaces that.");
+                terminal.Say($"{file}: Somebody has meanwhile answered {id} with \"{other.Answer}\". Your answer \"{own}\" replaces that.");
         }
         WholeFile.Write(file, AnswersFile.Write(now, before, after));
         return Read(document);

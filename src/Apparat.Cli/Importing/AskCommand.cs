@@ -4,7 +4,7 @@ using Apparat.English;
 namespace Apparat.Cli.Importing;
 
 /// <summary><c>apparat ask</c>: the answer to a member's question, with its arithmetic and its clause.</summary>
-internal sealed class AskCommand
+internal sealed class AskCommand(Terminal terminal)
 {
     private readonly Argument<string[]> words = new("document and question")
     {
@@ -21,9 +21,9 @@ internal sealed class AskCommand
     private readonly Option<bool> json = Options.Json();
     private readonly DocumentOptions options = new();
 
-    public static Command Make()
+    public static Command Make(Terminal terminal)
     {
-        var own = new AskCommand();
+        var own = new AskCommand(terminal);
         var command = new Command(
             "ask",
             "Answer a question about your by-laws: a quorum, a vote, signatures, notice, or the steps to remove somebody, force a meeting or amend."
@@ -49,17 +49,22 @@ internal sealed class AskCommand
             throw new UsageException(problem);
         var day = parse.GetValue(meeting) is { } text ? Day(meeting, text) : (DateOnly?)null;
 
-        var document = DocumentFile.Read(files, cancel);
-        var choices = options.Apply(parse, document, RuleSet.OfDocuments(files).ChoicesFor(document, DateOnly.FromDateTime(DateTime.Now)));
+        var document = new DocumentFile(terminal).Read(files, cancel);
+        var choices = options.Apply(
+            parse,
+            document,
+            RuleSet.OfDocuments(files).ChoicesFor(terminal, document, DateOnly.FromDateTime(DateTime.Now))
+        );
         var draft = Import.Draft(document, choices, cancel);
         var inquiry = Ask.Read(draft, question);
         var answer = Ask.About(draft, cancel).Answer(inquiry with { MeetingDay = day ?? inquiry.MeetingDay });
-        Terminal.SayAll(draft.Notices);
+        terminal.SayAll(draft.Notices);
         if (parse.GetValue(json))
-            Terminal.Write(AskOutput.Json(draft, question, answer));
+            terminal.Write(AskOutput.Json(terminal, draft, question, answer));
         else
-            Terminal.Prose(
+            terminal.Prose(
                 AskOutput.Text(
+                    terminal,
                     answer,
                     string.Join(' ', files.Select(ImportSummary.Typed)) + (files.Length > 1 ? " --together" : ""),
                     parse.GetValue(quotes)

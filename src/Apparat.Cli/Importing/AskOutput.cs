@@ -14,7 +14,7 @@ internal static class AskOutput
 {
     private const int Width = 112;
 
-    public static string Text(RuleAnswer answer, string documents, bool withQuotes)
+    public static string Text(Terminal terminal, RuleAnswer answer, string documents, bool withQuotes)
     {
         var text = new StringBuilder();
         Wrap(answer.Text, "", "");
@@ -45,10 +45,10 @@ internal static class AskOutput
             }
         }
 
-        void Wrap(string words, string first, string further) => Writing.Wrap(text, words, Terminal.Fit(Width), first, further);
+        void Wrap(string words, string first, string further) => Writing.Wrap(text, words, terminal.Fit(Width), first, further);
     }
 
-    public static JsonObject Json(ScenarioDraft draft, string question, RuleAnswer answer) =>
+    public static JsonObject Json(Terminal terminal, ScenarioDraft draft, string question, RuleAnswer answer) =>
         new()
         {
             ["schema"] = "apparat/ask/1",

@@ -21,7 +21,7 @@ internal static class ChangesOutput
     private const int Width = 112;
     private const string Powers = "Who gains or loses";
 
-    public static string Text(ComparedRules compared)
+    public static string Text(Terminal terminal, ComparedRules compared)
     {
         var text = new StringBuilder();
         Wrap($"{compared.Title}. {compared.Summary}", "");
@@ -55,7 +55,7 @@ internal static class ChangesOutput
                 Wrap(after, "    now: ");
         }
 
-        void Wrap(string words, string first) => Writing.Wrap(text, words, Terminal.Fit(Width), first, new(' ', first.Length));
+        void Wrap(string words, string first) => Writing.Wrap(text, words, terminal.Fit(Width), first, new(' ', first.Length));
     }
 
     public static string Markdown(ComparedRules compared)

@@ -7,7 +7,7 @@ using Apparat.Reviewing.Page;
 namespace Apparat.Cli.Importing;
 
 /// <summary>The options with which <c>rules</c> compares two versions instead of showing one.</summary>
-internal sealed class CompareOptions(DocumentOptions options)
+internal sealed class CompareOptions(Terminal terminal, DocumentOptions options)
 {
     private readonly Option<string[]> against = Options.Texts(
         "--against",
@@ -40,13 +40,13 @@ internal sealed class CompareOptions(DocumentOptions options)
         var reference = parse.GetValue(since);
         List<ComparedRules> all = reference is null ? [WithFiles(parse, files, cancel)] : [.. WithCommit(parse, files, reference, cancel)];
         if (json)
-            Terminal.Write(ChangesOutput.Json(all));
+            terminal.Write(ChangesOutput.Json(all));
         else if (all.Count == 0)
-            Terminal.Say($"No by-laws have changed since {reference}.");
+            terminal.Say($"No by-laws have changed since {reference}.");
         else if (parse.GetValue(markdown))
-            Terminal.Data(string.Concat(all.Select(ChangesOutput.Markdown)));
+            terminal.Data(string.Concat(all.Select(ChangesOutput.Markdown)));
         else
-            Terminal.Prose(string.Join('\n', all.Select(ChangesOutput.Text)));
+            terminal.Prose(string.Join('\n', all.Select(rules => ChangesOutput.Text(terminal, rules))));
     }
 
     private ComparedRules WithFiles(ParseResult parse, string[] files, CancellationToken cancel)
@@ -54,7 +54,7 @@ internal sealed class CompareOptions(DocumentOptions options)
         var older = parse.GetValue(against)!;
         if (older.Length > 1 && !options.AreTogether(parse))
             throw new UsageException("Name one older version, or add --together if these files are one set of rules.");
-        var changes = Compare(parse, DocumentFile.Read(older, cancel), AnswersBeside.Read(older[0]), files, cancel);
+        var changes = Compare(parse, new DocumentFile(terminal).Read(older, cancel), AnswersBeside.Read(older[0]), files, cancel);
         return new(NameOf(files), NameOf(older), changes);
     }
 
@@ -65,7 +65,7 @@ internal sealed class CompareOptions(DocumentOptions options)
         var changed = new ChangedFiles(reference);
         var sets =
             files is [var folder] && Directory.Exists(folder)
-                ? new DocumentSearch(_ => false, cancel).Below(folder).Select(file => new[] { ScenarioFile.FromHere(file) })
+                ? new DocumentSearch(terminal, _ => false, cancel).Below(folder).Select(file => new[] { ScenarioFile.FromHere(file) })
             : files is [var scenario] && !ScenarioSearch.IsDocument(scenario) ? []
             : [files];
         foreach (var set in sets.Where(set => set.Any(changed.Touch)))
@@ -78,12 +78,12 @@ internal sealed class CompareOptions(DocumentOptions options)
             try
             {
                 if (earlier.Length > 0)
-                    changes = Compare(parse, DocumentFile.Read(earlier, cancel), SavedAnswers.None, set, cancel);
+                    changes = Compare(parse, new DocumentFile(terminal).Read(earlier, cancel), SavedAnswers.None, set, cancel);
             }
             // A file in a folder may only be called like by-laws.
             catch (DocumentException e) when (set != files)
             {
-                Terminal.Say($"Not compared: {e.Message}");
+                terminal.Say($"Not compared: {e.Message}");
             }
             yield return new(NameOf(set), reference, changes);
         }
@@ -98,7 +98,7 @@ internal sealed class CompareOptions(DocumentOptions options)
         CancellationToken cancel
     )
     {
-        var (document, answers) = (DocumentFile.Read(files, cancel), AnswersBeside.Read(files[0]));
+        var (document, answers) = (new DocumentFile(terminal).Read(files, cancel), AnswersBeside.Read(files[0]));
         return VersionChanges.Between(Draft(old, oldAnswers, answers), Draft(document, answers, oldAnswers), cancel);
 
         ScenarioDraft Draft(ImportedDocument version, SavedAnswers own, SavedAnswers other)

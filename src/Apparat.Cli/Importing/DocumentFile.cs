@@ -5,7 +5,7 @@ using Apparat.Importing;
 namespace Apparat.Cli.Importing;
 
 /// <summary>Reads a document from a file or from standard input.</summary>
-internal static class DocumentFile
+internal sealed class DocumentFile(Terminal terminal)
 {
     public const string Formats = ".docx, .doc, .odt, .rtf, .pdf, .html, .md, .rst, .tex, .txt";
 
@@ -19,12 +19,12 @@ internal static class DocumentFile
         Path.GetFileNameWithoutExtension(NameOf(file)) + (Path.HasExtension(NameOf(file)) ? "" : "-scenario");
 
     /// <summary>Reads files as one set of rules. Each is named by its path from the folder of the first.</summary>
-    public static ImportedDocument Read(string[] files, CancellationToken cancel) => Read(files, Pasted, AsRules, cancel);
+    public ImportedDocument Read(string[] files, CancellationToken cancel) => Read(files, Pasted, AsRules, cancel);
 
-    public static ImportedDocument Read(DocumentSource[] sources, CancellationToken cancel) => Watched(sources, AsRules, cancel);
+    public ImportedDocument Read(DocumentSource[] sources, CancellationToken cancel) => Watched(sources, AsRules, cancel);
 
     /// <summary>Reads files in any way, within limits of time and memory. Standard input gets the name <paramref name="pasted"/>.</summary>
-    public static T Read<T>(
+    public T Read<T>(
         string[] files,
         string pasted,
         Func<DocumentSource[], IProgress<double>, CancellationToken, T> read,
@@ -51,14 +51,14 @@ internal static class DocumentFile
         Import.ReadAll(sources, new InstalledPrograms(), progress, cancel);
 
     /// <summary>The same for files that are in memory already.</summary>
-    public static T Watched<T>(
+    public T Watched<T>(
         DocumentSource[] sources,
         Func<DocumentSource[], IProgress<double>, CancellationToken, T> read,
         CancellationToken cancel
     )
     {
         var (share, seen) = (0.0, 0.0);
-        using var progress = ProgressTeller.Of(null);
+        using var progress = ProgressTeller.Of(terminal, null);
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancel);
         // The parsers of PDF, HTML and Markdown cannot be interrupted at every step, so a crafted file is watched from outside.
         var reading = Task.Run(() => read(sources, new Progress<double>(done => share = done), stop.Token), cancel);

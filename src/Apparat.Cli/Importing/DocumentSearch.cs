@@ -5,7 +5,7 @@ using Apparat.Reporting.Reviews;
 namespace Apparat.Cli.Importing;
 
 /// <summary>Finds the documents below a folder that are named or titled like the rules of an organisation.</summary>
-internal sealed partial class DocumentSearch(Func<string, bool> isSkipped, CancellationToken cancel)
+internal sealed partial class DocumentSearch(Terminal terminal, Func<string, bool> isSkipped, CancellationToken cancel)
 {
     private const RegexOptions Loosely = RegexOptions.IgnoreCase | RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture;
     private const int LettersOfOpening = 2000;
@@ -114,7 +114,7 @@ internal sealed partial class DocumentSearch(Func<string, bool> isSkipped, Cance
     {
         try
         {
-            var document = DocumentFile.Read(
+            var document = new DocumentFile(terminal).Read(
                 [file],
                 file,
                 (sources, progress, stop) => DocumentReader.ReadAll(sources, null, progress, stop),

@@ -4,9 +4,9 @@ using Apparat.Importing;
 namespace Apparat.Cli.Importing;
 
 /// <summary><c>apparat import</c>: from a document to a scenario folder.</summary>
-internal static class ImportCommand
+internal sealed class ImportCommand(Terminal terminal)
 {
-    public static Command Make()
+    public Command Make()
     {
         var file = new Argument<string[]>("document")
         {
@@ -42,10 +42,10 @@ internal static class ImportCommand
                     throw new UsageException(
                         "To read these documents as one set of rules, add --together. Otherwise import one at a time."
                     );
-                var document = DocumentFile.Read(files, cancel);
+                var document = new DocumentFile(terminal).Read(files, cancel);
                 if (parse.GetValue(trace))
                 {
-                    ImportTrace.Print(document, parse.GetValue(json), cancel);
+                    ImportTrace.Print(terminal, document, parse.GetValue(json), cancel);
                     return Task.FromResult(ExitCode.Done);
                 }
                 var path = parse.GetValue(output) is { Length: > 0 } named ? named : DocumentFile.FolderFor(files[0]);
@@ -63,29 +63,29 @@ internal static class ImportCommand
                 var changes = isNewVersion ? Import.Changes(folder.Sentences, document.Sentences) : [];
                 if (parse.GetValue(json))
                 {
-                    Terminal.Write(ImportJson.Of(draft, changes));
+                    terminal.Write(ImportJson.Of(draft, changes));
                     return Task.FromResult(ExitCode.Done);
                 }
                 if (isNewVersion)
-                    Terminal.Prose(ImportSummary.Changes(draft, changes));
+                    terminal.Prose(ImportSummary.Changes(draft, changes));
                 var sources = files.All(ScenarioSearch.IsDocument) ? folder.Describe(files) : [];
                 // Saved before the questions too: a folder that cannot be written must not cost the answers.
                 Save(path, draft, sources);
                 if (!notKept.IsEmpty)
-                    Terminal.Say($"Import cannot keep all your edits to {string.Join(", ", notKept)}. Copy them back from that file.");
-                if (Question.CanAsk && !parse.GetValue(noQuestions))
-                    Save(path, draft = OpenSentences.Ask(draft), sources);
-                Terminal.Prose(ImportSummary.Of(draft, folder.ScenarioPath));
-                Terminal.Say($"Next: apparat lint {ImportSummary.Typed(path)}");
+                    terminal.Say($"Import cannot keep all your edits to {string.Join(", ", notKept)}. Copy them back from that file.");
+                if (terminal.CanAsk && !parse.GetValue(noQuestions))
+                    Save(path, draft = OpenSentences.Ask(terminal, draft), sources);
+                terminal.Prose(ImportSummary.Of(draft, folder.ScenarioPath));
+                terminal.Say($"Next: apparat lint {ImportSummary.Typed(path)}");
                 return Task.FromResult(ExitCode.Done);
             }
         );
         return command;
     }
 
-    private static void Save(string path, ScenarioDraft draft, ImportedFile[] sources)
+    private void Save(string path, ScenarioDraft draft, ImportedFile[] sources)
     {
         if (new ImportFolder(path).Save(draft, sources) is { } copy)
-            Terminal.Say($"You had edited the scenario. Your version, with its comments, is saved as {copy}.");
+            terminal.Say($"You had edited the scenario. Your version, with its comments, is saved as {copy}.");
     }
 }

@@ -7,11 +7,11 @@ namespace Apparat.Cli.Importing;
 /// <summary>What <c>import --trace</c> prints: each sentence with the reader's own reading, and the wordings that it found there.</summary>
 internal static class ImportTrace
 {
-    public static void Print(ImportedDocument document, bool asJson, CancellationToken cancel)
+    public static void Print(Terminal terminal, ImportedDocument document, bool asJson, CancellationToken cancel)
     {
         var found = document.Trace(cancel);
         if (asJson)
-            Terminal.Write(
+            terminal.Write(
                 new JsonObject
                 {
                     ["schema"] = "apparat/import-trace/1",
@@ -20,7 +20,7 @@ internal static class ImportTrace
                 }
             );
         else
-            Terminal.DataLine(string.Join("\n\n", document.Sentences.Select(s => string.Join('\n', Lines(s, [.. found[s.Id]])))));
+            terminal.DataLine(string.Join("\n\n", document.Sentences.Select(s => string.Join('\n', Lines(s, [.. found[s.Id]])))));
     }
 
     private static IEnumerable<string> Lines(ImportedSentence sentence, FoundWording[] found)

@@ -9,13 +9,13 @@ internal static class OneKey
     public static string Digits(int count) => "123456789"[..count];
 
     /// <summary>Waits for one of some keys, or for <see cref="Skip"/> or <see cref="Quit"/>.</summary>
-    public static char Ask(string prompt, string keys)
+    public static char Ask(Terminal terminal, string prompt, string keys)
     {
         // Ctrl+C would otherwise end the program before the answers are saved.
         Console.TreatControlCAsInput = true;
         try
         {
-            Console.Error.Write(prompt);
+            terminal.Error.Write(prompt);
             while (true)
             {
                 var key = char.ToLowerInvariant(Console.ReadKey(intercept: true).KeyChar) switch
@@ -26,7 +26,7 @@ internal static class OneKey
                 };
                 if (key is not (Skip or Quit) && !keys.Contains(key))
                     continue;
-                Terminal.Say(key.ToString());
+                terminal.Say(key.ToString());
                 return key;
             }
         }

@@ -6,22 +6,22 @@ namespace Apparat.Cli.Importing;
 /// <summary>Asks for the law of a draft and goes through its open sentences on a terminal, one key each.</summary>
 internal static class OpenSentences
 {
-    public static ScenarioDraft Ask(ScenarioDraft draft)
+    public static ScenarioDraft Ask(Terminal terminal, ScenarioDraft draft)
     {
         if (draft is { Law: null, LawReason.Length: > 0 })
         {
-            Terminal.Say($"{draft.LawReason} Choose only an exact match.");
-            Terminal.SayAll(Laws.All.Select(law => law.Name).Append("None of these").Select((name, i) => $"    {i + 1}) {name}"));
-            var answer = ReadKey(DocumentOptions.LawIds.Length, canGoBack: false, canSetAside: false);
+            terminal.Say($"{draft.LawReason} Choose only an exact match.");
+            terminal.SayAll(Laws.All.Select(law => law.Name).Append("None of these").Select((name, i) => $"    {i + 1}) {name}"));
+            var answer = ReadKey(terminal, DocumentOptions.LawIds.Length, canGoBack: false, canSetAside: false);
             if (answer == OneKey.Quit)
                 return draft;
             if (answer != 's')
                 draft = Import.Draft(draft.Source, draft.Choices with { Law = DocumentOptions.LawIds[answer - '1'] });
         }
-        return AskSentences(draft);
+        return AskSentences(terminal, draft);
     }
 
-    private static ScenarioDraft AskSentences(ScenarioDraft draft)
+    private static ScenarioDraft AskSentences(Terminal terminal, ScenarioDraft draft)
     {
         // Those with readings to choose from come first: they add the most for one key.
         var open = draft
@@ -33,7 +33,7 @@ internal static class OpenSentences
             .Select(s => s.Index)
             .ToList();
         if (open.Count > 0)
-            Terminal.Say(
+            terminal.Say(
                 $"Apparat is not sure about {open.Count} of {draft.Sentences.Length} sentences. You can stop at any time; your answers are kept."
             );
         var answered = new Stack<ScenarioDraft>();
@@ -42,9 +42,9 @@ internal static class OpenSentences
             var index = open[answered.Count];
             var sentence = draft.Sentences[index];
             if (sentence.Candidates.IsEmpty && answered.Count > 0 && !draft.Sentences[open[answered.Count - 1]].Candidates.IsEmpty)
-                Terminal.Say("\nThat was the last sentence with readings to choose from. This is a good place to quit.");
-            Show(sentence, $"[{answered.Count + 1}/{open.Count}]");
-            var key = ReadKey(sentence.Candidates.Length, canGoBack: answered.Count > 0);
+                terminal.Say("\nThat was the last sentence with readings to choose from. This is a good place to quit.");
+            Show(terminal, sentence, $"[{answered.Count + 1}/{open.Count}]");
+            var key = ReadKey(terminal, sentence.Candidates.Length, canGoBack: answered.Count > 0);
             if (key == OneKey.Quit)
                 break;
             if (key == 'b')
@@ -61,37 +61,37 @@ internal static class OpenSentences
                     );
             if (key != 's' && next.Sentences[index].Problem is { } problem)
             {
-                Terminal.Say(problem);
+                terminal.Say(problem);
                 continue;
             }
             answered.Push(draft);
             draft = next;
         }
-        Terminal.Say("");
+        terminal.Say("");
         return draft;
     }
 
-    private static void Show(DraftSentence sentence, string count)
+    private static void Show(Terminal terminal, DraftSentence sentence, string count)
     {
         var source = sentence.Source;
         var text = source.Text;
         for (var leadIn = source.Sentence.LeadIn; leadIn is not null; leadIn = leadIn.LeadIn)
             text = $"{leadIn.Text} ... {text}";
-        Terminal.Say($"\n{count} {$"{source.Number} {source.Heading}".Trim()}\n  \"{text}\"");
+        terminal.Say($"\n{count} {$"{source.Number} {source.Heading}".Trim()}\n  \"{text}\"");
         if (sentence.Problem is { } problem)
-            Terminal.Say($"  {problem}");
+            terminal.Say($"  {problem}");
         if (sentence.Status == SentenceStatus.Read)
-            Terminal.Say(
+            terminal.Say(
                 $"  Read so far: {string.Join("; ", sentence.Readings.Concat(source.Reading.Describes.Select(body => $"facts about {body}")))}. Skip to keep just that, or add:"
             );
-        Terminal.SayAll(sentence.Candidates.Select((candidate, i) => $"    {i + 1}) {candidate}"));
+        terminal.SayAll(sentence.Candidates.Select((candidate, i) => $"    {i + 1}) {candidate}"));
         if (sentence.Candidates.IsEmpty)
-            Terminal.Say("  Apparat has no reading to offer.");
+            terminal.Say("  Apparat has no reading to offer.");
         else if (!sentence.LeftOut.IsEmpty)
-            Terminal.Say($"  Left out: {string.Join("; ", sentence.LeftOut)}");
+            terminal.Say($"  Left out: {string.Join("; ", sentence.LeftOut)}");
     }
 
-    private static char ReadKey(int candidates, bool canGoBack, bool canSetAside = true)
+    private static char ReadKey(Terminal terminal, int candidates, bool canGoBack, bool canSetAside = true)
     {
         var choose = candidates switch
         {
@@ -100,6 +100,7 @@ internal static class OpenSentences
             _ => $"1-{candidates} choose, ",
         };
         return OneKey.Ask(
+            terminal,
             $"{choose}{(canSetAside ? "a set aside, " : "")}s or Enter skip, {(canGoBack ? "b back, " : "")}q save and quit: ",
             OneKey.Digits(candidates) + (canSetAside ? "a" : "") + (canGoBack ? "b" : "")
         );

@@ -6,7 +6,12 @@ using Apparat.Reviewing.Page;
 namespace Apparat.Cli.Importing;
 
 /// <summary>Asks at a terminal who is who, and then only what a finding turns on, the worst first. Each answer is saved at once.</summary>
-internal sealed class PageInterview(ScenarioDraft first, Func<SavedAnswers, SavedAnswers, SavedAnswers> save, CancellationToken cancel)
+internal sealed class PageInterview(
+    Terminal terminal,
+    ScenarioDraft first,
+    Func<SavedAnswers, SavedAnswers, SavedAnswers> save,
+    CancellationToken cancel
+)
 {
     private const char Type = 't';
 
@@ -27,7 +32,7 @@ internal sealed class PageInterview(ScenarioDraft first, Func<SavedAnswers, Save
             if (next.Severity == Severity.Note && !isMinor)
             {
                 isMinor = true;
-                Terminal.Say("\nOnly small matters are left. This is a good place to quit.");
+                terminal.Say("\nOnly small matters are left. This is a good place to quit.");
             }
             _asked.Add(next.Id);
             if (next.Question is { } question)
@@ -35,7 +40,7 @@ internal sealed class PageInterview(ScenarioDraft first, Func<SavedAnswers, Save
             else
                 AskFact(_draft.Page[next.Id]);
         }
-        Terminal.Say("");
+        terminal.Say("");
         return _draft;
     }
 
@@ -46,8 +51,8 @@ internal sealed class PageInterview(ScenarioDraft first, Func<SavedAnswers, Save
     private void AskName(string role)
     {
         var names = _draft.Page.NameChoices[role];
-        Terminal.Say($"\n{PageWording.QuestionOn(role)}");
-        Terminal.SayAll(names.Select((name, i) => $"    {i + 1}) {name}"));
+        terminal.Say($"\n{PageWording.QuestionOn(role)}");
+        terminal.SayAll(names.Select((name, i) => $"    {i + 1}) {name}"));
         if (Choose(names.Length, role, "its name") is { } index)
             Take(Confirming.Name(_draft, role, names[index]));
     }
@@ -55,22 +60,22 @@ internal sealed class PageInterview(ScenarioDraft first, Func<SavedAnswers, Save
     private void AskFact(PageFact fact)
     {
         var (wording, choices) = (new PageWording(_draft.Page.Names), fact.Choices);
-        Terminal.Say($"\n{wording.Ask(fact.Question)}");
+        terminal.Say($"\n{wording.Ask(fact.Question)}");
         foreach (var (at, choice) in choices.Index())
         {
-            Terminal.Say($"  {at + 1}) {wording.Say(fact.Question, choice)}");
-            Terminal.SayAll(fact.FirstShownWith(choice).Select(p => $"       {p.Citation}: “{p.Quote}”"));
+            terminal.Say($"  {at + 1}) {wording.Say(fact.Question, choice)}");
+            terminal.SayAll(fact.FirstShownWith(choice).Select(p => $"       {p.Citation}: “{p.Quote}”"));
         }
-        Terminal.SayAll(fact.AlsoToRead.Select(p => $"  See also {p.Citation}: “{p.Quote}”"));
+        terminal.SayAll(fact.AlsoToRead.Select(p => $"  See also {p.Citation}: “{p.Quote}”"));
         if (Choose(choices.Length, fact.Id, $"{Answers.FormOf(fact.Question)}, then @ and the clause") is { } index)
             Take(Confirming.Answer(_draft, fact.Id, choices[index]));
     }
 
     private void AskVerdict(OpenQuestion question)
     {
-        Terminal.Say($"\n{question.Text}");
-        Terminal.SayAll(question.Clauses.Select(clause => $"  {clause.Citation}: {clause.Shown}"));
-        var key = OneKey.Ask("y yes (accept), n no (dismiss), s or Enter skip, q quit: ", "yn");
+        terminal.Say($"\n{question.Text}");
+        terminal.SayAll(question.Clauses.Select(clause => $"  {clause.Citation}: {clause.Shown}"));
+        var key = OneKey.Ask(terminal, "y yes (accept), n no (dismiss), s or Enter skip, q quit: ", "yn");
         _hasQuit = key == OneKey.Quit;
         if (key is 'y' or 'n')
             Take(Confirming.Verdict(_draft, question, key == 'y'));
@@ -82,21 +87,22 @@ internal sealed class PageInterview(ScenarioDraft first, Func<SavedAnswers, Save
         while (true)
         {
             var key = OneKey.Ask(
+                terminal,
                 $"{(count > 1 ? $"1-{count} choose" : "1 take it")}, t type another, s or Enter skip, q quit: ",
                 OneKey.Digits(count) + Type
             );
             _hasQuit = key == OneKey.Quit;
             if (key != Type)
                 return char.IsAsciiDigit(key) ? key - '1' : null;
-            Console.Error.Write($"Type {form}: ");
+            terminal.Error.Write($"Type {form}: ");
             try
             {
-                Take(TypedAnswer.Add(_draft, $"{id}={Console.ReadLine()}", cancel));
+                Take(TypedAnswer.Add(_draft, $"{id}={terminal.Input.ReadLine()}", cancel));
                 return null;
             }
             catch (UsageException e)
             {
-                Terminal.Say(e.Message);
+                terminal.Say(e.Message);
             }
         }
     }

@@ -16,29 +16,29 @@ internal sealed record RuleSet(string[] Files, ImportFolder? Draft)
     public ImportFolder? EarlierImportOf(ImportedDocument document) => Draft?.IsVersionOf(document) == true ? Draft : null;
 
     /// <summary>What the user has decided about its documents: in an import, and on the page of rules.</summary>
-    public ImportChoices ChoicesFor(ImportedDocument document, DateOnly today)
+    public ImportChoices ChoicesFor(Terminal terminal, ImportedDocument document, DateOnly today)
     {
         var earlier = EarlierImportOf(document);
         if (earlier is not null)
-            Terminal.Say($"Using your choices from {ScenarioFile.FromHere(earlier.ScenarioPath)}.");
+            terminal.Say($"Using your choices from {ScenarioFile.FromHere(earlier.ScenarioPath)}.");
         return (earlier?.Choices(today).Choices ?? new(today)) with { Answers = AnswersBeside.Read(Files[0]) };
     }
 
     /// <summary>What a name on the command line stands for.</summary>
     /// <exception cref="UsageException">It is a folder with nothing to check.</exception>
-    public static List<RuleSet> AllOf(string name, DocumentSearch search)
+    public static List<RuleSet> AllOf(Terminal terminal, string name, DocumentSearch search)
     {
         if (!Directory.Exists(name))
             return
             [
                 ScenarioSearch.IsDocument(name)
                     ? OfDocuments([name])
-                    : new([name], name == ScenarioFile.StandardInput ? null : DraftOf(ScenarioFile.Find(name))),
+                    : new([name], name == ScenarioFile.StandardInput ? null : DraftOf(terminal, ScenarioFile.Find(name))),
             ];
         var main = Path.Combine(name, ScenarioFile.MainFile);
         var documents = search.Below(name);
         var sets = (File.Exists(main) ? [main] : ScenarioSearch.Below(name).Where(file => !search.IsSkipped(file)))
-            .SelectMany(scenario => OfScenario(scenario, documents, file => IsBelow(name, file) && !search.IsSkipped(file)))
+            .SelectMany(scenario => OfScenario(terminal, scenario, documents, file => IsBelow(name, file) && !search.IsSkipped(file)))
             .ToList();
         sets.AddRange([
             .. documents.Except(sets.SelectMany(set => set.Files)).Select(file => new RuleSet([file], Draft: null) { IsFound = true }),
@@ -59,9 +59,9 @@ internal sealed record RuleSet(string[] Files, ImportFolder? Draft)
         );
 
     // A draft that nobody has edited says nothing that its documents do not.
-    private static IEnumerable<RuleSet> OfScenario(string scenario, List<string> found, Func<string, bool> isWanted)
+    private static IEnumerable<RuleSet> OfScenario(Terminal terminal, string scenario, List<string> found, Func<string, bool> isWanted)
     {
-        var draft = DraftOf(scenario);
+        var draft = DraftOf(terminal, scenario);
         var files = draft?.DocumentPaths ?? [];
         if (
             draft is not null
@@ -88,7 +88,7 @@ internal sealed record RuleSet(string[] Files, ImportFolder? Draft)
                 .FirstOrDefault()
         );
 
-    private static ImportFolder? DraftOf(string scenario)
+    private static ImportFolder? DraftOf(Terminal terminal, string scenario)
     {
         try
         {
@@ -100,7 +100,7 @@ internal sealed record RuleSet(string[] Files, ImportFolder? Draft)
         }
         catch (IOException e)
         {
-            Terminal.Say($"apparat: {e.Message}");
+            terminal.Say($"apparat: {e.Message}");
             return null;
         }
     }

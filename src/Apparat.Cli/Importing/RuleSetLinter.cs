@@ -8,7 +8,7 @@ using Apparat.Reviewing.Page;
 namespace Apparat.Cli.Importing;
 
 /// <summary>Lints one set of rules after another. A bad file is told and kept apart, so that the others are still looked at.</summary>
-internal sealed class RuleSetLinter(SettingsInForce settings, DateOnly today, CancellationToken cancel)
+internal sealed class RuleSetLinter(Terminal terminal, SettingsInForce settings, DateOnly today, CancellationToken cancel)
 {
     /// <summary>A text that only mentions who elects whom has fewer rules than this.</summary>
     private const int FewestRules = 3;
@@ -38,7 +38,7 @@ internal sealed class RuleSetLinter(SettingsInForce settings, DateOnly today, Ca
         if (Changed?.Touch(file) == false)
             return;
         NotChecked.Add((Lint.PathOf(file), reason));
-        Terminal.Say($"Not checked: {reason}");
+        terminal.Say($"Not checked: {reason}");
     }
 
     public void Add(RuleSet set)
@@ -52,14 +52,14 @@ internal sealed class RuleSetLinter(SettingsInForce settings, DateOnly today, Ca
         {
             var charter = set.IsDocument
                 ? Document(set)
-                : With(Lint.File(file, Changes, cancel), set.Draft is null ? null : StaleDraft.Of(set.Draft, cancel));
+                : With(Lint.File(file, Changes, cancel), set.Draft is null ? null : StaleDraft.Of(terminal, set.Draft, cancel));
             charter = settings.Apply(charter with { Accepted = Accepted(charter.Name), DraftFile = draft }, rules);
             Charters.Add(
                 charter.Source is null ? charter
                 : WantsMotions ? Review.AddTo(charter, cancel)
                 : Review.WithoutMotions(charter, cancel)
             );
-            Terminal.SayAll(charter.SettingsWithoutEffect);
+            terminal.SayAll(charter.SettingsWithoutEffect);
         }
         catch (DocumentException e)
             when (IsGuess(set)
@@ -71,13 +71,13 @@ internal sealed class RuleSetLinter(SettingsInForce settings, DateOnly today, Ca
         catch (Exception e) when (e is DocumentException or AnswersException)
         {
             Unread.Add(new(Lint.PathOf(file), [new("APP150", Severity.Error, new(Path.GetFileName(file), 1, 1, 1), e.Message)]));
-            Terminal.Say($"apparat: {e.Message}");
+            terminal.Say($"apparat: {e.Message}");
         }
         catch (ScenarioException e)
         {
             var bad = new UnreadCharter(Lint.PathOf(draft ?? file), [.. e.Result.Diagnostics.Where(d => d.Severity == Severity.Error)]);
             Unread.Add(bad);
-            Terminal.Say(e.Result, bad.Errors);
+            terminal.Say(e.Result, bad.Errors);
         }
     }
 
@@ -103,15 +103,15 @@ internal sealed class RuleSetLinter(SettingsInForce settings, DateOnly today, Ca
 
     private LintedCharter Document(RuleSet set)
     {
-        var document = DocumentFile.Read(set.Files, cancel);
+        var document = new DocumentFile(terminal).Read(set.Files, cancel);
         if (IsGuess(set) && document.Sentences.Count(s => s.Reading.Status == SentenceStatus.Read) < FewestRules)
             throw new DocumentException(
                 DocumentProblem.NoByLaws,
                 $"{Lint.PathOf(set.Files[0])} has too few rules to be by-laws. Name it to check it anyway."
             );
         var earlier = set.EarlierImportOf(document);
-        var draft = Import.Draft(document, WithOptions(document, set.ChoicesFor(document, today)), cancel);
-        Terminal.SayAll(draft.Notices.Except(draft.Scenario.Unread));
+        var draft = Import.Draft(document, WithOptions(document, set.ChoicesFor(terminal, document, today)), cancel);
+        terminal.SayAll(draft.Notices.Except(draft.Scenario.Unread));
         // Somebody who names a document may only be trying an amendment.
         var stale =
             set is { IsFound: true, Draft: { } folder } ? StaleDraft.Of(folder, set.Files, document, Severity.Warning)

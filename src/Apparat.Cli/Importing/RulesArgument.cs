@@ -4,7 +4,7 @@ using Apparat.Model;
 namespace Apparat.Cli.Importing;
 
 /// <summary>The argument of a command that takes a scenario, or by-laws as <c>lint</c> does.</summary>
-internal sealed class RulesArgument
+internal sealed class RulesArgument(Terminal terminal)
 {
     private readonly Argument<string[]> names = Options.Completed(
         new Argument<string[]>("file")
@@ -36,11 +36,11 @@ internal sealed class RulesArgument
         }
         if (files.Length > 1 && !options.AreTogether(parse))
             throw new UsageException("Name one scenario or document. To read several documents as one set of rules, add --together.");
-        var document = DocumentFile.Read(files, cancel);
-        var saved = RuleSet.OfDocuments(files).ChoicesFor(document, DateOnly.FromDateTime(DateTime.Now));
+        var document = new DocumentFile(terminal).Read(files, cancel);
+        var saved = RuleSet.OfDocuments(files).ChoicesFor(terminal, document, DateOnly.FromDateTime(DateTime.Now));
         var draft = Import.Draft(document, options.Apply(parse, document, saved), cancel);
-        Terminal.SayAll(draft.Notices);
-        Terminal.Say($"This rests on how Apparat read the document. To check that: apparat rules {ImportSummary.Typed(files[0])}");
+        terminal.SayAll(draft.Notices);
+        terminal.Say($"This rests on how Apparat read the document. To check that: apparat rules {ImportSummary.Typed(files[0])}");
         return draft.Scenario;
     }
 }

@@ -33,12 +33,13 @@ internal sealed class RulesCommand
     private readonly Option<bool> force = Options.Force();
     private readonly DocumentOptions options = new();
     private readonly CompareOptions comparison;
+    private readonly Terminal terminal;
 
-    private RulesCommand() => comparison = new(options);
+    private RulesCommand(Terminal terminal) => (this.terminal, comparison) = (terminal, new(terminal, options));
 
-    public static Command Make()
+    public static Command Make(Terminal terminal)
     {
-        var own = new RulesCommand();
+        var own = new RulesCommand(terminal);
         var command = new Command(
             "rules",
             "Show who elects, removes and amends, on one page and with the clauses. Confirm what is unsure with one key each."
@@ -64,7 +65,7 @@ internal sealed class RulesCommand
     {
         if (parse.GetValue(questionnaire))
         {
-            Terminal.Data(Questionnaire.Text);
+            terminal.Data(Questionnaire.Text);
             return ExitCode.Done;
         }
         var files = FilesOf(parse.GetValue(documents), options.AreTogether(parse), "rules");
@@ -75,38 +76,47 @@ internal sealed class RulesCommand
             comparison.Run(parse, files, parse.GetValue(json), cancel);
             return ExitCode.Done;
         }
-        var document = DocumentFile.Read(files, cancel);
-        var choices = options.Apply(parse, document, RuleSet.OfDocuments(files).ChoicesFor(document, DateOnly.FromDateTime(DateTime.Now)));
+        var document = new DocumentFile(terminal).Read(files, cancel);
+        var choices = options.Apply(
+            parse,
+            document,
+            RuleSet.OfDocuments(files).ChoicesFor(terminal, document, DateOnly.FromDateTime(DateTime.Now))
+        );
         var (before, canSave) = (choices.Answers, files[0] != ScenarioFile.StandardInput);
         if (parse.GetValue(reply) is { } file)
         {
             var (answers, refused) = Questionnaire.Take(document, before, file, DocumentFile.Bytes(file));
-            Terminal.SayAll(refused);
+            terminal.SayAll(refused);
             choices = choices with { Answers = answers };
         }
-        var draft = TypedAnswer.AddAll(Import.Draft(document, choices, cancel), parse.GetValue(confirm) ?? [], cancel);
-        Terminal.SayAll(draft.Notices);
+        var draft = TypedAnswer.AddAll(terminal, Import.Draft(document, choices, cancel), parse.GetValue(confirm) ?? [], cancel);
+        terminal.SayAll(draft.Notices);
         if (canSave && draft.Choices.Answers != before)
-            AnswersBeside.Save(files[0], before, draft.Choices.Answers);
-        if (canSave && Question.CanAsk && !parse.GetValue(noQuestions) && !parse.GetValue(json))
-            draft = new PageInterview(draft, (earlier, later) => AnswersBeside.Save(files[0], earlier, later), cancel).Run();
+            AnswersBeside.Save(terminal, files[0], before, draft.Choices.Answers);
+        if (canSave && terminal.CanAsk && !parse.GetValue(noQuestions) && !parse.GetValue(json))
+            draft = new PageInterview(
+                terminal,
+                draft,
+                (earlier, later) => AnswersBeside.Save(terminal, files[0], earlier, later),
+                cancel
+            ).Run();
 
         var (sheet, review) = (PageWording.SheetOf(draft.Page), Review.Of(draft.Scenario, draft.ReviewSource, cancel));
         if (parse.GetValue(json))
-            Terminal.Write(RulesJson.Of(draft, review));
+            terminal.Write(RulesJson.Of(draft, review));
         else
-            Terminal.Prose(
-                RulesText.Of(sheet, parse.GetValue(quotes))
-                    + RulesText.ToCheck(draft.Page, review, string.Join(' ', files.Select(ImportSummary.Typed)))
+            terminal.Prose(
+                RulesText.Of(terminal, sheet, parse.GetValue(quotes))
+                    + RulesText.ToCheck(terminal, draft.Page, review, string.Join(' ', files.Select(ImportSummary.Typed)))
             );
         if (draft.Choices.Answers != before)
-            Terminal.Say(
+            terminal.Say(
                 canSave
                     ? $"Saved the answers: {AnswersFile.PathFor(files[0])}"
                     : "The answers were not saved, because the document has no file."
             );
         if (parse.GetValue(html) is { } page)
-            Terminal.Say($"Saved the page: {SavedFile.Write(page, ReviewPage.Render(sheet), parse.GetValue(force))}");
+            terminal.Say($"Saved the page: {terminal.Files.Write(page, ReviewPage.Render(sheet), parse.GetValue(force))}");
         return ExitCode.Done;
     }
 

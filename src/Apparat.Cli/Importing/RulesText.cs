@@ -12,10 +12,10 @@ internal static class RulesText
     private const int MostToCheck = 3;
     private const string Indent = "                ";
 
-    public static string Of(RulesSheet sheet, bool withQuotes)
+    public static string Of(Terminal terminal, RulesSheet sheet, bool withQuotes)
     {
         var text = new StringBuilder();
-        Wrap(text, sheet.Title, "", "");
+        Wrap(terminal, text, sheet.Title, "", "");
         Line(sheet.WhoIsWho);
         foreach (var section in sheet.Sections)
         {
@@ -23,24 +23,25 @@ internal static class RulesText
             foreach (var line in section.Lines)
                 Line(line);
         }
-        Wrap(text.Append('\n'), "“Please check” is Apparat's best guess. This is not legal advice.", "", "");
+        Wrap(terminal, text.Append('\n'), "“Please check” is Apparat's best guess. This is not legal advice.", "", "");
         return text.ToString();
 
         void Line(SheetLine line)
         {
             Wrap(
+                terminal,
                 text,
                 line.Citation.Length > 0 ? $"{line.Text} [{line.Citation}]" : line.Text,
                 $"  {line.Certainty}".PadRight(Indent.Length),
                 Indent
             );
             foreach (var quote in withQuotes ? line.Quotes : [])
-                Wrap(text, $"“{quote}”", Indent + "> ", Indent + "> ");
+                Wrap(terminal, text, $"“{quote}”", Indent + "> ", Indent + "> ");
         }
     }
 
     /// <summary>The few things that are most worth a check, each with its clause. Empty if nothing is open.</summary>
-    public static string ToCheck(RulesPage page, ByLawReview review, string documents)
+    public static string ToCheck(Terminal terminal, RulesPage page, ByLawReview review, string documents)
     {
         var (text, wording) = (new StringBuilder(), new PageWording(page.Names));
         var open = page.ToSettle(review).Where(next => next.Severity != Severity.Note).ToList();
@@ -54,7 +55,7 @@ internal static class RulesText
             return "";
         text.Append("\nWorth checking\n");
         foreach (var (index, thing) in things.Index())
-            Wrap(text, thing, $"  {index + 1}. ", "     ");
+            Wrap(terminal, text, thing, $"  {index + 1}. ", "     ");
         return text.Append($"To answer with one key each, run this in a terminal: apparat rules {documents}\n").ToString();
 
         string Say(ToSettle next) =>
@@ -65,6 +66,6 @@ internal static class RulesText
         static string See(IEnumerable<string> places) => places.FirstOrDefault() is { } place ? $" See {place}." : "";
     }
 
-    private static void Wrap(StringBuilder text, string words, string first, string further) =>
-        Writing.Wrap(text, words, Terminal.Fit(Width), first, further);
+    private static void Wrap(Terminal terminal, StringBuilder text, string words, string first, string further) =>
+        Writing.Wrap(text, words, terminal.Fit(Width), first, further);
 }

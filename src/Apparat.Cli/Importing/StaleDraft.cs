@@ -9,12 +9,12 @@ namespace Apparat.Cli.Importing;
 internal static class StaleDraft
 {
     /// <summary>For a draft that is checked without its documents. Its findings would be those of old rules, so this is an error.</summary>
-    public static Diagnostic? Of(ImportFolder draft, CancellationToken cancel)
+    public static Diagnostic? Of(Terminal terminal, ImportFolder draft, CancellationToken cancel)
     {
         var files = draft.DocumentPaths;
         if (files.Length == 0 || !files.All(ScenarioSearch.IsDocument))
         {
-            Terminal.Say(
+            terminal.Say(
                 $"Apparat cannot tell whether {ScenarioFile.FromHere(draft.ScenarioPath)} is up to date: it did not find {Path.GetFileName(Array.Find(files, f => !File.Exists(f)) ?? draft.DocumentName)}."
             );
             return null;
@@ -23,7 +23,7 @@ internal static class StaleDraft
             return null;
         try
         {
-            return Of(draft, files, DocumentFile.Read(files, cancel), Severity.Error) is { } alert
+            return Of(draft, files, new DocumentFile(terminal).Read(files, cancel), Severity.Error) is { } alert
                 ? alert with
                 {
                     Span = SourceSpan.Nowhere,

@@ -9,14 +9,14 @@ internal static class TypedAnswer
 {
     /// <summary>The draft after some answers. One whose question an earlier answer has closed is passed over with a remark.</summary>
     /// <exception cref="UsageException">There is no such question, answer or clause.</exception>
-    public static ScenarioDraft AddAll(ScenarioDraft first, IEnumerable<string> texts, CancellationToken cancel)
+    public static ScenarioDraft AddAll(Terminal terminal, ScenarioDraft first, IEnumerable<string> texts, CancellationToken cancel)
     {
         var draft = first;
         foreach (var text in texts)
         {
             var id = text.Split('=')[0].Trim();
             if (id.Contains(':', StringComparison.Ordinal) && !IsOpen(draft, id) && IsOpen(first, id))
-                Terminal.Say($"{text} was not saved: after your other answers, that question is no longer open.");
+                terminal.Say($"{text} was not saved: after your other answers, that question is no longer open.");
             else
                 draft = Import.Draft(first.Source, first.Choices with { Answers = Add(draft, text, cancel) }, cancel);
         }

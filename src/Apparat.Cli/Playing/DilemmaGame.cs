@@ -12,6 +12,7 @@ internal sealed class DilemmaGame
     public const string Help =
         "Type the number of an option. Or type pass to do nothing, accept to take another player's offer, end to let the computer finish, or quit.";
 
+    private readonly Terminal _terminal;
     private readonly LiveGame _game;
     private readonly GameSetup _setup;
     private readonly CancellationToken _cancel;
@@ -24,9 +25,9 @@ internal sealed class DilemmaGame
     // The news of skipped rounds, which is told together.
     private string[] _meanwhile = [];
 
-    public DilemmaGame(GameSetup setup, int[] chairs, ulong seed, int run, CancellationToken cancel)
+    public DilemmaGame(Terminal terminal, GameSetup setup, int[] chairs, ulong seed, int run, CancellationToken cancel)
     {
-        (_game, _setup, _cancel) = (new(setup, seed) { AsksAlways = true }, setup, cancel);
+        (_terminal, _game, _setup, _cancel) = (terminal, new(setup, seed) { AsksAlways = true }, setup, cancel);
         _link = new(run, chairs, [], setup.Start.RecordUntil is not null);
         _view = _game.View(_link, cancel);
         _unread.AddRange([setup.Start.Lead, .. setup.Story.Note is { } note ? [note] : Array.Empty<string>()]);
@@ -64,7 +65,7 @@ internal sealed class DilemmaGame
             && !Turn!.Dilemma.Options.Any(option => option.Code == word)
             && _setup.Dilemmas.All.Any(d => d.IsFor(Player, _setup.Rounds[round].From) && d.Options.Any(option => option.Key == word));
         if (isDisplaced)
-            Terminal.Say($"The move \"{line}\" is not on offer in this run, so {Player} passes round {_link.Moves.Length + 1}.");
+            _terminal.Say($"The move \"{line}\" is not on offer in this run, so {Player} passes round {_link.Moves.Length + 1}.");
         Answer(isDisplaced ? Choice.Pass : line);
     }
 

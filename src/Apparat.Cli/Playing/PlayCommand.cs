@@ -10,7 +10,7 @@ using Apparat.Site.Playing;
 namespace Apparat.Cli.Playing;
 
 /// <summary><c>apparat play</c>: steer one or more contenders through a run.</summary>
-internal sealed class PlayCommand
+internal sealed class PlayCommand(Terminal terminal)
 {
     private readonly Argument<string> _file = Options.Scenario();
     private readonly Option<bool> _json = Options.Json();
@@ -49,9 +49,9 @@ internal sealed class PlayCommand
         Description = "Test the dilemmas: compare each player's scripted plan with idle, random and one-sided play, in --replays runs.",
     };
 
-    public static Command Make()
+    public static Command Make(Terminal terminal)
     {
-        var play = new PlayCommand();
+        var play = new PlayCommand(terminal);
         var command = new Command("play", "Play one or more contenders through a run, round by round. The model plays everybody else.")
         {
             play._file,
@@ -93,23 +93,23 @@ internal sealed class PlayCommand
         int[] chairs = [.. Players(setup.Scenario, parse.GetValue(_as) ?? []).Select(player => setup.PlaceOf(player)!.Value)];
         if (parse.GetValue(_plans))
             return TestPlans(parse, setup, chairs, cancel);
-        var game = new DilemmaGame(setup, chairs, parse.GetValue(_seed), parse.GetValue(_run), cancel);
+        var game = new DilemmaGame(terminal, setup, chairs, parse.GetValue(_seed), parse.GetValue(_run), cancel);
         var script = ScenarioFile.Changes(parse.GetValue(_moves) ?? []);
         foreach (var line in script.TakeWhile(_ => !game.IsOver))
             game.AnswerFromScript(line);
         if (parse.GetValue(_json))
         {
-            Terminal.Write(game.ToJson(parse.GetValue(_seed)));
+            terminal.Write(game.ToJson(parse.GetValue(_seed)));
             return ExitCode.Done;
         }
-        var input = script.IsEmpty || !Console.IsInputRedirected ? Console.In : TextReader.Null;
-        do Terminal.Prose(game.Read());
-        while (!game.IsOver && await Ask(game.Player, game.Answer, DilemmaGame.Help, input, cancel).ConfigureAwait(false));
+        var input = script.IsEmpty || terminal.HasKeyboard ? terminal.Input : TextReader.Null;
+        do terminal.Prose(game.Read());
+        while (!game.IsOver && await Ask(terminal, game.Player, game.Answer, DilemmaGame.Help, input, cancel).ConfigureAwait(false));
         var options = $"--dilemmas{(parse.GetValue(_firstDay) ? " --first-day" : "")}{Each("--as", chairs.Select(setup.Name))}";
         if (!game.IsOver)
-            Terminal.DataLine($"\nTo go on from here: {Again(parse, "play")} {options}{Each("--move", game.Answers)}");
+            terminal.DataLine($"\nTo go on from here: {Again(parse, "play")} {options}{Each("--move", game.Answers)}");
         else if (parse.GetValue(_replays) > 0)
-            Terminal.Prose(string.Join('\n', game.Replays(parse.GetValue(_replays))) + "\n");
+            terminal.Prose(string.Join('\n', game.Replays(parse.GetValue(_replays))) + "\n");
         return ExitCode.Done;
     }
 
@@ -119,9 +119,9 @@ internal sealed class PlayCommand
             throw new UsageException("A test of plans needs several runs. Give --replays 2 or more.");
         var trials = chairs.Select(chair => PlanOutput.Of(setup, chair, parse.GetValue(_seed), runs, cancel));
         if (parse.GetValue(_json))
-            Terminal.Write(PlanOutput.ToJson(setup, parse.GetValue(_seed), runs, trials));
+            terminal.Write(PlanOutput.ToJson(setup, parse.GetValue(_seed), runs, trials));
         else
-            Terminal.Data(string.Join('\n', trials.SelectMany(trial => trial.Lines())));
+            terminal.Data(string.Join('\n', trials.SelectMany(trial => trial.Lines())));
         return ExitCode.Done;
     }
 
@@ -138,39 +138,39 @@ internal sealed class PlayCommand
         var match = new TerminalGame(run, players, parse.GetValue(_months));
         var view = new TerminalGameView(match);
         var script = ScenarioFile.Changes(parse.GetValue(_moves) ?? []);
-        Follow(match, view, script);
+        Follow(terminal, match, view, script);
         if (parse.GetValue(_json))
         {
-            Terminal.Write(view.ToJson(await Replays(parse, match, players[0], cancel).ConfigureAwait(false)));
+            terminal.Write(view.ToJson(await Replays(parse, match, players[0], cancel).ConfigureAwait(false)));
             return ExitCode.Done;
         }
         try
         {
-            await Converse(match, view, script.IsEmpty || !Console.IsInputRedirected ? Console.In : TextReader.Null, cancel)
+            await Converse(terminal, match, view, script.IsEmpty || terminal.HasKeyboard ? terminal.Input : TextReader.Null, cancel)
                 .ConfigureAwait(false);
         }
         finally
         {
             if (!run.IsOver)
-                Terminal.DataLine(
+                terminal.DataLine(
                     $"\nTo go on from here: {Again(parse, "play")} --months {parse.GetValue(_months)}{Each("--as", players.Select(p => scenario[p].Name))}{Each("--move", match.Answers)}"
                 );
         }
         if (run.IsOver)
         {
-            Screen.Show(view.Ending(await Replays(parse, match, players[0], cancel).ConfigureAwait(false)));
-            Terminal.DataLine($"To read it again: {Again(parse, "tell")}{Each("--with", match.Deeds.Select(d => d.Describe(scenario)))}");
+            terminal.Show(view.Ending(await Replays(parse, match, players[0], cancel).ConfigureAwait(false)));
+            terminal.DataLine($"To read it again: {Again(parse, "tell")}{Each("--with", match.Deeds.Select(d => d.Describe(scenario)))}");
         }
         return ExitCode.Done;
     }
 
-    private static void Follow(TerminalGame match, TerminalGameView view, ImmutableArray<string> script)
+    private static void Follow(Terminal terminal, TerminalGame match, TerminalGameView view, ImmutableArray<string> script)
     {
         foreach (var (i, line) in script.Index())
         {
             if (match.Run.IsOver)
             {
-                Terminal.Say($"The game ended before move {i + 1}, \"{line}\". It and any later moves were not played.");
+                terminal.Say($"The game ended before move {i + 1}, \"{line}\". It and any later moves were not played.");
                 return;
             }
             if (Refusal(match.Answer, line) is { } refusal)
@@ -178,37 +178,53 @@ internal sealed class PlayCommand
         }
     }
 
-    private static async Task Converse(TerminalGame match, TerminalGameView view, TextReader input, CancellationToken cancel)
+    private static async Task Converse(
+        Terminal terminal,
+        TerminalGame match,
+        TerminalGameView view,
+        TextReader input,
+        CancellationToken cancel
+    )
     {
         for (var told = 0; ; )
         {
             for (; told < match.News.Count; told++)
-                Terminal.Prose(match.News[told] + "\n");
-            Terminal.DataLine();
+                terminal.Prose(match.News[told] + "\n");
+            terminal.DataLine();
             if (match.Run.IsOver)
                 return;
-            Screen.Show(view.Round());
-            if (!await Ask(match.Scenario[match.Player].Name, match.Answer, TerminalGameView.Help, input, cancel).ConfigureAwait(false))
+            terminal.Show(view.Round());
+            if (
+                !await Ask(terminal, match.Scenario[match.Player].Name, match.Answer, TerminalGameView.Help, input, cancel)
+                    .ConfigureAwait(false)
+            )
                 return;
-            Terminal.DataLine();
+            terminal.DataLine();
         }
     }
 
     // False if the player has left.
-    private static async Task<bool> Ask(string player, Action<string> answer, string help, TextReader input, CancellationToken cancel)
+    private static async Task<bool> Ask(
+        Terminal terminal,
+        string player,
+        Action<string> answer,
+        string help,
+        TextReader input,
+        CancellationToken cancel
+    )
     {
         while (true)
         {
-            Terminal.Data($"{player}> ");
+            terminal.Data($"{player}> ");
             // Reading from a console cannot be cancelled, so it is left behind.
             var line = await Task.Run(input.ReadLine, cancel).WaitAsync(cancel).ConfigureAwait(false);
             var word = line?.Trim().ToLowerInvariant();
             if (line is null || word is "quit" or "exit" or "q")
                 return false;
             if (word is "help" or "?")
-                Terminal.Prose(help + "\n");
+                terminal.Prose(help + "\n");
             else if (Refusal(answer, line) is { } refusal)
-                Terminal.Prose($"{refusal} Type one of the moves above, help or quit.\n");
+                terminal.Prose($"{refusal} Type one of the moves above, help or quit.\n");
             else
                 return true;
         }
@@ -235,7 +251,7 @@ internal sealed class PlayCommand
         var said = scenario.Question is null
             ? Statement.Of(scenario.Outcomes[0], scenario[player], scenario)
             : Counterfactual.About(scenario, null);
-        using var progress = ProgressTeller.Of(null);
+        using var progress = ProgressTeller.Of(terminal, null);
         var answer = await Counterfactual
             .Run(scenario, null, new Together([.. match.Deeds]), said, parse.GetValue(_seed), runs, new LocalRunner(), progress, cancel)
             .ConfigureAwait(false);

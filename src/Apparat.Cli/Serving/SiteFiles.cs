@@ -34,7 +34,7 @@ internal sealed class SiteFiles(IReadOnlyDictionary<string, byte[]> byName)
 
     /// <summary>Writes the site. It replaces an earlier one and leaves other files in the folder alone.</summary>
     /// <exception cref="OpenQuestionException">The folder has a file in the way that Apparat did not make.</exception>
-    public void WriteTo(string folder, bool force)
+    public void WriteTo(Terminal terminal, string folder, bool force)
     {
         if (File.Exists(folder))
             throw new UsageException($"{folder} is a file. Name a folder for the site.");
@@ -45,7 +45,7 @@ internal sealed class SiteFiles(IReadOnlyDictionary<string, byte[]> byName)
             && !isOurs
             && byName.Keys.Prepend(FirstPage).Select(name => Path.Combine(folder, name)).FirstOrDefault(File.Exists) is { } other
         )
-            Question.Confirm(
+            terminal.Confirm(
                 $"{other} already exists and belongs to another site. Replace it?",
                 "Add --force to replace it, or choose another folder."
             );

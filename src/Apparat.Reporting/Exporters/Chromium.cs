@@ -19,6 +19,20 @@ public static class Chromium
     ];
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
 
+    // The installers for macOS and Windows leave the PATH alone.
+    private static IEnumerable<string> UsualPlaces =>
+        from applications in new[] { Environment.SpecialFolder.ProgramFiles, Environment.SpecialFolder.ProgramFilesX86 }
+        from program in new[]
+        {
+            "Chromium.app/Contents/MacOS/Chromium",
+            "Google Chrome.app/Contents/MacOS/Google Chrome",
+            "Google/Chrome/Application/chrome.exe",
+            "Microsoft/Edge/Application/msedge.exe",
+        }
+        let path = Path.Combine(Environment.GetFolderPath(applications), program)
+        where Path.IsPathFullyQualified(path)
+        select path;
+
     /// <summary>What to do where there is none.</summary>
     public const string HowToInstall = "Install it (Debian: apt-get install chromium) or give its path in APPARAT_CHROMIUM.";
 
@@ -28,7 +42,7 @@ public static class Chromium
         if (Environment.GetEnvironmentVariable("APPARAT_CHROMIUM") is { Length: > 0 } given)
             return given;
         var folders = (Environment.GetEnvironmentVariable("PATH") ?? "").Split(Path.PathSeparator, StringSplitOptions.RemoveEmptyEntries);
-        return Names.SelectMany(n => folders.Select(f => Path.Combine(f, n))).FirstOrDefault(File.Exists);
+        return Names.SelectMany(n => folders.Select(f => Path.Combine(f, n))).Concat(UsualPlaces).FirstOrDefault(File.Exists);
     }
 
     /// <summary>Prints a page that needs no other file.</summary>

@@ -2,8 +2,8 @@
 import assert from "node:assert/strict";
 import { onWebHost, projectFile, stopwatch, visit } from "./visitor.mjs";
 
-const essay = projectFile("tests/Apparat.Tests/Cases/essay.txt").toString();
-const sentences = projectFile("tests/Apparat.Tests/Cases/essay-sentences.tsv")
+const essay = projectFile("tests/Cases/essay.txt").toString();
+const sentences = projectFile("tests/Cases/essay-sentences.tsv")
   .toString()
   .match(/(?<=\t).*/g);
 const long = [...sentences, ...sentences, ...sentences].join("\n\n").split(" ").slice(0, 1500).join(" ");

@@ -9,7 +9,7 @@ const written = (...path) => readFileSync(join(folder, ...path), "utf8");
 
 await visit(onStick(), async (page, { press, drop, findings, rules, settleAll, download }) => {
   for (const name of ["theatre-trust.docx", "beekeepers.pdf", "moth-society.html", "food-coop.md", "allotments.txt"]) {
-    const bytes = projectFile(`tests/Apparat.Tests/Importing/ByLaws/${name}`);
+    const bytes = projectFile(`tests/Apparat.Tests.ByLaws/Importing/ByLaws/${name}`);
     writeFileSync(join(folder, name), bytes);
     await drop(name, bytes);
     await page.locator(".title-bar", { hasText: name }).waitFor();
@@ -45,7 +45,7 @@ await visit(onStick(), async (page, { press, drop, findings, rules, settleAll, d
   // Files that are chosen together are one set of rules.
   await page.getByRole("link", { name: "Check another document" }).click();
   const names = ["theatre-trust.odt", "theatre-trust.rtf", "sailing-club.tex", "sailing-club.rst"];
-  for (const name of names) writeFileSync(join(folder, name), projectFile(`tests/Apparat.Tests/Importing/Formats/${name}`));
+  for (const name of names) writeFileSync(join(folder, name), projectFile(`tests/Apparat.Tests.ByLaws/Importing/Formats/${name}`));
   await page.locator(".document-input input[type=file]").setInputFiles(names.map((name) => join(folder, name)));
   await page.getByText(names.join(" with ")).waitFor();
   await settleAll();

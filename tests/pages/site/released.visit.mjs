@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { onWebHost, projectFile, visit } from "./visitor.mjs";
 
-const released = (name) => projectFile(`tests/Apparat.Tests/Released/files/${name}`).toString();
+const released = (name) => projectFile(`tests/Apparat.Tests.System/Released/files/${name}`).toString();
 const saved = JSON.parse(released("0.2.0/browser-document.json"));
 const games = ["0.2.0", "0.3.0"].map((version) => JSON.parse(released(`${version}/game-link.json`)));
 

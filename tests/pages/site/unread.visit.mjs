@@ -4,7 +4,7 @@ import { onStick, projectFile, visit } from "./visitor.mjs";
 
 await visit(onStick(), async (page, { drop, findings, inspect }) => {
   // Without its election, too little of it is understood.
-  const text = projectFile("tests/Apparat.Tests/Released/files/in-part.tex").toString();
+  const text = projectFile("tests/Apparat.Tests.System/Released/files/in-part.tex").toString();
   await drop(
     "in-part.tex",
     text.replace("The members shall elect the Board", "The Board shall meet monthly, and the Secretary shall keep the minutes"),

@@ -10,7 +10,7 @@ await visit(await onWebHost(), async (page, { press, drop, settled, inspect, dow
   await verdict("members appointed by Howard decided 167 of 1,299 votes");
   assert.match(await page.locator("footer").textContent(), /CC BY 4\.0/);
 
-  await drop("council.xlsx", projectFile("tests/Apparat.Tests/Recounting/council.xlsx"));
+  await drop("council.xlsx", projectFile("tests/Apparat.Tests.ByLaws/Recounting/council.xlsx"));
   await page.locator(".question", { hasText: 'which side is meant by "1" and "0"' }).waitFor();
   await page.getByLabel("“1” means").selectOption("for");
   await page.getByLabel("“0” means").selectOption("against");

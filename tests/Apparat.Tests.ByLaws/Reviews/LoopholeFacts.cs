@@ -1,0 +1,375 @@
+using Apparat.ByLaws.Questions;
+using Apparat.Importing;
+using Apparat.Linting.Reviews;
+using Apparat.Reviewing.Page;
+using Apparat.Reviewing.Stories;
+using static Apparat.Tests.Rowers;
+
+namespace Apparat.Tests;
+
+/// <summary>Weak points that the page does not ask about, and details that a story leaves out unless they are sure.</summary>
+public sealed class LoopholeFacts : AtTheConsole
+{
+    private const string MayPostpone = "In an emergency the Board may advance, postpone or omit an annual meeting.";
+    private const string OpenDoor = "Membership is open to anyone who pays the dues.";
+
+    [Theory]
+    [InlineData("MTG005:postponing", MayPostpone)]
+    [InlineData("MTG005:postponing", "The election may be deferred by the Chair.")]
+    [InlineData("MTG005:extending", "The Board may extend the term of a director by a year.")]
+    [InlineData("MTG005:extending", "A term may be extended by the Board.")]
+    [InlineData("CAP008:criteria", "The Board may decide the criteria for voting membership each year.")]
+    [InlineData("CAP008:criteria", "The requirements of membership are determined by the Board.")]
+    [InlineData("CAP003:appealing", "The rights of an expelled member are suspended until the appeal is heard.")]
+    [InlineData("CAP003:appealing", "Pending the appeal, the member remains suspended.")]
+    [InlineData("CAP007:provisional", "The Board may amend these by-laws, subject to ratification at the next annual meeting.")]
+    [InlineData("CAP007:provisional", "An amendment by the directors is effective until the next meeting of members.")]
+    [InlineData("TEN002:unlimited", "A trustee holds office for life.")]
+    [InlineData("TEN002:unlimited", "The builder of the boathouse is a permanent director.")]
+    [InlineData("TEN002:unlimited", "The term of a trustee does not have a fixed length.")]
+    [InlineData("TEN002:founder", "The Founder may appoint and remove directors.")]
+    [InlineData("CAP005:appointing", "The Board may create additional seats.")]
+    [InlineData("CAP005:appointing", "The Board may co-opt two people.")]
+    [InlineData("CAP005:appointing", "All committee chairs are members of the Board.")]
+    [InlineData("CAP002:successor", "The outgoing Chair names a successor.")]
+    [InlineData("MTG005:staying", "If no meeting can be held, the directors remain in office.")]
+    [InlineData("CAP008:standing", "The Board may declare a rower inactive.")]
+    [InlineData("BAL002:running", "The Chair conducts all elections.")]
+    [InlineData("BAL002:running", "The Board shall appoint a returning officer.")]
+    [InlineData("BAL001:procedure", "The Regatta Committee shall set the rules for elections.")]
+    [InlineData("BAL001:vetting", "Candidates must be endorsed by the Board.")]
+    [InlineData("CAP017:removing", "The Chair may suspend a member.")]
+    [InlineData("CAP011:veto", "The Chair has a veto.")]
+    [InlineData("CAP011:veto", "A motion fails on the veto of the Chair.")]
+    [InlineData("CAP017:deciding", "Between meetings the Chair may take any action that the club needs.")]
+    [InlineData("CAP017:deciding", "In a flood the Chair has full power over the affairs of the club.")]
+    [InlineData("CAP017:deciding", "The Chair may overrule the Board.")]
+    [InlineData("CAP008:suspending", "The Board may place a rower on probation.")]
+    [InlineData("CAP008:suspending", "The rights of a rower may be suspended for a breach of the boathouse rules.")]
+    [InlineData("BAL002:running", "The Board may dismiss the returning officer.")]
+    [InlineData("CAP005:appointing", "Further rowers may be co-opted.")]
+    [InlineData("CAP005:appointing", "After the regatta the Chair forms the Board.")]
+    [InlineData("CAP005:appointing", "The Board shall include a steward who is chosen by the Chair.")]
+    [InlineData("TEN002:founder", "The Founder remains a director of the club.")]
+    [InlineData("TEN002:founder", "Every post except that of the Founder is filled each spring.")]
+    [InlineData("TEN002:founder", "A boat may be sold only with the consent of the Founder.")]
+    [InlineData("CAP011:share", "The golden share carries a veto on any merger.")]
+    [InlineData("CAP011:veto", "The Treasurer may veto any purchase.")]
+    [InlineData("BAL001:nominators", "Each autumn the Chair appoints a nominating committee.")]
+    [InlineData("BAL001:nominators", "The nominations committee shall be chosen by the Board.")]
+    [InlineData("BAL001:nominators", "The nominating committee draws up a slate for the Board and the next nominating committee.")]
+    [InlineData("BAL001:vetting", "The Board shall shortlist the nominees.")]
+    [InlineData("CAP006:purging", "A director may be suspended for a season.")]
+    [InlineData("CAP003:appealing", "The use of the boats is suspended until the final decision.")]
+    [InlineData("CAP007:provisional", "The Board may adopt an interim amendment, which holds until the spring.")]
+    [InlineData("CAP008:standing", "Voting rights may be suspended at the discretion of the Board.")]
+    [InlineData("CAP008:suspending", "The Board may bar a rower from all meetings.")]
+    [InlineData("MTG005:extending", "In a year without a regatta, the terms of the directors are extended.")]
+    [InlineData("BAL001:procedure", "The directors decide on the procedure for each election.")]
+    [InlineData("CAP017:adviser", "A director may be removed by the Faculty Adviser.")]
+    public void A_loophole_is_a_question_with_its_sentence(string key, string clause) =>
+        Assert.Equal(clause, ReviewOf(Draft(Read(Text(clause)))).Questions.Single(q => q.Key == key).Clauses.Single().Text);
+
+    [Theory]
+    [InlineData("The Board may not postpone the annual meeting.")]
+    [InlineData("The Board may cancel any meeting except the annual meeting.")]
+    [InlineData("No resolution of the Board may extend the term of a director.")]
+    [InlineData("The Board may set the qualifications for officers.")]
+    [InlineData("The Secretary keeps a permanent record of the directors.")]
+    [InlineData("The Chair has no veto.")]
+    [InlineData("The Board holds a dinner on Founders Day.")]
+    [InlineData("The members elect a nominating committee.")]
+    [InlineData("A director may be suspended only by a vote of the membership.")]
+    [InlineData("The Vice Chair is a member of the Boat Committee.")]
+    public void A_denial_or_another_matter_is_none(string sentence) =>
+        Assert.Empty(Draft(Read(Text(sentence))).Scenario.Checks!.Loopholes.Keys);
+
+    [Theory]
+    [InlineData("The Board may co-opt a member to fill a vacancy.")]
+    [InlineData("The Board may co-opt two non-voting members.")]
+    [InlineData("The Board may co-opt two rowers, who shall not have the right to vote.")]
+    [InlineData("The Board may appoint other officers.")]
+    public void A_vacancy_or_a_place_without_a_vote_adds_no_ally(string clause) =>
+        Assert.DoesNotContain(ReviewOf(Draft(Read(Text(clause)))).Questions, q => q.Key == "CAP005:appointing");
+
+    [Theory]
+    [InlineData("CAP017:deciding", "In the absence of the Chair, the Vice Chair has all powers of the Chair.")]
+    [InlineData("CAP008:suspending", "The Board may suspend a member whose dues are unpaid.")]
+    [InlineData("CAP017:removing", "A member may be removed by the Board at a meeting called by the Chair.")]
+    [InlineData("CAP007:rulemaking", "The Board may make regulations that bind all members.")]
+    [InlineData("TEN002:unlimited", "An honorary president holds office for life.")]
+    public void A_harmless_form_of_a_power_is_not_asked_about(string key, string clause) =>
+        Assert.DoesNotContain(ReviewOf(Draft(Read(Text(clause)))).Questions, q => q.Key == key);
+
+    [Fact]
+    public void Only_a_handful_of_loopholes_is_asked_about_and_the_gravest_first()
+    {
+        var draft = Draft(
+            Read(
+                Text(
+                    "Directors hold office until their successors are elected.",
+                    "The Chair conducts all elections.",
+                    "The Chair has a veto.",
+                    MayPostpone,
+                    "The Board may co-opt two people.",
+                    "The Board may place a rower on probation.",
+                    "The Chair may overrule the Board.",
+                    "The Founder may appoint and remove directors."
+                )
+            )
+        );
+
+        var asked = draft.Page.ToSettle(ReviewOf(draft)).Select(next => next.Id).ToList();
+
+        Assert.Equal(5, Loopholes.All.Except(PageLoopholes.Facts.Keys).Count(kind => asked.Contains(LoopholeStories.KeyOf(kind))));
+        Assert.Contains("CAP008:suspending", asked.Take(5));
+        Assert.DoesNotContain("MTG005:staying", asked);
+    }
+
+    [Fact]
+    public void A_power_that_the_page_tells_is_not_told_again_as_a_loophole()
+    {
+        var draft = Draft(Read(Text(MayExpel)));
+
+        Assert.Contains("expelling", draft.Scenario.Checks!.Loopholes.Keys);
+        Assert.Single(RulesOf(Linted(draft)), rule => rule == "CAP003");
+    }
+
+    [Fact]
+    public void A_power_that_the_page_missed_is_asked_about_and_a_yes_puts_it_on_the_page()
+    {
+        var read = Draft(Read(Text(MayExpel))).Page;
+        var missed = read.With(new(read["expelled_by"].Question, new(Answer.Silent, []), Certainty.PleaseCheck));
+
+        var after = Verdicts.ApplyTo(
+            missed with
+            {
+                Loopholes = [.. missed.Loopholes.Select(one => one with { IsConfirmed = one.Kind == Loophole.Expelling })],
+            },
+            SavedAnswers.None
+        );
+
+        Assert.Equal(["5"], PageLoopholes.WorthAsking(missed)["expelling"]);
+        Assert.Equal("board", after["expelled_by"].Answer.Value.Text);
+        Assert.DoesNotContain("expelling", Confirmed(Draft(Read(Text(MayExpel))), "expelled_by", "silent").Scenario.Checks!.Loopholes.Keys);
+    }
+
+    [Theory]
+    [InlineData(0.3, true)]
+    [InlineData(0.6, false)]
+    public void A_weak_guess_at_a_power_that_no_sentence_seems_to_give_is_far_fetched(double probability, bool isFarFetched)
+    {
+        var page = Draft(Read(Text())).Page;
+        var guess = new PageAnswer(new("board"), []) { Probability = probability };
+
+        var listed = PageLoopholes.WorthAsking(page.With(new(page["expelled_by"].Question, guess, Certainty.PleaseCheck)));
+
+        Assert.Equal(isFarFetched, listed.TryGetValue("expelling", out var clauses) && clauses.IsEmpty);
+    }
+
+    [Fact]
+    public void A_board_that_the_members_do_not_elect_is_not_said_to_expel_before_an_election()
+    {
+        var text = Text(MayExpel)
+            .Replace("The members shall elect the directors", "The Board shall elect the directors", StringComparison.Ordinal)
+            .Replace("The Board shall elect a Chair", "The members shall elect a Chair", StringComparison.Ordinal);
+        var draft = Confirmed(Confirmed(Draft(Read(text)), "board_chosen_by", "board", "3"), "expelled_by", "board", "5");
+
+        var review = ReviewOf(Confirmed(draft, "appeal_to", "silent"));
+
+        Assert.DoesNotContain(review.WeakPoints, p => p.Title.Contains("before an election", StringComparison.Ordinal));
+        Assert.Contains(review.Questions, q => q.Key == "CAP003:expelling");
+    }
+
+    [Fact]
+    public void A_stopgap_is_not_called_a_replacement()
+    {
+        var text = Text(
+            "The Board may remove a director by majority vote for cause.",
+            "The Board shall fill any vacancy until the next meeting."
+        );
+        var draft = Confirmed(Confirmed(Draft(Read(text)), "board_removes", "majority", "5"), "vacancy_filled_by", "board", "6");
+
+        var point = ReviewOf(Confirmed(draft, "board_chosen_by", "members", "3")).WeakPoints.Single(p => p.Key == "CAP006:dismissing");
+
+        Assert.Equal("The Board can remove people whom the Members elected", point.Title);
+    }
+
+    [Fact]
+    public void A_door_for_members_without_a_vote_is_not_quoted_for_a_packed_meeting()
+    {
+        var review = ReviewOf(Draft(Read(Text("Associate membership is open to anyone who lives far from the river."))));
+
+        Assert.DoesNotContain(review.Questions.Where(q => q.Key == "CAP009:Members").SelectMany(q => q.Clauses), c => c.Id == "5");
+    }
+
+    [Fact]
+    public void A_name_keeps_its_ampersand()
+    {
+        var draft = Draft(
+            Read(Text("The Board shall appoint the Boats & Oars Committee.", "The Boats & Oars Committee shall elect a Steward."))
+        );
+
+        Assert.Contains(draft.Scenario.Charter.Organs, body => body.Name == "Boats & Oars Committee");
+        Assert.NotEmpty(draft.Scenario.Charter.Clauses.Single(c => c.Id.Text == "5").Rules);
+    }
+
+    [Fact]
+    public void Two_thirds_that_remove_and_refill_are_a_weak_point_once_both_are_confirmed()
+    {
+        var draft = Draft(Read(Text("The Board may remove a director by a two-thirds vote.", "The Board shall fill any vacancy.")));
+
+        draft = Confirmed(
+            Confirmed(Confirmed(draft, "board_removes", "2/3", "5"), "vacancy_filled_by", "board", "6"),
+            "board_chosen_by",
+            "members",
+            "3"
+        );
+
+        Assert.Equal(
+            "The Board can remove people whom the Members elected, and choose who replaces them",
+            ReviewOf(draft).WeakPoints.Single(p => p.Key == "CAP006:dismissing").Title
+        );
+    }
+
+    [Theory]
+    [InlineData("three directors", true)]
+    [InlineData("a majority of the directors", false)]
+    public void A_small_quorum_of_those_who_dismiss_is_asked_about(string quorum, bool isAsked)
+    {
+        var text = Text("The Board may remove a director by a two-thirds vote.", $"The quorum of the Board is {quorum}.");
+
+        Assert.Equal(isAsked, ReviewOf(Draft(Read(text))).Questions.Any(q => q.Key == "CAP006:dismissing"));
+    }
+
+    [Theory]
+    [InlineData("The members may remove a director.", true)]
+    [InlineData("The members may remove a director. Elections are held each spring.", false)]
+    public void A_missing_term_is_stated_unless_elections_may_be_regular(string clause, bool isStated)
+    {
+        var draft = Draft(Read(Text(clause).Replace(" for terms of one year", "", StringComparison.Ordinal)));
+
+        var review = ReviewOf(Confirmed(Confirmed(draft, "board_term", "silent"), "board_chosen_by", "members", "3"));
+
+        Assert.Equal(isStated, review.WeakPoints.Any(p => p.Key == "TEN002:Board"));
+        Assert.Equal(!isStated, review.Questions.Any(q => q.Key == "TEN002:Board"));
+    }
+
+    [Fact]
+    public void A_majority_that_may_need_the_approval_of_the_officers_is_not_said_to_amend_alone()
+    {
+        var text = Text("A change must first be approved by all officers. The members may then amend these by-laws by a majority vote.");
+        var draft = Draft(Read(text));
+        var clause = draft.Source.Sentences[^1].Id;
+
+        var review = ReviewOf(Confirmed(draft, "members_amend", "majority", clause));
+
+        Assert.DoesNotContain(review.WeakPoints, p => p.Key == "CAP012:Members");
+    }
+
+    [Fact]
+    public void A_power_of_an_unnamed_committee_is_asked_about_with_its_sentence()
+    {
+        const string Panel = "A panel of three decides on the expulsion of a member.";
+
+        var review = ReviewOf(Confirmed(Draft(Read(Text(Panel))), "expelled_by", "committee", "5"));
+
+        Assert.Equal(Panel, review.Questions.Single(q => q.Key == "CAP003:Board").Clauses.Single().Text);
+    }
+
+    [Theory]
+    [InlineData("Five members are a quorum.", true)]
+    [InlineData("Five members are a quorum to hold an election.", false)]
+    public void A_quorum_for_elections_is_not_stated_for_motions(string clause, bool isStated)
+    {
+        var review = ReviewOf(Confirmed(Draft(Read(Text(clause))), "members_quorum", "5", "5"));
+
+        Assert.Equal(isStated, review.WeakPoints.Any(p => p.Key == "MTG002:Members"));
+    }
+
+    [Fact]
+    public async Task A_yes_makes_it_a_finding_also_in_the_imported_scenario_and_a_no_ends_it()
+    {
+        var (file, other) = (Write("by-laws.md", Text(MayPostpone)), Write("other.md", Text(MayPostpone)));
+
+        await Run("rules", file, "--confirm", "MTG005:postponing=yes");
+        await Run("rules", other, "--confirm", "MTG005:postponing=no");
+        await Run("import", file, "--out", Path("draft"), "--no-questions");
+
+        foreach (var input in new[] { file, Path("draft") })
+            Assert.Contains("can put off an election (certain)", (await Run("lint", input)).Out, StringComparison.Ordinal);
+        Assert.DoesNotContain("put off", (await Run("lint", other)).Out, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Open_membership_with_a_small_quorum_can_be_packed()
+    {
+        var draft = Confirmed(Draft(Read(Text(OpenDoor, "Eight members are a quorum."))), "members_quorum", "8", "6");
+        var question = ReviewOf(draft).Questions.Single(q => q.Key == "CAP009:Members");
+
+        var after = Import.Draft(draft.Source, draft.Choices with { Answers = Confirming.Verdict(draft, question, isThere: true) });
+
+        Assert.Equal(OpenDoor, question.Clauses[0].Text);
+        Assert.Contains(
+            "The quorum is only 8.",
+            ReviewOf(after).WeakPoints.Single(p => p.Key == question.Key).Story,
+            StringComparison.Ordinal
+        );
+    }
+
+    [Fact]
+    public void A_veto_anywhere_makes_a_removal_by_majority_a_question()
+    {
+        const string Veto = "The Chair may veto any decision.";
+        var draft = Draft(Read(Text("The Board may remove a director by majority vote.", Veto)));
+
+        var review = ReviewOf(Confirmed(draft, "board_removes", "majority", "5"));
+
+        Assert.Contains(review.Questions.Single(q => q.Key == "CAP016:Board").Clauses, clause => clause.Text == Veto);
+    }
+
+    [Theory]
+    [InlineData("", true)]
+    [InlineData("The Board may not change the term of a director.", false)]
+    public void A_story_names_no_amendment_where_the_power_has_limits(string limit, bool isNamed)
+    {
+        var draft = Confirmed(Draft(Read(Text($"The Board may amend these by-laws. {limit}"))), "board_amends", "yes", "5");
+
+        var story = ReviewOf(draft).WeakPoints.Single(p => p.Key == "CAP007:Board").Story;
+
+        Assert.Equal(isNamed, story.Contains("change how the Board is chosen", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public void The_silence_behind_a_stated_weak_point_is_asked_about_unless_it_is_nearly_certain()
+    {
+        var draft = Confirmed(Draft(Read(Text())), "members_remove", "silent");
+        var fact = draft.Page["members_remove"];
+
+        Assert.Contains("members_remove", Asked(0.95));
+        Assert.DoesNotContain("members_remove", Asked(0.99));
+
+        IEnumerable<string> Asked(double chance) =>
+            draft
+                .Page.With(new(fact.Question, fact.Answer with { Probability = chance }, Certainty.Sure))
+                .ToSettle(ReviewOf(draft))
+                .Select(next => next.Id);
+    }
+
+    [Fact]
+    public void An_answer_that_may_hide_a_weak_point_is_asked_about()
+    {
+        var page = Draft(Read(Text())).Page;
+        var quorum = new PageFact(page["members_quorum"].Question, new(new("majority"), []), Certainty.PleaseCheck);
+
+        Assert.Contains(PageChecks.MayHideAWeakPoint(page.With(quorum with { Others = [Other("2")] })), one => one.Id == quorum.Question);
+        Assert.DoesNotContain(
+            PageChecks.MayHideAWeakPoint(page.With(quorum with { Others = [Other("1/3")] })),
+            one => one.Id == quorum.Question
+        );
+
+        static PageAnswer Other(string text) => new(new(text), []) { Probability = 0.1 };
+    }
+
+    private static ByLawReview ReviewOf(ScenarioDraft draft) => Linted(draft).Review!;
+}

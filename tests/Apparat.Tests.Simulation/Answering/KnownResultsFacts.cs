@@ -1,0 +1,112 @@
+using System.Text.Json.Nodes;
+using Apparat.Analysis;
+using Apparat.Answering;
+using Apparat.Cli;
+using Apparat.Fitting;
+using Apparat.Reporting;
+
+namespace Apparat.Tests.Answering;
+
+/// <summary>Results that come with a scenario are those that it would give, or are not shown.</summary>
+[Trait("Speed", "Slow")]
+public sealed class KnownResultsFacts : AtTheConsole
+{
+    private const string Flagship = "history/bolshevik-party";
+    private const string Stale = "The saved results are out of date";
+
+    [Fact]
+    public async Task The_shipped_results_are_up_to_date_in_every_version_and_have_todays_tables()
+    {
+        var scenario = ScenarioFile.Load(Flagship);
+        var fit = FitFile.Find(Flagship, scenario).Fit;
+
+        var results = await KnownResults.Read(Flagship)!.For(scenario, fit, trials => trials.Saved, default);
+
+        Assert.True(results is not null, $"Renew them: ./apparat explain {Flagship} --save --force");
+        var small = ExplanationReport.OfTheRuns(
+            await Explain.Run(scenario, fit, 1, new ExplainSizes().For(4)),
+            new("", "", Explain.Provisions(scenario))
+        );
+        Assert.Equal(small.Sections.Select(s => (s.Id, s.Heading)), results.Report.Sections.Select(s => (s.Id, s.Heading)));
+    }
+
+    [Fact]
+    public async Task Saved_results_give_the_report_that_simulating_gives()
+    {
+        var copy = await Saved();
+
+        var (known, fresh) = (await Explained(copy, "--json"), await Explained(copy, "--json", "--fresh"));
+
+        Assert.StartsWith(KnownResults.Origin, known.Error, StringComparison.Ordinal);
+        Assert.Contains("; 0 of them were already stored.", fresh.Error, StringComparison.Ordinal);
+        Assert.Equal(Figures(fresh), Figures(known));
+
+        static string Figures(Said said) => $"{said.Json["lead"]}{said.Json["sections"]}{said.Json["colophon"]!.AsArray()[^2]}";
+    }
+
+    [Theory]
+    [InlineData("results_version", "3")]
+    [InlineData("digest", "\"0\"")]
+    [InlineData("first_runs", "{}")]
+    [InlineData("versions", "{}")]
+    [InlineData("report", "[]")]
+    [InlineData("runs", "null")]
+    public async Task Results_of_another_program_or_damaged_ones_are_not_shown(string field, string value)
+    {
+        var copy = await Saved();
+        var file = JsonNode.Parse(await File.ReadAllTextAsync(KnownResults.PathOf(copy)))!;
+        file[field] = JsonNode.Parse(value);
+        await File.WriteAllTextAsync(KnownResults.PathOf(copy), file.ToJsonString());
+
+        var said = await Explained(copy, "--runs", "12");
+
+        Assert.StartsWith(Stale, said.Error, StringComparison.Ordinal);
+        Assert.DoesNotContain(KnownResults.Origin, said.Error, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Results_of_an_edited_scenario_are_not_shown()
+    {
+        var copy = await Saved();
+        await File.AppendAllTextAsync($"{copy}/scenario.yaml", "\n# edited\n");
+
+        Assert.StartsWith(Stale, (await Explained(copy, "--runs", "12")).Error, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("--runs", "10")]
+    [InlineData("--runs", "12", "--seed", "5")]
+    [InlineData("--runs", "12", "--with", "strike B1/slate")]
+    public async Task Another_question_is_simulated_without_a_word_on_the_saved_results(params string[] options) =>
+        Assert.Matches("^[0-9]+ runs in ", (await Explained(await Saved(), options)).Error);
+
+    [Fact]
+    public async Task Saving_replaces_nothing_unasked_and_keeps_no_changed_scenario()
+    {
+        var copy = await Saved();
+
+        Assert.Equal(ExitCode.WrongUse, (await Explained(copy, "--save")).Code);
+        Assert.Equal(ExitCode.WrongUse, (await Explained(copy, "--save", "--force", "--with", "strike B1/slate")).Code);
+    }
+
+    [Fact]
+    public async Task Someone_who_never_had_a_seat_is_not_counted_as_defeated()
+    {
+        var rivals = (await Run("explain", Flagship, "--json")).Json["sections"]!.AsArray().Single(s => (string)s!["id"]! == "rivals")!;
+
+        Assert.DoesNotContain("1922-04", rivals.ToJsonString(), StringComparison.Ordinal);
+    }
+
+    private Task<Said> Explained(string scenario, params string[] options)
+    {
+        File.Delete(Path("page.html"));
+        return Run(["explain", scenario, "--html", Path("page.html"), .. options]);
+    }
+
+    private async Task<string> Saved()
+    {
+        var copy = CopyOf(Board);
+        Assert.Equal(ExitCode.Done, (await Explained(copy, "--save", "--runs", "12")).Code);
+        return copy;
+    }
+}

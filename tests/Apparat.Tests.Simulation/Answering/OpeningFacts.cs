@@ -1,0 +1,190 @@
+using Apparat.Answering;
+using Apparat.Cli;
+
+namespace Apparat.Tests.Answering;
+
+/// <summary>The opening of an answer: an author's words while the data bear them out, and else the general wording.</summary>
+[Trait("Speed", "Slow")]
+public sealed class OpeningFacts : AtTheConsole
+{
+    private const string Flagship = "history/bolshevik-party";
+    private const string Verdict = "Partly. The office probably helped, but Stalin also relied on allies.";
+
+    [Fact]
+    public async Task The_README_quotes_it()
+    {
+        var quoted = (await File.ReadAllLinesAsync($"{Golden.Root}/README.md")).Where(line =>
+            line.StartsWith("> ", StringComparison.Ordinal)
+        );
+
+        Assert.Equal(Of(Flagship).Opening, quoted.Select(line => line[2..].Replace("**", "", StringComparison.Ordinal)));
+    }
+
+    [Fact]
+    public async Task The_terminal_has_it_first_in_30_lines_and_every_text_of_the_author_holds()
+    {
+        var said = await Run("explain", Flagship, "--html", Path("page.html"));
+
+        Assert.Equal(Verdict, said.Out.Split('\n')[2]);
+        Assert.InRange((said.Out + said.Error).Count('\n'), 10, 30);
+        Assert.Equal(
+            [KnownResults.Origin, "The page,", "Next,"],
+            said.Error.TrimEnd().Split('\n').Select((line, i) => i == 0 ? line : line[..(line.IndexOf(',') + 1)])
+        );
+    }
+
+    [Theory]
+    [InlineData("--seed", "7")]
+    [InlineData("--set", "b_loy=0")]
+    [InlineData("--with", "strike C19")]
+    public async Task It_is_printed_before_any_run_and_no_seed_or_setting_changes_it(string option, string value)
+    {
+        using var stop = new CancellationTokenSource();
+        var screen = new System.Text.StringBuilder();
+
+        var said = await Run(
+            ["explain", Flagship, option, value, "--progress", "json", "--html", Path("page.html")],
+            stop.Token,
+            heard =>
+            {
+                if (!stop.IsCancellationRequested && heard.Contains("\"done\"", StringComparison.Ordinal))
+                {
+                    screen.Append("FIRST RUN");
+                    stop.Cancel();
+                }
+            },
+            printed => screen.Append(printed)
+        );
+
+        Assert.Equal(ExitCode.Cancelled, said.Code);
+        Assert.Contains(
+            $"{string.Join("  ", Of(Flagship).Opening)}  FIRST RUN",
+            screen.ToString().Replace('\n', ' '),
+            StringComparison.Ordinal
+        );
+    }
+
+    [Fact]
+    public void A_changed_row_changes_its_figure()
+    {
+        var answer = Changed("scenario.evidence.csv", ",23,83,", ",30,83,");
+
+        Assert.Equal(Verdict, answer.Opening[0]);
+        Assert.Contains("only 30 of 83 bosses", answer.Opening[1], StringComparison.Ordinal);
+        Assert.Empty(answer.Notices);
+    }
+
+    [Theory]
+    [InlineData("scenario.evidence.csv", ",23,83,", ",70,83,", "\"named by the centre < 50%\" does not hold (it is 70 of 83)")]
+    [InlineData("scenario.evidence.csv", "address1925,yes", "address1925,no", "\"Leningrad against\" rests on an unchecked row")]
+    [InlineData("scenario.evidence.csv", "moved,appoints", "movd,appoints", "the data have no \"moved\" (did you mean \"movd\"?)")]
+    [InlineData(
+        "record.csv",
+        ",Politburo,1926-01-01",
+        ",Politburo,1922-04-03",
+        "\"new members needed in Politburo against Bukharin = 100%\" does not hold (it is 0 of 1)"
+    )]
+    [InlineData("recount/ballots.csv", ",Zinoviev,against", ",Zinoviev,for", "\"allies needed in Politburo > 50%\" does not hold")]
+    [InlineData("scenario.answer.yaml", "others out < 15%", "others out < 0%", "\"others out < 0%\" does not hold (it is 13 of 212)")]
+    [InlineData("scenario.answer.yaml", "{named by the centre}", "{named by the centre: colour}", "\"named by the centre\" has no colour")]
+    public void A_broken_condition_is_named_and_the_general_wording_takes_over(string file, string from, string to, string why)
+    {
+        var answer = Changed(file, from, to);
+
+        Assert.NotEqual(Verdict, answer.Opening[0]);
+        Assert.StartsWith("New members are those added after 3 April 1922.", answer.Opening[1], StringComparison.Ordinal);
+        Assert.Contains(
+            answer.Notices,
+            notice =>
+                notice.StartsWith("scenario.answer.yaml, line ", StringComparison.Ordinal) && notice.Contains(why, StringComparison.Ordinal)
+        );
+    }
+
+    [Theory]
+    [InlineData("scenario.evidence.csv", ",23,83,", ",93,83,", "A count needs a number that it is out of")]
+    [InlineData("scenario.evidence.csv", "Irkutsk,delivers", "Irkutsk,delivery", "Apparat does not know \"delivery\"")]
+    [InlineData("scenario.evidence.csv", "Irkutsk,", "moved,", "An earlier row, or a figure of the recount")]
+    [InlineData("scenario.evidence.csv", "address1925,yes", ",yes", "This row has nothing under \"source\"")]
+    [InlineData("recount/renewals.csv", "Smilga", "Smigla", "There is no \"Smigla\"")]
+    [InlineData("scenario.answer.yaml", "    if:   [named", "    seems: [named", "Apparat does not know this here")]
+    [InlineData("scenario.answer.yaml", "heller1986", "daniels1960", "a \"source\" that was opened")]
+    [InlineData("scenario.answer.yaml", "moved > 50%", "moved >= 50%", "This is no condition")]
+    [InlineData("scenario.answer.yaml", "{named by the centre} bosses", "{named by the centre bosses", "This is no sentence")]
+    [InlineData(
+        "scenario.answer.yaml",
+        "  - says: Partly. The office probably helped, but Stalin also relied on allies.\n    if",
+        "  - if",
+        "This text has no words"
+    )]
+    [InlineData("scenario.evidence.csv", ",4000,728000", ",4.000,728000", "is not a count")]
+    [InlineData("scenario.evidence.csv", "1926-01-07", "1926-13-45", "is no date")]
+    [InlineData("scenario.evidence.csv", "Irkutsk,", "opponents out,", "a figure of the recount")]
+    [InlineData("recount/renewals.csv", "1925-12-31", "1925-12-18", "New members took their seats on 31 December 1925")]
+    [InlineData("recount/renewals.csv", "1925-12-31", "1924-05-31", "An earlier row has this election")]
+    public void A_mistake_is_an_error_at_its_place(string file, string from, string to, string message)
+    {
+        var error = Assert.Throws<ScenarioException>(() => Changed(file, from, to)).Result.Diagnostics[0];
+
+        Assert.Equal(System.IO.Path.GetFileName(file), error.Span.File);
+        Assert.Contains(message, error.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Another_scenario_in_the_folder_does_not_get_the_authors_words() =>
+        Assert.NotEqual(Verdict, Of($"{Flagship}/broad").Opening[0]);
+
+    [Fact]
+    public async Task A_changed_model_is_named_and_few_runs_give_no_verdict()
+    {
+        var lead = (await Run("explain", Board, "--runs", "10", "--with", "strike B4", "--json")).Json["lead"]!;
+
+        Assert.Equal("There are too few runs to tell.", (string)lead[0]!);
+        Assert.StartsWith("In a computer model with your changes (--with \"strike B4\")", (string)lead[1]!, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Votes_without_an_author_get_a_general_verdict() =>
+        Assert.Equal("The votes do not show that the office decided it.", Of("history/cpsu-1953").Opening[0]);
+
+    [Fact]
+    public async Task Without_votes_the_model_gives_the_verdict_and_each_link_says_what_would_supply_it()
+    {
+        var report = (await Run("explain", Board, "--runs", "40", "--json")).Json;
+
+        Assert.StartsWith("Almost wholly. In the model,", (string)report["lead"]![0]!, StringComparison.Ordinal);
+        var links = report["sections"]!.AsArray().Single(s => (string)s!["id"]! == "evidence")!["blocks"]!.AsArray();
+        Assert.Equal(
+            4,
+            links.Count(link => ((string)link!["text"]!).Contains("There are no data. What would settle it: ", StringComparison.Ordinal))
+        );
+    }
+
+    [Fact]
+    public async Task An_authors_words_and_the_evidence_stay_text_on_the_page()
+    {
+        var copy = CopyOf(Board);
+        Write("copy/scenario.answer.yaml", "opening:\n  - says: <b>Yes</b>, in {named}.\n");
+        Write(
+            "copy/scenario.evidence.csv",
+            "id,link,date,says,count,out_of,source,checked\nnamed,appoints,2021,<script>Named</script>,2,3,<i>minutes</i>,no\n"
+        );
+
+        await Run("explain", copy, "--runs", "10", "--html", Path("page.html"));
+
+        var page = await File.ReadAllTextAsync(Path("page.html"));
+        Assert.Contains("&lt;b&gt;Yes&lt;/b&gt;, in 2 of 3 (unchecked).", page, StringComparison.Ordinal);
+        Assert.Contains("&lt;script&gt;Named&lt;/script&gt;: 2 of 3. <cite>[Unchecked. &lt;i&gt;minutes", page, StringComparison.Ordinal);
+        Assert.DoesNotContain("<script", page, StringComparison.Ordinal);
+    }
+
+    private static CaseAnswer Of(string name) => new(name, ScenarioFile.Load(name), default);
+
+    private CaseAnswer Changed(string file, string from, string to)
+    {
+        var copy = CopyOf(Flagship);
+        var text = File.ReadAllText($"{copy}/{file}");
+        Assert.Contains(from, text, StringComparison.Ordinal);
+        Write($"copy/{file}", text.Replace(from, to, StringComparison.Ordinal));
+        return Of(copy);
+    }
+}

@@ -1,0 +1,54 @@
+using Apparat.Analysis;
+
+namespace Apparat.Tests;
+
+/// <summary>Statements and questions as people type them, with model-labelled answers.</summary>
+public sealed class OrdinaryStatements
+{
+    private static readonly Lazy<Claims> Shipped = new(() => Claims.Load("history/bolshevik-party"));
+
+    [Fact]
+    public void Each_gets_its_verdict_or_none_where_the_record_is_silent() =>
+        Assert.All(
+            File.ReadLines(Path.Combine(Golden.Root, "tests", "Cases", "statements.tsv")).Select(l => l.Split('\t')),
+            row =>
+                Assert.Equal(
+                    row[0] == "silent" ? Verdict.NotInTheRecord : Enum.Parse<Verdict>(row[0], ignoreCase: true),
+                    Shipped.Value.Ask(row[1]).Verdict ?? Verdict.NotInTheRecord
+                )
+        );
+
+    [Fact]
+    public void A_question_is_answered_with_its_rows() =>
+        Assert.Equal(
+            "Rykov was chairman of Sovnarkom",
+            Assert.Single(Shipped.Value.Ask("Who succeeded Lenin as premier?").Judged!.For).Text
+        );
+
+    [Fact]
+    public void A_pronoun_follows_the_line_before_and_is_explained()
+    {
+        var answers = Shipped.Value.AskInTurn([
+            "Trotsky led the Red Army.",
+            "He was removed from the Politburo in October 1926.",
+            "He was General Secretary from 1922.",
+        ]);
+
+        Assert.Equal([Verdict.Supported, Verdict.Supported, Verdict.Contradicted], answers.Select(a => a.Verdict!.Value));
+        Assert.Equal(["\"He\" is taken to be Trotsky."], answers[2].Pronouns);
+    }
+
+    [Fact]
+    public void Each_sentence_of_a_paragraph_is_judged() =>
+        Assert.Equal(
+            [Model.Truth.Fails, Model.Truth.Fails],
+            Shipped.Value.Ask("Lenin died in 1922. Stalin became General Secretary in 1924.").Judged!.Parts.Select(p => p.Judgement.Truth)
+        );
+
+    [Fact]
+    public void Silence_comes_with_the_nearest_rows() =>
+        Assert.Contains(
+            Shipped.Value.Ask("Zinoviev cried when he was expelled from the party in front of 300 guests").Nearest,
+            row => row.Text.Contains("expelled from the party", StringComparison.Ordinal)
+        );
+}

@@ -1,0 +1,42 @@
+using Apparat.Model;
+using Apparat.WhatIfs;
+
+namespace Apparat.Tests.Deeds;
+
+/// <summary>What-ifs in everyday words. The questions are invented.</summary>
+public sealed class WhatIfFacts
+{
+    private static readonly Scenario Party = ScenarioFile.Load("history/bolshevik-party");
+
+    [Fact]
+    public void Questions_are_played_as_asked_or_refused_with_a_reason()
+    {
+        string[] folder = ["tests", "Cases", "deeds"];
+        var answers =
+            from question in File.ReadLines(Path.Combine([Golden.Root, .. folder, "questions.txt"]))
+            let reading = WhatIf.Read(Party, question)
+            select $"{question}\n  {reading.Change ?? $"NO. {reading.Says} Try: {reading.Instead[0]}"}\n";
+
+        Golden.Holds(string.Concat(answers), [.. folder, "answers.txt"]);
+    }
+
+    [Fact]
+    public void Every_question_of_the_phrasebook_finds_itself() =>
+        Assert.All(Party.Phrasebook.Questions, q => Assert.Equal(q.Change, WhatIf.Read(Party, q.Question).Change));
+
+    [Fact]
+    public void A_scenario_without_a_phrasebook_answers_and_suggests_what_it_can_play()
+    {
+        var board = ScenarioFile.Load(AtTheConsole.Board);
+
+        Assert.Equal("Second trustee holds Chair", WhatIf.Read(board, "what if the second trustee had become chair").Change);
+        Assert.NotNull(WhatIf.Read(board, WhatIf.Read(board, "What if it rained?").Instead[0]).Change);
+    }
+
+    [Fact]
+    public void Nobody_dies_twice() =>
+        Assert.Equal(
+            1928,
+            Assert.Single(ScenarioFile.Amended(Party, ["What if Lenin died in 1928?"], []).Events, e => e.Name == "Lenin dies").Date.Year
+        );
+}
