@@ -93,6 +93,11 @@ internal sealed class CommandLine(Terminal terminal)
             terminal.Say($"apparat: {e.Message}");
             return ExitCode.BadInput;
         }
+        catch (Recounting.Tables.TableException e)
+        {
+            terminal.SayAll($"apparat: {e.WithOptions}".Split('\n').Select(Terminal.Clean));
+            return ExitCode.BadInput;
+        }
         catch (ResultException e)
         {
             terminal.Say($"apparat: {e.Message}");

@@ -1,6 +1,7 @@
-using Apparat.Convening;
+using Apparat.Convening.Lists;
 using Apparat.Importing;
 using Apparat.Recounting.Evidence;
+using Apparat.Recounting.Tables;
 using Apparat.Reviewing.Asking;
 using Apparat.Reviewing.Convening;
 using Apparat.Reviewing.Page;
@@ -17,16 +18,24 @@ internal sealed record PaperCall(SentDocument Document, Choices Choices, DateOnl
     : DocumentCall(Document, Choices, Today);
 
 /// <summary>Count a list of members. Nothing keeps it.</summary>
-internal sealed record AttendanceCall(string Name, byte[] Bytes) : Call
+internal sealed record AttendanceCall(string Name, byte[] Bytes, TableAnswerView[] Answers, DateOnly? Day = null) : Call
 {
     public AttendanceView Answer(CancellationToken cancel)
     {
-        var (tally, notes) = MemberList.Count(new VoteFile(Name, () => new MemoryStream(Bytes)), cancel);
-        return new(tally, notes);
+        try
+        {
+            var (tally, notes) = MemberList.Count(VoteFile.Of(Name, Bytes), new(TableAnswerView.Read(Answers)), Day, cancel);
+            return new(tally, notes);
+        }
+        catch (TableException question)
+        {
+            return new(new(), [], TableQuestionView.Of(question));
+        }
     }
 }
 
-internal sealed record AttendanceView(MeetingTally Tally, string[] Notes);
+/// <summary>While there is a question, nobody is counted.</summary>
+internal sealed record AttendanceView(MeetingTally Tally, string[] Notes, TableQuestionView? Question = null);
 
 /// <summary>See <see cref="DecisionList.Confirm"/>.</summary>
 internal sealed record GivenRule(MeetingKind Kind, string Id, string? Words = null, string? Clause = null)

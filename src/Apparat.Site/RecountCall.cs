@@ -32,7 +32,7 @@ internal sealed record RecountCall(Dictionary<string, byte[]> Files, RecountOpti
             var error = folder.Diagnostics.All.First(d => d.Severity == Severity.Error);
             // Where the repair is an option of the command line, the page has a control for it.
             var repair = error.Repair?.Contains("--", StringComparison.Ordinal) == false ? $" {error.Repair}" : "";
-            return View(RefusedCallException.At(error.Span, error.Message + repair).Message);
+            return View(RefusedCallException.At(error.Span, RecountAdvice.Omit(error.Message) + repair).Message);
         }
         catch (VoteChoiceException e)
         {
@@ -46,12 +46,13 @@ internal sealed record RecountCall(Dictionary<string, byte[]> Files, RecountOpti
         RecountView View(string question) =>
             new(
                 question,
-                [.. record?.Reading ?? [], .. told, .. record?.Notices ?? []],
+                [.. (record?.Reading ?? []).Concat(told).Concat(record?.Notices ?? []).Select(RecountAdvice.Omit)],
                 [.. source?.Sheets ?? []],
-                [.. source?.Headings ?? []],
+                [.. (source?.Headings ?? []).Union(folder.WeightHeading is [_, ..] weights ? [weights] : [])],
                 [.. Roles.Chosen.Select(role => new ColumnView(role, source?.List?.Taken.GetValueOrDefault(role)?.Heading))],
                 [
                     .. (source?.Words ?? [])
+                        .Concat(UnclearResults(record))
                         .Take(RecountView.MostWords)
                         .Select(w => new SideView(
                             w.Text,
@@ -65,6 +66,13 @@ internal sealed record RecountCall(Dictionary<string, byte[]> Files, RecountOpti
                 record is null ? "" : RecountFiles.Members(record)
             );
     }
+
+    private static IEnumerable<SideWord> UnclearResults(VotingRecord? record) =>
+        (record?.Votes ?? [])
+            .Select(vote => vote.UnclearResult)
+            .OfType<string>()
+            .Distinct()
+            .Select(word => new SideWord(word, IsKnown: false, null));
 
     private static string[] Listed(string text) => text.Split(';', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
 
@@ -91,7 +99,10 @@ internal sealed record RecountCall(Dictionary<string, byte[]> Files, RecountOpti
             : Options.Since.Length > 0 ? Newcomers.Since(record, Options.Since)
             : Newcomers.ByDefault(record);
         var recounted = new Recounted(record, newcomers);
-        var page = new RecountPage(recounted, null).With(RecountReport.Of(recounted, null), showsReading: IsForSaving);
+        var page = new RecountPage(recounted, null).With(
+            RecountReport.Of(recounted, null, RecountAdvice.ByFields),
+            showsReading: IsForSaving
+        );
         return IsForSaving ? page.Document : page.Article.ToString();
     }
 }

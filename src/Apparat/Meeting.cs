@@ -15,7 +15,13 @@ internal enum MeetingPaper
 internal static class Meeting
 {
     /// <exception cref="MeetingException">The form cannot be right.</exception>
-    public static MeetingView WorkOut(DecisionList rules, MeetingForm form) => new Secretary(rules, form).WorkOut();
+    public static MeetingView WorkOut(DecisionList rules, MeetingForm form)
+    {
+        var meeting = new Secretary(rules, form).WorkOut();
+        return meeting with { Door = WithTheList(meeting.Door), Count = WithTheList(meeting.Count) };
+
+        CountView? WithTheList(CountView? count) => count is null ? null : count with { Notes = [.. count.Notes, .. form.OnTheList ?? []] };
+    }
 
     /// <exception cref="MeetingException">The paper needs the day, and the form has none.</exception>
     public static string Write(MeetingPaper paper, MeetingView meeting, MeetingForm form, DateOnly today) =>

@@ -1,8 +1,8 @@
 using System.CommandLine;
 using System.Globalization;
 using Apparat.Cli.Importing;
-using Apparat.Convening;
-using Apparat.Recounting.Evidence;
+using Apparat.Convening.Lists;
+using Apparat.Recounting.Tables;
 using Apparat.Reviewing.Convening;
 using Apparat.Tallying;
 
@@ -27,6 +27,7 @@ internal sealed class MeetingOptions
         "FILE",
         "At the door: a list of members (.xlsx or CSV) with the columns name and present, and perhaps proxy for, guest and weight."
     );
+    private readonly TableOptions onTheList = new(ListRoles.Chosen);
     private readonly Option<int?> members = People("--members", "How many may vote, present or not. For a board, those in office.");
     private readonly Option<int?> vacancies = People("--vacancies", "The empty seats.");
     private readonly Option<int?> present = People("--present", "The people in the room, with any guests.");
@@ -69,6 +70,8 @@ internal sealed class MeetingOptions
             place,
             signatures,
             list,
+            .. onTheList.All,
+            onTheList.Means,
             members,
             vacancies,
             present,
@@ -118,7 +121,8 @@ internal sealed class MeetingOptions
     public MeetingForm Read(Terminal terminal, ParseResult parse, CancellationToken cancel)
     {
         decimal? Given(Option<string?> option) => parse.GetValue(option) is { } text ? Number(option, text) : null;
-        var listed = parse.GetValue(list) is { } file ? Count(terminal, file, cancel) : new();
+        DateOnly? meetingDay = parse.GetValue(day) is { } on ? AskCommand.Day(day, on) : null;
+        var (listed, notes) = CountList(terminal, parse, meetingDay, cancel);
         var weights = new VoteWeights(
             Given(allVotes) ?? listed.Weights?.All,
             Given(votesPresent) ?? listed.Weights?.InPerson,
@@ -127,7 +131,7 @@ internal sealed class MeetingOptions
         var tally = new MeetingTally
         {
             Members = parse.GetValue(members) ?? listed.Members,
-            Vacancies = parse.GetValue(vacancies) ?? 0,
+            Vacancies = parse.GetValue(vacancies) ?? listed.Vacancies,
             Present = parse.GetValue(present) ?? listed.Present,
             Guests = parse.GetValue(guests) ?? listed.Guests,
             Proxies = parse.GetValue(proxies) ?? listed.Proxies,
@@ -146,13 +150,14 @@ internal sealed class MeetingOptions
             Enum.Parse<MeetingKind>(parse.GetValue(kind) ?? "annual", ignoreCase: true),
             tally,
             [.. (parse.GetValue(holidays) ?? []).Select(text => AskCommand.Day(holidays, text))],
-            parse.GetValue(day) is { } on ? AskCommand.Day(day, on) : null,
+            meetingDay,
             parse.GetValue(time),
             parse.GetValue(place),
             parse.GetValue(decision),
             parse.GetValue(motion),
             parse.GetValue(casting) is { } side ? side == "for" : null,
-            parse.GetValue(sent) is { } posted ? AskCommand.Day(sent, posted) : null
+            parse.GetValue(sent) is { } posted ? AskCommand.Day(sent, posted) : null,
+            notes
         );
     }
 
@@ -170,12 +175,26 @@ internal sealed class MeetingOptions
             ? new(text[..at].Trim(), Number(candidates, text[(at + 1)..].Trim()))
             : throw new UsageException($"--candidate takes a name and a total, such as \"Ada Lee=17\", not \"{text}\".");
 
-    private static MeetingTally Count(Terminal terminal, string file, CancellationToken cancel)
+    private (MeetingTally Tally, string[] Notes) CountList(
+        Terminal terminal,
+        ParseResult parse,
+        DateOnly? meetingDay,
+        CancellationToken cancel
+    )
     {
-        var bytes = DocumentFile.Bytes(file);
-        terminal.Files.Protect(file);
-        var (tally, notes) = MemberList.Count(new VoteFile(Path.GetFileName(file), () => new MemoryStream(bytes)), cancel);
-        terminal.SayAll(notes.Select(Terminal.Clean));
-        return tally;
+        var answers = onTheList.Answers(parse);
+        if (parse.GetValue(list) is not { } file)
+            return answers is []
+                ? (new(), [])
+                : throw new UsageException($"--{answers[0].Option} is about a list of members. Name it with --list.");
+        try
+        {
+            return MemberList.Count(TableOptions.FileAt(terminal, file), new(answers), meetingDay, cancel);
+        }
+        // Only a question ends with the code for questions.
+        catch (TableException refusal) when (refusal.Answers is [])
+        {
+            throw new UsageException(Terminal.Clean(refusal.Message));
+        }
     }
 }

@@ -33,6 +33,9 @@ internal sealed class MeetingOutput(Terminal terminal)
             output.Count(meeting, chosen);
         else if (isBlank || (meeting.Door is not null && (meeting.Signatures is null || form.Tally.Present is not null)))
             output.AtTheDoor(meeting);
+        // Without a verdict to stand beside.
+        if (chosen is not null && meeting.Count is null)
+            output.Line(string.Join(' ', form.OnTheList ?? []), 2);
         output._text.Append('\n');
         if (output._unconfirmed is { } id)
             output.Line($"If a rule is right, add --confirm {id}. If not, add --confirm \"{id}=RULE\" or --confirm {id}@CLAUSE.", 0);

@@ -43,7 +43,7 @@ internal sealed class LineUp(Func<RecountedVote, Func<Stance, Stand>> standsIn, 
             .Append(("none new", $"square: {square}"));
         return Html.In(
             "figure.votes",
-            $"<figcaption>Each mark is a member. Open a row for the names.</figcaption>",
+            $"<figcaption>Each mark is a member. <span class=\"on-screen\">Open a row for the names.</span></figcaption>",
             Marks.Key(key),
             bodies
         );

@@ -24,12 +24,7 @@ internal sealed class RecountPage(Recounted recount, Contest? contest)
         [
             .. contest is null ? OfAnyBody() : OfAContest(contest),
             showsReading && reading.Length > 0
-                ? new(
-                    "reading",
-                    "How Apparat read the votes",
-                    "",
-                    Html.In("ul.facts", Html.Each(reading, line => Html.In("li", Html.Verbatim(line))))
-                )
+                ? new("reading", "How Apparat read the votes", "", Html.In("ul.facts", Html.Each(reading, line => Fact(line))))
                 : null,
         ];
         return new(
@@ -39,8 +34,16 @@ internal sealed class RecountPage(Recounted recount, Contest? contest)
                 Colophon = [],
             },
             [.. parts.OfType<PagePart>()]
-        );
+        )
+        {
+            AdviceIn = RecountAdvice.In,
+        };
     }
+
+    private static Html Fact(string line) =>
+        RecountAdvice.Omit(line) is var fact && fact != line
+            ? Html.In("li", Html.Verbatim(fact), Html.In("span.on-screen", Html.Verbatim(line[fact.Length..])))
+            : Html.In("li", Html.Verbatim(line));
 
     private static PagePart?[] OfAContest(Contest contest) =>
         [

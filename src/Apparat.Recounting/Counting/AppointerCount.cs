@@ -75,7 +75,7 @@ internal sealed class AppointerCount(string appointer)
         var others = everybody.Without(appointees);
         Sat++;
         Contested += v.IsContested ? 1 : 0;
-        if (v.DisagreesWithRecord)
+        if (v.IsInDoubt)
         {
             Open++;
             return;

@@ -7,7 +7,7 @@ namespace Apparat.Recounting.Counting;
 internal sealed record Bounds(Headcount Worst, Headcount Best, MajorityRule Rule)
 {
     /// <summary>The count for the rule's second condition.</summary>
-    public Bounds? Second { get; private init; }
+    public Bounds? Second => HasLostSecond ? null : OfSecondGroup;
 
     /// <summary>The side of the casting vote, if the group has it.</summary>
     public Side? Casting { get; private init; }
@@ -34,6 +34,11 @@ internal sealed record Bounds(Headcount Worst, Headcount Best, MajorityRule Rule
             null => null,
         };
 
+    private Bounds? OfSecondGroup { get; init; }
+
+    /// <inheritdoc cref="Tally.HasLostSecond"/>
+    private bool HasLostSecond { get; init; }
+
     private MajorityRule RuleAtWorst => RuleIf(Casting is Side.Unknown ? Side.Against : Casting);
 
     private MajorityRule RuleAtBest => RuleIf(Casting is Side.Unknown ? Side.For : Casting);
@@ -57,7 +62,8 @@ internal sealed record Bounds(Headcount Worst, Headcount Best, MajorityRule Rule
     public static Bounds Of(Tally group, Tally everybody, Vote vote) =>
         Of(group.Heads, everybody.Heads, vote.Totals, vote.Rule) with
         {
-            Second = vote.Rule.Also is { } also ? Of(group.Second, everybody.Second, Totals.None, also) : null,
+            HasLostSecond = group.HasLostSecond,
+            OfSecondGroup = vote.Rule.Also is { } also ? Of(group.Second, everybody.Second, Totals.None, also) : null,
             Casting = group.Casting,
         };
 
@@ -65,7 +71,8 @@ internal sealed record Bounds(Headcount Worst, Headcount Best, MajorityRule Rule
     public static VoteResult AsGiven(Tally group, MajorityRule rule) =>
         new Bounds(group.Heads, group.Heads, rule)
         {
-            Second = rule.Also is { } also ? new(group.Second, group.Second, also) : null,
+            HasLostSecond = group.HasLostSecond,
+            OfSecondGroup = rule.Also is { } also ? new(group.Second, group.Second, also) : null,
             Casting = group.Casting,
         }.AtWorst;
 
@@ -76,7 +83,8 @@ internal sealed record Bounds(Headcount Worst, Headcount Best, MajorityRule Rule
         {
             Worst = Worst.Plus(side, more.All),
             Best = Best.Plus(side, more.All),
-            Second = Second?.Plus(side, (more.Second, 0)),
+            HasLostSecond = HasLostSecond && more.Second == 0,
+            OfSecondGroup = OfSecondGroup?.Plus(side, (more.Second, 0)),
         };
 
     private static Bounds Of(Headcount group, Headcount everybody, Totals totals, MajorityRule rule) =>

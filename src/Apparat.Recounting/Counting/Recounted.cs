@@ -69,5 +69,5 @@ internal sealed class Recounted
 
     // Votes with both old and new members come first, since only they can answer the question.
     private static (bool, int, bool) Distance(RecountedVote v) =>
-        (v.New.Members == 0 || v.Old.Members == 0 || v.DisagreesWithRecord, v.All.BreakEven?.Most ?? int.MaxValue, !v.NewDecided);
+        (v.New.Members == 0 || v.Old.Members == 0 || v.IsInDoubt, v.All.BreakEven?.Most ?? int.MaxValue, !v.NewDecided);
 }

@@ -15,7 +15,7 @@ internal enum SeatVerdict
     /// <summary>No old member took a side.</summary>
     NobodyToCompare,
 
-    /// <summary>The rule does not give the recorded result, so it is not the vote's rule.</summary>
+    /// <summary>The rule does not give the recorded result, or that result says neither carried nor lost.</summary>
     RuleInDoubt,
 }
 
@@ -71,11 +71,13 @@ internal sealed class RecountedVote
 
     public bool DisagreesWithRecord { get; }
 
-    /// <summary>Null if unknown sides decide it, or the rule is in doubt.</summary>
-    public bool? Carries => DisagreesWithRecord ? null : All.Carries;
+    /// <summary>Whether the record has a result that the count does not explain.</summary>
+    public bool IsInDoubt => DisagreesWithRecord || Vote.UnclearResult is not null;
 
-    public SeatVerdict Verdict =>
-        Old.IsSilent && New.Members > 0 && !DisagreesWithRecord ? SeatVerdict.NobodyToCompare : VerdictWithEmptyTies;
+    /// <summary>Null if unknown sides decide it, or the result is in doubt.</summary>
+    public bool? Carries => IsInDoubt ? null : All.Carries;
+
+    public SeatVerdict Verdict => Old.IsSilent && New.Members > 0 && !IsInDoubt ? SeatVerdict.NobodyToCompare : VerdictWithEmptyTies;
 
     /// <summary>The verdict if no vote on either side counts as a tie. Released JSON has this one.</summary>
     public SeatVerdict VerdictWithEmptyTies =>
@@ -84,7 +86,7 @@ internal sealed class RecountedVote
                 ? SeatVerdict.NoNewMembers
                 : (All.Carries, WithoutNew.Carries) switch
                 {
-                    _ when DisagreesWithRecord => SeatVerdict.RuleInDoubt,
+                    _ when IsInDoubt => SeatVerdict.RuleInDoubt,
                     (null, _) or (_, null) => SeatVerdict.DependsOnUnknownSides,
                     (true, false) => SeatVerdict.MadeTheMajority,
                     (false, true) => SeatVerdict.Blocked,

@@ -8,6 +8,9 @@ namespace Apparat.Recounting.Counting;
 /// <param name="Casting">The side of the casting vote, if it is with them.</param>
 internal readonly record struct Tally(Headcount Heads, Headcount Second, Side? Casting)
 {
+    /// <summary>Whether all who count for the second condition were taken away.</summary>
+    public bool HasLostSecond { get; private init; }
+
     public static Tally Of(Vote vote)
     {
         var members = Of(vote, vote.Stances);
@@ -29,6 +32,10 @@ internal readonly record struct Tally(Headcount Heads, Headcount Second, Side? C
             stance.Seat.Member == vote.Chair ? stance.Side : Casting
         );
 
-    /// <summary>The casting vote leaves with the member who has it.</summary>
-    public Tally Without(Tally part) => new(Heads.Without(part.Heads), Second.Without(part.Second), part.Casting is null ? Casting : null);
+    /// <summary>The casting vote leaves with the member who has it, and a second condition with its group.</summary>
+    public Tally Without(Tally part) =>
+        new(Heads.Without(part.Heads), Second.Without(part.Second), part.Casting is null ? Casting : null)
+        {
+            HasLostSecond = Second.Members > 0 && part.Second == Second,
+        };
 }

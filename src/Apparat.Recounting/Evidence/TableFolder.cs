@@ -38,6 +38,9 @@ internal sealed class TableFolder(IEnumerable<VoteFile> files, IEnumerable<Sourc
 
     public TableLimits Limits { get; init; } = TableLimits.OfVotes;
 
+    /// <summary>The heading of the members' weights, once the user has named it or was asked about it; empty for none.</summary>
+    public string? WeightHeading { get; set; }
+
     public CancellationToken Cancel => cancel;
 
     /// <summary>The sheets that were not read because their workbook hides them.</summary>
@@ -117,16 +120,7 @@ internal sealed class TableFolder(IEnumerable<VoteFile> files, IEnumerable<Sourc
     public string? Text(VoteFile file) =>
         _texts.TryGetValue(file, out var text)
             ? text
-            : _texts[file] = Bytes(file) is { } bytes
-                ? TextFile.OfAnySize(
-                    file.Name,
-                    Encoding is null || bytes is [0xFF, 0xFE, ..] or [0xFE, 0xFF, ..] || Utf8.IsValid(bytes)
-                        ? bytes
-                        : Encoding.Convert(Encoding, Encoding.UTF8, bytes),
-                    Diagnostics,
-                    OtherLetters
-                )
-                : null;
+            : _texts[file] = file.IsWorkbook && file.Is(Members) ? MembersAsText(file) : Decode(file);
 
     /// <summary>Null, with an error, if the file is too large.</summary>
     public byte[]? Bytes(VoteFile file)
@@ -159,6 +153,47 @@ internal sealed class TableFolder(IEnumerable<VoteFile> files, IEnumerable<Sourc
 
     public void RefuseAsTooLarge(VoteFile file, string excess) =>
         Diagnostics.Error("APP101", new(file.Name, 1, 1, 1), $"This file {excess}, the most that {Limits.Purpose}.", repair: Limits.Repair);
+
+    private string? Decode(VoteFile file)
+    {
+        if (Bytes(file) is not { } bytes)
+            return null;
+        var isUnicode = Encoding is null || bytes is [0xFF, 0xFE, ..] or [0xFE, 0xFF, ..] || Utf8.IsValid(bytes);
+        return TextFile.OfAnySize(
+            file.Name,
+            isUnicode ? bytes : Encoding.Convert(Encoding!, Encoding.UTF8, bytes),
+            Diagnostics,
+            OtherLetters
+        );
+    }
+
+    // The people of a workbook as CSV, each in their own line.
+    private string? MembersAsText(VoteFile file)
+    {
+        try
+        {
+            var list = PeopleTable.Read(
+                file,
+                heading => Roles.All.FirstOrDefault(role => Roles.IsHeadingOf(role, heading)),
+                TableChoices.None,
+                cancel
+            );
+            if (list.LeftOut.Length > 0)
+                Notices.Add($"{list.Source}: {list.LeftOut}");
+            List<string> lines = [Quoted(list.Columns.Select(column => column.Heading))];
+            foreach (var row in list.Rows)
+                lines.AddRange([.. Enumerable.Repeat("", Math.Max(0, row.Line - lines.Count - 1)), Quoted(row.Cells)]);
+            return string.Join('\n', lines);
+        }
+        catch (TableException e)
+        {
+            Diagnostics.Error("APP887", new(file.Name, 1, 1, 1), e.Message, repair: "Save only the members' rows as a file of their own.");
+            return null;
+        }
+
+        static string Quoted(IEnumerable<string> cells) =>
+            string.Join(',', cells.Select(cell => $"\"{cell.Replace("\"", "\"\"").Replace('\n', ' ')}\""));
+    }
 
     private VoteFile? Find(string table) => _files.FindLast(file => file.Is(table));
 
@@ -198,9 +233,36 @@ internal sealed class TableFolder(IEnumerable<VoteFile> files, IEnumerable<Sourc
         return list.Headings.SequenceEqual(headings) ? list : TableText.Of(file.Name, text, [.. headings], list.Rows);
     }
 
+    // In a list that was typed for a recount, "votes" are weights. A publisher may mean those that elected a member.
+    private int FindWeights(TableText table)
+    {
+        var heading = WeightHeading ?? table.Headings.Where(MayHaveWeights).FirstOrDefault("");
+        if (heading.Length == 0 || table.Column(heading) < 0)
+            return -1;
+        var isUnsure = HasConvertedBallots || table.File == NameOf(Ballots);
+        if (WeightHeading is null && isUnsure && !Roles.IsHeadingOf(Roles.Weight, heading))
+        {
+            WeightHeading = heading;
+            Diagnostics.Error(
+                "APP887",
+                new(table.File, table.HeadingLine, 1, 1),
+                $"Does \"{heading}\" say how many votes each member has?",
+                repair: VoteChoices.ColumnOrNone(Roles.Weight, heading)
+            );
+        }
+        Notices.Add($"In {table.File}, weight is \"{heading}\".");
+        return table.Column(heading);
+
+        bool MayHaveWeights(string heading, int at) =>
+            (Roles.MayBeOfWeights(heading) || Roles.IsHeadingOf(Roles.Weight, heading))
+            && table.Rows.Any(row => Grid.Figure(row.Cells[at]) is not null);
+    }
+
     private OpenTable Open(TableText table, IEnumerable<string> headings)
     {
         var columns = headings.ToDictionary(h => h, table.Column);
+        if (columns.GetValueOrDefault(Roles.Weight) < 0 && table != _converted)
+            columns[Roles.Weight] = FindWeights(table);
         // A column of this name without any figure is the user's own, such as how much a vote mattered.
         if (
             columns.GetValueOrDefault("weight", -1) is >= 0 and var weight

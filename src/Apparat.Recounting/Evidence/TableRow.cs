@@ -32,6 +32,8 @@ internal sealed class TableRow(OpenTable table, (int Line, string[] Cells) row)
 
     public int Line => row.Line;
 
+    public string FileAndLine => Invariant($"{table.Text.File}, line {Line}");
+
     /// <summary>Empty if the table has no such column. The apostrophe that keeps a cell from being a formula is left out.</summary>
     public string this[string column] =>
         (Place(column) is var at and >= 0 ? row.Cells[at] : "") switch

@@ -76,6 +76,12 @@ internal sealed record Vote(string Title, DateOnly Date, Roster Roster, Majority
     /// <summary>Whether it carried by the record, if that says so.</summary>
     public bool? RecordedAsCarried { get; init; }
 
+    /// <summary>The recorded result, if it says neither carried nor lost: "vetoed".</summary>
+    public string? UnclearResult { get; init; }
+
+    /// <summary>The file and line that give its rule; null if none does.</summary>
+    public string? RuleStatedIn { get; init; }
+
     /// <summary>The member whose side wins a tie.</summary>
     public Member? Chair { get; init; }
 
@@ -146,6 +152,9 @@ internal sealed record VotingRecord(ImmutableArray<Vote> Votes, ImmutableArray<R
 {
     /// <summary>How a published file was understood. The same ballots in another layout differ only in this.</summary>
     public ImmutableArray<string> Reading { get; init; } = [];
+
+    /// <summary>What was read and what was left out, in one line for the verdict. Empty if a recount's own tables were used whole.</summary>
+    public string Account { get; init; } = "";
 
     /// <summary>Whether each seat is taken to run from a first ballot to a last.</summary>
     public bool HasSeatsFromBallots { get; init; }

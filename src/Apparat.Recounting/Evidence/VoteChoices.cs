@@ -61,6 +61,12 @@ internal sealed record VoteChoices
             ? $"\n--{option} '{value.Replace("'", "'\\''", StringComparison.Ordinal)}'"
             : $"\n--{option} \"{value}\"";
 
+    /// <summary>The repair for a column that may or may not have a role.</summary>
+    public static string ColumnOrNone(string role, string heading) =>
+        $"If so, add the first of these, and if not the second:{Typed("column", $"{role}={heading}")}{Typed("column", $"{role}=")}";
+
+    public VoteChoices WithoutColumn(string role) => this with { Columns = Columns.Remove(role) };
+
     /// <summary>Takes "name=Councillor". Several notes add up.</summary>
     public VoteChoices WithColumns(IEnumerable<string> columns) =>
         this with

@@ -1,5 +1,3 @@
-using Apparat.English;
-
 namespace Apparat.Recounting.Evidence;
 
 /// <summary>Reads what a row says of a vote as a whole, and fills in the rest from the user's choices.</summary>
@@ -17,9 +15,7 @@ internal sealed class VoteDetails(TableFolder folder, RosterReader rosters, Vote
         "holder_group",
     ];
 
-    private const int MostQuoted = 3;
-
-    private readonly SortedSet<string> _unclearResults = new(StringComparer.Ordinal);
+    private readonly HashSet<string> _unreadRules = [];
 
     /// <summary>What an earlier row has said stays.</summary>
     public void Read(TableRow row, VoteDraft draft)
@@ -29,12 +25,13 @@ internal sealed class VoteDetails(TableFolder folder, RosterReader rosters, Vote
         if (draft.Result.Length == 0 && !row.Lacks("result"))
         {
             draft.Result = row["result"];
-            draft.Vote = draft.Vote with { RecordedAsCarried = VoteWords.IsCarried(draft.Result) };
-            if (draft.Vote.RecordedAsCarried is null)
-                _unclearResults.Add(draft.Result);
+            draft.Vote = WithResult(draft.Vote, draft.Result);
         }
         if (draft.Stated is null && !row.Lacks("majority"))
+        {
             draft.Stated = (RuleIn(row), row);
+            draft.Vote = draft.Vote with { RuleStatedIn = row.FileAndLine };
+        }
         if (draft.Vote is { Chair: null, CastingVote: null } && !row.Lacks("casting_vote"))
             draft.Vote = VoteWords.SideOf(row["casting_vote"]) is (Side.For or Side.Against) and var side
                 ? draft.Vote with
@@ -64,24 +61,43 @@ internal sealed class VoteDetails(TableFolder folder, RosterReader rosters, Vote
         }
         foreach (var draft in drafts)
             draft.Vote = draft.Vote with { Rule = WithItsGroup(draft.Stated?.Rule ?? choices.RuleFor(Texts(draft)), draft) };
-        if (_unclearResults.Count > 0)
+        if (drafts.FirstOrDefault(Overrules) is { } first)
             folder.Notices.Add(
-                $"Some results say neither carried nor lost, such as {Writing.List(_unclearResults.Take(MostQuoted).Select(r => $"\"{r}\""))}. "
-                    + "Apparat counts those votes by the rule alone."
+                $"Where a table gives a vote's majority, as in {first.Vote.RuleStatedIn}, that comes before the one that you gave."
             );
+
+        bool Overrules(VoteDraft draft) =>
+            draft.Stated is var (stated, _)
+            && choices.RuleFor(Texts(draft)) is var given
+            && given != stated
+            && given != MajorityRule.Simple;
     }
 
-    private static string[] Texts(VoteDraft draft) => [draft.Vote.Title, draft.Vote.Description, draft.Vote.Note, draft.Result];
+    private static string[] Texts(VoteDraft draft) =>
+        [draft.Vote.Title, draft.Vote.Description, draft.Vote.Note, draft.Result, draft.Stated?.Row["majority"] ?? ""];
 
-    private static MajorityRule RuleIn(TableRow row)
+    // The user explains a result by the side that won.
+    private Vote WithResult(Vote vote, string result)
     {
-        var rule = MajorityRule.Read(row["majority"]);
-        if (rule is null)
+        if (VoteWords.IsCarried(result) is { } carried)
+            return vote with { RecordedAsCarried = carried };
+        if (choices.Sides.TryGetValue(result, out var winner))
+            return vote with { RecordedAsCarried = winner is Side.For or Side.Against ? winner == Side.For : null };
+        return VoteWords.IsOnlyAScore(result) ? vote : vote with { UnclearResult = result };
+    }
+
+    private MajorityRule RuleIn(TableRow row)
+    {
+        var words = row["majority"];
+        var rule =
+            choices.Rules.FirstOrDefault(given => given.Words.Equals(words, StringComparison.OrdinalIgnoreCase)).Rule
+            ?? MajorityRule.Read(words);
+        if (rule is null && _unreadRules.Add(words))
             row.Error(
                 "APP881",
                 "majority",
-                $"Apparat cannot read the majority \"{row["majority"]}\".",
-                $"Write it like one of these: {MajorityRule.Examples}."
+                $"Apparat cannot read the majority \"{words}\".",
+                $"Write it like one of these: {MajorityRule.Examples}. Or say what it means, as in:{VoteChoices.Typed("majority", $"{words}=two thirds")}"
             );
         return rule ?? MajorityRule.Simple;
     }

@@ -9,7 +9,9 @@ namespace Apparat.Recounting.Evidence;
 /// <summary>Reads ballots.csv, and votes.csv and renewals.csv where there are any.</summary>
 internal sealed class VoteReader
 {
-    private const int MostStances = 10_000_000;
+    /// <summary>The seats of all votes together.</summary>
+    public const int MostStances = 10_000_000;
+
     private const int LongestMeeting = 31;
     private const int MostAlike = 10;
     private const int FinestWeight = 10_000;
@@ -266,16 +268,17 @@ internal sealed class VoteReader
 
     private VotingRecord? Complete()
     {
+        var stances = 0L;
+        if (Sittings().Any(vote => (stances += vote.Sitting.Length) > MostStances))
+            return Refuse(
+                $"These votes have more than {Figures.Count(MostStances)} seats in all, the most that a recount takes.",
+                _folder.Limits.Repair
+            );
         var votes = new List<Vote>();
-        var (stances, unlisted, scale) = (0L, 0L, Scale());
+        var (unlisted, scale) = (0L, Scale());
         var officers = new Officers(_rosters, _choices, _votes.Values.Any(d => d.Vote.Holder.Length > 0));
         foreach (var (draft, sitting) in Sittings())
         {
-            if ((stances += sitting.Length) > MostStances)
-                return Refuse(
-                    $"These votes have more than {Figures.Count(MostStances)} seats in all, the most that a recount takes.",
-                    "Split the votes by period, into several folders."
-                );
             var named = draft.Named.Count;
             votes.Add(officers.AddTo(draft.Complete(sitting, scale)));
             if (draft.Vote.Status != VoteStatus.Withdrawn && draft.Vote.Presumed == _presumed)

@@ -36,7 +36,7 @@ internal static class VoteWords
 
     private static readonly string[] Failures =
     [
-        .. "lost rejected reject failed fail fails defeated denied negatived refused fell rechazado rejeitado rejeté abgelehnt ablehnung respinto verworpen no false".Split(
+        .. "lost rejected reject failed fail fails defeated denied negatived refused fell rechazado rechazada rejeitado rejeitada rejeté rejetée abgelehnt ablehnung respinto verworpen no false".Split(
             ' '
         ),
         "veto sustained",
@@ -48,6 +48,9 @@ internal static class VoteWords
     private static readonly string[] SuccessesAbroad =
     [
         "aprobado",
+        "aprobada",
+        "aprovada",
+        "adoptée",
         "aprovado",
         "adopté",
         "angenommen",
@@ -80,6 +83,10 @@ internal static class VoteWords
             : Array.Find(SuccessesAbroad, Says) is { } verb ? !said.Split(' ').TakeWhile(word => word != verb).Any(Denials.Contains)
             : null;
     }
+
+    /// <summary>Whether a result only repeats the ballots: "5-4", "tied".</summary>
+    public static bool IsOnlyAScore(string result) =>
+        PlainText.Keyword(result) is "tie" or "tied" or "tie vote" or "unanimous" || (result.Length > 2 && !result.Any(char.IsLetter));
 
     private static string Words(string text, string between) =>
         string.Join(between, PlainText.Keyword(text).Split([' ', '_', '-', ','], StringSplitOptions.RemoveEmptyEntries));

@@ -106,6 +106,10 @@ internal sealed class GridLayout
             list.Notices.Add(
                 $"\"{odd}\" counts as a {(inRows ? "member" : "vote")}, but its column is unlike the rest. If it is none, add --column \"note={odd}\"."
             );
+        foreach (var row in _grid.Rows.Where(row => !inRows && IsOfTheWhole(_grid.LabelOf(row))).Take(MostDoubted))
+            list.Notices.Add(
+                Invariant($"\"{_grid.LabelOf(row)}\" in line {_sheet.Rows[row].Line} counts as a member. If it is none, delete that row.")
+            );
         return list;
     }
 
@@ -134,6 +138,12 @@ internal sealed class GridLayout
                 || heading.Split(' ', '_').Any(word => Roles.IsHeadingOf(Roles.Result, word))
             select heading;
     }
+
+    private static bool IsOfTheWhole(string label) =>
+        RowWords.In(label) is var words
+        && (
+            RowWords.OnlyCount(words) || words.Any(word => word is "position" or "recommendation" || Roles.IsHeadingOf(Roles.Result, word))
+        );
 
     private bool HasOtherHeadings(int row) =>
         _grid.IsAmongBallots(row)

@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
 using Apparat.Language.Files;
 using Apparat.Recounting.Evidence;
+using Apparat.Recounting.Tables;
 
 namespace Apparat.Recounting.Published;
 
@@ -67,6 +68,23 @@ internal static partial class NameLists
         };
         list.Report("Left out", "vote", "with \"all\" or \"unanimous\" in place of names", unnamed.Order().Select(table.LineOf));
         return list;
+    }
+
+    /// <summary>The column that names those against, in a table that has no ballots.</summary>
+    public static Column? FindDissenters(BallotList table)
+    {
+        var lists = table.Columns.FindAll(c => c.IsMostly(cell => cell.Any(char.IsLetter) && VoteWords.SideOf(cell) is null));
+        return lists.Exists(c => HasWord(c, word => VoteWords.SideOf(word) == Side.For))
+            ? null
+            : lists.Find(c =>
+                HasWord(
+                    c,
+                    word =>
+                        word.StartsWith("dissent", StringComparison.Ordinal) || (word.Length > 3 && VoteWords.SideOf(word) == Side.Against)
+                )
+            );
+
+        static bool HasWord(Column column, Func<string, bool> fits) => RowWords.In(column.Heading).Any(fits);
     }
 
     // "Councillors Roe and Lee (2)" has a title before the first name, and a total after the last.

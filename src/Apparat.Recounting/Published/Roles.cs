@@ -84,7 +84,11 @@ internal static class Roles
             "appointedby appointer appointor nominatedby appointingpresident appointingauthority appointinggovernor"
         ),
         (Weight, Subject.Anything, "weight voteweight votingweight shares votingpower votesheld"),
-        (Majority, Subject.Votes, "majority majorityrequired majorityrequirement requires required threshold voterequired"),
+        (
+            Majority,
+            Subject.Votes,
+            "majority majorityrequired majorityrequirement requires required threshold voterequired requiredmajority majoritytype majorityneeded rule votingrule voterule decisionrule"
+        ),
         ("casting_vote", Subject.Votes, "castingvote"),
         ("holder", Subject.Votes, "holder"),
         ("holder_side", Subject.Votes, "holderside"),
@@ -116,6 +120,14 @@ internal static class Roles
         string.Concat(heading.Replace("#", "number", StringComparison.Ordinal).Where(char.IsLetterOrDigit)).ToLowerInvariant();
 
     public static bool IsKindOfMotion(Column column) => Kinds.Split(' ').Contains(column.Key);
+
+    /// <summary>"Votes" may be those that a member has, those that they cast, or those that elected them.</summary>
+    public static bool MayBeOfWeights(string heading) =>
+        KeyOf(heading) is var key
+        && (
+            key is "votes" or "numberofvotes" or "seats" or "delegates" or "share" or "stimmen"
+            || Array.Exists(["weight", "shares", "entitlement", "strength", "votingpower"], key.Contains)
+        );
 
     public static bool IsKnown(string heading) => Known.Contains(KeyOf(heading));
 

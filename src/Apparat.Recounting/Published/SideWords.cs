@@ -1,5 +1,6 @@
 using Apparat.Language.Files;
 using Apparat.Recounting.Evidence;
+using Apparat.Recounting.Tables;
 
 namespace Apparat.Recounting.Published;
 
@@ -40,7 +41,7 @@ internal sealed class SideWords(VoteChoices choices)
         : (cell == "?" ? Side.Unknown : VoteWords.SideOf(cell)) is { } usual ? _known[cell] = new(cell, true, usual)
         : _known[cell] = new(
             cell,
-            CellValue.IsMissing(cell) || PlainText.Keyword(cell) is "vacant" or "not a member" or "not in office",
+            (CellValue.IsMissing(cell) && !CellError.Is(cell)) || PlainText.Keyword(cell) is "vacant" or "not a member" or "not in office",
             null
         );
 }

@@ -10,6 +10,7 @@ namespace Apparat.Recounting.Published;
 internal sealed class VoteSource(TableFolder folder, VoteChoices choices)
 {
     private const int MostListed = 12;
+    private const int LongestNotice = 200;
     private const int ManyBallots = 200_000;
 
     private static readonly string[] OwnTables = [TableFolder.Members, TableFolder.Votes, TableFolder.Unable, TableFolder.Renewals];
@@ -42,15 +43,30 @@ internal sealed class VoteSource(TableFolder folder, VoteChoices choices)
     /// <exception cref="VoteChoiceException">A choice does not fit the files.</exception>
     public VotingRecord? Read(Scenario? scenario)
     {
+        folder.WeightHeading = choices.Columns.GetValueOrDefault(Roles.Weight);
+        var isOfMembers =
+            folder.WeightHeading is [_, ..] weights
+            && folder.Files.Any(file => file.Is(TableFolder.Members) && HasOwnForm(file))
+            && folder.HasColumns(TableFolder.Members, weights);
+        choices = isOfMembers ? choices.WithoutColumn(Roles.Weight) : choices;
         if (choices.Columns.IsEmpty && folder.HasColumns(TableFolder.Ballots, "vote", "name", "side"))
-            return VoteReader.Read(folder, scenario, choices);
+            return VoteReader.Read(folder, scenario, choices) is { } own
+                ? own with
+                {
+                    Account = TableAccount.Join(folder.Notices.Select(Brief)),
+                }
+                : null;
         var files = folder.Files.Where(file => file.IsChosen || (file.IsTable && !HasOwnForm(file))).ToList();
         var main =
             files.FindAll(file => file.IsChosen) is [_, ..] chosen ? chosen
             : files.FindAll(file => file.Is(TableFolder.Ballots)) is [_, ..] named ? named
             : files;
         var sheets = files.SelectMany(file => Sheet.In(file, folder)).Where(sheet => sheet.Rows.Count > 1).ToList();
-        if (folder.Diagnostics.HasErrors || Ballots([.. sheets.Where(sheet => main.Contains(sheet.File))], main) is not { } list)
+        if (
+            folder.Diagnostics.HasErrors
+            || HasTooManyBallots(sheets)
+            || Ballots([.. sheets.Where(sheet => main.Contains(sheet.File))], main) is not { } list
+        )
             return null;
         List = list;
         // Of several tables with the same headings, each tells of a part only.
@@ -63,11 +79,62 @@ internal sealed class VoteSource(TableFolder folder, VoteChoices choices)
         Headings.AddRange(list.Columns.Select(c => c.Heading));
         Databases.Decode(list);
         new ColumnRoles(list, choices).Assign();
+        new DecidingColumns(list, choices).Settle();
+        ReportHidden(list);
         var record = Read(list, files, scenario);
         if (record is null)
             Quote(list.Sheet);
-        return record is null ? null : record with { Reading = [.. Reading(list, record, passedOver)] };
+        return record is null
+            ? null
+            : record with
+            {
+                Reading = [.. Reading(list, record, passedOver)],
+                Account = Account(list, record, passedOver),
+            };
     }
+
+    private static string Brief(string notice) =>
+        RecountAdvice.Omit(notice) is var said && said.Length > LongestNotice ? $"{Writing.Lines(said, LongestNotice).First()} …" : said;
+
+    // Finding the layout of so many would take minutes.
+    private bool HasTooManyBallots(List<Sheet> sheets)
+    {
+        var (rows, ballots) = (sheets.Where(sheet => sheet.Width > MostListed).SelectMany(sheet => sheet.Rows, (_, row) => row.Cells), 0L);
+        if (
+            rows.Sum(cells => (long)cells.Length) <= VoteReader.MostStances
+            || !rows.Any(cells => (ballots += BallotsIn(cells)) > VoteReader.MostStances)
+        )
+            return false;
+        folder.RefuseAsTooLarge(sheets[0].File, $"has more than {Writing.Count(VoteReader.MostStances, "ballot")}");
+        return true;
+
+        // A row of a grid is nearly all ballots, and a row of a list is one.
+        int BallotsIn(string[] cells) =>
+            cells.Count(cell => cell.Length == 1 || _words.IsSide(cell)) is var sides
+            && 4 * sides > 3 * cells.Count(cell => cell.Length > 0)
+                ? sides
+                : 1;
+    }
+
+    private void ReportHidden(BallotList list)
+    {
+        foreach (var sheet in list.Sheet.Parts.DefaultIfEmpty(list.Sheet))
+        {
+            list.Report("Read although hidden", "row", $"of {sheet.Said}", sheet.Look.HiddenLines.Order());
+            list.Report("Read although crossed out", "cell", $"of {sheet.Said}", sheet.Look.CrossedOut.Select(cell => cell.Line).Order());
+            if (sheet.Look.HiddenColumns.Where(at => at < sheet.Width).Select(at => Column.Named("", at)).ToList() is [_, ..] hidden)
+                list.Notices.Add($"Read although hidden: {TableAccount.Some(hidden)} of {sheet.Said}.");
+        }
+        if (folder.HiddenSheets.Count > 0)
+            list.Notices.Add($"Hidden sheets are left out: {Quoted(folder.HiddenSheets)}.");
+    }
+
+    private string Account(BallotList list, VotingRecord record, List<Sheet> passedOver) =>
+        TableAccount.Join([
+            $"Read {Writing.Count(record.Votes.Length, "vote")} from {TableAccount.Some(list.Sheet.Parts.DefaultIfEmpty(list.Sheet).Select(sheet => sheet.Said))}.",
+            TableAccount.Sentence("Not read", TableAccount.Some(passedOver.Select(sheet => sheet.Said))),
+            .. folder.Notices.Take(MostListed).Select(Brief),
+        ]);
 
     private VotingRecord? Read(BallotList list, List<VoteFile> files, Scenario? scenario)
     {
@@ -147,7 +214,9 @@ internal sealed class VoteSource(TableFolder folder, VoteChoices choices)
         }
         if (found is [var best, ..])
         {
-            var same = found.FindAll(list => list == best || (list.Headings is [_, ..] && KindOf(list) == KindOf(best)));
+            var same = best.VoteOf is not null
+                ? JoinedGrids.OfOneBody(found, choices)
+                : found.FindAll(list => list == best || (list.Headings is [_, ..] && KindOf(list) == KindOf(best)));
             var names = found
                 .Where(list => list.IsGuess == best.IsGuess)
                 .Union(same)
@@ -156,7 +225,7 @@ internal sealed class VoteSource(TableFolder folder, VoteChoices choices)
                 .ToList();
             var all =
                 names.Count == 1 && same.Count == 1 ? best
-                : names.TrueForAll(same.Select(list => list.Sheet.File.Name).ToHashSet().Contains) ? Layout(Sheet.Stacked(same))
+                : names.TrueForAll(same.Select(list => list.Sheet.File.Name).ToHashSet().Contains) ? Together(same)
                 : null;
             if (all != best)
                 all?.Reading.Add(
@@ -171,13 +240,14 @@ internal sealed class VoteSource(TableFolder folder, VoteChoices choices)
                 );
             return all
                 ?? throw new VoteChoiceException(
-                    $"Several files have ballots, and are not lists with the same headings: {Quoted(names)}. Choose one of them."
+                    $"Several files have ballots, and are not lists with the same headings or grids of the same members: {Quoted(names)}. Choose one of them."
                 );
         }
 
         AskForLayout(longest);
         return null;
 
+        BallotList? Together(List<BallotList> lists) => lists[0].VoteOf is null ? Layout(Sheet.Stacked(lists)) : JoinedGrids.Of(lists);
         bool TakesSides(BallotList list) =>
             list.Taken.GetValueOrDefault(Roles.Side)?.Sample.Exists(cell => _words.Of(cell).Side is Side.For) ?? true;
         // Files that were typed one by one differ in capitals, plurals and empty columns.
@@ -190,6 +260,8 @@ internal sealed class VoteSource(TableFolder folder, VoteChoices choices)
         var rows = new ListLayout(sheet, choices, _words);
         Quote(sheet);
         Headings.AddRange(rows.Table.Columns.Select(c => c.Heading));
+        if (NamesOnlyDissenters(rows.Table))
+            return;
         var grid = Grid.OfWords(sheet, _words, choices) ?? (rows.RepeatsMembers ? null : Grid.OfCodes(sheet, _words, choices));
         var (message, repair) =
             grid is null
@@ -209,6 +281,19 @@ internal sealed class VoteSource(TableFolder folder, VoteChoices choices)
         Ask(sheet, sheet.Rows[grid?.HeadingRow ?? 0].Line, message, repair);
     }
 
+    private bool NamesOnlyDissenters(BallotList table)
+    {
+        if (NameLists.FindDissenters(table) is not { } dissenters)
+            return false;
+        Ask(
+            table.Sheet,
+            table.Sheet.Rows[0].Line,
+            $"This file names only those who voted against, under \"{dissenters.Heading}\". It lacks the other ballots, which a recount needs.",
+            "List the names on both sides, under the headings For and Against."
+        );
+        return true;
+    }
+
     private BallotList? Layout(Sheet sheet)
     {
         var rows = new ListLayout(sheet, choices, _words);
@@ -226,6 +311,9 @@ internal sealed class VoteSource(TableFolder folder, VoteChoices choices)
     private bool IsSettled(BallotList list)
     {
         var (sheet, headings) = (list.Sheet, list.Sheet.Rows[0].Line);
+        var hasNoMembers = list.IsGuess && (list.VoteOf is not null || !list.Taken.ContainsKey(Roles.Name));
+        if (hasNoMembers && NamesOnlyDissenters(list))
+            return false;
         if (list.Taken.Any(t => t is { Key: Roles.Name or Roles.Vote, Value.Heading: "" } && t.Value.IsMostly(_words.IsSide)))
             return Ask(sheet, headings, "This grid has no row of headings.", "Add a first row that names the members or the votes.");
         foreach (var (role, what) in new[] { (Roles.Name, "names the members"), (Roles.Side, "has the sides") })
@@ -251,9 +339,17 @@ internal sealed class VoteSource(TableFolder folder, VoteChoices choices)
         Words.AddRange(_words.In(sides));
         if (Words.FindAll(word => !word.IsKnown).ConvertAll(word => word.Text) is not [var open, ..] unknown)
             return true;
+        var first = Enumerable.Range(0, list.Count).First(row => sides[row] == open);
+        if (CellError.Is(open))
+            return Ask(
+                sheet,
+                list.LineOf(first),
+                $"The cell with the side of {list.Taken[Roles.Name][first]} has {CellError.Describe(open)}.",
+                $"{CellError.Repair} To count such sides as unknown, add:{VoteChoices.Typed("side", $"{open}=unknown")}"
+            );
         return Ask(
             sheet,
-            list.LineOf(Enumerable.Range(0, list.Count).First(row => sides[row] == open)),
+            list.LineOf(first),
             $"Apparat does not know which side is meant by {Quoted(unknown)}{(sides.Heading.Length > 0 ? $" under \"{sides.Heading}\"" : "")}."
                 + (
                     list.VoteOf is null

@@ -36,7 +36,8 @@ internal sealed class RecountJson(Utf8JsonWriter json, ArrayBufferWriter<byte> b
     {
         json.WriteStartObject();
         json.WriteString("schema", "apparat/recount/1");
-        Texts("answer", answer);
+        // The same ballots give the same answer in any layout. What the account says is among the notices.
+        Texts("answer", answer.Where(line => line != recount.Record.Account));
         Texts("notices", recount.Record.Notices);
         json.WriteString("since", recount.Newcomers is CameAfter after && after.Day != Vote.Undated ? DateText.Iso(after.Day) : null);
         json.WriteString("by", recount.Newcomers is AppointedBy by ? string.Join("; ", by.Appointers.Concat(by.Groups)) : null);
@@ -70,9 +71,9 @@ internal sealed class RecountJson(Utf8JsonWriter json, ArrayBufferWriter<byte> b
         var summary = new RecountSummary(recount);
         json.WriteStartObject("totals");
         json.WriteNumber("votes", recount.Votes.Length);
-        json.WriteNumber("carried", recount.Votes.Count(v => (v.Vote.RecordedAsCarried ?? v.All.Carries) == true));
-        json.WriteNumber("failed", recount.Votes.Count(v => (v.Vote.RecordedAsCarried ?? v.All.Carries) == false));
-        json.WriteNumber("rule_disagrees", recount.Votes.Count(v => v.DisagreesWithRecord));
+        json.WriteNumber("carried", recount.Votes.Count(v => (v.Vote.RecordedAsCarried ?? v.Carries) == true));
+        json.WriteNumber("failed", recount.Votes.Count(v => (v.Vote.RecordedAsCarried ?? v.Carries) == false));
+        json.WriteNumber("rule_disagrees", recount.Votes.Count(v => v.IsInDoubt));
         json.WriteNumber("sat", summary.Sat);
         json.WriteNumber("contested", summary.Contested);
         json.WriteNumber("decided", summary.Decided);

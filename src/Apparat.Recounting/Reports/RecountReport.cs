@@ -28,12 +28,9 @@ internal static class RecountReport
         "recount-in-doubt",
     ];
 
-    public static Report Of(Recounted recount, Contest? contest)
+    public static Report Of(Recounted recount, Contest? contest, RecountAdvice? advice = null)
     {
-        var (decided, doubted) = (
-            recount.Votes.Where(v => v.NewDecided).ToList(),
-            recount.Votes.Where(v => v.DisagreesWithRecord).ToList()
-        );
+        var (decided, doubted) = (recount.Votes.Where(v => v.NewDecided).ToList(), recount.Votes.Where(v => v.IsInDoubt).ToList());
         var isMany = recount.Shown.Length < recount.Votes.Length;
         Section[] sections =
         [
@@ -45,7 +42,7 @@ internal static class RecountReport
             new("recount-seats", "What became of opponents", contest is null ? [.. ContestTables.Seats(recount)] : []),
             .. Counts(recount, contest),
         ];
-        var summary = new RecountSummary(recount);
+        var summary = new RecountSummary(recount, advice);
         return new(
             contest is null ? summary.Question : "Did the new members make the majority?",
             contest is not null && new ContestWording(contest) is var wording
@@ -110,6 +107,6 @@ internal static class RecountReport
             .Record.Votes.Where(v => v.Status == VoteStatus.Withdrawn)
             .Select(v => $"{v.Title} ({DateText.Said(v.Date)})")
             .ToList();
-        yield return $"Leaders mostly put motions that they expect to win.{(withdrawn.Count > 0 ? $" Withdrawn, and not counted: {string.Join("; ", withdrawn)}." : "")}";
+        yield return $"Leaders mostly call votes that they expect to win.{(withdrawn.Count > 0 ? $" Withdrawn, and not counted: {string.Join("; ", withdrawn)}." : "")}";
     }
 }

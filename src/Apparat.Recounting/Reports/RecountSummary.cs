@@ -1,18 +1,20 @@
 using Apparat.English;
 using Apparat.Recounting.Counting;
 using Apparat.Recounting.Evidence;
+using Apparat.Recounting.Tables;
 using Apparat.Reporting;
 using static Apparat.Recounting.Reports.RecountWording;
 
 namespace Apparat.Recounting.Reports;
 
 /// <summary>The answer for any body, in words: a verdict in two sentences, then its reasons.</summary>
-internal sealed class RecountSummary(Recounted recount)
+internal sealed class RecountSummary(Recounted recount, RecountAdvice? advice = null)
 {
     private const int MostNamed = 12;
 
     private readonly ILookup<SeatVerdict, RecountedVote> _votes = recount.WithNew.ToLookup(v => v.Verdict);
     private readonly (string New, string Old) _kinds = Kinds(recount.Newcomers);
+    private readonly RecountAdvice _advice = advice ?? RecountAdvice.ByOptions;
     private readonly FollowingWording _following = new(recount);
 
     public string Question => $"Did the {_kinds.New} decide the votes?";
@@ -24,19 +26,26 @@ internal sealed class RecountSummary(Recounted recount)
     public int Decided => Count(SeatVerdict.MadeTheMajority) + Count(SeatVerdict.Blocked);
 
     public IEnumerable<string> Lead =>
-        new[] { Verdict, Reasons }.Concat(Doubts).Concat([_following.Range, StatedRule, AssumedRule]).Where(p => p.Length > 0);
+        new[] { Verdict, Reasons }
+            .Concat(Doubts)
+            .Concat([_following.Range, StatedRule, AssumedRule, recount.Record.Account])
+            .Where(p => p.Length > 0);
 
-    /// <summary>Asks for the rule, if it does not give every recorded result.</summary>
+    /// <summary>Asks for the rule, if it does not give every recorded result, and for the meaning of a result that is not understood.</summary>
     public IEnumerable<string> Doubts
     {
         get
         {
+            if (recount.Votes.Select(v => v.Vote.UnclearResult).OfType<string>().ToList() is [_, ..] unclear)
+                yield return $"What was the result? In {Votes(unclear.Count)} the record says neither carried nor lost, so there is no verdict: "
+                    + $"{TableAccount.Some(unclear.Distinct().Select(TableAccount.Quote))}. {_advice.OnResult}";
             if (recount.Votes.Where(v => v.DisagreesWithRecord).ToList() is not [var first, ..] doubted)
                 yield break;
             var (all, vote) = (first.Everybody.Heads, first.Vote);
-            var repair = doubted.TrueForAll(v => v.All.AtWorst == VoteResult.Tied)
-                ? $"If a member has a casting vote, name them with --casting-vote. If somebody else breaks ties, add --casting-vote {Officers.Outsider}."
-                : "Give the rule, such as --majority \"two thirds\" or \"half of all\", or for the votes with some words in them with --majority \"WORDS=two thirds\". Other votes may need it too.";
+            var repair =
+                doubted.TrueForAll(v => v.All.AtWorst == VoteResult.Tied) ? _advice.OnTies
+                : vote.RuleStatedIn is { } place ? $"That majority stands in {place}. Correct it there."
+                : _advice.OnRule;
             yield return $"Which rule applied? In {Votes(doubted.Count)} the rule does not give the recorded result, so there is no verdict. "
                 + $"\"{Label(vote)}\" is recorded as {Result(first)} with {Score(all)}, but Apparat took it to need {vote.Rule}. {repair}";
         }
@@ -51,12 +60,16 @@ internal sealed class RecountSummary(Recounted recount)
             .OfType<string>()
             .ToList()
             is [var words, ..] all
-            ? $"Apparat counted {Votes(all.Count)} by simple majority despite words such as \"{words}\". If those give the rule, add --majority \"{words}=RULE\", since the answer may change."
+            ? $"Apparat counted {Votes(all.Count)} by simple majority despite words such as \"{words}\". {_advice.OnWords(words)}"
             : "";
 
     private string AssumedRule =>
-        recount.Votes.Count(v => v.Vote.RecordedAsCarried is null && v.Vote.Rule == MajorityRule.Simple) is > 0 and var count
-            ? $"No result is recorded{(count < recount.Votes.Length ? $" for {Votes(count)}" : "")}, so Apparat works it out by simple majority: more than half of the votes cast. If a motion needed more, add --majority."
+        recount.Votes.Count(v =>
+            v.Vote is { RecordedAsCarried: null, UnclearResult: null, RuleStatedIn: null } && v.Vote.Rule == MajorityRule.Simple
+        )
+            is > 0
+                and var count
+            ? $"No result is recorded{(count < recount.Votes.Length ? $" for {Votes(count)}" : "")}, so Apparat works it out by simple majority: more than half of the votes cast. {_advice.OnMajority}"
             : "";
 
     // Nobody said who is new, and no list says when they came.
@@ -107,8 +120,8 @@ internal sealed class RecountSummary(Recounted recount)
                 _following.Verdict.Length > 0 ? _following.Verdict
                 : Sat == 1 ? $"It was {(Contested == 1 ? "" : "not ")}contested."
                 : Contested == Sat ? "All were contested."
-                : $"Of the {Figures.Count(Sat)}, {(Contested == 0 ? "none" : Figures.Count(Contested))} {(Contested > 1 ? "were" : "was")} contested.";
-            return $"{answer}: {who} decided {Figures.Count(Decided)} of {Votes(Sat)} in which they sat{(open > 0 ? $", with no verdict on {Figures.Count(open)}" : "")}. {second}";
+                : "";
+            return $"{answer}: {who} decided {Figures.Count(Decided)} of {Votes(Sat)} in which they sat{(open > 0 ? $", with no verdict on {Figures.Count(open)}" : "")}. {second}".TrimEnd();
         }
     }
 
@@ -116,10 +129,7 @@ internal sealed class RecountSummary(Recounted recount)
     {
         get
         {
-            var ask =
-                recount.Appointers.IsEmpty && recount.Groups.IsEmpty
-                    ? "Say who appointed whom, or choose a date after which members count as new (--since)."
-                    : "Choose an appointer or a group (--by), or a date after which members count as new (--since).";
+            var ask = recount.Appointers.IsEmpty && recount.Groups.IsEmpty ? _advice.OnAppointers : _advice.OnWhom;
             if (Sat == 0)
                 return ask;
             if (IsUnasked)
@@ -128,7 +138,7 @@ internal sealed class RecountSummary(Recounted recount)
             var tied = _votes[SeatVerdict.MadeTheMajority].Count(v => v.WithoutNew.AtWorst == VoteResult.Tied);
             (int Count, string Says)[] parts =
             [
-                (_following.Verdict.Length > 0 ? Contested : 0, "They sat in {0} with ballots on both sides."),
+                (_following.Verdict.Length > 0 || Contested < Sat ? Contested : 0, "They sat in {0} with ballots on both sides."),
                 (
                     Count(SeatVerdict.MadeTheMajority),
                     $"They made the majority in {{0}}{(tied > 0 ? $"; in {Figures.Count(tied)} of those the {_kinds.Old} were tied" : "")}."

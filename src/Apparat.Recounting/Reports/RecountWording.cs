@@ -60,6 +60,7 @@ internal static class RecountWording
     /// <summary>The result by the record, or else by the rule.</summary>
     public static string Result(RecountedVote v) =>
         v.Vote.RecordedAsCarried is { } carried ? (carried ? "carried" : "lost")
+        : v.Vote.UnclearResult is not null ? "unclear"
         : v is { All.Carries: false, Everybody.Heads: { Unknown: 0 } heads } && heads.For != heads.Against ? "lost"
         : Result(v.All);
 
@@ -86,7 +87,8 @@ internal static class RecountWording
         yield return v.Verdict switch
         {
             SeatVerdict.NoNewMembers => $"None of the {added} had a seat.",
-            SeatVerdict.RuleInDoubt => $"It is recorded as {Result(v)}, which the rule does not give. There is no verdict.",
+            SeatVerdict.RuleInDoubt =>
+                $"It is recorded as {v.Vote.UnclearResult ?? Result(v)}, which the rule does not give. There is no verdict.",
             SeatVerdict.DependsOnUnknownSides => $"Too many sides are unknown to say whether the {added} were needed.",
             SeatVerdict.NobodyToCompare => $"None of the {earlier} took a side, so there is nobody to compare with.",
             SeatVerdict.MadeTheMajority =>

@@ -7,8 +7,6 @@ namespace Apparat.Recounting.Tables;
 /// <summary>Goes from a file to its sheets, from these to their blocks, and from these to the rows that are people.</summary>
 internal sealed class PeopleReader(Func<string, string?> roleOf, TableChoices choices, CancellationToken cancel)
 {
-    private const int MostAsked = 8;
-
     private readonly TableAccount _account = new();
     private readonly List<PersonRow> _people = [];
     private readonly List<(string Question, PersonRow Row)> _doubts = [];
@@ -28,7 +26,8 @@ internal sealed class PeopleReader(Func<string, string?> roleOf, TableChoices ch
         folder.Admits(file, 0, (long)columns.Count * sheets.Sum(sheet => sheet.Sheet.Rows.Count));
         PeopleTable.ThrowFirstError(folder.Diagnostics);
         Sort(blocks, columns.Count, hasSeveralSheets: sheets.Count > 1);
-        AskAboutDoubts();
+        if (_doubts.GroupBy(doubt => doubt.Question, doubt => doubt.Row).FirstOrDefault() is { } doubted)
+            throw TableException.AboutRows([.. doubted], doubted.Key);
         if (_people.Count == 0)
             throw new TableException(
                 $"{file.Name} has no list of members. Give it a row of headings, such as \"name\", and a row for each person."
@@ -94,16 +93,4 @@ internal sealed class PeopleReader(Func<string, string?> roleOf, TableChoices ch
                 "may be misread, because there are more cells than headings. If a text has a comma, put it in quotes",
             _ => null,
         };
-
-    private void AskAboutDoubts()
-    {
-        if (_doubts.GroupBy(doubt => doubt.Question, doubt => doubt.Row).FirstOrDefault() is not { } rows)
-            return;
-        var them = rows.Count() > 1 ? "these rows" : "this row";
-        throw new TableException(
-            $"{rows.First().Block.Sheet.Said}: {TableAccount.Name(rows, MostAsked)} {rows.Key}. Should Apparat count {them}?",
-            new(TableChoices.LeaveOut, TableChoices.Spell(rows), $"Leave out {them}"),
-            new(TableChoices.Keep, TableChoices.Spell(rows), $"Count {them}")
-        );
-    }
 }

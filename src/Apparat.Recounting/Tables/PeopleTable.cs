@@ -15,6 +15,7 @@ namespace Apparat.Recounting.Tables;
 internal sealed class PeopleTable
 {
     private const int MostColumnsNamed = 8;
+    private const int CellsSampled = 200;
 
     private readonly List<TableBlock> _blocks;
     private readonly TableAccount _account;
@@ -60,12 +61,15 @@ internal sealed class PeopleTable
             ? $"{_blocks[0].Sheet.File.Name}, sheets {TableAccount.Some(sheets.Select(TableAccount.Quote), MostColumnsNamed)}"
             : _blocks[0].Sheet.Said;
 
+    /// <inheritdoc cref="TableAccount.LeftOut"/>
+    public string LeftOut => _account.LeftOut;
+
     /// <summary>The line that stands beside a verdict.</summary>
     public string Account =>
         TableAccount.Join(
             $"Read {Writing.Count(Rows.Count, "row")} of {Source}, by {Writing.List(Columns.Where(_used.Contains).Select(Describe))}.",
             TableAccount.Sentence("Counted although hidden", TableAccount.Name(Rows.Where(row => row.IsHidden))),
-            _account.LeftOut,
+            LeftOut,
             TableAccount.Sentence(
                 "Not used",
                 TableAccount.Some(Unused.OrderBy(column => column.Role is null).Select(Describe), MostColumnsNamed)
@@ -98,11 +102,20 @@ internal sealed class PeopleTable
         return all.FindAll(column => !column.IsHidden) is [_, ..] visible ? visible : all;
     }
 
+    /// <summary>What a column says, each text once.</summary>
+    public IEnumerable<string> Values(TableColumn column) => Filled(column).Distinct();
+
+    public bool IsFilled(TableColumn column) => Filled(column).Any();
+
+    /// <summary>Whether most of the first cells that say anything pass a test.</summary>
+    public bool IsMostly(TableColumn column, Func<string, bool> passes) =>
+        Filled(column).Take(CellsSampled).CountBy(cell => cell).Sum(cell => passes(cell.Key) ? cell.Value : -cell.Value) > 0;
+
     /// <summary>Uses the column for a role, and asks if several differ. The purpose goes on from "Which column".</summary>
     public TableColumn? Take(string role, string purpose)
     {
         var all = Candidates(role);
-        var filled = all.FindAll(column => Rows.Exists(row => row[column].Length > 0));
+        var filled = all.FindAll(IsFilled);
         if (filled.Skip(1).Any(other => Rows.Exists(row => row[other] != row[filled[0]])))
             throw AskForColumn(role, $"Which column {purpose}?", filled);
         return Use(filled.Concat(all).FirstOrDefault());
@@ -183,6 +196,8 @@ internal sealed class PeopleTable
     private static SourceSpan SpanOf(PersonRow row) => new(row.Block.Sheet.File.Name, row.Line, 1, 1);
 
     private static string Describe(TableColumn column) => $"{TableAccount.Quote(column.Heading)}{(column.IsHidden ? " (hidden)" : "")}";
+
+    private IEnumerable<string> Filled(TableColumn column) => Rows.Select(row => row[column]).Where(cell => cell.Length > 0);
 
     private string ByLetter(TableColumn column) =>
         Column.Named("", _blocks.First(block => block.Places.ContainsKey(column.Index)).Places[column.Index]);

@@ -63,7 +63,7 @@ internal static class RowWords
         Array.TrueForAll(words, word => Sums.Contains(word) || Counted.Contains(word) || Fillers.Contains(word))
         && !Array.TrueForAll(words, Fillers.Contains);
 
-    /// <summary>"Life members" or "Block A", but not "A. Block" or "Ann Ward (staff)".</summary>
+    /// <summary>"Life members" or "Block A", but not "A. Block" or "Jo Ward (staff)".</summary>
     public static bool IsGroup(string text)
     {
         var words = In(text.Split('(')[0].Split(',')[0].Split(" - ")[0]);

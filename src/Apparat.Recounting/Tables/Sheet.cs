@@ -68,16 +68,26 @@ internal sealed record Sheet(VoteFile File, string Name, List<(int Line, string[
     public static Sheet Stacked(List<BallotList> lists)
     {
         List<(int, string[])> rows = [(1, ["file", .. lists[0].Headings])];
-        var inOneFolder = lists.DistinctBy(list => Path.GetDirectoryName(list.Sheet.File.Name)).Count() == 1;
-        var inOneFile = lists.TrueForAll(list => list.Sheet.File == lists[0].Sheet.File);
-        foreach (var list in lists)
-        {
-            var path = list.Sheet.File.Name;
-            var name = inOneFile ? list.Sheet.Name : Path.ChangeExtension(inOneFolder ? Path.GetFileName(path) : path, null);
-            list.Sheet.Rows[^list.Count..].ForEach(row => rows.Add((rows.Count + 1, [name, .. row.Cells])));
-        }
-        var file = inOneFile ? lists[0].Sheet.File : lists[0].Sheet.File with { Name = $"*{Path.GetExtension(lists[0].Sheet.File.Name)}" };
-        return new(file, "", [.. rows], () => Workbook.Text(rows)) { Parts = lists.ConvertAll(list => list.Sheet) };
+        var sheets = lists.ConvertAll(list => list.Sheet);
+        foreach (var (list, label) in lists.Zip(Labels(sheets)))
+            list.Sheet.Rows[^list.Count..].ForEach(row => rows.Add((rows.Count + 1, [label, .. row.Cells])));
+        return MadeOf(sheets, rows);
+    }
+
+    public static Sheet MadeOf(List<Sheet> parts, List<(int Line, string[] Cells)> rows)
+    {
+        var first = parts[0].File;
+        var file = parts.TrueForAll(part => part.File == first) ? first : first with { Name = $"*{Path.GetExtension(first.Name)}" };
+        return new(file, "", [.. rows], () => Workbook.Text(rows)) { Parts = parts };
+    }
+
+    /// <summary>What tells some sheets from each other: their names, or those of their files.</summary>
+    public static List<string> Labels(List<Sheet> sheets)
+    {
+        if (sheets.TrueForAll(sheet => sheet.File == sheets[0].File))
+            return sheets.ConvertAll(sheet => sheet.Name);
+        var inOneFolder = sheets.DistinctBy(sheet => Path.GetDirectoryName(sheet.File.Name)).Count() == 1;
+        return sheets.ConvertAll(sheet => Path.ChangeExtension(inOneFolder ? Path.GetFileName(sheet.File.Name) : sheet.File.Name, null));
     }
 
     /// <summary>The lines on how to read it ("# read as: day-first"), and an empty one for each other. A large file's text would fill the memory.</summary>

@@ -38,7 +38,8 @@ internal sealed class TableChoices
                     break;
                 case Means:
                     var (word, meaning) = Pair(value, value.LastIndexOf('='), "a meaning as WORD=MEANING, such as L=present");
-                    _meanings[word] = meaning.ToLowerInvariant();
+                    foreach (var one in word.Split(" + ").Append(word))
+                        _meanings[one] = meaning.ToLowerInvariant();
                     break;
                 case Keep or LeaveOut:
                     _rows.AddRange(RowsIn(value).Select(covers => (covers, option == Keep)));

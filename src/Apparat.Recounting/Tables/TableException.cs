@@ -3,16 +3,35 @@ using Apparat.Recounting.Evidence;
 namespace Apparat.Recounting.Tables;
 
 /// <summary>One way to settle a question about a table: an option with its value, or on a page a button with its label.</summary>
-internal sealed record TableAnswer(string Option, string Value, string Label = "");
+internal sealed record TableAnswer(string Option, string Value, string Label = "")
+{
+    public static TableAnswer NoColumn(string role, string label) => new(TableChoices.Column, $"{role}=", label);
+
+    /// <summary>On a line of its own. Where the value does not show what it means, the label follows as a shell's comment.</summary>
+    public string AsOption() =>
+        VoteChoices.Typed(Option, Value)
+        + (Value.Contains(Label, StringComparison.OrdinalIgnoreCase) ? "" : $"   # {Label.Replace('\n', ' ')}");
+}
 
 /// <summary>A table cannot be counted as it stands. With answers this is a question, and without any a refusal.</summary>
 internal sealed class TableException(string message, params TableAnswer[] answers) : Exception(message)
 {
+    private const int MostNamed = 8;
+
     public TableAnswer[] Answers => answers;
 
     /// <summary>For a terminal.</summary>
     public string WithOptions =>
-        answers is []
-            ? Message
-            : $"{Message} Add the right one:{string.Concat(answers.Select(one => VoteChoices.Typed(one.Option, one.Value)))}";
+        answers is [] ? Message : $"{Message} Add the right one:{string.Concat(answers.Select(one => one.AsOption()))}";
+
+    /// <summary>Asks whether some rows count. The doubt goes on from their names: "may have left".</summary>
+    public static TableException AboutRows(List<PersonRow> rows, string doubt)
+    {
+        var them = rows.Count > 1 ? "these rows" : "this row";
+        return new(
+            $"{rows[0].Block.Sheet.Said}: {TableAccount.Name(rows, MostNamed)} {doubt}. Should Apparat count {them}?",
+            new(TableChoices.LeaveOut, TableChoices.Spell(rows), $"Leave out {them}"),
+            new(TableChoices.Keep, TableChoices.Spell(rows), $"Count {them}")
+        );
+    }
 }

@@ -13,6 +13,9 @@ internal sealed record AnswerPage(Report Report, ImmutableArray<PagePart> Parts)
     /// <summary>Whether the method is open and has its charts. Else they are tables, which take a tenth of the room.</summary>
     public bool IsInFull { get; init; }
 
+    /// <summary>The part of a paragraph that says what to type or press, which a print leaves out; empty if there is none.</summary>
+    public Func<string, string> AdviceIn { get; init; } = _ => "";
+
     /// <summary>It has no script and no style attribute, since the site allows neither.</summary>
     public Html Article =>
         Html.In(
@@ -34,11 +37,16 @@ internal sealed record AnswerPage(Report Report, ImmutableArray<PagePart> Parts)
         $"{Markup.Head(Report.Title, "saved-answer.css", "answer.css", "sheets.css")}{Article}</main>\n</body>\n</html>\n";
 
     /// <summary>A paragraph that opens with a question has that in bold.</summary>
-    private static Html Paragraph(string text) =>
+    private Html Paragraph(string text) =>
         text.Split("? ", 2) is [var question, var answer] && !question.Contains('.')
-            ? Html.Of($"<p><b>{question}?</b> {answer}</p>\n")
-            : Html.Of($"<p>{text}</p>\n");
+            ? Html.Of($"<p><b>{question}?</b> {WithAdvice(answer)}</p>\n")
+            : Html.Of($"<p>{WithAdvice(text)}</p>\n");
 
-    private static Html Part(PagePart part) =>
+    private Html WithAdvice(string text) =>
+        AdviceIn(text) is [_, ..] advice && text.Split(advice, 2) is [var before, var after]
+            ? Html.Of($"{before}<span class=\"on-screen\">{advice}</span>{after}")
+            : Html.Of($"{text}");
+
+    private Html Part(PagePart part) =>
         $"<section id=\"part-{part.Id}\">\n<h2>{part.Heading}</h2>\n{Html.If(part.Text.Length > 0, Paragraph(part.Text))}{part.Picture}</section>\n";
 }

@@ -24,6 +24,7 @@ internal enum MeetingKind
 /// <param name="Motion">What was moved, for the minutes.</param>
 /// <param name="CastingVote">Whether a casting vote was for the motion; null if none was cast.</param>
 /// <param name="Sent">The day on which the notice went out.</param>
+/// <param name="OnTheList">How a list of members was counted, if the numbers come from one.</param>
 internal sealed record MeetingForm(
     MeetingKind Kind,
     MeetingTally Tally,
@@ -34,7 +35,8 @@ internal sealed record MeetingForm(
     string? Decision = null,
     string? Motion = null,
     bool? CastingVote = null,
-    DateOnly? Sent = null
+    DateOnly? Sent = null,
+    string[]? OnTheList = null
 );
 
 /// <summary>A meeting, worked out as far as its form is filled in.</summary>

@@ -5,7 +5,7 @@ using static Apparat.Reporting.Renderers.Markup;
 
 namespace Apparat.Convening;
 
-/// <summary>One page for the chair: the quorum, and the votes that each kind of decision takes. It has no names and no scripts.</summary>
+/// <summary>One page for the chair: the quorum, and the votes that each kind of decision takes. It has no scripts.</summary>
 internal static class ChairSheet
 {
     public static string Write(MeetingView meeting, MeetingForm form)

@@ -163,7 +163,6 @@ public sealed class MeetingCommandFacts : AtTheConsole
         );
 
     [Theory]
-    [InlineData("--list", "name,present\nAda,maybe", "list.csv, line 2: \"maybe\" under \"present\" is not understood")]
     [InlineData("--list", "name,present,proxy for\nAda,yes,Zed", "\"Zed\" gives a proxy, but is not on the list")]
     [InlineData("--confirm", "amend=two thirds", "Write it as in \"two thirds of the votes cast\"")]
     [InlineData("--confirm", "amend@99", "no clause \"99\"")]

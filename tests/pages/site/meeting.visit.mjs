@@ -28,10 +28,13 @@ await visit(await underApparatOpen(), async (page, { press, drop, settled, downl
 
   await press("At the door");
   const rows = Array.from({ length: 40 }, (_, at) => `<b>Rower ${at};${at < 18 ? "x" : ""};`);
-  const buffer = Buffer.from(["Name;Present;Guest", ...rows, "Visitor;x;yes"].join("\r\n"));
+  const buffer = Buffer.from(["Name;Present;Guest", ...rows, "Visitor;L;yes", "Total;19;"].join("\r\n"));
   await page.locator("input[type=file]").setInputFiles({ name: "members.csv", mimeType: "text/csv", buffer });
-  await shows(/There is a quorum.*you have 18/);
-  assert.match(await download("Save the chair's sheet"), /Change the rules.*not confirmed.*<b>10</);
+  await page.getByText('"L" under "Present" is not understood').waitFor();
+  await inspect("meeting-question");
+  await page.getByRole("button", { name: "Present", exact: true }).click();
+  await shows(/There is a quorum.*you have 18.*Left out: "Total" in line 43/);
+  assert.match(await download("Save the chair's sheet"), /Left out: .*Total[^]*Change the rules.*not confirmed.*<b>10</);
   await inspect("meeting-door");
 
   await press("The count");

@@ -9,9 +9,18 @@ await visit(await onWebHost(), async (page, { press, drop, settled, inspect, dow
   await press("See an example");
   await verdict("members appointed by Howard decided 167 of 1,299 votes");
   assert.match(await page.locator("footer").textContent(), /CC BY 4\.0/);
+  assert.match(await page.locator(".verdict").textContent(), /in which they sat\.$/);
+  const shown = () => page.locator("main").innerText();
+  assert.match(await shown(), /John Howard, prime minister[^]*You can change that[^]*Open a row/);
+  assert.doesNotMatch(await shown(), /--[a-z]|motion/);
+  await inspect("votes-example");
+  await page.emulateMedia({ media: "print" });
+  assert.doesNotMatch(await shown(), /You can change that|Open a row/);
+  await page.emulateMedia({ media: "screen" });
 
   await drop("council.xlsx", projectFile("tests/Apparat.Tests.ByLaws/Recounting/council.xlsx"));
   await page.locator(".question", { hasText: 'which side is meant by "1" and "0"' }).waitFor();
+  await page.getByRole("button", { name: "See an example" }).waitFor();
   await page.getByLabel("“1” means").selectOption("for");
   await page.getByLabel("“0” means").selectOption("against");
   await press("Count again");

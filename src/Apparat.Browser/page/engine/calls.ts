@@ -129,6 +129,8 @@ export interface PaperCall {
 export interface AttendanceCall {
   name: string;
   bytes: string;
+  answers: TableAnswerView[];
+  day?: string;
 }
 
 export interface MotionsCall {
@@ -274,6 +276,7 @@ export interface MeetingView {
 export interface AttendanceView {
   tally: MeetingTally;
   notes: string[];
+  question?: TableQuestionView;
 }
 
 export interface MotionsView {
@@ -393,9 +396,16 @@ export interface MeetingForm {
   motion?: string;
   castingVote?: boolean;
   sent?: string;
+  onTheList?: string[];
 }
 
 export type MeetingPaper = "Calendar" | "Notice" | "Sheet";
+
+export interface TableAnswerView {
+  option: string;
+  value: string;
+  label: string;
+}
 
 export type DownloadKind = "Report" | "Scenario" | "Sarif" | "Questionnaire" | "Motions";
 
@@ -617,6 +627,11 @@ export interface MeetingTally {
   places: number;
   signed?: number;
   meetingsPassed?: number;
+}
+
+export interface TableQuestionView {
+  text: string;
+  answers: TableAnswerView[];
 }
 
 export interface MotionView {

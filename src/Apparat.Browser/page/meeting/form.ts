@@ -2,7 +2,7 @@ import type { MeetingForm, MeetingKind, MeetingTally } from "../engine/calls";
 
 const people = ["members", "vacancies", "present", "guests", "proxies", "places"] as const;
 const votes = ["allVotes", "votesPresent", "votesByProxy", "yes", "no", "abstain", "cast", "signed"] as const;
-const texts = ["kind", "day", "sent", "time", "place", "holidays", "decision", "motion", "casting"] as const;
+const texts = ["kind", "day", "sent", "time", "place", "holidays", "decision", "motion", "casting", "onTheList"] as const;
 
 /** What is typed into the fields. */
 export type Fields = Partial<Record<(typeof people | typeof votes | typeof texts)[number], string>>;
@@ -40,24 +40,28 @@ export function formOf(fields: Fields, candidates: Candidate[]): MeetingForm {
     kind: kindOf(fields),
     tally: { members, vacancies, present, guests, proxies, weights, yes, no, abstain, cast, signed, candidates: standing, places },
     holidays: fields.holidays?.split(" ").filter(isDay) ?? [],
-    day: isDay(fields.day ?? "") ? fields.day : undefined,
+    day: dayOf(fields),
     sent: isDay(fields.sent ?? "") ? fields.sent : undefined,
     time: fields.time,
     place: fields.place,
     decision: fields.decision ?? "ordinary",
     motion: fields.motion,
     castingVote: fields.casting ? fields.casting === "for" : undefined,
+    onTheList: fields.onTheList?.split("\n").filter(Boolean),
   };
 }
 
 // While a year is being typed, the field holds the years 2, 20 and 202.
 const isDay = (text: string) => /^[2-8]\d{3}-\d\d-\d\d$/.test(text);
 
+export const dayOf = ({ day = "" }: Fields) => (isDay(day) ? day : undefined);
+
 const shown = (value?: number) => value?.toString() ?? "";
 
 /** The fields on who came. */
-export const attendanceOf = ({ members, present, guests, proxies, weights }: MeetingTally): Fields => ({
+export const attendanceOf = ({ members, vacancies, present, guests, proxies, weights }: MeetingTally): Fields => ({
   members: shown(members),
+  ...(vacancies > 0 && { vacancies: shown(vacancies) }),
   present: shown(present),
   guests: shown(guests || undefined),
   proxies: shown(proxies || undefined),
@@ -68,12 +72,11 @@ export const attendanceOf = ({ members, present, guests, proxies, weights }: Mee
 
 /** A form for an address, from which `fieldsIn` fills the fields. */
 export function packed({ kind, decision, tally }: MeetingForm) {
-  const { vacancies, yes, no, abstain, signed } = tally;
+  const { yes, no, abstain, signed } = tally;
   const fields = {
     ...attendanceOf(tally),
     kind,
     decision,
-    vacancies: shown(vacancies || undefined),
     yes: shown(yes),
     no: shown(no),
     abstain: shown(abstain),

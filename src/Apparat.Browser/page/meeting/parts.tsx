@@ -1,9 +1,18 @@
 import { useRef, useState } from "preact/hooks";
 import { CopyButton } from "../by-laws/CopyButton";
-import type { CountView, MeetingPaper, MeetingView } from "../engine/calls";
+import {
+  mostBytes,
+  type AttendanceCall,
+  type CountView,
+  type MeetingPaper,
+  type MeetingView,
+  type TableQuestionView,
+} from "../engine/calls";
 import { askShipped, base64 } from "../engine/engine";
+import type { Watch } from "../engine/transport";
+import { TableQuestion } from "../shell/TableQuestion";
 import { ChoiceField, TextField } from "../votes/fields";
-import { attendanceOf, type Candidate, type Fields } from "./form";
+import { attendanceOf, dayOf, type Candidate, type Fields } from "./form";
 import { Correction, Rule, type Corrector } from "./Rule";
 
 export interface PartProps {
@@ -130,17 +139,22 @@ export function Before(props: PartProps) {
 export function AtTheDoor(props: PartProps) {
   const { view, problem, fields, set, by, save } = props;
   const picker = useRef<HTMLInputElement>(null);
-  const [notes, setNotes] = useState<string[]>([]);
+  const [open, setOpen] = useState<{ list: AttendanceCall; question: TableQuestionView }>();
   const isBoard = fields.kind === "Board";
+
+  async function read(list: AttendanceCall, watch: Watch) {
+    const { tally, notes, question } = await askShipped("attendance", list, watch);
+    set({ ...attendanceOf(tally), onTheList: notes.join("\n") });
+    setOpen(question && { list, question });
+  }
 
   function count(input: HTMLInputElement) {
     const [file] = input.files!;
     input.value = "";
     if (!file) return;
     by.task.run("Counting the list", async (watch) => {
-      const listed = await askShipped("attendance", { name: file.name, bytes: await base64(await file.arrayBuffer()) }, watch);
-      set(attendanceOf(listed.tally));
-      setNotes(listed.notes);
+      if (file.size > mostBytes) throw new Error(`That list is too large. Choose one of up to ${mostBytes >> 20} MB.`);
+      await read({ name: file.name, bytes: await base64(await file.arrayBuffer()), answers: [], day: dayOf(fields) }, watch);
     });
   }
 
@@ -162,9 +176,17 @@ export function AtTheDoor(props: PartProps) {
         <button onClick={() => picker.current!.click()}>Count a list instead</button>
         <input ref={picker} type="file" hidden onChange={(e) => count(e.currentTarget)} />
       </p>
-      {notes.length > 0
-        ? notices(notes)
-        : hints(["Excel or CSV, with the columns name and present, and perhaps proxy for, guest and weight. It is not kept."])}
+      {open && (
+        <TableQuestion
+          {...open.question}
+          onAnswer={(answer) =>
+            by.task.run("Counting the list", (watch) => read({ ...open.list, answers: [...open.list.answers, answer] }, watch))
+          }
+        />
+      )}
+      {!open &&
+        !fields.onTheList &&
+        hints(["Excel or CSV, with the columns name and present, and perhaps proxy for, guest and weight. It is not kept."])}
       <Result count={view.door} problem={problem} />
       {!problem && view.door?.verdict !== "NoQuorum" && view.decisions.some(({ needed }) => needed) && (
         <table class="meeting-votes">

@@ -16,6 +16,8 @@ const roles: Record<string, string> = {
   group: "Party or group",
   appointed_by: "Appointer",
   weight: "Number of votes held",
+  majority: "Majority needed",
+  note: "Neither a member nor a vote",
   body: "Body or committee",
   holder: "Office-holder",
   holder_side: "Office-holder's side",
@@ -150,37 +152,32 @@ export function Appointers({ view, options, change, isOpen }: Props & { isOpen: 
   );
 }
 
-/** The options that the answer may ask for, with their names on the command line. */
+/** What the answer may ask for. */
 export const Rules = ({ options, change }: Omit<Props, "view">) => (
   <details class="card">
     <summary>Rules and dates</summary>
     <div class="fields">
+      <TextField label="New members came after" value={options.since} placeholder="2019" onChange={(since) => change({ since, by: [] })} />
       <TextField
-        label="New members came after (--since)"
-        value={options.since}
-        placeholder="2019"
-        onChange={(since) => change({ since, by: [] })}
-      />
-      <TextField
-        label="A motion needs (--majority)"
+        label="A decision needs"
         value={options.majority}
         placeholder="half; budget=two thirds"
         onChange={(majority) => change({ majority })}
       />
       <TextField
-        label="Breaks a tie (--casting-vote)"
+        label="Breaks a tie"
         value={options.castingVote}
         placeholder="a member, or outsider"
         onChange={(castingVote) => change({ castingVote })}
       />
       <TextField
-        label="Office-holder (--holder)"
+        label="Office-holder"
         value={options.holder}
         placeholder="a member; a successor"
         onChange={(holder) => change({ holder })}
       />
       <ChoiceField
-        label="Without a ballot (--presume)"
+        label="Without a ballot"
         value={options.presume}
         choices={[["", "as Apparat read it"], ...sides.slice(0, -1)]}
         onChange={(presume) => change({ presume })}

@@ -90,6 +90,12 @@ function Votes() {
     </button>
   );
 
+  const example = (
+    <button onClick={() => task.run("Reading the votes", (watch) => read({}, { ...usual, by: ["Howard"] }, watch))}>
+      See an example: the High Court of Australia
+    </button>
+  );
+
   return (
     <>
       <main>
@@ -101,7 +107,14 @@ function Votes() {
               <div class="actions">
                 <strong>{isExample ? "High Court of Australia, 1995 to 2020" : Object.keys(files).join(", ")}</strong>
                 {choose}
+                {!view.answer && example}
               </div>
+              {isExample && (
+                <p>
+                  The government chooses this court's justices, and each vote here is a case. John Howard, prime minister from 1996 to 2007,
+                  appointed six of them.
+                </p>
+              )}
               {view.question && <p class="notice problem question">{view.question}</p>}
               {view.answer && <Markup html={verdict!} />}
               <form onSubmit={count}>
@@ -142,9 +155,7 @@ function Votes() {
                 {choose}
                 <span class="hint">CSV or Excel, as it was published: a row for each ballot, or a grid of votes and members.</span>
               </div>
-              <button onClick={() => task.run("Reading the votes", (watch) => read({}, { ...usual, by: ["Howard"] }, watch))}>
-                See an example: the High Court of Australia
-              </button>
+              {example}
             </>
           )}
           <div class="floating">

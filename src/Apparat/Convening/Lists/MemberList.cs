@@ -1,0 +1,124 @@
+using Apparat.English;
+using Apparat.Recounting.Evidence;
+using Apparat.Recounting.Tables;
+using Apparat.Tallying;
+
+namespace Apparat.Convening.Lists;
+
+/// <summary>Counts a list of members: who is present, holds a proxy or is a guest, and with what weight.</summary>
+internal sealed class MemberList(PeopleTable table)
+{
+    private const int MostMeetings = 12;
+
+    /// <summary>The numbers, and the lines that stand beside the verdict. The day of the meeting chooses among dated columns.</summary>
+    /// <exception cref="TableException">The file is no such list, or a question needs an answer.</exception>
+    public static (MeetingTally Tally, string[] Notes) Count(VoteFile file, TableChoices choices, DateOnly? day, CancellationToken cancel)
+    {
+        choices.EnsureRoles(ListRoles.Chosen);
+        return new MemberList(PeopleTable.Read(file, ListRoles.Of, choices, cancel)).Count(day);
+    }
+
+    private static string Note(string what, IEnumerable<PersonRow> rows) => TableAccount.Sentence(what, TableAccount.Name(rows));
+
+    private (MeetingTally, string[]) Count(DateOnly? day)
+    {
+        AskWhichMeeting();
+        AskAboutLeavers();
+        var (presence, weights) = (new PresenceReader(table, day), new WeightReader(table));
+        var vacancies = LeaveOutEmptyPlaces(presence, weights.Column);
+        var standing = new StandingReader(table, presence.IsOfACall);
+        table.LeaveOut(table.Rows.Where(row => standing.Of(row) == MemberStanding.Former), "no longer a member");
+        var people = table.Rows.ConvertAll(row => new ListedPerson(row, presence.Of(row), standing.Of(row) == MemberStanding.Guest));
+        var repeats = new RepeatedRows(table, weights.Column, presence.IsOfACall);
+        repeats.JoinIn(people);
+        var proxies = new ProxyCount(table, people, hasWeights: weights.Column is not null);
+        var (members, here) = (people.FindAll(person => !person.IsGuest), people.FindAll(person => person.VotesInPerson));
+        var guests = people.Count(person => person is { IsGuest: true, IsHere: true });
+        var tally = new MeetingTally
+        {
+            Members = presence.IsOfACall ? null : members.Count,
+            Vacancies = vacancies,
+            Present = presence.IsKnown ? here.Count + guests : null,
+            Guests = presence.IsKnown ? guests : 0,
+            Proxies = proxies.Represented.Count + proxies.Unnamed,
+            Weights = weights.Sum(members, presence.IsKnown ? here : null, proxies.Represented),
+        };
+        string[] notes =
+        [
+            TableAccount.Join([
+                table.Account,
+                Note("Without a vote", people.Except(members).Select(person => person.Row)),
+                .. repeats.Notes,
+            ]),
+            OnAttendance(presence, members.Count, here.Count),
+            Note("Marked both present and absent, and counted as present", table.Rows.Where(presence.IsMarkedBothWays)),
+            Note("Without a mark, and counted as absent", Unmarked([.. members.Except(proxies.Represented)])),
+            standing.Assumed,
+            .. proxies.Notes,
+        ];
+        return (tally, Array.FindAll(notes, note => note.Length > 0));
+    }
+
+    // An empty cell stands out only where the absent have a mark of their own.
+    private static IEnumerable<PersonRow> Unmarked(List<ListedPerson> members) =>
+        members.Exists(member => member.Mark == DoorMark.No)
+            ? members.Where(member => member.Mark == DoorMark.Blank).Select(member => member.Row)
+            : [];
+
+    private static string OnAttendance(PresenceReader presence, int members, int here) =>
+        presence switch
+        {
+            { IsOfACall: true } =>
+                $"This is the list of a video call, which does not know your members. All {Writing.Count(here, "name")} in it count as members who are present.",
+            { IsKnown: false } => "No column says who is present. Add one headed \"present\", or give the number.",
+            _ when here == members => "Everybody on the list is present. If it leaves out the absent, give the number of members.",
+            _ when here == 0 => "Nobody is marked as present. Apparat reads no colours.",
+            _ => "",
+        };
+
+    // Unticked boxes may run on below the last name. Gives the number of vacant seats.
+    private int LeaveOutEmptyPlaces(PresenceReader presence, TableColumn? weight)
+    {
+        var hasNames = table.Rows.Exists(row => row.Name.Length > 0);
+        var empty = table.Rows.FindAll(row =>
+            hasNames && (row.Name.Length == 0 || RowWords.IsVacancy(row.Name)) && table.Choices.Keeps(row) is null
+        );
+        var holding = table.Candidates(ListRoles.Holding).FirstOrDefault();
+        if (empty.FindAll(row => presence.Of(row) > DoorMark.No || row[weight ?? holding].Length > 0) is [_, ..] unclear)
+            throw TableException.AboutRows(unclear, "may be no member, because no person is named");
+        table.LeaveOut(empty.Where(row => row.Name.Length == 0), "no name");
+        table.LeaveOut(empty, "vacant");
+        return empty.Count(row => row.Name.Length > 0);
+    }
+
+    private void AskAboutLeavers()
+    {
+        foreach (var column in table.Candidates(ListRoles.Left))
+        {
+            var rows = table.Rows.FindAll(row =>
+                MarkColumn.Usual(row[column]) is not (DoorMark.Blank or DoorMark.No) && table.Choices.Keeps(row) is null
+            );
+            if (rows.Count > 0)
+                throw TableException.AboutRows(rows, $"may have left, by what stands under \"{column.Heading}\"");
+        }
+    }
+
+    // A register may have a row for each member at each meeting.
+    private void AskWhichMeeting()
+    {
+        foreach (var column in table.Candidates(ListRoles.Day))
+        {
+            var meetings = table.Rows.GroupBy(row => row[column]).ToList();
+            var repeats = meetings.Sum(rows => rows.DistinctBy(row => row.Name).Count()) - table.Rows.DistinctBy(row => row.Name).Count();
+            if (repeats > 1)
+                throw new TableException(
+                    $"{table.Source} has several meetings under \"{column.Heading}\": {TableAccount.Some(meetings.TakeLast(MostMeetings).Select(rows => rows.Key), MostMeetings)}. Which is this one? Each answer leaves out the others.",
+                    [
+                        .. meetings
+                            .TakeLast(MostMeetings)
+                            .Select(rows => new TableAnswer(TableChoices.LeaveOut, TableChoices.Spell(table.Rows.Except(rows)), rows.Key)),
+                    ]
+                );
+        }
+    }
+}

@@ -1,0 +1,148 @@
+using Apparat.English;
+using Apparat.Recounting.Published;
+using Apparat.Recounting.Tables;
+
+namespace Apparat.Convening.Lists;
+
+/// <summary>Finds what in a list says who came: a column, several that add up, the headings of its sections, or the log of a call.</summary>
+internal sealed class PresenceReader
+{
+    private readonly PeopleTable _table;
+    private readonly DateOnly? _day;
+    private readonly List<MarkColumn> _present;
+    private readonly List<MarkColumn> _absent;
+    private readonly TableColumn? _waiting;
+    private readonly Dictionary<string, DoorMark> _sections;
+    private readonly DoorMark _unmarked;
+
+    public PresenceReader(PeopleTable table, DateOnly? day)
+    {
+        (_table, _day) = (table, day);
+        IsOfACall = table.Candidates(ListRoles.Call).Count > 0;
+        var online = table.Candidates(ListRoles.Online).Where(column => MarkColumn.Fits(table, column));
+        _present = [.. Choose().Union(online).Select(column => new MarkColumn(table, column, ListRoles.Present))];
+        _absent =
+        [
+            .. table
+                .Candidates(ListRoles.Absent)
+                .Where(column => MarkColumn.Fits(table, column))
+                .Select(column => new MarkColumn(table, column, ListRoles.Absent)),
+        ];
+        _waiting = table.Take(ListRoles.Waiting, "says who only waited");
+        _sections = table.Rows.Select(row => row.Section).Distinct().ToDictionary(section => section, OfSection);
+        _unmarked = SettleUnmarked();
+        IsKnown = _present.Count > 0 || table.Rows.Exists(row => Of(row) == DoorMark.Yes);
+    }
+
+    /// <summary>Whether the list is the export of a video call, with a row for each time that somebody joined or left.</summary>
+    public bool IsOfACall { get; }
+
+    /// <summary>Whether anything says who came.</summary>
+    public bool IsKnown { get; }
+
+    public DoorMark Of(PersonRow row) => Marked(row) is var mark and not DoorMark.Blank ? mark : _unmarked;
+
+    public bool IsMarkedBothWays(PersonRow row) => IsMarkedAbsent(row) && Of(row) == DoorMark.Yes;
+
+    private static DoorMark OfSection(string section)
+    {
+        var words = RowWords.In(section);
+        if (words.Any(word => word is "proxy" or "proxies"))
+            return words.Contains("holders") ? DoorMark.Blank : DoorMark.Proxy;
+        if (words.Any(word => word is "absent" or "apologies" or "regrets" or "excused" or "not"))
+            return DoorMark.No;
+        return words.Contains("present") || words is ["online"] or ["in", "person" or "attendance"] ? DoorMark.Yes : DoorMark.Blank;
+    }
+
+    private static bool SpeaksOfPresence(string cell) =>
+        RowWords.In(cell).Any(word => word is "present" or "absent" or "apologies" or "attended" or "excused" or "checked" or "person")
+        && MarkColumn.Usual(cell) is not null;
+
+    private bool IsMarkedAbsent(PersonRow row) => _absent.Exists(column => column[row] == DoorMark.Yes);
+
+    private DoorMark Marked(PersonRow row)
+    {
+        if (MarkColumn.Usual(row[_waiting]) == DoorMark.Yes)
+            return DoorMark.No;
+        var mark = _present.Count == 0 ? DoorMark.Blank : _present.Max(column => column[row]);
+        if (mark != DoorMark.Blank)
+            return mark;
+        return IsMarkedAbsent(row) ? DoorMark.No : _sections[row.Section];
+    }
+
+    // Some lists mark only those who are away.
+    private DoorMark SettleUnmarked()
+    {
+        if (IsOfACall && _present.Count == 0)
+            return DoorMark.Yes;
+        if (_table.Choices.MeaningOf(MarkColumn.Blank) is { } said && MarkColumn.Usual(said) is { } meant)
+            return meant;
+        var marks = _table.Rows.Select(Marked).ToHashSet();
+        if (marks.Contains(DoorMark.Yes) || !marks.IsSupersetOf([DoorMark.No, DoorMark.Blank]))
+            return DoorMark.Blank;
+        throw new TableException(
+            $"{_table.Source} marks only those who are absent. Are those without a mark present?",
+            new(TableChoices.Means, $"{MarkColumn.Blank}=present", "They are present"),
+            new(TableChoices.Means, $"{MarkColumn.Blank}=absent", "They are absent")
+        );
+    }
+
+    private List<TableColumn> Choose()
+    {
+        var headed = _table.Candidates(ListRoles.Present);
+        if (_table.Choices.Columns.ContainsKey(ListRoles.Present))
+            return headed;
+        var dated = _table.Candidates(ListRoles.Occasion).Where(column => !_table.IsFilled(column) || MarkColumn.Fits(_table, column));
+        var worded = _table.Unused.Where(column =>
+            column is { Role: null or ListRoles.Status, IsHidden: false } && HasWordsOfPresence(column)
+        );
+        List<TableColumn> all = [.. headed.Concat(dated).Concat(worded).OrderBy(column => (column.IsHidden, column.Index))];
+        if (all.Exists(column => !column.IsHidden))
+            all.RemoveAll(column => column.IsHidden);
+        if (all.FindAll(IsOfTheDay) is [var today])
+            return [today];
+        // A column for signatures stays empty in the file, but that of today's meeting may be empty too.
+        if (all.Exists(_table.IsFilled))
+            all.RemoveAll(column => !_table.IsFilled(column) && column.Heading.StartsWith("Signature", StringComparison.OrdinalIgnoreCase));
+        if (all.Skip(1).Any(other => _table.Rows.Exists(row => Came(row, other) != Came(row, all[0]))))
+            throw _table.AskForColumn(
+                ListRoles.Present,
+                "Several columns could say who is present, and they differ. Which counts?",
+                all,
+                AnyOf(all)
+            );
+        return all.Count > 0 ? all[..1] : WithoutAUsualHeading();
+
+        static bool Came(PersonRow row, TableColumn column) => MarkColumn.Usual(row[column]) is null or DoorMark.Yes;
+    }
+
+    private bool HasWordsOfPresence(TableColumn column) => MarkColumn.Fits(_table, column) && _table.Values(column).Any(SpeaksOfPresence);
+
+    private TableAnswer AnyOf(List<TableColumn> columns) =>
+        new(TableChoices.Column, $"{ListRoles.Present}={string.Join(" + ", columns.Select(_table.NameOf))}", "A mark in any of them");
+
+    // A column in which all have the same tells nobody from anybody.
+    private List<TableColumn> WithoutAUsualHeading()
+    {
+        var marked = _table
+            .Unused.Where(column => column.Role is null or ListRoles.Reply or ListRoles.Status && MarkColumn.Fits(_table, column))
+            .Where(column => _table.Rows.Exists(row => row[column] != _table.Rows[0][column]))
+            .Where(column => column.Role != ListRoles.Status || !_table.Values(column).Any(StandingWords.IsKnown))
+            .ToList();
+        if (IsOfACall || marked is [])
+            return [];
+        if (marked is [{ Role: ListRoles.Status }])
+            return marked;
+        throw _table.AskForColumn(
+            ListRoles.Present,
+            "No heading says \"present\". Which column shows who came?",
+            marked,
+            TableAnswer.NoColumn(ListRoles.Present, "None of them")
+        );
+    }
+
+    private bool IsOfTheDay(TableColumn column) =>
+        _day is not null
+        && DateText.Read(Dates.Plain(Dates.In(column.Heading))) is { } read
+        && (read.DayFirst == _day || read.MonthFirst == _day);
+}

@@ -1,0 +1,233 @@
+using Apparat.Cli;
+using Apparat.Convening.Lists;
+using Apparat.Recounting.Evidence;
+using Apparat.Recounting.Tables;
+
+namespace Apparat.Tests;
+
+/// <summary>Lists of members as people keep them. A slash with spaces ends a row, and a bracket starts a <see cref="SmallWorkbook"/>.</summary>
+public sealed class MemberListFacts : AtTheConsole
+{
+    private const string Three = "Name,Present / Ada Finch,x / Bo Wren,x / Cy Lark,";
+    private const string Owners = "Name,Present,Shares / Ada Finch,yes,10 / Bo Wren,yes,20 / Cy Lark,no,40";
+
+    [Theory]
+    [InlineData("Name,Present / Ada Finch,✓ / Bo Wren,✗ / Cy Lark,E", "1 of 3")]
+    [InlineData("Name,Arrived / Ada Finch,19:05 / Bo Wren,7.30 pm / Cy Lark,", "2 of 3")]
+    [InlineData("Name,Signature / Ada Finch,AF / Bo Wren,B. Wren / Cy Lark,", "2 of 3")]
+    [InlineData("Name,Attendance / Ada Finch,Yes (late) / Bo Wren,Proxy to Ada Finch / Cy Lark,did not attend", "1 of 3, 1 proxies")]
+    [InlineData("Name,Present,Member? / Ada Finch,x,yes / Bo Wren,x,no / Cy Lark,,yes", "1 of 2, 1 guests")]
+    [InlineData($"{Owners} / Total Fitness Ltd,yes,5", "3 of 4, 35 of 75 votes")]
+    public void Ordinary_marks_and_names_need_no_question(string list, string numbers) => Assert.Equal(numbers, Count(list).Numbers);
+
+    [Theory]
+    [InlineData(Three, "2 of 3", "Read 3 rows of list.csv, by \"Name\" and \"Present\".")]
+    [InlineData($"{Three} / Ann Ward, / J Guest, / Page Bass, / Jan van der Berg,", "2 of 7", "Read 7 rows")]
+    [InlineData(
+        $"Mill Choir / Date:,3 March 2027 /  / {Three} /  / Printed 3 March 2027, / Signed by the Secretary,",
+        "2 of 3",
+        "\"Printed 3 March 2027\" in line 9"
+    )]
+    [InlineData($"{Three} / Visitors:, / Di Rook,x", "2 of 3, 1 guests", "Without a vote: \"Di Rook\"")]
+    [InlineData($"{Three} /  / Guests / Name,Organisation / Di Rook,The Post", "2 of 3", "Without a vote: \"Di Rook\"")]
+    [InlineData($"{Three} / Former members, / Di Rook,", "2 of 3", "no longer a member")]
+    [InlineData($"{Three} / Page 1 of 2, / Name,Present / Di Rook,x", "3 of 4", "(remark)")]
+    [InlineData($"{Three} / Present,2 / Absent,1 / Quorum reached?,yes / x = present,", "2 of 3", "(sum)")]
+    [InlineData($"{Three} / ,2", "2 of 3", "(sum)")]
+    [InlineData($"{Three} / Vacant,", "2 of 3", "(vacant)")]
+    [InlineData($"{Three} / \"Finch, Ada\",x", "2 of 3", "Listed again, and counted once")]
+    [InlineData("No.,Name,Present / Upper voices,, / 1,Ada Finch,x / 2,Bo Wren, / 3,,", "1 of 2", "(heading)")]
+    [InlineData("Member no,Name,Present / 7,Ada Finch,x / 8,Ada Finch,x / 9,Bo Wren,", "2 of 3", "counted again")]
+    [InlineData("Name,Present,Name,Present / Ada Finch,x,Di Rook, / Bo Wren,x,Ed Tern, / Cy Lark,,,", "2 of 5", "Read 5 rows")]
+    [InlineData("No,Name,Here,,No,Name,Here / 1,Ada Finch,x,,3,Di Rook, / 2,Bo Wren,,,4,Ed Tern,x", "2 of 4", "Read 4 rows")]
+    [InlineData("Member,Present,Visitors,Present / Ada Finch,x,Di Rook,x / Bo Wren,,Ed Tern,x", "1 of 2, 2 guests", "Without a vote")]
+    [InlineData("Name,Attendance, / ,In person,By proxy / Ada Finch,x, / Bo Wren,,x / Cy Lark,,", "1 of 3, 1 proxies", "\"By proxy\"")]
+    [InlineData("| Name | Present | / |---|---| / | Ada Finch | x | / | Bo Wren | |", "1 of 2", "Read 2 rows")]
+    [InlineData("name#present / finch, ada#yes / wren, bo#no", "1 of 2", "Read 2 rows")]
+    [InlineData("Singer,Kind,Tonight / Ada Finch,Member,Present / Bo Wren,Member,Present / Cy Lark,Member,Absent", "2 of 3", "\"Tonight\"")]
+    [InlineData("Ada Finch,Present / Bo Wren,Present / Cy Lark,Absent", "2 of 3", "\"column B\"")]
+    [InlineData("Name / Present: / Ada Finch / Bo Wren / Apologies: / Cy Lark", "2 of 3", "(heading)")]
+    [InlineData("Name,In person,Online / Ada Finch,x, / Bo Wren,,x / Cy Lark,,", "2 of 3", "\"In person\" and \"Online\"")]
+    [InlineData("Name,RSVP,Checked in / Ada Finch,yes,yes / Bo Wren,yes,no / Cy Lark,yes,no", "1 of 3", "Not used: \"RSVP\"")]
+    [InlineData("Name,Present / Ada Finch,yes / Bo Wren,no / Cy Lark,", "1 of 3", "counted as absent: \"Cy Lark\"")]
+    [InlineData("Name,2026-04-21,2027-04-20 / Ada Finch,x,x / Bo Wren,x, / Cy Lark,x,", "1 of 3", "Not used: \"2026-04-21\"")]
+    [InlineData("Name,Present,Status / Ada Finch,x,Active / Bo Wren,x,Guest / Cy Lark,,Resigned", "1 of 1, 1 guests", "no longer a member")]
+    [InlineData("Name,Present,Notes / Ada Finch,x, / Bo Wren,x, / Cy Lark,,died in May", "2 of 2", "no longer a member")]
+    [InlineData($"{Owners} / Total shares,,70", "2 of 3, 30 of 70 votes", "\"Total shares\" in line 5 (sum)")]
+    [InlineData($"{Owners} / ,,70", "2 of 3, 30 of 70 votes", "(sum)")]
+    [InlineData(
+        "Name (Original Name),Total Duration (Minutes),Guest / Ada Finch (Host),60,No / Bo Wren,20,Yes / Bo Wren,30,Yes",
+        "2 of ?",
+        "video call"
+    )]
+    [InlineData(
+        "Full Name,User Action,Timestamp / Ada Finch,Joined,19:00 / Ada Finch,Left,20:00 / Bo Wren,Joined,19:00",
+        "2 of ?",
+        "counted once"
+    )]
+    [InlineData(
+        "1. Summary / Meeting title,AGM /  / 2. Participants / Name,First Join,Role / Ada Finch,19:00,Organizer / Bo Wren,19:01,Attendee /  / 3. In-Meeting Activities / Name,Join Time,Role / Ada Finch,19:00,Organizer / Bo Wren,19:01,Attendee",
+        "2 of ?",
+        "counted once"
+    )]
+    [InlineData("[List] Name,Present / Mill Lane,< / Ada Finch,x / Bo Wren,x / Cy Lark, / !WEIR ROAD, / Di Rook,x", "3 of 4", "(heading)")]
+    [InlineData("[List] Name,Present,Votes / Ada Finch,no,10 / Al Finch,yes,^ / Bo Wren,no,30", "1 of 2, 10 of 40 votes", "merged cell")]
+    [InlineData($"[List] {Three} / _Di Rook,", "2 of 4", "Counted although hidden: \"Di Rook\"")]
+    [InlineData("[List] Name,_Present,Here / Ada Finch,x,x / Bo Wren,x,", "1 of 2", "Not used: \"Present\" (hidden)")]
+    [InlineData($"[AGM 2026] Name,Present / Ada Finch,x [AGM 2027*] {Three}", "2 of 3", "\"AGM 2026\" (an earlier year)")]
+    [InlineData($"[Altos] {Three} [Tenors] Present,Name / ,Di Rook", "2 of 4", "sheets \"Altos\" and \"Tenors\"")]
+    [InlineData(
+        $"[Costs] Item,Price / Hall,30 [List] {Three} [_Old] {Three}",
+        "2 of 3",
+        "\"Costs\" (no list of people); sheet \"Old\" (hidden)"
+    )]
+    public void Every_row_is_used_or_left_out_with_its_reason(string list, string numbers, string account)
+    {
+        var counted = Count(list);
+
+        Assert.Equal(numbers, counted.Numbers);
+        Assert.Contains(account, counted.Notes);
+    }
+
+    [Theory]
+    [InlineData(
+        "Name,Attending,Checked in / Ada Finch,yes,yes / Bo Wren,yes,no / Cy Lark,no,no",
+        "they differ",
+        "present=Checked in",
+        "1 of 3"
+    )]
+    [InlineData("Name,Present / Ada Finch,✓ / Bo Wren,X / Cy Lark,", "\"X\" under \"Present\" can mean two things", "X=absent", "1 of 3")]
+    [InlineData("Name,Present / Ada Finch,Y / Bo Wren,P / Cy Lark,N", "line 3", "P=proxy", "1 of 3, 1 proxies")]
+    [InlineData("Name,Present / Ada Finch,yes / Bo Wren,\"yes, left early\" / Cy Lark,no", "line 3", "yes, left early=absent", "1 of 3")]
+    [InlineData("Name,Tuesday / Ada Finch,x / Bo Wren,x / Cy Lark,", "Which column", "present=Tuesday", "2 of 3")]
+    [InlineData("Name,Apologies / Ada Finch, / Bo Wren, / Cy Lark,x", "only those who are absent", "blank=present", "2 of 3")]
+    [InlineData($"{Three} / Riverside, / Di Rook,x", "\"Riverside\" in line 5", "5", "3 of 4")]
+    [InlineData($"{Three} / Ada Finch,", "the same name", "same name=two people", "2 of 4")]
+    [InlineData(
+        "Name,Present,Type / Ada Finch,x,Full / Bo Wren,x,Associate / Cy Lark,,Junior",
+        "\"Associate\" and \"Junior\"",
+        "Associate + Junior=guest",
+        "1 of 1, 1 guests"
+    )]
+    [InlineData(
+        "Name,Present,Notes / Ada Finch,x,brings a guest / Bo Wren,x, / Cy Lark,,",
+        "brings a guest",
+        "brings a guest=member",
+        "2 of 3"
+    )]
+    [InlineData(
+        "Name,Present,Dues paid / Ada Finch,x,£20 / Bo Wren,x, / Cy Lark,,£20",
+        "who may vote",
+        "may_vote=Dues paid",
+        "1 of 2, 1 guests"
+    )]
+    [InlineData("Name,Present,Date left / Ada Finch,x, / Bo Wren,x, / Cy Lark,,2026-01-31", "may have left", "4", "2 of 2")]
+    [InlineData("Name,Present,Flat / Ada Finch,x,1 / Bo Wren,x,1 / Cy Lark,,2", "share one vote", "holding=Flat", "1 of 2")]
+    [InlineData(
+        "Name,Present,Floor area / Ada Finch,x,50 / Bo Wren,x,60 / Cy Lark,,70",
+        "how many votes",
+        "weight=Floor area",
+        "2 of 3, 110 of 180 votes"
+    )]
+    [InlineData($"{Owners} / Whole estate,,70", "\"Whole estate\"", "5", "2 of 3, 30 of 70 votes")]
+    [InlineData(
+        "Year,Name,Present / 2026,Ada Finch,x / 2026,Bo Wren,x / 2027,Ada Finch,x / 2027,Bo Wren,",
+        "several meetings",
+        "2-3",
+        "1 of 2"
+    )]
+    [InlineData($"[AGM 2026*] Name,Present / Ada Finch,x [AGM 2027] {Three}", "Which of them count?", "AGM 2027", "2 of 3")]
+    [InlineData(
+        "[Roll] Name,Phone / Ada Finch,12 / Bo Wren,13 [Door] Name,Arrived / Bo Wren,19:00",
+        "Which of them count?",
+        "all",
+        "1 of 2"
+    )]
+    [InlineData($"[List] {Three} / ~Di Rook,", "crossed out", "5", "2 of 3")]
+    [InlineData($"[List] {Three}#REF!", "B4 under \"Present\" has the error #REF!", "#REF!=present", "3 of 3")]
+    [InlineData($"[List] {Three}=B2", "a formula without a stored value", "#FORMULA!=absent", "2 of 3")]
+    public void What_is_unsure_is_asked_and_one_offered_answer_settles_it(string list, string question, string answer, string numbers)
+    {
+        var asked = Assert.Throws<TableException>(() => Count(list));
+
+        Assert.Contains(question, asked.Message);
+        Assert.Equal(numbers, Count(list, asked.Answers.First(one => one.Value == answer)).Numbers);
+    }
+
+    [Theory]
+    [InlineData("leave-out", "hidden", "2 of 3")]
+    [InlineData("keep", "6", "2 of 5")]
+    public void The_user_has_the_last_word_on_a_row(string option, string lines, string numbers) =>
+        Assert.Equal(numbers, Count($"[List] {Three} / _Di Rook, / Tenors,", new TableAnswer(option, lines)).Numbers);
+
+    [Fact]
+    public async Task A_question_ends_with_the_options_that_answer_it()
+    {
+        var said = await Meeting("half of the members", "name,present / Ada,maybe");
+
+        Assert.Equal((ExitCode.BadInput, ""), (said.Code, said.Out));
+        Assert.Contains("list.csv, line 2: \"maybe\" under \"present\" is not understood", said.Error);
+        Assert.Contains("\n--means \"maybe=present\"", said.Error);
+        Assert.Contains(
+            "There is a quorum",
+            (await Meeting("half of the members", "name,present / Ada,maybe", "--means", "maybe=present")).Out
+        );
+    }
+
+    [Fact]
+    public async Task The_account_stands_with_the_verdict_and_on_the_chairs_sheet()
+    {
+        var said = await Meeting("half of the members", $"{Three} / <i>Di Rook,x / <i>Di Rook,x", "--sheet", Path("sheet.html"));
+
+        Assert.Matches(@"(?s)There is a quorum.*Read 5 rows.*counted\s+once.*The count", said.Out);
+        Assert.Matches(
+            "There is a quorum.*counted once.*&lt;i&gt;Di Rook",
+            await File.ReadAllTextAsync(Path("sheet.html"), TestContext.Current.CancellationToken)
+        );
+    }
+
+    [Theory]
+    [InlineData("one third", "0.333333333333333", "0.666666666666667", "There is a quorum")]
+    [InlineData("more than one third", "1/3", "2/3", "There is no quorum")]
+    [InlineData("two thirds", "66.6666666666667%", "33.3333333333333%", "There is a quorum")]
+    [InlineData("one third", "33.33", "66.67", "There is no quorum")]
+    public async Task An_exact_share_is_neither_lost_nor_won_by_rounding(string share, string present, string absent, string verdict) =>
+        Assert.Contains(
+            verdict,
+            (await Meeting($"{share} of the total votes", $"Name,Present,Share / Ada,yes,{present} / Bo,no,{absent}")).Out
+        );
+
+    [Fact]
+    [Trait("Speed", "Slow")]
+    public void A_list_past_a_limit_is_refused_and_not_cut()
+    {
+        var rows = string.Concat(Enumerable.Repeat("\nAl,x", TableLimits.OfPeople.Rows));
+        Assert.Contains("more than 500,000 rows", Assert.Throws<TableException>(() => Count(Three + rows)).Message);
+        var blank = new string('\n', TableLimits.OfPeople.Bytes);
+        Assert.Contains("larger than 64 MB", Assert.Throws<TableException>(() => Count(Three + blank)).Message);
+    }
+
+    private Task<Said> Meeting(string quorum, string list, params string[] more) =>
+        Run(["meeting", Write("rules.md", Rowers.Text($"The quorum at a general meeting is {quorum}.")), "--list", Save(list), .. more]);
+
+    private string Save(string list) =>
+        list.StartsWith('[') ? SmallWorkbook.Write(Path("list.xlsx"), list) : Write("list.csv", list.Replace(" / ", "\n"));
+
+    private (string Numbers, string Notes) Count(string list, params TableAnswer[] answers)
+    {
+        var (tally, notes) = MemberList.Count(
+            VoteFile.At(Save(list)),
+            new(answers),
+            new(2027, 4, 20),
+            TestContext.Current.CancellationToken
+        );
+        string?[] numbers =
+        [
+            $"{tally.Present - tally.Guests} of {(object?)tally.Members ?? "?"}",
+            tally.Guests > 0 ? $"{tally.Guests} guests" : null,
+            tally.Proxies > 0 ? $"{tally.Proxies} proxies" : null,
+            tally.Weights is { } votes ? $"{votes.InPerson} of {votes.All} votes" : null,
+        ];
+        return (string.Join(", ", numbers.OfType<string>()), string.Join(' ', notes));
+    }
+}
