@@ -25,7 +25,7 @@ runs:
         files=$(find src scenarios docs/reference Directory.* action.yml \( -name bin -o -name obj \) -prune -o -type f -print | sort)
         hash=$({ echo "$files"; echo "$files" | tr '\n' '\0' | xargs -0 cat; } | git hash-object --stdin)
         echo "key=apparat-$RUNNER_OS-$RUNNER_ARCH-$hash" >>"$GITHUB_OUTPUT"
-    - uses: actions/cache/restore@v4
+    - uses: actions/cache/restore@v5
       id: cache
       with:
         path: ${{ runner.temp }}/apparat
@@ -38,7 +38,7 @@ runs:
         dotnet pack src/Apparat.Cli -c Release -p:WithSite=false -p:Portable=true -o "$RUNNER_TEMP/apparat-package"
         dotnet tool install Apparat.Cli --tool-path "$RUNNER_TEMP/apparat" --source "$RUNNER_TEMP/apparat-package"
     # Saved now, because findings fail the job, and a failed job saves nothing at its end.
-    - uses: actions/cache/save@v4
+    - uses: actions/cache/save@v5
       if: steps.cache.outputs.cache-hit != 'true'
       with:
         path: ${{ runner.temp }}/apparat

@@ -1,15 +1,12 @@
 // Writes a description of "apparat mcp" to standard output, once it fits its schema:
 //   describe.mjs VERSION manifest PLATFORM     manifest.json of the bundle for that platform
 //   describe.mjs VERSION package               .mcp/server.json of the .NET tool
-//   describe.mjs VERSION registry BUNDLE...    server.json for the MCP Registry
 // SERVER_SCHEMA names a copy of the schema of server.json, which no package holds.
-import { createHash } from "node:crypto";
 import fs from "node:fs";
-import path from "node:path";
 import Ajv from "ajv";
 import addFormats from "ajv-formats";
 
-const [version, kind, ...names] = process.argv.slice(2);
+const [version, kind, target] = process.argv.slice(2);
 const repository = process.env.GITHUB_REPOSITORY ?? "example/apparat";
 const description = "Checks an assistant's quotations from by-laws, and does its sums for quorums, votes and deadlines.";
 const folders = "The assistant may read the documents in these folders. Its provider then sees their text.";
@@ -39,14 +36,14 @@ function manifest(platform) {
   };
 }
 
-const server = (packages) => ({
+const server = (one) => ({
   $schema: "https://static.modelcontextprotocol.io/schemas/2025-12-11/server.schema.json",
   name: `io.github.${repository}`,
   title: "Apparat",
   description,
   version,
   repository: { url: `https://github.com/${repository}`, source: "github" },
-  packages: packages.map((one) => ({ ...one, transport: { type: "stdio" } })),
+  packages: [{ ...one, transport: { type: "stdio" } }],
 });
 
 const tool = {
@@ -60,16 +57,10 @@ const tool = {
   ],
 };
 
-const bundle = (file) => ({
-  registryType: "mcpb",
-  identifier: `https://github.com/${repository}/releases/download/v${version}/${path.basename(file)}`,
-  fileSha256: createHash("sha256").update(fs.readFileSync(file)).digest("hex"),
-});
-
 const [result, schema] =
   kind === "manifest"
-    ? [manifest(names[0]), new URL("node_modules/@anthropic-ai/mcpb/schemas/mcpb-manifest-v0.3.schema.json", import.meta.url)]
-    : [server(kind === "package" ? [tool] : names.map(bundle)), process.env.SERVER_SCHEMA];
+    ? [manifest(target), new URL("node_modules/@anthropic-ai/mcpb/schemas/mcpb-manifest-v0.3.schema.json", import.meta.url)]
+    : [server(tool), process.env.SERVER_SCHEMA];
 const ajv = addFormats(new Ajv({ strict: false }));
 if (!schema) console.error("server.json was not checked: set SERVER_SCHEMA to a copy of its schema.");
 else if (!ajv.validate(read(schema), result)) throw new Error(`The ${kind} file does not fit its schema: ${ajv.errorsText()}`);

@@ -9,6 +9,9 @@ jobs:
   build:
     runs-on: ubuntu-24.04
     timeout-minutes: 60
+    permissions:
+      contents: read
+      pages: read
     steps:
       - uses: actions/checkout@v5
         with:
@@ -24,7 +27,11 @@ jobs:
         run: test "$GITHUB_REF_NAME" = "v$(dotnet msbuild src/Apparat.Cli -getProperty:Version)"
       - name: Get the schema of server.json
         run: curl -fsSL https://static.modelcontextprotocol.io/schemas/2025-12-11/server.schema.json -o "$RUNNER_TEMP/server.schema.json"
+      - id: pages
+        uses: actions/configure-pages@v6
       - run: SERVER_SCHEMA="$RUNNER_TEMP/server.schema.json" .ci/release out/release
+        env:
+          SITE_PATH: ${{ steps.pages.outputs.base_path }}
       - run: .ci/surface src/Apparat.Cli/bin/Release/net10.0
       - name: Take the notes from the changelog
         run: |
@@ -36,10 +43,9 @@ jobs:
           path: |
             out/release/*.zip
             out/release/*.mcpb
-            out/release/server.json
             out/release/SHA256SUMS
             out/release/notes.md
-      - uses: actions/upload-pages-artifact@v4
+      - uses: actions/upload-pages-artifact@v5
         with:
           path: out/release/site
   downloads:
@@ -51,7 +57,7 @@ jobs:
       - uses: actions/download-artifact@v5
         with:
           name: release
-      - run: gh release create "$GITHUB_REF_NAME" ./*.zip ./*.mcpb server.json SHA256SUMS --verify-tag --notes-file notes.md
+      - run: gh release create "$GITHUB_REF_NAME" ./*.zip ./*.mcpb SHA256SUMS --verify-tag --notes-file notes.md
         env:
           GH_TOKEN: ${{ github.token }}
           GH_REPO: ${{ github.repository }}
