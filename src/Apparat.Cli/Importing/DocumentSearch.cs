@@ -9,6 +9,7 @@ internal sealed partial class DocumentSearch(Terminal terminal, Func<string, boo
 {
     private const RegexOptions Loosely = RegexOptions.IgnoreCase | RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture;
     private const int LettersOfOpening = 2000;
+    private const int LettersOfText = 200_000;
     private const int LongestTitle = 120;
 
     // A larger file is mostly pictures or a whole book, and would make the search slow.
@@ -35,6 +36,10 @@ internal sealed partial class DocumentSearch(Terminal terminal, Func<string, boo
     [GeneratedRegex("(?<![a-z])(minutes|agenda|changelog|template|review|proposal)(?![a-z])", Loosely, 1000)]
     private static partial Regex AboutByLaws { get; }
 
+    // How rules speak of themselves.
+    [GeneratedRegex(@"\b(these\s+(bye?[- ]?laws|statutes|standing\s+orders)|this\s+constitution)\b", Loosely, 1000)]
+    private static partial Regex OwnName { get; }
+
     // The title of a web page, of LaTeX or of front matter.
     [GeneratedRegex(@"(<title>|<h1[^<>]*>|\\title\{|^title:)\s*(?<title>[^<}\n]+)", Loosely | RegexOptions.Multiline, 1000)]
     private static partial Regex MarkedTitle { get; }
@@ -50,7 +55,7 @@ internal sealed partial class DocumentSearch(Terminal terminal, Func<string, boo
             // Word's lock files begin with ~$.
             .Where(file => !Path.GetFileName(file).StartsWith("~$", StringComparison.Ordinal) && !isSkipped(file))
             .Order(StringComparer.Ordinal)
-            .Select(file => (File: Path.GetFullPath(file), Doubt: DoubtAbout(file)))
+            .Select(file => (File: Path.GetFullPath(file), Doubt: DoubtAbout(file, folder)))
             .ToList();
         List<string> rules = [.. found.Where(one => one.Doubt is "").Select(one => one.File)];
         // The source or the scan of a document that is checked needs no word.
@@ -73,7 +78,7 @@ internal sealed partial class DocumentSearch(Terminal terminal, Func<string, boo
     private static bool IsUsual(string file) => Texts.Contains(EndingOf(file)) || Printed.Contains(EndingOf(file));
 
     /// <summary>Why a file that may hold rules is not checked. Empty if it is checked, and null if it holds none.</summary>
-    private string? DoubtAbout(string file)
+    private string? DoubtAbout(string file, string top)
     {
         var (name, isTitleUnseen) = (Path.GetFileName(file), TitleUnseen.Contains(EndingOf(file)));
         if (!IsUsual(file))
@@ -82,14 +87,16 @@ internal sealed partial class DocumentSearch(Terminal terminal, Func<string, boo
                 : null;
         try
         {
-            var title = isTitleUnseen ? "" : TitleOf(file);
+            var (title, text) = isTitleUnseen ? ("", "") : Read(file);
             var called = $"{name} {title}";
-            if (!ByLaws.IsMatch(called) && !MaybeByLaws.IsMatch(called))
-                return isTitleUnseen && !AboutByLaws.IsMatch(name)
-                    ? "has a title that Apparat cannot see. Name it to check it anyway."
-                    : null;
+            var isCalledSo = ByLaws.IsMatch(called) || MaybeByLaws.IsMatch(called);
+            var sign = isTitleUnseen ? "has a title that Apparat cannot see" : OtherSign(Path.GetRelativePath(top, file), text);
+            if (!isCalledSo && (sign is null || AboutByLaws.IsMatch(called)))
+                return null;
             if (!ScenarioSearch.IsDocument(file) || title == NoticeOfMotions.Title || OwnOutput.IsPage(file) || OwnOutput.IsReport(file))
                 return null;
+            if (!isCalledSo)
+                return $"{sign}. Name it to check it anyway.";
             return AboutByLaws.Match(IsSure(file) ? name : called) is { Success: true } word
                 ? $"has \"{word}\" in its name or title. Name it to check it anyway."
                 : "";
@@ -101,16 +108,22 @@ internal sealed partial class DocumentSearch(Terminal terminal, Func<string, boo
         }
     }
 
-    private string TitleOf(string file) =>
+    // Such a file may be one chapter or a cover, and a review of it alone would miss what the others say.
+    private static string? OtherSign(string path, string text) =>
+        ByLaws.IsMatch(Path.GetDirectoryName(path)!) ? "lies in a folder that is named like by-laws"
+        : OwnName.Match(text) is { Success: true } words ? $"speaks of \"{words.Value.ReplaceLineEndings(" ")}\""
+        : null;
+
+    private (string Title, string Text) Read(string file) =>
         new FileInfo(file).Length switch
         {
-            0 => "",
-            _ when Texts.Contains(EndingOf(file)) => TypedTitle(file),
-            <= MostBytesForATitle => PrintedTitle(file),
-            _ => "",
+            0 => ("", ""),
+            _ when Texts.Contains(EndingOf(file)) => ReadTyped(file),
+            <= MostBytesForATitle => ReadPrinted(file),
+            _ => ("", ""),
         };
 
-    private string PrintedTitle(string file)
+    private (string Title, string Text) ReadPrinted(string file)
     {
         try
         {
@@ -122,25 +135,27 @@ internal sealed partial class DocumentSearch(Terminal terminal, Func<string, boo
             );
             // A notice of motions has the title of the by-laws under its own.
             if (document.Clauses is [var first, ..] && first.Headings.Append(first.Text).Contains(NoticeOfMotions.Title))
-                return NoticeOfMotions.Title;
+                return (NoticeOfMotions.Title, "");
             // A document without a title gives its file name.
-            return document.Title == Path.GetFileNameWithoutExtension(file) ? "" : document.Title;
+            var title = document.Title == Path.GetFileNameWithoutExtension(file) ? "" : document.Title;
+            return (title, string.Join(' ', document.Clauses.Select(clause => clause.Text)));
         }
         catch (DocumentException)
         {
-            return "";
+            return ("", "");
         }
     }
 
-    private static string TypedTitle(string file)
+    private static (string Title, string Text) ReadTyped(string file)
     {
-        var letters = new char[LettersOfOpening];
+        var letters = new char[Math.Min(SavedFiles.Target(file).Length, LettersOfText)];
         using var reader = new StreamReader(file);
-        var opening = new string(letters, 0, reader.ReadBlock(letters));
+        var text = new string(letters, 0, reader.ReadBlock(letters));
+        var opening = text[..Math.Min(text.Length, LettersOfOpening)];
         var lines = opening.Split(['\r', '\n']).Where(line => line.Any(char.IsLetter)).ToList();
         var title = MarkedTitle.Match(opening) is { Success: true } marked
             ? marked.Groups["title"].Value
             : lines.Find(line => line.StartsWith("# ", StringComparison.Ordinal)) ?? lines.FirstOrDefault("");
-        return title.Length <= LongestTitle ? title : "";
+        return (title.Length <= LongestTitle ? title : "", text);
     }
 }
