@@ -1,9 +1,8 @@
 using System.CommandLine;
 using System.CommandLine.Help;
-using System.CommandLine.Parsing;
-using Apparat.Cli.Clusters;
+using System.CommandLine.Invocation;
+using Apparat.Cli.Guessing;
 using Apparat.Documents;
-using Apparat.Language;
 using Apparat.Language.Files;
 using Apparat.Linting;
 
@@ -15,29 +14,21 @@ internal sealed class CommandLine(Terminal terminal)
     public const string Program = "apparat";
     private const int HelpWidth = 110;
 
-    private static readonly Dictionary<Type, string> Numbers = new()
-    {
-        [typeof(int)] = "a whole number up to 2147483647",
-        [typeof(long)] = "a whole number",
-        [typeof(ulong)] = "a whole number that is not below 0",
-        [typeof(double)] = "a number such as 0.05",
-    };
-
-    private static readonly Option<string[]> Words = OutsideWords.Make();
+    private readonly Option<string[]> _words = OutsideWords.Make();
+    private readonly IReadOnlyList<ListedCommand> _commands = Commands.Make(terminal);
 
     public Command Make()
     {
         // A plain command, since a root command would take its name from whatever file started it.
         var root = new Command(Program, "Apparat shows who can gain control of an organisation under its own rules.");
-        var commands = Commands.Make(terminal);
-        foreach (var listed in commands)
+        foreach (var listed in _commands)
             root.Subcommands.Add(listed.Command);
         var help = new HelpOption();
-        help.Action = new TeachingHelp(terminal, new HelpAction { MaxWidth = terminal.Fit(HelpWidth) }, commands);
+        help.Action = new TeachingHelp(terminal, new HelpAction { MaxWidth = terminal.Fit(HelpWidth) }, _commands);
         root.Options.Add(help);
         root.Options.Add(new VersionCommand(terminal).AsOption());
         root.Options.Add(Questions.ReadAs());
-        root.Options.Add(Words);
+        root.Options.Add(_words);
         return root;
     }
 
@@ -50,38 +41,15 @@ internal sealed class CommandLine(Terminal terminal)
             terminal.Prose(TeachingHelp.FirstSteps(program));
             return ExitCode.Done;
         }
-        var parsed = program.Parse(args);
-        var faults = Faults(parsed);
-        if (faults.Count > 0 && parsed.Action is not TeachingHelp)
-        {
-            foreach (var fault in faults)
-                terminal.Say($"apparat: {fault}");
-            terminal.Say(
-                parsed.CommandResult.Command is { Name: not Program } command
-                    ? $"Help: apparat {command.Name} --help"
-                    : "Help: apparat --help"
-            );
-            return ExitCode.WrongUse;
-        }
-        ReadingChoices.Current = Questions.Of(
-            terminal,
-            parsed.GetValue<string[]>("--read-as") ?? [],
-            tells: parsed.CommandResult.Command.Name != CheckCommand.Name
-        );
         try
         {
-            terminal.Files.Protect(parsed);
-            OutsideWords.Add(parsed.GetValue(Words) ?? []);
-            return await parsed.InvokeAsync(
-                new InvocationConfiguration
-                {
-                    Output = terminal.Output,
-                    Error = terminal.Error,
-                    EnableDefaultExceptionHandler = false,
-                    ProcessTerminationTimeout = null,
-                },
-                cancel
-            );
+            var parsed = program.Parse(args);
+            return Guesses(args, parsed, cancel) switch
+            {
+                [] => await Invoke(parsed, cancel),
+                [{ IsOnlyAdvice: false } guess] => await Invoke(Take(guess, program), cancel),
+                var several => Offer(several),
+            };
         }
         catch (ScenarioException e)
         {
@@ -120,62 +88,54 @@ internal sealed class CommandLine(Terminal terminal)
         }
     }
 
-    /// <summary>What is wrong with the words of a command, before it is run.</summary>
-    public static IReadOnlyList<string> Faults(ParseResult parsed) =>
-        [
-            .. DecimalCommas(parsed),
-            // What follows an unknown command cannot be judged.
-            .. parsed
-                .UnmatchedTokens.Take(parsed.CommandResult.Command.Subcommands.Count > 0 ? 1 : int.MaxValue)
-                .Select(word => Unknown(parsed.CommandResult.Command, word)),
-            // Of words it does not know the parser says no more than that.
-            .. parsed.Errors.Where(e => parsed.UnmatchedTokens.Count == 0 || e.SymbolResult is not CommandResult).Select(Said),
-            .. UnknownOptions(parsed),
-        ];
-
-    private static string Unknown(Command command, string word)
+    /// <summary>What a line may mean that cannot work as it was typed.</summary>
+    public List<Guess> Guesses(string[] args, ParseResult parsed, CancellationToken cancel)
     {
-        if (word.StartsWith('-') && word.Length > 1)
-            return $"There is no option {word}.{Meant(word, command.Options.SelectMany(o => o.Aliases.Append(o.Name)))}";
-        return command.Subcommands.Count > 0
-            ? $"There is no command {word}.{Meant(word, command.Subcommands.Select(c => c.Name))}"
-            : $"apparat {command.Name} does not take \"{word}\" here.";
+        var asksForHelpOrVersion = parsed.Action is not (null or ParseErrorAction) && parsed.Action != parsed.CommandResult.Command.Action;
+        return asksForHelpOrVersion ? [] : new CommandGuesser(terminal, _commands, parsed, TypedLine.Of(args, parsed), cancel).Guesses();
     }
 
-    private static string Meant(string word, IEnumerable<string> names) =>
-        Nearest.To(word, names) is { } meant ? $" Did you mean {meant}?" : "";
+    private ParseResult Take(Guess guess, Command program)
+    {
+        terminal.Say($"Taken as: {guess.Line}\n");
+        terminal.Files.KeepsEarlierOutput = true;
+        return program.Parse(guess.Words);
+    }
 
-    // Of a value it cannot read, the parser says which .NET type it expected.
-    private static string Said(ParseError error) =>
-        error.SymbolResult is OptionResult { Option: var option, Tokens: [.., var token] }
-        && error.Message.Contains("System.")
-        && Numbers.TryGetValue(TypeOf(option), out var number)
-            ? Takes(option, number, token)
-            : error.Message;
+    private int Offer(List<Guess> guesses)
+    {
+        terminal.Say(guesses is [_] ? "apparat: Did you mean this?" : "apparat: Did you mean one of these?");
+        foreach (var guess in guesses)
+            terminal.Say(guess.Title is null ? $"  {guess.Line}" : $"  {guess.Line}\n      {guess.Title}");
+        return ExitCode.WrongUse;
+    }
 
-    // The parser takes 0,05 for 5.
-    private static IEnumerable<string> DecimalCommas(ParseResult parsed) =>
-        from given in parsed.CommandResult.Children.OfType<OptionResult>()
-        where TypeOf(given.Option) == typeof(double)
-        from token in given.Tokens
-        where token.Value.Contains(',')
-        select Takes(given.Option, Numbers[typeof(double)], token);
-
-    private static Type TypeOf(Option option) => Nullable.GetUnderlyingType(option.ValueType) ?? option.ValueType;
-
-    private static string Takes(Option option, string number, Token token) => $"{option.Name} takes {number}, not \"{token.Value}\".";
-
-    // Where a command takes any number of files, an option that it does not know would be looked for as one of them.
-    private static IEnumerable<string> UnknownOptions(ParseResult parsed) =>
-        parsed.UnmatchedTokens.Count > 0
-            ? []
-            : parsed
-                .Tokens.TakeWhile(t => t.Type != TokenType.DoubleDash)
-                .Where((_, i) => i == 0 || parsed.Tokens[i - 1].Value != ClusterOptions.Sbatch)
-                .Where(t => t.Type == TokenType.Argument && t.Value is ['-', '-', not ('=' or '-'), ..])
-                .Select(t =>
-                    $"There is no option {t.Value}. {(Nearest.To(t.Value, parsed.CommandResult.Command.Options.Select(o => o.Name)) is { } meant ? $"Did you mean {meant}?" : "A file of that name needs -- in front of it.")}"
-                );
+    private async Task<int> Invoke(ParseResult parsed, CancellationToken cancel)
+    {
+        if (parsed.Action is not TeachingHelp && UsageFaults.Of(parsed) is [_, ..] faults)
+        {
+            terminal.SayAll(faults.Select(fault => $"apparat: {fault}"));
+            terminal.Say(UsageFaults.Advice(parsed));
+            return ExitCode.WrongUse;
+        }
+        ReadingChoices.Current = Questions.Of(
+            terminal,
+            parsed.GetValue<string[]>("--read-as") ?? [],
+            tells: parsed.CommandResult.Command.Name != CheckCommand.Name
+        );
+        terminal.Files.Protect(parsed);
+        OutsideWords.Add(parsed.GetValue(_words) ?? []);
+        return await parsed.InvokeAsync(
+            new InvocationConfiguration
+            {
+                Output = terminal.Output,
+                Error = terminal.Error,
+                EnableDefaultExceptionHandler = false,
+                ProcessTerminationTimeout = null,
+            },
+            cancel
+        );
+    }
 }
 
 /// <summary>Something asked for that cannot be done as asked, with what to do instead.</summary>

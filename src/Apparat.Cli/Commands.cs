@@ -16,8 +16,9 @@ internal static class Commands
     public static IReadOnlyList<ListedCommand> Make(Terminal terminal) =>
         [
             new("Start", new OpenCommand(terminal).Make(), "Check by-laws, play the game or teach, in your browser", IsCommon: true),
-            new("Start", new LintCommand(terminal).Make(), "Find weak points in by-laws or a scenario", IsCommon: true),
+            new("Start", new LintCommand(terminal).Make(), "Review by-laws or a scenario for weak points", IsCommon: true),
             new("Start", ExplainCommand.Make(terminal), "Say how far an office explains an outcome", IsCommon: true),
+            new("Start", new ExamplesCommand(terminal).Make(), "List the example scenarios, by-laws and votes", IsCommon: true),
             new("By-laws", RulesCommand.Make(terminal), "Show your rules on one page, and confirm them", IsCommon: true),
             new("By-laws", AskCommand.Make(terminal), "Answer a question on quorums, votes or notice", IsCommon: true),
             new("By-laws", MeetingCommand.Make(terminal), "Get the deadlines, quorum and count of a meeting", IsCommon: true),
@@ -33,7 +34,7 @@ internal static class Commands
             new("Simulate", new RunCommand(terminal).Make(), "Simulate many runs and count the outcomes"),
             new("Simulate", new TellCommand(terminal).Make(), "Tell the story of one run"),
             new("Simulate", new CompareCommand(terminal).Make(), "Show what a change to the rules or people would do"),
-            new("Simulate", PlayCommand.Make(terminal), "Play a contender, round by round", IsCommon: true),
+            new("Simulate", PlayCommand.Make(terminal), "Play the game as a contender, round by round", IsCommon: true),
             new("Ask why", new SubstituteCommand(terminal).Make(), "Put other people in the office: office or person?"),
             new("Ask why", new DecidedCommand(terminal).Make(), "Show when the outcome was decided"),
             new("Ask why", new ResponsibleCommand(terminal).Make(), "Show who was responsible for the result of a vote"),

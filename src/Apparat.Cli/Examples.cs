@@ -1,3 +1,5 @@
+using System.CommandLine.Parsing;
+
 namespace Apparat.Cli;
 
 /// <summary>What to type, and what comes of it: <c>scenarios/examples.txt</c>, kept beside the cases it names.</summary>
@@ -8,6 +10,9 @@ internal static class Examples
     /// <summary>The examples of a command, as help prints them.</summary>
     /// <exception cref="KeyNotFoundException">It has none.</exception>
     public static string Of(string command) => ByCommand[command];
+
+    /// <summary>The words of a command's first example, after <c>apparat</c>.</summary>
+    public static string[] FirstOf(string command) => [.. CommandLineParser.SplitCommandLine(Of(command).Split('\n', '>')[0]).Skip(1)];
 
     public static IEnumerable<string> Commands => ByCommand.Keys;
 

@@ -45,7 +45,8 @@ internal sealed class NewCommand(Terminal terminal)
             {
                 foreach (var file in files)
                     terminal.DataLine(file);
-                terminal.Say($"Next: apparat check {folder}, apparat run {folder}, apparat explain {folder}");
+                var typed = Importing.ImportSummary.Typed(folder);
+                terminal.Say($"Next: apparat check {typed}, apparat run {typed}, apparat explain {typed}");
             }
             return ExitCode.Done;
         }

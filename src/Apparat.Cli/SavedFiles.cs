@@ -14,6 +14,9 @@ internal sealed class SavedFiles(Terminal terminal)
     private readonly HashSet<string> _inputs = [];
     private readonly HashSet<string> _agreed = [];
 
+    /// <summary>True for a command that was guessed: it replaces not even Apparat's own output, and gives a new page a free name.</summary>
+    public bool KeepsEarlierOutput { get; set; }
+
     /// <summary>Takes note of the files that a command is about to read.</summary>
     public void Protect(ParseResult command)
     {
@@ -51,7 +54,7 @@ internal sealed class SavedFiles(Terminal terminal)
             return file;
         if (_inputs.Contains(Target(file).FullName))
             throw new UsageException($"{file} is what this command reads. Choose another name for the output.");
-        if (own && OwnOutput.IsPage(file))
+        if (own && (KeepsEarlierOutput || OwnOutput.IsPage(file)))
             return file;
         if (own)
             terminal.Confirm(
@@ -73,7 +76,7 @@ internal sealed class SavedFiles(Terminal terminal)
             IsThere(file)
             && Target(file) is var target
             && !_inputs.Contains(target.FullName)
-            && (target.Length == 0 || OwnOutput.IsReport(file))
+            && (target.Length == 0 || (OwnOutput.IsReport(file) && !KeepsEarlierOutput))
         )
             _agreed.Add(target.FullName);
         EnsureWritable(file, force);
@@ -84,8 +87,24 @@ internal sealed class SavedFiles(Terminal terminal)
     /// <exception cref="IOException">It cannot be written.</exception>
     public string Write(string file, string text, bool force, bool own = false)
     {
+        if (own && KeepsEarlierOutput)
+            return WriteBeside(file, text);
         WholeFile.Write(EnsureWritable(file, force, own), text);
         return Path.GetFullPath(file);
+    }
+
+    /// <summary>Takes the first of page.html, page-2.html and so on that is free, or that has this very text already.</summary>
+    private static string WriteBeside(string file, string text)
+    {
+        var name = file;
+        for (var number = 2; Path.Exists(name); number++)
+        {
+            if (IsThere(name) && OwnOutput.IsPage(name) && File.ReadAllText(name) == text)
+                return Path.GetFullPath(name);
+            name = $"{Path.ChangeExtension(file, null)}-{number}{Path.GetExtension(file)}";
+        }
+        WholeFile.Write(name, text);
+        return Path.GetFullPath(name);
     }
 
     /// <summary>Whether writing to a path would replace something.</summary>

@@ -40,6 +40,10 @@ internal static class Essay
         };
     }
 
+    /// <exception cref="DocumentException">It cannot be read.</exception>
+    public static string TextOf(DocumentSource file, IDocumentPrograms? programs, IProgress<double>? progress, CancellationToken cancel) =>
+        string.Join('\n', DocumentReader.ReadProse(file, programs, progress, cancel).Paragraphs);
+
     private static string? Figure(string which, IReadOnlyList<RecountedVote> votes, string since)
     {
         var vote = votes.FirstOrDefault(v => which == "all" || DateText.Iso(v.Vote.Date) == which);

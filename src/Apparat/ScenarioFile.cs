@@ -29,7 +29,7 @@ public static class ScenarioFile
                 name
             );
         throw new FileNotFoundException(
-            $"There is no scenario \"{name}\". {(Meant(name) is { } meant ? $"Did you mean {meant}?" : $"Scenarios that come with Apparat: {string.Join(", ", Shipped())}.")}",
+            $"There is no scenario \"{name}\". {(Meant(name) is { } meant ? $"Did you mean {meant}?" : "To see those that come with Apparat: apparat examples")}",
             name
         );
     }
@@ -77,14 +77,17 @@ public static class ScenarioFile
             ?? (Nearest.To(name, shipped.Select(s => s.Split('/')[^1])) is { } last ? shipped.First(s => s.Split('/')[^1] == last) : null);
     }
 
-    // A .txt file may be a scenario that lacks its title, and is then told so.
     private static string FindYaml(string name) =>
-        Find(name) is var path && ScenarioSearch.IsDocument(path) && !path.EndsWith(".txt", StringComparison.OrdinalIgnoreCase)
+        Find(name) is var path && ScenarioSearch.IsProse(path)
             ? throw new DocumentException(
                 DocumentProblem.OtherFormat,
-                $"{name} is a document, and this command needs a scenario: draft one with apparat import."
+                $"{name} is a document, and this command needs a scenario: draft one with apparat import. To review the document, use apparat lint."
             )
             : path;
+
+    /// <summary>Whether a name leads to a file or folder, as a path or as a short name.</summary>
+    internal static bool IsAtHand(string name) =>
+        Path.Exists(name) || Look(name) is not null || Shelves().Any(shelf => Path.Exists(Path.Combine(shelf, name)));
 
     private static string? Look(string name)
     {

@@ -41,8 +41,14 @@ public static partial class ScenarioSearch
         && File.Exists(file)
         && !(Path.GetExtension(file).ToUpperInvariant() is ".TXT" or ".MD" && HasTitle(file));
 
-    private static bool HasTitle(string file) =>
-        TextFile.ReadQuietly(file, InputFile.Read(file), new Diagnostics()) is { } text && Title().IsMatch(text);
+    /// <summary>A document, unless it is a .txt file with a scenario that only lacks its title. That one is told so.</summary>
+    internal static bool IsProse(string file) =>
+        IsDocument(file) && !(file.EndsWith(".txt", StringComparison.OrdinalIgnoreCase) && HasLine(file, Section()));
+
+    private static bool HasTitle(string file) => HasLine(file, Title());
+
+    private static bool HasLine(string file, Regex line) =>
+        TextFile.ReadQuietly(file, InputFile.Read(file), new Diagnostics()) is { } text && line.IsMatch(text);
 
     // As YAML or as JSON. The scenarios of other programs are lists of settings and have no title on that line.
     [GeneratedRegex(
@@ -51,4 +57,11 @@ public static partial class ScenarioSearch
         1000
     )]
     private static partial Regex Title();
+
+    [GeneratedRegex(
+        @"(^|"")(clauses|organs|bodies|based on|from|until)""?[ \t]*:",
+        RegexOptions.Multiline | RegexOptions.ExplicitCapture,
+        1000
+    )]
+    private static partial Regex Section();
 }

@@ -73,7 +73,7 @@ public sealed class FlagshipCourse
                 .Append(Invariant($"| {Cell(removal, r => r.Committee1925, "0")} | {Cell(removal, r => r.Wins, "0")} |\n"));
         }
         page.Append(Course()).Append(BrokenChains());
-        page.Append("\nA test writes this page: `APPARAT_RECORD=1 ./test --fast -class '*FlagshipCourse'`.\n");
+        page.Append("\nA test writes this page: `APPARAT_RECORD=1 ./test -class '*FlagshipCourse'`.\n");
 
         Golden.Holds(page.ToString().ReplaceLineEndings("\n"), "docs", "model", "effects.md");
     }

@@ -33,7 +33,7 @@ public sealed class GameFacts
     [InlineData("housing-co-op.md")]
     public void By_laws_are_played_with_invented_contenders(string name)
     {
-        var bytes = File.ReadAllBytes(Path.Combine(Golden.Root, "src", "Apparat.Browser", "page", "examples", name));
+        var bytes = File.ReadAllBytes(Path.Combine(Golden.Root, "scenarios", "by-laws", name));
         Call OnDraft(GameLink game) =>
             new DraftCall(new(name, name, game.Moves.Length == 0 ? bytes : null), new([], [], []), new(2027, 1, 1), new GameCall("", game));
 

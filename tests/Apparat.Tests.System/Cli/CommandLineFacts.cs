@@ -46,7 +46,7 @@ public sealed class CommandLineFacts : AtTheConsole
         var said = await Run();
 
         Assert.Equal(ExitCode.Done, said.Code);
-        Assert.Equal(["open", "lint", "explain"], said.Out.Split("\n  apparat ").Skip(1).Select(rest => rest.Split(' ', '\n')[0]));
+        Assert.Equal(["explain", "lint", "open"], said.Out.Split("\n  apparat ").Skip(1).Select(rest => rest.Split(' ', '\n')[0]));
         Assert.EndsWith("apparat --help\n", said.Out, StringComparison.Ordinal);
     }
 

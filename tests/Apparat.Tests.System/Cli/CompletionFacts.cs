@@ -7,7 +7,7 @@ namespace Apparat.Tests;
 public sealed class CompletionFacts : AtTheConsole
 {
     [Theory]
-    [InlineData("apparat li", "lint")]
+    [InlineData("apparat li", "lint", "list")]
     [InlineData("/usr/bin/apparat exp", "explain")]
     [InlineData("apparat lint --fail", "--fail-on")]
     [InlineData("apparat lint x.yaml --fail-on e", "error")]

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 
-const rowingClub = readFileSync(new URL("../../../src/Apparat.Browser/page/examples/rowing-club.md", import.meta.url), "utf8");
+const rowingClub = readFileSync(new URL("../../../scenarios/by-laws/rowing-club.md", import.meta.url), "utf8");
 
 // About 9,000 words, or 20 pages: the rowing club with ten more committees and their house rules.
 export function twentyPages() {

@@ -23,7 +23,7 @@ export const folder = mkdtempSync(join(tmpdir(), "apparat-visit-"));
 process.on("exit", () => rmSync(folder, { recursive: true }));
 
 export const projectFile = (path) => readFileSync(fileURLToPath(new URL(`../../../${path}`, import.meta.url)));
-export const rowingClub = projectFile("src/Apparat.Browser/page/examples/rowing-club.md").toString();
+export const rowingClub = projectFile("scenarios/by-laws/rowing-club.md").toString();
 
 /** Runs a command in the visit's folder and gives what it printed. Exit code 1 means findings. */
 export function apparat(...words) {

@@ -1,12 +1,12 @@
 import { mostBytes, type AnswersChange, type Choices } from "../engine/calls";
 import { ask, base64, type Source, type Version } from "../engine/engine";
 import type { Watch } from "../engine/transport";
-import coOpAnswers from "../examples/housing-co-op.confirmed.yaml";
-import coOp from "../examples/housing-co-op.md";
-import museumAnswers from "../examples/museum.confirmed.yaml";
-import museum from "../examples/museum.md";
-import rowingClubAnswers from "../examples/rowing-club.confirmed.yaml";
-import rowingClub from "../examples/rowing-club.md";
+import coOpAnswers from "../../../../scenarios/by-laws/housing-co-op.confirmed.yaml";
+import coOp from "../../../../scenarios/by-laws/housing-co-op.md";
+import museumAnswers from "../../../../scenarios/by-laws/museum.confirmed.yaml";
+import museum from "../../../../scenarios/by-laws/museum.md";
+import rowingClubAnswers from "../../../../scenarios/by-laws/rowing-club.confirmed.yaml";
+import rowingClub from "../../../../scenarios/by-laws/rowing-club.md";
 
 export const examples = [
   {

@@ -1,0 +1,179 @@
+using System.CommandLine;
+using Apparat.Language;
+using Apparat.Site.Playing;
+
+namespace Apparat.Cli.Guessing;
+
+/// <summary>
+/// Finds what was meant by a command line that cannot work as it was typed. It has two rules: an example is found by its title or its people
+/// (<see cref="ExampleSearch"/>), and a file goes to the job for its kind (<see cref="FileJobs"/>).
+/// </summary>
+internal sealed class CommandGuesser(
+    Terminal terminal,
+    IReadOnlyList<ListedCommand> commands,
+    ParseResult parsed,
+    TypedLine typed,
+    CancellationToken cancel
+)
+{
+    private const int MostCommandsForAWord = 3;
+
+    private List<ShippedExample> Shipped => field ??= ShippedExample.All();
+
+    private FileJobs Jobs => field ??= new(terminal, Shipped, cancel);
+
+    /// <summary>The lines that fit equally well. None if the typed one stands as it is, or nothing fits.</summary>
+    public List<Guess> Guesses() =>
+        [
+            .. from guess in typed.Command is { } command ? ForCommand(command) : WithoutCommand()
+            select guess with
+            {
+                Words = [.. guess.Words, .. typed.Options],
+                IsOnlyAdvice = guess.IsOnlyAdvice || typed.Has("--force"),
+            },
+        ];
+
+    private IEnumerable<Guess> WithoutCommand()
+    {
+        if (typed.Subjects is not [var first, .. var rest])
+            return [];
+        if (typed.Subjects.Where(FileJobs.IsFile).ToArray() is [_, ..] files)
+            return ForFiles(files, [.. typed.Subjects.Except(files)]);
+        if (Misspelt(first) is { } meant)
+            return rest is [] ? [] : [new([meant.Name, .. rest]) { IsOnlyAdvice = true }];
+        if (typed.Subjects[^1] is var last && ScenarioFile.IsAtHand(last) && !Shipped.Exists(example => example.Name == last))
+            return Jobs.For([last]);
+        var examples = Find(typed.Subjects, _ => true) is [_, ..] named ? named : Find(rest, _ => true);
+        var described = DescribedBy(first);
+        if (examples is [var only] && rest is not [] && described.FindAll(one => Takes(one.Command, only.Kind)) is [_, ..] verbs)
+            return verbs.Select(one => new Guess([one.Command.Name, only.Argument], one.Summary) { IsOnlyAdvice = true });
+        if (examples is [] || (rest is [] && described is not []))
+            return described.Select(one => new Guess(Examples.FirstOf(one.Command.Name), one.Summary) { IsOnlyAdvice = true });
+        return examples.Select(OwnJob);
+    }
+
+    private IEnumerable<Guess> ForFiles(string[] files, string[] words)
+    {
+        if (words is [var verb, .. var others] && Misspelt(verb) is { } meant && Takes(meant, InputKind.ByLaws))
+            return [new([meant.Name, .. files, .. others]) { IsOnlyAdvice = true }];
+        if (words is [.., var question] && question.Contains(' ') && files.All(ScenarioSearch.IsDocument))
+            return [new(["ask", .. files, question])];
+        return Jobs.For(files);
+    }
+
+    private IEnumerable<Guess> ForCommand(Command command)
+    {
+        if (command.Arguments.Count == 0)
+            return typed.Subjects is [] ? [] : [new([command.Name]) { IsOnlyAdvice = true }];
+        if (command.Name == "compare" && typed.Subjects is [var older, var newer] && typed.Subjects.All(ScenarioSearch.IsProse))
+            return [new(["rules", newer, "--against", older])];
+        if (command.Name == "claims")
+            return ForClaims();
+        if (command.Name is CheckCommand.Name or "explain" && typed.Subjects.Where(ScenarioSearch.IsProse).ToArray() is [_, ..] documents)
+            return ForFiles(documents, [.. typed.Subjects.Except(documents)]);
+        if (typed.Subjects.Any(IsExplicit) || !InputKind.All.Any(kind => Takes(command, kind)))
+            return [];
+        return command.Name switch
+        {
+            "play" => ForPlay(),
+            "ask" when typed.Subjects is [_, .., var question] => ForExample(command, typed.Subjects[..^1], question),
+            _ => ForExample(command, typed.Subjects),
+        };
+    }
+
+    private IEnumerable<Guess> ForExample(Command command, string[] words, params string[] after)
+    {
+        if (Find(words, example => Takes(command, example.Kind)) is not [_, ..] examples)
+            return Find(typed.Subjects, _ => true).Select(example => OwnJob(example) with { IsOnlyAdvice = true });
+        // These write over the answers beside their document, or over an earlier import.
+        var mayReplaceFiles = command.Name is "rules" or "meeting" or "import";
+        return examples.Select(example =>
+            command.Name == example.Kind.Command
+                ? OwnJob(example)
+                : new([command.Name, example.Argument, .. after], example.Title) { IsOnlyAdvice = mayReplaceFiles }
+        );
+    }
+
+    private IEnumerable<Guess> ForClaims()
+    {
+        if (typed.Subjects.Where(ScenarioSearch.IsProse).ToArray() is [var essay])
+        {
+            string[] names = [.. typed.Subjects.Except([essay])];
+            if (names is [var scenario] && ScenarioFile.IsAtHand(scenario))
+                return [new(["claims", scenario, "--essay", essay])];
+            return (names is [] ? Jobs.CasesOf(essay) : Find(names, one => one.HasRecord)).Select(one => FileJobs.EssayCheck(one, essay));
+        }
+        if (typed.Subjects.Any(IsExplicit))
+            return [];
+        var cases = typed.Subjects switch
+        {
+            [] when ValuesOf("--essay") is [var file] && File.Exists(file) => Jobs.CasesOf(file),
+            [] => Find(ValuesOf("--ask"), one => one.HasRecord),
+            _ => Find(typed.Subjects, one => one.HasRecord),
+        };
+        string[] statement = typed.Subjects is [var sentence] && sentence.Count(' ') > 1 ? ["--ask", sentence] : [];
+        return cases.Select(one => new Guess(["claims", one.Name, .. statement], one.Title));
+    }
+
+    private IEnumerable<Guess> ForPlay()
+    {
+        var games = typed.Subjects is [] ? Shipped.FindAll(HasDilemmas) : Find(typed.Subjects, example => example.Kind.IsScenario);
+        foreach (var game in games)
+        {
+            var words = ExampleSearch.WordsOf(string.Join(' ', typed.Subjects));
+            var player = game.Contenders.MaxBy(name => ExampleSearch.TimesNamed(name, words));
+            string[] seat = player is null || typed.Has("--as") ? [] : ["--as", player];
+            string[] form = HasDilemmas(game) && !typed.Has("--dilemmas") && !typed.Has("--months") ? ["--dilemmas"] : [];
+            yield return new(["play", game.Name, .. form, .. seat], game.Title);
+        }
+
+        static bool HasDilemmas(ShippedExample example) => example.Has(DilemmaFile.FileName);
+    }
+
+    /// <summary>Whether a word names its file exactly. A path that leads nowhere is a mistake to report, and no title.</summary>
+    private bool IsExplicit(string word)
+    {
+        if (word == ScenarioFile.StandardInput || FileJobs.IsFile(word) || ScenarioFile.IsAtHand(word))
+            return true;
+        var isWrittenAsPath = word.AsSpan().ContainsAny('/', '\\') || (Path.HasExtension(word) && !word.Contains(' '));
+        return isWrittenAsPath && !Shipped.Exists(example => example.Name == word);
+    }
+
+    private List<ShippedExample> Find(string[] words, Predicate<ShippedExample> isWanted) =>
+        words is [] ? [] : ExampleSearch.Find(string.Join(' ', words), Shipped.FindAll(isWanted));
+
+    private string[] ValuesOf(string option) => [.. parsed.GetResult(option)?.Tokens.Select(token => token.Value) ?? []];
+
+    private Command? Misspelt(string word)
+    {
+        var meant = Nearest.To(word, commands.Select(one => one.Command.Name));
+        return commands.FirstOrDefault(one => one.Command.Name == meant)?.Command;
+    }
+
+    /// <summary>The commands whose line in help has a word, unless so many have it that it says nothing.</summary>
+    private List<ListedCommand> DescribedBy(string word)
+    {
+        var described = commands.Where(one => ExampleSearch.TimesNamed(word, ExampleSearch.WordsOf(one.Summary)) > 0).ToList();
+        return described.Count <= MostCommandsForAWord && word.Length > 3 ? described : [];
+    }
+
+    /// <summary>The job for an example's kind. A what-if is another question than the example's own, so it goes to the command for those.</summary>
+    private Guess OwnJob(ShippedExample example)
+    {
+        var asked = string.Join(' ', typed.Subjects);
+        var whatIf = asked.IndexOf("what if ", StringComparison.OrdinalIgnoreCase);
+        return whatIf >= 0 && example.Kind == InputKind.Question
+            ? new(["compare", example.Name, "--with", asked[whatIf..]], example.Title)
+            : new([example.Kind.Command, example.Argument], example.Title);
+    }
+
+    /// <summary>What a command takes is told by the name of its argument in help.</summary>
+    private static bool Takes(Command command, InputKind kind) =>
+        command.Arguments.FirstOrDefault()?.Name switch
+        {
+            "scenario" => kind.IsScenario || kind.Command == command.Name,
+            "file" => kind.IsScenario || kind == InputKind.ByLaws,
+            "document" or "document and question" => kind == InputKind.ByLaws,
+            _ => kind.Command == command.Name,
+        };
+}

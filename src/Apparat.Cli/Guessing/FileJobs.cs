@@ -1,0 +1,69 @@
+using Apparat.Cli.Converting;
+using Apparat.Cli.Importing;
+using Apparat.Documents;
+using Apparat.Recounting.Evidence;
+
+namespace Apparat.Cli.Guessing;
+
+/// <summary>Sends a file to the job for its kind.</summary>
+internal sealed class FileJobs(Terminal terminal, IReadOnlyList<ShippedExample> examples, CancellationToken cancel)
+{
+    // An essay names its people every few sentences. The rules of a society that is called after one of them do not.
+    private const int MostWordsBetweenNames = 50;
+
+    /// <summary>A file that is missing counts too, so that its job can say so.</summary>
+    public static bool IsFile(string word) => File.Exists(word) || DocumentReader.IsDocument(word) || VoteFile.At(word).IsTable;
+
+    /// <summary>The job for some files, by the kind of the first.</summary>
+    public List<Guess> For(string[] files)
+    {
+        if (
+            files is [var document]
+            && ScenarioSearch.IsDocument(document)
+            && !DocumentSearch.IsSure(document)
+            && IfEssay(document) is [_, ..] checks
+        )
+            return checks;
+        var isTable = VoteFile.At(files[0]).IsTable && !DocumentReader.IsDocument(files[0]);
+        return [new([isTable ? InputKind.Votes.Command : InputKind.ByLaws.Command, .. files])];
+    }
+
+    /// <summary>The cases whose people an essay names most, or else all that have a record.</summary>
+    public List<ShippedExample> CasesOf(string essay) =>
+        ExampleSearch.MostNamed(WordsOf(essay, new InstalledPrograms()), Cases).ToList() is [_, ..] named ? named : [.. Cases];
+
+    public static Guess EssayCheck(ShippedExample history, string essay) => new(["claims", history.Name, "--essay", essay], history.Title);
+
+    private IEnumerable<ShippedExample> Cases => examples.Where(example => example.HasRecord);
+
+    private List<Guess> IfEssay(string file)
+    {
+        try
+        {
+            // Without other programs, so that no scan is recognised twice.
+            var words = WordsOf(file, programs: null);
+            return
+            [
+                .. from history in ExampleSearch.MostNamed(words, Cases)
+                where ExampleSearch.TimesNamed(history, words) * MostWordsBetweenNames >= words.Length
+                select EssayCheck(history, file),
+            ];
+        }
+        catch (DocumentException)
+        {
+            // The review reads it, or says why it cannot.
+            return [];
+        }
+    }
+
+    private string[] WordsOf(string file, IDocumentPrograms? programs)
+    {
+        var text = new DocumentFile(terminal).Read(
+            [file],
+            file,
+            (sources, progress, stop) => Essay.TextOf(sources[0], programs, progress, stop),
+            cancel
+        );
+        return ExampleSearch.WordsOf(text);
+    }
+}
