@@ -92,7 +92,10 @@ internal sealed class CommandLine(Terminal terminal)
     public List<Guess> Guesses(string[] args, ParseResult parsed, CancellationToken cancel)
     {
         var asksForHelpOrVersion = parsed.Action is not (null or ParseErrorAction) && parsed.Action != parsed.CommandResult.Command.Action;
-        return asksForHelpOrVersion ? [] : new CommandGuesser(terminal, _commands, parsed, TypedLine.Of(args, parsed), cancel).Guesses();
+        var hasResponseFile = args.Any(word => word.StartsWith('@'));
+        return asksForHelpOrVersion || hasResponseFile
+            ? []
+            : new CommandGuesser(terminal, _commands, parsed, TypedLine.Of(args, parsed), cancel).Guesses();
     }
 
     private ParseResult Take(Guess guess, Command program)

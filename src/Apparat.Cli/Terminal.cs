@@ -43,6 +43,9 @@ internal sealed class Terminal
 
     public bool AllowsColour { get; init; }
 
+    /// <summary>True in continuous integration, where only the exit code is looked at.</summary>
+    public bool IsInCi { get; init; }
+
     /// <summary>Columns of the screen; without end off one, where lines are never broken.</summary>
     public int Columns { get; init; } = int.MaxValue;
 
@@ -72,6 +75,7 @@ internal sealed class Terminal
             ErrorIsScreen = !Console.IsErrorRedirected,
             AllowsColour =
                 Environment.GetEnvironmentVariable("NO_COLOR") is null or "" && Environment.GetEnvironmentVariable("TERM") != "dumb",
+            IsInCi = Environment.GetEnvironmentVariable("CI") == "true",
             Columns = !Console.IsOutputRedirected && Console.WindowWidth is > 0 and var columns ? columns : int.MaxValue,
         };
     }

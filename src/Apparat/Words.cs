@@ -1,5 +1,6 @@
 using System.Diagnostics.CodeAnalysis;
 using System.Reflection;
+using System.Runtime.CompilerServices;
 using System.Text;
 using Apparat.English;
 using Apparat.Language;
@@ -10,21 +11,13 @@ namespace Apparat;
 /// <summary>The words a scenario may use.</summary>
 public static class Words
 {
-    private static (Lexicon Lexicon, ImmutableArray<WordPage> Pages) _pages;
+    private static readonly ConditionalWeakTable<Lexicon, StrongBox<ImmutableArray<WordPage>>> Pages = [];
 
     /// <summary>The words scenario files are read with: the standard ones, and those of added assemblies.</summary>
     public static Lexicon Lexicon => WordsInUse.Lexicon;
 
     /// <summary>The pages of all words, by family and name.</summary>
-    public static ImmutableArray<WordPage> All
-    {
-        get
-        {
-            if (_pages.Lexicon != Lexicon)
-                _pages = (Lexicon, WordPage.All(Lexicon));
-            return _pages.Pages;
-        }
-    }
+    public static ImmutableArray<WordPage> All => Pages.GetValue(Lexicon, lexicon => new(WordPage.All(lexicon))).Value;
 
     /// <summary>Adds the words of another assembly; scenario files that are read from then on may use them. Call it before anything is read.</summary>
     [RequiresUnreferencedCode("Words of another assembly are found by reflection.")]

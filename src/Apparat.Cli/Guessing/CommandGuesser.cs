@@ -29,10 +29,13 @@ internal sealed class CommandGuesser(
             select guess with
             {
                 Words = [.. guess.Words, .. typed.Options],
-                IsOnlyAdvice = guess.IsOnlyAdvice || typed.Has("--force"),
+                IsOnlyAdvice = guess.IsOnlyAdvice || typed.Has("--force") || DropsAFile(guess),
             },
         ];
 
+    private bool DropsAFile(Guess guess) => typed.Subjects.Except(guess.Words).Any(FileJobs.IsFile);
+
+    // The surest sign decides: a file, a misspelt command, the user's own scenario, an example, and last a word from the help.
     private IEnumerable<Guess> WithoutCommand()
     {
         if (typed.Subjects is not [var first, .. var rest])
@@ -76,7 +79,7 @@ internal sealed class CommandGuesser(
         return command.Name switch
         {
             "play" => ForPlay(),
-            "ask" when typed.Subjects is [_, .., var question] => ForExample(command, typed.Subjects[..^1], question),
+            "ask" when typed.Subjects is [var name, .. { Length: > 0 } question] => ForExample(command, [name], string.Join(' ', question)),
             _ => ForExample(command, typed.Subjects),
         };
     }
@@ -87,11 +90,21 @@ internal sealed class CommandGuesser(
             return Find(typed.Subjects, _ => true).Select(example => OwnJob(example) with { IsOnlyAdvice = true });
         // These write over the answers beside their document, or over an earlier import.
         var mayReplaceFiles = command.Name is "rules" or "meeting" or "import";
-        return examples.Select(example =>
-            command.Name == example.Kind.Command
-                ? OwnJob(example)
-                : new([command.Name, example.Argument, .. after], example.Title) { IsOnlyAdvice = mayReplaceFiles }
-        );
+        // A check of a folder that was renamed must not pass on an example of the same name.
+        var guardsABuild = terminal.IsInCi && command.Name is "lint" or CheckCommand.Name;
+        return examples.Select(Line);
+
+        Guess Line(ShippedExample example)
+        {
+            if (command.Name is "explain" or "compare" && WhatIfOn(example) is { } whatIf)
+                return whatIf;
+            // Only explain answers a whole question. Another command would lose what the other words ask for.
+            var dropsWords = command.Name != "explain" && !ExampleSearch.OnlyName(words, example);
+            return new([command.Name, example.Argument, .. after], example.Title)
+            {
+                IsOnlyAdvice = mayReplaceFiles || guardsABuild || dropsWords,
+            };
+        }
     }
 
     private IEnumerable<Guess> ForClaims()
@@ -111,13 +124,14 @@ internal sealed class CommandGuesser(
             [] => Find(ValuesOf("--ask"), one => one.HasRecord),
             _ => Find(typed.Subjects, one => one.HasRecord),
         };
-        string[] statement = typed.Subjects is [var sentence] && sentence.Count(' ') > 1 ? ["--ask", sentence] : [];
+        string[] statement = typed.Subjects is [.., var sentence] && sentence.Count(' ') > 1 ? ["--ask", sentence] : [];
         return cases.Select(one => new Guess(["claims", one.Name, .. statement], one.Title));
     }
 
     private IEnumerable<Guess> ForPlay()
     {
-        var games = typed.Subjects is [] ? Shipped.FindAll(HasDilemmas) : Find(typed.Subjects, example => example.Kind.IsScenario);
+        var named = typed.Subjects is [] ? ValuesOf("--as") : typed.Subjects;
+        var games = named is [] ? Shipped.FindAll(HasDilemmas) : Find(named, example => example.Kind.IsScenario);
         foreach (var game in games)
         {
             var words = ExampleSearch.WordsOf(string.Join(' ', typed.Subjects));
@@ -157,14 +171,16 @@ internal sealed class CommandGuesser(
         return described.Count <= MostCommandsForAWord && word.Length > 3 ? described : [];
     }
 
-    /// <summary>The job for an example's kind. A what-if is another question than the example's own, so it goes to the command for those.</summary>
-    private Guess OwnJob(ShippedExample example)
+    private Guess OwnJob(ShippedExample example) => WhatIfOn(example) ?? new([example.Kind.Command, example.Argument], example.Title);
+
+    /// <summary>A what-if is another question than the example's own, so it goes to the command for those.</summary>
+    private Guess? WhatIfOn(ShippedExample example)
     {
         var asked = string.Join(' ', typed.Subjects);
         var whatIf = asked.IndexOf("what if ", StringComparison.OrdinalIgnoreCase);
         return whatIf >= 0 && example.Kind == InputKind.Question
             ? new(["compare", example.Name, "--with", asked[whatIf..]], example.Title)
-            : new([example.Kind.Command, example.Argument], example.Title);
+            : null;
     }
 
     /// <summary>What a command takes is told by the name of its argument in help.</summary>

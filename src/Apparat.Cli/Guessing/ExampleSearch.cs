@@ -28,6 +28,14 @@ internal static partial class ExampleSearch
         return tries.Select(found => found.ToList()).FirstOrDefault(found => found.Count > 0) ?? [];
     }
 
+    /// <summary>Whether some words do nothing but name an example.</summary>
+    public static bool OnlyName(string[] typed, ShippedExample example)
+    {
+        var people = example.Kind.IsScenario ? example.Scenario.Cast.People.Select(person => person.Name) : [];
+        string[] names = [example.Name, example.Title, .. people];
+        return !typed.SelectMany(WordsOf).Except(names.SelectMany(WordsOf)).Any();
+    }
+
     /// <summary>The scenarios whose contenders a text names most often; none if it names no contender.</summary>
     public static IEnumerable<ShippedExample> MostNamed(string[] words, IEnumerable<ShippedExample> scenarios) =>
         scenarios

@@ -17,6 +17,8 @@ internal sealed record TypedLine(Command? Command, string[] Subjects, string[] O
                 : null;
         var rest = command is null ? args : args[1..];
         string[] leading = [.. rest.TakeWhile(word => !word.StartsWith('-'))];
+        if (leading is [] && parsed.CommandResult.Parent is null && ScenarioSearch.IsDocument(args[^1]))
+            return new(null, [args[^1]], args[..^1]);
         if (leading.Length > 0 || command is null)
             return new(command, leading, rest[leading.Length..]);
         // Behind an option, only the parser knows a subject from a value.

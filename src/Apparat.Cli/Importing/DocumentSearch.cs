@@ -59,11 +59,8 @@ internal sealed partial class DocumentSearch(Terminal terminal, Func<string, boo
             .ToList();
         List<string> rules = [.. found.Where(one => one.Doubt is "").Select(one => one.File)];
         // The source or the scan of a document that is checked needs no word.
-        foreach (
-            var (file, doubt) in found
-                .Where(one => one.Doubt is [_, ..])
-                .ExceptBy(rules.Select(WithoutEnding), one => WithoutEnding(one.File))
-        )
+        var checkedStems = rules.Select(WithoutEnding).ToHashSet();
+        foreach (var (file, doubt) in found.Where(one => one.Doubt is [_, ..] && !checkedStems.Contains(WithoutEnding(one.File))))
             PassedOver[file] = doubt!;
         return rules;
 
@@ -90,7 +87,8 @@ internal sealed partial class DocumentSearch(Terminal terminal, Func<string, boo
             var (title, text) = isTitleUnseen ? ("", "") : Read(file);
             var called = $"{name} {title}";
             var isCalledSo = ByLaws.IsMatch(called) || MaybeByLaws.IsMatch(called);
-            var sign = isTitleUnseen ? "has a title that Apparat cannot see" : OtherSign(Path.GetRelativePath(top, file), text);
+            var fromTop = Path.Combine(Path.GetFileName(Path.TrimEndingDirectorySeparator(top)), Path.GetRelativePath(top, file));
+            var sign = isTitleUnseen ? "has a title that Apparat cannot see" : OtherSign(fromTop, text);
             if (!isCalledSo && (sign is null || AboutByLaws.IsMatch(called)))
                 return null;
             if (!ScenarioSearch.IsDocument(file) || title == NoticeOfMotions.Title || OwnOutput.IsPage(file) || OwnOutput.IsReport(file))

@@ -31,6 +31,8 @@ public sealed class GuessFacts : AtTheConsole
     [InlineData("power imf", "power games/imf-board-of-governors")]
     [InlineData("what if Lenin had lived?", $"compare {Party} --with what if Lenin had lived?")]
     [InlineData("compare DIR/rules.txt DIR/society.txt", "rules DIR/society.txt --against DIR/rules.txt")]
+    [InlineData("play --as Beria", "play history/cpsu-1953 --as Beria")]
+    [InlineData("--json DIR/rules.txt", "lint DIR/rules.txt --json")]
     [InlineData("play", $"play {Party} --dilemmas --as Trotsky")]
     [InlineData("play zinoviev", $"play {Party} --dilemmas --as Zinoviev")]
     [InlineData("play --as Kamenev", $"play {Party} --dilemmas --as Kamenev")]
@@ -63,6 +65,7 @@ public sealed class GuessFacts : AtTheConsole
     [InlineData("lint old/stalin")]
     [InlineData("power \"[2; 1, 1, 1]\"")]
     [InlineData("rules --questionnaire")]
+    [InlineData("check @stalin")]
     [InlineData("new stalin")]
     [InlineData("fmt stalin")]
     public void A_line_that_says_what_it_means_is_left_alone(string typed) => Assert.Empty(Guesses(typed));
@@ -71,6 +74,7 @@ public sealed class GuessFacts : AtTheConsole
     [InlineData("lint delaware", "apparat lint governance/annual-board", "apparat lint governance/classified-board")]
     [InlineData("simulate stalin", $"apparat run {Party}")]
     [InlineData("open stalin", "apparat open")]
+    [InlineData("tell what if Trotsky dies", $"apparat tell {Party}")]
     [InlineData("explian stalin", "apparat explain stalin")]
     [InlineData("explain stalin --save --force", $"apparat explain {Party} --save --force")]
     public async Task What_is_in_doubt_or_would_replace_a_file_is_only_offered(string typed, params string[] offered)
@@ -92,6 +96,13 @@ public sealed class GuessFacts : AtTheConsole
         Assert.Contains($"For example: apparat {works}\n", (await Run(typed.Split(' '))).Error, StringComparison.Ordinal);
 
     [Fact]
+    public void No_file_is_dropped_in_silence() => Assert.True(Assert.Single(Guesses("check DIR/rules.txt typo.md")).IsOnlyAdvice);
+
+    [Fact]
+    public async Task In_CI_no_example_passes_for_a_missing_folder() =>
+        Assert.Equal(ExitCode.WrongUse, (await RunApart(".", ["check", "trust"], ("CI", "true"))).Code);
+
+    [Fact]
     public async Task A_guess_says_what_it_took_and_gives_what_that_line_gives()
     {
         var (guessed, typed) = (await Run(Path("rules.txt"), "--json"), await Run("lint", Path("rules.txt"), "--json"));
@@ -102,6 +113,7 @@ public sealed class GuessFacts : AtTheConsole
     }
 
     [Fact]
+    [Trait("Speed", "Slow")]
     public async Task A_guess_keeps_an_earlier_page_and_makes_no_second_copy_of_its_own()
     {
         const string earlier = "<p>Apparat 0.1.0; model Apparat-1; results version 1.</p>";
