@@ -79,6 +79,7 @@ public class QuestionReaderFacts
     }
 
     [Fact]
+    [Trait("Speed", "Slow")]
     public void Its_cost_grows_in_step_with_the_document()
     {
         Assert.InRange(Allocated(400), 0, 12 * Allocated(40));

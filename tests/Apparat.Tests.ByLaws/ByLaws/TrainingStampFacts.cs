@@ -14,6 +14,7 @@ public sealed class TrainingStampFacts : IDisposable
     [InlineData("loopholes.gz")]
     [InlineData("procedures.gz")]
     [InlineData("asking.gz")]
+    [Trait("Speed", "Slow")]
     public void The_shipped_weights_fit_the_labels_and_the_features(string file)
     {
         var set = WeightSet.All.Single(set => set.FileName == file);

@@ -57,6 +57,7 @@ public sealed class LintCases
 
     [Theory]
     [MemberData(nameof(Rules))]
+    [Trait("Speed", "Slow")]
     public void The_example_of_a_page_is_caught_before_and_silent_after(string id)
     {
         var page = RulePage.Of(CharterLinter.Find(id)!);

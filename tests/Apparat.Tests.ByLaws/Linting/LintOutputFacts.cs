@@ -10,7 +10,6 @@ using NJsonSchema;
 namespace Apparat.Tests;
 
 /// <summary>What machines get of findings.</summary>
-[Trait("Speed", "Slow")]
 public sealed class LintOutputFacts
 {
     private static readonly Task<JsonSchema> Schema = JsonSchema.FromFileAsync(
@@ -23,6 +22,7 @@ public sealed class LintOutputFacts
     ];
 
     [Fact]
+    [Trait("Speed", "Slow")]
     public async Task Sarif_of_every_case_and_every_shipped_charter_is_valid_against_the_published_schema()
     {
         var shipped = ScenarioFile.Shipped().Select(n => Lint.File(n) with { File = $"scenarios/{n}/scenario.yaml" });
@@ -63,6 +63,7 @@ public sealed class LintOutputFacts
     }
 
     [Fact]
+    [Trait("Speed", "Slow")]
     public void A_circle_is_a_code_flow_whose_steps_are_the_provisions_in_order()
     {
         var result = Results().First(r => (string)r["ruleId"]! == "CAP002" && r["codeFlows"] is JsonArray { Count: 2 });
@@ -127,6 +128,7 @@ public sealed class LintOutputFacts
     }
 
     [Fact]
+    [Trait("Speed", "Slow")]
     public async Task A_run_too_long_for_readers_of_sarif_keeps_the_gravest_and_says_how_many_are_left_out()
     {
         var many = Enumerable.Repeat(Charters, 60).SelectMany(c => c).ToList();

@@ -5,7 +5,6 @@ using Apparat.Recounting.Believing;
 namespace Apparat.Tests.Recounting;
 
 /// <summary>What one would have to believe, on invented councils whose true causes are known.</summary>
-[Trait("Speed", "Slow")]
 public sealed class BeliefFacts : AtTheConsole
 {
     private const string Flagship = "history/bolshevik-party";
@@ -18,6 +17,7 @@ public sealed class BeliefFacts : AtTheConsole
     private static readonly string[] Days = ["2002-03-15", "2002-09-15", "2003-03-15"];
 
     [Fact]
+    [Trait("Speed", "Slow")]
     public void The_same_counts_through_patronage_and_through_friendship_cannot_be_told_apart()
     {
         var byPatronage = Simulated(Council(Patronage), hasPowers: true, runs: 600).Select(r => string.Join(' ', r.With));
@@ -33,6 +33,7 @@ public sealed class BeliefFacts : AtTheConsole
     }
 
     [Fact]
+    [Trait("Speed", "Slow")]
     public void Named_votes_that_follow_the_appointments_show_that_the_office_decided()
     {
         var counted = Council(Patronage, [New, New, New]).Run(Seed, runs: 1000);
@@ -46,6 +47,7 @@ public sealed class BeliefFacts : AtTheConsole
     [Theory]
     [InlineData("")]
     [InlineData("b_band: 0, b_fear: 3")]
+    [Trait("Speed", "Slow")]
     public void Intervals_cover_the_true_count_without_the_powers_and_beat_unweighted_ones(string otherDesign)
     {
         const string Unknown = "0..0.6";
@@ -97,6 +99,7 @@ public sealed class BeliefFacts : AtTheConsole
     }
 
     [Fact]
+    [Trait("Speed", "Slow")]
     public async Task The_world_without_powers_stays_among_the_versions_with_its_fit_printed()
     {
         var table = Shipped();
@@ -162,6 +165,7 @@ public sealed class BeliefFacts : AtTheConsole
     [InlineData("--support takes a number from 0 to 1", Flagship, "--support", "30")]
     [InlineData("--deference takes a number", Flagship, "--deference", "much")]
     [InlineData("at most 100,000", Flagship, "--runs", "100001")]
+    [Trait("Speed", "Slow")]
     public async Task What_cannot_be_replayed_is_refused_with_a_repair(string says, params string[] words)
     {
         var said = await Run(["beliefs", .. words]);

@@ -5,7 +5,6 @@ using Apparat.Recounting.Reports;
 namespace Apparat.Tests.Recounting;
 
 /// <summary>The recounts of real votes, and the answer that is made from them.</summary>
-[Trait("Speed", "Slow")]
 public sealed class RecordedVoteFacts : AtTheConsole
 {
     private const string Flagship = "history/bolshevik-party";
@@ -88,6 +87,7 @@ public sealed class RecordedVoteFacts : AtTheConsole
     [InlineData("lost_seat_before", "4/8 1/11 41 (1 to 70)")]
     [InlineData("ever_opposed", "2/17 7/65 1 (-12 to 24)")]
     [InlineData("ever_opposed_with_leaders", "8/23 7/65 24 (5 to 45)")]
+    [Trait("Speed", "Slow")]
     public async Task Opponents_are_counted_as_an_independent_script_counted_them(string id, string expected)
     {
         var row = (await Run("recount", Flagship, "--json")).Json["contrasts"]!.AsArray().Single(c => (string)c!["id"]! == id)!;
@@ -128,6 +128,7 @@ public sealed class RecordedVoteFacts : AtTheConsole
         "Yes: members added after 7 February 1870 decided 1 of 1 vote in which they sat. ",
         "made the majority in 1 vote"
     )]
+    [Trait("Speed", "Slow")]
     public void A_recount_begins_with_its_answer(string name, string verdict, string says)
     {
         Assert.StartsWith(verdict, Answer(name), StringComparison.Ordinal);
@@ -136,6 +137,7 @@ public sealed class RecordedVoteFacts : AtTheConsole
     }
 
     [Fact]
+    [Trait("Speed", "Slow")]
     public async Task The_High_Court_is_counted_as_two_independent_calculations_counted_it()
     {
         var json = (await Run("recount", "votes/high-court-of-australia", "--by", "Howard", "--json")).Json;

@@ -126,6 +126,7 @@ public sealed class AgreementLaws
         40,
         MajorityBase.Members
     )]
+    [Trait("Speed", "Slow")]
     public void Every_command_reads_a_clause_alike(string id, string clause, int size, int needed, MajorityBase? of)
     {
         var draft = Draft(Read(Text(clause)), Members);
@@ -154,6 +155,7 @@ public sealed class AgreementLaws
 
     [Theory]
     [MemberData(nameof(InventedByLaws.Names), MemberType = typeof(InventedByLaws))]
+    [Trait("Speed", "Slow")]
     public void The_commands_agree_on_a_whole_document(string name) => Assert.Empty(FindDisagreements(InventedByLaws.Draft(name).Source));
 
     [Fact]
@@ -178,6 +180,7 @@ public sealed class AgreementLaws
     }
 
     [Fact]
+    [Trait("Speed", "Slow")]
     public void The_commands_agree_on_the_documents_of_a_corpus()
     {
         var folder = Environment.GetEnvironmentVariable("APPARAT_CORPUS");

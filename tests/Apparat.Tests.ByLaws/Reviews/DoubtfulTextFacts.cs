@@ -41,6 +41,7 @@ public sealed class DoubtfulTextFacts
 
     [Theory]
     [MemberData(nameof(Formats))]
+    [Trait("Speed", "Slow")]
     public void A_finding_names_the_recognised_clause_behind_its_numbers(string format)
     {
         var seats = Whole.Sentences.Single(s => s.Id == "2");

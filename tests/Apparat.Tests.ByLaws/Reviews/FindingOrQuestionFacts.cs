@@ -130,6 +130,7 @@ public sealed class FindingOrQuestionFacts : AtTheConsole
     }
 
     [Fact]
+    [Trait("Speed", "Slow")]
     public void A_yes_or_no_is_asked_about_one_thing()
     {
         var draft = Draft(Read(Text("Members may vote by proxy.", MayDissolve, "Membership is open to anyone who pays the dues.")));
@@ -226,6 +227,7 @@ public sealed class FindingOrQuestionFacts : AtTheConsole
     }
 
     [Fact]
+    [Trait("Speed", "Slow")]
     public async Task A_question_counts_in_every_format_until_it_is_settled()
     {
         var file = Write("by-laws.md", Text(MembersAmend, MayDissolve));

@@ -26,6 +26,7 @@ public sealed class MotionPlaceFacts
         "Article III. General Assembly|The General Assembly meets annually. The Board calls the General Assembly. Every member may speak at the General Assembly.",
         "at the end of Article III: “The quorum at a meeting of the General Assembly is"
     )]
+    [Trait("Speed", "Slow")]
     public void A_quorum_goes_with_the_meetings_under_their_own_name(string meetings, string wording) =>
         Assert.Contains(wording, MissingQuorum($"{meetings}|{ByTwoThirds}").Motion!.Wording, StringComparison.Ordinal);
 

@@ -82,6 +82,7 @@ public sealed class StepClauseFacts
     [InlineData(Plain + "|Article V. Absence|No member may hold more than one proxy.", "one proxy")]
     [InlineData(Plain + "|Article V. Calendar|The annual meeting shall be held on the first Monday of June.", "first Monday")]
     [InlineData(Plain + "|Article V. Members|Voting membership is open to those who own a clock.", "own a clock")]
+    [Trait("Speed", "Slow")]
     public void A_clause_that_could_void_the_vote_is_named(string rules, string words) =>
         Assert.Contains(Steps(rules).SelectMany(step => step.Quotes), quote => quote.Contains(words, StringComparison.Ordinal));
 

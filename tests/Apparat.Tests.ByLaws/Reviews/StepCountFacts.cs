@@ -122,6 +122,7 @@ public sealed class StepCountFacts
         ". An amendment is read out 40 days before. The amendment is pinned up 9 days before. The amendment is printed 5 days before. An amendment of Article I must be passed by three-fourths.",
         "by three-fourths”"
     )]
+    [Trait("Speed", "Slow")]
     public void What_the_clause_adds_is_said_in_a_step(string end, string words) =>
         Assert.Contains(Steps(Plain[..^1] + end), step => !step.IsReading && step.Text.Contains(words, StringComparison.Ordinal));
 

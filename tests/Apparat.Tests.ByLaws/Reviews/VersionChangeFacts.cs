@@ -58,6 +58,7 @@ public sealed class VersionChangeFacts : AtTheConsole
     [InlineData("Boats are blue.", "Boats are blue. A director may be fined.", "From now on “A director” may “be fined”.")]
     [InlineData("Loans need the consent of all rowers.", "Loans need the consent of half the rowers.", "A share falls")]
     [InlineData("The fee is n / 2 + 1 coins.", "The fee is n / 2 + 3 coins.", "A number rises")]
+    [Trait("Speed", "Slow")]
     public void A_changed_sentence_is_said_in_words(string before, string after, string said) =>
         Assert.Contains(said, Assert.Single(Assert.Single(Between(before, after).Passages).Statements), StringComparison.Ordinal);
 

@@ -37,6 +37,7 @@ public sealed class AnswersCallFacts
     }
 
     [Fact]
+    [Trait("Speed", "Slow")]
     public void Every_answer_on_offer_can_be_confirmed()
     {
         var facts = Ask(_open).Check!.Rules.Sections.SelectMany(section => section.Facts).ToList();

@@ -58,6 +58,7 @@ public sealed class ExplanationFacts
     }
 
     [Fact]
+    [Trait("Speed", "Slow")]
     public void The_default_sizes_stay_below_fifty_thousand_histories()
     {
         Factor[] eight =

@@ -8,13 +8,13 @@ using Apparat.Reporting;
 namespace Apparat.Tests.Answering;
 
 /// <summary>Results that come with a scenario are those that it would give, or are not shown.</summary>
-[Trait("Speed", "Slow")]
 public sealed class KnownResultsFacts : AtTheConsole
 {
     private const string Flagship = "history/bolshevik-party";
     private const string Stale = "The saved results are out of date";
 
     [Fact]
+    [Trait("Speed", "Slow")]
     public async Task The_shipped_results_are_up_to_date_in_every_version_and_have_todays_tables()
     {
         var scenario = ScenarioFile.Load(Flagship);
@@ -51,6 +51,7 @@ public sealed class KnownResultsFacts : AtTheConsole
     [InlineData("versions", "{}")]
     [InlineData("report", "[]")]
     [InlineData("runs", "null")]
+    [Trait("Speed", "Slow")]
     public async Task Results_of_another_program_or_damaged_ones_are_not_shown(string field, string value)
     {
         var copy = await Saved();
@@ -77,10 +78,12 @@ public sealed class KnownResultsFacts : AtTheConsole
     [InlineData("--runs", "10")]
     [InlineData("--runs", "12", "--seed", "5")]
     [InlineData("--runs", "12", "--with", "strike B1/slate")]
+    [Trait("Speed", "Slow")]
     public async Task Another_question_is_simulated_without_a_word_on_the_saved_results(params string[] options) =>
         Assert.Matches("^[0-9]+ runs in ", (await Explained(await Saved(), options)).Error);
 
     [Fact]
+    [Trait("Speed", "Slow")]
     public async Task Saving_replaces_nothing_unasked_and_keeps_no_changed_scenario()
     {
         var copy = await Saved();
@@ -90,6 +93,7 @@ public sealed class KnownResultsFacts : AtTheConsole
     }
 
     [Fact]
+    [Trait("Speed", "Slow")]
     public async Task Someone_who_never_had_a_seat_is_not_counted_as_defeated()
     {
         var rivals = (await Run("explain", Flagship, "--json")).Json["sections"]!.AsArray().Single(s => (string)s!["id"]! == "rivals")!;

@@ -4,7 +4,6 @@ using Apparat.Cli;
 namespace Apparat.Tests.Answering;
 
 /// <summary>The opening of an answer: an author's words while the data bear them out, and else the general wording.</summary>
-[Trait("Speed", "Slow")]
 public sealed class OpeningFacts : AtTheConsole
 {
     private const string Flagship = "history/bolshevik-party";
@@ -21,6 +20,7 @@ public sealed class OpeningFacts : AtTheConsole
     }
 
     [Fact]
+    [Trait("Speed", "Slow")]
     public async Task The_terminal_has_it_first_in_30_lines_and_every_text_of_the_author_holds()
     {
         var said = await Run("explain", Flagship, "--html", Path("page.html"));
@@ -37,6 +37,7 @@ public sealed class OpeningFacts : AtTheConsole
     [InlineData("--seed", "7")]
     [InlineData("--set", "b_loy=0")]
     [InlineData("--with", "strike C19")]
+    [Trait("Speed", "Slow")]
     public async Task It_is_printed_before_any_run_and_no_seed_or_setting_changes_it(string option, string value)
     {
         using var stop = new CancellationTokenSource();
@@ -87,6 +88,7 @@ public sealed class OpeningFacts : AtTheConsole
     [InlineData("recount/ballots.csv", ",Zinoviev,against", ",Zinoviev,for", "\"allies needed in Politburo > 50%\" does not hold")]
     [InlineData("scenario.answer.yaml", "others out < 15%", "others out < 0%", "\"others out < 0%\" does not hold (it is 13 of 212)")]
     [InlineData("scenario.answer.yaml", "{named by the centre}", "{named by the centre: colour}", "\"named by the centre\" has no colour")]
+    [Trait("Speed", "Slow")]
     public void A_broken_condition_is_named_and_the_general_wording_takes_over(string file, string from, string to, string why)
     {
         var answer = Changed(file, from, to);
@@ -121,6 +123,7 @@ public sealed class OpeningFacts : AtTheConsole
     [InlineData("scenario.evidence.csv", "Irkutsk,", "opponents out,", "a figure of the recount")]
     [InlineData("recount/renewals.csv", "1925-12-31", "1925-12-18", "New members took their seats on 31 December 1925")]
     [InlineData("recount/renewals.csv", "1925-12-31", "1924-05-31", "An earlier row has this election")]
+    [Trait("Speed", "Slow")]
     public void A_mistake_is_an_error_at_its_place(string file, string from, string to, string message)
     {
         var error = Assert.Throws<ScenarioException>(() => Changed(file, from, to)).Result.Diagnostics[0];
@@ -147,6 +150,7 @@ public sealed class OpeningFacts : AtTheConsole
         Assert.Equal("The votes do not show that the office decided it.", Of("history/cpsu-1953").Opening[0]);
 
     [Fact]
+    [Trait("Speed", "Slow")]
     public async Task Without_votes_the_model_gives_the_verdict_and_each_link_says_what_would_supply_it()
     {
         var report = (await Run("explain", Board, "--runs", "40", "--json")).Json;

@@ -23,6 +23,7 @@ public sealed class EssaySentences
         );
 
     [Fact]
+    [Trait("Speed", "Slow")]
     public void No_fact_of_a_shipped_record_is_contradicted_by_another()
     {
         foreach (var name in (string[])["bolshevik-party", "cpsu-1953"])
@@ -112,6 +113,7 @@ public sealed class EssaySentences
     }
 
     [Fact]
+    [Trait("Speed", "Slow")]
     public void Shuffled_words_and_marks_never_crash_the_reader()
     {
         var words = string.Join(' ', Cases.Select(row => row.Data.Item2))

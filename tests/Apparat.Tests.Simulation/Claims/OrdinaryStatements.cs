@@ -8,6 +8,7 @@ public sealed class OrdinaryStatements
     private static readonly Lazy<Claims> Shipped = new(() => Claims.Load("history/bolshevik-party"));
 
     [Fact]
+    [Trait("Speed", "Slow")]
     public void Each_gets_its_verdict_or_none_where_the_record_is_silent() =>
         Assert.All(
             File.ReadLines(Path.Combine(Golden.Root, "tests", "Cases", "statements.tsv")).Select(l => l.Split('\t')),

@@ -4,12 +4,12 @@ using Apparat.Cli;
 namespace Apparat.Tests;
 
 /// <summary><c>apparat accounts</c>, <c>apparat robustness</c> and <c>--account</c>.</summary>
-[Trait("Speed", "Slow")]
 public sealed class AccountsCommandFacts : AtTheConsole
 {
     private const string Party = "history/bolshevik-party";
 
     [Fact]
+    [Trait("Speed", "Slow")]
     public async Task Accounts_are_told_with_what_they_make_of_the_headline_and_how_they_fit()
     {
         var said = await Run("accounts", Party, "--runs", "4");
@@ -23,6 +23,7 @@ public sealed class AccountsCommandFacts : AtTheConsole
     }
 
     [Fact]
+    [Trait("Speed", "Slow")]
     public async Task An_account_of_ones_own_is_scored_beside_the_others_and_json_has_every_table()
     {
         var mine = Write("mine.yaml", "account: No list\nof: complete.yaml\nswitches: [\"strike C2/slate\"]\n");
@@ -77,6 +78,7 @@ public sealed class AccountsCommandFacts : AtTheConsole
     }
 
     [Fact]
+    [Trait("Speed", "Slow")]
     public async Task A_run_of_an_account_is_a_run_of_its_model_with_its_switches()
     {
         var account = (await Run("run", Party, "--account", "M3", "--runs", "2", "--no-files", "--json")).Json;
@@ -97,6 +99,7 @@ public sealed class AccountsCommandFacts : AtTheConsole
     }
 
     [Fact]
+    [Trait("Speed", "Slow")]
     public async Task Robustness_has_a_row_a_choice_and_can_be_cancelled()
     {
         using var cancel = new CancellationTokenSource();

@@ -4,7 +4,6 @@ using Apparat.Cli;
 namespace Apparat.Tests;
 
 /// <summary><c>apparat cards</c>: mechanisms under textbook names.</summary>
-[Trait("Speed", "Slow")]
 public sealed class CardsFacts : AtTheConsole
 {
     private const string Runs = "30";
@@ -115,6 +114,7 @@ public sealed class CardsFacts : AtTheConsole
     }
 
     [Fact]
+    [Trait("Speed", "Slow")]
     public async Task Stored_settings_give_the_same_answer_as_fresh_ones()
     {
         var small = Small();
@@ -131,6 +131,7 @@ public sealed class CardsFacts : AtTheConsole
     }
 
     [Fact]
+    [Trait("Speed", "Slow")]
     public async Task A_cancelled_play_keeps_what_is_finished_and_says_so()
     {
         using var cancel = new CancellationTokenSource();

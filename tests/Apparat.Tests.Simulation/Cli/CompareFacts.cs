@@ -4,7 +4,6 @@ using Apparat.Cli;
 namespace Apparat.Tests;
 
 /// <summary><c>apparat compare</c>: two worlds on common luck.</summary>
-[Trait("Speed", "Slow")]
 public sealed class CompareFacts : AtTheConsole
 {
     private static readonly string[] Struck = ["compare", Board, "--strike", "B1/slate", "--runs", "150", "--seed", "3"];
@@ -44,6 +43,7 @@ public sealed class CompareFacts : AtTheConsole
     }
 
     [Fact]
+    [Trait("Speed", "Slow")]
     public async Task An_answer_can_be_attacked_and_carries_its_passport_into_text_json_and_page()
     {
         var page = Path("page.html");
@@ -67,6 +67,7 @@ public sealed class CompareFacts : AtTheConsole
     }
 
     [Fact]
+    [Trait("Speed", "Slow")]
     public async Task Stored_worlds_give_the_same_answer_as_fresh_ones()
     {
         var fresh = await Run([.. Struck, "--json"]);
@@ -93,6 +94,7 @@ public sealed class CompareFacts : AtTheConsole
     [InlineData("pn.high <= 0", ExitCode.Findings)]
     [InlineData("luck > 1", ExitCode.WrongUse)]
     [InlineData("difference is large", ExitCode.WrongUse)]
+    [Trait("Speed", "Slow")]
     public async Task A_condition_decides_the_exit_code_whatever_the_format(string condition, int code)
     {
         Assert.Equal(code, (await Run([.. Struck, "--assert", condition])).Code);
@@ -137,6 +139,7 @@ public sealed class CompareFacts : AtTheConsole
     public async Task Nothing_to_compare_with_is_wrong_use() => Assert.Equal(ExitCode.WrongUse, (await Run("compare", Board)).Code);
 
     [Fact]
+    [Trait("Speed", "Slow")]
     public async Task Cancelled_it_answers_from_the_pairs_that_are_finished()
     {
         using var cancel = new CancellationTokenSource();

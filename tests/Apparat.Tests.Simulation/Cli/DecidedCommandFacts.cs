@@ -4,12 +4,12 @@ using Apparat.Cli;
 namespace Apparat.Tests;
 
 /// <summary><c>apparat decided</c>: when was it decided?</summary>
-[Trait("Speed", "Slow")]
 public sealed class DecidedCommandFacts : AtTheConsole
 {
     private static readonly string[] History = ["decided", Board, "--run", "5", "--runs", "20", "--step", "24", "--seed", "3"];
 
     [Fact]
+    [Trait("Speed", "Slow")]
     public async Task A_history_is_told_with_its_turning_points_and_what_could_still_have_been_done()
     {
         var said = await Run(History);
@@ -40,6 +40,7 @@ public sealed class DecidedCommandFacts : AtTheConsole
     }
 
     [Fact]
+    [Trait("Speed", "Slow")]
     public async Task Cancelled_it_tells_the_points_that_are_finished()
     {
         using var cancel = new CancellationTokenSource();

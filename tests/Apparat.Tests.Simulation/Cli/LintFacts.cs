@@ -78,7 +78,7 @@ public sealed class LintFacts : AtTheConsole
 
         Assert.Equal(ExitCode.Findings, said.Code);
         Assert.Contains("more than 100 years if they fall vacant one by one", said.Out.ReplaceLineEndings(" "), StringComparison.Ordinal);
-        Assert.DoesNotContain("Nothing in these rules stops them", said.Out, StringComparison.Ordinal);
+        Assert.DoesNotContain(Lint.File(file).Result.Findings, finding => finding.Story is { Checks.IsEmpty: true });
     }
 
     [Fact]

@@ -4,7 +4,6 @@ using Apparat.Cli;
 namespace Apparat.Tests;
 
 /// <summary><c>apparat merge</c> and <c>apparat verify</c>: slices make the whole, and a result can be held to its word.</summary>
-[Trait("Speed", "Slow")]
 public sealed class MergeFacts : AtTheConsole
 {
     [Fact]
@@ -23,6 +22,7 @@ public sealed class MergeFacts : AtTheConsole
     }
 
     [Fact]
+    [Trait("Speed", "Slow")]
     public async Task Slices_of_a_design_joined_are_the_whole()
     {
         var design = Write("points.csv", "B4\non\noff\n");
@@ -37,6 +37,7 @@ public sealed class MergeFacts : AtTheConsole
     }
 
     [Fact]
+    [Trait("Speed", "Slow")]
     public async Task Missing_double_and_foreign_slices_are_refused_by_name()
     {
         foreach (var k in new[] { 1, 2, 3 })
@@ -91,6 +92,7 @@ public sealed class MergeFacts : AtTheConsole
     [InlineData("runs.csv", "runs.csv: run 0")]
     [InlineData("people.csv", "people.csv: run 0")]
     [InlineData("provenance.json", "provenance.json: the fingerprint")]
+    [Trait("Speed", "Slow")]
     public async Task A_number_that_was_changed_is_found(string file, string told)
     {
         await Run("run", Board, "--runs", "6", "--out", Path("a"));
@@ -123,6 +125,7 @@ public sealed class MergeFacts : AtTheConsole
     }
 
     [Fact]
+    [Trait("Speed", "Slow")]
     public async Task Numbers_of_another_slice_do_not_pass_for_this_one()
     {
         await Run("run", Board, "--runs", "6", "--seed", "1", "--out", Path("a"));

@@ -26,6 +26,7 @@ public sealed class ResponsibleFacts : AtTheConsole
     }
 
     [Fact]
+    [Trait("Speed", "Slow")]
     public async Task All_divisions_are_listed_for_machines_with_those_nothing_can_be_said_of()
     {
         var divisions = (await Run("responsible", Party, "--json")).Json["divisions"]!.AsArray();

@@ -6,10 +6,10 @@ using Parquet;
 namespace Apparat.Tests;
 
 /// <summary><c>apparat run</c>: what it prints, and what is in its folder.</summary>
-[Trait("Speed", "Slow")]
 public sealed class RunFacts : AtTheConsole
 {
     [Fact]
+    [Trait("Speed", "Slow")]
     public async Task A_run_prints_shares_with_intervals_and_the_fingerprint()
     {
         var said = await Run("run", Board, "--runs", "120", "--seed", "7", "--out", Path("a"));
@@ -21,6 +21,7 @@ public sealed class RunFacts : AtTheConsole
     [Theory]
     [InlineData("history/bolshevik-party/complete")]
     [InlineData("history/bolshevik-party/complete.yaml")]
+    [Trait("Speed", "Slow")]
     public async Task A_measure_that_is_the_same_for_everyone_is_told_once_and_no_mean_leaves_what_can_be_measured(string name)
     {
         var said = await Run("run", name, "--runs", "3", "--no-files", "--json");
@@ -35,6 +36,7 @@ public sealed class RunFacts : AtTheConsole
     [InlineData("run", "--runs", "2", "--no-files", "--with", "slow_step is 3")]
     [InlineData("run", "--runs", "2", "--no-files", "--set", "slow_step=3")]
     [InlineData("lint", "--exit-zero", "--with", "slow_step is 3")]
+    [Trait("Speed", "Slow")]
     public async Task A_setting_without_effect_is_read_and_said_to_have_none(string verb, params string[] options)
     {
         var said = await Run([verb, Board, .. options]);
@@ -77,6 +79,7 @@ public sealed class RunFacts : AtTheConsole
     }
 
     [Fact]
+    [Trait("Speed", "Slow")]
     public async Task A_rerun_is_the_same_to_the_last_byte_on_any_number_of_threads()
     {
         await Run("run", Board, "--runs", "60", "--seed", "7", "--acts", "3", "--threads", "1", "--out", Path("a"));
@@ -211,6 +214,7 @@ public sealed class RunFacts : AtTheConsole
     }
 
     [Fact]
+    [Trait("Speed", "Slow")]
     public async Task Struck_clauses_and_settings_make_another_world_and_say_so()
     {
         var asItWas = (await Run("run", Board, "--runs", "200", "--no-files", "--json")).Json;
@@ -223,6 +227,7 @@ public sealed class RunFacts : AtTheConsole
     }
 
     [Fact]
+    [Trait("Speed", "Slow")]
     public async Task A_design_plays_every_point_on_the_same_luck()
     {
         var design = Write("points.csv", "B1/slate.share,B4\n0.2,on\n0.9,\n0.9,off\n");
@@ -254,6 +259,7 @@ public sealed class RunFacts : AtTheConsole
     }
 
     [Fact]
+    [Trait("Speed", "Slow")]
     public async Task Runs_go_on_until_the_shares_are_precise()
     {
         var said = await Run("run", Board, "--until", "0.03", "--at-most", "5000", "--json", "--out", Path("a"));

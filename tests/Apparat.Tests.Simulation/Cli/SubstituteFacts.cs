@@ -4,7 +4,6 @@ using Apparat.Cli;
 namespace Apparat.Tests;
 
 /// <summary><c>apparat substitute</c>: the office or the man.</summary>
-[Trait("Speed", "Slow")]
 public sealed class SubstituteFacts : AtTheConsole
 {
     private static readonly string[] Chair = ["substitute", Board, "--office", "Chair", "--runs", "40", "--seed", "3"];
@@ -37,6 +36,7 @@ public sealed class SubstituteFacts : AtTheConsole
     }
 
     [Fact]
+    [Trait("Speed", "Slow")]
     public async Task Stored_worlds_give_the_same_answer_and_a_changed_scenario_is_not_taken_for_the_stored_one()
     {
         var fresh = await Run([.. Chair, "--json"]);
@@ -52,6 +52,7 @@ public sealed class SubstituteFacts : AtTheConsole
     [InlineData("decided", Board, "--run", "5", "--runs", "5", "--step", "24", "--moves", "0")]
     [InlineData("robustness", Board, "--runs", "5")]
     [InlineData("responsible", Board, "--run", "3")]
+    [Trait("Speed", "Slow")]
     public async Task Changes_may_stand_in_a_file(params string[] asked)
     {
         const string Change = "there are no alliances";
@@ -77,6 +78,7 @@ public sealed class SubstituteFacts : AtTheConsole
     }
 
     [Fact]
+    [Trait("Speed", "Slow")]
     public async Task Cancelled_it_keeps_the_worlds_that_are_finished()
     {
         using var cancel = new CancellationTokenSource();

@@ -46,6 +46,7 @@ public sealed class TellFacts : AtTheConsole
     }
 
     [Fact]
+    [Trait("Speed", "Slow")]
     public void One_page_tells_the_fall_of_every_leader()
     {
         var scenario = ScenarioFile.Load("history/bolshevik-party");

@@ -85,6 +85,7 @@ public sealed partial class BehaviourContract
 
     [Theory]
     [MemberData(nameof(Measures))]
+    [Trait("Speed", "Slow")]
     public void A_measure_has_unit_range_meaning_and_source_only_looks_and_stays_in_range(string name)
     {
         var measure = (Measure)AnyWord.Make(name) with { About = "units" };
@@ -109,6 +110,7 @@ public sealed partial class BehaviourContract
 
     [Theory]
     [MemberData(nameof(Happenings))]
+    [Trait("Speed", "Slow")]
     public void What_happens_changes_nothing_before_its_day_and_breaks_nothing_after_it(string name)
     {
         var (scenario, protocol) = (AnyWord.Lively(), new Protocol());

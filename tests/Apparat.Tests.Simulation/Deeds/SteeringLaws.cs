@@ -12,6 +12,7 @@ public sealed class SteeringLaws
 
     [Theory]
     [MemberData(nameof(Shipped))]
+    [Trait("Speed", "Slow")]
     public void A_steered_run_is_the_run_with_its_deeds_written_out(string name)
     {
         var scenario = ScenarioFile.Load(name);

@@ -6,7 +6,6 @@ using Apparat.Simulation;
 namespace Apparat.Tests.Fitting;
 
 /// <summary><c>apparat fit</c> on a scenario, and what <c>explain</c> makes of a saved fit.</summary>
-[Trait("Speed", "Slow")]
 public sealed class FitCommandFacts : AtTheConsole
 {
     private string Scenario => Path("ten.yaml");
@@ -43,6 +42,7 @@ public sealed class FitCommandFacts : AtTheConsole
     [InlineData(TenSeats.HeldOut, "", "held_out")]
     [InlineData(TenSeats.Fitted, "departures from Panel from 2000-01-01 to 2000-01-31: 11", "reach")]
     [InlineData(TenSeats.Fitted, TenSeats.Fitted, "sample_size")]
+    [Trait("Speed", "Slow")]
     public async Task A_failed_check_takes_the_place_of_the_answer(string fact, string instead, string gate)
     {
         var said = await Fit(TenSeats.Text.Replace(fact, instead, StringComparison.Ordinal), 400, "--json", "--save");
@@ -56,6 +56,7 @@ public sealed class FitCommandFacts : AtTheConsole
     }
 
     [Fact]
+    [Trait("Speed", "Slow")]
     public async Task An_interrupted_fit_goes_on_from_its_stored_runs_and_threads_change_nothing()
     {
         var (scenario, until) = (Stage.Read(TenSeats.Text), new DateOnly(2000, 1, 31));
@@ -92,6 +93,7 @@ public sealed class FitCommandFacts : AtTheConsole
     [InlineData("ten.fit.json", "\"results_version\": ", "\"results_version\": 9", "another results version")]
     [InlineData("ten.fit.json", "\"weight\": ", "\"weight\": -", "damaged")]
     [InlineData("ten.fit.json", "\"gates\"", "\"doors\"", "damaged")]
+    [Trait("Speed", "Slow")]
     public async Task A_saved_fit_that_no_longer_matches_is_not_used(string file, string text, string instead, string? reason)
     {
         await Fit(TenSeats.Text, 50, "--save");
@@ -129,6 +131,7 @@ public sealed class FitCommandFacts : AtTheConsole
     }
 
     [Fact]
+    [Trait("Speed", "Slow")]
     public void The_shipped_fits_are_up_to_date()
     {
         var fitted = ScenarioFile.Shipped().Where(name => File.Exists(FitFile.PathOf(name))).ToList();

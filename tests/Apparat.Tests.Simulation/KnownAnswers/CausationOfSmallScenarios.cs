@@ -16,6 +16,7 @@ public sealed class CausationOfSmallScenarios
     [InlineData("noisy_and_or")]
     [InlineData("committee_pivot")]
     [InlineData("betting")]
+    [Trait("Speed", "Slow")]
     public void Two_worlds_on_common_luck_give_the_published_PN_PS_and_PNS(string name)
     {
         Func<bool, Chance, bool> happens = name switch

@@ -10,6 +10,7 @@ public sealed class EveryWordLaws
     private const ulong Seed = 1922;
 
     [Fact]
+    [Trait("Speed", "Slow")]
     public void Every_mechanism_gives_sound_runs_when_on_and_when_replaced() =>
         AreSound(
             MechanismContract
@@ -18,6 +19,7 @@ public sealed class EveryWordLaws
         );
 
     [Fact]
+    [Trait("Speed", "Slow")]
     public void Every_rule_and_every_tail_gives_sound_runs() =>
         AreSound(
             StandardLexicon
@@ -41,6 +43,7 @@ public sealed class EveryWordLaws
         );
 
     [Fact]
+    [Trait("Speed", "Slow")]
     public void Many_words_together_give_sound_runs_from_any_start_and_in_steps_of_any_length() =>
         AreSound(ManyWords.Worlds.SelectMany(w => Begun(w.Name, w.World).Concat(Steps(w))));
 

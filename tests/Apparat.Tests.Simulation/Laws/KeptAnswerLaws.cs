@@ -16,6 +16,7 @@ public sealed class KeptAnswerLaws
 
     [Theory]
     [MemberData(nameof(Forecasts))]
+    [Trait("Speed", "Slow")]
     public void Heads_are_as_exposed_as_by_the_best_of_all_motions_weighed_to_the_end(string motive)
     {
         Motive forecast = motive switch
@@ -46,6 +47,7 @@ public sealed class KeptAnswerLaws
     }
 
     [Fact]
+    [Trait("Speed", "Slow")]
     public void Looking_how_exposed_heads_are_allocates_nothing()
     {
         var onlooker = new Onlooker();

@@ -18,6 +18,7 @@ public sealed class VetoFacts
     [InlineData(Removes + Veto + "\nO: Senate overrides President by two thirds", 1 - (0.5 * 11 / 16))]
     [InlineData(Removes + " with the consent of Senate", 5.0 / 16)]
     [InlineData(Removes + " with the consent of Senate" + Veto, 5.0 / 32)]
+    [Trait("Speed", "Slow")]
     public void What_is_foreseen_of_a_motion_is_how_often_it_is_carried_and_not_stopped(string clauses, double passes)
     {
         var scenario = Read(clauses) with { Motives = [new Coins()] };

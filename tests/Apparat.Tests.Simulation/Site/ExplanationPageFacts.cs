@@ -44,6 +44,7 @@ public sealed partial class ExplanationPageFacts
     }
 
     [Fact]
+    [Trait("Speed", "Slow")]
     public void Every_shipped_switch_shows_the_figure_that_the_answer_shows()
     {
         var (view, all) = (View.Value, (1 << View.Value.Cards.Length) - 1);

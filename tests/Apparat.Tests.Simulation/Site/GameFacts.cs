@@ -31,6 +31,7 @@ public sealed class GameFacts
     [InlineData("rowing-club.md")]
     [InlineData("museum.md")]
     [InlineData("housing-co-op.md")]
+    [Trait("Speed", "Slow")]
     public void By_laws_are_played_with_invented_contenders(string name)
     {
         var bytes = File.ReadAllBytes(Path.Combine(Golden.Root, "scenarios", "by-laws", name));

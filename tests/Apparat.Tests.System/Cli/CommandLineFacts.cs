@@ -7,7 +7,6 @@ using Apparat.Cli.Starting;
 namespace Apparat.Tests;
 
 /// <summary>What holds for every command: help, exit codes, streams, standard input, signals.</summary>
-[Trait("Speed", "Slow")]
 public sealed class CommandLineFacts : AtTheConsole
 {
     public static IEnumerable<TheoryDataRow<string>> Ours =>
@@ -141,6 +140,7 @@ public sealed class CommandLineFacts : AtTheConsole
     [InlineData("run", "--help")]
     [InlineData("run", Board, "--runs", "3", "--no-files")]
     [InlineData("words", "elects")]
+    [Trait("Speed", "Slow")]
     public async Task Text_keeps_to_the_width_of_a_terminal_and_is_left_alone_off_one(params string[] args)
     {
         var piped = (await Run(args)).Out;
@@ -270,6 +270,7 @@ public sealed class CommandLineFacts : AtTheConsole
     }
 
     [Fact]
+    [Trait("Speed", "Slow")]
     public async Task Every_answer_for_machines_names_its_schema_and_holds_no_number_that_is_none()
     {
         await Run("run", Board, "--runs", "4", "--slice", "1/1", "--out", Path("a"));
@@ -294,6 +295,7 @@ public sealed class CommandLineFacts : AtTheConsole
     }
 
     [Fact]
+    [Trait("Speed", "Slow")]
     public async Task An_explanation_cancelled_is_answered_from_what_is_finished()
     {
         using var cancel = new CancellationTokenSource();
@@ -374,6 +376,7 @@ public sealed class CommandLineFacts : AtTheConsole
     }
 
     [Fact]
+    [Trait("Speed", "Slow")]
     public async Task The_program_reads_a_scenario_from_standard_input_and_is_silent_about_it()
     {
         var yaml = await File.ReadAllTextAsync(ScenarioFile.Find(Board));
@@ -387,6 +390,7 @@ public sealed class CommandLineFacts : AtTheConsole
     }
 
     [Fact]
+    [Trait("Speed", "Slow")]
     public async Task The_program_stopped_by_a_signal_keeps_what_is_finished_and_exits_with_130()
     {
         if (OperatingSystem.IsWindows())

@@ -5,10 +5,10 @@ using Apparat.Fitting;
 namespace Apparat.Tests;
 
 /// <summary>What users stored with a release opens whole. Each version wrote its own folder of files; never make them again with a later one.</summary>
-[Trait("Speed", "Slow")]
 public sealed class ReleasedStoredFiles : OnReleasedFiles
 {
     [Fact]
+    [Trait("Speed", "Slow")]
     public async Task A_saved_fit_is_marked_as_made_by_an_earlier_model_and_explain_goes_on_without_it()
     {
         var council = Path("0.2.0/council.yaml");
@@ -43,6 +43,7 @@ public sealed class ReleasedStoredFiles : OnReleasedFiles
     }
 
     [Fact]
+    [Trait("Speed", "Slow")]
     public async Task An_import_folder_carries_numbers_law_choices_and_edits_into_the_next_version()
     {
         Assert.Equal(ExitCode.Done, (await Run("check", Path("0.2.0/choir"))).Code);
@@ -63,6 +64,7 @@ public sealed class ReleasedStoredFiles : OnReleasedFiles
     [Theory]
     [InlineData("board", "board-baseline.json")]
     [InlineData("0.2.0/choir", "choir-baseline.json")]
+    [Trait("Speed", "Slow")]
     public async Task A_baseline_accepts_the_findings_that_it_accepted_then(string scenario, string baseline)
     {
         var said = await Run("lint", Path(scenario), "--baseline", Path($"0.2.0/{baseline}"), "--json");
@@ -77,6 +79,7 @@ public sealed class ReleasedStoredFiles : OnReleasedFiles
     }
 
     [Fact]
+    [Trait("Speed", "Slow")]
     public async Task A_file_of_answers_keeps_every_confirmation()
     {
         var facts = (await Run("rules", Path("0.3.0/choir.md"), "--json")).Json["facts"]!.AsArray();
@@ -96,6 +99,7 @@ public sealed class ReleasedStoredFiles : OnReleasedFiles
     }
 
     [Fact]
+    [Trait("Speed", "Slow")]
     public async Task A_recount_folder_gives_the_counts_that_it_gave_then()
     {
         var then = JsonNode.Parse(await File.ReadAllTextAsync(Path("0.3.0/town-recount.json")))!;
@@ -109,6 +113,7 @@ public sealed class ReleasedStoredFiles : OnReleasedFiles
     }
 
     [Fact]
+    [Trait("Speed", "Slow")]
     public void Saved_beliefs_are_read_and_marked_as_made_by_an_earlier_model()
     {
         var town = Path("0.3.0/town");
