@@ -46,20 +46,23 @@ public sealed class ReviewFacts
     }
 
     [Fact]
-    [Trait("Speed", "Slow")]
-    public void Every_case_of_every_lint_rule_can_be_reviewed()
+    public void Every_case_of_every_lint_rule_can_be_reviewed_and_gets_the_recorded_stories_and_motions()
     {
-        var cases = Directory.EnumerateFiles(Path.Combine(Golden.Root, "tests/Cases/lint"), "*.yaml", SearchOption.AllDirectories);
-        Assert.All(
-            cases,
-            file =>
-            {
-                var scenario = ScenarioFile.Load(file);
-                var points = Review.WithMotions(scenario, null, Review.Of(scenario, null, Cancel), Cancel).WeakPoints;
-                Assert.Equal(points.OrderByDescending(p => p.Severity), points);
-                Assert.All(points, p => Assert.True(p is { Story.Length: > 0, Advice.Length: > 0, Clauses.Length: > 0 }, p.Key));
-            }
-        );
+        var told = new SortedSet<string>(StringComparer.Ordinal);
+        foreach (var file in Directory.EnumerateFiles($"{Golden.Root}/tests/Cases/lint", "*.yaml", SearchOption.AllDirectories))
+        {
+            var scenario = ScenarioFile.Load(file);
+            var points = Review.WithMotions(scenario, null, Review.Of(scenario, null, Cancel), Cancel).WeakPoints;
+
+            Assert.Equal(points.OrderByDescending(p => p.Severity), points);
+            Assert.All(points, p => Assert.True(p is { Story.Length: > 0, Advice.Length: > 0, Clauses.Length: > 0 }, p.Key));
+            told.UnionWith(
+                from point in points
+                where file.Contains(point.Key.Split(':')[0], StringComparison.Ordinal)
+                select $"{point.Key} in {Path.GetFileName(file)}: {point.Title}\n  {point.Story}\n  {point.Motion?.Wording ?? "No motion."}\n"
+            );
+        }
+        Golden.Holds(string.Concat(told), "tests", "Cases", "stories-and-motions.txt");
     }
 
     [Theory]

@@ -5,7 +5,6 @@ using Apparat.Reporting;
 namespace Apparat.Tests;
 
 /// <summary>The ledger of the flagship: what is told about it, held to the record.</summary>
-[Trait("Speed", "Slow")]
 public sealed class ShippedClaims
 {
     private const string Case = "history/bolshevik-party";
@@ -15,6 +14,7 @@ public sealed class ShippedClaims
 
     // Whoever asks of any shipped case is answered from its record, or told that it has none; tables that cannot be read are told of nobody.
     [Fact]
+    [Trait("Speed", "Slow")]
     public void Every_shipped_scenario_can_be_asked_what_is_claimed_of_it() =>
         Assert.All(ScenarioFile.Shipped(), name => Assert.True(Claims.Load(name).Read.IsUsable, name));
 
@@ -22,6 +22,7 @@ public sealed class ShippedClaims
     [InlineData("general-secretary-1953", Verdict.Contradicted)]
     [InlineData("malenkov-premier", Verdict.Supported)]
     [InlineData("ousted-1957", Verdict.Contradicted)]
+    [Trait("Speed", "Slow")]
     public void So_is_what_is_told_about_the_party_after_him(string id, Verdict verdict) =>
         Assert.Equal(verdict, Claims.Load("history/cpsu-1953").Ledger.Claims.Single(c => c.Claim.Id == id).Verdict);
 
@@ -55,6 +56,7 @@ public sealed class ShippedClaims
     [InlineData("Trotsky and two allies were expelled and readmitted", Verdict.Contradicted)]
     [InlineData("Lenin alone made him Secretary", Verdict.Contradicted)]
     [InlineData("Lenin made him General Secretary", Verdict.NotInTheRecord)]
+    [Trait("Speed", "Slow")]
     public void A_line_takes_a_verdict_from_a_claim_it_means_and_none_from_one_it_is_near(string line, Verdict? verdict)
     {
         var answer = Shipped.Value.Ask(line);
@@ -175,6 +177,7 @@ public sealed class ShippedClaims
     }
 
     [Fact]
+    [Trait("Speed", "Slow")]
     public void A_report_holds_the_ledger_where_the_case_has_one_and_nothing_where_it_has_none()
     {
         var with = ExplanationReport.Of(SmallReport.Explanation(), SmallReport.Frame with { Claims = Claims.Of(Case) });

@@ -4,7 +4,6 @@ using Apparat.Simulation;
 namespace Apparat.Tests;
 
 /// <summary>Votes as the engine plays them against the exact count of yes votes.</summary>
-[Trait("Speed", "Slow")]
 public sealed class VoteKnownAnswers
 {
     private const int Runs = 6000;
@@ -13,6 +12,7 @@ public sealed class VoteKnownAnswers
 
     [Theory]
     [MemberData(nameof(Rows))]
+    [Trait("Speed", "Slow")]
     public void A_body_votes_as_the_table_says(string probabilities)
     {
         var row = PublishedTable.Read("vote_pass_probability.csv").Single(r => r["yes_probabilities"] == probabilities);
@@ -41,6 +41,7 @@ public sealed class VoteKnownAnswers
     [Theory]
     [InlineData(5)]
     [InlineData(12)]
+    [Trait("Speed", "Slow")]
     public void With_every_weight_at_nothing_a_vote_is_as_many_coins_as_voters(int voters)
     {
         // All betas 0 leaves the status quo alone, half a unit of log-odds against a removal.

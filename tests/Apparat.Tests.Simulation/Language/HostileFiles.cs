@@ -6,7 +6,6 @@ using Apparat.Model;
 namespace Apparat.Tests;
 
 /// <summary>Whatever a file holds, it is answered with a diagnostic that says where and what to do.</summary>
-[Trait("Speed", "Slow")]
 public sealed class HostileFiles
 {
     [Theory]
@@ -73,6 +72,7 @@ public sealed class HostileFiles
             .ShouldSay("APP118");
 
     [Fact]
+    [Trait("Speed", "Slow")]
     public void A_long_row_of_bodies_each_within_the_next_needs_no_deep_stack()
     {
         var row = string.Concat(
@@ -94,6 +94,7 @@ public sealed class HostileFiles
     public void No_file_is_called_by_a_name_that_no_disk_can_hold() => Assert.Null(InputFile.Beside(Golden.Root)("a\0b"));
 
     [Fact]
+    [Trait("Speed", "Slow")]
     public void A_bibliography_of_a_million_empty_entries_is_read_while_one_waits()
     {
         var clock = System.Diagnostics.Stopwatch.StartNew();
@@ -156,6 +157,7 @@ public sealed class HostileFiles
     [Theory]
     [InlineData("\r\n")]
     [InlineData("\n")]
+    [Trait("Speed", "Slow")]
     public void Line_ends_and_a_byte_order_mark_change_nothing(string end)
     {
         var plain = Reading.Text(Reading.Club);
@@ -193,6 +195,7 @@ public sealed class HostileFiles
     [InlineData("events", "  2020-01-01: {{what: Nobody {0} dies}}\n", 60_000)]
     [InlineData("outcomes", "  o{0}(X): X sits in Nowhere\n", 60_000)]
     [InlineData("priors", "  parameter {0}: 0.5\n", 60_000)]
+    [Trait("Speed", "Slow")]
     public void A_file_with_far_too_much_of_one_thing_is_answered_with_few_words(string key, string entry, int number)
     {
         var text = new StringBuilder();
@@ -214,10 +217,12 @@ public sealed class HostileFiles
     [InlineData("Board elects Chair, by majority, ")]
     [InlineData("elects ")]
     [InlineData(", ")]
+    [Trait("Speed", "Slow")]
     public void An_endless_sentence_is_told_to_be_cut(string part) =>
         Assert.False(Reading.Clauses("  1: \"" + string.Concat(Enumerable.Repeat(part, 50_000)) + "\"").IsUsable);
 
     [Fact]
+    [Trait("Speed", "Slow")]
     public void An_endless_word_is_shown_in_part()
     {
         var read = Reading.Clauses("  1: Board " + new string('a', 1 << 20) + " Chair");
@@ -273,6 +278,7 @@ public sealed class HostileFiles
     [InlineData("  1: {means: Board elects Chair, otherwise: [Board elects Chair]}")]
     [InlineData("  1: {means: Board elects Chair, share: {prior: {prior: {prior: 1}}}}")]
     [InlineData("  1: {means: [[Board elects Chair]]}")]
+    [Trait("Speed", "Slow")]
     public void Odd_clauses_are_read_or_complained_about(string clause) =>
         Assert.All(Reading.Clauses(clause).Diagnostics, d => Assert.True(d.Severity != Severity.Error || d.Span.Line > 0, d.Message));
 }

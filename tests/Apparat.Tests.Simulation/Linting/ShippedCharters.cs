@@ -6,7 +6,6 @@ using Apparat.Simulation;
 namespace Apparat.Tests;
 
 /// <summary>The charters that ship: each read without error, sourced clause by clause, with a page for laymen, and its findings kept to the word.</summary>
-[Trait("Speed", "Slow")]
 public sealed class ShippedCharters
 {
     private static readonly JsonSerializerOptions Indented = new() { WriteIndented = true, NewLine = "\n" };
@@ -33,6 +32,7 @@ public sealed class ShippedCharters
         Golden.Holds(TextFindings.Render(Charter(name)), "tests", "Cases", "charters", $"{name.Split('/')[1]}.txt");
 
     [Fact]
+    [Trait("Speed", "Slow")]
     public void A_summary_for_machines_has_every_charter()
     {
         var read = JsonNode.Parse(JsonFindings.Render(Names.Select(n => Charter(n.Data))))!["charters"]!.AsArray();
@@ -43,6 +43,7 @@ public sealed class ShippedCharters
 
     [Theory]
     [MemberData(nameof(Names))]
+    [Trait("Speed", "Slow")]
     public void Whatever_is_struck_the_law_that_is_left_can_be_told(string name)
     {
         var scenario = ScenarioFile.Load(name);
@@ -58,6 +59,7 @@ public sealed class ShippedCharters
 
     [Theory]
     [MemberData(nameof(Names))]
+    [Trait("Speed", "Slow")]
     public void Every_clause_has_its_source_and_every_charter_a_page_that_names_the_command(string name)
     {
         var read = ScenarioFile.Read(name);
@@ -73,6 +75,7 @@ public sealed class ShippedCharters
 
     [Theory]
     [MemberData(nameof(Played))]
+    [Trait("Speed", "Slow")]
     public async Task A_question_that_is_played_can_go_either_way_and_its_clause_matters(string name, string clause)
     {
         const int runs = 150;

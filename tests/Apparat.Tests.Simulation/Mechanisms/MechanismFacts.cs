@@ -8,7 +8,6 @@ using Apparat.Vocabulary;
 namespace Apparat.Tests;
 
 /// <summary>What single mechanisms do, told by one history or one ensemble.</summary>
-[Trait("Speed", "Slow")]
 public sealed class MechanismFacts
 {
     [Fact]
@@ -38,6 +37,7 @@ public sealed class MechanismFacts
     }
 
     [Fact]
+    [Trait("Speed", "Slow")]
     public async Task A_body_without_a_head_has_no_patron()
     {
         // Without motions, so that the head stays in office.
@@ -50,6 +50,7 @@ public sealed class MechanismFacts
     }
 
     [Fact]
+    [Trait("Speed", "Slow")]
     public async Task Exposure_and_responsibility_stay_in_their_range_and_looking_changes_nothing()
     {
         var plain = SmallParty.With(set: ("nu", 1));
@@ -65,6 +66,7 @@ public sealed class MechanismFacts
     }
 
     [Fact]
+    [Trait("Speed", "Slow")]
     public async Task Whoever_is_left_alone_is_established()
     {
         var scenario = SmallParty.With(set: ("nu", 2));
@@ -237,6 +239,7 @@ public sealed class MechanismFacts
     }
 
     [Fact]
+    [Trait("Speed", "Slow")]
     public void No_phase_of_a_turn_allocates()
     {
         var read = new ScenarioReader(StandardLexicon.Instance).Read(
@@ -246,6 +249,7 @@ public sealed class MechanismFacts
     }
 
     [Fact]
+    [Trait("Speed", "Slow")]
     public void Nor_does_one_in_which_members_join_wait_send_proxies_and_somebody_may_stop_a_motion() =>
         AllocatesNothing(
             Association.With(

@@ -10,7 +10,6 @@ using CsCheck;
 namespace Apparat.Tests;
 
 /// <summary>What holds of voting power in every game, and every algorithm against enumeration by definition.</summary>
-[Trait("Speed", "Slow")]
 public sealed class PowerLaws
 {
     private static readonly Gen<long[]> AnyWeights = Gen.Long[0, 6].Array[1, 7].Where(w => w.Sum() > 0);
@@ -29,6 +28,7 @@ public sealed class PowerLaws
         select game;
 
     [Fact]
+    [Trait("Speed", "Slow")]
     public void Indices_are_those_of_their_definitions() =>
         AnyGame.Sample(
             game =>
@@ -62,6 +62,7 @@ public sealed class PowerLaws
         );
 
     [Fact]
+    [Trait("Speed", "Slow")]
     public void Weighted_bodies_of_many_members_have_the_same_power_by_every_algorithm() =>
         Gen.Select(Gen.Long[1, 40].Array[20, 70], Gen.Double[0.3, 0.95])
             .Sample(
