@@ -9,7 +9,7 @@ internal static class InternalFault
     public static string Tell(Exception fault, IReadOnlyList<string> args)
     {
         if (Innermost(fault) is OutOfMemoryException)
-            return "apparat: there is not enough memory for this. Ask for less at a time, for example with a smaller --runs.";
+            return "apparat: there is not enough memory for this. Ask for less at a time, for example with a smaller file or, in a simulation, a smaller --runs.";
         var command = string.Join(' ', args.Select(a => a.Contains(' ') ? $"\"{a}\"" : a));
         var details = $"apparat {command}\n{ProgramVersion.Line}\n\n{fault}\n";
         return $"""

@@ -242,7 +242,8 @@ public sealed class TableText
 
     // A # is more often a number sign, so it parts cells only if the headings have no other separator and every row fits them.
     private static bool HasHashesBetweenCells(string text) =>
-        !text.AsSpan(0, EndOfLine(text, 0)).ContainsAny(Separators)
+        !text.StartsWith('#')
+        && !text.AsSpan(0, EndOfLine(text, 0)).ContainsAny(Separators)
         && Split(text, '#').Where(r => Width(r.Cells) > 0).Take(RowsAboveHeadings).Select(r => r.Cells.Length).Distinct().ToList() is [> 1];
 
     private static int Width(string[] cells) => Array.FindLastIndex(cells, c => c.Length > 0) + 1;
@@ -324,7 +325,7 @@ public sealed class TableText
         var cell = line[..(line.IndexOf(separator) is var end and >= 0 ? end : line.Length)];
         return cell.Length == line.Length
             || !(
-                cell.Length == 1
+                cell.Length <= 1
                 || cell[1..].IndexOfAnyExceptInRange('0', '9') < 0
                 || cell is "#N/A"
                 || (cell[^1] is '!' or '?' && !cell.Contains(' '))

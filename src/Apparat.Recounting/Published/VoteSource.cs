@@ -10,7 +10,7 @@ namespace Apparat.Recounting.Published;
 internal sealed class VoteSource(TableFolder folder, VoteChoices choices)
 {
     private const int MostListed = 12;
-    private const int LongestNotice = 200;
+    private const int LongestNotice = 160;
     private const int ManyBallots = 200_000;
 
     private static readonly string[] OwnTables = [TableFolder.Members, TableFolder.Votes, TableFolder.Unable, TableFolder.Renewals];
@@ -93,6 +93,9 @@ internal sealed class VoteSource(TableFolder folder, VoteChoices choices)
             };
     }
 
+    private static string NameBeside(BallotList list, Sheet sheet) =>
+        sheet.File == list.Sheet.File ? $"sheet \"{sheet.Name}\"" : sheet.Said;
+
     private static string Brief(string notice) =>
         RecountAdvice.Omit(notice) is var said && said.Length > LongestNotice ? $"{Writing.Lines(said, LongestNotice).First()} …" : said;
 
@@ -132,7 +135,7 @@ internal sealed class VoteSource(TableFolder folder, VoteChoices choices)
     private string Account(BallotList list, VotingRecord record, List<Sheet> passedOver) =>
         TableAccount.Join([
             $"Read {Writing.Count(record.Votes.Length, "vote")} from {TableAccount.Some(list.Sheet.Parts.DefaultIfEmpty(list.Sheet).Select(sheet => sheet.Said))}.",
-            TableAccount.Sentence("Not read", TableAccount.Some(passedOver.Select(sheet => sheet.Said))),
+            TableAccount.Sentence("Not read", TableAccount.Some(passedOver.Select(sheet => NameBeside(list, sheet)))),
             .. folder.Notices.Take(MostListed).Select(Brief),
         ]);
 
@@ -392,6 +395,6 @@ internal sealed class VoteSource(TableFolder folder, VoteChoices choices)
         if (OwnTables.Where(folder.Has).Select(folder.NameOf).ToList() is [_, ..] own)
             yield return $"Also read: {Writing.List(own)}.";
         if (passedOver.Count > 0)
-            yield return $"Not read: {string.Join("; ", passedOver.Take(MostListed).Select(sheet => sheet.File == list.Sheet.File ? $"sheet \"{sheet.Name}\"" : sheet.Said))}{(passedOver.Count > MostListed ? $"; and {Writing.Count(passedOver.Count - MostListed, "other")}" : "")}.";
+            yield return $"Not read: {string.Join("; ", passedOver.Take(MostListed).Select(sheet => NameBeside(list, sheet)))}{(passedOver.Count > MostListed ? $"; and {Writing.Count(passedOver.Count - MostListed, "other")}" : "")}.";
     }
 }

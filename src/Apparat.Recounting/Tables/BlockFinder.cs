@@ -13,6 +13,9 @@ internal sealed class BlockFinder(Sheet sheet, Func<string, string?> roleOf)
     /// <summary>The lines above the first headings.</summary>
     public int LinesAbove { get; private set; }
 
+    /// <summary>Those of a box of sums beside a list.</summary>
+    public SortedSet<int> ColumnsOfSums { get; } = [];
+
     /// <summary>None if the sheet has no list.</summary>
     public List<TableBlock> Blocks => field ??= Find();
 
@@ -92,6 +95,9 @@ internal sealed class BlockFinder(Sheet sheet, Func<string, string?> roleOf)
         foreach (var (from, to) in starts.Zip(starts.Skip(1).Append(sheet.Width)))
         {
             var places = Between(from, to).Where(at => headings[at].Length > 0 || rows.Exists(row => sheet[row, at].Length > 0)).ToList();
+            var aside = SumsAside(places, headings, rows);
+            places.RemoveAll(aside.Contains);
+            ColumnsOfSums.UnionWith(aside);
             var columns = places.ConvertAll(at => ColumnAt(at, headings[at]));
             var title = isOneOfSeveral && IsTitle(headingRow - 1) ? Filled(headingRow - 1).First() : "";
             yield return new(sheet, columns, rows.FindAll(row => places.Exists(at => sheet[row, at].Length > 0)))
@@ -101,6 +107,21 @@ internal sealed class BlockFinder(Sheet sheet, Func<string, string?> roleOf)
                 OverlongLines = headingRow == NoHeadings ? [] : Overlong(rows, sheet.Rows[headingRow].Cells.Length),
             };
         }
+    }
+
+    // Past an empty column, labels such as "Absent" stand once each before their figures.
+    private List<int> SumsAside(List<int> places, List<string> headings, List<int> rows)
+    {
+        if (places is not [.., var before, var labels, var figures] || labels == before + 1)
+            return [];
+        var said = rows.Select(row => sheet[row, labels])
+            .Prepend(headings[labels])
+            .Where(cell => cell.Length > 0)
+            .Take(Sheet.RowsAboveHeadings)
+            .ToList();
+        return 2 * said.Distinct().Count(cell => RowWords.OnlyCount(RowWords.In(cell))) > said.Count && RoleOf(headings[figures]) is null
+            ? [labels, figures]
+            : [];
     }
 
     private TableColumn ColumnAt(int at, string heading) =>
@@ -149,7 +170,7 @@ internal sealed class BlockFinder(Sheet sheet, Func<string, string?> roleOf)
             if (RoleOf(headings[same.First()]) is not { } role)
                 continue;
             var names = same.Select(at => TableBlock.IsOfNames(role) ? at : at - 1).ToList();
-            if (names[0] < 0 || !names.TrueForAll(at => TableBlock.AreLikeNames(rows.Select(row => sheet[row, at]))))
+            if (names[0] < 0 || !names.TrueForAll(HasNames))
                 continue;
             if (
                 names.TrueForAll(at => KeyAt(at + 1) == KeyAt(names[0] + 1) || SameBefore(names[0], at) > 0)
@@ -157,7 +178,12 @@ internal sealed class BlockFinder(Sheet sheet, Func<string, string?> roleOf)
             )
                 return [0, .. names.Zip(names.Skip(1), (before, at) => at - SameBefore(before, at))];
         }
-        return [0];
+        // Or they have other words for the same two things.
+        var named = Between(0, headings.Count - 1).Where(at => RoleOf(headings[at]) == Roles.Name).ToList();
+        var areAlike = named.Select(at => RoleOf(headings[at + 1])).Distinct().ToList() is [{ } next] && !TableBlock.IsOfNames(next);
+        return areAlike && named.TrueForAll(HasNames) ? [0, .. named.Skip(1)] : [0];
+
+        bool HasNames(int at) => TableBlock.AreLikeNames(rows.Select(row => sheet[row, at]));
 
         string KeyAt(int at) => keys.ElementAtOrDefault(at) ?? "";
 

@@ -7,6 +7,9 @@ namespace Apparat.Recounting.Tables;
 /// <summary>Goes from a file to its sheets, from these to their blocks, and from these to the rows that are people.</summary>
 internal sealed class PeopleReader(Func<string, string?> roleOf, TableChoices choices, CancellationToken cancel)
 {
+    private static readonly char[] FootnoteMarks = ['*', '†', '‡'];
+
+    private readonly Dictionary<string, string> _footnotes = [];
     private readonly TableAccount _account = new();
     private readonly List<PersonRow> _people = [];
     private readonly List<(string Question, PersonRow Row)> _doubts = [];
@@ -21,6 +24,8 @@ internal sealed class PeopleReader(Func<string, string?> roleOf, TableChoices ch
         folder.HiddenSheets.ForEach(name => _account.LeaveOutSheet(name, "hidden"));
         if (sheets.Sum(sheet => sheet.LinesAbove) is > 0 and var above)
             _account.LeaveOut($"{Writing.Count(above, "line")} above the headings");
+        foreach (var sheet in sheets.Where(sheet => sheet.ColumnsOfSums.Count > 0))
+            _account.LeaveOut($"columns {Writing.List(sheet.ColumnsOfSums.Select(Column.Letters))} (sums)");
         var (blocks, columns) = (sheets.SelectMany(sheet => sheet.Blocks).ToList(), new List<TableColumn>());
         blocks.ForEach(block => block.AlignWith(columns));
         folder.Admits(file, 0, (long)columns.Count * sheets.Sum(sheet => sheet.Sheet.Rows.Count));
@@ -32,6 +37,8 @@ internal sealed class PeopleReader(Func<string, string?> roleOf, TableChoices ch
             throw new TableException(
                 $"{file.Name} has no list of members. Give it a row of headings, such as \"name\", and a row for each person."
             );
+        foreach (var person in _people)
+            person.Footnote = _footnotes.GetValueOrDefault(person.Name[person.Name.TrimEnd(FootnoteMarks).Length..], "");
         return new(blocks, columns, _people, choices, _account);
     }
 
@@ -78,6 +85,8 @@ internal sealed class PeopleReader(Func<string, string?> roleOf, TableChoices ch
             else
             {
                 _account.LeaveOut(row, isKept is null ? kind.ToString().ToLowerInvariant() : "as you said");
+                if (row.Label.TrimStart(FootnoteMarks) is var note && note != row.Label)
+                    _footnotes[row.Label[..^note.Length]] = note.TrimStart(' ', '=');
                 section = kind is RowKind.Heading or RowKind.Doubtful ? row.Label : section;
             }
         }

@@ -35,7 +35,8 @@ internal sealed class PeopleTable
             $"the column {column.Heading}",
             readings,
             () => rows.Select(row => (row[column], row.Line)),
-            () => _formats!
+            () => _formats!,
+            blocks[0].Sheet.HasSemicolons
         ));
         foreach (var (role, heading) in choices.Columns.Where(chosen => chosen.Value.Length > 0 && Candidates(chosen.Key) is []))
             throw AskForColumn(role, $"There is no column \"{heading}\".", columns);
@@ -167,8 +168,8 @@ internal sealed class PeopleTable
             ?? throw AskForReading(
                 row,
                 row[column],
-                (ReadingChoices.DecimalPoint, "1,500 is fifteen hundred"),
-                (ReadingChoices.DecimalComma, "1,500 is one and a half")
+                (ReadingChoices.DecimalPoint, "A point comes before the decimals"),
+                (ReadingChoices.DecimalComma, "A comma comes before the decimals")
             );
         return decimal.TryParse(text.TrimEnd('%', ' '), NumberStyles.Float, CultureInfo.InvariantCulture, out var number) ? number : null;
     }

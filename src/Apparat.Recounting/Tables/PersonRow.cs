@@ -21,6 +21,9 @@ internal sealed class PersonRow(TableBlock block, int line, string[] cells)
     /// <summary>The heading that it stands under, or the name of its sheet if several are read; else empty.</summary>
     public string Section { get; set; } = "";
 
+    /// <summary>What the list says of the star or dagger after its name; else empty.</summary>
+    public string Footnote { get; set; } = "";
+
     public bool IsHidden => block.Sheet.Look.HiddenLines.Contains(line);
 
     public bool IsBold => block.Names.Exists(at => block.Sheet.Look.Bold.Contains((line, at)));

@@ -24,12 +24,17 @@ internal sealed class RowJudge
     private readonly Shape _rareShapes;
     private readonly int _fewestDetails;
     private readonly int _lastWithDetails;
+    private readonly int _afterLastGap;
+    private string? _heading;
 
     public RowJudge(TableBlock block, List<PersonRow> rows)
     {
         _rows = rows;
         _names = [.. block.Places.Where(place => block.Names.Contains(place.Value)).Select(place => place.Key)];
-        var named = rows.Where(row => row.Name.Length > 0 && !IsLabelledAsSum(row));
+        _afterLastGap = Enumerable
+            .Range(0, rows.Count)
+            .LastOrDefault(at => 2 * at > rows.Count && IsNearTheEnd(at) && FollowsAGap(at), rows.Count);
+        var named = rows.Take(_afterLastGap).Where(row => row.Name.Length > 0 && !IsLabelledAsSum(row));
         _peers = [.. named.Where(row => Details(row).Any()).Take(RowsSampled)];
         if (_peers.Count == 0)
             _peers.AddRange(named.Take(RowsSampled));
@@ -55,7 +60,10 @@ internal sealed class RowJudge
         Group = 128,
         Remark = 256,
         Ornament = 512,
+        Thing = 1024,
     }
+
+    private bool OpensWithAThing => !Details(_rows[0]).Any() && ShapeOf(_rows[0]).HasFlag(Shape.Thing);
 
     /// <summary>The kind of each row, in their order.</summary>
     public IEnumerable<RowKind> Kinds()
@@ -74,6 +82,7 @@ internal sealed class RowJudge
                 section.Add(row);
             else if (kind != RowKind.Remark)
                 section.Clear();
+            _heading = kind == RowKind.Heading ? row.Label : _heading;
             yield return kind;
         }
     }
@@ -96,6 +105,7 @@ internal sealed class RowJudge
             | If(row.IsBold, Shape.Bold)
             | If(row.Block.Columns.Exists(column => row.Block.Sheet.Look.MergedAcross.Contains((row.Line, column.Index))), Shape.Merged)
             | If(RowWords.IsGroup(row.Label), Shape.Group)
+            | If(RowWords.MayBeAThing(RowWords.In(name)), Shape.Thing)
             | If(RowWords.IsRemark(row.Label), Shape.Remark);
 
         static Shape If(bool holds, Shape shape) => holds ? shape : Shape.None;
@@ -131,6 +141,10 @@ internal sealed class RowJudge
     {
         var isBare = _fewestDetails > 1;
         var isSetOff = FollowsAGap(at);
+        // A list with sections opens with one, or sets them off. In any other, "Jo Ward" is a name.
+        var mayHaveSections = isBare || isSetOff || _heading is not null || OpensWithAThing;
+        if (!mayHaveSections && at < _rows.Count - 1)
+            odd &= ~Shape.Thing;
         if (odd == Shape.None)
             return (isSetOff && (isBare || at > _lastWithDetails)) || (isBare && at == 0) ? RowKind.Doubtful : RowKind.Person;
         bool[] signs =
@@ -158,19 +172,21 @@ internal sealed class RowJudge
             : row.Cells.FirstOrDefault(cell => cell.Any(char.IsLetter) && !IsFigure(cell), "");
         var words = RowWords.In(label);
         var hasOnlyFigures = Details(row).All(cell => cell == label || IsFigure(cell));
-        if (RowWords.OnlyCount(words) && (row.Name.Length > 0 || RowWords.MentionsASum(words) || IsNearTheEnd(at)))
+        // Where members have only numbers, "Present" is their mark.
+        var standsForAName = label == row.Name || (row.Name.Length == 0 && _peers.Count > 0 && IsNearTheEnd(at));
+        if (RowWords.OnlyCount(words) && (standsForAName || RowWords.MentionsASum(words)))
             return RowKind.Sum;
-        if (RowWords.In(row.Cells[0]) is ["total" or "totals" or "subtotal"])
+        if (RowWords.In(row.Cells[0]) is ["total" or "totals" or "subtotal"] || (hasOnlyFigures && label == _heading))
             return RowKind.Sum;
+        if (RowWords.IsAnExample(words))
+            return RowKind.Doubtful;
         if (RowWords.MentionsASum(words) && hasOnlyFigures)
             return IsASum() || RowWords.IsGroup(label) || words.Contains("subtotal") ? RowKind.Sum : RowKind.Doubtful;
         if (label.EndsWith(':'))
             return RowWords.IsGroup(label) && !hasOnlyFigures ? RowKind.Doubtful : RowKind.Remark;
         if (hasOnlyFigures && _peers.Count > 0 && IsNearTheEnd(at) && IsASum())
             return label.Length == 0 ? RowKind.Sum : OfNamedSum(at);
-        return row.Name.Length > 0 && IsNearTheEnd(at) && (ShapeOf(row) & _rareShapes).HasFlag(Shape.Remark)
-            ? OfRemarkWithDetails(row)
-            : RowKind.Person;
+        return row.Name.Length > 0 && IsNearTheEnd(at) ? OfClosingRow(at) : RowKind.Person;
 
         bool IsASum() => AddsUp(row, section, section.Count) || AddsUp(row, _rows, at);
     }
@@ -182,8 +198,14 @@ internal sealed class RowJudge
         at == _lastWithDetails || (ShapeOf(_rows[at]) & _rareShapes) != 0 ? RowKind.Doubtful : RowKind.Person;
 
     // "Signed, J. Smith" shares no value with the people, but "Friends at the Mill, yes" does.
-    private RowKind OfRemarkWithDetails(PersonRow row) =>
-        _peers.Exists(peer => peer != row && Details(peer).Intersect(Details(row)).Any()) ? RowKind.Person : RowKind.Doubtful;
+    private RowKind OfClosingRow(int at)
+    {
+        var (row, odd) = (_rows[at], ShapeOf(_rows[at]) & _rareShapes);
+        var isSuspect = at >= _afterLastGap ? odd != Shape.None : (odd & (Shape.Remark | Shape.EndsInSmallLetters)) != 0;
+        return isSuspect && !_peers.Exists(peer => peer != row && Details(peer).Intersect(Details(row)).Any())
+            ? RowKind.Doubtful
+            : RowKind.Person;
+    }
 
     // Whether a figure is the sum of those above it, or the number of marks above it.
     private static bool AddsUp(PersonRow row, List<PersonRow> above, int count)

@@ -17,20 +17,25 @@ internal static class RowWords
     );
 
     private static readonly HashSet<string> Fillers = Scanner.Set(
-        "grand sub no of the in by for and or on is not person proxy voting needed required reached met issued roll list page carried forward"
+        "grand sub no of the in by for and or on is not room person proxy voting needed required reached met issued roll list page carried forward"
     );
 
     private static readonly HashSet<string> Groups = Scanner.Set(
         "members membership officers trustees directors delegates owners tenants residents shareholders councillors judges governors representatives "
-            + "participants attendees guests visitors observers speakers staff apologies absent present attendance proxies section committee "
-            + "commission board sopranos altos tenors basses baritones juniors seniors adults students associates alternates substitutes volunteers "
+            + "participants attendees guests visitors observers speakers apologies absent present attendance proxies section committee "
+            + "commission violins violas cellos sopranos altos tenors basses baritones juniors seniors adults students associates alternates substitutes volunteers "
             + "parents teachers families honorary lapsed resigned former waiting applicants continued"
     );
 
     private static readonly HashSet<string> GroupsOrSurnames = Scanner.Set(
-        "soprano alto tenor bass baritone strings brass woodwind percussion men women ladies junior senior youth executive guest visitor other others "
+        "board staff soprano alto tenor bass baritone strings brass woodwind percussion men women ladies junior senior youth executive guest visitor other others "
             + "block building floor ward branch region district division group team class zone wing table area phase "
             + "north south east west central northern southern eastern western upper lower ground first second third"
+    );
+
+    private static readonly HashSet<string> Things = Scanner.Set(
+        "house court street road lane avenue close terrace tower estate side end choir club society association council chapter department "
+            + "office faculty school parish county squad crew voices players year new late agm meeting list register sheet"
     );
 
     private static readonly HashSet<string> RemarkOpeners = Scanner.Set(
@@ -78,12 +83,20 @@ internal static class RowWords
         var words = In(start);
         if (words is [] or ["page"] or ["page", "of"])
             return text.Any(char.IsDigit);
-        var isFootnote = !char.IsLetterOrDigit(text[0]) && char.IsLower(text.First(char.IsLetter));
+        var isFootnote =
+            text is ['*' or '†' or '‡', ' ', ..] || (!char.IsLetterOrDigit(text[0]) && char.IsLower(text.First(char.IsLetter)));
         var isSentence =
             start.Split(' ').Any(SentenceWords.Contains) || start.Split(' ').Count(word => word is [>= 'a' and <= 'z', ..]) >= LongestName;
         var opensARemark = RemarkOpeners.Contains(words[0]) && !start.Split(' ')[0].EndsWith(',');
         return isFootnote || isSentence || opensARemark || start.Contains('=');
     }
+
+    /// <summary>"Oak House" or "Parks Board", which may also be somebody's name.</summary>
+    public static bool MayBeAThing(string[] words) => Array.Exists(words, word => Things.Contains(word) || GroupsOrSurnames.Contains(word));
+
+    /// <summary>The row that a form gives as a pattern.</summary>
+    public static bool IsAnExample(string[] words) =>
+        words is ["e", "g", _, _, ..] or ["eg" or "example" or "sample" or "test", ..] or [_, _, "example"];
 
     public static bool IsVacancy(string text) => In(text).Any(word => word is "vacant" or "vacancy" or "unfilled");
 }

@@ -19,6 +19,9 @@ internal sealed record Sheet(VoteFile File, string Name, List<(int Line, string[
     /// <summary>Those that it was put together from, if any.</summary>
     public List<Sheet> Parts { get; private init; } = [];
 
+    /// <summary>Spreadsheets part cells so where a comma stands before the decimals. Then 1.200 may be twelve hundred.</summary>
+    public bool HasSemicolons { get; private init; }
+
     public SheetLook Look { get; init; } = new();
 
     public string Said => Name.Length == 0 ? File.Name : $"{File.Name}, sheet \"{Name}\"";
@@ -61,7 +64,7 @@ internal sealed record Sheet(VoteFile File, string Name, List<(int Line, string[
         folder.Forget(file);
         if (HasRowNames(rows))
             rows[0] = (rows[0].Line, ["", .. rows[0].Cells]);
-        return [new(file, "", rows, () => folder.Text(file) ?? "")];
+        return [new(file, "", rows, () => folder.Text(file) ?? "") { HasSemicolons = text.AsSpan().Count(';') >= rows.Count }];
     }
 
     /// <summary>Lists with the same headings, one below the other, with the file or sheet of each row in front.</summary>

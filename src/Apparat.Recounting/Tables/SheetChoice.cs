@@ -12,7 +12,7 @@ internal static class SheetChoice
         var lists =
             withNames.Count > 0
                 ? sheets.FindAll(sheet => withNames.Contains(sheet) || SharesPeople(sheet, withNames[0]))
-                : sheets.FindAll(sheet => People(sheet).Any());
+                : sheets.FindAll(sheet => People(sheet).Any() || RolesOf(sheet).Count > 0);
         var (chosen, reason) = choices.Tabs.Count > 0 ? (Named(sheets, lists, choices), "not chosen") : Evident(lists);
         foreach (var other in sheets.Except(chosen).Where(other => other.Sheet.Rows.Count > 0))
             account.LeaveOutSheet(other.Sheet.Name, lists.Contains(other) ? reason : "no list of people");

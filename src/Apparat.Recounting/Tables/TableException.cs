@@ -10,7 +10,7 @@ internal sealed record TableAnswer(string Option, string Value, string Label = "
     /// <summary>On a line of its own. Where the value does not show what it means, the label follows as a shell's comment.</summary>
     public string AsOption() =>
         VoteChoices.Typed(Option, Value)
-        + (Value.Contains(Label, StringComparison.OrdinalIgnoreCase) ? "" : $"   # {Label.Replace('\n', ' ')}");
+        + (Value.EndsWith(Label, StringComparison.OrdinalIgnoreCase) ? "" : $"   # {Label.Replace('\n', ' ')}");
 }
 
 /// <summary>A table cannot be counted as it stands. With answers this is a question, and without any a refusal.</summary>

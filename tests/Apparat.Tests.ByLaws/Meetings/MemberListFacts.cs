@@ -18,6 +18,10 @@ public sealed class MemberListFacts : AtTheConsole
     [InlineData("Name,Attendance / Ada Finch,Yes (late) / Bo Wren,Proxy to Ada Finch / Cy Lark,did not attend", "1 of 3, 1 proxies")]
     [InlineData("Name,Present,Member? / Ada Finch,x,yes / Bo Wren,x,no / Cy Lark,,yes", "1 of 2, 1 guests")]
     [InlineData($"{Owners} / Total Fitness Ltd,yes,5", "3 of 4, 35 of 75 votes")]
+    [InlineData("Name,Present,Voting / Ada Finch,x, / Bo Wren,x,no / Cy Lark,,", "1 of 2, 1 guests")]
+    [InlineData("Surname,Initials,Present / Finch,A,x / Wren,B,", "1 of 2")]
+    [InlineData("Member,Attendance / 11,Present / 12,Present / 13,Absent", "2 of 3")]
+    [InlineData("Flat,Attendance / 11,Present / 12,Present / 13,Absent", "2 of 3")]
     public void Ordinary_marks_and_names_need_no_question(string list, string numbers) => Assert.Equal(numbers, Count(list).Numbers);
 
     [Theory]
@@ -81,6 +85,24 @@ public sealed class MemberListFacts : AtTheConsole
         "2 of 3",
         "\"Costs\" (no list of people); sheet \"Old\" (hidden)"
     )]
+    [InlineData("Name,Present,Member name,Attended / Ada Finch,x,Cy Lark,x / Bo Wren,,Di Rook,", "2 of 4", "Read 4 rows")]
+    [InlineData("Name,Present,,Summary, / Ada Finch,x,,Present,1 / Bo Wren,,,Absent,1 / ,,,Total,2", "1 of 2", "columns D and E (sums)")]
+    [InlineData(
+        "Owner,Share,Present / Block A,, / Ada Finch,10,x / Bo Wren,20, / Cy Lark,5, / Block A,35,",
+        "1 of 3, 10 of 35 votes",
+        "(sum)"
+    )]
+    [InlineData($"{Three} / Di Rook*,x / * non-voting,", "2 of 3, 1 guests", "Without a vote")]
+    [InlineData(
+        "Name,Present,Notes / Ada Finch,x,holds a proxy / Bo Wren,x, / Cy Lark,,",
+        "2 of 3",
+        "not counted, stand beside: \"Ada Finch\""
+    )]
+    [InlineData(
+        $"# Exported today / # read as: decimal-point / {Owners} / Di Rook,no,\"1,200\"",
+        "2 of 4, 30 of 1270 votes",
+        "2 lines above the headings"
+    )]
     public void Every_row_is_used_or_left_out_with_its_reason(string list, string numbers, string account)
     {
         var counted = Count(list);
@@ -90,6 +112,29 @@ public sealed class MemberListFacts : AtTheConsole
     }
 
     [Theory]
+    [InlineData(
+        "Name,Present / Oak House, / Ada Finch,x / Bo Wren,x / Cy Lark, / Elm Court, / Di Rook,x",
+        "\"Elm Court\"",
+        "2,6",
+        "3 of 4"
+    )]
+    [InlineData($"{Three} / Di Rook, /  / Key, / x,present / blank,absent", "\"blank\"", "8-9", "2 of 4")]
+    [InlineData("Name,Present,Left at / Ada Finch,x,19:30 / Bo Wren,x, / Cy Lark,,", "gone again", "absent=Left at", "1 of 3")]
+    [InlineData("Name,Present,Expires / Ada Finch,x,2027-12-31 / Bo Wren,x,2027-12-31 / Cy Lark,,2026-12-31", "has passed", "4", "2 of 2")]
+    [InlineData(
+        "Name,Present,Branch,Votes / Ada Finch,x,North,10 / Bo Wren,x,North,10 / Cy Lark,,South,30",
+        "share one vote",
+        "holding=Branch",
+        "1 of 2, 10 of 40 votes"
+    )]
+    [InlineData(
+        "Name,Status / Ada Finch,Checked in / Bo Wren,Attending / Cy Lark,Not attending",
+        "two things",
+        "Attending=absent",
+        "1 of 3"
+    )]
+    [InlineData($"AGM 2026 / {Three} /  / AGM 2027 / {Three}x", "several meetings", "3-5", "3 of 3")]
+    [InlineData("Name;Present;Shares / Ada Finch;x;1.200 / Bo Wren;;800", "two ways", "decimal-comma", "1 of 2, 1200 of 2000 votes")]
     [InlineData(
         "Name,Attending,Checked in / Ada Finch,yes,yes / Bo Wren,yes,no / Cy Lark,no,no",
         "they differ",

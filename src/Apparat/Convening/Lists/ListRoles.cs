@@ -24,6 +24,8 @@ internal static class ListRoles
     // These only lead to a question, or help with another column.
     public const string Reply = "reply";
     public const string Occasion = "occasion";
+    public const string Departure = "departure";
+    public const string Expiry = "expiry";
     public const string Dues = "dues";
     public const string Arrears = "arrears";
     public const string Size = "size";
@@ -56,13 +58,13 @@ internal static class ListRoles
         (NoVote, "nonvoting novote nonmember ineligible"),
         (Status, "membership class grade standing position capacity"),
         (MayVote, "voting voter vote votingmember hasvote goodstanding ingoodstanding paid paidup ismember stimmberechtigt"),
-        (Weight, "votingpower interest stimmen"),
+        (Weight, "votingpower interest stimmen anteile voix tantièmes"),
         (Holding, "unit unitno unitnumber lot lotno lotnumber flat flatno apartment apt plot household property"),
         (
             Identity,
             "id memberid memberno membernumber membershipno membershipnumber studentid email useremail emailaddress address born dateofbirth dob"
         ),
-        (Left, "dateleft lefton leavingdate enddate ceased dateceased membershipended"),
+        (Left, "left dateleft lefton leavingdate enddate ceased dateceased membershipended"),
         (Day, "date meetingdate meeting year event"),
         (Call, "jointime firstjoin timejoined useraction duration totalduration inmeetingduration timeincall"),
         (Waiting, "inwaitingroom"),
@@ -81,6 +83,8 @@ internal static class ListRoles
             (ProxyFor, "proxy_for proxies holds_proxy holding_proxy"),
             (Proxy, "proxy"),
             (Absent, "absent apologies apology excused regrets not_present not_attending no_show"),
+            (Departure, "left_at left_early time_left time_out departed departure signed_out sign_out checked_out check_out"),
+            (Expiry, "expires expiry expiration paid_until paid_to paid_through valid_until renewal"),
             (Online, "online zoom remote remotely virtual virtually video by_phone"),
             (
                 Present,

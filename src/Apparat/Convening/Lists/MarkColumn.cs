@@ -60,12 +60,16 @@ internal sealed class MarkColumn
         {
             var cell = row[column];
             var mark = table.Choices.MeaningOf(cell) is { } said ? Usual(said) : Among(cell, keys) ?? AsAmount(cell, role);
+            // Under "Apologies", any reason will do.
+            mark ??= role == ListRoles.Absent && !CellError.Is(cell) ? DoorMark.Yes : null;
             _marks[cell] = mark ?? throw Ask(table, row, role);
         }
         table.Use(column);
     }
 
     public DoorMark this[PersonRow row] => IsSigned(row) ? DoorMark.Yes : _marks[row[_column]];
+
+    public bool HasAYes => _marks.ContainsValue(DoorMark.Yes);
 
     /// <summary>Null for anything but a usual mark.</summary>
     public static DoorMark? Usual(string cell)
@@ -129,6 +133,7 @@ internal sealed class MarkColumn
             "x" or "☒" => keys.Overlaps(Ticks)
                 || keys.Contains("p")
                 || (HasOther(DoorMark.Yes) && !HasOther(DoorMark.No) && !keys.Contains("")),
+            "attending" => keys.Overlaps(["checked in", "attended", "arrived", "present"]),
             "p" => keys.Overlaps(Ticks) || keys.Overlaps(["y", "yes", "x", "1"]),
             _ => Crosses.Contains(key) && !HasOther(DoorMark.Yes),
         };

@@ -1,5 +1,6 @@
 using Apparat.English;
 using Apparat.Recounting.Evidence;
+using Apparat.Recounting.Published;
 using Apparat.Recounting.Tables;
 using Apparat.Tallying;
 
@@ -22,9 +23,12 @@ internal sealed class MemberList(PeopleTable table)
 
     private (MeetingTally, string[]) Count(DateOnly? day)
     {
-        AskWhichMeeting();
-        AskAboutLeavers();
+        AskAboutLeavers(day);
         var (presence, weights) = (new PresenceReader(table, day), new WeightReader(table));
+        foreach (var column in table.Candidates(ListRoles.Day))
+            AskWhichMeeting(presence, row => row[column]);
+        if (!presence.IsOfACall && table.Choices.Tabs is [])
+            AskWhichMeeting(presence, row => row.Section);
         var vacancies = LeaveOutEmptyPlaces(presence, weights.Column);
         var standing = new StandingReader(table, presence.IsOfACall);
         table.LeaveOut(table.Rows.Where(row => standing.Of(row) == MemberStanding.Former), "no longer a member");
@@ -53,6 +57,10 @@ internal sealed class MemberList(PeopleTable table)
             OnAttendance(presence, members.Count, here.Count),
             Note("Marked both present and absent, and counted as present", table.Rows.Where(presence.IsMarkedBothWays)),
             Note("Without a mark, and counted as absent", Unmarked([.. members.Except(proxies.Represented)])),
+            Note(
+                "Remarks on proxies or arrivals, which are not counted, stand beside",
+                people.Except(proxies.Represented).Where(HasUnreadRemark).Select(person => person.Row)
+            ),
             standing.Assumed,
             .. proxies.Notes,
         ];
@@ -91,8 +99,20 @@ internal sealed class MemberList(PeopleTable table)
         return empty.Count(row => row.Name.Length > 0);
     }
 
-    private void AskAboutLeavers()
+    private bool HasUnreadRemark(ListedPerson person) =>
+        table
+            .Columns.Where(column => column.Role == ListRoles.Note)
+            .SelectMany(column => RowWords.In(person.Row[column]))
+            .Any(word => word is "proxy" or "proxies" || (!person.IsHere && word is "arrived" or "late" or "online" or "zoom" or "phone"));
+
+    private void AskAboutLeavers(DateOnly? day)
     {
+        foreach (var column in table.Candidates(ListRoles.Expiry).Where(_ => day is not null))
+        {
+            var dated = table.Rows.Where(row => Dates.IsDay(row[column]) && table.Choices.Keeps(row) is null);
+            if (dated.Where(row => table.Day(row, column, Dates.Plain(row[column])) < day).ToList() is [_, ..] expired)
+                throw TableException.AboutRows(expired, $"may no longer count, because the day under \"{column.Heading}\" has passed");
+        }
         foreach (var column in table.Candidates(ListRoles.Left))
         {
             var rows = table.Rows.FindAll(row =>
@@ -104,21 +124,19 @@ internal sealed class MemberList(PeopleTable table)
     }
 
     // A register may have a row for each member at each meeting.
-    private void AskWhichMeeting()
+    private void AskWhichMeeting(PresenceReader presence, Func<PersonRow, string> meetingOf)
     {
-        foreach (var column in table.Candidates(ListRoles.Day))
-        {
-            var meetings = table.Rows.GroupBy(row => row[column]).ToList();
-            var repeats = meetings.Sum(rows => rows.DistinctBy(row => row.Name).Count()) - table.Rows.DistinctBy(row => row.Name).Count();
-            if (repeats > 1)
-                throw new TableException(
-                    $"{table.Source} has several meetings under \"{column.Heading}\": {TableAccount.Some(meetings.TakeLast(MostMeetings).Select(rows => rows.Key), MostMeetings)}. Which is this one? Each answer leaves out the others.",
-                    [
-                        .. meetings
-                            .TakeLast(MostMeetings)
-                            .Select(rows => new TableAnswer(TableChoices.LeaveOut, TableChoices.Spell(table.Rows.Except(rows)), rows.Key)),
-                    ]
-                );
-        }
+        var meetings = table.Rows.GroupBy(meetingOf).Where(rows => rows.Any(row => presence.Of(row) == DoorMark.Yes)).ToList();
+        if (meetings.Count < 2)
+            return;
+        var names = meetings.SelectMany(rows => rows.Select(row => row.Name).Distinct()).ToList();
+        var repeats = names.Count - names.Distinct().Count();
+        if (repeats < 2 || 4 * repeats < names.Count)
+            return;
+        var latest = meetings.TakeLast(MostMeetings).ToList();
+        throw new TableException(
+            $"{table.Source} lists the same people for several meetings. Which is this one? Each answer leaves out the others.",
+            [.. latest.Select(rows => new TableAnswer(TableChoices.LeaveOut, TableChoices.Spell(table.Rows.Except(rows)), rows.Key))]
+        );
     }
 }

@@ -14,6 +14,7 @@ internal sealed class PresenceReader
     private readonly TableColumn? _waiting;
     private readonly Dictionary<string, DoorMark> _sections;
     private readonly DoorMark _unmarked;
+    private readonly bool _absenceHolds;
 
     public PresenceReader(PeopleTable table, DateOnly? day)
     {
@@ -23,13 +24,12 @@ internal sealed class PresenceReader
         _present = [.. Choose().Union(online).Select(column => new MarkColumn(table, column, ListRoles.Present))];
         _absent =
         [
-            .. table
-                .Candidates(ListRoles.Absent)
-                .Where(column => MarkColumn.Fits(table, column))
-                .Select(column => new MarkColumn(table, column, ListRoles.Absent)),
+            .. table.Candidates(ListRoles.Absent).Where(table.IsFilled).Select(column => new MarkColumn(table, column, ListRoles.Absent)),
         ];
         _waiting = table.Take(ListRoles.Waiting, "says who only waited");
         _sections = table.Rows.Select(row => row.Section).Distinct().ToDictionary(section => section, OfSection);
+        _absenceHolds = table.Choices.Columns.ContainsKey(ListRoles.Absent);
+        AskAboutDepartures();
         _unmarked = SettleUnmarked();
         IsKnown = _present.Count > 0 || table.Rows.Exists(row => Of(row) == DoorMark.Yes);
     }
@@ -62,12 +62,32 @@ internal sealed class PresenceReader
 
     private DoorMark Marked(PersonRow row)
     {
-        if (MarkColumn.Usual(row[_waiting]) == DoorMark.Yes)
+        if (MarkColumn.Usual(row[_waiting]) == DoorMark.Yes || (_absenceHolds && IsMarkedAbsent(row)))
             return DoorMark.No;
         var mark = _present.Count == 0 ? DoorMark.Blank : _present.Max(column => column[row]);
         if (mark != DoorMark.Blank)
             return mark;
         return IsMarkedAbsent(row) ? DoorMark.No : _sections[row.Section];
+    }
+
+    // If all have signed out, the meeting is over.
+    private void AskAboutDepartures()
+    {
+        var columns = _table
+            .Candidates(ListRoles.Departure)
+            .FindAll(column =>
+                _table
+                    .Rows.Where(row => Marked(row) == DoorMark.Yes)
+                    .DistinctBy(row => MarkColumn.Usual(row[column]) == DoorMark.Yes)
+                    .Count() > 1
+            );
+        if (!_absenceHolds && columns is [var first, ..])
+            throw _table.AskForColumn(
+                ListRoles.Absent,
+                $"Some have gone again, by \"{first.Heading}\". Do they count as absent?",
+                columns,
+                TableAnswer.NoColumn(ListRoles.Absent, "No, as present")
+            );
     }
 
     // Some lists mark only those who are away.
@@ -99,6 +119,8 @@ internal sealed class PresenceReader
         List<TableColumn> all = [.. headed.Concat(dated).Concat(worded).OrderBy(column => (column.IsHidden, column.Index))];
         if (all.Exists(column => !column.IsHidden))
             all.RemoveAll(column => column.IsHidden);
+        // Initials that everybody has belong to the names.
+        all.RemoveAll(column => Roles.KeyOf(column.Heading) == "initials" && _table.Rows.TrueForAll(row => row[column].Length > 0));
         if (all.FindAll(IsOfTheDay) is [var today])
             return [today];
         // A column for signatures stays empty in the file, but that of today's meeting may be empty too.

@@ -13,7 +13,7 @@ internal sealed class ProxyCount
     private readonly List<TableColumn> _heldBy;
     private readonly Dictionary<ListedPerson, ListedPerson?> _holders = [];
     private readonly HashSet<ListedPerson> _withOutsiders = [];
-    private readonly HashSet<ListedPerson> _guestsWithProxies = [];
+    private readonly HashSet<ListedPerson> _withProxies = [];
 
     public ProxyCount(PeopleTable table, List<ListedPerson> people, bool hasWeights)
     {
@@ -40,7 +40,7 @@ internal sealed class ProxyCount
             var idle = _holders.Keys.Where(giver => !Counts(giver) && _holders[giver] is not { IsGuest: true, IsHere: true });
             var guests = _holders
                 .Values.OfType<ListedPerson>()
-                .Union(_guestsWithProxies)
+                .Union(_withProxies)
                 .Where(holder => holder is { IsGuest: true, IsHere: true });
             yield return Note("Proxies not counted, because the giver is present or has no vote, or the holder is absent", idle);
             yield return Note(
@@ -48,6 +48,12 @@ internal sealed class ProxyCount
                 guests
             );
             yield return Note("Proxies counted, although their holder is not on the list", Represented.Where(_withOutsiders.Contains));
+            yield return Note(
+                "Marked both present and by proxy, and counted in person",
+                _people.Where(person =>
+                    person.VotesInPerson && Cells(person, _heldBy).Any(cell => MarkOf(cell) != DoorMark.No) && !IsHolder(person)
+                )
+            );
             var held = Represented.Select(giver => _holders[giver]).OfType<ListedPerson>().CountBy(holder => holder);
             if (held.DefaultIfEmpty().MaxBy(one => one.Value) is { Value: > 1 } most)
                 yield return $"{most.Key.Row.Name} holds the most proxies: {most.Value}.";
@@ -70,6 +76,8 @@ internal sealed class ProxyCount
 
     private DoorMark? MarkOf(string cell) => MarkColumn.Usual(_table.Choices.MeaningOf(cell) ?? cell);
 
+    private bool IsHolder(ListedPerson person) => _withProxies.Contains(person);
+
     private bool IsListed(string name) => ByName.Contains(ListedPerson.KeyOf(name));
 
     // Under a bare "proxy", those who came name the absent, and the absent name their holder.
@@ -82,8 +90,7 @@ internal sealed class ProxyCount
             .ToList();
         foreach (var cell in cells)
         {
-            if (holder.IsGuest)
-                _guestsWithProxies.Add(holder);
+            _withProxies.Add(holder);
             if (
                 !int.TryParse(cell, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
                 || number >= _people.Count

@@ -1,3 +1,4 @@
+using Apparat.English;
 using Apparat.Recounting.Tables;
 
 namespace Apparat.Convening.Lists;
@@ -8,6 +9,10 @@ internal sealed class RepeatedRows(PeopleTable table, TableColumn? weight, bool 
     private const string SameName = "same name";
     private const string OnePerson = "one person";
     private const string TwoPeople = "two people";
+
+    private static readonly HashSet<string> Senders = Scanner.Set(
+        "branch club organisation organization company union affiliate chapter society country delegation family address"
+    );
 
     private readonly List<TableColumn> _identities = table.Columns.FindAll(column =>
         column.Role is ListRoles.Identity or ListRoles.Holding
@@ -27,7 +32,7 @@ internal sealed class RepeatedRows(PeopleTable table, TableColumn? weight, bool 
             foreach (var same in Repeated(Members(), person => (person.Row.Block, person.Row.FirstLineOf(weight))))
                 Join(same, "Sharing a merged cell of votes with the row above");
         }
-        if (table.Candidates(ListRoles.Holding) is [var holding, ..])
+        if ((table.Candidates(ListRoles.Holding).FirstOrDefault() ?? table.Unused.FirstOrDefault(IsOfDelegations)) is { } holding)
         {
             foreach (
                 var same in Repeated(
@@ -37,6 +42,15 @@ internal sealed class RepeatedRows(PeopleTable table, TableColumn? weight, bool 
             )
                 JoinOwners(same, holding);
         }
+        foreach (var column in _identities.Where(column => column.Role == ListRoles.Identity))
+        {
+            var sharing = Repeated(Members().Where(person => person.Row[column].Length > 0), person => person.Row[column]);
+            _noted.AddRange(
+                sharing
+                    .SelectMany(same => same)
+                    .Select(person => ($"Each counted, although they share their \"{column.Heading}\"", person.Row))
+            );
+        }
         people.RemoveAll(_absorbed.Contains);
 
         IEnumerable<ListedPerson> Members() => people.Where(person => !person.IsGuest && !_absorbed.Contains(person));
@@ -44,6 +58,16 @@ internal sealed class RepeatedRows(PeopleTable table, TableColumn? weight, bool 
 
     private static List<List<ListedPerson>> Repeated<TKey>(IEnumerable<ListedPerson> people, Func<ListedPerson, TKey> key) =>
         [.. people.GroupBy(key).Where(same => same.Count() > 1).Select(same => same.ToList())];
+
+    // The votes of a branch may stand beside each of its delegates.
+    private bool IsOfDelegations(TableColumn column) =>
+        weight is not null
+        && !table.Choices.Columns.ContainsKey(ListRoles.Holding)
+        && RowWords.In(column.Heading).Any(Senders.Contains)
+        && table
+            .Rows.Where(row => row[weight].Length > 0)
+            .GroupBy(row => row[column], row => row[weight])
+            .All(votes => votes.Distinct().Count() == 1);
 
     // In a call, one address may join under two names, and a name gains remarks such as "(Host)".
     private string NameOf(ListedPerson person)
@@ -99,7 +123,7 @@ internal sealed class RepeatedRows(PeopleTable table, TableColumn? weight, bool 
 
         IEnumerable<string> OtherWords(PersonRow row) =>
             table
-                .Columns.Where(column => column.Role is null or ListRoles.Status)
+                .Columns.Where(column => column.Role == ListRoles.Status || table.Unused.Contains(column))
                 .Select(column => row[column])
                 .Where(cell => !cell.Any(char.IsDigit));
     }

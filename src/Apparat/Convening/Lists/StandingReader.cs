@@ -15,6 +15,7 @@ internal sealed class StandingReader
     private readonly List<TableColumn> _kinds;
     private readonly List<TableColumn> _notes;
     private readonly TableColumn? _mayVote;
+    private readonly Dictionary<PersonRow, MemberStanding> _ofRows;
     private readonly Dictionary<(string Text, bool IsNote), MemberStanding> _known = [];
 
     /// <param name="table">The list.</param>
@@ -30,6 +31,7 @@ internal sealed class StandingReader
         _notes = isOfACall || table.Choices.Columns.ContainsKey(ListRoles.Status) ? [] : [.. table.Unused.Where(HasNotesOnStanding)];
         foreach (var column in _kinds.Concat(_notes))
             table.Use(column);
+        _ofRows = table.Rows.ToDictionary(row => row, Read);
         AskAboutUnclearKinds();
         AskAboutDues(ListRoles.Dues, ListRoles.MayVote, cell => MarkColumn.Usual(cell) is DoorMark.No or DoorMark.Blank);
         AskAboutDues(ListRoles.Arrears, ListRoles.NoVote, cell => MarkColumn.Usual(cell) is not (DoorMark.No or DoorMark.Blank));
@@ -48,17 +50,22 @@ internal sealed class StandingReader
         }
     }
 
-    public MemberStanding Of(PersonRow row)
+    public MemberStanding Of(PersonRow row) => _ofRows[row];
+
+    private MemberStanding Read(PersonRow row)
     {
-        var byWords = Texts(row).Select(Meaning).DefaultIfEmpty().Max();
+        var byWords = Texts(row).Max(Meaning);
         if (byWords == MemberStanding.Former && _table.Choices.Keeps(row) != true)
             return byWords;
-        var isBarred = _withoutVote.Exists(column => column[row] > DoorMark.No) || (row.Has(_mayVote) && _withVote![row] != DoorMark.Yes);
+        var isBarred = _withoutVote.Exists(column => column[row] > DoorMark.No) || (row.Has(_mayVote) && !MayVote(_withVote![row]));
         if (isBarred || byWords == MemberStanding.Guest)
             return MemberStanding.Guest;
         var isSettled = row.Has(_mayVote) && !_mayVote!.Heading.Contains("paid", StringComparison.OrdinalIgnoreCase);
         return byWords == MemberStanding.Unclear && !isSettled ? byWords : MemberStanding.Member;
     }
+
+    // A column may mark only those who have no vote.
+    private bool MayVote(DoorMark mark) => mark == DoorMark.Yes || (mark == DoorMark.Blank && !_withVote!.HasAYes);
 
     private IEnumerable<MarkColumn> Marks(string role) => _table.Candidates(role).Select(column => new MarkColumn(_table, column, role));
 
@@ -76,19 +83,24 @@ internal sealed class StandingReader
         static bool IsYesOrNo(string cell) => !cell.Any(char.IsDigit) && MarkColumn.Usual(cell) is not null;
     }
 
-    // Under an unknown heading, only a cell of one word counts: an address may be a guest house.
+    // Under an unknown heading, a cell counts only if it is one word or speaks of membership: an address may be a guest house.
     private bool HasNotesOnStanding(TableColumn column) =>
         column.Role is null or ListRoles.Note
-        && _table.Values(column).Any(cell => MayBeANote(column, cell) && StandingWords.Of(cell) > MemberStanding.Member);
+        && _table
+            .Values(column)
+            .Any(cell => cell.Any(char.IsLetter) && MayBeANote(column, cell) && StandingWords.Of(cell) > MemberStanding.Member);
 
     private static bool MayBeANote(TableColumn column, string cell) =>
         column.Role == ListRoles.Note
         || column.Heading.StartsWith("column ", StringComparison.Ordinal)
+        || cell.Contains("member", StringComparison.OrdinalIgnoreCase)
+        || cell.Contains("voting", StringComparison.OrdinalIgnoreCase)
         || cell.All(c => char.IsLetter(c) || c == '-');
 
     private IEnumerable<(string Text, bool IsNote)> Texts(PersonRow row)
     {
         yield return (row.Section, false);
+        yield return (row.Footnote, true);
         foreach (var column in _kinds)
             yield return (row[column], false);
         foreach (var column in _notes.Where(column => MayBeANote(column, row[column])))

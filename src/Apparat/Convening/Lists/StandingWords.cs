@@ -30,7 +30,7 @@ internal static class StandingWords
             ),
             (
                 MemberStanding.Unclear,
-                "associate associates honorary junior juniors child youth social affiliate friend friends supporter patron emeritus staff employee clerk manager agent "
+                "associate associates honorary junior juniors child youth social affiliate friend friends supporter patron emeritus staff employee clerk ceo chief_executive executive_director minute minutes counsel solicitor accountant accompanist manager agent "
                     + "tenant tenants alternate alternates substitute substitutes adviser advisor advisory auditor speaker speakers press public ex_officio invited "
                     + "lapsed suspended inactive expired cancelled canceled archived pending probationary provisional prospective arrears unpaid overdue delinquent "
                     + "unfinancial not_paid not_renewed former moved sold removed withdrawn in_attendance also_present others proxy_holder proxy_holders"
