@@ -34,6 +34,17 @@ internal sealed class SideWords(VoteChoices choices)
             : words.ConvertAll(w => w.Text is "-" or "–" or "—" && !choices.Sides.ContainsKey(w.Text) ? w with { IsKnown = false } : w);
     }
 
+    /// <summary>Takes 1 as for and 0 as against, if there is no other code, and "NA" shows that 0 is not for the absent.</summary>
+    public bool TakeOnesAndZeros(Column sides)
+    {
+        var cells = sides.Values().Keys.Where(cell => cell.Length > 0).ToLookup(CellValue.IsMissing);
+        if (!choices.Sides.IsEmpty || !cells.Contains(true) || !cells[false].Select(Column.Code).ToHashSet().SetEquals(["0", "1"]))
+            return false;
+        foreach (var cell in cells[false])
+            _known[cell] = new(cell, true, Column.Code(cell) == "1" ? Side.For : Side.Against);
+        return true;
+    }
+
     public SideWord Of(string cell) =>
         _known.TryGetValue(cell, out var word) ? word
         : choices.Sides.TryGetValue(cell, out var side) || choices.Sides.TryGetValue(Column.Code(cell), out side)

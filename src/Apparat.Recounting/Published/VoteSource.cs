@@ -339,6 +339,8 @@ internal sealed class VoteSource(TableFolder folder, VoteChoices choices)
         )
             return Ask(sheet, line, "This row has more cells than the table has columns.", "Put text that contains a comma in quotes.");
         var sides = list.Taken[Roles.Side];
+        if (sides.IsMostly(cell => Column.Code(cell) is "0" or "1") && _words.TakeOnesAndZeros(sides))
+            list.Notices.Add("Apparat takes 1 as for, and 0 as against. If that is wrong, add --side \"1=against,0=for\".");
         Words.AddRange(_words.In(sides));
         if (Words.FindAll(word => !word.IsKnown).ConvertAll(word => word.Text) is not [var open, ..] unknown)
             return true;

@@ -50,7 +50,10 @@ internal sealed class BlockFinder(Sheet sheet, Func<string, string?> roleOf)
         var times = top.SelectMany(row => sheet.Rows[row].Cells.Index()).CountBy(cell => cell).ToDictionary();
         var known = top.ToDictionary(row => row, row => Filled(row).Count(cell => RoleOf(cell) is not null));
         var usualWidth = top.Select(row => Filled(row).Count()).Order().ElementAt(top.Count / 2);
+        var isOneColumn = top.TrueForAll(row => Filled(row).Count() == 1);
         var headed = top.FindAll(row => known[row] > 0 && row < sheet.Rows.Count - 1 && !HasValues(row));
+        headed.RemoveAll(row => isOneColumn && !Filled(row).Any(IsOfNames));
+
         if (headed.Count > 0)
         {
             var most = headed.Max(row => known[row]);
@@ -63,16 +66,31 @@ internal sealed class BlockFinder(Sheet sheet, Func<string, string?> roleOf)
 
         bool IsAllKnown(int row) => known[row] > 1 && known[row] == Filled(row).Count();
 
-        bool HasValues(int row) =>
-            !sheet.Rows[row].Cells.Index().Any(cell => IsOfNames(cell.Item) && (times[cell] == 1 || IsAllKnown(row)))
-            && sheet.Rows[row].Cells.Index().Any(cell => cell.Item.Length > 0 && times[cell] > 1 && !IsOfNames(cell.Item));
+        bool HasValues(int row)
+        {
+            var cells = sheet.Rows[row].Cells.Index().Where(cell => cell.Item.Length > 0).ToList();
+            if (cells.Exists(cell => IsOfNames(cell.Item) && (times[cell] == 1 || cell.Index == cells[0].Index)))
+                return false;
+            var recurs = cells.Exists(cell => times[cell] > 1);
+            if (row + 1 == sheet.Rows.Count || !RowWords.IsLikeAFullName(sheet[row + 1, 0]))
+                return recurs;
+            // Above full names, a single word is their heading, and another full name is one of them.
+            if (RowWords.IsLikeAFullName(sheet[row, 0]))
+                return recurs || (known[row] < 2 && cells.Count == 2) || (row > 0 && Filled(row - 1).Count() == cells.Count);
+            return recurs && row > 0 && Filled(row - 1).Count() >= cells.Count;
+        }
     }
 
     private bool StartsAnotherList(int row, int names, int first)
     {
-        if (sheet[row, names].Length > 0 && RoleOf(sheet[row, names]) is null && !FollowsAGap(row))
+        if (
+            sheet[row, names].Length > 0
+            && RoleOf(sheet[row, names]) is null
+            && !FollowsAGap(row)
+            && (first == NoHeadings || sheet[row, names] != sheet[first, names])
+        )
             return false;
-        if (first != NoHeadings && Filled(row).SequenceEqual(Filled(first), StringComparer.OrdinalIgnoreCase))
+        if (first != NoHeadings && RepeatsMostOf(first, row))
             return true;
         var cells = Filled(row).ToList();
         var isHeadingOfNames =
@@ -80,6 +98,14 @@ internal sealed class BlockFinder(Sheet sheet, Func<string, string?> roleOf)
         var isSetOff = FollowsAGap(row) || Filled(row - 1).Count() == 1 || cells.TrueForAll(cell => RoleOf(cell) is not null);
         return isHeadingOfNames && isSetOff && cells.Count > 1 && cells.TrueForAll(cell => cell.Any(char.IsLetter));
     }
+
+    private bool RepeatsMostOf(int headings, int row) =>
+        3
+            * sheet
+                .Rows[headings]
+                .Cells.Where((cell, at) => cell.Length > 0 && cell.Equals(sheet[row, at], StringComparison.OrdinalIgnoreCase))
+                .Count()
+        > 2 * Filled(headings).Count();
 
     private bool FollowsAGap(int row) => row == 0 || sheet.Rows[row].Line > sheet.Rows[row - 1].Line + 1;
 
@@ -91,6 +117,8 @@ internal sealed class BlockFinder(Sheet sheet, Func<string, string?> roleOf)
         var headings = Between(0, sheet.Width).Select(at => HeadingAt(headingRow, at, hasTwoRows)).ToList();
         var endsInTitle = end < sheet.Rows.Count && IsTitle(end - 1);
         var rows = Between(headingRow + (hasTwoRows ? 2 : 1), endsInTitle ? end - 1 : end).ToList();
+        if (rows.Count == 0)
+            yield break;
         var starts = StartsSideBySide(headings, rows);
         foreach (var (from, to) in starts.Zip(starts.Skip(1).Append(sheet.Width)))
         {

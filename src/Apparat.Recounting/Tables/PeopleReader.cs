@@ -10,6 +10,7 @@ internal sealed class PeopleReader(Func<string, string?> roleOf, TableChoices ch
     private static readonly char[] FootnoteMarks = ['*', '†', '‡'];
 
     private readonly Dictionary<string, string> _footnotes = [];
+    private readonly List<string[]> _remarks = [];
     private readonly TableAccount _account = new();
     private readonly List<PersonRow> _people = [];
     private readonly List<(string Question, PersonRow Row)> _doubts = [];
@@ -39,7 +40,12 @@ internal sealed class PeopleReader(Func<string, string?> roleOf, TableChoices ch
             );
         foreach (var person in _people)
             person.Footnote = _footnotes.GetValueOrDefault(person.Name[person.Name.TrimEnd(FootnoteMarks).Length..], "");
-        return new(blocks, columns, _people, choices, _account);
+        var titles = sheets.SelectMany(sheet => sheet.Sheet.Rows.Take(sheet.LinesAbove), (_, row) => row.Cells);
+        var remarks = titles.Concat(_remarks.TakeLast(Sheet.RowsAboveHeadings));
+        return new(blocks, columns, _people, choices, _account)
+        {
+            Remarks = [.. remarks.Select(cells => string.Join(", ", cells.Where(cell => cell.Length > 0)))],
+        };
     }
 
     private string? RoleOf(string heading)
@@ -80,6 +86,8 @@ internal sealed class PeopleReader(Func<string, string?> roleOf, TableChoices ch
             row.Section = section.TrimEnd(':', ' ');
             if (isKept is null && QuestionOn(row, kind) is { } question)
                 _doubts.Add((question, row));
+            else if (isKept is null && row.IsCrossedOut)
+                _account.LeaveOut(row, "crossed out");
             else if (isKept ?? kind == RowKind.Person)
                 _people.Add(row);
             else
@@ -87,6 +95,7 @@ internal sealed class PeopleReader(Func<string, string?> roleOf, TableChoices ch
                 _account.LeaveOut(row, isKept is null ? kind.ToString().ToLowerInvariant() : "as you said");
                 if (row.Label.TrimStart(FootnoteMarks) is var note && note != row.Label)
                     _footnotes[row.Label[..^note.Length]] = note.TrimStart(' ', '=');
+                _remarks.Add(row.Cells);
                 section = kind is RowKind.Heading or RowKind.Doubtful ? row.Label : section;
             }
         }
@@ -97,7 +106,6 @@ internal sealed class PeopleReader(Func<string, string?> roleOf, TableChoices ch
         kind switch
         {
             RowKind.Doubtful => "may be no person, but a heading, a remark or a sum",
-            RowKind.Person when row.IsCrossedOut => "may no longer count, because the name is crossed out",
             RowKind.Person when row.Block.OverlongLines.Contains(row.Line) =>
                 "may be misread, because there are more cells than headings. If a text has a comma, put it in quotes",
             _ => null,

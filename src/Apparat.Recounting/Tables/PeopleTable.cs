@@ -52,6 +52,9 @@ internal sealed class PeopleTable
 
     public List<PersonRow> Rows { get; }
 
+    /// <summary>The lines above the headings, and the last of those below that are no people. They may explain marks.</summary>
+    public List<string> Remarks { get; init; } = [];
+
     public TableChoices Choices { get; }
 
     public IEnumerable<TableColumn> Unused => Columns.Except(_used);
@@ -161,10 +164,10 @@ internal sealed class PeopleTable
     }
 
     /// <summary>Null if the cell has none. A sign of percent makes no difference.</summary>
-    public decimal? Number(PersonRow row, TableColumn column)
+    public decimal? Number(PersonRow row, TableColumn column, bool isWhole = false)
     {
         var text =
-            _formats[column.Index].Number(row[column], SpanOf(row), _diagnostics)
+            _formats[column.Index].Number(row[column], SpanOf(row), _diagnostics, isWhole)
             ?? throw AskForReading(
                 row,
                 row[column],

@@ -88,7 +88,7 @@ internal sealed class RowJudge
     }
 
     private static bool IsLabelledAsSum(PersonRow row) =>
-        RowWords.In(row.Label) is var words && (RowWords.MentionsASum(words) || RowWords.OnlyCount(words));
+        RowWords.In(row.Label) is var words && (RowWords.MentionsASum(words) || RowWords.OnlyCount([.. words.TakeLast(1)]));
 
     private static bool IsFigure(string cell) => cell == CellError.NotCalculated || cell is [>= '0' and <= '9' or '=', ..];
 
@@ -114,7 +114,9 @@ internal sealed class RowJudge
     private IEnumerable<string> Details(PersonRow row) => row.Cells.Where((cell, at) => cell.Length > 0 && !_names.Contains(at));
 
     private bool FollowsAGap(int at) =>
-        at > 0 && _rows[at].Line > _rows[at - 1].Line + 1 && _rows[^1].Line - _rows[0].Line < 2 * (_rows.Count - 1);
+        at > 0
+        && _rows[at].Line > _rows[at - 1].Line + 1 + _rows[at - 1].Cells.Sum(cell => cell.AsSpan().Count('\n'))
+        && _rows[^1].Line - _rows[0].Line < 2 * (_rows.Count - 1);
 
     private RowKind OfSingleCell(int at)
     {
@@ -130,8 +132,9 @@ internal sealed class RowJudge
             return RowKind.Heading;
         if ((odd & (Shape.Remark | Shape.Colon)) != 0)
             return RowKind.Remark;
+        var isTitle = at == 0 && _rows.Count > 1 && FollowsAGap(1) && odd != Shape.None;
         var isInitial = text.Length == 1 && odd.HasFlag(Shape.OneWord);
-        if ((odd & (Shape.Group | Shape.Merged)) != 0 || row.Name.Length == 0 || isInitial)
+        if ((odd & (Shape.Group | Shape.Merged)) != 0 || row.Name.Length == 0 || isInitial || isTitle)
             return at == _rows.Count - 1 ? RowKind.Remark : RowKind.Heading;
         return ByWeakSigns(at, odd);
     }
@@ -146,7 +149,9 @@ internal sealed class RowJudge
         if (!mayHaveSections && at < _rows.Count - 1)
             odd &= ~Shape.Thing;
         if (odd == Shape.None)
-            return (isSetOff && (isBare || at > _lastWithDetails)) || (isBare && at == 0) ? RowKind.Doubtful : RowKind.Person;
+            return (isSetOff && (isBare || (at > _lastWithDetails && _lastWithDetails >= 0))) || (isBare && at == 0)
+                ? RowKind.Doubtful
+                : RowKind.Person;
         bool[] signs =
         [
             isBare,
@@ -176,8 +181,10 @@ internal sealed class RowJudge
         var standsForAName = label == row.Name || (row.Name.Length == 0 && _peers.Count > 0 && IsNearTheEnd(at));
         if (RowWords.OnlyCount(words) && (standsForAName || RowWords.MentionsASum(words)))
             return RowKind.Sum;
-        if (RowWords.In(row.Cells[0]) is ["total" or "totals" or "subtotal"] || (hasOnlyFigures && label == _heading))
+        if (RowWords.In(row.Cells[0]) is ["total" or "totals" or "subtotal"] || (hasOnlyFigures && SumsUpTheSection(words)))
             return RowKind.Sum;
+        if (label.Contains(" = "))
+            return RowKind.Remark;
         if (RowWords.IsAnExample(words))
             return RowKind.Doubtful;
         if (RowWords.MentionsASum(words) && hasOnlyFigures)
@@ -191,11 +198,23 @@ internal sealed class RowJudge
         bool IsASum() => AddsUp(row, section, section.Count) || AddsUp(row, _rows, at);
     }
 
+    // "Tenors" again, or "Tenors present".
+    private bool SumsUpTheSection(string[] words) =>
+        RowWords.In(_heading ?? "") is [_, ..] heading
+        && heading.All(words.Contains)
+        && words.Except(heading).ToArray() is var rest
+        && (rest is [] || RowWords.OnlyCount(rest));
+
     private bool IsNearTheEnd(int at) => _rows.Count - at <= Sheet.RowsAboveHeadings;
 
     // One owner may have as many shares as all those above together.
     private RowKind OfNamedSum(int at) =>
-        at == _lastWithDetails || (ShapeOf(_rows[at]) & _rareShapes) != 0 ? RowKind.Doubtful : RowKind.Person;
+        (IsLast: at == _lastWithDetails, IsOdd: (ShapeOf(_rows[at]) & _rareShapes) != 0) switch
+        {
+            (true, true) => RowKind.Sum,
+            (false, false) => RowKind.Person,
+            _ => RowKind.Doubtful,
+        };
 
     // "Signed, J. Smith" shares no value with the people, but "Friends at the Mill, yes" does.
     private RowKind OfClosingRow(int at)

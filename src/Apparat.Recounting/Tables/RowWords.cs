@@ -17,7 +17,7 @@ internal static class RowWords
     );
 
     private static readonly HashSet<string> Fillers = Scanner.Set(
-        "grand sub no of the in by for and or on is not room person proxy voting needed required reached met issued roll list page carried forward"
+        "grand sub no of the in by for and or on is not room person proxy voting needed required reached met issued capital share roll list page carried forward"
     );
 
     private static readonly HashSet<string> Groups = Scanner.Set(
@@ -38,13 +38,15 @@ internal static class RowWords
             + "office faculty school parish county squad crew voices players year new late agm meeting list register sheet"
     );
 
+    private static readonly HashSet<string> Surnames = Scanner.Set("ward lane bass guest west north wing senior");
+
     private static readonly HashSet<string> RemarkOpeners = Scanner.Set(
         "printed signed signature note notes nb key legend source sources updated exported generated prepared compiled checked certified "
             + "please date dated meeting end confidential copyright report list register version"
     );
 
     private static readonly HashSet<string> SentenceWords = Scanner.Set(
-        "is are was were has have must please by at as to if updated denotes means indicates"
+        "only vote is are was were has have must please by at as to if updated denotes means indicates"
     );
 
     /// <summary>The runs of letters, in small letters.</summary>
@@ -92,11 +94,20 @@ internal static class RowWords
     }
 
     /// <summary>"Oak House" or "Parks Board", which may also be somebody's name.</summary>
-    public static bool MayBeAThing(string[] words) => Array.Exists(words, word => Things.Contains(word) || GroupsOrSurnames.Contains(word));
+    public static bool MayBeAThing(string[] words) =>
+        !(words is [_, var last] && Surnames.Contains(last))
+        && Array.Exists(words, word => Things.Contains(word) || GroupsOrSurnames.Contains(word));
 
     /// <summary>The row that a form gives as a pattern.</summary>
     public static bool IsAnExample(string[] words) =>
         words is ["e", "g", _, _, ..] or ["eg" or "example" or "sample" or "test", ..] or [_, _, "example"];
+
+    public static bool IsLikeAFullName(string text) =>
+        text.Split(' ') is [[var first, ..], .., [var last, ..]]
+        && char.IsUpper(first)
+        && char.IsUpper(last)
+        && !IsGroup(text)
+        && !MayBeAThing(In(text));
 
     public static bool IsVacancy(string text) => In(text).Any(word => word is "vacant" or "vacancy" or "unfilled");
 }

@@ -40,7 +40,7 @@ internal static class SheetChoice
         var differInYearAlone = lists.DistinctBy(sheet => string.Concat(RowWords.In(sheet.Sheet.Name))).Count() == 1 && !years.Contains("");
         if (differInYearAlone && years.Distinct().Count() == years.Count && latest.Sheet.Look.IsActive)
             return ([latest], "an earlier year");
-        if (years.Distinct().Count() == 1 && AreSections(lists))
+        if (lists.Count(sheet => !AddsToAList(sheet)) == 1 || (years.Distinct().Count() == 1 && AreSections(lists)))
             return (lists, "");
         throw new TableException(
             $"{lists[0].Sheet.File.Name} has lists of people on the sheets {Writing.List(lists.Select(sheet => $"\"{sheet.Sheet.Name}\""))}. Which of them count?",
@@ -55,6 +55,11 @@ internal static class SheetChoice
         return lists.TrueForAll(sheet => RowWords.IsGroup(sheet.Sheet.Name) && RolesOf(sheet).SetEquals(RolesOf(lists[0])))
             && people.Distinct().Count() == people.Count;
     }
+
+    private static bool AddsToAList(BlockFinder sheet) =>
+        YearIn(sheet.Sheet.Name).Length == 0
+        && RowWords.In(sheet.Sheet.Name)
+            is ["proxies" or "proxy" or "apologies" or "guests" or "visitors" or "former" or "resigned" or "leavers", ..];
 
     private static bool SharesPeople(BlockFinder sheet, BlockFinder other) => People(sheet).Intersect(People(other)).Skip(1).Any();
 

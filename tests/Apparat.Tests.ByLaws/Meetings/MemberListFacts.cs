@@ -22,6 +22,14 @@ public sealed class MemberListFacts : AtTheConsole
     [InlineData("Surname,Initials,Present / Finch,A,x / Wren,B,", "1 of 2")]
     [InlineData("Member,Attendance / 11,Present / 12,Present / 13,Absent", "2 of 3")]
     [InlineData("Flat,Attendance / 11,Present / 12,Present / 13,Absent", "2 of 3")]
+    [InlineData("Ada Finch,proxy / Bo Wren,present / Cy Lark,apologies / Di Rook,present", "2 of 4, 1 proxies")]
+    [InlineData("Singer,Present / Ada Finch,Present / Bo Wren,Absent", "1 of 2")]
+    [InlineData(
+        "Mill Choir AGM /  / Present: / Ada Finch / Jo Ward / Bo Wren / Di Rook / Ed Tern / Fay Swift / Absent: / Cy Lark",
+        "6 of 7"
+    )]
+    [InlineData("Singer,Part,Town,Here / Ada Finch,Alto,Ely,x / Bo Wren,Bass,Ely, / Singer,Voice,Town,Here", "1 of 2")]
+    [InlineData($"{Owners} / Di Rook,yes,\"1,500\"", "3 of 4, 1530 of 1570 votes")]
     public void Ordinary_marks_and_names_need_no_question(string list, string numbers) => Assert.Equal(numbers, Count(list).Numbers);
 
     [Theory]
@@ -103,6 +111,30 @@ public sealed class MemberListFacts : AtTheConsole
         "2 of 4, 30 of 1270 votes",
         "2 lines above the headings"
     )]
+    [InlineData($"[List] {Three} / ~Di Rook,", "2 of 3", "(crossed out)")]
+    [InlineData($"[List] {Three} [Proxies] Member,Proxy / Cy Lark,Bo Wren", "2 of 3, 1 proxies", "\"Proxies\"")]
+    [InlineData($"{Owners} / Whole estate,,70", "2 of 3, 30 of 70 votes", "(sum)")]
+    [InlineData("Name,Present / Altos, / Ada Finch,x / Bo Wren,x / Cy Lark, / Altos present,2", "2 of 3", "(sum)")]
+    [InlineData(
+        "Name,Code / Ada Finch,A / Bo Wren,P / Cy Lark,N / Key: A = attended; P = proxy; N = absent",
+        "1 of 3, 1 proxies",
+        "(remark)"
+    )]
+    [InlineData(
+        "Students have no vote / Name,Present,Type / Ada Finch,x,Full / Bo Wren,x,Student / Cy Lark,,Lapsed",
+        "1 of 1, 1 guests",
+        "Without a vote"
+    )]
+    [InlineData(
+        "One vote per tenant / Name,Present,Plot / Ada Finch,x,1 / Bo Wren,x,2 / Cy Lark,,3 / Bo Wren,x,4 / Vacant,,5",
+        "2 of 3",
+        "counted once"
+    )]
+    [InlineData(
+        "Timestamp,Your name,I am a / 2027-04-20 19:01,Ada Finch,Member / 2027-04-20 19:02,May Wren,Member / 2027-04-20 19:03,Cy Lark,Visitor",
+        "2 of 2, 1 guests",
+        "give the number of members"
+    )]
     public void Every_row_is_used_or_left_out_with_its_reason(string list, string numbers, string account)
     {
         var counted = Count(list);
@@ -174,7 +206,7 @@ public sealed class MemberListFacts : AtTheConsole
         "weight=Floor area",
         "2 of 3, 110 of 180 votes"
     )]
-    [InlineData($"{Owners} / Whole estate,,70", "\"Whole estate\"", "5", "2 of 3, 30 of 70 votes")]
+    [InlineData($"{Owners} / Mill Holdings,,70", "\"Mill Holdings\"", "5", "2 of 3, 30 of 70 votes")]
     [InlineData(
         "Year,Name,Present / 2026,Ada Finch,x / 2026,Bo Wren,x / 2027,Ada Finch,x / 2027,Bo Wren,",
         "several meetings",
@@ -188,7 +220,12 @@ public sealed class MemberListFacts : AtTheConsole
         "all",
         "1 of 2"
     )]
-    [InlineData($"[List] {Three} / ~Di Rook,", "crossed out", "5", "2 of 3")]
+    [InlineData(
+        "Name,Present,Agent / Ada Finch,x, / Bo Wren,x, / Cy Lark,,Bo Wren",
+        "holds each proxy",
+        "proxy=Agent",
+        "2 of 3, 1 proxies"
+    )]
     [InlineData($"[List] {Three}#REF!", "B4 under \"Present\" has the error #REF!", "#REF!=present", "3 of 3")]
     [InlineData($"[List] {Three}=B2", "a formula without a stored value", "#FORMULA!=absent", "2 of 3")]
     public void What_is_unsure_is_asked_and_one_offered_answer_settles_it(string list, string question, string answer, string numbers)
@@ -204,6 +241,13 @@ public sealed class MemberListFacts : AtTheConsole
     [InlineData("keep", "6", "2 of 5")]
     public void The_user_has_the_last_word_on_a_row(string option, string lines, string numbers) =>
         Assert.Equal(numbers, Count($"[List] {Three} / _Di Rook, / Tenors,", new TableAnswer(option, lines)).Numbers);
+
+    [Fact]
+    public async Task Without_a_day_the_latest_meeting_with_marks_counts() =>
+        Assert.Contains(
+            "This counts \"2027-02-01\"",
+            (await Meeting("half of the members", "Name,2027-01-04,2027-02-01,2027-03-01 / Ada,P,P, / Bo,P,A,")).Out
+        );
 
     [Fact]
     public async Task A_question_ends_with_the_options_that_answer_it()

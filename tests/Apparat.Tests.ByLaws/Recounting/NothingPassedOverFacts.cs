@@ -10,6 +10,17 @@ public sealed class NothingPassedOverFacts : OnFilesOfVotes
     private const string SecondYear = "Date,Item,Eve,Dee,Flo,Bob,Ann / 2024-02-12,Close,y,y,n,n,y";
 
     [Fact]
+    public async Task Ones_and_zeros_are_sides_where_the_absent_have_a_mark_of_their_own()
+    {
+        const string grid = "Name,v1,v2 / Ann,0,1 / Dee,1,0 / Eve,1,";
+        var json = await Count(Votes($"{grid}NA"), "--by", "Mayor");
+
+        Assert.Equal(["new members made the majority", "new members blocked it"], OfVotes(json, "verdict"));
+        Assert.Contains("takes 1 as for", json["notices"]!.ToString());
+        Assert.Contains("0=unknown", await Question(Votes($"{grid}0")));
+    }
+
+    [Fact]
     public async Task A_second_condition_leaves_with_its_group()
     {
         var votes = Votes("Motion,Result,Ann,Bob,Cy,Dee,Eve / Limit,Lost,y,y,y,n,n / Rename,Carried,y,y,n,y,y");

@@ -41,7 +41,7 @@ internal static class ListRoles
         (
             Roles.Name,
             "name names fullname member owner owners delegate director attendee person participant shareholder trustee councillor governor "
-                + "resident homeowner proprietor holder boardmember nom naam nombre nome mitglied"
+                + "resident homeowner proprietor holder boardmember nom naam nombre nome mitglied eigentümer"
         ),
         (Roles.FirstName, "firstname forename forenames givenname first vorname prénom"),
         (Roles.LastName, "surname lastname familyname last nachname"),
@@ -53,7 +53,7 @@ internal static class ListRoles
             ProxyFor,
             "proxyfor holdsproxyfor holdsproxy proxiesfor proxiesheld proxies represents representing votesfor onbehalfof proxyfrom"
         ),
-        (Proxy, "byproxy representedby represented vollmacht"),
+        (Proxy, "byproxy representedby represented"),
         (Guest, "guest isguest visitor observer"),
         (NoVote, "nonvoting novote nonmember ineligible"),
         (Status, "membership class grade standing position capacity"),
@@ -81,7 +81,7 @@ internal static class ListRoles
                 "rsvp reply replied response expected will invited registered coming previous last_year last_attended last_meeting dinner lunch"
             ),
             (ProxyFor, "proxy_for proxies holds_proxy holding_proxy"),
-            (Proxy, "proxy"),
+            (Proxy, "proxy vollmacht vertreten pouvoir procuration mandataire volmacht machtiging delega"),
             (Absent, "absent apologies apology excused regrets not_present not_attending no_show"),
             (Departure, "left_at left_early time_left time_out departed departure signed_out sign_out checked_out check_out"),
             (Expiry, "expires expiry expiration paid_until paid_to paid_through valid_until renewal"),

@@ -35,14 +35,14 @@ internal sealed class MarkColumn
         (
             DoorMark.Yes,
             "yes y true 1 x ☒ p present here inperson person attended attending attend arrived checked signed joined online remote remotely zoom teams video "
-                + "phone telephone virtual late tardy ja oui sí wahr anwesend paid eligible voting current active"
+                + "phone telephone virtual late tardy ja oui sí wahr anwesend présent présente paid eligible voting current active"
         ),
         (
             DoorMark.No,
             "no n false 0 a e ☐ absent abs away apologies apology apols apol ap excused unexcused regrets ill sick none nil not non notpresent "
-                + "nein falsch abwesend entschuldigt unpaid overdue ineligible revoked withdrawn"
+                + "nein falsch abwesend nee absente excusé excusée entschuldigt unpaid overdue ineligible revoked withdrawn invalid unsigned rejected void"
         ),
-        (DoorMark.Proxy, "proxy byproxy represented"),
+        (DoorMark.Proxy, "proxy byproxy represented vollmacht vertreten pouvoir représenté"),
         (DoorMark.Guest, "guest visitor observer nonvoting nonmember"),
     }
         .SelectMany(one => Scanner.Set(one.Words), (one, word) => (word, one.Mark))
@@ -56,10 +56,13 @@ internal sealed class MarkColumn
         _column = column;
         var firsts = table.Rows.Where(row => !IsSigned(row)).DistinctBy(row => row[column]).ToList();
         var keys = firsts.Select(row => KeyOf(row[column])).ToHashSet();
+        var legend = role == ListRoles.Present ? ListLegend.Marks(table) : [];
         foreach (var row in firsts)
         {
             var cell = row[column];
-            var mark = table.Choices.MeaningOf(cell) is { } said ? Usual(said) : Among(cell, keys) ?? AsAmount(cell, role);
+            var mark = table.Choices.MeaningOf(cell) is { } said
+                ? Usual(said)
+                : legend.GetValueOrDefault(cell, Among(cell, keys)) ?? AsAmount(cell, role);
             // Under "Apologies", any reason will do.
             mark ??= role == ListRoles.Absent && !CellError.Is(cell) ? DoorMark.Yes : null;
             _marks[cell] = mark ?? throw Ask(table, row, role);
@@ -109,7 +112,9 @@ internal sealed class MarkColumn
         if (words is [] or ["no", "proxy"] || key.Contains('?'))
             return null;
         if (words[0] == "proxy")
-            return words.Contains("for") || words.Contains("holder") || marks.Contains(DoorMark.No) ? null : DoorMark.Proxy;
+            return words.Contains("for") || words.Contains("holder") || words.Zip(marks).Any(word => word is ([_, _, ..], DoorMark.No))
+                ? null
+                : DoorMark.Proxy;
         if (marks.Contains(null))
             return null;
         if (words[0] == "not")

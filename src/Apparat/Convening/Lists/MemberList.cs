@@ -61,6 +61,7 @@ internal sealed class MemberList(PeopleTable table)
                 "Remarks on proxies or arrivals, which are not counted, stand beside",
                 people.Except(proxies.Represented).Where(HasUnreadRemark).Select(person => person.Row)
             ),
+            presence.Assumed,
             standing.Assumed,
             .. proxies.Notes,
         ];
@@ -92,11 +93,14 @@ internal sealed class MemberList(PeopleTable table)
             hasNames && (row.Name.Length == 0 || RowWords.IsVacancy(row.Name)) && table.Choices.Keeps(row) is null
         );
         var holding = table.Candidates(ListRoles.Holding).FirstOrDefault();
-        if (empty.FindAll(row => presence.Of(row) > DoorMark.No || row[weight ?? holding].Length > 0) is [_, ..] unclear)
+        if (
+            empty.FindAll(row => presence.Of(row) > DoorMark.No || row[row.Name.Length > 0 ? weight : weight ?? holding].Length > 0)
+            is [_, ..] unclear
+        )
             throw TableException.AboutRows(unclear, "may be no member, because no person is named");
         table.LeaveOut(empty.Where(row => row.Name.Length == 0), "no name");
         table.LeaveOut(empty, "vacant");
-        return empty.Count(row => row.Name.Length > 0);
+        return empty.Count(row => row.Name.Length > 0 && holding is null);
     }
 
     private bool HasUnreadRemark(ListedPerson person) =>

@@ -40,6 +40,9 @@ internal sealed class PresenceReader
     /// <summary>Whether anything says who came.</summary>
     public bool IsKnown { get; }
 
+    /// <summary>A sentence on the column that was taken; empty if it was plain.</summary>
+    public string Assumed { get; private set; } = "";
+
     public DoorMark Of(PersonRow row) => Marked(row) is var mark and not DoorMark.Blank ? mark : _unmarked;
 
     public bool IsMarkedBothWays(PersonRow row) => IsMarkedAbsent(row) && Of(row) == DoorMark.Yes;
@@ -123,6 +126,11 @@ internal sealed class PresenceReader
         all.RemoveAll(column => Roles.KeyOf(column.Heading) == "initials" && _table.Rows.TrueForAll(row => row[column].Length > 0));
         if (all.FindAll(IsOfTheDay) is [var today])
             return [today];
+        if (_day is null && LatestFilled(all) is { } latest)
+        {
+            Assumed = $"This counts \"{latest.Heading}\", the latest meeting that has marks. For another, give its day.";
+            return [latest];
+        }
         // A column for signatures stays empty in the file, but that of today's meeting may be empty too.
         if (all.Exists(_table.IsFilled))
             all.RemoveAll(column => !_table.IsFilled(column) && column.Heading.StartsWith("Signature", StringComparison.OrdinalIgnoreCase));
@@ -138,7 +146,21 @@ internal sealed class PresenceReader
         static bool Came(PersonRow row, TableColumn column) => MarkColumn.Usual(row[column]) is null or DoorMark.Yes;
     }
 
-    private bool HasWordsOfPresence(TableColumn column) => MarkColumn.Fits(_table, column) && _table.Values(column).Any(SpeaksOfPresence);
+    // A register has its meetings from left to right, and those to come are empty.
+    private TableColumn? LatestFilled(List<TableColumn> columns)
+    {
+        var dates = columns.ConvertAll(column => DateText.Read(Dates.Plain(Dates.In(column.Heading))));
+        var areInOrder = Ascend(dates.Select(date => date?.DayFirst ?? date?.MonthFirst)) || Ascend(dates.Select(date => date?.MonthFirst));
+        return columns.Count > 1 && areInOrder
+            ? columns.FindLast(column => _table.Values(column).Any(cell => MarkColumn.Usual(cell) == DoorMark.Yes))
+            : null;
+
+        static bool Ascend(IEnumerable<DateOnly?> days) => days.Zip(days.Skip(1)).All(pair => pair.First < pair.Second);
+    }
+
+    private bool HasWordsOfPresence(TableColumn column) =>
+        (MarkColumn.Fits(_table, column) && _table.Values(column).Any(SpeaksOfPresence))
+        || (_table.Candidates(ListRoles.Present) is [] && _table.IsMostly(column, ListLegend.Marks(_table).ContainsKey));
 
     private TableAnswer AnyOf(List<TableColumn> columns) =>
         new(TableChoices.Column, $"{ListRoles.Present}={string.Join(" + ", columns.Select(_table.NameOf))}", "A mark in any of them");
@@ -151,9 +173,20 @@ internal sealed class PresenceReader
             .Where(column => _table.Rows.Exists(row => row[column] != _table.Rows[0][column]))
             .Where(column => column.Role != ListRoles.Status || !_table.Values(column).Any(StandingWords.IsKnown))
             .ToList();
-        if (IsOfACall || marked is [])
+        if (IsOfACall)
             return [];
-        if (marked is [{ Role: ListRoles.Status }])
+        // A form that is filled in at the door stamps each row with the same day.
+        if (marked is [])
+            return
+            [
+                .. _table.Unused.Where(column =>
+                    Roles.KeyOf(column.Heading) is "timestamp" or "time"
+                    && _table.IsFilled(column)
+                    && _table.Values(column).DistinctBy(Dates.Plain).Count() == 1
+                ),
+            ];
+        var hasNoHeading = marked[0].Heading == Column.Named("", marked[0].Index) && _table.Columns.Count == 2;
+        if (hasNoHeading || marked is [{ Role: ListRoles.Status }])
             return marked;
         throw _table.AskForColumn(
             ListRoles.Present,

@@ -21,6 +21,7 @@ internal sealed class ProxyCount
         (_heldFor, _heldBy) = (table.Candidates(ListRoles.ProxyFor), table.Candidates(ListRoles.Proxy));
         foreach (var column in _heldFor.Concat(_heldBy))
             table.Use(column);
+        AskAboutOtherNames();
         foreach (var holder in people)
             ReadHeld(holder, hasWeights);
         foreach (var giver in people.Where(person => !person.IsHere && !_holders.ContainsKey(person)))
@@ -79,6 +80,25 @@ internal sealed class ProxyCount
     private bool IsHolder(ListedPerson person) => _withProxies.Contains(person);
 
     private bool IsListed(string name) => ByName.Contains(ListedPerson.KeyOf(name));
+
+    // Whatever its heading, a column in which only the absent name other members may have their proxies.
+    private void AskAboutOtherNames()
+    {
+        if (_heldFor.Count + _heldBy.Count > 0 || _table.Choices.Columns.ContainsKey(ListRoles.Proxy))
+            return;
+        var columns = _table
+            .Unused.Where(column =>
+                !_people.Exists(person => person.IsHere && person.Row[column].Length > 0) && _table.IsMostly(column, IsListed)
+            )
+            .ToList();
+        if (columns is [var first, ..])
+            throw _table.AskForColumn(
+                ListRoles.Proxy,
+                $"Does \"{first.Heading}\" say who holds each proxy?",
+                columns,
+                TableAnswer.NoColumn(ListRoles.Proxy, "No")
+            );
+    }
 
     // Under a bare "proxy", those who came name the absent, and the absent name their holder.
     private void ReadHeld(ListedPerson holder, bool hasWeights)

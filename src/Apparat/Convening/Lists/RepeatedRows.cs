@@ -69,6 +69,11 @@ internal sealed class RepeatedRows(PeopleTable table, TableColumn? weight, bool 
             .GroupBy(row => row[column], row => row[weight])
             .All(votes => votes.Distinct().Count() == 1);
 
+    private string? OnSeveralHoldings { get; } =
+        weight is null && table.Candidates(ListRoles.Holding) is [var holding, ..] && ListLegend.GivesAVoteToEach(table, holding) == false
+            ? OnePerson
+            : null;
+
     // In a call, one address may join under two names, and a name gains remarks such as "(Host)".
     private string NameOf(ListedPerson person)
     {
@@ -84,7 +89,7 @@ internal sealed class RepeatedRows(PeopleTable table, TableColumn? weight, bool 
 
     private void JoinNamesakes(List<ListedPerson> same)
     {
-        var said = table.Choices.MeaningOf(SameName);
+        var said = table.Choices.MeaningOf(SameName) ?? OnSeveralHoldings;
         var telling = _identities.FindAll(column => same.TrueForAll(person => person.Row[column].Length > 0));
         var apart = same.GroupBy(
                 person => string.Join('\n', telling.Select(column => person.Row[column])),
@@ -131,7 +136,7 @@ internal sealed class RepeatedRows(PeopleTable table, TableColumn? weight, bool 
     private void JoinOwners(List<ListedPerson> same, TableColumn holding)
     {
         var hasOneWeight = same.Count(person => person.Row[weight].Length > 0) == 1;
-        if (!hasOneWeight && !table.Choices.Columns.ContainsKey(ListRoles.Holding))
+        if (!hasOneWeight && ListLegend.GivesAVoteToEach(table, holding) != true && !table.Choices.Columns.ContainsKey(ListRoles.Holding))
             throw new TableException(
                 $"{table.Source}: {TableAccount.Name(same.Select(person => person.Row))} have the same \"{holding.Heading}\". Do they share one vote?",
                 new(TableChoices.Column, $"{ListRoles.Holding}={table.NameOf(holding)}", "They count once"),

@@ -120,7 +120,7 @@ internal sealed class StandingReader
     {
         if (_known.TryGetValue(said, out var known))
             return known;
-        var usual = StandingWords.Of(said.Text) ?? MemberStanding.Member;
+        var usual = ByTheList(said.Text, said.IsNote) ?? StandingWords.Of(said.Text) ?? MemberStanding.Member;
         // "Resigned in May" speaks of this member. "Brings a guest" and "resigned as treasurer" may not.
         var words = RowWords.In(said.Text);
         var isOutright =
@@ -133,6 +133,15 @@ internal sealed class StandingReader
             "former" => MemberStanding.Former,
             _ => said.IsNote && usual > MemberStanding.Unclear && !isOutright ? MemberStanding.Unclear : usual,
         };
+    }
+
+    // A note on a proxy names somebody else.
+    private MemberStanding? ByTheList(string text, bool isNote)
+    {
+        if (isNote && RowWords.In(text) is ["proxy", not "holder", ..] or ["holds", ..])
+            return MemberStanding.Member;
+        var isOpen = StandingWords.Of(text) == MemberStanding.Unclear || (!isNote && !StandingWords.IsKnown(text));
+        return isOpen ? ListLegend.StandingOf(_table, text) : null;
     }
 
     private void AskAboutUnclearKinds()

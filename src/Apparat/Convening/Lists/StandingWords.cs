@@ -26,14 +26,15 @@ internal static class StandingWords
             (
                 MemberStanding.Guest,
                 "guest guests visitor visitors observer observers non_voting nonvoting non_member non_members nonmember not_a_member no_vote without_vote "
-                    + "not_eligible ineligible cannot_vote waiting_list waitlist applicant applicants notetaker"
+                    + "not_eligible ineligible cannot_vote waiting_list waitlist applicant applicants notetaker "
+                    + "lapsed suspended expired not_renewed not_members not_trustees not_directors minute_taker"
             ),
             (
                 MemberStanding.Unclear,
                 "associate associates honorary junior juniors child youth social affiliate friend friends supporter patron emeritus staff employee clerk ceo chief_executive executive_director minute minutes counsel solicitor accountant accompanist manager agent "
                     + "tenant tenants alternate alternates substitute substitutes adviser advisor advisory auditor speaker speakers press public ex_officio invited "
-                    + "lapsed suspended inactive expired cancelled canceled archived pending probationary provisional prospective arrears unpaid overdue delinquent "
-                    + "unfinancial not_paid not_renewed former moved sold removed withdrawn in_attendance also_present others proxy_holder proxy_holders"
+                    + "inactive cancelled canceled archived pending probationary provisional prospective arrears unpaid overdue delinquent "
+                    + "unfinancial not_paid former moved sold removed withdrawn in_attendance also_present others proxy_holder proxy_holders"
             ),
             (
                 MemberStanding.Member,
@@ -49,6 +50,8 @@ internal static class StandingWords
     public static MemberStanding? Of(string text)
     {
         var words = RowWords.In(text);
+        if (words is ["staff" or "clerk" or "minutes"] or ["staff", "in", "attendance"])
+            return MemberStanding.Guest;
         var joined = $"_{string.Join('_', words)}_";
         if (Array.FindIndex(All, one => Array.Exists(one.Words, joined.Contains)) is >= 0 and var at)
         {

@@ -20,7 +20,12 @@ internal sealed class WeightReader(PeopleTable table)
     {
         if (Column is null)
             return null;
-        var weights = members.ToDictionary(member => member, Of);
+        // Beside a plain 250, the zeros of 1,500 are no decimals.
+        var areWhole =
+            table.Values(Column).Any(cell => cell.All(char.IsAsciiDigit))
+            && table.Values(Column).Any(cell => cell is [not '0', .., ',', _, _, '0'])
+            && !table.Rows[0].Block.Sheet.HasSemicolons;
+        var weights = members.ToDictionary(member => member, member => Of(member, areWhole));
         var sums = Rounded([weights.Values.Sum(), here?.Sum(member => weights[member]) ?? 0, represented.Sum(member => weights[member])]);
         return new(sums[0], here is null ? null : sums[1], sums[2]);
     }
@@ -59,7 +64,7 @@ internal sealed class WeightReader(PeopleTable table)
             Array.TrueForAll(sums, sum => Math.Abs((sum / all * count) - Math.Round(sum / all * count)) <= Noise * count);
     }
 
-    private decimal Of(ListedPerson member)
+    private decimal Of(ListedPerson member, bool areWhole)
     {
         var rows = member.Rows.Where(row => row[Column].Length > 0).DistinctBy(row => row[Column]).DefaultIfEmpty(member.Row).ToList();
         if (rows is not [var row])
@@ -68,7 +73,9 @@ internal sealed class WeightReader(PeopleTable table)
             );
         var cell = row[Column];
         var weight =
-            cell.Contains('/') && CellValue.PartOfWhole(cell) is var (part, whole) ? (decimal)part / whole : table.Number(row, Column!);
+            cell.Contains('/') && CellValue.PartOfWhole(cell) is var (part, whole)
+                ? (decimal)part / whole
+                : table.Number(row, Column!, areWhole);
         if (weight is >= 0 and <= int.MaxValue)
             return weight.Value;
         var problem =
