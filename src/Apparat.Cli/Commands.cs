@@ -39,6 +39,7 @@ internal static class Commands
             new("Ask why", new DecidedCommand(terminal).Make(), "Show when the outcome was decided"),
             new("Ask why", new ResponsibleCommand(terminal).Make(), "Show who was responsible for the result of a vote"),
             new("Ask why", new CardsCommand(terminal).Make(), "Switch textbook explanations on and off"),
+            new("Evidence", new SeatsCommand(terminal).Make(), "Count who appointed whom, and when that is a majority", IsCommon: true),
             new("Evidence", RecountCommand.Make(terminal), "Count real votes again without the new members", IsCommon: true),
             new("Evidence", BeliefsCommand.Make(terminal), "Show what you must believe for an office to decide them"),
             new("Evidence", new ClaimsCommand(terminal).Make(), "Check an essay or a statement against dated facts", IsCommon: true),

@@ -31,6 +31,8 @@ namespace Apparat.Site;
 [JsonDerivedType(typeof(AskRecordCall), "askRecord")]
 [JsonDerivedType(typeof(EssayCall), "essay")]
 [JsonDerivedType(typeof(RecountCall), "recount")]
+[JsonDerivedType(typeof(SeatsCall), "seats")]
+[JsonDerivedType(typeof(IsSeatListCall), "isSeatList")]
 internal abstract record Call;
 
 /// <summary>A call about the visitor's own by-laws.</summary>
@@ -139,6 +141,10 @@ internal sealed record Reply
     public EssayView? Essay { get; init; }
 
     public RecountView? Recount { get; init; }
+
+    public SeatsView? Seats { get; init; }
+
+    public bool? IsSeatList { get; init; }
 
     /// <summary>Why there is no answer, in words for the visitor.</summary>
     public string? Problem { get; init; }

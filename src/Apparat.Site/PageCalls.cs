@@ -31,6 +31,8 @@ internal sealed class PageCalls(IDocumentPrograms? programs = null)
                 EssayCall call => call.Answer(Open(call.Scenario, files: null), programs, cancel),
                 AttendanceCall call => new() { Attendance = call.Answer(cancel) },
                 RecountCall call => new() { Recount = call.Answer(cancel) },
+                SeatsCall call => new() { Seats = call.Answer(cancel) },
+                IsSeatListCall call => new() { IsSeatList = call.Answer(cancel) },
                 ScenarioCall call => call.Answer(Open(call.Scenario, call.Files), progress, cancel),
                 _ => throw new JsonException(),
             };

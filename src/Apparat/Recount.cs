@@ -85,6 +85,10 @@ public sealed class Recount
             }
         );
 
+    /// <summary>Any of a recount's own tables stands for all of them.</summary>
+    internal static bool StandsForItsFolder(string file) =>
+        VoteSource.IsOwnTable(VoteFile.At(file)) && HasBallots(Path.GetDirectoryName(Path.GetFullPath(file))!);
+
     private static bool HasBallots(string folder) => VoteFile.In(folder).Any(file => file.Is(TableFolder.Ballots));
 
     private static string? FolderOfVotes(string scenario) =>
@@ -102,12 +106,7 @@ public sealed class Recount
         if (File.Exists(name) && Path.GetExtension(name).ToLowerInvariant() is not (".yaml" or ".yml" or ".json"))
         {
             var (file, beside) = (VoteFile.At(name), Path.GetDirectoryName(Path.GetFullPath(name))!);
-            // Any of a recount's own tables stands for all of them.
-            return (
-                beside,
-                VoteSource.IsOwnTable(file) && HasBallots(beside) ? VoteFile.In(beside) : VoteSource.Around(file.Name, VoteFile.In(beside)),
-                null
-            );
+            return (beside, StandsForItsFolder(name) ? VoteFile.In(beside) : VoteSource.Around(file.Name, VoteFile.In(beside)), null);
         }
         if (folder is null && VoteFile.At(name).IsTable)
             throw new FileNotFoundException($"There is no file \"{name}\".");

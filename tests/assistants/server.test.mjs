@@ -23,10 +23,19 @@ const within = { quote: "must be held within two months", at_most: "2", days: "m
 const point = (story, quotes, more) => ({ title: "A weak point", severity: "grave", story, quotes, ...more });
 const save = (...weak_points) => ask("save_review", { document, assistant: "Ada <b>", weak_points });
 
-test("there are seven tools, of which one writes, a prompt and a grammar", async () => {
+test("there are eight tools, of which one writes, a prompt and a grammar", async () => {
   const { tools } = await client.listTools();
   const named = Object.fromEntries(tools.map((tool) => [tool.name, tool]));
-  assert.deepEqual(Object.keys(named), ["read_document", "count", "search_record", "recount", "what_if", "check_rules", "save_review"]);
+  assert.deepEqual(Object.keys(named), [
+    "read_document",
+    "count",
+    "search_record",
+    "recount",
+    "seats",
+    "what_if",
+    "check_rules",
+    "save_review",
+  ]);
   assert.deepEqual(
     tools.filter((tool) => !tool.annotations.readOnlyHint),
     [named.save_review],
@@ -369,6 +378,17 @@ test("the record gives facts with sources, disputes and verdicts", async () => {
   assert.match(figures.facts[0].fact, /secretaries.*: \d+/);
   const { claims } = await ask("search_record", { ...history, claims: ["Trotsky held Politburo on 1927-06-01"] });
   assert.equal(claims[0].verdict, "contradicted");
+});
+
+test("seats are counted from a table, whose names stand only in quotations", async () => {
+  const text = "Name,Appointed by,Term ends\nAda Fenn,Holt,03/04/2040\nBo Garth,Holt,03/04/2041\nCy Lowe,Imrie,03/04/2042";
+  const call = { text, on: "2026-01-01", by: "Imrie", succeeds: "Holt" };
+  const { isError, structuredContent: question } = await client.callTool({ name: "seats", arguments: call });
+  assert.ok(isError);
+  const answer = await ask("seats", { ...call, reading: question.answers[0].quote });
+  assert.deepEqual(Object.keys(answer), ["answer_quote"]);
+  assert.match(answer.answer_quote, /Imrie can have a majority from 4 April 2040, with the seat of Ada Fenn/);
+  assert.match((await client.callTool({ name: "seats", arguments: { path: "club.md" } })).structuredContent.error, /no table/);
 });
 
 test("a recount has its worst case and assumptions", async () => {

@@ -6,11 +6,12 @@ import { keepOffline } from "./engine/offline";
 import { explain } from "./explain/Explain";
 import { meeting } from "./meeting/Meeting";
 import { play } from "./play/Play";
+import { seats } from "./seats/Seats";
 import { address } from "./shell/address";
 import { doorAt, Site } from "./shell/Site";
 import { votes } from "./votes/Votes";
 
-const doors = [byLaws, meeting, explain, play, votes];
+const doors = [byLaws, meeting, seats, explain, play, votes];
 const loadOpenDoor = () => startEngine(doorAt(doors, address()).parts);
 const warmUp = () => doorAt(doors, address()).warmUp?.();
 

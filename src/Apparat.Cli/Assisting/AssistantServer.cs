@@ -139,6 +139,7 @@ internal sealed class AssistantServer(Terminal terminal, Folders folders)
             "count" => CountTool.Run(Document(), arguments),
             "search_record" => RecordTool.Run(_cases, arguments),
             "recount" => RecountTool.Run(arguments, work),
+            "seats" => SeatsTool.Run(folders, arguments, work),
             "what_if" => WhatIfTool.Run(_cases, arguments, work),
             "check_rules" => _rules.Run(Document(), arguments, work),
             _ => ReviewTool.Run(Document(), folders, arguments),

@@ -1,9 +1,10 @@
 using Apparat.Cli.Importing;
 using Apparat.Documents;
+using Apparat.Recounting.Evidence;
 
 namespace Apparat.Cli.Assisting;
 
-/// <summary>The folders that were named at the start. Only documents below them are read, wherever a link may lead.</summary>
+/// <summary>The folders that were named at the start. Only documents and tables below them are read, wherever a link may lead.</summary>
 internal sealed class Folders
 {
     private const int MostLinks = 40;
@@ -36,7 +37,13 @@ internal sealed class Folders
         select All.Length == 1 ? Path.GetRelativePath(folder, file) : file;
 
     /// <summary>The real path of a document, given whole or from one of the folders.</summary>
-    public string Find(string path)
+    public string Find(string path) => Find(path, DocumentReader.IsDocument, $"This is no document. Apparat reads {DocumentFile.Formats}.");
+
+    /// <summary>The same for a list of members.</summary>
+    public string FindTable(string path) =>
+        Find(path, file => VoteFile.At(file).IsTable, "This is no table. Apparat reads CSV and Excel files.");
+
+    private string Find(string path, Func<string, bool> isOfItsKind, string refusal)
     {
         if (All is [])
             throw new ToolException("No folder was named at the start. Send text, or ask the user to start \"apparat mcp FOLDER\".");
@@ -51,7 +58,7 @@ internal sealed class Folders
             throw new ToolException($"This path leads out of {string.Join(" and ", All)}. Ask the user to copy the document there.");
         var found =
             files.Find(File.Exists) ?? throw new ToolException("There is no such file. Call read_document without arguments for a list.");
-        return !DocumentReader.IsDocument(found) ? throw new ToolException($"This is no document. Apparat reads {DocumentFile.Formats}.")
+        return !isOfItsKind(found) ? throw new ToolException(refusal)
             // A pipe has no length either, and reading it would wait for ever.
             : new FileInfo(found).Length == 0 ? throw new ToolException("This file is empty. Choose another one.")
             : found;

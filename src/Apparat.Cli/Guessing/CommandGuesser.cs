@@ -70,6 +70,8 @@ internal sealed class CommandGuesser(
             return typed.Subjects is [] ? [] : [new([command.Name]) { IsOnlyAdvice = true }];
         if (command.Name == "compare" && typed.Subjects is [var older, var newer] && typed.Subjects.All(ScenarioSearch.IsProse))
             return [new(["rules", newer, "--against", older])];
+        if (typed.Subjects is [var list] && HasNoUseForMembers(command, list) && FileJobs.IsListOfMembers(list, cancel))
+            return [new([InputKind.Members.Command, list])];
         if (command.Name == "claims")
             return ForClaims();
         if (command.Name is CheckCommand.Name or "explain" && typed.Subjects.Where(ScenarioSearch.IsProse).ToArray() is [_, ..] documents)
@@ -83,6 +85,12 @@ internal sealed class CommandGuesser(
             _ => ForExample(command, typed.Subjects),
         };
     }
+
+    private bool HasNoUseForMembers(Command command, string file) =>
+        command.Name == InputKind.Votes.Command
+            ? !typed.Has("--column") && !typed.Has("--side") && !Recount.StandsForItsFolder(file)
+            : Takes(command, InputKind.ByLaws)
+                || command.Name is CheckCommand.Name or "explain" or "run" or "forecast" or "reach" or "control";
 
     private IEnumerable<Guess> ForExample(Command command, string[] words, params string[] after)
     {

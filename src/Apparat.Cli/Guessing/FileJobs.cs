@@ -2,6 +2,7 @@ using Apparat.Cli.Converting;
 using Apparat.Cli.Importing;
 using Apparat.Documents;
 using Apparat.Recounting.Evidence;
+using Apparat.Recounting.Seating;
 
 namespace Apparat.Cli.Guessing;
 
@@ -14,6 +15,10 @@ internal sealed class FileJobs(Terminal terminal, IReadOnlyList<ShippedExample> 
     /// <summary>A file that is missing counts too, so that its job can say so.</summary>
     public static bool IsFile(string word) => File.Exists(word) || DocumentReader.IsDocument(word) || VoteFile.At(word).IsTable;
 
+    /// <summary>A pipe has no length, and can be read only once.</summary>
+    public static bool IsListOfMembers(string word, CancellationToken cancel) =>
+        VoteFile.At(word).IsTable && File.Exists(word) && new FileInfo(word).Length > 0 && SeatListSigns.AreIn(VoteFile.At(word), cancel);
+
     /// <summary>The job for some files, by the kind of the first.</summary>
     public List<Guess> For(string[] files)
     {
@@ -24,6 +29,8 @@ internal sealed class FileJobs(Terminal terminal, IReadOnlyList<ShippedExample> 
             && IfEssay(document) is [_, ..] checks
         )
             return checks;
+        if (files is [var list] && IsListOfMembers(list, cancel))
+            return [new([InputKind.Members.Command, list])];
         var isTable = VoteFile.At(files[0]).IsTable && !DocumentReader.IsDocument(files[0]);
         return [new([isTable ? InputKind.Votes.Command : InputKind.ByLaws.Command, .. files])];
     }

@@ -58,6 +58,7 @@ internal sealed class ShippedExample(string name, string file)
         return name.Split('/')[0] switch
         {
             "by-laws" when Path.GetExtension(path) == ".md" => Titled(path, "# ", InputKind.ByLaws),
+            "seats" when Directory.Exists(path) => Titled(Path.Combine(path, "README.md"), "# ", InputKind.Members),
             "votes" when Directory.Exists(path) => Titled(Path.Combine(path, "README.md"), "# ", InputKind.Votes),
             "games" when Path.GetExtension(path) == ".yaml" => Titled(path, "game:", InputKind.VotingGame),
             _ => null,

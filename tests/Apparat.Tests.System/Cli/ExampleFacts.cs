@@ -41,6 +41,8 @@ public sealed partial class ExampleFacts
         {
             if (parsed.CommandResult.Command.Name == "recount")
                 Assert.NotEmpty(Recount.Load(name).Report().Lead);
+            else if (parsed.CommandResult.Command.Name == "seats")
+                Assert.NotEmpty(CountSeats.In(name, new(new(2026, 12, 1))).Bodies);
             else
                 Assert.True(File.Exists(ScenarioFile.Find(name)), name);
         }

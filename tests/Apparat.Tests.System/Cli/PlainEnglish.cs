@@ -49,6 +49,7 @@ public sealed class PlainEnglish : AtTheConsole
         "store",
         "version",
         "site DIR/site && open --help && mcp --help",
+        "seats seats/sailing-club --html DIR/a.html && seats seats/us-supreme-court --html DIR/b.html",
         "recount history/bolshevik-party --full --html DIR/a.html && recount votes/legal-tender --html DIR/b.html",
         $"beliefs {Party} --runs 2",
         "schema",

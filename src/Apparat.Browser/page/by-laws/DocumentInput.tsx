@@ -1,8 +1,20 @@
 import { useRef, useState } from "preact/hooks";
 import { useDrop } from "../shell/files";
 
+interface Props {
+  invitation: string;
+  hint?: string;
+  pasting?: { label: string; action: string };
+  onFiles(files: File[]): void;
+}
+
 /** Takes a document that is dropped, chosen or pasted. */
-export function DocumentInput({ invitation, onFiles }: { invitation: string; onFiles(files: File[]): void }) {
+export function DocumentInput({
+  invitation,
+  hint = "Word, OpenDocument, PDF, web page or text, in English. Several files are read as one set of rules.",
+  pasting = { label: "Or paste the text", action: "Check this text" },
+  onFiles,
+}: Props) {
   const picker = useRef<HTMLInputElement>(null);
   const [text, setText] = useState("");
   const isOver = useDrop(onFiles);
@@ -20,17 +32,17 @@ export function DocumentInput({ invitation, onFiles }: { invitation: string; onF
         <button class="primary" onClick={() => picker.current!.click()}>
           Choose a file
         </button>
-        <span class="hint">Word, OpenDocument, PDF, web page or text, in English. Several files are read as one set of rules.</span>
+        <span class="hint">{hint}</span>
         <input ref={picker} type="file" multiple hidden onChange={(e) => picked(e.currentTarget)} />
       </div>
       <div class="paste">
         <label>
-          Or paste the text
+          {pasting.label}
           {/* Some browsers check spelling on a server. */}
           <textarea rows={5} spellcheck={false} autocomplete="off" onInput={(e) => setText(e.currentTarget.value)} />
         </label>
         <button class={text.trim() && "primary"} disabled={!text.trim()} onClick={() => onFiles([new File([text], "Pasted text")])}>
-          Check this text
+          {pasting.action}
         </button>
       </div>
     </div>

@@ -2,6 +2,7 @@ import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { AnswersChange, CheckView, Choices } from "../engine/calls";
 import { ask, type Version } from "../engine/engine";
 import type { Watch } from "../engine/transport";
+import { sendToSeats } from "../seats/list";
 import { address, linkTo } from "../shell/address";
 import type { Task } from "../shell/task";
 import { answersIn, exampleVersion, isAnswers, noChoices, versionOf } from "./sources";
@@ -76,6 +77,7 @@ export function useSession(id: string | undefined, task: Task) {
       if (latest.current && files.length === 1 && isAnswers(files[0]!)) return answer(() => answersIn(files[0]!));
       task.cancel();
       return task.run("Reading the document", async (watch) => {
+        if (await sendToSeats(files, watch)) return;
         const version = await versionOf(files, noChoices, watch);
         await show({ id: version.source.id, versions: [version], at: 0 }, watch);
         location.hash = linkTo({ page: address().page, document: version.source.id });

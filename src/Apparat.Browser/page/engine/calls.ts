@@ -23,7 +23,9 @@ export type Call =
   | ({ call: "experiment" } & ExperimentCall)
   | ({ call: "askRecord" } & AskRecordCall)
   | ({ call: "essay" } & EssayCall)
-  | ({ call: "recount" } & RecountCall);
+  | ({ call: "recount" } & RecountCall)
+  | ({ call: "seats" } & SeatsCall)
+  | ({ call: "isSeatList" } & IsSeatListCall);
 
 export interface Reply {
   shelf?: ShelfItem[];
@@ -46,6 +48,8 @@ export interface Reply {
   askRecord?: RecordAnswer;
   essay?: EssayView;
   recount?: RecountView;
+  seats?: SeatsView;
+  isSeatList?: boolean;
   problem?: string;
   needsBytes?: boolean;
 }
@@ -185,6 +189,19 @@ export interface RecountCall {
   files: Record<string, string>;
   options: RecountOptions;
   isForSaving: boolean;
+}
+
+export interface SeatsCall {
+  name: string;
+  bytes?: string;
+  leaders: Record<string, string>;
+  form: SeatsForm;
+  isForSaving: boolean;
+}
+
+export interface IsSeatListCall {
+  name: string;
+  bytes: string;
 }
 
 export interface ShelfItem {
@@ -342,6 +359,13 @@ export interface RecountView {
   answer: string;
 }
 
+export interface SeatsView {
+  question?: TableQuestionView;
+  count?: SeatCountView;
+  page?: string;
+  calendar?: string;
+}
+
 export interface GameLink {
   luck: number;
   chairs: number[];
@@ -427,6 +451,22 @@ export interface RecountOptions {
   castingVote: string;
   holder: string;
   presume: string;
+}
+
+export interface SeatsForm {
+  today: string;
+  succeeds: string[];
+  reading: TableAnswerView[];
+  on?: string;
+  by?: string;
+  leaves?: string;
+  share?: string;
+  body?: string;
+  seats?: number;
+  ageLimit?: number;
+  cap?: number;
+  longer?: number;
+  perYear?: number;
 }
 
 export interface StartView {
@@ -728,6 +768,19 @@ export interface MemberView {
   appointedBy: string;
 }
 
+export interface SeatCountView {
+  on: string;
+  opening: string;
+  closing: string;
+  bodies: BodyRowView[];
+  rules: SeatsOverTime[];
+  next?: NextAppointerView;
+  appointers: string[];
+  headings: string[];
+  columns: ColumnView[];
+  hasCalendar: boolean;
+}
+
 export interface GivenAnswer {
   id: string;
   answer: string;
@@ -943,6 +996,28 @@ export interface EssaySentence {
   facts: Passage[];
 }
 
+export interface BodyRowView {
+  name: string;
+  dots: string;
+  text: string;
+}
+
+export interface SeatsOverTime {
+  rule: string;
+  result: string;
+  key: string;
+  chart: string;
+  days: SeatsOnDay[];
+  first: number;
+}
+
+export interface NextAppointerView {
+  by: string;
+  succeeds: string[];
+  assumption: string;
+  remedyHeading: string;
+}
+
 export type Counted = "Members" | "Eligible" | "Seats" | "Vacant" | "Present" | "Remote" | "Proxies" | "Absent" | "For" | "Against" | "Abstaining" | "Cast" | "Signed" | "Guests" | "ProxiesFor" | "ProxiesAgainst";
 
 export interface VoteView {
@@ -1007,6 +1082,13 @@ export interface AmendedWords {
 }
 
 export type Prominence = "Landmark" | "Ordinary" | "Doubtful";
+
+export interface SeatsOnDay {
+  date: string;
+  x: number;
+  text: string;
+  dots: string;
+}
 
 export interface PromptOption {
   code: string;

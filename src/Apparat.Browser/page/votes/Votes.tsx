@@ -2,6 +2,7 @@ import { useRef, useState } from "preact/hooks";
 import { mostBytes, type RecountOptions, type RecountView } from "../engine/calls";
 import { askShipped, base64 } from "../engine/engine";
 import type { Watch } from "../engine/transport";
+import { sendToSeats } from "../seats/list";
 import { download, useDrop } from "../shell/files";
 import { Markup } from "../shell/Markup";
 import { Footer, type Door } from "../shell/Site";
@@ -62,6 +63,7 @@ function Votes() {
         await Promise.all(dropped.map(async (file) => [file.name, await base64(await file.arrayBuffer())])),
       );
       const isMore = !isExample && dropped.every(addsToVotes);
+      if (!isMore && (await sendToSeats(dropped, watch))) return;
       await read(isMore ? { ...kept.files, ...given } : given, isMore ? { ...kept.options, appointers: {}, by: [] } : usual, watch);
     });
   }

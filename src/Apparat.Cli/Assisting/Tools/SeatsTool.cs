@@ -1,0 +1,61 @@
+using System.Text.Json.Nodes;
+using Apparat.Recounting.Evidence;
+using Apparat.Recounting.Seating;
+using Apparat.Recounting.Tables;
+
+namespace Apparat.Cli.Assisting;
+
+/// <summary><c>seats</c>: the answer of the command. Any sentence of it may hold names from the list, so all of it is a quotation.</summary>
+internal static class SeatsTool
+{
+    private const int Width = 200;
+
+    public static JsonObject Run(Folders folders, Arguments call, Work work)
+    {
+        var list = (call.Text("path"), call.Text("text")) switch
+        {
+            ({ } path, null) => VoteFile.At(folders.FindTable(path)),
+            (null, { } text) => VoteFile.Pasted(text),
+            _ => throw call.Wrong("path", "give either path or text."),
+        };
+        try
+        {
+            var answer = CountSeats.In(
+                list,
+                OptionsIn(call),
+                call.Text("leaders") is { } leaders ? VoteFile.Pasted(leaders) : null,
+                work.Cancel
+            );
+            return new() { ["answer_quote"] = answer.ToText(Width) };
+        }
+        catch (TableException e)
+        {
+            throw new ToolException(
+                e.Answers is []
+                    ? "The list cannot be counted."
+                    : "Ask the user. Then give the answer as the argument of that name, or else in reading.",
+                new() { ["cause_quote"] = e.Message, ["answers"] = Terminal.List(e.Answers, Offered) }
+            );
+        }
+    }
+
+    private static JsonObject Offered(TableAnswer answer) =>
+        new() { ["quote"] = $"{answer.Option} {answer.Value}", ["meaning_quote"] = answer.Label };
+
+    private static SeatOptions OptionsIn(Arguments call) =>
+        new(DateOnly.FromDateTime(DateTime.Now))
+        {
+            On = call.Day("on"),
+            By = call.Text("by"),
+            Succeeds = call.Texts("succeeds"),
+            Leaves = call.Day("leaves"),
+            Share = call.Text("share"),
+            Body = call.Text("body"),
+            Seats = call.Whole("seats"),
+            AgeLimit = call.Whole("age_limit"),
+            Cap = call.Whole("cap"),
+            Longer = call.Whole("longer"),
+            PerYear = call.Whole("per_year"),
+            Reading = [.. call.Texts("reading").Select(said => said.Split(' ', 2)).Select(words => (words[0].TrimStart('-'), words[^1]))],
+        };
+}

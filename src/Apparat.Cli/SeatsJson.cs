@@ -1,0 +1,118 @@
+using System.Text.Json.Nodes;
+using Apparat.English;
+using Apparat.Recounting.Seating;
+
+namespace Apparat.Cli;
+
+/// <summary>The answer of <c>apparat seats</c> for other programs. A date is a day, a month or a year, as exactly as the list has it.</summary>
+internal static class SeatsJson
+{
+    public static JsonObject Of(SeatAnswer answer) =>
+        new()
+        {
+            ["schema"] = "apparat/seats/1",
+            ["on"] = DateText.Iso(answer.On),
+            ["answer"] = Texts(answer.Verdict),
+            ["reading"] = Texts(answer.Reading),
+            ["bodies"] = Terminal.List(answer.Bodies, body => Body(answer, body)),
+        };
+
+    private static JsonArray Texts(IEnumerable<string> texts) => Terminal.List(texts, text => text);
+
+    private static JsonObject Body(SeatAnswer answer, BodySeats body) =>
+        new()
+        {
+            ["name"] = body.Name,
+            ["sitting"] = body.Sitting,
+            ["vacant"] = body.Vacant,
+            ["seats"] = body.Seats,
+            ["needed"] = body.Needed,
+            ["appointers"] = Terminal.List(body.Appointers, Appointer),
+            ["without_appointer"] = body.WithoutAppointer,
+            ["majorities"] = body.Majorities is { } spells ? Terminal.List(spells, Spell) : null,
+            ["outlook"] = body.Outlook is { } outlook ? Outlook(answer, outlook) : null,
+            ["leaders"] = Terminal.List(body.Leaders, Leader),
+            ["members"] = Terminal.List(body.Members, Member),
+        };
+
+    private static JsonObject Appointer(AppointerSeats count) =>
+        new()
+        {
+            ["appointed_by"] = count.AppointedBy,
+            ["seats"] = count.Seats,
+            ["at_least"] = count.AtLeast,
+            ["at_most"] = count.AtMost,
+            ["has_own_seat"] = count.HasOwnSeat,
+        };
+
+    private static JsonObject Spell(MajoritySpell spell) =>
+        new()
+        {
+            ["appointed_by"] = spell.AppointedBy,
+            ["from"] = spell.From.Iso,
+            ["seats"] = spell.Seats,
+            ["of"] = spell.Of,
+            ["tipped_by"] = spell.TippedBy,
+            ["lost"] = spell.Lost?.Iso,
+        };
+
+    private static JsonObject Outlook(SeatAnswer answer, SeatOutlook outlook) =>
+        new()
+        {
+            ["by"] = outlook.By,
+            ["succeeds"] = Texts(outlook.Succeeds),
+            ["assumption"] = OutlookWording.Assumption(answer, outlook),
+            ["held"] = outlook.Course.Start.Held,
+            ["indirect"] = outlook.Course.Start.Indirect,
+            ["majority_from"] = outlook.Course.Majority?.On.Iso,
+            ["tipped_by"] = outlook.Course.TippedBy,
+            ["steps"] = Terminal.List(outlook.Course.Steps, Step),
+            ["remedies"] = Terminal.List(outlook.Remedies, Remedy),
+        };
+
+    private static JsonObject Step(SeatStep step) =>
+        new()
+        {
+            ["on"] = step.On.Iso,
+            ["held"] = step.Held,
+            ["seats_of"] = Texts(step.SeatsOf),
+        };
+
+    private static JsonObject Remedy(SeatRemedy remedy) =>
+        new()
+        {
+            ["kind"] = remedy.Kind.ToString().ToLowerInvariant(),
+            ["number"] = remedy.Number,
+            ["most"] = remedy.Course.Most,
+            ["majority_from"] = remedy.Course.Majority?.On.Iso,
+            ["lost"] = remedy.Course.Lost?.On.Iso,
+        };
+
+    private static JsonObject Leader(JoinedUnder leader) =>
+        new()
+        {
+            ["leader"] = leader.Leader,
+            ["until"] = leader.Until?.Iso,
+            ["majority_from"] = leader.Majority?.Iso,
+            ["months_to_majority"] = leader.MonthsToMajority,
+            ["steps"] = Terminal.List(
+                leader.Steps,
+                step => new JsonObject
+                {
+                    ["on"] = step.On.Iso,
+                    ["joined"] = step.Joined,
+                    ["colleagues"] = step.Colleagues,
+                }
+            ),
+        };
+
+    private static JsonObject Member(SittingMember member) =>
+        new()
+        {
+            ["name"] = member.Name,
+            ["appointed_by"] = member.AppointedBy,
+            ["first_appointed_by"] = member.FirstAppointedBy,
+            ["term_ends"] = member.TermEnds?.Iso,
+            ["holds_over"] = member.HoldsOver,
+        };
+}

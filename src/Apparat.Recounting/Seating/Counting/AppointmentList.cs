@@ -1,0 +1,89 @@
+namespace Apparat.Recounting.Seating;
+
+/// <summary>A list of members once it is read.</summary>
+/// <param name="File">Its name.</param>
+/// <param name="Bodies">In the order of the list.</param>
+internal sealed record AppointmentList(string File, List<ListedBody> Bodies)
+{
+    /// <summary>The day of an export that gives it as everybody's end.</summary>
+    public DateOnly? LastDay { get; init; }
+
+    /// <summary>Whether the heading shows that all appointers held one office, as "Appointing governor" does.</summary>
+    public bool HasOneOffice { get; init; }
+
+    /// <summary>Whether it names the leader under whom each joined, in place of an appointer.</summary>
+    public bool NamesLeaders { get; init; }
+
+    public List<string> Headings { get; init; } = [];
+
+    public List<(string Role, string Heading)> Columns { get; init; } = [];
+
+    /// <summary>The rows and columns that were used or left out.</summary>
+    public string Account { get; init; } = "";
+
+    /// <summary>What was decided in reading it.</summary>
+    public List<string> Notes { get; init; } = [];
+}
+
+/// <summary>The rows of one body. No two appointments of one person overlap.</summary>
+internal sealed record ListedBody(string Name, List<HeldSeat> Appointments, List<EmptySeat> Vacancies)
+{
+    public IEnumerable<string> Appointers =>
+        Appointments.Select(a => a.AppointedBy).Concat(Vacancies.Select(v => v.FilledBy)).Where(name => name.Length > 0).Distinct();
+
+    public List<HeldSeat> SittingOn(DateOnly day) => Appointments.FindAll(a => a.SitsOn(day));
+
+    /// <summary>Arrivals (+1) and departures (-1) by day. Who has no start arrives before all others.</summary>
+    public List<IGrouping<DateOnly, RosterChange>> Changes(DateOnly until)
+    {
+        var real = Appointments.FindAll(a => a.SitsOn(a.Start));
+        var arrivals = real.Select(a => new RosterChange(a.From ?? ListedDate.Of(a.Start), a, +1));
+        var departures = real.Where(a => a.Gone is not null).Select(a => new RosterChange(a.Gone!, a, -1));
+        return [.. departures.Concat(arrivals).Where(c => c.On.First <= until).GroupBy(c => c.On.First).OrderBy(day => day.Key.DayNumber)];
+    }
+}
+
+internal sealed record RosterChange(ListedDate On, HeldSeat Seat, int By);
+
+internal sealed record EmptySeat(string Title, string FilledBy);
+
+/// <summary>One person's seat under one appointment. A change known only by month or year counts from the first day of it.</summary>
+internal sealed record HeldSeat(string Name, string AppointedBy)
+{
+    public int Line { get; init; }
+
+    /// <summary>The same in all rows of one person.</summary>
+    public string Person { get; init; } = Name;
+
+    /// <summary>This member's name among the appointers, if it is there.</summary>
+    public string? AsAppointer { get; init; }
+
+    public string? FirstAppointedBy { get; init; }
+
+    public ListedDate? From { get; init; }
+
+    /// <summary>The first day without the seat.</summary>
+    public ListedDate? Gone { get; init; }
+
+    public SeatEnding Ending { get; init; }
+
+    /// <summary>The planned last day. It ends no seat by itself.</summary>
+    public ListedDate? TermEnds { get; init; }
+
+    /// <summary>What a column on the right to vote says.</summary>
+    public bool? IsEligible { get; init; }
+
+    public DateOnly Start => From?.First ?? DateOnly.MinValue;
+
+    public bool SitsOn(DateOnly day) => Start <= day && (Gone is null || day < Gone.First);
+
+    public bool CountsFor(string appointer) => AppointedBy == appointer || AsAppointer == appointer;
+}
+
+internal enum SeatEnding
+{
+    Left,
+    SeniorStatus,
+    AgeLimit,
+    Reappointed,
+}

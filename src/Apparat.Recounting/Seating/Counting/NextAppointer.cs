@@ -1,0 +1,61 @@
+namespace Apparat.Recounting.Seating;
+
+/// <summary>Who fills seats next, and whose. No list says so: it is the user's answer, or else an assumption that is stated.</summary>
+/// <param name="Name">The appointer in question.</param>
+/// <param name="Fills">The appointers whose seats they fill, with their own name. The empty name is for seats without an appointer.</param>
+internal sealed record NextAppointer(string Name, HashSet<string> Fills)
+{
+    public const string All = "all";
+    public const string None = "none";
+
+    /// <summary>Null if nobody appoints.</summary>
+    public static NextAppointer? Of(BodySeats body, bool hasOneOffice, SeatOptions options, DateOnly day)
+    {
+        var sources = body.Listed.Appointers.ToList();
+        var appointers = sources.FindAll(AppointerNames.Appoints);
+        var people = appointers.Where(name => hasOneOffice || AppointerNames.IsPerson(name)).ToHashSet();
+        var dated = body
+            .Listed.Appointments.Where(a => a.From?.First <= day && people.Contains(a.AppointedBy))
+            .OrderBy(a => a.Start.DayNumber)
+            .ToList();
+        var haveOneOffice = hasOneOffice || FollowOneAnother(dated);
+        var latest = haveOneOffice ? Latest(dated) : null;
+        if ((options.By ?? latest ?? body.Foremost?.AppointedBy) is not { } name)
+            return null;
+
+        var isNew = !sources.Contains(name);
+        var inheritsOffice = isNew || (people.Contains(name) && (latest is not null || (haveOneOffice && options.By is not null)));
+        HashSet<string> fills = options.Succeeds switch
+        {
+            [] when inheritsOffice => [name, .. people],
+            [] or [None] => [name],
+            [All] => [name, "", .. appointers],
+            var named => [name, .. named],
+        };
+        // A blank beside a member may mean an election, unless one office is known to fill every seat.
+        var hasNoOtherWayIn = hasOneOffice || body.WithoutAppointer == 0;
+        if (hasNoOtherWayIn && fills.IsSupersetOf(sources))
+            fills.Add("");
+        return new(name, fills);
+    }
+
+    // Of two who appointed in the last year listed, the successor is the one who began later.
+    private static string? Latest(List<HeldSeat> dated)
+    {
+        var last = dated.Where(a => a.Start == dated[^1].Start).Select(a => a.AppointedBy).ToHashSet();
+        return dated.Select(a => a.AppointedBy).Distinct().LastOrDefault(last.Contains);
+    }
+
+    // Holders of one office appoint in runs, though one may come back. Councillors who each name one member do so within a few years.
+    private static bool FollowOneAnother(List<HeldSeat> dated)
+    {
+        if (dated.Count == 0)
+            return false;
+        var people = dated.DistinctBy(a => a.AppointedBy).Count();
+        var dates = dated.GroupBy(a => a.Start.DayNumber, a => a.AppointedBy).ToList();
+        var runs = dates[0].Distinct().Count() + dates.Zip(dates.Skip(1), (before, now) => now.Except(before).Count()).Sum();
+        var sharedDates = dates.Count(date => date.Distinct().Count() > 1);
+        var years = dated[^1].Start.Year - dated[0].Start.Year;
+        return runs <= people + (people / 4) && sharedDates < people && years >= 2 * (people - 1);
+    }
+}

@@ -1,0 +1,265 @@
+using Apparat.Language.Files;
+using Apparat.Recounting.Evidence;
+using Apparat.Recounting.Published;
+using Apparat.Recounting.Tables;
+
+namespace Apparat.Recounting.Seating;
+
+/// <summary>Goes from a table of people to the seats of each body, and notes whatever it had to decide.</summary>
+internal sealed class AppointmentReader(PeopleTable table, SeatOptions options, CancellationToken cancel)
+{
+    public const string Only = "only";
+    public const int MostRows = 100_000;
+
+    private const int LongestServiceYears = 60;
+
+    private readonly List<string?> _notes = [];
+
+    /// <summary>Those that answer its questions.</summary>
+    public static ImmutableArray<string> Options { get; } =
+    [
+        TableChoices.Column,
+        TableChoices.Tab,
+        TableChoices.Keep,
+        TableChoices.LeaveOut,
+        TableChoices.ReadAs,
+        Only,
+        SeatEnds.Option,
+        ListSections.Option,
+    ];
+
+    /// <exception cref="TableException">The file cannot be read, or a question needs an answer.</exception>
+    public static AppointmentList Read(VoteFile file, SeatOptions options, CancellationToken cancel)
+    {
+        var choices = new TableChoices(options.Reading.Select(said => new TableAnswer(said.Option, said.Value)));
+        choices.EnsureRoles(SeatRoles.Chosen);
+        var table = PeopleTable.Read(file, RoleOf, choices, cancel);
+        if (table.Rows.Count > MostRows)
+            throw new TableException(
+                $"{file.Name} has {table.Rows.Count:N0} rows, and Apparat counts seats in up to {MostRows:N0}. Split it by body."
+            );
+        if (MembersAreRulers(table))
+            table = PeopleTable.Read(file, RoleAmongRulers, choices, cancel);
+        if (table.Rows.TrueForAll(row => row.Name.Length == 0))
+            throw table.AskForColumn(Roles.Name, "Which column has the members' names?", table.Columns);
+        return new AppointmentReader(table, options, cancel).Read(file.Name);
+    }
+
+    /// <summary>A table of leaders is read like one of members. Each ends when it says, or else when the next begins.</summary>
+    public static AppointmentList ReadLeaders(VoteFile file, SeatOptions options, CancellationToken cancel)
+    {
+        var order = options
+            .Reading.Where(said => said.Option == TableChoices.ReadAs)
+            .Select(said => new TableAnswer(said.Option, said.Value));
+        var table = PeopleTable.Read(file, RoleAmongRulers, new(order), cancel);
+        return new AppointmentReader(table, new(options.Today) { Reading = [(SeatEnds.Option, SeatEnds.Left)] }, cancel).Read(file.Name);
+    }
+
+    private static string? RoleOf(string heading) => SeatRoles.Of(heading).FirstOrDefault().Role;
+
+    private static string? RoleAmongRulers(string heading) =>
+        RoleOf(heading) is SeatRoles.Leader or SeatRoles.Ruler ? Roles.Name : RoleOf(heading);
+
+    // "Governor" heads the members if nothing else does, and it comes first or another column has the appointers.
+    private static bool MembersAreRulers(PeopleTable table) =>
+        !table.Columns.Exists(column => TableBlock.IsOfNames(column.Role))
+        && table.Columns.Find(column => column.Role == SeatRoles.Ruler) is { } rulers
+        && (rulers.Index == 0 || table.Columns.Exists(column => SeatRoles.Has(column.Heading, "by appointing")));
+
+    private AppointmentList Read(string file)
+    {
+        foreach (var (_, filter) in options.Reading.Where(said => said.Option == Only))
+            KeepOnly(filter);
+        var blocks = SeatColumns.Find(table, options.AgeLimit is not null);
+        var first = blocks[0];
+        if (table.Rows.TrueForAll(row => ListSections.AppointerIn(row.Section).Length == 0))
+            first.AskAboutTheRest();
+        AskAboutEditions(first.Editions());
+        var taken = blocks.SelectMany(block => block.Taken).ToList();
+        var dates = new DateCells(table, [.. taken.Where(pair => SeatRoles.IsDated(pair.Role)).Select(pair => pair.Column)], options.Today);
+        var appointers = new AppointerCells(blocks.SelectMany(block => table.Rows.Select(row => row[block.One(Roles.AppointedBy)])));
+        var rows = blocks
+            .SelectMany(block => RowsOf(block, new(block, dates, appointers, options.AgeLimit is not null), block == first))
+            .ToList();
+        var ends = new SeatEnds(rows.FindAll(row => row.Vacancy is null), options, Said(SeatEnds.Option, SeatEnds.Left, SeatEnds.Stay));
+        rows = WithSeats(
+            rows.ConvertAll(row =>
+                row with
+                {
+                    Seat = ends.Settle(row) with { AsAppointer = appointers.Called(row.Seat.Name) ?? NewAppointerCalled(row.Seat.Name) },
+                }
+            )
+        );
+        AskAboutMissingEnds(rows);
+        var bodies = Bodies(rows);
+
+        NoteGaps(rows, first);
+        Note("Counted apart", appointers.Alike);
+        if (ends.TermsAreFacts && rows.Exists(row => row is { Until: null, Seat.Gone: not null }))
+            _notes.Add("Those whose term has ended are taken to have left.");
+        return new(file, bodies)
+        {
+            LastDay = ends.ExportDay?.Last,
+            HasOneOffice = first.One(Roles.AppointedBy) is { } by && SeatRoles.NamesOneOffice(by.Heading),
+            NamesLeaders = first.One(SeatRoles.Leader) is not null,
+            Headings = table.Columns.ConvertAll(table.NameOf),
+            Columns = [.. first.Taken.Select(pair => (pair.Role, table.NameOf(pair.Column)))],
+            Account = table.Account,
+            Notes = [.. _notes.Append(dates.ShortYearNote).OfType<string>()],
+        };
+    }
+
+    // The appointer in question may sit in the body before they have appointed anybody.
+    private string? NewAppointerCalled(string name) => options.By is { } by && PersonName.Key(by) == PersonName.Key(name) ? by : null;
+
+    private string? Said(string option, params string[] values) =>
+        options.Reading.LastOrDefault(said => said.Option == option).Value is var value && (value is null || values.Contains(value))
+            ? value
+            : throw new TableException($"\"{value}\" is no answer for {option}.", TypedName.Answers(values, option));
+
+    private void KeepOnly(string filter)
+    {
+        if (filter.Split('=', 2, StringSplitOptions.TrimEntries) is not [var heading, var wanted])
+            throw new TableException($"Name the rows that count as HEADING=VALUE, such as Voting=yes, not \"{filter}\".");
+        var column =
+            table.Columns.Find(c => PeopleTable.IsChosen(c.Heading, heading))
+            ?? throw new TableException(
+                $"There is no column \"{heading}\".",
+                TypedName.Answers(table.Columns.Select(c => $"{c.Heading}={wanted}"), Only)
+            );
+        var others = table.Rows.FindAll(row => !row[column].Equals(wanted, StringComparison.OrdinalIgnoreCase));
+        if (others.Count == table.Rows.Count)
+            throw new TableException($"No row has \"{wanted}\" under \"{heading}\".", ValuesOf(column));
+        table.LeaveOut(others, $"{column.Heading} is not {wanted}");
+    }
+
+    private TableAnswer[] ValuesOf(TableColumn column) =>
+        TypedName.Answers(
+            table.Rows.Select(row => $"{column.Heading}={row[column]}").Distinct().OrderDescending(StringComparer.Ordinal),
+            Only
+        );
+
+    private void AskAboutEditions(TableColumn? column)
+    {
+        if (
+            column is not null
+            && 2 * table.Rows.DistinctBy(row => (row.Name, row[column])).Count() >= 3 * table.Rows.DistinctBy(row => row.Name).Count()
+        )
+            throw new TableException(
+                $"{table.Source} lists its members again for each \"{column.Heading}\". Which counts?",
+                ValuesOf(column)
+            );
+    }
+
+    // In a long history, an empty end may be one that nobody knows.
+    private void AskAboutMissingEnds(List<SeatRow> rows)
+    {
+        var unclear = rows.FindAll(row =>
+            row is { StrangeEnd: not null, Seat.Gone: null, Vacancy: null, IsSitting: null } && table.Choices.Keeps(row.Row) is null
+        );
+        if (unclear is [{ StrangeEnd: { } words }, ..])
+            throw TableException.AboutRows(
+                unclear.ConvertAll(row => row.Row),
+                $"may have left, because the end is no date, but words such as \"{ListCell.Plain(words)}\""
+            );
+        var tooEarly = rows.Max(row => row.Seat.Start.Year) - LongestServiceYears;
+        var ageless = rows.Where(row => row.Seat.Gone is null && row.Seat.From?.First.Year < tooEarly).Select(row => row.Row);
+        if (ageless.Where(row => table.Choices.Keeps(row) is null).ToList() is [_, ..] doubtful)
+            throw TableException.AboutRows(
+                doubtful,
+                $"would still sit after more than {LongestServiceYears} years, because no end is given"
+            );
+    }
+
+    private IEnumerable<SeatRow> RowsOf(SeatColumns columns, SeatRows reader, bool isFirstBlock)
+    {
+        var rows = isFirstBlock ? table.Rows : table.Rows.FindAll(reader.HasStart);
+        foreach (var (row, body) in rows.Zip(BodyNames(rows, columns.All(Roles.Body))))
+        {
+            cancel.ThrowIfCancellationRequested();
+            foreach (var read in reader.Read(row, body))
+                yield return read;
+        }
+    }
+
+    private List<string> BodyNames(List<PersonRow> rows, List<TableColumn> columns)
+    {
+        var bySection = columns is [] && ListSections.AreBodies(table, Said(ListSections.Option, ListSections.Bodies, ListSections.One));
+        var names = rows.ConvertAll(row =>
+            ListCell.Plain(bySection ? row.Section : string.Join(' ', columns.Select(column => row[column])))
+        );
+        var given = names.FindAll(name => name.Length > 0);
+        // A printed table names each body once, beside its first member.
+        var isNamedOnce = given.Distinct().Count() == given.Count;
+        for (var at = 0; at < names.Count && given.Count > 0; at++)
+        {
+            if (names[at].Length == 0)
+                names[at] = isNamedOnce && at > 0 ? names[at - 1] : "(no body given)";
+        }
+        return names;
+    }
+
+    // Without those of whom only words say that they have no seat.
+    private List<SeatRow> WithSeats(List<SeatRow> rows)
+    {
+        var byReason = rows.ToLookup(row =>
+            row switch
+            {
+                { NoVote: { } words, Senior: null } => ListCell.Plain(words).ToLowerInvariant(),
+                { IsSitting: false, Seat.Gone: null, Vacancy: null } => "no longer a member, without a date",
+                { Vacancy: not null, Until: not null, Seat.Gone: not null } => "a past vacancy",
+                _ => null,
+            }
+        );
+        foreach (var left in byReason.Where(group => group.Key is not null))
+            table.LeaveOut(left.Select(row => row.Row), left.Key!);
+        return byReason.Contains(null) ? [.. byReason[null]] : throw new TableException($"No row is left to count. {table.Account}");
+    }
+
+    private List<ListedBody> Bodies(List<SeatRow> rows)
+    {
+        var reappointments = new Reappointments();
+        var bodies = rows.GroupBy(row => row.Body, StringComparer.OrdinalIgnoreCase)
+            .Select(body => new ListedBody(
+                body.Key,
+                reappointments.Settle(body.Where(row => row.Vacancy is null).Select(row => row.Seat)),
+                [.. body.Select(row => row.Vacancy).OfType<EmptySeat>()]
+            ))
+            .ToList();
+        _notes.AddRange(reappointments.Notes);
+        return bodies;
+    }
+
+    private void NoteGaps(List<SeatRow> rows, SeatColumns columns)
+    {
+        var people = rows.FindAll(row => row.Vacancy is null);
+        var open = people.FindAll(row => row.Seat.Gone is null);
+        Note(
+            "Counted as empty seats, since they have no name",
+            rows.Where(row => row.Seat.Name.Length == 0).Select(row => $"line {row.Row.Line}")
+        );
+        Note("Never counted, since they end before they start", Named(people.Where(row => row.Seat.Gone?.Last < row.Seat.Start)));
+        if (people.Exists(row => row.Seat.From is not null) && open.Count < people.Count)
+            Note("Counted from the first, since they have no start", Named(people.Where(row => row.Seat.From is null)));
+        if (options.AgeLimit is not null)
+            Note("No age limit, since they have no date of birth", Named(people.Where(row => row.Born is null)));
+        Note(
+            "Taken to have left at their end, though marked as sitting",
+            Named(people.Where(row => row is { IsSitting: true, Seat: { Gone: not null, Ending: SeatEnding.Left } }))
+        );
+        Note("Counted as sitting, with the status", Words(columns.All(SeatRoles.Status)));
+
+        static IEnumerable<string> Named(IEnumerable<SeatRow> some) => some.Select(row => $"{row.Seat.Name} (line {row.Row.Line})");
+
+        IEnumerable<string> Words(List<TableColumn> within) =>
+            from cell in within.SelectMany(column => open.Select(row => row.Row[column])).Distinct()
+            where cell.Any(c => char.IsLetter(c) || c == '?') && !ListCell.SaysSitting(cell) && !DateCells.HasDate(cell)
+            select $"\"{ListCell.Plain(cell)}\"";
+    }
+
+    private void Note(string what, IEnumerable<string> cases)
+    {
+        if (cases.Distinct().ToList() is [_, ..] all)
+            _notes.Add($"{what}: {OutlookWording.Some(all)}.");
+    }
+}

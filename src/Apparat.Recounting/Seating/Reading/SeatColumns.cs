@@ -1,0 +1,218 @@
+using Apparat.Recounting.Published;
+using Apparat.Recounting.Tables;
+using static Apparat.Recounting.Seating.SeatRoles;
+
+namespace Apparat.Recounting.Seating;
+
+/// <summary>The columns that tell of one appointment. A column gets a role if both its heading and its cells fit.</summary>
+internal sealed class SeatColumns
+{
+    private const int CellsSampled = 40;
+
+    private readonly PeopleTable _table;
+    private readonly List<TableColumn> _columns;
+    private readonly ILookup<string, (TableColumn Column, int Rank)> _headed;
+    private readonly Dictionary<TableColumn, List<string>> _samples = [];
+    private readonly Dictionary<string, List<TableColumn>> _taken = [];
+
+    private SeatColumns(PeopleTable table, List<TableColumn> columns, bool needsBirths)
+    {
+        (_table, _columns) = (table, columns);
+        _headed = columns
+            .SelectMany(column => Of(column.Heading).Select(fit => (column, fit)))
+            .ToLookup(c => c.fit.Role, c => (c.column, c.fit.Rank));
+        foreach (var role in table.Choices.Columns.Keys)
+            Take(role, columns.Where(column => table.Candidates(role).Exists(chosen => IsSameInBlock(chosen, column))));
+        TakeAppointer();
+        TakeDates();
+        foreach (var role in new[] { ReappointedBy, Roles.MemberId, Current, Former, Eligible })
+            Take(role, Fitting(role).Take(1));
+        Take(Status, Fitting(Status));
+        Take(Title, Fitting(Title));
+        Take(MiddleName, Fitting(MiddleName));
+        Take(Born, Fitting(Born).Take(1));
+        Take(Roles.Body, BodyColumn.Find(table, [.. Fitting(Roles.Body)], [.. Fitting(Place)], [.. Free], One(Roles.AppointedBy)));
+        if (needsBirths && One(Born) is null)
+            throw table.AskForColumn(Born, "An age limit needs a column with dates of birth.", Free.Where(HasDates));
+        // Titles, middle names and births mostly decide nothing.
+        foreach (var (_, column) in Taken.Where(pair => pair.Role is not (Title or MiddleName) && (pair.Role != Born || needsBirths)))
+            table.Use(column);
+    }
+
+    public IEnumerable<(string Role, TableColumn Column)> Taken =>
+        _taken.SelectMany(role => role.Value.Select(column => (role.Key, column)));
+
+    private IEnumerable<TableColumn> Free => _columns.Except(_taken.Values.SelectMany(columns => columns));
+
+    /// <summary>One set, or one for each block of a wide list: "Start (1)", "Start (2)". Columns without a number serve every block.</summary>
+    public static List<SeatColumns> Find(PeopleTable table, bool needsBirths)
+    {
+        var columns = table.Unused.ToList();
+        var starts = columns.Where(column => Of(column.Heading).Any(fit => fit.Role is From or Service));
+        var numbers = starts.GroupBy(Stem).Select(same => same.Select(BlockOf).Distinct().ToList()).MaxBy(blocks => blocks.Count);
+        if (numbers is not [_, _, ..])
+            return [new(table, columns, needsBirths)];
+        var repeated = columns.Where(column => BlockOf(column).Length > 0).Select(Stem).ToHashSet();
+        return numbers.ConvertAll(number => new SeatColumns(
+            table,
+            columns.FindAll(c => BlockOf(c) == number || !repeated.Contains(Stem(c))),
+            needsBirths
+        ));
+    }
+
+    /// <summary>The best first.</summary>
+    public List<TableColumn> All(string role) => _taken[role];
+
+    public TableColumn? One(string role) => _taken[role] is [var best, ..] ? best : null;
+
+    /// <summary>Asks where a column that was not understood may decide the count.</summary>
+    public void AskAboutTheRest()
+    {
+        var strange = Free.Where(column =>
+                column.Role is null && HasDates(column) && !Has(column.Heading, "updat modif creat scrap grad id # number phone zip code")
+            )
+            .ToList();
+        if (strange.Count > 0 && Lacks(Until, TermEnds, Service))
+            throw _table.AskForColumn(
+                TermEnds,
+                "Does a column give the end of each term?",
+                strange,
+                TableAnswer.NoColumn(TermEnds, "None of them")
+            );
+        if (strange.Count > 0 && Lacks(From, Service))
+            throw _table.AskForColumn(
+                From,
+                "Does a column say when each took their seat?",
+                strange,
+                TableAnswer.NoColumn(From, "None of them")
+            );
+        var hinting = Free.Where(column => HasWords(column) && MayNameAppointers(column)).ToList();
+        if (hinting.Count > 0 && Lacks(Roles.AppointedBy, Leader))
+            throw _table.AskForColumn(
+                Roles.AppointedBy,
+                "Does a column say who appointed each member?",
+                hinting,
+                TableAnswer.NoColumn(Roles.AppointedBy, "None of them")
+            );
+        if (Lacks(Roles.AppointedBy, Leader, From, Until, TermEnds, Service))
+            throw _table.AskForColumn(
+                Roles.AppointedBy,
+                "No heading says who appointed each member, as \"Appointed by\" would.",
+                Free.Where(HasWords)
+            );
+    }
+
+    /// <summary>The column of a list that has each member once for every year; null if there is none.</summary>
+    public TableColumn? Editions() => Lacks(Until, Service) ? Fitting(Edition).FirstOrDefault() : null;
+
+    private static string BlockOf(TableColumn column) => string.Concat(ListCell.Plain(column.Heading).Where(char.IsAsciiDigit));
+
+    private static string Stem(TableColumn column) => string.Concat(column.Heading.Where(char.IsLetter));
+
+    private bool IsSameInBlock(TableColumn chosen, TableColumn column) =>
+        chosen == column || (!_columns.Contains(chosen) && Stem(chosen) == Stem(column));
+
+    // Under any heading, appointers are a few names that recur.
+    private bool MayNameAppointers(TableColumn column)
+    {
+        if (
+            Has(
+                column.Heading,
+                "party politic gender sex race ethnic note reason nation resid town ward district provinc class school profession occupation"
+            )
+        )
+            return false;
+        var filled = _table.Rows.Select(row => row[column]).Where(cell => cell.Length > 0).ToList();
+        var recur = 2 * filled.Count > _table.Rows.Count && 3 * filled.Distinct().Count() <= 2 * filled.Count;
+        return Has(column.Heading, "appoint appt nominat select pres patron sponsor") || (column.Role is null && recur);
+    }
+
+    private bool Lacks(params string[] roles) =>
+        !Array.Exists(roles, role => One(role) is not null || _table.Choices.Columns.ContainsKey(role));
+
+    // The user's choice comes first, and stays.
+    private void Take(string role, IEnumerable<TableColumn> columns)
+    {
+        if (!_taken.ContainsKey(role))
+            _taken[role] = [.. columns];
+    }
+
+    private void TakeAppointer()
+    {
+        var named = Fitting(Roles.AppointedBy).ToList();
+        var saysBy = named.FindAll(column => Has(column.Heading, "by appointing nominating"));
+        if (
+            !_taken.ContainsKey(Roles.AppointedBy)
+            && saysBy is [var one, var other, ..]
+            && _table.Rows.Exists(row => row[one] != row[other])
+        )
+            throw _table.AskForColumn(Roles.AppointedBy, "Which column names the one to whom a member owes the seat?", saysBy);
+        var namesLeaders = _taken.GetValueOrDefault(Leader) is [_, ..];
+        Take(Roles.AppointedBy, saysBy.Concat(named).Concat(Fitting(Ruler)).Take(namesLeaders ? 0 : 1));
+        Take(Leader, Fitting(Leader).Take(One(Roles.AppointedBy) is null ? 1 : 0));
+    }
+
+    private void TakeDates()
+    {
+        Take(Senior, Fitting(Senior).Take(1));
+        var periods = Fitting(Service)
+            .Concat(Fitting(From))
+            .Where(column => Mostly(column, DateCells.IsPeriod) && !Has(column.Heading, "appoint elect"));
+        var hasOwnColumns = _taken.ContainsKey(From) || (IsListed(From) && (IsListed(Until) || IsListed(TermEnds)));
+        Take(Service, periods.Take(hasOwnColumns ? 0 : 1));
+        // Beside a column of periods, "ActiveEndYear" was worked out from it.
+        var worstRank = One(Service) is null ? Guessed : Guessed - 1;
+        var starts = Fitting(From, worstRank)
+            .OrderBy(column => Has(column.Heading, "nominat"))
+            .ThenBy(column => Has(column.Heading, "confirm"))
+            .ToList();
+        Take(From, starts.Where((column, at) => (at == 0 && One(Service) is null) || !Has(column.Heading, "nominat confirm")));
+        Take(Until, Fitting(Until, IsListed(Until) ? Guessed - 1 : worstRank));
+        Take(TermEnds, Fitting(TermEnds).Concat(One(Service) is null && One(Until) is null ? Fitting(Service).Where(LooksLikeEnds) : []));
+        Take(Recess, Fitting(Recess).Take(1));
+        Take(Reappointed, Fitting(Reappointed).Take(1));
+        Take(Died, Fitting(Died).Take(1));
+
+        bool IsListed(string role) => Fitting(role, Guessed - 1).Any();
+    }
+
+    // "Term" with one date for each person is its end. With a row for each person and year, it is that year.
+    private bool LooksLikeEnds(TableColumn column) =>
+        Has(column.Heading, "term") && 3 * _table.Rows.DistinctBy(row => row.Name).Count() > 2 * _table.Rows.Count;
+
+    private IEnumerable<TableColumn> Fitting(string role, int worstRank = Guessed) =>
+        _headed[role]
+            .Where(c => c.Rank <= worstRank && (c.Rank < Guessed || BearsOutGuess(role, c.Column)))
+            .OrderBy(c => c.Rank)
+            .Select(c => c.Column)
+            .Intersect(Free)
+            .Where(column => CellsFit(role, column));
+
+    // "created_at" is the day on which the row was entered.
+    private bool BearsOutGuess(string role, TableColumn column) =>
+        !IsDated(role) || (HasDates(column) && Roles.KeyOf(column.Heading) is not ("createdat" or "createddate"));
+
+    private bool CellsFit(string role, TableColumn column) =>
+        role switch
+        {
+            Current or Former or Eligible => Mostly(column, cell => ListCell.YesOrNo(cell) is not null),
+            Roles.MemberId or MiddleName => true,
+            Roles.AppointedBy when Has(column.Heading, "by") => Sample(column).Count > 0,
+            _ when IsDated(role) || role == Edition => Sample(column).Exists(DateCells.HasDate),
+            _ => HasWords(column),
+        };
+
+    private bool HasDates(TableColumn column) => Mostly(column, DateCells.IsMainlyDates);
+
+    private bool HasWords(TableColumn column) =>
+        Mostly(column, cell => cell.Any(char.IsLetter) && ListCell.YesOrNo(cell) is null && !DateCells.IsMainlyDates(cell));
+
+    private bool Mostly(TableColumn column, Func<string, bool> holds) => 2 * Sample(column).Count(holds) > Sample(column).Count;
+
+    private List<string> Sample(TableColumn column) =>
+        _samples.TryGetValue(column, out var cells)
+            ? cells
+            : _samples[column] = [
+                .. _table.Rows.Select(row => row[column]).Distinct().Where(cell => !ListCell.IsBlank(cell)).Take(CellsSampled),
+            ];
+}

@@ -1,0 +1,100 @@
+using Apparat.English;
+using Apparat.Recounting.Tables;
+
+namespace Apparat.Recounting.Seating;
+
+/// <summary>Decides when each seat ended. "Until" is a fact and "term ends" a plan, unless the whole list shows otherwise.</summary>
+internal sealed class SeatEnds
+{
+    public const string Option = "ended";
+    public const string Left = "left";
+    public const string Stay = "stay";
+
+    private const int LongHoldoverYears = 5;
+    private const int LongTermYears = 15;
+
+    private readonly SeatOptions _options;
+    private readonly DateOnly _lastStart;
+    private readonly HashSet<(string Body, DateOnly Day)> _starts;
+
+    public SeatEnds(List<SeatRow> rows, SeatOptions options, string? ended)
+    {
+        _options = options;
+        _starts = [.. rows.Select(row => (row.Body, row.Seat.Start))];
+        _lastStart = rows.Select(row => row.Seat.From?.First).Where(day => day <= options.Today).Max() ?? options.On ?? options.Today;
+        ExportDay = FindExportDay(rows);
+        TermsAreFacts = ended is null ? ExportDay is not null || ShowsThatTheyLeft(rows) : ended == Left;
+    }
+
+    /// <summary>The end that an export gives to all who were still sitting.</summary>
+    public ListedDate? ExportDay { get; }
+
+    /// <summary>Whether those whose term has ended have left.</summary>
+    public bool TermsAreFacts { get; }
+
+    /// <summary>The one place where a last day becomes the first day without the seat.</summary>
+    public HeldSeat Settle(SeatRow row)
+    {
+        var (until, planned) = (row.Until == ExportDay ? null : row.Until, row.Seat.TermEnds);
+        var termIsFact = !row.IsSitting ?? TermsAreFacts;
+        if (until is not null && !HasHappened(until, row))
+            (until, planned) = (null, ListedDate.Earlier(until, planned));
+        if (until is null && termIsFact && planned is not null && HasHappened(planned, row))
+            until = planned;
+        // On the day of a handover only the successor counts.
+        var left = until is not null && _starts.Contains((row.Body, until.First)) ? until : until?.After;
+        var agedOut = _options.AgeLimit is { } age ? row.Born?.AddYears(age) : null;
+        var gone = ListedDate.Earlier(ListedDate.Earlier(row.Senior, left), agedOut);
+        return row.Seat with { Gone = gone, TermEnds = planned, Ending = EndingOf(gone, row.Senior, agedOut) };
+    }
+
+    private static SeatEnding EndingOf(ListedDate? gone, ListedDate? senior, ListedDate? agedOut) =>
+        gone is null ? SeatEnding.Left
+        : gone == agedOut ? SeatEnding.AgeLimit
+        : senior is not null ? SeatEnding.SeniorStatus
+        : SeatEnding.Left;
+
+    // An end that gives only this year has happened if the row says so, or if somebody has come since.
+    private bool HasHappened(ListedDate end, SeatRow row) =>
+        end.Last <= _options.Today || (end.First <= _options.Today && (row.IsSitting == false || _starts.Contains((row.Body, end.First))));
+
+    private ListedDate? FindExportDay(List<SeatRow> rows)
+    {
+        if (rows.Count == 0 || rows.Exists(row => (row.Until ?? row.Senior) is null))
+            return null;
+        var last = rows.MaxBy(row => row.Until?.Last)!.Until;
+        var sharing = rows.Count(row => row.Until == last);
+        var mostShareIt = sharing > 1 && 2 * sharing > rows.Count(row => row.Until?.Last > _lastStart);
+        return mostShareIt && last?.First <= _options.Today ? last : null;
+    }
+
+    // A few terms that ended lately are holdovers. Many that ended long before the latest appointment are the body's past.
+    private bool ShowsThatTheyLeft(List<SeatRow> rows)
+    {
+        var open = rows.Where(row => row is { Until: null, IsSitting: not false })
+            .GroupBy(row => (row.Body, row.Seat.Person), (_, own) => own.MaxBy(row => row.Seat.TermEnds?.Last ?? DateOnly.MaxValue)!)
+            .ToList();
+        var ended = open.FindAll(row => row.IsSitting is null && row.Seat.TermEnds?.Last < _lastStart);
+        // Without starts, ends that lie within one term's length are those of present members, however old the list is.
+        var years = open.ConvertAll(row => row.Seat.TermEnds?.Last.Year);
+        if (rows.TrueForAll(row => row.Seat.From is null) && years.Max() - years.Min() <= LongTermYears)
+            return false;
+        var longAgo = ended.Count(row => row.Seat.TermEnds!.Last.AddYears(LongHoldoverYears) < _lastStart);
+        var succeeded = ended.Count(row =>
+            _starts.Contains((row.Body, row.Seat.TermEnds!.First)) || _starts.Contains((row.Body, row.Seat.TermEnds.After.First))
+        );
+        var areMany = 3 * ended.Count > open.Count;
+        var areOld = 2 * longAgo > ended.Count;
+        bool[] signsOfAPast = [areMany, areOld, 3 * succeeded > 2 * ended.Count];
+        if (!areMany && !areOld)
+            return false;
+        if (signsOfAPast.Count(sign => sign) > 1 && ended.Exists(row => row.Seat.From is not null))
+            return true;
+        throw new TableException(
+            $"{ended[0].Row.Place}: the term of {ended[0].Seat.Name} ended {ended[0].Seat.TermEnds!.With("on")}. "
+                + $"The list has {Writing.Count(ended.Count, "such term")}. Do those whose term has ended still sit?",
+            new(Option, Stay, "They stay until they are replaced"),
+            new(Option, Left, "They have left")
+        );
+    }
+}

@@ -1,0 +1,180 @@
+using Apparat.Recounting.Published;
+using Apparat.Recounting.Tables;
+using static Apparat.Recounting.Seating.SeatRoles;
+
+namespace Apparat.Recounting.Seating;
+
+/// <summary>An appointment with its dates as the row has them. <see cref="SeatEnds"/> decides when the seat ended.</summary>
+internal sealed record SeatRow(PersonRow Row, string Body, HeldSeat Seat)
+{
+    public ListedDate? Until { get; init; }
+
+    public ListedDate? Senior { get; init; }
+
+    public ListedDate? Born { get; init; }
+
+    /// <summary>What the row says in words, such as "Active" or "Resigned".</summary>
+    public bool? IsSitting { get; init; }
+
+    /// <summary>The words that show a member without a vote, such as "Alternate".</summary>
+    public string? NoVote { get; init; }
+
+    /// <summary>Words in place of an end that say neither that the seat has ended nor that it goes on.</summary>
+    public string? StrangeEnd { get; init; }
+
+    public EmptySeat? Vacancy { get; init; }
+}
+
+/// <summary>Reads the cells of a row into appointments.</summary>
+internal sealed class SeatRows(SeatColumns columns, DateCells dates, AppointerCells appointers, bool needsBirths)
+{
+    private const int YearsToStart = 2;
+    private const int YearsToLeave = 15;
+    private const int YearsOfTerm = 45;
+
+    private readonly TableColumn? _appointer = columns.One(Roles.AppointedBy) ?? columns.One(Leader);
+    private readonly List<TableColumn> _ends = [.. columns.All(Until), .. columns.All(TermEnds)];
+    private readonly bool _periodIsTerm = columns.One(Service) is { } period && Has(period.Heading, "term mandate");
+
+    /// <summary>Whether this block of a wide list is filled in.</summary>
+    public bool HasStart(PersonRow row) =>
+        columns.All(From).Append(columns.One(Recess)).Append(columns.One(Service)).Any(c => !ListCell.IsBlank(row[c]));
+
+    /// <summary>Several if the row has several periods, or a reappointment by another.</summary>
+    public IEnumerable<SeatRow> Read(PersonRow row, string body)
+    {
+        var whole = Whole(row, body);
+        var parts = Periods(whole).ToList();
+        if (appointers.In(row[columns.One(ReappointedBy)]) is not [.., var again] || again == whole.Seat.AppointedBy)
+            return parts;
+        // After a recess appointment, the commission is the second appointment.
+        var (last, day) = (
+            parts[^1],
+            dates.In(row, columns.One(Reappointed), YearsToStart).LastOrDefault() ?? Starts(row).FirstOrDefault()
+        );
+        var renewed = last with { Seat = last.Seat with { AppointedBy = again, FirstAppointedBy = last.Seat.AppointedBy } };
+        return day?.First > last.Seat.Start
+            ? [.. parts[..^1], last with { Until = day, Senior = null }, renewed with { Seat = renewed.Seat with { From = day } }]
+            : [.. parts[..^1], renewed];
+    }
+
+    private SeatRow Whole(PersonRow row, string body)
+    {
+        var (name, by) = (
+            ListCell.Name(row.Name),
+            appointers.In(_appointer is null ? ListSections.AppointerIn(row.Section) : row[_appointer])
+        );
+        var seat = new HeldSeat(name, by.LastOrDefault(""))
+        {
+            Line = row.Line,
+            Person = PersonOf(row),
+            FirstAppointedBy = by.Length > 1 && by[0] != by[^1] ? by[0] : null,
+            From = ListedDate.Earlier(Starts(row).FirstOrDefault(), dates.In(row, columns.One(Recess), YearsToStart).FirstOrDefault()),
+            TermEnds = Earliest(row, TermEnds, YearsOfTerm),
+            IsEligible = ListCell.YesOrNo(row[columns.One(Eligible)]),
+        };
+        var states = columns.All(Status).ConvertAll(column => row[column]);
+        var titles = columns.All(Title).ConvertAll(column => row[column]);
+        var isVacant = ListCell.IsBlank(name) || ListCell.IsVacant(name) || states.Exists(ListCell.IsVacant);
+        return new(row, body, seat)
+        {
+            Until = Earliest(row, Until, YearsToLeave) ?? DeathInOffice(row, seat),
+            Senior = dates.In(row, columns.One(Senior), YearsToStart).FirstOrDefault(),
+            Born = needsBirths ? dates.In(row, columns.One(Born), 0).FirstOrDefault() : null,
+            IsSitting = IsSitting(row, states),
+            StrangeEnd = _ends.Select(column => row[column]).FirstOrDefault(IsStrangeEnd),
+            NoVote =
+                states.Find(ListCell.SaysNotSeated)
+                ?? states.Concat(titles).Append(row.Section).Append(Remark(name)).FirstOrDefault(ListCell.SaysNoVote),
+            Vacancy = isVacant ? new(ListCell.Plain(titles.FirstOrDefault("")), seat.AppointedBy) : null,
+        };
+    }
+
+    private static bool IsStrangeEnd(string cell)
+    {
+        if (cell is "?" || cell.Equals("unknown", StringComparison.OrdinalIgnoreCase))
+            return true;
+        return cell.Any(char.IsLetter) && !ListCell.IsBlank(ListCell.Plain(cell)) && !DateCells.HasDate(cell) && !ListCell.SaysNoEnd(cell);
+    }
+
+    private static string Remark(string name) => name.Split('(', ')') is [_, var remark, ..] ? remark : "";
+
+    private ListedDate? DeathInOffice(PersonRow row, HeldSeat seat) =>
+        Earliest(row, Died, 0) is { } death ? ListedDate.Earlier(death, seat.TermEnds) : null;
+
+    private IEnumerable<SeatRow> Periods(SeatRow whole)
+    {
+        var (row, column) = (whole.Row, columns.One(Service));
+        var bounds = column is null ? PairedBounds(row) : dates.In(row, column, YearsOfTerm);
+        if (bounds is [])
+            return [whole];
+        if (bounds is [var only] && !DateCells.IsOpenEnded(row[column]))
+            bounds = Alone(only, row[column]);
+        return bounds
+            .Chunk(2)
+            .Select(
+                (period, at) =>
+                    Within(whole, at == 0 ? ListedDate.Earlier(whole.Seat.From, period[0]) : period[0], period.ElementAtOrDefault(1))
+            );
+    }
+
+    // Among periods, "2008-12" is two years, and "2008" a seat that began and ended in one.
+    private static ListedDate[] Alone(ListedDate date, string cell)
+    {
+        var lastYear = (date.First.Year / 100 * 100) + date.First.Month;
+        return cell.StartsWith(date.Iso, StringComparison.Ordinal) && date is { IsDay: false, IsYear: false }
+            ? [ListedDate.OfYear(date.First.Year), ListedDate.OfYear(lastYear < date.First.Year ? lastYear + 100 : lastYear)]
+            : [date, date];
+    }
+
+    // Two starts in one cell and two ends in another are two periods.
+    private ListedDate[] PairedBounds(PersonRow row)
+    {
+        var (starts, ends) = (Starts(row), dates.In(row, columns.One(Until), YearsToLeave));
+        return starts.Length > 1 && starts.Length == ends.Length
+            ? [.. starts.Zip(ends).SelectMany(pair => new[] { pair.First, pair.Second })]
+            : [];
+    }
+
+    private SeatRow Within(SeatRow whole, ListedDate? from, ListedDate? end) =>
+        _periodIsTerm
+            ? whole with
+            {
+                Seat = whole.Seat with { From = from, TermEnds = end ?? whole.Seat.TermEnds },
+            }
+            : whole with
+            {
+                Seat = whole.Seat with { From = from },
+                Until = ListedDate.Earlier(end, whole.Until),
+            };
+
+    private ListedDate[] Starts(PersonRow row) =>
+        columns.All(From).Select(column => dates.In(row, column, YearsToStart)).FirstOrDefault(found => found.Length > 0, []);
+
+    private ListedDate? Earliest(PersonRow row, string role, int yearsAhead) =>
+        columns
+            .All(role)
+            .Select(column => dates.In(row, column, yearsAhead).LastOrDefault())
+            .Aggregate((ListedDate?)null, ListedDate.Earlier);
+
+    // Years of life, a middle name or a date of birth tell namesakes apart.
+    private string PersonOf(PersonRow row) =>
+        row[columns.One(Roles.MemberId)] is var id && !ListCell.IsBlank(id)
+            ? id
+            : string.Join(
+                '|',
+                [
+                    ListCell.Plain(row.Name).ToUpperInvariant(),
+                    row[columns.One(Born)],
+                    .. columns.All(MiddleName).Select(column => row[column]),
+                ]
+            );
+
+    private bool? IsSitting(PersonRow row, List<string> states)
+    {
+        var words = states.Concat(_ends.Select(column => row[column])).Append(row.Section).Append(Remark(row.Name));
+        if (words.Any(ListCell.SaysGone) || ListCell.YesOrNo(row[columns.One(Former)]) == true)
+            return false;
+        return states.Exists(ListCell.SaysSitting) ? true : ListCell.YesOrNo(row[columns.One(Current)]);
+    }
+}

@@ -1,0 +1,88 @@
+using Apparat.English;
+
+namespace Apparat.Recounting.Seating;
+
+/// <summary>What an appointer can gain, and what would stop it. It says "can", and claims no loyalty.</summary>
+internal static class OutlookWording
+{
+    public const string NoLoyalty = "Appointees may vote against their appointer.";
+
+    private const int MostNamed = 3;
+
+    public static string When(SeatStep step, SeatAnswer answer) => IsAtOnce(step, answer) ? "at once" : step.On.With("from");
+
+    public static string Date(SeatStep step, SeatAnswer answer) => IsAtOnce(step, answer) ? "At once" : $"{step.On}";
+
+    /// <summary>Null if there is nothing to add to the count.</summary>
+    public static string? Prospect(SeatAnswer answer, BodySeats body)
+    {
+        if (body.Outlook is not { Course: var course, By: var by } || course.Start.Held >= course.Needed)
+            return null;
+        var goal = SeatVerdict.Goal(answer);
+        if (course.Majority is not { } step)
+            return $"{by} can reach no more than {course.Most} {Limit(answer, body)}. It takes {course.Needed} for {goal}.";
+        var seat = course.TippedBy is "" ? "an empty seat" : $"the seat of {course.TippedBy}";
+        return $"{by} can have {goal} {When(step, answer)}, with {seat}.";
+    }
+
+    public static string Cause(SeatStep step)
+    {
+        var names = step.SeatsOf.Where(name => name.Length > 0).ToList();
+        var empty = step.SeatsOf.Count - names.Count;
+        string[] parts =
+        [
+            empty > 0 ? Writing.Count(empty, "empty seat") : "",
+            names.Count > 0 ? $"{(names.Count == 1 ? "seat" : "seats")} of {Some(names)}" : "",
+        ];
+        return string.Join("; ", parts.Where(part => part.Length > 0));
+    }
+
+    public static string Assumption(SeatAnswer answer, SeatOutlook outlook)
+    {
+        var stays = answer.Options.Leaves is { } day ? $"stays until {DateText.Said(day)}" : "stays";
+        var fills =
+            outlook.Succeeds.Count > 0 ? $"fills the seats that {Some(outlook.Succeeds)} filled" : "fills no other appointer's seats";
+        var later =
+            outlook.NotStarted > 0 ? $" It leaves out {Writing.Count(outlook.NotStarted, "listed appointment")} with a later start." : "";
+        return $"This assumes that nobody leaves early, and that {outlook.By} {stays} and {fills}.{later}";
+    }
+
+    public static string RemedyHeading(SeatOutlook outlook) =>
+        outlook.Course.Start.Held >= outlook.Course.Needed ? "What would end it?" : "What would stop or delay it?";
+
+    public static string Rule(SeatRemedy remedy, SeatOutlook outlook) =>
+        remedy.Kind switch
+        {
+            SeatRemedyKind.Cap => $"{outlook.By} appoints at most {remedy.Number}{(outlook.HasOwnSeat ? " of the others" : "")}",
+            SeatRemedyKind.Election => "Each seat is elected as its term ends",
+            SeatRemedyKind.Longer => $"Running terms last {Writing.Count(remedy.Number, "year")} longer",
+            _ => $"Terms are staggered to {Writing.Count(remedy.Number, "seat")} a year",
+        };
+
+    public static string Result(SeatCourse course, SeatAnswer answer) =>
+        course switch
+        {
+            { Lost: { } lost } => $"down to {lost.Held} {When(lost, answer)}",
+            { Steps: [] } => $"stays at {Writing.Count(course.Start.Held, "seat")}",
+            { Majority: null } => $"never over {Writing.Count(course.Most, "seat")}",
+            { TippedBy: null } => $"keeps {SeatVerdict.Goal(answer)}",
+            { Majority: var step } => $"{SeatVerdict.Goal(answer)} {When(step, answer)}",
+        };
+
+    /// <summary>"A, B and C", or "A, B and 7 others".</summary>
+    public static string Some(IReadOnlyList<string> names) =>
+        Writing.List(names.Count <= MostNamed ? names : names.Take(MostNamed - 1).Append($"{names.Count - MostNamed + 1:N0} others"));
+
+    private static bool IsAtOnce(SeatStep step, SeatAnswer answer) => step.On == ListedDate.Of(answer.On);
+
+    private static string Limit(SeatAnswer answer, BodySeats body)
+    {
+        if (answer.Options.Leaves is not null)
+            return "before leaving";
+        var fills = body.Outlook!.Succeeds.Append(body.Outlook.By).ToHashSet();
+        var hasRivalSeatsDue = body.Members.Any(m =>
+            m.TermEnds is not null && !fills.Contains(m.AppointedBy) && AppointerNames.Appoints(m.AppointedBy)
+        );
+        return hasRivalSeatsDue ? "without filling other appointers' seats" : "with the seats that are due";
+    }
+}

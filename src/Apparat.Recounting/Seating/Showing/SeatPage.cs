@@ -1,0 +1,132 @@
+using Apparat.Reporting.Answers;
+using Apparat.Reporting.Renderers;
+
+namespace Apparat.Recounting.Seating;
+
+/// <summary>The answer as markup. The saved page is these parts in order; the site puts its controls between them.</summary>
+internal sealed class SeatPage(SeatAnswer answer)
+{
+    public const string ChartTitle = "Seats by appointer over time";
+
+    private const string Title = "Who owes a seat to whom?";
+    private const int MostDots = 300;
+    private const int MostLargeDots = 15;
+    private const int MostBars = 20;
+
+    public string Document =>
+        Markup.Head(Title, "saved-answer.css", "answer.css", "seats.css")
+        + Html.In("article.answer-page appointers", Opening, answer.Bodies is [var body] ? Pictures(body) : Bodies, Closing)
+        + "</main>\n</body>\n</html>\n";
+
+    public Html Opening =>
+        Html.In(
+            "header",
+            $"<h1>{Title}</h1><p class=\"verdict\">{answer.Verdict[0]}</p>",
+            Html.If(answer.Verdict.Count > 1, $"<p>{string.Join(' ', answer.Verdict.Skip(1))}</p>"),
+            answer.Bodies is [var body] ? Counts(body) : null,
+            Aside(ListAccount.Brief(answer))
+        );
+
+    public Html Closing =>
+        Html.In(
+            "div",
+            answer.Bodies is [var body] ? Listing(SeatListing.Majorities(answer, body)) : null,
+            Html.Each(SeatListing.Terms(answer), listing => Listing(listing)),
+            Html.If(
+                answer.Bodies.Any(b => b.Foremost is not null) && !answer.List.NamesLeaders,
+                $"<p class=\"aside\">{OutlookWording.NoLoyalty} A recount of their votes shows whether they do.</p>"
+            ),
+            Aside(ListAccount.Details(answer))
+        );
+
+    private Html Bodies =>
+        Html.In(
+            "figure.rows",
+            Html.Each(answer.Bodies.Where(b => b.Size > 0), b => Row(b.Name, DotsOf(b), SeatVerdict.InShort(answer, b)))
+        );
+
+    public static Html DotsOf(BodySeats body)
+    {
+        var held = body.Foremost?.Held ?? 0;
+        return Dots(body.Size, body.Needed, (SeatDots.Held, held), (SeatDots.Other, body.Sitting - held), (SeatDots.Open, body.Vacant));
+    }
+
+    /// <summary>A ring marks the seat that makes the majority. The figures always stand beside the dots.</summary>
+    public static Html Dots(int longest, int needed, params IEnumerable<(string Kind, int Count)> groups)
+    {
+        var scale = SeatDots.Scale(longest, MostDots);
+        var tipping = (needed + scale - 1) / scale;
+        var dots = Html.Each(
+            SeatDots.Kinds(groups, scale).Index(),
+            dot => $"<i class=\"{dot.Item}{(dot.Index + 1 == tipping ? " tips" : "")}\"></i>"
+        );
+        return $"<span class=\"dots{(longest <= MostLargeDots ? " few" : "")}\" aria-hidden=\"true\">{dots}</span>";
+    }
+
+    public Html Key(SeatOutlook outlook) => Marks.Key(SeatDots.Key(outlook).Append(("tips", $"makes {SeatVerdict.Goal(answer)}")));
+
+    private static Html Aside(IEnumerable<string> sentences) => $"<p class=\"aside\">{string.Join(' ', sentences)}</p>";
+
+    private static Html Row(string label, Html dots, string text) => $"<div><b>{label}</b>{dots}<span>{text}</span></div>\n";
+
+    private static Html? Listing(SeatListing listing, int most = SeatListing.MostShown) =>
+        Html.If(listing.Rows.Count > 0, Html.In("section", $"<h2>{listing.Heading}</h2>", Folded(listing.Rows, most, Pairs)));
+
+    private static Html Pairs(List<(string Label, string Text)> rows) =>
+        Html.In("dl", Html.Each(rows, row => $"<dt>{row.Label}</dt><dd>{row.Text}</dd>\n"));
+
+    private static Html Folded<T>(List<T> rows, int most, Func<List<T>, Html> draw) =>
+        rows.Count <= most + 1
+            ? draw(rows)
+            : Html.Of($"{draw(rows[..most])}<details><summary>{rows.Count - most} more</summary>{draw(rows[most..])}</details>");
+
+    private Html Counts(BodySeats body)
+    {
+        var (bars, palette) = (SeatListing.Bars(body), AppointerChart.Palette(body));
+        var longest = bars.Select(bar => bar.Seats).DefaultIfEmpty().Max();
+        var caption = answer.List.NamesLeaders ? "Joined under" : "Appointed by";
+        var figure = Html.In("figure.bars", $"<figcaption>{caption}</figcaption>", Folded(bars, MostBars, some => Html.Each(some, Bar)));
+        return $"{Html.If(bars.Count > 0, figure)}{(body.Leaders.Count > 0 ? Leaders(body) : null)}";
+
+        Html Bar(SeatBar bar)
+        {
+            var kind = bar.Kind == SeatDots.Held ? palette.GetValueOrDefault(bar.Label, SeatDots.Other) : bar.Kind;
+            return $"<div><span>{bar.Label}</span> <b>{bar.Figure}</b>{Dots(longest, 0, (kind, bar.Seats))}</div>\n";
+        }
+    }
+
+    private Html Leaders(BodySeats body)
+    {
+        var (chart, listing) = (AppointerChart.OfLeaders(body, answer.On), SeatListing.Leaders(answer, body));
+        return $"<figure>{chart.Key("half")}{chart.Draw(listing.Heading)}</figure>{Listing(listing, MostBars)}";
+    }
+
+    private Html Pictures(BodySeats body)
+    {
+        var chart = body.Past is null ? null : AppointerChart.OfSeats(body, body.Outlook?.Course, answer.On);
+        var past = chart is null ? null : Html.In("figure", chart.Key(SeatVerdict.Goal(answer)), chart.Draw(ChartTitle));
+        return $"{past}{(body.Outlook is { } outlook ? Ahead(body, outlook) : null)}";
+    }
+
+    private Html Ahead(BodySeats body, SeatOutlook outlook)
+    {
+        var course = outlook.Course;
+        var remedies = outlook.Remedies.Select(r => (OutlookWording.Rule(r, outlook), OutlookWording.Result(r.Course, answer)));
+        return Html.In(
+            "div",
+            Html.In(
+                "figure.rows",
+                Row($"{course.Start.On}", DotsAt(course.Start), $"{course.Start.Held}"),
+                Html.Each(
+                    SeatDots.Shown(course),
+                    step => Row(OutlookWording.Date(step, answer), DotsAt(step), $"{step.Held}: {OutlookWording.Cause(step)}")
+                ),
+                Key(outlook),
+                $"<figcaption>{OutlookWording.Assumption(answer, outlook)}</figcaption>"
+            ),
+            Listing(new(OutlookWording.RemedyHeading(outlook), [.. remedies]))
+        );
+
+        Html DotsAt(SeatStep step) => Dots(body.Size, body.Needed, SeatDots.At(step, course.Most, body.Size));
+    }
+}

@@ -1,0 +1,41 @@
+using Apparat.Language.Files;
+using Apparat.Numerics;
+
+namespace Apparat.Recounting.Seating;
+
+/// <summary>The ends of terms and the day of the majority as events. A month or year gives a reminder when it begins.</summary>
+internal static class TermCalendar
+{
+    public static string? Write(SeatAnswer answer)
+    {
+        var events = answer.Bodies.SelectMany(body => Events(answer, body)).ToList();
+        return events.Count > 0 ? CalendarText.Write("Seats", events, answer.Options.Today) : null;
+    }
+
+    private static IEnumerable<CalendarEvent> Events(SeatAnswer answer, BodySeats body)
+    {
+        var place = body.Name.Length > 0 ? body.Name : answer.List.File;
+        foreach (
+            var namesakes in body.Members.Where(member => member is { TermEnds: not null, HoldsOver: false }).GroupBy(member => member.Name)
+        )
+        {
+            foreach (var (at, (name, by, _, ends, _)) in namesakes.Index())
+                yield return Event($"term {at} {name}", ends!, $"Term ends: {name}", by.Length > 0 ? $"Appointed by: {by}." : "");
+        }
+        if (body.Outlook is { Course: { TippedBy: not null, Majority: { } step } } outlook)
+            yield return Event(
+                "majority",
+                step.On,
+                $"{outlook.By} can have {SeatVerdict.Goal(answer)}",
+                OutlookWording.Assumption(answer, outlook)
+            );
+
+        CalendarEvent Event(string id, ListedDate date, string title, string note) =>
+            new(
+                $"{Fingerprint.Of($"{place}\n{id}")}",
+                date.First > answer.On ? date.First : answer.On,
+                date.IsDay ? title : $"{title} (during {date})",
+                $"{place}. {note}".TrimEnd()
+            );
+    }
+}

@@ -1,0 +1,137 @@
+using Apparat.English;
+using Apparat.Recounting.Evidence;
+using Apparat.Recounting.Seating;
+using Apparat.Recounting.Tables;
+
+namespace Apparat.Site;
+
+/// <summary>Count a list of members, as <c>apparat seats</c> does.</summary>
+/// <param name="Name">Of the file, or of a shipped example.</param>
+/// <param name="Bytes">Null for an example.</param>
+/// <param name="Leaders">A table of leaders, by its name; empty if there is none.</param>
+/// <param name="Form">What the visitor has said.</param>
+/// <param name="IsForSaving">Whether the page and the calendar are wanted as files.</param>
+internal sealed record SeatsCall(string Name, byte[]? Bytes, Dictionary<string, byte[]> Leaders, SeatsForm Form, bool IsForSaving) : Call
+{
+    public SeatsView Answer(CancellationToken cancel)
+    {
+        try
+        {
+            var list = Bytes is null
+                ? VoteFile.At(OpenScenario.FolderOf($"seats/{Path.GetFileName(Name)}/{TableFolder.Members}"))
+                : VoteFile.Of(Name, Bytes);
+            var answer = CountSeats.In(
+                list,
+                Form.ToOptions(),
+                Leaders.Select(file => VoteFile.Of(file.Key, file.Value)).FirstOrDefault(),
+                cancel
+            );
+            return IsForSaving
+                ? new() { Page = answer.ToHtml(), Calendar = answer.ToCalendar() }
+                : new() { Count = SeatCountView.Of(answer) };
+        }
+        catch (TableException e)
+        {
+            return new() { Question = TableQuestionView.Of(e) };
+        }
+    }
+}
+
+/// <summary>Whether a file that came to another page is a list of members for this one.</summary>
+internal sealed record IsSeatListCall(string Name, byte[] Bytes) : Call
+{
+    public bool Answer(CancellationToken cancel) => SeatListSigns.AreIn(VoteFile.Of(Name, Bytes), cancel);
+}
+
+/// <summary>The same as <see cref="SeatOptions"/>, which the first download of the site does not have.</summary>
+internal sealed record SeatsForm(
+    DateOnly Today,
+    string[] Succeeds,
+    TableAnswerView[] Reading,
+    DateOnly? On = null,
+    string? By = null,
+    DateOnly? Leaves = null,
+    string? Share = null,
+    string? Body = null,
+    int? Seats = null,
+    int? AgeLimit = null,
+    int? Cap = null,
+    int? Longer = null,
+    int? PerYear = null
+)
+{
+    public SeatOptions ToOptions() =>
+        new(Today)
+        {
+            On = On,
+            By = By,
+            Succeeds = Succeeds,
+            Leaves = Leaves,
+            Share = Share,
+            Body = Body,
+            Seats = Seats,
+            AgeLimit = AgeLimit,
+            Cap = Cap,
+            Longer = Longer,
+            PerYear = PerYear,
+            Reading = [.. Reading.Select(said => (said.Option, said.Value))],
+        };
+}
+
+/// <summary>A question, a count, or the files to save.</summary>
+internal sealed record SeatsView
+{
+    public TableQuestionView? Question { get; init; }
+
+    public SeatCountView? Count { get; init; }
+
+    public string? Page { get; init; }
+
+    public string? Calendar { get; init; }
+}
+
+/// <summary>The opening and closing are markup. There are rows of bodies only while none of several is chosen.</summary>
+internal sealed record SeatCountView(
+    string On,
+    string Opening,
+    string Closing,
+    BodyRowView[] Bodies,
+    SeatsOverTime[] Rules,
+    NextAppointerView? Next,
+    string[] Appointers,
+    string[] Headings,
+    ColumnView[] Columns,
+    bool HasCalendar
+)
+{
+    private const int MostOffered = 60;
+
+    public static SeatCountView Of(SeatAnswer answer)
+    {
+        var (page, body) = (new SeatPage(answer), answer.Bodies is [var only] ? only : null);
+        var rows = answer
+            .Bodies.Where(_ => body is null)
+            .Select(b => new BodyRowView(b.Name, $"{SeatPage.DotsOf(b)}", SeatVerdict.InShort(answer, b)));
+        var appointers = answer.Bodies.SelectMany(b =>
+            b.Appointers.Select(a => a.AppointedBy).Concat(b.Listed.Vacancies.Select(v => v.FilledBy))
+        );
+        return new(
+            DateText.Iso(answer.On),
+            $"{page.Opening}",
+            $"{page.Closing}",
+            [.. rows],
+            body is null ? [] : [.. SeatsOverTime.Of(answer, body)],
+            body?.Outlook is { } next
+                ? new(next.By, [.. next.Succeeds], OutlookWording.Assumption(answer, next), OutlookWording.RemedyHeading(next))
+                : null,
+            [.. appointers.Distinct().Where(AppointerNames.Appoints).Take(MostOffered)],
+            [.. answer.List.Headings],
+            [.. SeatRoles.Chosen.Select(role => new ColumnView(role, answer.List.Columns.Find(column => column.Role == role).Heading))],
+            answer.Bodies.Any(b => b.Members.Any(member => member is { TermEnds: not null, HoldsOver: false }))
+        );
+    }
+}
+
+internal sealed record BodyRowView(string Name, string Dots, string Text);
+
+internal sealed record NextAppointerView(string By, string[] Succeeds, string Assumption, string RemedyHeading);

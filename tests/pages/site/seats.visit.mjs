@@ -1,0 +1,52 @@
+// A trustee drops a list on the home page, tries a remedy, saves the answer, pastes another list, and moves through a court's past.
+import assert from "node:assert/strict";
+import { onWebHost, visit } from "./visitor.mjs";
+
+const board = `Name,Appointed by,Term ends
+Ada Fenn,Imrie,2044-06-30
+Bo Garth,Imrie,2045-06-30
+<b>Cy Lowe,Holt,2041-06-30
+Di Marsh,Holt,2042-06-30
+Ed Nash,Members,2043-06-30`;
+
+await visit(await onWebHost(), async (page, { press, drop, settled, inspect, download }) => {
+  const shows = (place, text) => page.locator(place, { hasText: text }).waitFor();
+
+  await drop("board.csv", board);
+  await shows(".verdict", "Imrie and Holt each appointed 2 of 5");
+  await press("Holt");
+  await shows(".appointers header", "Imrie can have a majority from 1 July 2041, with the seat of <b>Cy Lowe");
+  assert.equal(await page.locator(".day-dots .dots .held").count(), 3);
+  await page.getByLabel("Imrie appoints at most 2").check();
+  await shows(".day", "Imrie has 2 of 5");
+  assert.equal(await page.locator(".day-dots .dots .held").count(), 2);
+  await settled();
+  await inspect("seats");
+  assert.match(await download("Save the page"), /1 July 2041, with the seat of &lt;b&gt;Cy Lowe/);
+  assert.match(await download("Add the terms"), /DTSTART;VALUE=DATE:20410630/);
+
+  await page.getByText("Another share").click();
+  await page.getByLabel("In place of a majority").fill("plenty");
+  await page.keyboard.press("Enter");
+  await press("Undo my change");
+  await shows(".appointers header", "1 July 2041");
+
+  await press("Another list");
+  await inspect("seats-start");
+  await page
+    .getByLabel("Or paste a table")
+    .fill("Body\tName\tAppointed by\tTerm ends\nParks\tAda Fenn\tHolt\t03/04/2041\nHarbour\tBo Garth\tImrie\t03/04/2042");
+  await press("Count the seats");
+  await press("The day comes first");
+  await press("Harbour");
+  await shows(".verdict", "Imrie appointed 1 of 1");
+  await shows("dt", "3 April 2042");
+
+  await press("Another list");
+  await press("The US Supreme Court");
+  await shows(".verdict", "3 of 9");
+  await page.getByRole("slider", { name: "Day" }).press("Home");
+  await shows(".day", "George Washington 6");
+  await settled();
+  await inspect("seats-court");
+});
