@@ -143,7 +143,7 @@ internal sealed class RecountSummary(Recounted recount, RecountAdvice? advice = 
                     Count(SeatVerdict.MadeTheMajority),
                     $"They made the majority in {{0}}{(tied > 0 ? $"; in {Figures.Count(tied)} of those the {_kinds.Old} were tied" : "")}."
                 ),
-                (Count(SeatVerdict.Blocked), "They blocked the motion in {0}."),
+                (Count(SeatVerdict.Blocked), "They blocked a decision in {0}."),
                 (
                     Count(SeatVerdict.NotNeeded) + Count(SeatVerdict.DependsOnThoseWhoLeft),
                     $"The {_kinds.Old} alone give the same result in {{0}}."
