@@ -50,7 +50,7 @@ async function engineFiles() {
 // and every web host serves them without being set up.
 function asScripts(part, files) {
   // Short blocks and short matches suit assemblies. Node's own zlib has no option for the older hash, which finds those matches.
-  const packed = Buffer.from(gzip(Buffer.concat(files.map(([, bytes]) => bytes)), { level: 7, memLevel: 6, legacyHash: true }));
+  const packed = Buffer.from(gzip(Buffer.concat(files.map(([, bytes]) => bytes)), { level: 9, memLevel: 6, legacyHash: true }));
   const version = hash([packed]);
   return Array.from({ length: Math.ceil(packed.length / scriptBytes) }, (_, i) => [
     `apparat-engine-${part}-${version}-${i}.js`,
