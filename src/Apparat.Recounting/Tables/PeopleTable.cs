@@ -69,15 +69,19 @@ internal sealed class PeopleTable
     public string LeftOut => _account.LeftOut;
 
     /// <summary>The line that stands beside a verdict.</summary>
-    public string Account =>
-        TableAccount.Join(
-            $"Read {Writing.Count(Rows.Count, "row")} of {Source}, by {Writing.List(Columns.Where(_used.Contains).Select(Describe))}.",
-            TableAccount.Sentence("Counted although hidden", TableAccount.Name(Rows.Where(row => row.IsHidden))),
-            LeftOut,
-            TableAccount.Sentence(
-                "Not used",
-                TableAccount.Some(Unused.OrderBy(column => column.Role is null).Select(Describe), MostColumnsNamed)
-            )
+    public string Account => TableAccount.Join(WhatWasRead, OnOddRows, OnUnusedColumns);
+
+    public string WhatWasRead =>
+        $"Read {Writing.Count(Rows.Count, "row")} of {Source}, by {Writing.List(Columns.Where(_used.Contains).Select(Describe))}.";
+
+    /// <summary>The rows and sheets that were left out, and the hidden rows that were not.</summary>
+    public string OnOddRows =>
+        TableAccount.Join(TableAccount.Sentence("Counted although hidden", TableAccount.Name(Rows.Where(row => row.IsHidden))), LeftOut);
+
+    public string OnUnusedColumns =>
+        TableAccount.Sentence(
+            "Not used",
+            TableAccount.Some(Unused.OrderBy(column => column.Role is null).Select(Describe), MostColumnsNamed)
         );
 
     /// <param name="file">A workbook, or text with any separator.</param>

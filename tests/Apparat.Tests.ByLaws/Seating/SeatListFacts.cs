@@ -82,6 +82,9 @@ public sealed class SeatListFacts
     [InlineData("\"Member id\"", "Member id,Name,Appointed by|1,Ada,Imrie|2,Ada,Imrie|3,Cy,Holt")]
     [InlineData("Counted once", "Name,Appointed by,From,Until|Ada,Imrie,2010,|Ada,Imrie,2012,2014|Bo,Imrie,2011,|Cy,Holt,2001,")]
     [InlineData("4 March 2027  Bo", "Name,Appointed by,Expiration Date|Ada,Imrie,6/30/27|Bo,Imrie,3/4/27|Cy,Holt,At pleasure")]
+    [InlineData("2029  Bo", "Name,Appointed by,Term|Cy,Holt,2020-2024|Cy,Holt,2024-2028|Ada,Imrie,2022-2026|Bo,Imrie,until 2029")]
+    [InlineData("(2 of 6 seats)", "Name,Appointed by|Ada Fenn,Imrie|Bo Garth (filling vacancy),Imrie|3 vacancies,Holt|Cy Lowe,Holt")]
+    [InlineData("no vote", "Name,Appointed by,Voting|Al,Holt,no|Ada,Imrie,yes|Bo,Imrie,yes|Cy,Holt,yes")]
     public void A_trap_leaves_the_count_right_and_is_named(string said, string list)
     {
         var answer = Count(list);
@@ -122,6 +125,9 @@ public sealed class SeatListFacts
     [InlineData("ended", "Name,Appointed by,Since,Term ends|Ada,Holt,2019,2022|Bo,Holt,2019,2023|Cy,Imrie,2024,2028")]
     [InlineData("only", "Year,Name,Appointed by|2023,Ada,Holt|2023,Bo,Holt|2024,Ada,Holt|2024,Bo,Imrie")]
     [InlineData("sections", "Name,Appointed by|Parks:,|Ada Fenn,Holt|Bo Garth,Holt|Harbour:,|Cy Lowe,Imrie|Di Marsh,Imrie")]
+    [InlineData("leave-out", "Name,Appointed by,From,Until|Al,Holt,2021,2025|Cy,Holt,2021,2025|Ada,Imrie,2025,2029|Bo,Imrie,2023,2027")]
+    [InlineData("leave-out", "Name,Appointed by|Al Bee (Past President),Holt|Cy Lowe,Holt|Ada Fenn,Imrie")]
+    [InlineData("leave-out", "Name,Appointed by,Notes|Al,Holt,Resigned in March|Cy,Holt,|Ada,Imrie,")]
     public void A_doubt_is_a_question_that_its_first_answer_settles(string option, string list)
     {
         var first = Assert.Throws<TableException>(() => Count(list)).Answers[0];
@@ -139,6 +145,14 @@ public sealed class SeatListFacts
             )
                 .Bodies.Select(body => (body.Name, body.Appointers[0].Seats, body.Sitting))
         );
+
+    [Fact]
+    public void On_a_later_day_a_listed_successor_has_the_seat_alone()
+    {
+        const string list = "Name,Appointed by,Since,Term ends|Al,Holt,2021-07-01,2025-06-30|Bo,Imrie,2025-07-01,2029-06-30";
+
+        Assert.Equal("Bo", Assert.Single(Count(list, Usual with { On = new(2025, 8, 1) }).Bodies[0].Members).Name);
+    }
 
     [Fact]
     public void Present_members_show_no_past_majority()

@@ -78,9 +78,7 @@ internal sealed class AppointmentReader(PeopleTable table, SeatOptions options, 
         var taken = blocks.SelectMany(block => block.Taken).ToList();
         var dates = new DateCells(table, [.. taken.Where(pair => SeatRoles.IsDated(pair.Role)).Select(pair => pair.Column)], options.Today);
         var appointers = new AppointerCells(blocks.SelectMany(block => table.Rows.Select(row => row[block.One(Roles.AppointedBy)])));
-        var rows = blocks
-            .SelectMany(block => RowsOf(block, new(block, dates, appointers, options.AgeLimit is not null), block == first))
-            .ToList();
+        var rows = blocks.SelectMany(block => RowsOf(block, new(block, dates, appointers, options), block == first)).ToList();
         var ends = new SeatEnds(rows.FindAll(row => row.Vacancy is null), options, Said(SeatEnds.Option, SeatEnds.Left, SeatEnds.Stay));
         rows = WithSeats(
             rows.ConvertAll(row =>
@@ -90,7 +88,7 @@ internal sealed class AppointmentReader(PeopleTable table, SeatOptions options, 
                 }
             )
         );
-        AskAboutMissingEnds(rows);
+        AskWhoHasLeft(rows, ends);
         var bodies = Bodies(rows);
 
         NoteGaps(rows, first);
@@ -104,8 +102,8 @@ internal sealed class AppointmentReader(PeopleTable table, SeatOptions options, 
             NamesLeaders = first.One(SeatRoles.Leader) is not null,
             Headings = table.Columns.ConvertAll(table.NameOf),
             Columns = [.. first.Taken.Select(pair => (pair.Role, table.NameOf(pair.Column)))],
-            Account = table.Account,
-            Notes = [.. _notes.Append(dates.ShortYearNote).OfType<string>()],
+            Account = TableAccount.Join(table.WhatWasRead, table.OnUnusedColumns),
+            Notes = [.. _notes.Prepend(table.OnOddRows).Append(dates.ShortYearNote).OfType<string>().Where(note => note.Length > 0)],
         };
     }
 
@@ -151,24 +149,41 @@ internal sealed class AppointmentReader(PeopleTable table, SeatOptions options, 
             );
     }
 
-    // In a long history, an empty end may be one that nobody knows.
-    private void AskAboutMissingEnds(List<SeatRow> rows)
+    /// <summary>Asks about those who would count as sitting, though something in their row speaks against it.</summary>
+    private void AskWhoHasLeft(List<SeatRow> rows, SeatEnds ends)
     {
-        var unclear = rows.FindAll(row =>
-            row is { StrangeEnd: not null, Seat.Gone: null, Vacancy: null, IsSitting: null } && table.Choices.Keeps(row.Row) is null
+        var sitting = rows.FindAll(row =>
+            row is { Seat.Gone: null, Vacancy: null, IsSitting: null } && table.Choices.Keeps(row.Row) is null
         );
-        if (unclear is [{ StrangeEnd: { } words }, ..])
-            throw TableException.AboutRows(
-                unclear.ConvertAll(row => row.Row),
-                $"may have left, because the end is no date, but words such as \"{ListCell.Plain(words)}\""
-            );
+        var notes = table
+            .Unused.Where(column => SeatRoles.Has(column.Heading, "note notes remark remarks comment comments reason"))
+            .ToList();
         var tooEarly = rows.Max(row => row.Seat.Start.Year) - LongestServiceYears;
-        var ageless = rows.Where(row => row.Seat.Gone is null && row.Seat.From?.First.Year < tooEarly).Select(row => row.Row);
-        if (ageless.Where(row => table.Choices.Keeps(row) is null).ToList() is [_, ..] doubtful)
-            throw TableException.AboutRows(
-                doubtful,
-                $"would still sit after more than {LongestServiceYears} years, because no end is given"
-            );
+
+        Ask(
+            row => row.StrangeEnd is not null,
+            row => $"may have left, because the end is no date, but words such as \"{ListCell.Plain(row.StrangeEnd!)}\""
+        );
+        Ask(
+            row => RemarkOnLeaving(row) is not null,
+            row => $"may have left, because of words such as \"{ListCell.Plain(RemarkOnLeaving(row)!)}\""
+        );
+        Ask(ends.MayHaveEnded, row => $"may have left already, because the end is only given as {row.Until}");
+        Ask(
+            row => row.Seat.From?.First.Year < tooEarly,
+            _ => $"would still sit after more than {LongestServiceYears} years, because no end is given"
+        );
+
+        string? RemarkOnLeaving(SeatRow row) =>
+            SeatRows.Remark(row.Row.Name) is var remark && ListCell.SaysGone(remark)
+                ? remark
+                : notes.Select(column => row.Row[column]).FirstOrDefault(ListCell.ReportsLeaving);
+
+        void Ask(Predicate<SeatRow> isInDoubt, Func<SeatRow, string> why)
+        {
+            if (sitting.FindAll(isInDoubt) is [var first, ..] doubtful)
+                throw TableException.AboutRows(doubtful.ConvertAll(row => row.Row), why(first));
+        }
     }
 
     private IEnumerable<SeatRow> RowsOf(SeatColumns columns, SeatRows reader, bool isFirstBlock)
@@ -205,6 +220,7 @@ internal sealed class AppointmentReader(PeopleTable table, SeatOptions options, 
         var byReason = rows.ToLookup(row =>
             row switch
             {
+                _ when table.Choices.Keeps(row.Row) == true => null,
                 { NoVote: { } words, Senior: null } => ListCell.Plain(words).ToLowerInvariant(),
                 { IsSitting: false, Seat.Gone: null, Vacancy: null } => "no longer a member, without a date",
                 { Vacancy: not null, Until: not null, Seat.Gone: not null } => "a past vacancy",

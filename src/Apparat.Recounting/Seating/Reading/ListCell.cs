@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text.RegularExpressions;
 using Apparat.Language.Files;
 using Apparat.Recounting.Evidence;
@@ -71,6 +72,19 @@ internal static partial class ListCell
     )]
     private static partial Regex NoEnd { get; }
 
+    [GeneratedRegex(@"^\W*(resigned|deceased|died|removed|left|(stepped|stood) down)\b", Options, Timeout.Infinite)]
+    private static partial Regex Leaving { get; }
+
+    [GeneratedRegex(@"^(until|till|to|through|ends|exp\w*)\b", Options, Timeout.Infinite)]
+    private static partial Regex UpTo { get; }
+
+    [GeneratedRegex(
+        @"^(?<count>[0-9]{1,3}) (vacancies|(vacant|unfilled) \w+s\b)|(vacancies\W+|\s\(?[x×] ?)(?<count>[0-9]{1,3})\)?$",
+        Options,
+        Timeout.Infinite
+    )]
+    private static partial Regex SeveralVacancies { get; }
+
     /// <summary>On one line, without footnote marks.</summary>
     public static string Plain(string cell) => VoteReader.OnOneLine(Footnote.Replace(cell, ""));
 
@@ -84,6 +98,16 @@ internal static partial class ListCell
     public static bool IsBlank(string cell) => cell.Length == 0 || Nobody.IsMatch(cell) || (cell.Length < 5 && CellValue.IsMissing(cell));
 
     public static bool SaysGone(string cell) => cell.Length > 0 && Departure.IsMatch(cell);
+
+    /// <summary>Narrower than <see cref="SaysGone"/>: beside a name, "past" or "retired" may speak of another post.</summary>
+    public static bool ReportsLeaving(string cell) => Leaving.IsMatch(cell);
+
+    public static bool SaysUntil(string cell) => UpTo.IsMatch(cell);
+
+    public static int? NumberOfVacancies(string cell) =>
+        SeveralVacancies.Match(cell).Groups["count"] is { Success: true } count
+            ? int.Parse(count.ValueSpan, CultureInfo.InvariantCulture)
+            : null;
 
     public static bool SaysSitting(string cell) => cell.Length > 0 && Presence.IsMatch(cell);
 

@@ -15,12 +15,14 @@ internal sealed class SeatEnds
 
     private readonly SeatOptions _options;
     private readonly DateOnly _lastStart;
-    private readonly HashSet<(string Body, DateOnly Day)> _starts;
+    private readonly ILookup<(string Body, DateOnly Day), SeatRow> _starts;
+    private readonly ILookup<(string Body, ListedDate? End), SeatRow> _ends;
 
     public SeatEnds(List<SeatRow> rows, SeatOptions options, string? ended)
     {
         _options = options;
-        _starts = [.. rows.Select(row => (row.Body, row.Seat.Start))];
+        _starts = rows.ToLookup(row => (row.Body, row.Seat.Start));
+        _ends = rows.ToLookup(row => (row.Body, row.Until ?? row.Seat.TermEnds));
         _lastStart = rows.Select(row => row.Seat.From?.First).Where(day => day <= options.Today).Max() ?? options.On ?? options.Today;
         ExportDay = FindExportDay(rows);
         TermsAreFacts = ended is null ? ExportDay is not null || ShowsThatTheyLeft(rows) : ended == Left;
@@ -41,6 +43,9 @@ internal sealed class SeatEnds
             (until, planned) = (null, ListedDate.Earlier(until, planned));
         if (until is null && termIsFact && planned is not null && HasHappened(planned, row))
             until = planned;
+        var endsBeforeALaterCount = planned?.Last >= _options.Today && planned.Last < _options.On;
+        if (until is null && endsBeforeALaterCount && IsRefilled(planned!, row))
+            until = planned;
         // On the day of a handover only the successor counts.
         var left = until is not null && _starts.Contains((row.Body, until.First)) ? until : until?.After;
         var agedOut = _options.AgeLimit is { } age ? row.Born?.AddYears(age) : null;
@@ -48,15 +53,26 @@ internal sealed class SeatEnds
         return row.Seat with { Gone = gone, TermEnds = planned, Ending = EndingOf(gone, row.Senior, agedOut) };
     }
 
+    /// <summary>Whether a seat ends this year, in which somebody has come who may have taken it.</summary>
+    public bool MayHaveEnded(SeatRow row) =>
+        row.Until is { } end && end != ExportDay && end.IsOpenOn(_options.Today) && _starts.Contains((row.Body, end.First));
+
     private static SeatEnding EndingOf(ListedDate? gone, ListedDate? senior, ListedDate? agedOut) =>
         gone is null ? SeatEnding.Left
         : gone == agedOut ? SeatEnding.AgeLimit
         : senior is not null ? SeatEnding.SeniorStatus
         : SeatEnding.Left;
 
-    // An end that gives only this year has happened if the row says so, or if somebody has come since.
+    // An end that gives only this year has happened if the row says so, or if enough successors have come.
     private bool HasHappened(ListedDate end, SeatRow row) =>
-        end.Last <= _options.Today || (end.First <= _options.Today && (row.IsSitting == false || _starts.Contains((row.Body, end.First))));
+        end.Last <= _options.Today || (end.First <= _options.Today && (row.IsSitting == false || IsRefilled(end, row)));
+
+    /// <summary>Whether all the seats that end together have a successor. One newcomer does not replace two members.</summary>
+    private bool IsRefilled(ListedDate end, SeatRow row)
+    {
+        var successors = new[] { end.First, end.After.First }.Distinct().Sum(day => _starts[(row.Body, day)].Count());
+        return successors >= Math.Max(1, _ends[(row.Body, end)].Count());
+    }
 
     private ListedDate? FindExportDay(List<SeatRow> rows)
     {
@@ -80,9 +96,7 @@ internal sealed class SeatEnds
         if (rows.TrueForAll(row => row.Seat.From is null) && years.Max() - years.Min() <= LongTermYears)
             return false;
         var longAgo = ended.Count(row => row.Seat.TermEnds!.Last.AddYears(LongHoldoverYears) < _lastStart);
-        var succeeded = ended.Count(row =>
-            _starts.Contains((row.Body, row.Seat.TermEnds!.First)) || _starts.Contains((row.Body, row.Seat.TermEnds.After.First))
-        );
+        var succeeded = ended.Count(row => IsRefilled(row.Seat.TermEnds!, row));
         var areMany = 3 * ended.Count > open.Count;
         var areOld = 2 * longAgo > ended.Count;
         bool[] signsOfAPast = [areMany, areOld, 3 * succeeded > 2 * ended.Count];

@@ -26,7 +26,7 @@ internal sealed record SeatRow(PersonRow Row, string Body, HeldSeat Seat)
 }
 
 /// <summary>Reads the cells of a row into appointments.</summary>
-internal sealed class SeatRows(SeatColumns columns, DateCells dates, AppointerCells appointers, bool needsBirths)
+internal sealed class SeatRows(SeatColumns columns, DateCells dates, AppointerCells appointers, SeatOptions options)
 {
     private const int YearsToStart = 2;
     private const int YearsToLeave = 15;
@@ -34,6 +34,8 @@ internal sealed class SeatRows(SeatColumns columns, DateCells dates, AppointerCe
 
     private readonly TableColumn? _appointer = columns.One(Roles.AppointedBy) ?? columns.One(Leader);
     private readonly List<TableColumn> _ends = [.. columns.All(Until), .. columns.All(TermEnds)];
+    private readonly bool _tellsWhoVotes =
+        options.AgeLimit is null && columns.One(Eligible) is { } right && Has(right.Heading, "vote voting");
     private readonly bool _periodIsTerm = columns.One(Service) is { } period && Has(period.Heading, "term mandate");
 
     /// <summary>Whether this block of a wide list is filled in.</summary>
@@ -44,6 +46,8 @@ internal sealed class SeatRows(SeatColumns columns, DateCells dates, AppointerCe
     public IEnumerable<SeatRow> Read(PersonRow row, string body)
     {
         var whole = Whole(row, body);
+        if (whole.Vacancy is not null && ListCell.NumberOfVacancies(row.Name) is { } count)
+            return Enumerable.Repeat(whole, count);
         var parts = Periods(whole).ToList();
         if (appointers.In(row[columns.One(ReappointedBy)]) is not [.., var again] || again == whole.Seat.AppointedBy)
             return parts;
@@ -75,20 +79,26 @@ internal sealed class SeatRows(SeatColumns columns, DateCells dates, AppointerCe
         };
         var states = columns.All(Status).ConvertAll(column => row[column]);
         var titles = columns.All(Title).ConvertAll(column => row[column]);
-        var isVacant = ListCell.IsBlank(name) || ListCell.IsVacant(name) || states.Exists(ListCell.IsVacant);
+        var isVacant = ListCell.IsBlank(name) || IsEmptySeat(name) || states.Exists(ListCell.IsVacant);
         return new(row, body, seat)
         {
             Until = Earliest(row, Until, YearsToLeave) ?? DeathInOffice(row, seat),
             Senior = dates.In(row, columns.One(Senior), YearsToStart).FirstOrDefault(),
-            Born = needsBirths ? dates.In(row, columns.One(Born), 0).FirstOrDefault() : null,
+            Born = options.AgeLimit is not null ? dates.In(row, columns.One(Born), 0).FirstOrDefault() : null,
             IsSitting = IsSitting(row, states),
             StrangeEnd = _ends.Select(column => row[column]).FirstOrDefault(IsStrangeEnd),
             NoVote =
                 states.Find(ListCell.SaysNotSeated)
+                ?? (_tellsWhoVotes && seat.IsEligible == false ? "no vote" : null)
                 ?? states.Concat(titles).Append(row.Section).Append(Remark(name)).FirstOrDefault(ListCell.SaysNoVote),
             Vacancy = isVacant ? new(ListCell.Plain(titles.FirstOrDefault("")), seat.AppointedBy) : null,
         };
     }
+
+    // "Seat 4 (vacant)" is one, and "Ada Lee (filling a vacancy)" is not.
+    private static bool IsEmptySeat(string name) =>
+        ListCell.IsVacant(ListCell.WithoutRemarks(name))
+        || (ListCell.IsVacant(Remark(name)) && (name.StartsWith('(') || !Has(Remark(name), "vacancy fills filling")));
 
     private static bool IsStrangeEnd(string cell)
     {
@@ -97,7 +107,7 @@ internal sealed class SeatRows(SeatColumns columns, DateCells dates, AppointerCe
         return cell.Any(char.IsLetter) && !ListCell.IsBlank(ListCell.Plain(cell)) && !DateCells.HasDate(cell) && !ListCell.SaysNoEnd(cell);
     }
 
-    private static string Remark(string name) => name.Split('(', ')') is [_, var remark, ..] ? remark : "";
+    public static string Remark(string name) => name.Split('(', ')') is [_, var remark, ..] ? remark : "";
 
     private ListedDate? DeathInOffice(PersonRow row, HeldSeat seat) =>
         Earliest(row, Died, 0) is { } death ? ListedDate.Earlier(death, seat.TermEnds) : null;
@@ -109,7 +119,11 @@ internal sealed class SeatRows(SeatColumns columns, DateCells dates, AppointerCe
         if (bounds is [])
             return [whole];
         if (bounds is [var only] && !DateCells.IsOpenEnded(row[column]))
+        {
+            if (only.First > options.Today || ListCell.SaysUntil(row[column]))
+                return [Within(whole, whole.Seat.From, only)];
             bounds = Alone(only, row[column]);
+        }
         return bounds
             .Chunk(2)
             .Select(
@@ -172,8 +186,8 @@ internal sealed class SeatRows(SeatColumns columns, DateCells dates, AppointerCe
 
     private bool? IsSitting(PersonRow row, List<string> states)
     {
-        var words = states.Concat(_ends.Select(column => row[column])).Append(row.Section).Append(Remark(row.Name));
-        if (words.Any(ListCell.SaysGone) || ListCell.YesOrNo(row[columns.One(Former)]) == true)
+        var words = states.Concat(_ends.Select(column => row[column])).Append(row.Section);
+        if (words.Any(ListCell.SaysGone) || ListCell.ReportsLeaving(Remark(row.Name)) || ListCell.YesOrNo(row[columns.One(Former)]) == true)
             return false;
         return states.Exists(ListCell.SaysSitting) ? true : ListCell.YesOrNo(row[columns.One(Current)]);
     }

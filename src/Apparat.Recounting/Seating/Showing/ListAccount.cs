@@ -7,16 +7,10 @@ namespace Apparat.Recounting.Seating;
 /// <summary>How the list was read: the day, the columns, and every row that does not count as it stands.</summary>
 internal static class ListAccount
 {
-    /// <summary>The rows and columns, for the end of the answer.</summary>
-    public static IEnumerable<string> Details(SeatAnswer answer) =>
-        new[]
-        {
-            answer.List.Account,
-            NotSitting([.. answer.Bodies.SelectMany(body => body.Listed.Appointments)], answer),
-            Reappointed(answer),
-        }.OfType<string>();
+    /// <summary>The columns, for the end of the answer.</summary>
+    public static IEnumerable<string> Details(SeatAnswer answer) => new[] { answer.List.Account, Reappointed(answer) }.OfType<string>();
 
-    /// <summary>The day, the deciding column and any doubt, for the place below the first picture.</summary>
+    /// <summary>The day, the deciding column, the rows left out and any doubt, for the place below the first picture.</summary>
     public static IEnumerable<string> Brief(SeatAnswer answer)
     {
         var rows = answer.Bodies.SelectMany(body => body.Listed.Appointments).ToList();
@@ -29,6 +23,7 @@ internal static class ListAccount
         [
             $"Counted{body}{by} on {DateText.Said(answer.On)}{lastDay}.",
             .. answer.List.Notes,
+            NotSitting(rows, answer),
             HoldingOver(answer),
             Eligibility(rows, answer),
             Indirect(answer),

@@ -10,7 +10,7 @@ internal sealed record SeatListing(string Heading, List<(string Label, string Te
 
     public static SeatListing Majorities(SeatAnswer answer, BodySeats body) =>
         new(
-            $"Who has had {SeatVerdict.Goal(answer)}",
+            $"Who has had {SeatVerdict.Goal(answer)}{(body.Vacant > 0 && answer.Options.Seats is null ? " of those sitting" : "")}",
             [
                 .. from spell in (body.Majorities ?? []).Reverse()
                 where spell.Of > 1

@@ -5,7 +5,12 @@ namespace Apparat.Convening.Lists;
 /// <summary>What a list says of itself, above its headings or in its remarks.</summary>
 internal static class ListLegend
 {
-    private static readonly string[] Denials = ["no", "not", "non", "cannot", "without", "t"];
+    private static readonly string[] Denials = ["no", "not", "non", "cannot", "without", "t", "never", "ineligible"];
+    private static readonly string[] Conditions = [.. Stems("except unless if until after than")];
+    private static readonly string[] PlainGrant =
+    [
+        .. Stems("note all and only also members may can do are entitled eligible to have has a one each vote voting rights"),
+    ];
 
     /// <summary>From "Key: A = attended; P = proxy". A mark whose meaning is not understood has null.</summary>
     public static Dictionary<string, DoorMark?> Marks(PeopleTable table)
@@ -36,8 +41,18 @@ internal static class ListLegend
         foreach (var words in OnVoting(table).Where(_ => own.Count > 0))
         {
             var denies = words.Overlaps(Denials);
+            if (words.Overlaps(Conditions))
+                return null;
+            if (words.IsSupersetOf(own) && denies)
+                return MemberStanding.Guest;
+            // There are many ways to withhold a vote, so only a plain sentence grants one.
             if (words.IsSupersetOf(own))
-                return denies ? MemberStanding.Guest : MemberStanding.Member;
+                return words
+                    .Except(own)
+                    .Except(PlainGrant)
+                    .All(word => StandingWords.Of(word) is MemberStanding.Member or MemberStanding.Unclear)
+                    ? MemberStanding.Member
+                    : null;
             if (words.Contains("only") && !denies && !words.Contains("one") && StandingWords.Of(kind) == MemberStanding.Unclear)
                 return MemberStanding.Guest;
         }
