@@ -88,6 +88,22 @@ public sealed class DocumentFacts
     }
 
     [Fact]
+    public void Legal_numbering_in_Word_writes_the_number_of_the_article_in_digits()
+    {
+        static string Paragraph(int level) => $"<p><pPr><numPr><ilvl val='{level}'/><numId val='1'/></numPr></pPr><r><t>{Rule}</t></r></p>";
+        const string numbering = """
+            <numbering><abstractNum abstractNumId='0'>
+              <lvl ilvl='0'><start val='2'/><numFmt val='upperRoman'/><lvlText val='Article %1'/></lvl>
+              <lvl ilvl='1'><start val='1'/><numFmt val='decimal'/><isLgl/><lvlText val='Section %1.%2'/></lvl>
+            </abstractNum><num numId='1'><abstractNumId val='0'/></num></numbering>
+            """;
+
+        var document = DocumentReader.Read(Word(Paragraph(0) + Paragraph(1), ("numbering", numbering)), "a.docx");
+
+        Assert.Equal(["II", "2.1"], document.Clauses.Select(c => c.Number));
+    }
+
+    [Fact]
     public void Word_numbers_follow_styles_restarts_and_deleted_paragraphs()
     {
         static string Paragraph(string properties) => $"<p><pPr>{properties}</pPr><r><t>{Rule}</t></r></p>";

@@ -21,6 +21,16 @@ public sealed class MeetingCommandFacts : AtTheConsole
     private string Document => field ??= Write("by-laws.md", ByLaws);
 
     [Fact]
+    public async Task Nominations_that_go_to_the_board_are_a_deadline_of_the_members_meeting()
+    {
+        var rules = Write("rules.md", Rowers.Text("Nominations must be delivered to the Board at least 10 days before the meeting."));
+
+        var deadlines = (await Run("meeting", rules, "--on", "2027-04-20", "--json")).Json["deadlines"]!.AsArray();
+
+        Assert.Contains("nominations 2027-04-10", deadlines.Select(d => $"{d!["id"]} {d["last_day"]}"));
+    }
+
+    [Fact]
     public async Task One_day_gives_every_deadline_a_calendar_and_a_notice()
     {
         var place = $"Hall 2, Weir;\nEND:VEVENT {new string('é', 60)}";

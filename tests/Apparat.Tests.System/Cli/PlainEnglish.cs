@@ -26,6 +26,7 @@ public sealed class PlainEnglish : AtTheConsole
     private static readonly string[] Printing =
     [
         "words",
+        "examples",
         $"rules {FoodCoop} --no-questions --html DIR/rules.html && rules --questionnaire",
         $"ask {FoodCoop} \"How do we amend the by-laws?\" --members 80 --meeting 2027-03-15",
         $"meeting {FoodCoop} --on 2027-03-15 --members 80 --present 30 --notice DIR/n.txt --sheet DIR/s.html",
