@@ -16,6 +16,7 @@ internal sealed class VoteSource(TableFolder folder, VoteChoices choices)
     private static readonly string[] OwnTables = [TableFolder.Members, TableFolder.Votes, TableFolder.Unable, TableFolder.Renewals];
 
     private readonly SideWords _words = new(choices);
+    private VoteChoices _choices = choices;
 
     /// <summary>The sheets of the workbook that has the ballots.</summary>
     public List<string> Sheets { get; } = [];
@@ -43,14 +44,14 @@ internal sealed class VoteSource(TableFolder folder, VoteChoices choices)
     /// <exception cref="VoteChoiceException">A choice does not fit the files.</exception>
     public VotingRecord? Read(Scenario? scenario)
     {
-        folder.WeightHeading = choices.Columns.GetValueOrDefault(Roles.Weight);
+        folder.WeightHeading = _choices.Columns.GetValueOrDefault(Roles.Weight);
         var isOfMembers =
             folder.WeightHeading is [_, ..] weights
             && folder.Files.Any(file => file.Is(TableFolder.Members) && HasOwnForm(file))
             && folder.HasColumns(TableFolder.Members, weights);
-        choices = isOfMembers ? choices.WithoutColumn(Roles.Weight) : choices;
-        if (choices.Columns.IsEmpty && folder.HasColumns(TableFolder.Ballots, "vote", "name", "side"))
-            return VoteReader.Read(folder, scenario, choices) is { } own
+        _choices = isOfMembers ? _choices.WithoutColumn(Roles.Weight) : _choices;
+        if (_choices.Columns.IsEmpty && folder.HasColumns(TableFolder.Ballots, "vote", "name", "side"))
+            return VoteReader.Read(folder, scenario, _choices) is { } own
                 ? own with
                 {
                     Account = TableAccount.Join(folder.Notices.Select(Brief)),
@@ -78,8 +79,8 @@ internal sealed class VoteSource(TableFolder folder, VoteChoices choices)
             .ToList();
         Headings.AddRange(list.Columns.Select(c => c.Heading));
         Databases.Decode(list);
-        new ColumnRoles(list, choices).Assign();
-        new DecidingColumns(list, choices).Settle();
+        new ColumnRoles(list, _choices).Assign();
+        new DecidingColumns(list, _choices).Settle();
         ReportHidden(list);
         var record = Read(list, files, scenario);
         if (record is null)
@@ -153,7 +154,7 @@ internal sealed class VoteSource(TableFolder folder, VoteChoices choices)
             list.Sheet.Rows.Clear();
             GC.Collect();
         }
-        return VoteReader.Read(folder, scenario, choices);
+        return VoteReader.Read(folder, scenario, _choices);
     }
 
     private static string Quoted(IEnumerable<string> texts, string conjunction = "and") =>
@@ -188,8 +189,8 @@ internal sealed class VoteSource(TableFolder folder, VoteChoices choices)
     private BallotList? Ballots(List<Sheet> sheets, List<VoteFile> files)
     {
         Sheets.AddRange(sheets.Select(sheet => sheet.Name).Where(name => name.Length > 0));
-        sheets.RemoveAll(sheet => choices.Sheet?.Equals(sheet.Name, StringComparison.OrdinalIgnoreCase) == false);
-        if (choices.Sheet is { } wanted && sheets.Count == 0)
+        sheets.RemoveAll(sheet => _choices.Sheet?.Equals(sheet.Name, StringComparison.OrdinalIgnoreCase) == false);
+        if (_choices.Sheet is { } wanted && sheets.Count == 0)
             throw new VoteChoiceException(
                 Sheets.Count == 0
                     ? "Only a workbook has sheets. Leave out --sheet."
@@ -218,7 +219,7 @@ internal sealed class VoteSource(TableFolder folder, VoteChoices choices)
         if (found is [var best, ..])
         {
             var same = best.VoteOf is not null
-                ? JoinedGrids.OfOneBody(found, choices)
+                ? JoinedGrids.OfOneBody(found, _choices)
                 : found.FindAll(list => list == best || (list.Headings is [_, ..] && KindOf(list) == KindOf(best)));
             var names = found
                 .Where(list => list.IsGuess == best.IsGuess)
@@ -260,12 +261,12 @@ internal sealed class VoteSource(TableFolder folder, VoteChoices choices)
 
     private void AskForLayout(Sheet sheet)
     {
-        var rows = new ListLayout(sheet, choices, _words);
+        var rows = new ListLayout(sheet, _choices, _words);
         Quote(sheet);
         Headings.AddRange(rows.Table.Columns.Select(c => c.Heading));
         if (NamesOnlyDissenters(rows.Table))
             return;
-        var grid = Grid.OfWords(sheet, _words, choices) ?? (rows.RepeatsMembers ? null : Grid.OfCodes(sheet, _words, choices));
+        var grid = Grid.OfWords(sheet, _words, _choices) ?? (rows.RepeatsMembers ? null : Grid.OfCodes(sheet, _words, _choices));
         var (message, repair) =
             grid is null
                 ? (
@@ -299,14 +300,15 @@ internal sealed class VoteSource(TableFolder folder, VoteChoices choices)
 
     private BallotList? Layout(Sheet sheet)
     {
-        var rows = new ListLayout(sheet, choices, _words);
+        var rows = new ListLayout(sheet, _choices, _words);
         if ((Databases.Knows(rows.Table) ? rows.Table : Panels.In(rows.Table) ?? rows.Find()) is { } list)
             return list;
-        if ((Grid.OfWords(sheet, _words, choices) ?? (rows.RepeatsMembers ? null : Grid.OfFigures(sheet, choices))) is { } grid)
-            return new GridLayout(grid).List(choices);
+        if ((Grid.OfWords(sheet, _words, _choices) ?? (rows.RepeatsMembers ? null : Grid.OfFigures(sheet, _choices))) is { } grid)
+            return new GridLayout(grid).List(_choices);
         if (NameLists.In(rows.Table, _words) is { } minutes)
             return minutes;
-        var coded = !rows.RepeatsMembers && Grid.OfCodes(sheet, _words, choices) is { } codes ? new GridLayout(codes).List(choices) : null;
+        var coded =
+            !rows.RepeatsMembers && Grid.OfCodes(sheet, _words, _choices) is { } codes ? new GridLayout(codes).List(_choices) : null;
         coded?.IsGuess = true;
         return coded;
     }

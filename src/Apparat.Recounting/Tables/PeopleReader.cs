@@ -38,6 +38,10 @@ internal sealed class PeopleReader(Func<string, string?> roleOf, TableChoices ch
             throw new TableException(
                 $"{file.Name} has no list of members. Give it a row of headings, such as \"name\", and a row for each person."
             );
+        if (_people.TrueForAll(person => person.Name.Any(c => !char.IsDigit(c)) && DateText.Read(Dates.Plain(person.Name)) is not null))
+            throw new TableException(
+                $"{_people[0].Place}: there are dates in place of names. If the names run across the top, turn the table so that each person has a row (in Excel: Paste Special, Transpose)."
+            );
         foreach (var person in _people)
             person.Footnote = _footnotes.GetValueOrDefault(person.Name[person.Name.TrimEnd(FootnoteMarks).Length..], "");
         var titles = sheets.SelectMany(sheet => sheet.Sheet.Rows.Take(sheet.LinesAbove), (_, row) => row.Cells);

@@ -21,6 +21,7 @@ internal sealed class RowJudge
     private readonly List<PersonRow> _rows;
     private readonly HashSet<int> _names;
     private readonly List<PersonRow> _peers;
+    private readonly List<PersonRow> _people = [];
     private readonly Shape _rareShapes;
     private readonly int _fewestDetails;
     private readonly int _lastWithDetails;
@@ -82,6 +83,8 @@ internal sealed class RowJudge
                 section.Add(row);
             else if (kind != RowKind.Remark)
                 section.Clear();
+            if (kind is RowKind.Person or RowKind.Doubtful)
+                _people.Add(row);
             _heading = kind == RowKind.Heading ? row.Label : _heading;
             yield return kind;
         }
@@ -125,16 +128,16 @@ internal sealed class RowJudge
         if (RowWords.IsVacancy(text) || CellError.Is(text) || IsValueWithoutName(row))
             return RowKind.Person;
         if (row.Name.Length == 0 && words is [])
-            return AddsUp(row, _rows, at) ? RowKind.Sum : RowKind.Person;
+            return IsNearTheEnd(at) && AddsUp(row, _people) ? RowKind.Sum : RowKind.Person;
         if (RowWords.OnlyCount(words) && (RowWords.MentionsASum(words) || odd.HasFlag(Shape.Digits)))
             return RowKind.Sum;
         if (text.EndsWith(':') || odd.HasFlag(Shape.Ornament))
             return RowKind.Heading;
-        if ((odd & (Shape.Remark | Shape.Colon)) != 0)
+        if ((odd & (Shape.Remark | Shape.Colon)) != Shape.None)
             return RowKind.Remark;
         var isTitle = at == 0 && _rows.Count > 1 && FollowsAGap(1) && odd != Shape.None;
         var isInitial = text.Length == 1 && odd.HasFlag(Shape.OneWord);
-        if ((odd & (Shape.Group | Shape.Merged)) != 0 || row.Name.Length == 0 || isInitial || isTitle)
+        if ((odd & (Shape.Group | Shape.Merged)) != Shape.None || row.Name.Length == 0 || isInitial || isTitle)
             return at == _rows.Count - 1 ? RowKind.Remark : RowKind.Heading;
         return ByWeakSigns(at, odd);
     }
@@ -158,7 +161,7 @@ internal sealed class RowJudge
             isSetOff,
             odd.HasFlag(Shape.Bold),
             odd.HasFlag(Shape.Capitals),
-            (odd & ~(Shape.Bold | Shape.Capitals)) != 0,
+            (odd & ~(Shape.Bold | Shape.Capitals)) != Shape.None,
         ];
         return signs.Count(sign => sign) > 1 && at < _lastWithDetails ? RowKind.Heading : RowKind.Doubtful;
     }
@@ -195,7 +198,7 @@ internal sealed class RowJudge
             return label.Length == 0 ? RowKind.Sum : OfNamedSum(at);
         return row.Name.Length > 0 && IsNearTheEnd(at) ? OfClosingRow(at) : RowKind.Person;
 
-        bool IsASum() => AddsUp(row, section, section.Count) || AddsUp(row, _rows, at);
+        bool IsASum() => AddsUp(row, section) || (IsNearTheEnd(at) && AddsUp(row, _people));
     }
 
     // "Tenors" again, or "Tenors present".
@@ -205,11 +208,12 @@ internal sealed class RowJudge
         && words.Except(heading).ToArray() is var rest
         && (rest is [] || RowWords.OnlyCount(rest));
 
+    // Testing for a grand total reads a whole column, so a long list has only its last rows tested.
     private bool IsNearTheEnd(int at) => _rows.Count - at <= Sheet.RowsAboveHeadings;
 
     // One owner may have as many shares as all those above together.
     private RowKind OfNamedSum(int at) =>
-        (IsLast: at == _lastWithDetails, IsOdd: (ShapeOf(_rows[at]) & _rareShapes) != 0) switch
+        (IsLast: at == _lastWithDetails, IsOdd: (ShapeOf(_rows[at]) & _rareShapes) != Shape.None) switch
         {
             (true, true) => RowKind.Sum,
             (false, false) => RowKind.Person,
@@ -220,17 +224,16 @@ internal sealed class RowJudge
     private RowKind OfClosingRow(int at)
     {
         var (row, odd) = (_rows[at], ShapeOf(_rows[at]) & _rareShapes);
-        var isSuspect = at >= _afterLastGap ? odd != Shape.None : (odd & (Shape.Remark | Shape.EndsInSmallLetters)) != 0;
+        var isSuspect = at >= _afterLastGap ? odd != Shape.None : (odd & (Shape.Remark | Shape.EndsInSmallLetters)) != Shape.None;
         return isSuspect && !_peers.Exists(peer => peer != row && Details(peer).Intersect(Details(row)).Any())
             ? RowKind.Doubtful
             : RowKind.Person;
     }
 
     // Whether a figure is the sum of those above it, or the number of marks above it.
-    private static bool AddsUp(PersonRow row, List<PersonRow> above, int count)
+    private static bool AddsUp(PersonRow row, List<PersonRow> above)
     {
-        // Each test reads a whole column, so a long list has only its last rows tested.
-        if (count < FewestSummed || above.Count - count > Sheet.RowsAboveHeadings)
+        if (above.Count < FewestSummed)
             return false;
         return row
             .Cells.Index()
@@ -240,7 +243,7 @@ internal sealed class RowJudge
         {
             if (figure is not > 0)
                 return false;
-            var parts = above.Take(count).Select(other => Figure(other.Cells[column])).OfType<double>().Where(part => part > 0).ToList();
+            var parts = above.Select(other => Figure(other.Cells[column])).OfType<double>().Where(part => part > 0).ToList();
             return parts is [] ? row.Name.Length == 0 : parts.Count >= FewestSummed && Math.Abs(parts.Sum() - figure.Value) < 1e-3 * figure;
         }
     }

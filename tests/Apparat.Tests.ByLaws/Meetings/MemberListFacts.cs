@@ -30,6 +30,10 @@ public sealed class MemberListFacts : AtTheConsole
     )]
     [InlineData("Singer,Part,Town,Here / Ada Finch,Alto,Ely,x / Bo Wren,Bass,Ely, / Singer,Voice,Town,Here", "1 of 2")]
     [InlineData($"{Owners} / Di Rook,yes,\"1,500\"", "3 of 4, 1530 of 1570 votes")]
+    [InlineData(
+        "Name,Present,Shares / Tenors,, / Ada Finch,yes,10 / Bo Wren,yes,20 / Tenors,,30 / Altos,, / Cy Lark,no,40 / Di Rook,no,5 / Ed Tern,no,5 / Flo Kite,no,1 / Gus Swan,no,2 / Hal Crow,no,3 / Ivy Dove,no,4 / Altos,,60 / Aggregate,,90",
+        "2 of 9, 30 of 90 votes"
+    )]
     public void Ordinary_marks_and_names_need_no_question(string list, string numbers) => Assert.Equal(numbers, Count(list).Numbers);
 
     [Theory]
@@ -241,6 +245,15 @@ public sealed class MemberListFacts : AtTheConsole
     [InlineData("keep", "6", "2 of 5")]
     public void The_user_has_the_last_word_on_a_row(string option, string lines, string numbers) =>
         Assert.Equal(numbers, Count($"[List] {Three} / _Di Rook, / Tenors,", new TableAnswer(option, lines)).Numbers);
+
+    [Fact]
+    public void Meetings_are_not_counted_as_members_where_the_names_run_across() =>
+        Assert.Contains(
+            "Transpose",
+            Assert
+                .Throws<TableException>(() => Count("Director,Ada Finch,Bo Wren / Sep 9 2025,Here,Here / Oct 14 2025,Here,Excused"))
+                .Message
+        );
 
     [Fact]
     public async Task Without_a_day_the_latest_meeting_with_marks_counts() =>

@@ -229,6 +229,14 @@ public sealed class SeatListFacts
         );
 
     [Fact]
+    public void An_appointer_who_is_marked_as_former_leaves_their_seats_to_the_present_one()
+    {
+        var answer = Count("Name,Appointed by,Term ends|Ada,Mayor Holt (former),2027|Bo,Mayor Holt (former),2028|Cy,Mayor Imrie,2030");
+
+        Assert.Equal("2027", answer.Bodies[0].Outlook!.Course.Majority?.On.Iso);
+    }
+
+    [Fact]
     public void A_surname_of_two_appointers_is_a_question() =>
         Assert.Equal(
             ["A. Holt", "B. Holt"],

@@ -1,3 +1,5 @@
+using Apparat.Recounting.Tables;
+
 namespace Apparat.Recounting.Seating;
 
 /// <summary>Who fills seats next, and whose. No list says so: it is the user's answer, or else an assumption that is stated.</summary>
@@ -20,13 +22,16 @@ internal sealed record NextAppointer(string Name, HashSet<string> Fills)
             .ToList();
         var haveOneOffice = hasOneOffice || FollowOneAnother(dated);
         var latest = haveOneOffice ? Latest(dated) : null;
-        if ((options.By ?? latest ?? body.Foremost?.AppointedBy) is not { } name)
+        var successors = appointers.Where(IsFormer).ToLookup(former => SuccessorOf(former, appointers));
+        var marked = successors.Select(same => same.Key).FirstOrDefault(successor => successor is not null);
+        if ((options.By ?? marked ?? latest ?? body.Foremost?.AppointedBy) is not { } name)
             return null;
 
         var isNew = !sources.Contains(name);
         var inheritsOffice = isNew || (people.Contains(name) && (latest is not null || (haveOneOffice && options.By is not null)));
         HashSet<string> fills = options.Succeeds switch
         {
+            [] when successors.Contains(name) => [name, .. successors[name]],
             [] when inheritsOffice => [name, .. people],
             [] or [None] => [name],
             [All] => [name, "", .. appointers],
@@ -37,6 +42,17 @@ internal sealed record NextAppointer(string Name, HashSet<string> Fills)
         if (hasNoOtherWayIn && fills.IsSupersetOf(sources))
             fills.Add("");
         return new(name, fills);
+    }
+
+    private static bool IsFormer(string appointer) => RowWords.In(appointer).Any(SaysFormer);
+
+    private static bool SaysFormer(string word) => word is "former" or "previous";
+
+    // "Mayor Hale (former)" is followed by the one other appointer with that title.
+    private static string? SuccessorOf(string former, List<string> appointers)
+    {
+        var title = RowWords.In(former).FirstOrDefault(word => !SaysFormer(word) && word != "the");
+        return appointers.FindAll(other => !IsFormer(other) && RowWords.In(other).Contains(title)) is [var only] ? only : null;
     }
 
     // Of two who appointed in the last year listed, the successor is the one who began later.
