@@ -13,8 +13,9 @@ const scriptBytes = 400_000;
 // What reviewing a plain text does without. Every other file is in the part "core". engine/parts.ts says when each is loaded.
 const laterParts = {
   pdf: /^UglyToad\.|^System\.Security\./,
-  formats: /^AngleSharp|^ExcelDataReader|^System\.(Data|Net|Linq\.Expressions|Private\.Xml|Text\.Encoding\.CodePages)\./,
-  history: /^scenarios\/|^Apparat\.(FactChecking|Recounting)\./,
+  formats:
+    /^AngleSharp|^ExcelDataReader|^System\.(Collections\.NonGeneric|Data|Net|Linq\.Expressions|Private\.Xml|Text\.Encoding\.CodePages)\./,
+  history: /^scenarios\/|^Apparat\.(FactChecking|Recounting)\.|^System\.(Console|Threading\.Tasks\.Parallel)\./,
 };
 
 const read = (...path) => readFileSync(resolve(here, ...path));

@@ -10,7 +10,7 @@ await visit(host, async (page, { drop, rules, press, kept }) => {
   await page.waitForFunction(() => navigator.serviceWorker.controller);
   assert.deepEqual(parts(), ["core"]);
   const bytes = host.sent.reduce((sum, file) => sum + file.bytes, 0);
-  console.log(`  a first visit with a Markdown file: ${(bytes / 1e6).toFixed(2)} MB`);
+  console.log(`  a first visit with a Markdown file: ${(bytes / 1e6).toFixed(3)} MB`);
   assert.ok(bytes <= 7_500_000);
 
   // Its name does not show that this file needs the reader of HTML.

@@ -15,7 +15,7 @@ async function warmUp() {
     if (!address().chairs) await origin("game", { game: { luck: 0, chairs: [0], moves, fromRecord } });
 }
 
-export const play: Door = { id: "play", title: "Game: Who will be left?", Page: Play, parts: ["history"], warmUp };
+export const play: Door = { id: "play", title: "Game", Page: Play, parts: ["history"], warmUp };
 
 function Play() {
   const at = useAddress();
