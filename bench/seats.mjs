@@ -8,7 +8,7 @@ import { join, resolve } from "node:path";
 const program = resolve(process.argv[2]);
 const cwd = mkdtempSync(join(tmpdir(), "apparat-bench-"));
 process.on("exit", () => rmSync(cwd, { recursive: true }));
-copyFileSync(new URL("../src/Apparat.Browser/page/examples/rowing-club.md", import.meta.url), join(cwd, "rules.md"));
+copyFileSync(new URL("../scenarios/by-laws/rowing-club.md", import.meta.url), join(cwd, "rules.md"));
 
 const day = (days) => new Date(Date.UTC(1986, 0, 1 + days)).toISOString().slice(0, 10);
 
