@@ -128,7 +128,7 @@ internal sealed class AppointerChart
         return $"<g class=\"{line.Kind}\"><title>{line.Name}</title><path class=\"area\" d=\"{path}V100H{left}Z\"/><path d=\"{path}\"/></g>";
     }
 
-    // Changes closer than a thousandth of the width cannot be told apart.
+    // Changes closer than a thousandth of the width look like one.
     private Html Steps(List<DatedCount> points) =>
         Html.Each(points.GroupBy(point => (int)(10 * X(point.On.First))), near => $"H{near.Key / 10.0}V{Y(near.Last().Count)}");
 
