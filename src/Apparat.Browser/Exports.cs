@@ -11,7 +11,7 @@ namespace Apparat.Browser;
 [SupportedOSPlatform("browser")]
 internal static partial class Exports
 {
-    private static readonly PageCalls Calls = new();
+    private static readonly PageCallDispatcher Calls = new();
 
     [JSExport]
     public static string Answer(string request, [JSMarshalAs<JSType.Function<JSType.Number>>] Action<double> progress) =>

@@ -13,15 +13,15 @@ public sealed class ByLawReader
     /// <summary>The most readings that are offered for one sentence.</summary>
     public const int MostCandidates = 3;
 
-    private static readonly HashSet<string> MainPowers = Scanner.Set(
+    private static readonly HashSet<string> MainPowers = WordScanner.Set(
         "elect elected election electing appoint appointed chosen amend "
             + "amended amendment adoption consist add coopt exofficio convene convened"
     );
 
-    private readonly WhoIsWho _who;
+    private readonly BodyDirectory _who;
 
     /// <summary>A reader for single sentences about bodies that are already known.</summary>
-    public ByLawReader(IReadOnlyList<Body> bodies) => _who = WhoIsWho.Of(bodies);
+    public ByLawReader(IReadOnlyList<Body> bodies) => _who = BodyDirectory.Of(bodies);
 
     /// <summary>Reads a sentence that has no headings and no neighbours. Its rules include what it says of seats, terms and meetings.</summary>
     public SentenceReading Read(string sentence)
@@ -52,16 +52,16 @@ public sealed class ByLawReader
 
     private static DocumentReading Read(IReadOnlyList<SourceSentence> sentences, WordingTrace? trace, CancellationToken cancel)
     {
-        var outline = new SentenceOutline(sentences, cancel);
-        var who = Census.Of([
-            .. outline.Tokens.Where(t => t.Length <= SentenceOutline.MostTokens),
+        var outline = new TokenizedSentences(sentences, cancel);
+        var who = BodyNameResolver.Of([
+            .. outline.Tokens.Where(t => t.Length <= TokenizedSentences.MostTokens),
             .. Enumerable.Range(0, outline.Count).SelectMany(outline.ItemHeadings),
         ]);
-        who.Officers = OfficerList.In(outline, who);
+        who.Officers = OfficerFinder.In(outline, who);
         trace?.IsPaused = true;
         var (context, book) = (new ReadingContext(who, Preview(sentences, outline, who, cancel)), new RuleMerger());
         trace?.IsPaused = false;
-        Resolutions.Define(outline, context);
+        SpecialResolutionFinder.Define(outline, context);
 
         var readings = new List<SentenceReading>(sentences.Count);
         var attributes = new SortedSet<string>(StringComparer.Ordinal);
@@ -77,7 +77,7 @@ public sealed class ByLawReader
             attributes.UnionWith(rules.Concat(offered).Select(r => r.Attribute).OfType<string>());
         }
 
-        var whole = book.Entries.ToLookup(e => e.Sentence, e => SeatShares.InPart(e.Rule));
+        var whole = book.Entries.ToLookup(e => e.Sentence, e => BodyPartSplitter.InPart(e.Rule));
         return new(
             [.. who.All.Where(b => b.HasRole).Select(b => b.ToBody(b == who.Governing))],
             [.. attributes],
@@ -91,8 +91,8 @@ public sealed class ByLawReader
     // "Elections are secret" may come before the sentence that says who elects, so the main powers are looked up first.
     private static ReadingContext Preview(
         IReadOnlyList<SourceSentence> sentences,
-        SentenceOutline outline,
-        WhoIsWho who,
+        TokenizedSentences outline,
+        BodyDirectory who,
         CancellationToken cancel
     )
     {
@@ -101,13 +101,13 @@ public sealed class ByLawReader
         {
             cancel.ThrowIfCancellationRequested();
             context.Enter(sentence.Headings);
-            if (outline.Whole(index) is { Length: <= SentenceOutline.MostTokens } words && words.Has(MainPowers))
+            if (outline.Whole(index) is { Length: <= TokenizedSentences.MostTokens } words && words.Has(MainPowers))
             {
                 var notes = SentenceParser.Read(sentence.Text, words, context);
                 rules.AddRange(notes.Rules.Concat(notes.Offered.Where(r => r.Seats is not null)));
             }
         }
-        SeatShares.Split(rules, who);
+        BodyPartSplitter.Split(rules, who);
         foreach (var body in who.All.Where(b => b.PartOf is null))
             body.ForgetFacts();
         return context;
@@ -119,7 +119,7 @@ public sealed class ByLawReader
         ReadingContext context
     )
     {
-        if (words.Length > SentenceOutline.MostTokens)
+        if (words.Length > TokenizedSentences.MostTokens)
             return (new(SentenceStatus.Open), [], []);
         var notes = SentenceParser.Read(text, words, context);
         var rules = RuleMerger.Merged(notes.Rules);
@@ -128,7 +128,7 @@ public sealed class ByLawReader
             body.HasRole = true;
         var status =
             notes.IsRead ? SentenceStatus.Read
-            : notes.Offered.Count > 0 || notes.Statements.Exists(Guesses.MayBeAboutPower) ? SentenceStatus.Open
+            : notes.Offered.Count > 0 || notes.Statements.Exists(RuleGuesser.MayBeAboutPower) ? SentenceStatus.Open
             : SentenceStatus.Aside;
         var reading = new SentenceReading(status)
         {

@@ -6,7 +6,7 @@ namespace Apparat.Cli;
 internal static class AccountOption
 {
     public static Option<string?> Make() =>
-        Options.Text(
+        SharedOptions.Text(
             "--account",
             "ACCOUNT",
             "Use a historian's interpretation of the events: the id of one that comes with the scenario, such as M2, or a file of your own."

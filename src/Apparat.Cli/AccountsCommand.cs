@@ -10,12 +10,12 @@ internal sealed class AccountsCommand(Terminal terminal)
 {
     public Command Make()
     {
-        var (file, json, seed, threads) = (Options.Scenario(), Options.Json(), Options.Seed(), Options.Threads());
-        var progress = Options.Progress();
-        var runs = Options.Runs(2000, "Number of runs per interpretation. Each of its assumptions alone gets half of that.");
-        var more = Options.Texts("--account", "FILE", "Also include an interpretation from a file of your own.");
-        var full = Options.Flag("--full", "Also print every recorded fact compared and every assumption.");
-        var fresh = Options.Fresh();
+        var (file, json, seed, threads) = (SharedOptions.Scenario(), SharedOptions.Json(), SharedOptions.Seed(), SharedOptions.Threads());
+        var progress = SharedOptions.Progress();
+        var runs = SharedOptions.Runs(2000, "Number of runs per interpretation. Each of its assumptions alone gets half of that.");
+        var more = SharedOptions.Texts("--account", "FILE", "Also include an interpretation from a file of your own.");
+        var full = SharedOptions.Flag("--full", "Also print every recorded fact compared and every assumption.");
+        var fresh = SharedOptions.Fresh();
         var cluster = new ClusterOptions(terminal);
         var command = new Command(
             "accounts",
@@ -37,7 +37,7 @@ internal sealed class AccountsCommand(Terminal terminal)
             {
                 var runner = StudyOptions.Storing(terminal, cluster.Runner(parse.GetValue(threads)), parse.GetValue(fresh));
                 AccountsAnswer answer;
-                using (var teller = ProgressTeller.Of(terminal, parse.GetValue(progress)))
+                using (var teller = RunProgressDisplay.Of(terminal, parse.GetValue(progress)))
                 {
                     try
                     {
@@ -60,7 +60,7 @@ internal sealed class AccountsCommand(Terminal terminal)
                 if (parse.GetValue(json))
                     terminal.Data(JsonRenderer.Render(report));
                 else
-                    terminal.Show(parse.GetValue(full) ? report : Brief.Of(report));
+                    terminal.Show(parse.GetValue(full) ? report : ReportShortener.Of(report));
                 if (answer.IsComplete)
                     return ExitCode.Done;
                 return terminal.Stopped();

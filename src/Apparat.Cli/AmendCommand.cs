@@ -21,25 +21,29 @@ internal sealed class AmendCommand(Terminal terminal)
 
     public Command Make()
     {
-        var (file, json, force) = (new RulesArgument(terminal), Options.Json(), Options.Force());
-        var finding = Options.Text(
+        var (file, json, force) = (new ScenarioOrByLawsArgument(terminal), SharedOptions.Json(), SharedOptions.Force());
+        var finding = SharedOptions.Text(
             "--finding",
             "ID",
             "The finding to fix: a lint rule, such as CAP002, or the fingerprint of one finding. If you leave it out, every warning and error."
         );
-        var below = Options.Value<double?>(
+        var below = SharedOptions.Value<double?>(
             "--below",
             "N",
             "Accept a change that only weakens a selection loop: its loop strength (0 to 1) must be below this."
         );
-        var cost = Options.Value<int?>(
+        var cost = SharedOptions.Value<int?>(
             "--cost",
             "N",
             "Accept a change that only makes a takeover harder: it must need at least this number of seats."
         );
-        var most = Options.Number("--most", 1, 2, "Combine at most this number of changes in one amendment.");
-        var pick = Options.Number("--pick", 1, 1, "The number of the amendment that --out saves.");
-        var output = Options.Text("--out", "FILE", "Save an amendment as a file, to use with --with in lint, compare, run and explain.");
+        var most = SharedOptions.Number("--most", 1, 2, "Combine at most this number of changes in one amendment.");
+        var pick = SharedOptions.Number("--pick", 1, 1, "The number of the amendment that --out saves.");
+        var output = SharedOptions.Text(
+            "--out",
+            "FILE",
+            "Save an amendment as a file, to use with --with in lint, compare, run and explain."
+        );
         var command = new Command(
             "amend",
             "Suggest the smallest changes to the rules that fix a weak point found by lint: who loses which power, what else changes, and who can block the amendment."
@@ -66,7 +70,7 @@ internal sealed class AmendCommand(Terminal terminal)
                 var scenario = file.Load(parse, cancel);
                 var goal = new AmendGoal(parse.GetValue(below), parse.GetValue(cost));
                 AmendReport report;
-                using (var teller = new PartTeller(terminal))
+                using (var teller = new PercentProgressDisplay(terminal))
                     report = Amend.Report(scenario, id, goal, parse.GetValue(most), progress: teller, cancel: cancel);
                 var answers = report.Answers;
                 if (parse.GetValue(json))

@@ -8,24 +8,24 @@ namespace Apparat.Cli;
 /// <summary><c>apparat beliefs</c>: the recorded votes, replayed with and without the powers of the office.</summary>
 internal sealed class BeliefsCommand(Terminal terminal)
 {
-    private readonly Argument<string> _scenario = Options.Scenario();
-    private readonly Option<string?> _support = Options.Text(
+    private readonly Argument<string> _scenario = SharedOptions.Scenario();
+    private readonly Option<string?> _support = SharedOptions.Text(
         "--support",
         "SHARE",
         "The share of members who supported the holder before the office, from 0 to 1. By default what the scenario assumes."
     );
-    private readonly Option<string?> _deference = Options.Text(
+    private readonly Option<string?> _deference = SharedOptions.Text(
         "--deference",
         "LOG-ODDS",
         "How far everybody leans to the leadership's motion: 1 makes 73% of the undecided vote yes, 2 makes 88%. By default 0."
     );
-    private readonly Option<int> _runs = Options.Runs(BeliefOrder.UsualRuns, "Number of runs for each version.");
-    private readonly Option<ulong> _seed = Options.Seed();
-    private readonly Option<int> _threads = Options.Threads();
-    private readonly Option<bool> _save = Options.Flag("--save", "Save the result next to the scenario, where explain finds it.");
-    private readonly Option<bool> _force = Options.Force();
-    private readonly Option<string?> _progress = Options.Progress();
-    private readonly Option<bool> _json = Options.Json();
+    private readonly Option<int> _runs = SharedOptions.Runs(BeliefOrder.UsualRuns, "Number of runs for each version.");
+    private readonly Option<ulong> _seed = SharedOptions.Seed();
+    private readonly Option<int> _threads = SharedOptions.Threads();
+    private readonly Option<bool> _save = SharedOptions.Flag("--save", "Save the result next to the scenario, where explain finds it.");
+    private readonly Option<bool> _force = SharedOptions.Force();
+    private readonly Option<string?> _progress = SharedOptions.Progress();
+    private readonly Option<bool> _json = SharedOptions.Json();
 
     public static Command Make(Terminal terminal) => new BeliefsCommand(terminal).Build();
 
@@ -90,7 +90,7 @@ internal sealed class BeliefsCommand(Terminal terminal)
     {
         try
         {
-            using var teller = ProgressTeller.Of(terminal, progress);
+            using var teller = RunProgressDisplay.Of(terminal, progress);
             return Beliefs.About(name, order, teller.Now, cancel);
         }
         catch (VoteChoiceException e)

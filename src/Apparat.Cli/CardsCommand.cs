@@ -20,17 +20,17 @@ internal sealed class CardsCommand(Terminal terminal)
     public Command Make()
     {
         var (file, json, seed, threads, progress) = (
-            Options.Scenario(),
-            Options.Json(),
-            Options.Seed(),
-            Options.Threads(),
-            Options.Progress()
+            SharedOptions.Scenario(),
+            SharedOptions.Json(),
+            SharedOptions.Seed(),
+            SharedOptions.Threads(),
+            SharedOptions.Progress()
         );
-        var runs = Options.Runs(
+        var runs = SharedOptions.Runs(
             1000,
             "Number of runs with all cards on, all off, one off or one on. Every other combination gets a quarter of it."
         );
-        var all = Options.Flag(
+        var all = SharedOptions.Flag(
             "--all",
             "Simulate every combination of cards, so that all switches on the page work. Each card doubles the time."
         );
@@ -41,21 +41,21 @@ internal sealed class CardsCommand(Terminal terminal)
             Arity = new ArgumentArity(0, 2),
             AllowMultipleArgumentsPerToken = true,
         };
-        var html = Options.Text(
+        var html = SharedOptions.Text(
             "--html",
             "FILE",
             "Where to save the page; if you leave it out, <scenario>-cards.html in the current folder."
         );
-        var output = Options.Text("--out", "FILE", "Also save the results as JSON, to create the page from them later.");
-        var table = Options.Text("--table", "FILE", "Create the page from results saved with --out, without simulating.");
-        var forSite = Options.Text(
+        var output = SharedOptions.Text("--out", "FILE", "Also save the results as JSON, to create the page from them later.");
+        var table = SharedOptions.Text("--table", "FILE", "Create the page from results saved with --out, without simulating.");
+        var forSite = SharedOptions.Text(
             "--for-site",
             "FILE",
             "Instead of a page, save the results that the web site is built with, as explain --save does."
         );
-        var force = Options.Force();
-        var full = Options.Flag("--full", "Also print the exact terms of each comparison.");
-        var fresh = Options.Fresh();
+        var force = SharedOptions.Force();
+        var full = SharedOptions.Flag("--full", "Also print the exact terms of each comparison.");
+        var fresh = SharedOptions.Fresh();
         var command = new Command(
             "cards",
             "For teaching: switch textbook explanations (cards) on and off and see what changes. Saves a page for the class with an essay plan and a lesson."
@@ -93,7 +93,7 @@ internal sealed class CardsCommand(Terminal terminal)
                     (two is not null || site is not null) && unnamed
                         ? null
                         : terminal.Files.EnsureWritable(
-                            parse.GetValue(html) ?? $"{SavedFiles.NameOf(parse.GetValue(file)!)}-cards.html",
+                            parse.GetValue(html) ?? $"{SafeFileSaver.NameOf(parse.GetValue(file)!)}-cards.html",
                             parse.GetValue(force),
                             unnamed
                         );
@@ -118,7 +118,7 @@ internal sealed class CardsCommand(Terminal terminal)
                         parse.GetValue(all) ? CardStudy.All(cards.Length)
                         : two is var (a, b) && page is null ? CardStudy.Two(cards.Length, a, b)
                         : CardStudy.OneByOne(cards.Length);
-                    using var teller = ProgressTeller.Of(terminal, parse.GetValue(progress));
+                    using var teller = RunProgressDisplay.Of(terminal, parse.GetValue(progress));
                     answer = await Cards.Play(
                         scenario,
                         settings,
@@ -156,7 +156,7 @@ internal sealed class CardsCommand(Terminal terminal)
                         two is var (first, second) && answer.Pair(first, second) is not null
                             ? CardReport.OfTwo(answer, first, second, colophon, provisions)
                             : CardReport.Of(answer, colophon, provisions);
-                    terminal.Show(parse.GetValue(full) ? report : Brief.Of(report));
+                    terminal.Show(parse.GetValue(full) ? report : ReportShortener.Of(report));
                 }
                 var files = new OutputFiles(terminal, answer.IsComplete);
                 if (parse.GetValue(output) is { } keep)
@@ -174,12 +174,12 @@ internal sealed class CardsCommand(Terminal terminal)
                 );
                 if (site is not null && answer.IsComplete)
                 {
-                    using var teller = ProgressTeller.Of(terminal, parse.GetValue(progress));
+                    using var teller = RunProgressDisplay.Of(terminal, parse.GetValue(progress));
                     var (fit, notice) = FitFile.Find(parse.GetValue(file)!, scenario);
                     if (notice is not null)
                         terminal.Say(notice);
                     var frame = new Frame(ProgramVersion.Line, made, provisions);
-                    var results = await KnownResults.Make(scenario, fit, answer.Seed, answer.Runs, frame, runner, teller, cancel);
+                    var results = await PrecomputedResults.Make(scenario, fit, answer.Seed, answer.Runs, frame, runner, teller, cancel);
                     files.Write(site, results.ToJson, parse.GetValue(force));
                 }
                 if (answer.IsComplete)

@@ -12,9 +12,9 @@ internal sealed class CheckCommand(Terminal terminal)
 
     public Command Make()
     {
-        var file = Options.Scenario();
-        var json = Options.Json();
-        var asOf = Options.Text(
+        var file = SharedOptions.Scenario();
+        var json = SharedOptions.Json();
+        var asOf = SharedOptions.Text(
             "--as-of",
             "DAY",
             "Mark everything that nobody could have known on this day (yyyy-mm-dd), or that was derived from the outcome."
@@ -28,7 +28,7 @@ internal sealed class CheckCommand(Terminal terminal)
             json,
             asOf,
         };
-        command.SetAction(parse => Check(parse.GetValue(file)!, parse.GetValue(json), Options.Day(parse.GetValue(asOf))));
+        command.SetAction(parse => Check(parse.GetValue(file)!, parse.GetValue(json), SharedOptions.Day(parse.GetValue(asOf))));
         return command;
     }
 

@@ -24,13 +24,13 @@ internal sealed class ClaimsCommand(Terminal terminal)
 
     public Command Make()
     {
-        var (file, json) = (Options.Scenario(), Options.Json());
-        var claims = Options.Text(
+        var (file, json) = (SharedOptions.Scenario(), SharedOptions.Json());
+        var claims = SharedOptions.Text(
             "--claims",
             "FILE",
             "Check a claims file of your own (.csv or .yaml); docs/reference/claims.md shows how to write one."
         );
-        var ask = Options.Texts(
+        var ask = SharedOptions.Texts(
             "--ask",
             "LINE",
             "Check one sentence, such as \"she was treasurer from 2020\"; - reads sentences from standard input."
@@ -42,23 +42,23 @@ internal sealed class ClaimsCommand(Terminal terminal)
             HelpName = "WHICH",
             AllowMultipleArgumentsPerToken = true,
         };
-        var account = Options.Text(
+        var account = SharedOptions.Text(
             "--account",
             "ID",
             "Print a popular account as a file for the model, in which only the causes that this account names are at work."
         );
-        var play = Options.AtLeast(
+        var play = SharedOptions.AtLeast(
             1,
-            Options.Value<int?>(
+            SharedOptions.Value<int?>(
                 "--play",
                 "N",
                 "Also simulate each popular account this number of times, to see whether its causes produce the outcome."
             )
         );
-        var (seed, threads, progress) = (Options.Seed(), Options.Threads(), Options.Progress());
-        var sample = Options.Text("--new", "FILE", "Create a small claims file, with comments, for you to edit.");
-        var force = Options.Force();
-        var asOf = Options.Text("--as-of", "DAY", "Use only facts recorded up to this day (yyyy-mm-dd).");
+        var (seed, threads, progress) = (SharedOptions.Seed(), SharedOptions.Threads(), SharedOptions.Progress());
+        var sample = SharedOptions.Text("--new", "FILE", "Create a small claims file, with comments, for you to edit.");
+        var force = SharedOptions.Force();
+        var asOf = SharedOptions.Text("--as-of", "DAY", "Use only facts recorded up to this day (yyyy-mm-dd).");
         var command = new Command(
             "claims",
             "Check published claims against dated facts: supported, contested, contradicted or missing from the record, with the sources. Claims about how something worked are linked to the parts of the model that test them."
@@ -79,14 +79,14 @@ internal sealed class ClaimsCommand(Terminal terminal)
                     return ExitCode.Done;
                 }
                 var order = essays.Read(parse, ask.Name, only.Name, account.Name, play.Name);
-                var read = Claims.Load(parse.GetValue(file)!, parse.GetValue(claims), Options.Day(parse.GetValue(asOf)));
+                var read = Claims.Load(parse.GetValue(file)!, parse.GetValue(claims), SharedOptions.Day(parse.GetValue(asOf)));
                 terminal.Say(read.Read, read.Read.Diagnostics);
                 var title = $"Claims about {read.Scenario.Name}";
                 if (order is not null)
                 {
-                    var check = new EssayCheck(terminal, read, parse.GetValue(file)!, essays.Models);
+                    var check = new SingleEssayMarker(terminal, read, parse.GetValue(file)!, essays.Models);
                     return Directory.Exists(order.Path)
-                        ? new EssayFolder(terminal, check, read.Scenario).Run(order, parse.GetValue(force), cancel)
+                        ? new EssayFolderMarker(terminal, check, read.Scenario).Run(order, parse.GetValue(force), cancel)
                         : check.Print(order, parse.GetValue(json), cancel);
                 }
                 if (parse.GetValue(play) is { } runs)
@@ -101,7 +101,7 @@ internal sealed class ClaimsCommand(Terminal terminal)
                 {
                     var named = parse.GetValue(file)!;
                     PopularAnswer answer;
-                    using (var teller = ProgressTeller.Of(terminal, parse.GetValue(progress)))
+                    using (var teller = RunProgressDisplay.Of(terminal, parse.GetValue(progress)))
                     {
                         try
                         {

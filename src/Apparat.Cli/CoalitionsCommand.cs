@@ -13,9 +13,9 @@ internal sealed class CoalitionsCommand(Terminal terminal)
 {
     public Command Make()
     {
-        var game = new GameOptions(terminal);
-        var json = Options.Json();
-        var power = Options.Text(
+        var game = new VotingGameOptions(terminal);
+        var json = SharedOptions.Json();
+        var power = SharedOptions.Text(
             "--power",
             "ATTRIBUTE",
             "The column that says how much power each member has. If you leave it out, votes; without such a column everyone counts the same."
@@ -26,7 +26,7 @@ internal sealed class CoalitionsCommand(Terminal terminal)
             DefaultValueFactory = _ => "1/2",
             HelpName = "A/B",
         };
-        var limit = Options.Number("--limit", 1, 20, "List at most this number of coalitions of each kind.");
+        var limit = SharedOptions.Number("--limit", 1, 20, "List at most this number of coalitions of each kind.");
         var command = new Command(
             "coalitions",
             "Show which coalitions just win, whether majorities can go in circles (Nakamura number, core), and which group would remain if members could expel one another (ultimate ruling coalition)."
@@ -39,7 +39,7 @@ internal sealed class CoalitionsCommand(Terminal terminal)
                 var share = Share(parse.GetValue(alpha)!);
                 var listed = parse.GetValue(limit);
                 var found = game.Read(parse)
-                    .Select(g => GameOptions.Guarded(() => Find(g.Game, parse.GetValue(power), share, listed, cancel)))
+                    .Select(g => VotingGameOptions.Guarded(() => Find(g.Game, parse.GetValue(power), share, listed, cancel)))
                     .ToList();
                 if (parse.GetValue(json))
                     terminal.Write(

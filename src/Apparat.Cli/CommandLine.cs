@@ -15,8 +15,8 @@ internal sealed class CommandLine(Terminal terminal)
     public const string Program = "apparat";
     private const int HelpWidth = 110;
 
-    private readonly Option<string[]> _words = OutsideWords.Make();
-    private readonly IReadOnlyList<ListedCommand> _commands = Commands.Make(terminal);
+    private readonly Option<string[]> _words = VocabularyPluginOption.Make();
+    private readonly IReadOnlyList<ListedCommand> _commands = CommandCatalogue.Make(terminal);
 
     public Command Make() => Make(_commands);
 
@@ -33,10 +33,10 @@ internal sealed class CommandLine(Terminal terminal)
         foreach (var listed in commands)
             root.Subcommands.Add(listed.Command);
         var help = new HelpOption();
-        help.Action = new TeachingHelp(terminal, new HelpAction { MaxWidth = terminal.Fit(HelpWidth) }, _commands);
+        help.Action = new HelpWithExamples(terminal, new HelpAction { MaxWidth = terminal.Fit(HelpWidth) }, _commands);
         root.Options.Add(help);
         root.Options.Add(new VersionCommand(terminal).AsOption());
-        root.Options.Add(Questions.ReadAs());
+        root.Options.Add(AmbiguousFilePrompt.ReadAs());
         root.Options.Add(_words);
         return root;
     }
@@ -47,7 +47,7 @@ internal sealed class CommandLine(Terminal terminal)
         var program = MakeFor(args);
         if (args is [])
         {
-            terminal.Prose(TeachingHelp.FirstSteps(program));
+            terminal.Prose(HelpWithExamples.FirstSteps(program));
             return ExitCode.Done;
         }
         try
@@ -93,29 +93,29 @@ internal sealed class CommandLine(Terminal terminal)
         }
         catch (Exception e)
         {
-            terminal.Say(InternalFault.Tell(e, args));
+            terminal.Say(CrashReporter.Tell(e, args));
             return ExitCode.Ours;
         }
     }
 
     /// <summary>What a line may mean that cannot work as it was typed.</summary>
-    public List<Guess> Guesses(string[] args, ParseResult parsed, CancellationToken cancel)
+    public List<GuessedCommandLine> Guesses(string[] args, ParseResult parsed, CancellationToken cancel)
     {
         var asksForHelpOrVersion = parsed.Action is not (null or ParseErrorAction) && parsed.Action != parsed.CommandResult.Command.Action;
         var hasResponseFile = args.Any(word => word.StartsWith('@'));
         return asksForHelpOrVersion || hasResponseFile
             ? []
-            : new CommandGuesser(terminal, _commands, parsed, TypedLine.Of(args, parsed), cancel).Guesses();
+            : new CommandGuesser(terminal, _commands, parsed, TypedCommandLine.Of(args, parsed), cancel).Guesses();
     }
 
-    private ParseResult Take(Guess guess)
+    private ParseResult Take(GuessedCommandLine guess)
     {
         terminal.Say($"Taken as: {guess.Line}\n");
         terminal.Files.KeepsEarlierOutput = true;
         return Make().Parse(guess.Words);
     }
 
-    private int Offer(List<Guess> guesses)
+    private int Offer(List<GuessedCommandLine> guesses)
     {
         terminal.Say(guesses is [_] ? "apparat: Did you mean this?" : "apparat: Did you mean one of these?");
         foreach (var guess in guesses)
@@ -125,19 +125,19 @@ internal sealed class CommandLine(Terminal terminal)
 
     private async Task<int> Invoke(ParseResult parsed, CancellationToken cancel)
     {
-        if (parsed.Action is not TeachingHelp && UsageFaults.Of(parsed) is [_, ..] faults)
+        if (parsed.Action is not HelpWithExamples && UsageErrorWording.Of(parsed) is [_, ..] faults)
         {
             terminal.SayAll(faults.Select(fault => $"apparat: {fault}"));
-            terminal.Say(UsageFaults.Advice(parsed));
+            terminal.Say(UsageErrorWording.Advice(parsed));
             return ExitCode.WrongUse;
         }
-        ReadingChoices.Current = Questions.Of(
+        ReadingChoices.Current = AmbiguousFilePrompt.Of(
             terminal,
             parsed.GetValue<string[]>("--read-as") ?? [],
             tells: parsed.CommandResult.Command.Name != CheckCommand.Name
         );
         terminal.Files.Protect(parsed);
-        OutsideWords.Add(parsed.GetValue(_words) ?? []);
+        VocabularyPluginOption.Add(parsed.GetValue(_words) ?? []);
         return await parsed.InvokeAsync(
             new InvocationConfiguration
             {

@@ -16,21 +16,25 @@ internal sealed class CompareCommand(Terminal terminal)
     public Command Make()
     {
         var study = new StudyOptions(terminal, 10_000, "Number of runs for each of the two versions.");
-        var assert = Options.Assert();
-        var strike = Options.Texts(
+        var assert = SharedOptions.Assert();
+        var strike = SharedOptions.Texts(
             "--strike",
             "C6",
             "Remove clauses, such as C6 or C2/slate. Each clause's usual replacement then applies."
         );
-        var both = Options.Texts("--in", "CHANGE", "Change both versions, for example \"the record holds until 2020-01-31\".");
-        var on = Options.Text(
+        var both = SharedOptions.Texts("--in", "CHANGE", "Change both versions, for example \"the record holds until 2020-01-31\".");
+        var on = SharedOptions.Text(
             "--on",
             "OUTCOME(X)",
             "The outcome to compare, such as \"rules(Anna)\". In the brackets, name a contender or a group of rivals, or write someone. The default is the main outcome."
         );
-        var attacks = Options.AtLeast(
+        var attacks = SharedOptions.AtLeast(
             0,
-            Options.Value<int>("--attacks", "N", "Also run a stress test with the least favourable assumptions, with N runs per version.")
+            SharedOptions.Value<int>(
+                "--attacks",
+                "N",
+                "Also run a stress test with the least favourable assumptions, with N runs per version."
+            )
         );
         var command = new Command(
             "compare",
@@ -51,8 +55,8 @@ internal sealed class CompareCommand(Terminal terminal)
                     ScenarioFile.Change(scenario, edits, [])
                     ?? throw new UsageException("Compared with what? Name a change with --strike, --with, --set or --account.");
                 var common = ScenarioFile.Change(scenario, shared.Concat(ScenarioFile.Changes(parse.GetValue(both) ?? [])), []);
-                ImmutableArray<Assertion> assertions = [.. (parse.GetValue(assert) ?? []).Select(Assertion.Read)];
-                Assertion.Know(assertions, Names);
+                ImmutableArray<ResultAssertion> assertions = [.. (parse.GetValue(assert) ?? []).Select(ResultAssertion.Read)];
+                ResultAssertion.Know(assertions, Names);
                 var statement = About(scenario, parse.GetValue(on));
                 var (seed, runs) = (parse.GetValue(study.Seed), parse.GetValue(study.Runs));
                 var (answer, attack) = await study.Ask(
@@ -97,7 +101,7 @@ internal sealed class CompareCommand(Terminal terminal)
                 if (parse.GetValue(study.Json))
                     terminal.SayAll(readings);
                 var told = study.Tell(parse, report, () => ToJson(scenario, answer, attack), answer.IsComplete);
-                return told == ExitCode.Done && !Assertion.AllHold(terminal, assertions, Values(answer.Difference))
+                return told == ExitCode.Done && !ResultAssertion.AllHold(terminal, assertions, Values(answer.Difference))
                     ? ExitCode.Findings
                     : told;
             }

@@ -10,14 +10,14 @@ internal sealed class ControlCommand(Terminal terminal)
 {
     public Command Make()
     {
-        var scenario = Options.Scenario();
+        var scenario = SharedOptions.Scenario();
         var threshold = new Option<string>("--threshold")
         {
             Description = "Control takes more than this part of the votes: 1/2, 50%, 2/3.",
             DefaultValueFactory = _ => "1/2",
             HelpName = "PART",
         };
-        var json = Options.Json();
+        var json = SharedOptions.Json();
         var command = new Command(
             "control",
             "Show which body controls which through the votes it holds in it, directly or through others, for example in a group of companies."
@@ -31,7 +31,7 @@ internal sealed class ControlCommand(Terminal terminal)
         {
             var read = ScenarioFile.Load(parse.GetValue(scenario)!);
             var part = Part(parse.GetValue(threshold)!);
-            var relation = GameOptions.Guarded(() => ControlOf.Votes(read));
+            var relation = VotingGameOptions.Guarded(() => ControlOf.Votes(read));
             if (parse.GetValue(json))
                 terminal.Write(ControlReport.ToJson(relation, part));
             else

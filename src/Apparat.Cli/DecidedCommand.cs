@@ -18,23 +18,23 @@ internal sealed class DecidedCommand(Terminal terminal)
             new DecidedSizes().Runs,
             "Number of runs for each month examined. Each turning point found is tested with the same number of new runs."
         );
-        var on = Options.Text(
+        var on = SharedOptions.Text(
             "--on",
             "OUTCOME(X)",
             "The outcome to ask about, such as \"rules(someone)\"; if you leave it out, the scenario's main outcome."
         );
-        var run = Options.AtLeast(
+        var run = SharedOptions.AtLeast(
             0,
-            Options.Value<int?>("--run", "K", "Follow this simulated run, counted from 0; if you leave it out, what really happened.")
+            SharedOptions.Value<int?>("--run", "K", "Follow this simulated run, counted from 0; if you leave it out, what really happened.")
         );
-        var step = Options.Number(
+        var step = SharedOptions.Number(
             "--step",
             1,
             new DecidedSizes().Step,
             "Examine every N-th month, and every month where the probability jumps."
         );
-        var turns = Options.Number("--turns", 1, new DecidedSizes().TurningPoints, "Number of turning points to show.");
-        var moves = Options.Number(
+        var turns = SharedOptions.Number("--turns", 1, new DecidedSizes().TurningPoints, "Number of turning points to show.");
+        var moves = SharedOptions.Number(
             "--moves",
             0,
             new DecidedSizes().Searched,

@@ -9,7 +9,7 @@ internal sealed class ExamplesCommand(Terminal terminal)
 {
     public Command Make()
     {
-        var json = Options.Json();
+        var json = SharedOptions.Json();
         var command = new Command("examples", "List the examples that come with Apparat, with the command for each.") { json };
         command.Aliases.Add("list");
         command.SetAction(parse =>

@@ -16,43 +16,43 @@ internal sealed class ExplainCommand(Terminal terminal)
 {
     private const int MostExactFactors = 12;
 
-    private readonly Argument<string> _scenario = Options.Scenario();
+    private readonly Argument<string> _scenario = SharedOptions.Scenario();
     private readonly Option<string?> _account = AccountOption.Make();
-    private readonly Option<bool> _everything = Options.Flag(
+    private readonly Option<bool> _everything = SharedOptions.Flag(
         "--everything",
         "Add when it was decided, who had supporters where, a newcomer in the office, the same person in other offices, and other interpretations. Uses 2500 runs by default, so a large scenario takes minutes."
     );
-    private readonly Option<bool> _exact = Options.Flag(
+    private readonly Option<bool> _exact = SharedOptions.Flag(
         "--exact",
         "Calculate each factor's contribution from every combination of factors instead of a sample. Nine factors make 512 versions, so give a smaller --runs."
     );
     private readonly SavedFitOption _fit = new(terminal);
-    private readonly Option<int> _runs = Options.Runs(
+    private readonly Option<int> _runs = SharedOptions.Runs(
         new ExplainSizes().Pair,
         "Number of runs for each version in the first comparison; the other parts grow with it. By default 400 to 2500, fewer for a large scenario."
     );
-    private readonly Option<ulong> _seed = Options.Seed();
-    private readonly Option<int> _threads = Options.Threads();
-    private readonly Option<bool> _fresh = Options.Fresh();
-    private readonly Option<bool> _save = Options.Flag(
+    private readonly Option<ulong> _seed = SharedOptions.Seed();
+    private readonly Option<int> _threads = SharedOptions.Threads();
+    private readonly Option<bool> _fresh = SharedOptions.Fresh();
+    private readonly Option<bool> _save = SharedOptions.Flag(
         "--save",
         "Save the results next to the scenario, so that nobody waits for them again. Uses at least 1000 runs by default."
     );
-    private readonly Option<string?> _html = Options.Text(
+    private readonly Option<string?> _html = SharedOptions.Text(
         "--html",
         "FILE",
         "Where to save the page; if you leave it out, <scenario>.html in the current folder."
     );
-    private readonly Option<bool> _force = Options.Force();
-    private readonly Option<bool> _full = Options.Flag(
+    private readonly Option<bool> _force = SharedOptions.Force();
+    private readonly Option<bool> _full = SharedOptions.Flag(
         "--full",
         "Simulate and print the whole study: office or person, contributions, rivals and stress tests."
     );
-    private readonly Option<string[]> _set = Options.Set();
-    private readonly Option<string[]> _with = Options.With();
-    private readonly Option<string?> _progress = Options.Progress();
-    private readonly Option<bool> _json = Options.Json();
-    private readonly Exports _exports = new(terminal);
+    private readonly Option<string[]> _set = SharedOptions.Set();
+    private readonly Option<string[]> _with = SharedOptions.With();
+    private readonly Option<string?> _progress = SharedOptions.Progress();
+    private readonly Option<bool> _json = SharedOptions.Json();
+    private readonly ExplainExportOptions _exports = new(terminal);
     private readonly ClusterOptions _cluster = new(terminal);
 
     public static Command Make(Terminal terminal) => new ExplainCommand(terminal).Build();
@@ -86,14 +86,14 @@ internal sealed class ExplainCommand(Terminal terminal)
             _json,
             .. _exports.Options,
         ]);
-        command.SetAction((parse, cancel) => new Call(terminal, this, parse, cancel).Run());
+        command.SetAction((parse, cancel) => new ExplainExecution(terminal, this, parse, cancel).Run());
         return _cluster.AddTo(command);
     }
 
     /// <summary>The saved fit, the saved results if they answer this call, and the number of runs that they or the user ask for.</summary>
-    private sealed record SavedWork(FitResult? Fit, int? Runs, ModelResults? Results, string?[] Notices);
+    private sealed record SavedWork(FitResult? Fit, int? Runs, SimulationResults? Results, string?[] Notices);
 
-    private sealed class Call(Terminal terminal, ExplainCommand options, ParseResult parse, CancellationToken cancel)
+    private sealed class ExplainExecution(Terminal terminal, ExplainCommand options, ParseResult parse, CancellationToken cancel)
     {
         private readonly string _name = parse.GetValue(options._scenario)!;
         private readonly ulong _seed = parse.GetValue(options._seed);
@@ -133,12 +133,16 @@ internal sealed class ExplainCommand(Terminal terminal)
             var page =
                 !isNamed && Has(options._json)
                     ? null
-                    : terminal.Files.EnsureWritable(parse.GetValue(options._html) ?? $"{SavedFiles.NameOf(_name)}.html", Forces, !isNamed);
+                    : terminal.Files.EnsureWritable(
+                        parse.GetValue(options._html) ?? $"{SafeFileSaver.NameOf(_name)}.html",
+                        Forces,
+                        !isNamed
+                    );
             options._exports.Check(parse, Forces);
             if (Has(options._save))
                 terminal.Files.EnsureWritable(
                     IsUsual
-                        ? KnownResults.PathOf(_name)
+                        ? PrecomputedResults.PathOf(_name)
                         : throw new UsageException(
                             "--save is for a scenario as it is filed. Leave out the options that change it or add to its study."
                         ),
@@ -166,7 +170,7 @@ internal sealed class ExplainCommand(Terminal terminal)
                 (answer.Page(results, report, isOnSite: false) with { IsInFull = Has(options._full) || Has(options._everything) }).Document
             );
             string? written;
-            using (var teller = ProgressTeller.Of(terminal, parse.GetValue(options._progress)))
+            using (var teller = RunProgressDisplay.Of(terminal, parse.GetValue(options._progress)))
             {
                 teller.Now("drawing the page");
                 written = page is null ? null : files.Write(page, () => drawn.Value, Forces, !isNamed);
@@ -207,12 +211,14 @@ internal sealed class ExplainCommand(Terminal terminal)
         }
 
         /// <summary>The results, and a line on where they come from. The record is read while saved results are checked.</summary>
-        private async Task<(ModelResults, string)> Results(Scenario scenario, Task<SavedWork> saved, Task<Frame> record, bool isShown)
+        private async Task<(SimulationResults, string)> Results(Scenario scenario, Task<SavedWork> saved, Task<Frame> record, bool isShown)
         {
             var (fit, runs, known, notices) = await saved;
             terminal.SayAll(notices.OfType<string>());
             var sizes = Has(options._everything) ? ExplainSizes.OfFullReport : new ExplainSizes();
-            runs ??= Has(options._everything) ? sizes.Pair : Math.Max(Has(options._save) ? Trials.Thorough : 0, sizes.QuickPair(scenario));
+            runs ??= Has(options._everything)
+                ? sizes.Pair
+                : Math.Max(Has(options._save) ? AnswerVariants.Thorough : 0, sizes.QuickPair(scenario));
             _frame = await record with
             {
                 Program = ProgramVersion.Line,
@@ -222,17 +228,17 @@ internal sealed class ExplainCommand(Terminal terminal)
                 Named = _name == ScenarioFile.StandardInput ? "" : _name,
             };
             if (known is not null && !Has(options._fresh))
-                return (known.AsKnown(_frame.Command), KnownResults.Origin);
-            Signals.Allow(TimeSpan.FromSeconds(10));
+                return (known.AsKnown(_frame.Command), PrecomputedResults.Origin);
+            CancelSignalHandler.Allow(TimeSpan.FromSeconds(10));
             var runner = StudyOptions.Storing(terminal, options._cluster.Runner(parse.GetValue(options._threads)), Has(options._fresh));
             var watch = Stopwatch.StartNew();
-            using var teller = ProgressTeller.Of(terminal, parse.GetValue(options._progress));
+            using var teller = RunProgressDisplay.Of(terminal, parse.GetValue(options._progress));
             if (Has(options._save))
             {
-                var made = await KnownResults.Make(scenario, fit, _seed, runs.Value, _frame, runner, teller, cancel);
+                var made = await PrecomputedResults.Make(scenario, fit, _seed, runs.Value, _frame, runner, teller, cancel);
                 return (
                     (await made.For(scenario, fit, cancel))!,
-                    $"Saved the results: {terminal.Files.Write(KnownResults.PathOf(_name), made.ToJson(), Forces)}"
+                    $"Saved the results: {terminal.Files.Write(PrecomputedResults.PathOf(_name), made.ToJson(), Forces)}"
                 );
             }
             var set = new EnsembleSet();
@@ -255,9 +261,9 @@ internal sealed class ExplainCommand(Terminal terminal)
         {
             var (fit, onTheFit) = options._fit.Look(parse, _name, scenario, IsAsFiled);
             var onlyFit = new SavedWork(fit, _askedRuns, null, [onTheFit]);
-            if (!IsUsual || Has(options._save) || !File.Exists(KnownResults.PathOf(_name)))
+            if (!IsUsual || Has(options._save) || !File.Exists(PrecomputedResults.PathOf(_name)))
                 return onlyFit;
-            var saved = KnownResults.Read(_name);
+            var saved = PrecomputedResults.Read(_name);
             if (saved is not null && (saved.Seed != _seed || (_askedRuns ?? saved.Runs) != saved.Runs))
                 return onlyFit;
             if (saved is not null && await saved.For(scenario, fit, cancel) is { } results)
@@ -272,17 +278,17 @@ internal sealed class ExplainCommand(Terminal terminal)
             };
         }
 
-        private async Task<ModelResults> Simulate(
+        private async Task<SimulationResults> Simulate(
             Scenario scenario,
             FitResult? fit,
             ExplainSizes sizes,
             bool isShown,
             EnsembleSet set,
             IEnsembleRunner runner,
-            ProgressTeller teller
+            RunProgressDisplay teller
         )
         {
-            var trials = new Trials(scenario, fit, _seed, sizes) { Changes = string.Join(' ', Changes) };
+            var trials = new AnswerVariants(scenario, fit, _seed, sizes) { Changes = string.Join(' ', Changes) };
             var more = Has(options._everything)
                 ? new AdditionalAnalyses(
                     trials.Scenario,
@@ -302,14 +308,14 @@ internal sealed class ExplainCommand(Terminal terminal)
             if (IsAsFiled && !IsWhole && !scenario.Record.Tenures.IsEmpty)
             {
                 EnsemblePlan[] pair = [trials.Main.With, trials.Main.Without];
-                var first = await ModelResults.Simulate(pair, set, runner, teller, cancel);
+                var first = await SimulationResults.Simulate(pair, set, runner, teller, cancel);
                 wanted = first[pair[0].WorldName].MissedRecord(scenario) is null ? wanted : pair;
             }
-            var versions = await ModelResults.Simulate(wanted, set, runner, teller, cancel);
+            var versions = await SimulationResults.Simulate(wanted, set, runner, teller, cancel);
             return new(
                 trials,
                 versions,
-                _study is null ? ModelResults.InShort(trials, set, _frame) : ExplanationReport.OfTheRuns(_study, _frame)
+                _study is null ? SimulationResults.InShort(trials, set, _frame) : ExplanationReport.OfTheRuns(_study, _frame)
             );
         }
 

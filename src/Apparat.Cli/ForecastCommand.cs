@@ -14,7 +14,7 @@ internal sealed class ForecastCommand(Terminal terminal)
     {
         var study = new StudyOptions(terminal, 1000, "Number of runs.");
         study.Scenario.Description = "The scenario, or a folder of scenarios that have their observed values next to them.";
-        var observed = Options.Text(
+        var observed = SharedOptions.Text(
             "--observed",
             "FILE",
             "A table with the columns date, measure and value. By default observed.csv in the scenario's folder."

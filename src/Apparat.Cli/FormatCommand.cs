@@ -13,11 +13,11 @@ internal sealed class FormatCommand(Terminal terminal)
             Description = "The scenario files or folders to format.",
             Arity = ArgumentArity.OneOrMore,
         };
-        var check = Options.Flag(
+        var check = SharedOptions.Flag(
             "--check",
             "Change nothing; list the files that need formatting, and end with exit code 1 if there are any."
         );
-        var json = Options.Json();
+        var json = SharedOptions.Json();
         var command = new Command("fmt", "Format scenario files: standard wording, aligned keys. Comments are kept.")
         {
             files,

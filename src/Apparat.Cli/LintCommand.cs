@@ -15,23 +15,23 @@ internal sealed class LintCommand(Terminal terminal)
 {
     public Command Make()
     {
-        var files = Options.Completed(
+        var files = SharedOptions.Completed(
             new Argument<string[]>("file")
             {
                 Description =
-                    $"By-laws ({DocumentFile.Formats}) or scenarios: names as in the examples, .yaml files, folders with all by-laws and scenarios below them, or - for standard input.",
+                    $"By-laws ({DocumentLoader.Formats}) or scenarios: names as in the examples, .yaml files, folders with all by-laws and scenarios below them, or - for standard input.",
                 Arity = ArgumentArity.OneOrMore,
             }
         );
-        var json = Options.Json();
+        var json = SharedOptions.Json();
         var outs = new Option<string[]>("--out")
         {
             Description =
-                $"The output format and file: {string.Join(", ", LintOutput.Kinds)}, each with =FILE, or =- to print it. You can ask for several at once.",
+                $"The output format and file: {string.Join(", ", LintOutputTarget.Kinds)}, each with =FILE, or =- to print it. You can ask for several at once.",
             HelpName = "FORM[=FILE]",
             AllowMultipleArgumentsPerToken = false,
         };
-        outs.CompletionSources.Add(LintOutput.Kinds);
+        outs.CompletionSources.Add(LintOutputTarget.Kinds);
         var failOn = new Option<string>("--fail-on")
         {
             Description = "End with exit code 1 if a finding is at least this serious: note, warning, error, or never.",
@@ -58,7 +58,7 @@ internal sealed class LintCommand(Terminal terminal)
             Description = "Judge the end dates of accepted findings on this day; if you leave it out, today.",
             HelpName = "DAY",
         };
-        var with = Options.With();
+        var with = SharedOptions.With();
         var since = new Option<string?>("--changed-since")
         {
             Description = "Check only rules with new or changed files since this git commit, branch or tag.",
@@ -78,8 +78,8 @@ internal sealed class LintCommand(Terminal terminal)
             HelpName = "FILE",
             Arity = ArgumentArity.ZeroOrOne,
         };
-        var all = Options.Flag("--all", "For by-laws: show every weak point and question, and not only the five gravest.");
-        var force = Options.Force();
+        var all = SharedOptions.Flag("--all", "For by-laws: show every weak point and question, and not only the five gravest.");
+        var force = SharedOptions.Force();
         var asserts = new Option<string[]>("--assert")
         {
             Description = "End with exit code 1 unless this is true for every file, such as \"capture_cost >= 5\".",
@@ -107,17 +107,17 @@ internal sealed class LintCommand(Terminal terminal)
             asOf,
             asserts,
         };
-        var (documents, model) = (new DocumentOptions(), new ByLawModel(terminal));
+        var (documents, model) = (new DocumentOptions(), new ByLawLanguageModelReader(terminal));
         documents.AddTo(command);
         model.Options.AddTo(command);
         command.SetAction(
             async (parse, cancel) =>
             {
-                var wanted = (parse.GetValue(outs) ?? []).Select(LintOutput.Parse).ToList();
+                var wanted = (parse.GetValue(outs) ?? []).Select(LintOutputTarget.Parse).ToList();
                 if (parse.GetValue(json))
-                    wanted.Add(new LintOutput("json", "-"));
+                    wanted.Add(new LintOutputTarget("json", "-"));
                 if (wanted.Count == 0)
-                    wanted.Add(new LintOutput("text", "-"));
+                    wanted.Add(new LintOutputTarget("text", "-"));
                 // Annotations are lines of a log, and may stand in one with the text.
                 var shown = wanted.Where(o => o.File == "-").Select(o => o.Kind).Order(StringComparer.Ordinal).ToList();
                 if (shown.Count > 1 && !shown.SequenceEqual(["github", "text"]))
@@ -126,19 +126,19 @@ internal sealed class LintCommand(Terminal terminal)
                     );
                 foreach (var output in wanted.Where(o => o.File != "-"))
                     terminal.Files.EnsureWritableAsReport(output.File, parse.GetValue(force));
-                var today = Options.Day(parse.GetValue(asOf)) ?? DateOnly.FromDateTime(DateTime.Now);
+                var today = SharedOptions.Day(parse.GetValue(asOf)) ?? DateOnly.FromDateTime(DateTime.Now);
 
-                var changed = parse.GetValue(since) is { } reference ? new ChangedFiles(reference) : null;
-                var settings = new SettingsInForce(terminal, parse.GetValue(files)!, today, areAll: changed is null);
-                var search = new DocumentSearch(terminal, settings.Skip, cancel);
-                var inputs = parse.GetValue(files)!.SelectMany(name => RuleSet.AllOf(terminal, name, search)).ToList();
+                var changed = parse.GetValue(since) is { } reference ? new GitChangedFiles(reference) : null;
+                var settings = new LintSettingsResolver(terminal, parse.GetValue(files)!, today, areAll: changed is null);
+                var search = new ByLawFileFinder(terminal, settings.Skip, cancel);
+                var inputs = parse.GetValue(files)!.SelectMany(name => LintTarget.AllOf(terminal, name, search)).ToList();
                 if (documents.AreTogether(parse))
-                    inputs = RuleSet.Together(inputs);
+                    inputs = LintTarget.Together(inputs);
                 if (!inputs.Exists(set => set.IsDocument))
                     documents.RefuseAny(parse);
                 var wantsPage = parse.GetResult(html) is { Implicit: false };
                 var wantsMotions = parse.GetResult(motions) is { Implicit: false };
-                var linter = new RuleSetLinter(terminal, settings, today, cancel)
+                var linter = new LintTargetRunner(terminal, settings, today, cancel)
                 {
                     Options = documents.Read(parse),
                     Changes = ScenarioFile.Changes(parse.GetValue(with) ?? []),
@@ -164,7 +164,7 @@ internal sealed class LintCommand(Terminal terminal)
                 inputs.ForEach(linter.Add);
                 var (charters, unread) = (linter.Charters, linter.Unread);
                 if (changed is null && charters.Count + unread.Count == 0)
-                    throw RuleSet.NothingIn(parse.GetValue(files)![0]);
+                    throw LintTarget.NothingIn(parse.GetValue(files)![0]);
                 settings.Tell();
                 if (changed is not null && charters.Count + unread.Count == 0)
                     terminal.Say($"apparat: No scenario has changed since {parse.GetValue(since)}.");
@@ -212,7 +212,9 @@ internal sealed class LintCommand(Terminal terminal)
         if (asked is not null)
             yield return $"To accept or dismiss each likely point with one key: apparat rules {ImportSummary.Typed(asked.File)}";
         if (documents is [{ Review.IsReadByModel: false } unread])
-            yield return asked is null ? ByLawModel.Offer(ImportSummary.Typed(unread.File)) : ByLawModel.OfferAfterRules;
+            yield return asked is null
+                ? ByLawLanguageModelReader.Offer(ImportSummary.Typed(unread.File))
+                : ByLawLanguageModelReader.OfferAfterRules;
         if (documents is [_] && !hasAsked)
             yield return "Add --motions for wording to propose at a meeting, or --html for a report to print.";
         if (!inFull)
@@ -228,7 +230,7 @@ internal sealed class LintCommand(Terminal terminal)
         var review = charter.Review ?? Review.AddTo(charter, cancel).Review!;
         if (
             written.Write(
-                file ?? $"{SavedFiles.NameOf(charter.File)}-review.html",
+                file ?? $"{SafeFileSaver.NameOf(charter.File)}-review.html",
                 () => ReviewPage.Render(review),
                 force,
                 own: file is null
@@ -248,7 +250,7 @@ internal sealed class LintCommand(Terminal terminal)
             );
             return Task.CompletedTask;
         }
-        var path = file ?? $"{SavedFiles.NameOf(charter.File)}-motions.docx";
+        var path = file ?? $"{SafeFileSaver.NameOf(charter.File)}-motions.docx";
         return written.Write(
             path,
             () =>
@@ -275,13 +277,13 @@ internal sealed class LintCommand(Terminal terminal)
 
     private bool Asserted(string[] texts, List<LintedCharter> charters)
     {
-        var assertions = texts.Select(Assertion.Read).ToList();
+        var assertions = texts.Select(ResultAssertion.Read).ToList();
         var all = true;
         foreach (var charter in charters)
         {
             var measures = charter.Result.Measures.Add("unread_parts", charter.Scenario!.Unread.Length);
-            Assertion.Know(assertions, [.. measures.Keys]);
-            all &= Assertion.AllHold(terminal, assertions, measures);
+            ResultAssertion.Know(assertions, [.. measures.Keys]);
+            all &= ResultAssertion.AllHold(terminal, assertions, measures);
         }
         return all;
     }

@@ -8,7 +8,7 @@ internal sealed class MergeCommand(Terminal terminal)
 {
     public Command Make()
     {
-        var (json, force) = (Options.Json(), Options.Force());
+        var (json, force) = (SharedOptions.Json(), SharedOptions.Force());
         var folders = new Argument<string[]>("folders")
         {
             Description = "The results folders of all slices, in any order.",

@@ -16,7 +16,7 @@ internal sealed class NewCommand(Terminal terminal)
             HelpName = "KIND",
         };
         kind.AcceptOnlyFromAmong([.. Starter.Kinds]);
-        var json = Options.Json();
+        var json = SharedOptions.Json();
         var command = new Command("new", "Create a small example scenario, with comments, that works at once and is yours to edit.")
         {
             folder,

@@ -17,8 +17,8 @@ internal sealed class OpenCommand(Terminal terminal)
 
     public Command Make()
     {
-        var port = Options.Value<int?>("--port", "N", $"The port on this computer. Default: {UsualPort}, or the next free one.");
-        var noBrowser = Options.Flag("--no-browser", "Only print the address.");
+        var port = SharedOptions.Value<int?>("--port", "N", $"The port on this computer. Default: {UsualPort}, or the next free one.");
+        var noBrowser = SharedOptions.Flag("--no-browser", "Only print the address.");
         var command = new Command(
             "open",
             "Check by-laws in your browser. Only this computer can reach the page, until you press Ctrl+C or close the terminal."
@@ -33,7 +33,7 @@ internal sealed class OpenCommand(Terminal terminal)
                 var ports = Ports(parse.GetValue(port));
                 using var server = SiteServer.Start(
                     SiteFiles.Shipped().ForNativeEngine(),
-                    new PageCalls(new InstalledPrograms()).Answer,
+                    new PageCallDispatcher(new ExternalConverters()).Answer,
                     ports
                 );
                 terminal.DataLine(server.Address);

@@ -53,7 +53,7 @@ internal sealed class OutputFiles(Terminal terminal, bool isComplete)
 
     private bool IsKept(string file)
     {
-        var kept = !isComplete && SavedFiles.IsThere(file);
+        var kept = !isComplete && SafeFileSaver.IsThere(file);
         if (kept)
             terminal.Say($"{file} has not changed, because the command was cancelled.");
         return kept;

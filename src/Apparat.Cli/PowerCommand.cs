@@ -14,22 +14,22 @@ internal sealed class PowerCommand(Terminal terminal)
 
     public Command Make()
     {
-        var game = new GameOptions(terminal);
-        var (json, seed) = (Options.Json(), Options.Seed());
-        var exact = Options.Flag("--exact", "Show every value as an exact fraction.");
-        var all = Options.Flag("--all", "Calculate every index, even those that must go through all coalitions and can take long.");
+        var game = new VotingGameOptions(terminal);
+        var (json, seed) = (SharedOptions.Json(), SharedOptions.Seed());
+        var exact = SharedOptions.Flag("--exact", "Show every value as an exact fraction.");
+        var all = SharedOptions.Flag("--all", "Calculate every index, even those that must go through all coalitions and can take long.");
         var index = new Option<string[]>("--index")
         {
             Description = $"Show only these: {string.Join(", ", Ids)}.",
             HelpName = "ID",
             AllowMultipleArgumentsPerToken = true,
         };
-        var yes = Options.Texts(
+        var yes = SharedOptions.Texts(
             "--yes",
             "P|NAME=P",
             "How likely voters are to say yes: everyone (0.7) or one of them (Anna=0.9). Adds behavioural power to the answer."
         );
-        var pairs = Options.Flag("--pairs", "Also show which pairs of voters need each other, and which can replace each other.");
+        var pairs = SharedOptions.Flag("--pairs", "Also show which pairs of voters need each other, and which can replace each other.");
         var precision = new Option<double>("--precision")
         {
             Description =
@@ -43,8 +43,8 @@ internal sealed class PowerCommand(Terminal terminal)
             DefaultValueFactory = _ => 1_000_000,
             HelpName = "N",
         };
-        var sample = Options.Flag("--sample", "Estimate from a sample even if an exact answer is possible, to compare the two.");
-        var csv = Options.Flag("--csv", "Print a CSV table with one row for each entry of players.");
+        var sample = SharedOptions.Flag("--sample", "Estimate from a sample even if an exact answer is possible, to compare the two.");
+        var csv = SharedOptions.Flag("--csv", "Print a CSV table with one row for each entry of players.");
         var command = new Command(
             "power",
             "Show the voting power of each voter: how often their vote decides the result. Offers Shapley-Shubik, Banzhaf, Coleman, Johnston, Deegan-Packel, Holler-Packel, Owen and Banzhaf-Owen (with factions), and behavioural power."
@@ -71,7 +71,9 @@ internal sealed class PowerCommand(Terminal terminal)
                 var found = new List<PowerFindings>();
                 foreach (var (voting, clauses) in game.Read(parse))
                     found.Add(
-                        GameOptions.Guarded(() => Find(voting, clauses, request, parse.GetValue(yes) ?? [], parse.GetValue(pairs), cancel))
+                        VotingGameOptions.Guarded(() =>
+                            Find(voting, clauses, request, parse.GetValue(yes) ?? [], parse.GetValue(pairs), cancel)
+                        )
                     );
                 // With --all, every index found is shown.
                 if (shown.IsEmpty && parse.GetValue(all))
@@ -102,7 +104,7 @@ internal sealed class PowerCommand(Terminal terminal)
     )
     {
         var chances = Chances(game, yes);
-        using var teller = new PartTeller(terminal);
+        using var teller = new PercentProgressDisplay(terminal);
         var power = VotingPower.Of(game, request, teller, cancel);
         return new(
             power,

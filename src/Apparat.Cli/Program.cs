@@ -2,10 +2,10 @@ using Apparat.Cli;
 using Apparat.Cli.Clusters;
 using Apparat.Cli.Starting;
 
-PortableProgram.TakeOver(args);
+PortableBuildLauncher.TakeOver(args);
 StartupProfile.Use(args is [var command, ..] ? command : null);
 var terminal = Terminal.OfThisProcess();
-if (OutsideWords.CanLoad && args is [NodeTask.Verb, var task, var threads, .. var wordFiles])
+if (VocabularyPluginOption.CanLoad && args is [NodeTask.Verb, var task, var threads, .. var wordFiles])
     return await NodeTask.Start(terminal, task, threads, wordFiles);
-using var signals = new Signals(terminal);
+using var signals = new CancelSignalHandler(terminal);
 return await new CommandLine(terminal).Run(args, signals.Cancel);

@@ -11,15 +11,15 @@ internal sealed class ReachCommand(Terminal terminal)
 {
     public Command Make()
     {
-        var file = new RulesArgument(terminal);
+        var file = new ScenarioOrByLawsArgument(terminal);
         var who = Names(
             "--who",
             "The person to ask about, or several. With --seats, several try to hold that number of seats together; without it, each tries alone."
         );
-        var anyone = Options.Flag("--anyone", "Ask about everyone who does not hold it yet, and about a newcomer.");
-        var office = Options.Text("--office", "NAME", "The office they want.");
-        var body = Options.Text("--body", "NAME", "The body in which they want seats.");
-        var seats = Options.AtLeast(
+        var anyone = SharedOptions.Flag("--anyone", "Ask about everyone who does not hold it yet, and about a newcomer.");
+        var office = SharedOptions.Text("--office", "NAME", "The office they want.");
+        var body = SharedOptions.Text("--body", "NAME", "The body in which they want seats.");
+        var seats = SharedOptions.AtLeast(
             1,
             new Option<int>("--seats")
             {
@@ -32,24 +32,24 @@ internal sealed class ReachCommand(Terminal terminal)
             "--willing",
             "Who helps them by voting for them or giving up a seat: people, or whole bodies such as a congress. If you leave it out, everyone."
         );
-        var by = Options.Text(
+        var by = SharedOptions.Text(
             "--by",
             "DAY",
             "Count only routes that are possible by this day, for example if years of membership are needed."
         );
         var strike = Names("--strike", "Ask what would happen without these clauses, with nothing to replace them.");
-        var states = Options.Number(
+        var states = SharedOptions.Number(
             "--states",
             1,
             100_000,
             "Stop searching after this number of combinations of office-holders, and say that the answer is open."
         );
-        var asserts = Options.Texts(
+        var asserts = SharedOptions.Texts(
             "--assert",
             "CONDITION",
             "End with exit code 1 unless this is true. You can compare reachable (1 or 0), acts (number of steps) and cut (fewest clauses to remove to close the route)."
         );
-        var json = Options.Json();
+        var json = SharedOptions.Json();
         var command = new Command(
             "reach",
             "Show whether a person can get an office under the rules, or a group the seats of a body: the shortest route clause by clause, or why there is none, and which clauses to remove to close it."
@@ -72,8 +72,8 @@ internal sealed class ReachCommand(Terminal terminal)
             (parse, cancel) =>
             {
                 var read = file.Load(parse, cancel);
-                var assertions = (parse.GetValue(asserts) ?? []).Select(Assertion.Read).ToList();
-                Assertion.Know(assertions, ["reachable", "acts", "cut"]);
+                var assertions = (parse.GetValue(asserts) ?? []).Select(ResultAssertion.Read).ToList();
+                ResultAssertion.Know(assertions, ["reachable", "acts", "cut"]);
                 var organ = (parse.GetValue(office), parse.GetValue(body)) switch
                 {
                     ({ } o, null) => o,
@@ -88,7 +88,7 @@ internal sealed class ReachCommand(Terminal terminal)
                     throw new UsageException(
                         "--anyone asks about one person at a time. To ask about several seats, name the people with --who."
                     );
-                var answer = GameOptions.Guarded(() =>
+                var answer = VotingGameOptions.Guarded(() =>
                 {
                     var question = Willing(
                         read,
@@ -99,7 +99,7 @@ internal sealed class ReachCommand(Terminal terminal)
                             parse.GetValue(seats)
                         )
                         {
-                            By = Options.Day(parse.GetValue(by)),
+                            By = SharedOptions.Day(parse.GetValue(by)),
                             Struck = [.. Split(parse.GetValue(strike)).SelectMany(c => Reach.Clause(read, c))],
                             MostStates = parse.GetValue(states),
                         }
@@ -110,7 +110,7 @@ internal sealed class ReachCommand(Terminal terminal)
                     terminal.Write(ReachReport.ToJson(answer));
                 else
                     terminal.Show(ReachReport.Of(answer, read.Calendar.From));
-                var holds = Assertion.AllHold(terminal, assertions, Numbers(answer));
+                var holds = ResultAssertion.AllHold(terminal, assertions, Numbers(answer));
                 return Task.FromResult(
                     !holds ? ExitCode.Findings
                     : answer.Verdict == ReachVerdict.NotSettled ? ExitCode.Imprecise
@@ -121,7 +121,7 @@ internal sealed class ReachCommand(Terminal terminal)
         return command;
     }
 
-    private static Option<string[]> Names(string name, string description) => Options.Texts(name, "NAME[,NAME]", description);
+    private static Option<string[]> Names(string name, string description) => SharedOptions.Texts(name, "NAME[,NAME]", description);
 
     private static List<string> Split(string[]? texts) =>
         [.. (texts ?? []).SelectMany(t => t.Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries))];

@@ -11,8 +11,8 @@ internal sealed class ReadCommand(Terminal terminal)
 {
     public Command Make()
     {
-        var file = new RulesArgument(terminal);
-        var json = Options.Json();
+        var file = new ScenarioOrByLawsArgument(terminal);
+        var json = SharedOptions.Json();
         var command = new Command("read", "Show how Apparat understood your rules, clause by clause, in by-law English.") { json };
         file.AddTo(command);
         command.SetAction((parse, cancel) => Task.FromResult(Run(file.Load(parse, cancel), parse.GetValue(json))));

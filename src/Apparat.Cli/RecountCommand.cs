@@ -9,86 +9,89 @@ namespace Apparat.Cli;
 /// <summary><c>apparat recount</c>: recorded votes, counted again without the new members.</summary>
 internal sealed class RecountCommand(Terminal terminal)
 {
-    private readonly Argument<string> _folder = Options.Scenario();
-    private readonly Option<string?> _since = Options.Text(
+    private readonly Argument<string> _folder = SharedOptions.Scenario();
+    private readonly Option<string?> _since = SharedOptions.Text(
         "--since",
         "DATE",
         "Members who came in after this day, month or year are new. By default a scenario's first day, or the day of the first vote."
     );
-    private readonly Option<string[]> _by = Options.Texts(
+    private readonly Option<string[]> _by = SharedOptions.Texts(
         "--by",
         "APPOINTER",
         "The members that this person appointed, or those of this group, are new. Repeat it for several."
     );
-    private readonly Option<string[]> _majority = Options.Texts(
+    private readonly Option<string[]> _majority = SharedOptions.Texts(
         "--majority",
         "RULE",
         $"What a motion needs where the tables do not say: {MajorityRule.Examples}. By default more than half of the votes cast. "
             + "\"cloture=3/5 of all\" is a rule for the votes with that word in their name, description or result."
     );
-    private readonly Option<string[]> _chair = Options.Texts(
+    private readonly Option<string[]> _chair = SharedOptions.Texts(
         "--casting-vote",
         "NAME",
-        $"The member whose side wins a tie. Repeat it for their successors. Write \"{Officers.Outsider}\" if somebody else breaks ties, as the recorded results show."
+        $"The member whose side wins a tie. Repeat it for their successors. Write \"{ChairAndHolderFinder.Outsider}\" if somebody else breaks ties, as the recorded results show."
     );
-    private readonly Option<string[]> _holder = Options.Texts(
+    private readonly Option<string[]> _holder = SharedOptions.Texts(
         "--holder",
         "NAME",
         "The office-holder whom others may follow, if they are a member. Repeat it for their successors. By default the member who made the latest appointment."
     );
-    private readonly Option<string?> _presume = Options.Text(
+    private readonly Option<string?> _presume = SharedOptions.Text(
         "--presume",
         "SIDE",
         "The side of members without a row, where votes.csv does not say: for, against, abstain or absent. By default unknown for ballots.csv with a list of members, and else absent."
     );
-    private readonly Option<string?> _members = Options.Text(
+    private readonly Option<string?> _members = SharedOptions.Text(
         "--members",
         "FILE",
         "The list of members with their appointers; by default members.csv next to the votes."
     );
-    private readonly Option<string[]> _column = Options.Texts(
+    private readonly Option<string[]> _column = SharedOptions.Texts(
         "--column",
         "ROLE=HEADING",
         "Which column has what: name=Councillor, side=Response, vote=Item, date=Day."
     );
-    private readonly Option<string[]> _side = Options.Texts(
+    private readonly Option<string[]> _side = SharedOptions.Texts(
         "--side",
         "WORD=SIDE",
         "What the file's words or codes mean: \"1=for,0=against,9=absent\"."
     );
-    private readonly Option<string?> _sheet = Options.Text(
+    private readonly Option<string?> _sheet = SharedOptions.Text(
         "--sheet",
         "NAME",
         "The sheet of a workbook; by default the first with ballots."
     );
-    private readonly Option<string?> _encoding = Options.Text(
+    private readonly Option<string?> _encoding = SharedOptions.Text(
         "--encoding",
         "NAME",
         "The code page of an old CSV file that is not Western European, such as windows-1250."
     );
-    private readonly Option<string?> _vote = Options.Text(
+    private readonly Option<string?> _vote = SharedOptions.Text(
         "--vote",
         "WORDS",
         "Count only the votes with these words in their name or description, and print who stood where."
     );
-    private readonly Option<string?> _html = Options.Text(
+    private readonly Option<string?> _html = SharedOptions.Text(
         "--html",
         "FILE",
         "Where to save the page with the pictures; by default <name>-recount.html in the current folder."
     );
-    private readonly Option<string?> _writeMembers = Options.Text(
+    private readonly Option<string?> _writeMembers = SharedOptions.Text(
         "--write-members",
         "FILE",
         "Save the list of members as it was read, so that you only add who appointed them."
     );
-    private readonly Option<string?> _writeMatrix = Options.Text(
+    private readonly Option<string?> _writeMatrix = SharedOptions.Text(
         "--write-matrix",
         "FILE",
         "Save a table of members by votes, for programs that estimate ideal points."
     );
-    private readonly Option<bool> _full = Options.Flag("--full", "Also print every table, and every member's side with its evidence.");
-    private readonly Option<bool> _force = Options.Force();
-    private readonly Option<bool> _json = Options.Json();
+    private readonly Option<bool> _full = SharedOptions.Flag(
+        "--full",
+        "Also print every table, and every member's side with its evidence."
+    );
+    private readonly Option<bool> _force = SharedOptions.Force();
+    private readonly Option<bool> _json = SharedOptions.Json();
 
     public static Command Make(Terminal terminal) => new RecountCommand(terminal).Build();
 
@@ -160,7 +163,7 @@ internal sealed class RecountCommand(Terminal terminal)
         };
         try
         {
-            using var teller = ProgressTeller.Of(terminal, null);
+            using var teller = RunProgressDisplay.Of(terminal, null);
             return Recount.Run(parse.GetValue(_folder)!, order, teller.Now, cancel);
         }
         catch (VoteChoiceException e)
@@ -174,11 +177,12 @@ internal sealed class RecountCommand(Terminal terminal)
     private int Save(ParseResult parse, RecountAnswer answer)
     {
         var (files, page) = (new OutputFiles(terminal, true), parse.GetValue(_html));
-        var usual = parse.GetValue(_json) ? null : $"{SavedFiles.NameOf(Path.GetFullPath(parse.GetValue(_folder)!))}-recount.html";
+        var usual = parse.GetValue(_json) ? null : $"{SafeFileSaver.NameOf(Path.GetFullPath(parse.GetValue(_folder)!))}-recount.html";
         Write(page ?? usual, () => answer.ToHtml(IsInFull(parse)), "the page with the pictures", page is null);
         Write(parse.GetValue(_writeMembers), answer.MembersToCsv, "the list of members. Fill in appointed_by, and give it with --members");
         Write(parse.GetValue(_writeMatrix), answer.MatrixToCsv, "the table of members by votes (1 for, 0 against, NA no side, 9 no seat)");
-        var lacksAppointers = answer.Recounted is { Record.HasSeatsFromBallots: true, Appointers.IsEmpty: true, Newcomers: CameAfter };
+        var lacksAppointers =
+            answer.Recounted is { Record.HasSeatsFromBallots: true, Appointers.IsEmpty: true, Newcomers: CameAfterCriterion };
         if (lacksAppointers && parse.GetValue(_writeMembers) is null)
             terminal.Say("To say who appointed whom, add --write-members members.csv and fill in that file.");
         return files.End(ExitCode.Done);

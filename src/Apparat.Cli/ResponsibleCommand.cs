@@ -15,21 +15,27 @@ internal sealed class ResponsibleCommand(Terminal terminal)
 {
     public Command Make()
     {
-        var (file, json, seed, set, with) = (Options.Scenario(), Options.Json(), Options.Seed(), Options.Set(), Options.With());
-        var run = Options.AtLeast(
+        var (file, json, seed, set, with) = (
+            SharedOptions.Scenario(),
+            SharedOptions.Json(),
+            SharedOptions.Seed(),
+            SharedOptions.Set(),
+            SharedOptions.With()
+        );
+        var run = SharedOptions.AtLeast(
             0,
-            Options.Value<int?>(
+            SharedOptions.Value<int?>(
                 "--run",
                 "K",
                 "Look at the votes of this simulated run, counted from 0; if you leave it out, at the votes on record."
             )
         );
-        var division = Options.Text(
+        var division = SharedOptions.Text(
             "--division",
             "DATE|N",
             "Look at one vote: by date if it is on record (add /2 for the second vote of that day), by number in a simulated run."
         );
-        var votes = Options.Text(
+        var votes = SharedOptions.Text(
             "--votes",
             "FILE",
             $"A CSV file of votes to use instead of the scenario's {Responsible.RecordFile}. Columns: date, body, question, for, against."
@@ -40,7 +46,7 @@ internal sealed class ResponsibleCommand(Terminal terminal)
             DefaultValueFactory = _ => "half",
             HelpName = "RULE",
         };
-        var on = Options.Text(
+        var on = SharedOptions.Text(
             "--on",
             "OUTCOME(X)",
             "With --run: the outcome for which deeds and single votes may be responsible. The default is the main outcome."
@@ -130,7 +136,7 @@ internal sealed class ResponsibleCommand(Terminal terminal)
                             all.Select(d => ToJson(d, needed))
                         );
                     var parts = asked.Split('/');
-                    var day = Options.Day(parts[0])!.Value;
+                    var day = SharedOptions.Day(parts[0])!.Value;
                     var nth =
                         parts.Length == 1 ? 1
                         : int.TryParse(parts[1], CultureInfo.InvariantCulture, out var n) ? n

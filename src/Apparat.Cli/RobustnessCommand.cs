@@ -9,12 +9,12 @@ internal sealed class RobustnessCommand(Terminal terminal)
     public Command Make()
     {
         var study = new StudyOptions(terminal, 1000, "Number of runs per version; each model design needs two versions.");
-        var strike = Options.Texts(
+        var strike = SharedOptions.Texts(
             "--strike",
             "C6",
             "Study the effect of these clauses, such as C8 or C2/slate, instead of the powers of the office."
         );
-        var channels = Options.Flag(
+        var channels = SharedOptions.Flag(
             "--channels",
             "Instead of other model designs, switch off gratitude, career and fear in turn, to see through which of them the clauses work."
         );

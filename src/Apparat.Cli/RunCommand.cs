@@ -18,38 +18,38 @@ internal sealed class RunCommand(Terminal terminal)
     public Command Make()
     {
         var (file, json, seed, threads, set, with) = (
-            Options.Scenario(),
-            Options.Json(),
-            Options.Seed(),
-            Options.Threads(),
-            Options.Set(),
-            Options.With()
+            SharedOptions.Scenario(),
+            SharedOptions.Json(),
+            SharedOptions.Seed(),
+            SharedOptions.Threads(),
+            SharedOptions.Set(),
+            SharedOptions.With()
         );
-        var (progress, force, assert) = (Options.Progress(), Options.Force(), Options.Assert());
+        var (progress, force, assert) = (SharedOptions.Progress(), SharedOptions.Force(), SharedOptions.Assert());
         var account = AccountOption.Make();
-        var runs = Options.Runs(1000, "Number of runs; with --design, for each row of the file.");
-        var output = Options.Text(
+        var runs = SharedOptions.Runs(1000, "Number of runs; with --design, for each row of the file.");
+        var output = SharedOptions.Text(
             "--out",
             "DIR",
             "The folder for the results. If you leave it out, Apparat creates one in out/, named after the scenario, seed and number of runs."
         );
-        var noFiles = Options.Flag("--no-files", "Print the results only; save no files.");
-        var slice = Options.Text(
+        var noFiles = SharedOptions.Flag("--no-files", "Print the results only; save no files.");
+        var slice = SharedOptions.Text(
             "--slice",
             "K/N",
             "Do only part K of N, for example on one of several computers. Combine the parts with apparat merge."
         );
-        var design = Options.Text(
+        var design = SharedOptions.Text(
             "--design",
             "FILE",
             "A CSV file with one column per parameter or clause and one row per setting to try, with values as for --set."
         );
-        var turns = Options.Number("--turns", 0, 100, "Save every time step of the first N runs, in the table turns.");
-        var acts = Options.AtLeast(
+        var turns = SharedOptions.Number("--turns", 0, 100, "Save every time step of the first N runs, in the table turns.");
+        var acts = SharedOptions.AtLeast(
             0,
-            Options.Value<int>("--acts", "N", "Save everything that happens in the first N runs, in the table acts.")
+            SharedOptions.Value<int>("--acts", "N", "Save everything that happens in the first N runs, in the table acts.")
         );
-        var until = Options.Value<double?>(
+        var until = SharedOptions.Value<double?>(
             "--until",
             "W",
             "Go on until every percentage is this precise: plus or minus W, such as 0.01 for one percentage point."
@@ -63,7 +63,7 @@ internal sealed class RunCommand(Terminal terminal)
             )
                 result.AddError("--until must be between 0 and 0.5, such as 0.01 for one percentage point.");
         });
-        var atMost = Options.Number("--at-most", 1, 100_000, "With --until: stop after this number of runs.");
+        var atMost = SharedOptions.Number("--at-most", 1, 100_000, "With --until: stop after this number of runs.");
         var cluster = new ClusterOptions(terminal);
         var command = new Command(
             "run",
@@ -98,7 +98,7 @@ internal sealed class RunCommand(Terminal terminal)
                 var (model, edits) = AccountOption.Of(terminal, parse, parse.GetValue(file)!, account);
                 var order = new RunOrder
                 {
-                    Slice = Options.Slice(parse.GetValue(slice)),
+                    Slice = SharedOptions.Slice(parse.GetValue(slice)),
                     Source = ScenarioFile.LoadSource(model),
                     With = [.. edits, .. ScenarioFile.Changes(parse.GetValue(with) ?? [])],
                     Set = [.. parse.GetValue(set) ?? []],
@@ -113,10 +113,10 @@ internal sealed class RunCommand(Terminal terminal)
                     throw new UsageException(
                         $"There are {order.Runs} runs: slice {order.Slice} is empty. Give at most as many slices as runs."
                     );
-                ImmutableArray<Assertion> assertions = [.. (parse.GetValue(assert) ?? []).Select(Assertion.Read)];
+                ImmutableArray<ResultAssertion> assertions = [.. (parse.GetValue(assert) ?? []).Select(ResultAssertion.Read)];
                 var scenario = order.Source.Scenario;
                 terminal.SayAll(ScenarioFile.Amended(scenario, order.With, order.Set).SettingsWithoutEffect);
-                Assertion.Know(
+                ResultAssertion.Know(
                     assertions,
                     [
                         .. scenario
@@ -129,13 +129,13 @@ internal sealed class RunCommand(Terminal terminal)
                 var folder = parse.GetValue(noFiles) ? null : parse.GetValue(output) ?? Place(order);
                 // On a busy machine, saving the finished runs can take many seconds.
                 if (folder is not null)
-                    Signals.Allow(TimeSpan.FromMinutes(1));
+                    CancelSignalHandler.Allow(TimeSpan.FromMinutes(1));
                 var watch = Stopwatch.StartNew();
                 RunSummary summary;
                 string? lost = null;
                 try
                 {
-                    using var teller = ProgressTeller.Of(terminal, parse.GetValue(progress));
+                    using var teller = RunProgressDisplay.Of(terminal, parse.GetValue(progress));
                     var runner = cluster.Runner(parse.GetValue(threads));
                     summary = await Simulate.Run(order, folder, parse.GetValue(force), runner, parse.GetValue(threads), teller, cancel);
                 }
@@ -160,7 +160,7 @@ internal sealed class RunCommand(Terminal terminal)
                     return ExitCode.Cancelled;
                 }
                 var holds = summary.Worlds.All(w =>
-                    Assertion.AllHold(terminal, assertions, w.Shares.ToDictionary(s => s.Statement, s => s.Share.Value))
+                    ResultAssertion.AllHold(terminal, assertions, w.Shares.ToDictionary(s => s.Statement, s => s.Share.Value))
                 );
                 if (!summary.IsPrecise)
                     terminal.Say(

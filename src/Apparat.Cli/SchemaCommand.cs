@@ -7,7 +7,7 @@ internal sealed class SchemaCommand(Terminal terminal)
 {
     public Command Make()
     {
-        var json = Options.Json();
+        var json = SharedOptions.Json();
         var command = new Command("schema", "Print the JSON Schema for scenario files, so that your editor can complete and check them.")
         {
             json,

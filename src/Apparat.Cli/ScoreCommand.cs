@@ -12,7 +12,7 @@ internal sealed class ScoreCommand(Terminal terminal)
         {
             Description = "A table with the columns forecast (a probability) and outcome (yes or no).",
         };
-        var json = Options.Json();
+        var json = SharedOptions.Json();
         var command = new Command("score", "Score anyone's probabilities against what happened: Brier score and log score.")
         {
             table,

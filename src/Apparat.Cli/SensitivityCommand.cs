@@ -13,12 +13,12 @@ internal sealed class SensitivityCommand(Terminal terminal)
     {
         var study = new StudyOptions(terminal, 4000, "Number of runs of a scenario.");
         study.Scenario.Description = "A scenario, or a .csv or .tsv table with a column for each input and one for the result.";
-        var result = Options.Text(
+        var result = SharedOptions.Text(
             "--result",
             "NAME",
             "What to explain: an outcome or measure such as wins(Ada), or a column. By default the main outcome, or a table's last column."
         );
-        var inputs = Options.Text("--inputs", "A,B,C", "Study only these inputs or columns.");
+        var inputs = SharedOptions.Text("--inputs", "A,B,C", "Study only these inputs or columns.");
         var command = new Command(
             "sensitivity",
             "Show which inputs a result depends on most (Sobol indices), in a scenario or in a table of points and results."

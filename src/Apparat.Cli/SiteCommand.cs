@@ -8,7 +8,7 @@ internal sealed class SiteCommand(Terminal terminal)
 {
     public Command Make()
     {
-        var force = Options.Force();
+        var force = SharedOptions.Force();
         var output = new Argument<string>("folder") { Description = "The folder for the site. Other files in it are kept." };
         var command = new Command("site", "Save the web site that checks by-laws in a browser, for a web host or a USB stick.")
         {

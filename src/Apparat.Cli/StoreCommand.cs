@@ -11,7 +11,7 @@ internal sealed class StoreCommand(Terminal terminal)
 
     public Command Make()
     {
-        var (json, clear) = (Options.Json(), Options.Flag("--clear", "Delete all stored runs."));
+        var (json, clear) = (SharedOptions.Json(), SharedOptions.Flag("--clear", "Delete all stored runs."));
         var command = new Command(
             "store",
             "Show or clear the stored runs, which let a repeated command answer at once. Your own results folders are not affected."

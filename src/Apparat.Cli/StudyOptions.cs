@@ -12,22 +12,22 @@ namespace Apparat.Cli;
 /// <param name="what">What the runs are.</param>
 internal sealed class StudyOptions(Terminal terminal, int standard, string what)
 {
-    private readonly Option<bool> _fresh = Options.Fresh();
-    private readonly Option<string?> _html = Options.Text("--html", "FILE", "Also save the answer as a web page.");
-    private readonly Option<bool> _force = Options.Flag("--force", "Replace an existing page.");
-    private readonly Option<int> _threads = Options.Threads();
-    private readonly Option<string[]> _set = Options.Set();
-    private readonly Option<string[]> _with = Options.With();
+    private readonly Option<bool> _fresh = SharedOptions.Fresh();
+    private readonly Option<string?> _html = SharedOptions.Text("--html", "FILE", "Also save the answer as a web page.");
+    private readonly Option<bool> _force = SharedOptions.Flag("--force", "Replace an existing page.");
+    private readonly Option<int> _threads = SharedOptions.Threads();
+    private readonly Option<string[]> _set = SharedOptions.Set();
+    private readonly Option<string[]> _with = SharedOptions.With();
     private readonly Option<string?> _account = AccountOption.Make();
-    private readonly Option<string?> _progress = Options.Progress();
+    private readonly Option<string?> _progress = SharedOptions.Progress();
 
-    public Option<bool> Json { get; } = Options.Json();
+    public Option<bool> Json { get; } = SharedOptions.Json();
 
-    public Argument<string> Scenario { get; } = Options.Scenario();
+    public Argument<string> Scenario { get; } = SharedOptions.Scenario();
 
-    public Option<int> Runs { get; } = Options.Runs(standard, what);
+    public Option<int> Runs { get; } = SharedOptions.Runs(standard, what);
 
-    public Option<ulong> Seed { get; } = Options.Seed();
+    public Option<ulong> Seed { get; } = SharedOptions.Seed();
 
     /// <summary>For the commands that add these options too.</summary>
     public ClusterOptions Cluster { get; } = new(terminal);
@@ -73,7 +73,7 @@ internal sealed class StudyOptions(Terminal terminal, int standard, string what)
         if (parse.GetValue(_html) is { } page)
             terminal.Files.EnsureWritable(page, parse.GetValue(_force));
         var runner = StudyOptions.Storing(terminal, Cluster.Runner(parse.GetValue(_threads)), parse.GetValue(_fresh));
-        using var teller = ProgressTeller.Of(terminal, parse.GetValue(_progress));
+        using var teller = RunProgressDisplay.Of(terminal, parse.GetValue(_progress));
         try
         {
             return await ask(runner, teller);

@@ -11,22 +11,22 @@ internal sealed class SubstituteCommand(Terminal terminal)
     public Command Make()
     {
         var study = new StudyOptions(terminal, 1000, "Number of runs per version; each contender and the newcomer need two versions.");
-        var office = Options.Text(
+        var office = SharedOptions.Text(
             "--office",
             "NAME",
             "The office to fill in turn; if you leave it out, the one in the scenario's question."
         );
-        var outcome = Options.Text(
+        var outcome = SharedOptions.Text(
             "--on",
             "OUTCOME",
             "The outcome to look at for each contender; if you leave it out, the scenario's main outcome."
         );
-        var man = Options.Text(
+        var man = SharedOptions.Text(
             "--man",
             "NAME",
             "A contender to try in other offices as well; with --offices alone, the first holder of the office."
         );
-        var offices = Options.Texts(
+        var offices = SharedOptions.Texts(
             "--offices",
             "A,B",
             "The other offices, or bodies where the person takes one seat, separated by commas."

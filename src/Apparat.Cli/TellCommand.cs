@@ -13,13 +13,23 @@ internal sealed class TellCommand(Terminal terminal)
 {
     public Command Make()
     {
-        var (file, json, seed, set, with) = (Options.Scenario(), Options.Json(), Options.Seed(), Options.Set(), Options.With());
-        var run = Options.AtLeast(
-            0,
-            Options.Value<int>("--run", "K", "The number of the run, counted from 0. The same seed and number always give the same run.")
+        var (file, json, seed, set, with) = (
+            SharedOptions.Scenario(),
+            SharedOptions.Json(),
+            SharedOptions.Seed(),
+            SharedOptions.Set(),
+            SharedOptions.With()
         );
-        var all = Options.Flag("--all", "Print everything that happened, routine events included.");
-        var why = Options.Text("--why", "NAME", "Explain each vote of this person by the motives that weighed most.");
+        var run = SharedOptions.AtLeast(
+            0,
+            SharedOptions.Value<int>(
+                "--run",
+                "K",
+                "The number of the run, counted from 0. The same seed and number always give the same run."
+            )
+        );
+        var all = SharedOptions.Flag("--all", "Print everything that happened, routine events included.");
+        var why = SharedOptions.Text("--why", "NAME", "Explain each vote of this person by the motives that weighed most.");
         var command = new Command("tell", "Tell the story of one simulated run on one page: how it ends, and then its main events by date.")
         {
             file,
@@ -43,13 +53,13 @@ internal sealed class TellCommand(Terminal terminal)
             if (parse.GetValue(json))
             {
                 var output = ChronicleText.ToJson(Chronicle.Of(trace, plan.WorldName, parse.GetValue(all)));
-                terminal.Write(WhyOutput.AddTo(output, voter is null ? [] : VotesOf(voter, trace)));
+                terminal.Write(VoteExplanationOutput.AddTo(output, voter is null ? [] : VotesOf(voter, trace)));
                 return ExitCode.Done;
             }
             var story = ReadStory(scenario, parse.GetValue(file)!);
             if (voter is not null)
             {
-                terminal.Prose(WhyOutput.Text(VotesOf(voter, story.Rename(trace))));
+                terminal.Prose(VoteExplanationOutput.Text(VotesOf(voter, story.Rename(trace))));
                 return ExitCode.Done;
             }
             var chronicle = Chronicle.Of(story.Rename(trace), plan.VersionName, parse.GetValue(all));
@@ -77,11 +87,11 @@ internal sealed class TellCommand(Terminal terminal)
         );
     }
 
-    private Story ReadStory(Scenario scenario, string name)
+    private GameStoryFile ReadStory(Scenario scenario, string name)
     {
         try
         {
-            return new(scenario, OpenScenario.FilesBeside(name)(Story.FileName));
+            return new(scenario, LoadedScenario.FilesBeside(name)(GameStoryFile.FileName));
         }
         catch (Exception e) when (e is RefusedCallException or IOException or UnauthorizedAccessException)
         {

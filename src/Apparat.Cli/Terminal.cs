@@ -56,7 +56,7 @@ internal sealed class Terminal
     public int Columns { get; init; } = int.MaxValue;
 
     /// <summary>Saves the command's files, and asks here before it replaces one.</summary>
-    public SavedFiles Files => field ??= new(this);
+    public SafeFileSaver Files => field ??= new(this);
 
     /// <summary>True if talk may use a moving line.</summary>
     public bool Moves => ErrorIsScreen && AllowsColour;

@@ -9,7 +9,7 @@ internal sealed class VerifyCommand(Terminal terminal)
 {
     public Command Make()
     {
-        var (json, threads, progress) = (Options.Json(), Options.Threads(), Options.Progress());
+        var (json, threads, progress) = (SharedOptions.Json(), SharedOptions.Threads(), SharedOptions.Progress());
         var folder = new Argument<string>("folder") { Description = "A results folder, as written by apparat run." };
         var command = new Command(
             "verify",
@@ -26,7 +26,7 @@ internal sealed class VerifyCommand(Terminal terminal)
             {
                 var name = parse.GetValue(folder)!;
                 Verification found;
-                using (var teller = ProgressTeller.Of(terminal, parse.GetValue(progress)))
+                using (var teller = RunProgressDisplay.Of(terminal, parse.GetValue(progress)))
                     found = await Verify.Run(name, parse.GetValue(threads), teller, cancel);
                 if (parse.GetValue(json))
                 {

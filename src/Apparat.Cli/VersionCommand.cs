@@ -8,11 +8,11 @@ namespace Apparat.Cli;
 internal sealed class VersionCommand(Terminal terminal)
 {
     /// <summary><c>apparat --version</c>: the same in the form that most programs know.</summary>
-    public Option AsOption() => new VersionOption { Action = new AnswerWording(terminal) };
+    public Option AsOption() => new VersionOption { Action = new PrintVersionAction(terminal) };
 
     public Command Make()
     {
-        var json = Options.Json();
+        var json = SharedOptions.Json();
         var command = new Command(
             "version",
             "Show the versions of the program, the model and the results. Builds with the same results version give identical results."
@@ -39,7 +39,7 @@ internal sealed class VersionCommand(Terminal terminal)
         return command;
     }
 
-    private sealed class AnswerWording(Terminal terminal) : SynchronousCommandLineAction
+    private sealed class PrintVersionAction(Terminal terminal) : SynchronousCommandLineAction
     {
         public override bool ClearsParseErrors => true;
 

@@ -18,20 +18,20 @@ internal sealed class WhatIfCommand(Terminal terminal)
 
     private const int UsualRuns = 200;
 
-    private readonly Argument<string> _scenario = Options.Scenario();
+    private readonly Argument<string> _scenario = SharedOptions.Scenario();
     private readonly Argument<string[]> _choice = new("choice")
     {
         Description = "A number from the menu, or your own words. Leave it out to see the menu.",
         Arity = ArgumentArity.ZeroOrMore,
     };
-    private readonly Option<int> _runs = Options.Runs(
+    private readonly Option<int> _runs = SharedOptions.Runs(
         UsualRuns,
         "Number of runs for each of the two versions, unless they came with the scenario."
     );
-    private readonly Option<ulong> _seed = Options.Seed();
-    private readonly Option<int> _threads = Options.Threads();
-    private readonly Option<string?> _progress = Options.Progress();
-    private readonly Option<bool> _json = Options.Json();
+    private readonly Option<ulong> _seed = SharedOptions.Seed();
+    private readonly Option<int> _threads = SharedOptions.Threads();
+    private readonly Option<string?> _progress = SharedOptions.Progress();
+    private readonly Option<bool> _json = SharedOptions.Json();
 
     public Command Make()
     {
@@ -121,7 +121,7 @@ internal sealed class WhatIfCommand(Terminal terminal)
         terminal.Say($"Add a number, or words in quotation marks: apparat {Name} {parse.GetValue(_scenario)} {first}");
     }
 
-    private async Task<(Endings Before, Endings After)> Play(
+    private async Task<(RunOutcomes Before, RunOutcomes After)> Play(
         ParseResult parse,
         Scenario scenario,
         Amendment? change,
@@ -129,14 +129,14 @@ internal sealed class WhatIfCommand(Terminal terminal)
     )
     {
         var (seed, runs) = (parse.GetValue(_seed), parse.GetValue(_runs));
-        EnsemblePlan[] plans = [Endings.Plan(scenario, null, seed, 0, runs), Endings.Plan(scenario, change, seed, 0, runs)];
+        EnsemblePlan[] plans = [RunOutcomes.Plan(scenario, null, seed, 0, runs), RunOutcomes.Plan(scenario, change, seed, 0, runs)];
         var versions = parse.GetResult(_runs) is null or { Implicit: true }
             ? await Saved(parse.GetValue(_scenario)!, scenario, plans[0], cancel)
             : [];
-        using var teller = ProgressTeller.Of(terminal, parse.GetValue(_progress));
+        using var teller = RunProgressDisplay.Of(terminal, parse.GetValue(_progress));
         var runner = StudyOptions.Storing(terminal, new LocalRunner(parse.GetValue(_threads)), fresh: false);
         foreach (
-            var (version, endings) in await ModelResults.Simulate(
+            var (version, endings) in await SimulationResults.Simulate(
                 Array.FindAll(plans, plan => !versions.ContainsKey(plan.WorldName)),
                 new(),
                 runner,
@@ -150,24 +150,24 @@ internal sealed class WhatIfCommand(Terminal terminal)
     }
 
     // Results from a fit that passed have other inputs than new runs, so the two cannot be paired.
-    private static async Task<Dictionary<string, Endings>> Saved(
+    private static async Task<Dictionary<string, RunOutcomes>> Saved(
         string name,
         Scenario scenario,
         EnsemblePlan unchanged,
         CancellationToken cancel
     )
     {
-        if (KnownResults.Read(name) is not { Runs: >= Trials.Thorough } known || known.Seed != unchanged.Seed)
+        if (PrecomputedResults.Read(name) is not { Runs: >= AnswerVariants.Thorough } known || known.Seed != unchanged.Seed)
             return [];
         var fit = Apparat.Fitting.FitFile.Find(name, scenario).Fit;
         return fit is not { Passed: true } && await known.For(scenario, fit, _ => [unchanged], cancel) is not null ? known.Versions : [];
     }
 
-    private void Tell(ParseResult parse, Scenario scenario, string question, WhatIfReading reading, Endings before, Endings after)
+    private void Tell(ParseResult parse, Scenario scenario, string question, WhatIfReading reading, RunOutcomes before, RunOutcomes after)
     {
         var again =
             $"apparat compare {parse.GetValue(_scenario)} --with \"{reading.Change}\" --runs {after.Fates.Length} --seed {parse.GetValue(_seed)}";
-        var view = new ChangeStory(scenario, before, after).View(again);
+        var view = new ChangeEffectWording(scenario, before, after).View(again);
         var answer = string.Join(' ', view.Story.Prepend(view.Headline));
         if (parse.GetValue(_json))
         {
@@ -189,7 +189,7 @@ internal sealed class WhatIfCommand(Terminal terminal)
             return;
         }
         var basis =
-            $"These are {Writing.Count(view.Runs, "run")} of a model with assumed inputs, from {Figures.Day(scenario.Calendar.From)} on. {ModelWording.WinningIn(scenario)}";
+            $"These are {Writing.Count(view.Runs, "run")} of a model with assumed inputs, from {Figures.Day(scenario.Calendar.From)} on. {SimulationWording.WinningIn(scenario)}";
         terminal.Paragraphs([question, reading.Says, answer, basis]);
         terminal.Say($"With intervals and tables: {again}");
     }

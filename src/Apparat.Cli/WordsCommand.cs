@@ -17,7 +17,7 @@ internal sealed class WordsCommand(Terminal terminal)
             Description = "The name of a pattern or a piece of its sentence, such as elects, slate or \"controls the files\".",
             Arity = ArgumentArity.ZeroOrMore,
         };
-        var json = Options.Json();
+        var json = SharedOptions.Json();
         var command = new Command("words", "List the sentence patterns a scenario can use, or explain one of them.") { word, json };
         command.SetAction(parse => Show(string.Join(' ', parse.GetValue(word) ?? []), parse.GetValue(json)));
         return command;

@@ -13,7 +13,7 @@ public sealed record Document(string FileName, string Title, IReadOnlyList<Docum
     public IReadOnlyList<UnreadPart> Unread { get; init; } = [];
 
     /// <summary>Its numbered parts, in order.</summary>
-    internal IReadOnlyList<Division> Divisions { get; init; } = [];
+    internal IReadOnlyList<NumberedDivision> Divisions { get; init; } = [];
 
     /// <summary>Whether it has commands that Apparat does not know, which may print headings and numbers.</summary>
     internal bool HasUnknownMarkup { get; init; }
@@ -58,7 +58,7 @@ public sealed record DocumentClause(
     public string FileName { get; init; } = "";
 
     /// <summary>The innermost numbered part that it stands in; null if there is none.</summary>
-    internal Division? Division { get; init; }
+    internal NumberedDivision? Division { get; init; }
 
     /// <summary>Whether it only follows the paragraph of a list item or of a heading that runs in, and may not belong to it.</summary>
     internal bool IsLoose { get; init; }

@@ -16,7 +16,7 @@ public static partial class DocumentReader
     /// <summary>The most sentences that a document may have.</summary>
     public const int MostSentences = 60_000;
 
-    private static readonly HashSet<string> Endings = Prose.Set(
+    private static readonly HashSet<string> Endings = ProseHeuristics.Set(
         ".docx .docm .doc .odt .rtf .pdf .html .htm .xhtml .md .markdown .mdx .txt .tex .rst .png .jpg .jpeg .tif .tiff "
             + ".pages .mht .mhtml .webarchive .eml .fodt .epub .wpd .gdoc"
     );
@@ -61,18 +61,18 @@ public static partial class DocumentReader
         var parts = new List<Document>();
         foreach (var (fileName, bytes) in files)
         {
-            var extraction = new Extraction(fileName, cancel)
+            var extraction = new ExtractedLineCollector(fileName, cancel)
             {
                 Programs = programs,
                 Report = share => progress?.Report((parts.Count + share) / files.Count),
             };
             ReadLines(bytes, fileName, extraction);
-            Languages.RequireEnglish(extraction);
-            parts.Add(Clauses.Of(fileName, extraction));
+            EnglishDetector.RequireEnglish(extraction);
+            parts.Add(DocumentAssembler.Of(fileName, extraction));
             if (parts.Sum(part => part.Sentences.Count()) > MostSentences)
                 throw extraction.TooLong();
         }
-        return Joining.Of(parts);
+        return DocumentJoiner.Of(parts);
     }
 
     /// <summary>Reads running text, such as an essay, without looking for numbered clauses. Headings count as paragraphs.</summary>
@@ -83,20 +83,24 @@ public static partial class DocumentReader
         CancellationToken cancel
     )
     {
-        var extraction = new Extraction(file.FileName, cancel) { Programs = programs, Report = share => progress?.Report(share) };
+        var extraction = new ExtractedLineCollector(file.FileName, cancel)
+        {
+            Programs = programs,
+            Report = share => progress?.Report(share),
+        };
         ReadLines(file.Bytes, file.FileName, extraction);
-        Languages.RefuseOthers(extraction);
+        EnglishDetector.RefuseOthers(extraction);
         // In a time line, a year stands apart even where the line before it is full.
-        var lines = NoteMarks
+        var lines = FootnoteMarkRemover
             .Without(extraction.Lines)
             .ConvertAll(line => LoneYear.IsMatch(line.Text) ? line with { HeadingLevel = 1 } : line);
-        return ([.. Paragraphs.Of(Paragraphs.KeepNotesApart(lines)).Select(p => p.Text)], extraction.Notices);
+        return ([.. ParagraphJoiner.Of(ParagraphJoiner.KeepNotesApart(lines)).Select(p => p.Text)], extraction.Notices);
     }
 
     [GeneratedRegex("^([0-9]{1,2}[.)]? )?(1[0-9]|20)[0-9]{2}:?$", RegexOptions.ExplicitCapture, Timeout.Infinite)]
     private static partial Regex LoneYear { get; }
 
-    private static void ReadLines(byte[] bytes, string fileName, Extraction extraction)
+    private static void ReadLines(byte[] bytes, string fileName, ExtractedLineCollector extraction)
     {
         ArgumentNullException.ThrowIfNull(bytes);
         ArgumentNullException.ThrowIfNull(fileName);
@@ -128,7 +132,7 @@ public static partial class DocumentReader
     public static Document ReadText(string text, string fileName, CancellationToken cancel = default) =>
         Read(Encoding.UTF8.GetBytes(text), fileName, progress: null, cancel);
 
-    internal static DocumentException OtherFormat(Extraction extraction) =>
+    internal static DocumentException OtherFormat(ExtractedLineCollector extraction) =>
         extraction.Refusal(
             DocumentProblem.OtherFormat,
             "is in a format that Apparat does not read: save it as .docx, .pdf, .html, .md or .txt"
@@ -136,7 +140,7 @@ public static partial class DocumentReader
 
     private static string EndingOf(string fileName) => Path.GetExtension(fileName).ToLowerInvariant();
 
-    private static void Extract(byte[] bytes, string ending, Extraction into)
+    private static void Extract(byte[] bytes, string ending, ExtractedLineCollector into)
     {
         var start = bytes.AsSpan(0, Math.Min(bytes.Length, 1024));
         if (bytes.Length > MostBytes)
@@ -158,7 +162,7 @@ public static partial class DocumentReader
             ExtractText(Decode(bytes, ending, into), ending, into);
     }
 
-    private static string Decode(byte[] bytes, string ending, Extraction into)
+    private static string Decode(byte[] bytes, string ending, ExtractedLineCollector into)
     {
         if (bytes.Length > TextFile.MostBytes)
             throw into.Refusal(
@@ -175,18 +179,18 @@ public static partial class DocumentReader
             : into.Refusal(DocumentProblem.Broken, "has letters that Apparat cannot read: save it as UTF-8");
         }
         foreach (var warning in diagnostics.All)
-            into.Tell(Extraction.Folded(warning.Message));
+            into.Tell(ExtractedLineCollector.Folded(warning.Message));
         return text;
     }
 
-    private static void ExtractText(string text, string ending, Extraction into)
+    private static void ExtractText(string text, string ending, ExtractedLineCollector into)
     {
         if (ending is ".md" or ".markdown" or ".mdx")
             text = FrontMatter.Replace(text, settings => new('\n', settings.ValueSpan.Count('\n')));
         if (OtherText.IsMatch(text))
             throw OtherFormat(into);
         if (ending is ".md" or ".markdown" or ".mdx")
-            MarkdownFormat.Read(ChangeMarks.Accept(text, into), into);
+            MarkdownFormat.Read(TrackedChangeAccepter.Accept(text, into), into);
         else if (text.StartsWith(@"{\rtf", StringComparison.Ordinal))
             RtfFormat.Read(Encoding.UTF8.GetBytes(text), into);
         else if (ending is ".tex" || (ending is not ".rst" && text.Contains("\n\\begin{document}")))
@@ -199,9 +203,9 @@ public static partial class DocumentReader
             || text.AsSpan().Count("</p>") > 2
         )
             HtmlFormat.Read(text, into);
-        else if (ChangeMarks.Accept(text, into) is var accepted && MarkdownFormat.IsUsedIn(accepted))
+        else if (TrackedChangeAccepter.Accept(text, into) is var accepted && MarkdownFormat.IsUsedIn(accepted))
             MarkdownFormat.Read(accepted, into);
         else
-            TextFormat.Read(accepted, into);
+            PlainTextFormat.Read(accepted, into);
     }
 }

@@ -3,9 +3,11 @@ namespace Apparat.English;
 /// <summary>Singular and plural, and "a" or "an".</summary>
 internal static class Inflection
 {
-    private static readonly HashSet<string> NoPlurals = Scanner.Set("as has was its does always whereas besides ours theirs themselves");
-    private static readonly HashSet<string> OnlyEndInMen = Scanner.Set("bremen carmen yemen omen regimen specimen");
-    private static readonly HashSet<string> Prepositions = Scanner.Set("of on for at in to by from with without against under ex");
+    private static readonly HashSet<string> NoPlurals = WordScanner.Set(
+        "as has was its does always whereas besides ours theirs themselves"
+    );
+    private static readonly HashSet<string> OnlyEndInMen = WordScanner.Set("bremen carmen yemen omen regimen specimen");
+    private static readonly HashSet<string> Prepositions = WordScanner.Set("of on for at in to by from with without against under ex");
 
     public static string Plural(string noun) =>
         noun switch

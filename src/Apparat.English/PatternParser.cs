@@ -3,7 +3,7 @@ using Piece = System.Func<Apparat.English.PatternStep, Apparat.English.PatternSt
 
 namespace Apparat.English;
 
-internal enum StepKind
+internal enum PatternStepKind
 {
     Word,
 
@@ -23,9 +23,9 @@ internal enum StepKind
 }
 
 /// <summary>One step of a pattern, and what follows it.</summary>
-internal sealed class PatternStep(StepKind kind, PatternStep? next)
+internal sealed class PatternStep(PatternStepKind kind, PatternStep? next)
 {
-    public StepKind Kind => kind;
+    public PatternStepKind Kind => kind;
     public PatternStep? Next => next;
 
     /// <summary>The way that is tried first, or the phrase that is looked ahead for.</summary>
@@ -53,7 +53,7 @@ internal sealed class PatternParser(
     Func<string, IEnumerable<string>>? spell = null
 )
 {
-    private static readonly PatternStep Done = new(StepKind.Done, null);
+    private static readonly PatternStep Done = new(PatternStepKind.Done, null);
     private static readonly ConcurrentDictionary<string, Piece> Phrases = new();
 
     private readonly string _text = text + "\n";
@@ -70,7 +70,7 @@ internal sealed class PatternParser(
         if (_text[_at++] == close)
             return sequence;
         var others = Choice(close);
-        return next => new(StepKind.Either, others(next)) { Other = sequence(next) };
+        return next => new(PatternStepKind.Either, others(next)) { Other = sequence(next) };
     }
 
     private Piece One() =>
@@ -79,11 +79,11 @@ internal sealed class PatternParser(
             '(' => Choice(')'),
             '[' => Optional(Choice(']')),
             '{' => Repeated(Choice('}')),
-            '!' => Ahead(StepKind.IsNotNext, One()),
-            '&' => Ahead(StepKind.IsNext, One()),
-            '^' => next => new(StepKind.Start, next),
-            '~' => next => new(StepKind.Break, next),
-            '$' => next => new(StepKind.End, next),
+            '!' => Ahead(PatternStepKind.IsNotNext, One()),
+            '&' => Ahead(PatternStepKind.IsNext, One()),
+            '^' => next => new(PatternStepKind.Start, next),
+            '~' => next => new(PatternStepKind.Break, next),
+            '$' => next => new(PatternStepKind.End, next),
             _ => Word(_at - 1),
         };
 
@@ -97,26 +97,26 @@ internal sealed class PatternParser(
         {
             _at++;
             var named = One();
-            return next => new(StepKind.Open, named(new(StepKind.Close, next) { Name = word })) { Name = word };
+            return next => new(PatternStepKind.Open, named(new(PatternStepKind.Close, next) { Name = word })) { Name = word };
         }
         if (word is ".." or "...")
-            return next => new(word == ".." ? StepKind.FewWords : StepKind.AnyWords, next);
+            return next => new(word == ".." ? PatternStepKind.FewWords : PatternStepKind.AnyWords, next);
         if (word is "*" or "**")
-            return next => new(word == "*" ? StepKind.WithinPhrase : StepKind.WithinSentence, next);
+            return next => new(word == "*" ? PatternStepKind.WithinPhrase : PatternStepKind.WithinSentence, next);
         if (lexicon?.GetValueOrDefault(word) is { } notation)
             return Phrases.GetOrAdd(notation, phrase => new PatternParser(phrase, lexicon).Choice('\n'));
         var words = word.Split('|').SelectMany(w => spell?.Invoke(w) ?? [w]).ToHashSet();
-        return next => new(StepKind.Word, next) { Words = words };
+        return next => new(PatternStepKind.Word, next) { Words = words };
     }
 
-    private static Piece Optional(Piece piece) => next => new(StepKind.Either, next) { Other = piece(next) };
+    private static Piece Optional(Piece piece) => next => new(PatternStepKind.Either, next) { Other = piece(next) };
 
-    private static Piece Ahead(StepKind kind, Piece piece) => next => new(kind, next) { Other = piece(Done) };
+    private static Piece Ahead(PatternStepKind kind, Piece piece) => next => new(kind, next) { Other = piece(Done) };
 
     private static Piece Repeated(Piece piece) =>
         next =>
         {
-            var loop = new PatternStep(StepKind.Either, next);
+            var loop = new PatternStep(PatternStepKind.Either, next);
             loop.Other = piece(loop);
             return loop;
         };

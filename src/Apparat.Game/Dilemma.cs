@@ -12,7 +12,7 @@ internal enum OptionKind
     Wait,
 }
 
-/// <summary>A decision as its file states it. Texts, conditions and deeds may name people by their <see cref="Roles"/>.</summary>
+/// <summary>A decision as its file states it. Texts, conditions and deeds may name people by their <see cref="DilemmaRoleResolver"/>.</summary>
 /// <param name="Key">Its name in the file.</param>
 /// <param name="Rounds">The first days of the rounds in which it may come up; none for any round.</param>
 /// <param name="Chairs">The names of those who may face it; none for anyone.</param>
@@ -51,7 +51,7 @@ internal sealed record OpenDilemma(string Key, string? Title, string Text, strin
     /// <summary>The player has already won, or cannot get the votes that it needs.</summary>
     public bool IsSettled { get; init; }
 
-    /// <summary>Whether <see cref="Replays.IsWorthAsking"/> may try its options before it is put.</summary>
+    /// <summary>Whether <see cref="GameReplayer.IsWorthAsking"/> may try its options before it is put.</summary>
     public bool IsTriedFirst { get; init; }
 
     public OpenOption[] Hopeful => Array.FindAll(Options, option => !option.IsHopeless);
@@ -67,10 +67,10 @@ internal sealed record OpenDilemma(string Key, string? Title, string Text, strin
         [.. Options.SelectMany(o => o.Prospects).Select(p => p.Deed).Where(d => d.Kind == InterventionKind.PlacesSupporters).TakeLast(1)];
 }
 
-internal sealed record OpenOption(string Key, OptionKind Kind, string Label, string Gain, string Price, Prospect[] Prospects)
+internal sealed record OpenOption(string Key, OptionKind Kind, string Label, string Gain, string Price, DeedProspect[] Prospects)
 {
     /// <summary>What the option turns on: its hardest motion, or else its likeliest offer.</summary>
-    public Prospect? Crux =>
+    public DeedProspect? Crux =>
         Prospects.Where(p => p.Deed.Kind == InterventionKind.Moves).MinBy(p => p.Chance)
         ?? Prospects.Where(p => p.Deed.Kind == InterventionKind.OffersAlliance).MaxBy(p => p.Chance ?? 1);
 
@@ -83,7 +83,7 @@ internal sealed record OpenOption(string Key, OptionKind Kind, string Label, str
 /// <param name="Deed">The deed.</param>
 /// <param name="Chance">That of its motion or offer, as things stand. For a motion it allows for the allies who may join.</param>
 /// <param name="Doubt">Why the person asked might refuse.</param>
-internal sealed record Prospect(Intervention Deed, double? Chance = null, string Doubt = "")
+internal sealed record DeedProspect(Intervention Deed, double? Chance = null, string Doubt = "")
 {
     public const double LeastHope = 0.05;
 
@@ -94,7 +94,7 @@ internal sealed record Prospect(Intervention Deed, double? Chance = null, string
 }
 
 /// <summary>A scripted way to play a chair: the first of some options that is offered, and whose motions have a chance.</summary>
-internal sealed record Plan(string[] Prefers, double LeastChance)
+internal sealed record ScriptedStrategy(string[] Prefers, double LeastChance)
 {
     public OpenOption Pick(OpenDilemma dilemma) =>
         Prefers.SelectMany(key => dilemma.Options.Where(option => option.Key == key)).FirstOrDefault(CanWin) ?? dilemma.Cautious;

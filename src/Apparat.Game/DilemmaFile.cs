@@ -2,7 +2,7 @@ using System.Globalization;
 using Apparat.Language;
 using Apparat.Language.Deeds;
 using Apparat.Model;
-using static Apparat.Game.StoryYaml;
+using static Apparat.Game.GameYamlReader;
 
 namespace Apparat.Game;
 
@@ -13,12 +13,12 @@ internal sealed class DilemmaFile
 
     private readonly List<(string Name, DateOnly[] Rounds, string Otherwise)> _slogans = [];
     private readonly Scenario _scenario;
-    private readonly Story _story;
+    private readonly GameStoryFile _story;
     private readonly List<string> _names;
     private readonly Node? _chairs;
 
     /// <exception cref="RefusedCallException">The file has a mistake.</exception>
-    public DilemmaFile(Scenario scenario, Story story, byte[]? file, bool checksDeeds, string fileName = FileName)
+    public DilemmaFile(Scenario scenario, GameStoryFile story, byte[]? file, bool checksDeeds, string fileName = FileName)
     {
         var root = Root(fileName, file);
         (_scenario, _story, _chairs) = (scenario, story, root?["chairs"]);
@@ -44,7 +44,7 @@ internal sealed class DilemmaFile
     public HashSet<string> OptionKeys { get; }
 
     /// <summary>For each contender, the scripted plan if there is one.</summary>
-    public Plan?[] Plans { get; }
+    public ScriptedStrategy?[] Plans { get; }
 
     public string? Outlook(string name) => _chairs?[name]?["outlook"]?.Text;
 
@@ -120,10 +120,10 @@ internal sealed class DilemmaFile
 
     private DilemmaOption ReadOption(Node key, Node option, bool checksDeeds)
     {
-        if (key.Text.Length < 2 || !key.Text.All(char.IsAsciiLetterLower) || key.Text is Choice.Pass or Choice.Accept)
+        if (key.Text.Length < 2 || !key.Text.All(char.IsAsciiLetterLower) || key.Text is PlayerChoice.Pass or PlayerChoice.Accept)
             throw RefusedCallException.At(
                 key.Span,
-                $"An option's name goes into links. Use two or more small letters, but not \"{Choice.Pass}\" or \"{Choice.Accept}\"."
+                $"An option's name goes into links. Use two or more small letters, but not \"{PlayerChoice.Pass}\" or \"{PlayerChoice.Accept}\"."
             );
         Allow(option, ["kind", "do", "gain", "price", "deeds", "also", .. Script.Length > 0 ? ["chance of yes"] : Array.Empty<string>()]);
         var (deeds, also) = (List(option["deeds"]), List(option["also"]));
@@ -147,8 +147,8 @@ internal sealed class DilemmaFile
     // The deed is tried with contenders whom it does not name in its roles.
     private void Check(Node deed)
     {
-        var sentence = $"{Roles.All[0]} {deed.Text}";
-        var roles = Roles.All.Where(role => sentence.Contains(role, StringComparison.Ordinal));
+        var sentence = $"{DilemmaRoleResolver.All[0]} {deed.Text}";
+        var roles = DilemmaRoleResolver.All.Where(role => sentence.Contains(role, StringComparison.Ordinal));
         var free = _names.Where(name => !sentence.Contains(name, StringComparison.Ordinal));
         var tried = roles.Zip(free).Aggregate(sentence, (text, cast) => text.Replace(cast.First, cast.Second, StringComparison.Ordinal));
         if (new DeedReader(_scenario).Read(tried, []) is not (null, var refusal))
@@ -161,7 +161,7 @@ internal sealed class DilemmaFile
         );
     }
 
-    private Plan? ReadPlan(Node? chair)
+    private ScriptedStrategy? ReadPlan(Node? chair)
     {
         Allow(chair, ["outlook", "plan", "least chance"]);
         if (chair?["plan"] is not { } plan)

@@ -7,10 +7,10 @@ using static Apparat.Model.Deeds.InterventionKind;
 namespace Apparat.Game;
 
 /// <summary>Finds the dilemma that one player faces in the next round: the first that makes sense and leaves a choice.</summary>
-internal sealed class DilemmaSelector(GameCourse game, int chair)
+internal sealed class DilemmaSelector(GameProgress game, int chair)
 {
     private readonly GameSetup _setup = game.Setup;
-    private readonly Roles _roles = new(game, chair);
+    private readonly DilemmaRoleResolver _roles = new(game, chair);
     private readonly PersonId _player = game.Setup.Id(chair);
     private readonly DateOnly _until = game.Setup.LastDayOf(game.Rounds.Count);
 
@@ -72,12 +72,12 @@ internal sealed class DilemmaSelector(GameCourse game, int chair)
 
     private OpenOption? Open(DilemmaOption option)
     {
-        Func<string, Prospect?> expect = _setup.IsScripted ? action => UnderScript(action, option) : Prospect;
+        Func<string, DeedProspect?> expect = _setup.IsScripted ? action => UnderScript(action, option) : Prospect;
         var needed = option.Deeds.Select(expect).ToList();
         if (needed.Contains(null) || !_roles.Fit(option.Label, option.Gain, option.Price))
             return null;
-        var all = needed.Concat(option.Also.Select(expect)).OfType<Prospect>().DistinctBy(p => p.Deed).ToList();
-        Prospect[] offers = _setup.IsScripted ? [] : [.. all.Where(p => p.Deed.Kind == OffersAlliance)];
+        var all = needed.Concat(option.Also.Select(expect)).OfType<DeedProspect>().DistinctBy(p => p.Deed).ToList();
+        DeedProspect[] offers = _setup.IsScripted ? [] : [.. all.Where(p => p.Deed.Kind == OffersAlliance)];
         // A motion that the option can do without is put only if it may pass.
         var prospects =
             from alone in all
@@ -90,11 +90,11 @@ internal sealed class DilemmaSelector(GameCourse game, int chair)
     }
 
     // The mean over all the ways in which the offers may be answered. Where nobody can tell, a yes is as likely as a no.
-    private Prospect Backed(Prospect motion, Prospect[] offers)
+    private DeedProspect Backed(DeedProspect motion, DeedProspect[] offers)
     {
         return motion with { Chance = Mean(offers, []), WithAllies = Mean([], [.. offers.Select(offer => offer.Deed.Other)]) };
 
-        double? Mean(Prospect[] open, PersonId[] allies)
+        double? Mean(DeedProspect[] open, PersonId[] allies)
         {
             if (open is not [var offer, .. var rest])
                 return game.Run.ChanceWith(motion.Deed, allies);
@@ -106,7 +106,7 @@ internal sealed class DilemmaSelector(GameCourse game, int chair)
     private Intervention? Read(string action) => _roles.Fit(action) ? game.InNextRound(_player, _roles.Fill(action)) : null;
 
     // The sides change with each round of a script, so today's odds say nothing. An option that is shown gets those of its day.
-    private Prospect? UnderScript(string action, DilemmaOption option) =>
+    private DeedProspect? UnderScript(string action, DilemmaOption option) =>
         Read(action) switch
         {
             { Kind: OffersAlliance } offer when !IsVoter(offer.Other) => null,
@@ -123,7 +123,7 @@ internal sealed class DilemmaSelector(GameCourse game, int chair)
     private bool IsVoter(PersonId person) => _setup.PlaceOf(person) is { } place && game.HasVote(place);
 
     // Null if the deed is not possible now.
-    private Prospect? Prospect(string action)
+    private DeedProspect? Prospect(string action)
     {
         if (Read(action) is not { } deed)
             return null;

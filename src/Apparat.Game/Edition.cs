@@ -1,6 +1,6 @@
 using Apparat.English;
 using Apparat.Language;
-using static Apparat.Game.StoryYaml;
+using static Apparat.Game.GameYamlReader;
 
 namespace Apparat.Game;
 
@@ -19,11 +19,13 @@ internal sealed record Edition(string Name, string Says)
     internal string DilemmasFile => $"{Name}.{DilemmaFile.FileName}";
 
     /// <summary>The edition of new games; null if the story names none. Other versions of a scenario share its story, but not its edition.</summary>
-    public static Edition? Of(OpenScenario open) =>
-        open.IsMainFile && Root(Story.FileName, open.FileBeside(Story.FileName))?["edition"] is { } edition ? Read(edition) : null;
+    public static Edition? Of(LoadedScenario open) =>
+        open.IsMainFile && Root(GameStoryFile.FileName, open.FileBeside(GameStoryFile.FileName))?["edition"] is { } edition
+            ? Read(edition)
+            : null;
 
     /// <exception cref="RefusedCallException">The scenario has no such edition.</exception>
-    public static Edition Named(string name, OpenScenario open) =>
+    public static Edition Named(string name, LoadedScenario open) =>
         Of(open) switch
         {
             { } edition when edition.Name == name => edition,

@@ -18,14 +18,14 @@ internal sealed class GameSetup
     private readonly ConcurrentDictionary<string, Intervention?> _deeds = new(StringComparer.Ordinal);
 
     /// <exception cref="RefusedCallException">The story or the dilemmas have a mistake, or there is no recorded start.</exception>
-    public GameSetup(OpenScenario open, bool fromRecord, string? edition = null)
+    public GameSetup(LoadedScenario open, bool fromRecord, string? edition = null)
     {
         Edition = edition is null ? null : Edition.Named(edition, open);
         var written = Edition is null ? open.Scenario : open.ReadBeside(Edition.ScenarioFile);
-        Scenario = Casting.WithContenders(written);
+        Scenario = GameScenarioBuilder.WithContenders(written);
         if (ReferenceEquals(Scenario, written) && open.ShippedAs is { } shipped)
             ShippedAs = Edition is null ? shipped : $"{shipped}/{Edition.Name}";
-        Story = new(Scenario, open.FileBeside(Story.FileName));
+        Story = new(Scenario, open.FileBeside(GameStoryFile.FileName));
         Start = fromRecord ? Array.Find(Story.Starts, s => s.RecordUntil is not null) ?? throw GameLink.Damaged() : Story.Starts[^1];
         Scenario = Start.RecordUntil is { } day ? new Replay(day).Apply(Scenario) : Scenario;
         Rounds = Story.Rounds[Start.Round..];
@@ -35,10 +35,10 @@ internal sealed class GameSetup
             : new(Scenario, Story, open.Required(Edition.DilemmasFile), checksDeeds: ShippedAs is null, Edition.DilemmasFile);
         People = [.. Enumerable.Range(0, Scenario.Cast.Contenders.Length)];
         var (charter, question) = (Scenario.InForce, Scenario.Question);
-        Prize = question is null ? Casting.MainBody(charter) : charter[question.Prize];
+        Prize = question is null ? GameScenarioBuilder.MainBody(charter) : charter[question.Prize];
         Decisive = question is null || charter.HasCountedMembers(question.DecisiveBody) ? Prize : charter[question.DecisiveBody];
         Office = question is null ? charter.Organs.FirstOrDefault(o => o.OfficeOf == Prize.Id) : charter[question.Office];
-        Circle = PowerCircle.Of(charter, Office?.Id, Prize.Id);
+        Circle = PowerCircleFinder.Of(charter, Office?.Id, Prize.Id);
         var below = Circle
             .Reverse()
             .Select(step => charter[step.Body])
@@ -57,7 +57,7 @@ internal sealed class GameSetup
     /// <summary>Whether the other leaders follow a script. If not, the model decides for them, and offences count.</summary>
     public bool IsScripted => Dilemmas.Script.Length > 0;
 
-    public Story Story { get; }
+    public GameStoryFile Story { get; }
 
     public StoryStart Start { get; }
 
@@ -125,13 +125,13 @@ internal sealed class GameSetup
         run.View.Sits(Id(person), Prize.Id) || (IsPost(Prize) && _mainOutcome is not null && run.Holds(_mainOutcome, Id(person)));
 
     /// <summary>When a contender really held a seat at the top.</summary>
-    public List<Spell> Recorded(int person) =>
+    public List<SeatPeriod> Recorded(int person) =>
         [
             .. from tenure in Scenario.Record.Tenures
             let end = Scenario.Calendar.Until
             where tenure.Person == Id(person) && tenure.Organ == Prize.Id && tenure.From <= end
             orderby tenure.From
-            select new Spell(tenure.From, tenure.Until <= end ? tenure.Until : null),
+            select new SeatPeriod(tenure.From, tenure.Until <= end ? tenure.Until : null),
         ];
 
     public LobbyView Lobby() =>
@@ -164,4 +164,4 @@ internal sealed class GameSetup
 }
 
 /// <summary>A time in a seat. It has no end if it lasts through the scenario.</summary>
-internal sealed record Spell(DateOnly From, DateOnly? Until);
+internal sealed record SeatPeriod(DateOnly From, DateOnly? Until);

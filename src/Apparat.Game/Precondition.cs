@@ -11,7 +11,7 @@ namespace Apparat.Game;
 /// <param name="Wanted">Whether it must hold.</param>
 internal sealed record Precondition(string Subject, string Verb, string? Other, bool Wanted)
 {
-    private static readonly Dictionary<string, Func<GameCourse, int, Roles, bool>> States = new(StringComparer.Ordinal)
+    private static readonly Dictionary<string, Func<GameProgress, int, DilemmaRoleResolver, bool>> States = new(StringComparer.Ordinal)
     {
         ["is at the top"] = (game, person, _) => game.Now.People[person].IsLeft,
         ["has the office"] = (game, person, _) => game.Now.People[person].HasOffice,
@@ -21,7 +21,7 @@ internal sealed record Precondition(string Subject, string Verb, string? Other, 
         ["is the rival"] = (_, person, roles) => roles["<rival>"] == person,
         ["has fallen"] = (game, person, _) => game.HasFallen(person),
         ["has offended"] = (game, person, _) => game.Now.People[person].Offences > 0,
-        ["is exposed"] = (game, person, _) => Offence.Expose(game.Now.People[person]),
+        ["is exposed"] = (game, person, _) => LosingSideOffence.Expose(game.Now.People[person]),
         ["is expelled"] = (game, person, _) => game.Now.People[person].Standing == Standing.Expelled,
     };
 
@@ -35,12 +35,12 @@ internal sealed record Precondition(string Subject, string Verb, string? Other, 
             Does(game, person, InterventionKind.Opposes, other, game.Rounds.SelectMany(round => round.Deeds)),
     };
 
-    private delegate bool Relation(GameCourse game, int person, int other, IEnumerable<Intervention> deeds);
+    private delegate bool Relation(GameProgress game, int person, int other, IEnumerable<Intervention> deeds);
 
     /// <exception cref="RefusedCallException">It is no condition.</exception>
     public static Precondition Read(Node sentence, IEnumerable<string> names, bool wanted)
     {
-        var people = names.Concat(Roles.All).ToList();
+        var people = names.Concat(DilemmaRoleResolver.All).ToList();
         var subjects = people.Where(person => sentence.Text.StartsWith(person, StringComparison.Ordinal));
         var others = people.Where(person => sentence.Text.EndsWith(person, StringComparison.Ordinal));
         var states = from subject in subjects from verb in States.Keys select new Precondition(subject, verb, null, wanted);
@@ -57,7 +57,7 @@ internal sealed record Precondition(string Subject, string Verb, string? Other, 
     }
 
     /// <summary>Sides are read from the deeds given, or else from those of the last round.</summary>
-    public bool Holds(GameCourse game, Roles roles, IEnumerable<Intervention>? deeds = null)
+    public bool Holds(GameProgress game, DilemmaRoleResolver roles, IEnumerable<Intervention>? deeds = null)
     {
         if (roles[Subject] is not { } person)
             return !Wanted;
@@ -67,6 +67,6 @@ internal sealed record Precondition(string Subject, string Verb, string? Other, 
         return isTrue == Wanted;
     }
 
-    private static bool Does(GameCourse game, int person, InterventionKind kind, int other, IEnumerable<Intervention> deeds) =>
+    private static bool Does(GameProgress game, int person, InterventionKind kind, int other, IEnumerable<Intervention> deeds) =>
         deeds.Any(deed => deed.Kind == kind && deed.Person == game.Setup.Id(person) && deed.Other == game.Setup.Id(other));
 }

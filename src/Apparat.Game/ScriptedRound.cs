@@ -18,15 +18,15 @@ internal sealed class ScriptedRound
 {
     private static readonly ulong Answer = Key.Of("answer to an offer");
 
-    private readonly GameCourse _game;
+    private readonly GameProgress _game;
     private readonly GameSetup _setup;
     private readonly List<Intervention> _deeds;
     private readonly HashSet<(PersonId Asked, PersonId Against)> _refusals = [];
 
-    public ScriptedRound(GameCourse game, Choice[] choices)
+    public ScriptedRound(GameProgress game, PlayerChoice[] choices)
     {
-        (_game, _setup, _deeds) = (game, game.Setup, [.. Choice.DeedsOf(choices)]);
-        var players = game.Chairs.Where((_, i) => choices[i].Code != Choice.LeftToModel).Select(_setup.Id);
+        (_game, _setup, _deeds) = (game, game.Setup, [.. PlayerChoice.DeedsOf(choices)]);
+        var players = game.Chairs.Where((_, i) => choices[i].Code != PlayerChoice.LeftToModel).Select(_setup.Id);
         var others = _setup.Scenario.Cast.Heads.Except(players).ToList();
         var offers = choices.SelectMany(choice => choice.Option?.Prospects ?? []).Where(p => p.Deed.Kind == OffersAlliance);
         foreach (var offer in offers.Where(offer => others.Contains(offer.Deed.Other)))
@@ -51,7 +51,7 @@ internal sealed class ScriptedRound
     private bool HasSide(PersonId leader) => _deeds.Exists(deed => deed.Person == leader && IsSide(deed));
 
     // One draw a round, so that all who are asked together answer alike.
-    private void AnswerOffer(Prospect offer)
+    private void AnswerOffer(DeedProspect offer)
     {
         const int Lots = 1000;
         var (deed, run) = (offer.Deed, Key.Mix(_game.Seed, (ulong)_game.Luck));
@@ -67,7 +67,7 @@ internal sealed class ScriptedRound
     // A leader keeps the first side that they take in a round.
     private void Follow(ScriptEntry entry, PersonId leader)
     {
-        var roles = new Roles(_game, _setup.PlaceOf(leader));
+        var roles = new DilemmaRoleResolver(_game, _setup.PlaceOf(leader));
         if (!roles.Fit(entry.Deeds) || !entry.Conditions.All(condition => condition.Holds(_game, roles, _deeds)))
             return;
         var deeds = entry.Deeds.Select(action => _game.InNextRound(leader, roles.Fill(action))).OfType<Intervention>().ToList();

@@ -35,14 +35,14 @@ public sealed class AmendmentReader
         "bodies keep their first size",
         "<body> is open to everyone",
         "the record holds until 1924-01-21",
-        .. DeedForm.Help,
+        .. DeedPattern.Help,
     ];
 
     private readonly Scenario _scenario;
     private readonly Grammar _alliances;
     private readonly Grammar _behaviour;
-    private readonly ChangeTerms _terms;
-    private readonly ClauseChanges _clauses;
+    private readonly ChangeNameResolver _terms;
+    private readonly ClauseChangeReader _clauses;
     private readonly Lazy<Grammar> _happenings;
     private readonly Diagnostics _diagnostics;
 
@@ -57,7 +57,7 @@ public sealed class AmendmentReader
     {
         _scenario = scenario;
         // Alliances and bonds may name people and bodies.
-        var names = Names.Of(scenario);
+        var names = DeclaredNames.Of(scenario);
         _alliances = Grammar.For(lexicon, names, typeof(AllianceRule));
         _behaviour = Grammar.For(
             lexicon,
@@ -171,7 +171,7 @@ public sealed class AmendmentReader
     {
         ArgumentNullException.ThrowIfNull(text);
         if (!IsDeed(text, node, out var deed))
-            _terms.Complain(node, $"Apparat cannot read the deed \"{text}\".", string.Join("; ", DeedForm.Help));
+            _terms.Complain(node, $"Apparat cannot read the deed \"{text}\".", string.Join("; ", DeedPattern.Help));
         return deed;
     }
 
@@ -251,7 +251,7 @@ public sealed class AmendmentReader
     private SetParameter? Parameter(string name, string value, Node? node)
     {
         var known = _scenario.Parameters.Select(p => p.Name).Concat(_brought).ToList();
-        name = ChangeTerms.Known(name.Trim(), known);
+        name = ChangeNameResolver.Known(name.Trim(), known);
         if (!known.Contains(name))
         {
             _terms.Unknown("parameter", name, known, node);

@@ -23,7 +23,7 @@ public sealed class LintSettingsReader(IReadOnlyCollection<string> rules, Func<s
     {
         var yaml = YamlText.Read(name, bytes, diagnostics);
         lines = yaml.Lines;
-        var context = new Context(Lexicon.Of(Array.Empty<WordEntry>()), diagnostics, _ => null);
+        var context = new BindingContext(Lexicon.Of(Array.Empty<WordEntry>()), diagnostics, _ => null);
         _ = context.Entries(yaml.Root, "the settings");
         context.Know(yaml.Root, "apparat.yaml", Keys);
         return new(
@@ -47,7 +47,7 @@ public sealed class LintSettingsReader(IReadOnlyCollection<string> rules, Func<s
         };
     }
 
-    private AcceptedFindings? Entry(Node node, Context context)
+    private AcceptedFindings? Entry(Node node, BindingContext context)
     {
         const string What = "An accepted finding";
         if (node.Kind != NodeKind.Map)
@@ -78,7 +78,7 @@ public sealed class LintSettingsReader(IReadOnlyCollection<string> rules, Func<s
         string Text(string key) => context.Text(node[key], $"\"{key}\"")?.Trim() ?? "";
     }
 
-    private static bool IsOn(Node node, Context context)
+    private static bool IsOn(Node node, BindingContext context)
     {
         var said = PlainText.Keyword(context.Text(node, "A rule's setting") ?? "on");
         if (said is not ("on" or "off" or "yes" or "no" or "true" or "false"))

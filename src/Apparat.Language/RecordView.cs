@@ -20,7 +20,7 @@ public sealed class RecordView : WorldView
         _contenders = [.. scenario.Cast.Contenders];
         _holders = [.. scenario.Charter.Organs.Select(_ => new List<PersonId>())];
         _joint = [.. scenario.Charter.Organs.Where(o => !o.Joins.IsEmpty).Select(o => o.Id)];
-        var edit = new Deaths(this);
+        var edit = new DeathRecorder(this);
         foreach (var e in scenario.Events)
         {
             edit.Day = e.Date;
@@ -131,7 +131,7 @@ public sealed class RecordView : WorldView
     }
 
     // Of all that events do, the record needs to know who died.
-    private sealed class Deaths(RecordView view) : WorldEdit
+    private sealed class DeathRecorder(RecordView view) : WorldEdit
     {
         public DateOnly Day { get; set; }
 

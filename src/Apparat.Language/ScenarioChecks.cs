@@ -12,7 +12,7 @@ internal static class ScenarioChecks
     // As many stand ready for a seat where a file names nobody at all.
     private const int ReadyForASeat = PeopleBinder.ReadyForASeat;
 
-    public static void Run(Context context, Scenario scenario)
+    public static void Run(BindingContext context, Scenario scenario)
     {
         Seats(context, scenario);
         Heads(context, scenario);
@@ -30,7 +30,7 @@ internal static class ScenarioChecks
             return;
         ClauseChanges(context, scenario);
         Joint(context, scenario);
-        PartBinder.Check(context, scenario);
+        OrganPartBinder.Check(context, scenario);
         Unread(context, scenario);
         Filled(context, scenario);
         Enough(context, scenario);
@@ -39,7 +39,7 @@ internal static class ScenarioChecks
     }
 
     // Results have a column a contender, named in letters and digits.
-    private static void Named(Context context, Scenario s)
+    private static void Named(BindingContext context, Scenario s)
     {
         foreach (var same in s.Cast.Contenders.Select(c => s[c]).GroupBy(p => Slug.Of(p.Name)).Where(g => g.Count() > 1))
             context.Diagnostics.Error(
@@ -50,13 +50,13 @@ internal static class ScenarioChecks
             );
     }
 
-    private static void Undecided(Context context, Scenario s)
+    private static void Undecided(BindingContext context, Scenario s)
     {
         foreach (var (refusal, span) in context.Diagnostics.Undecided.Where(u => !u.Refusal.StandsIn!(s)))
             context.Diagnostics.Refuse(refusal, span);
     }
 
-    private static void Seats(Context context, Scenario s)
+    private static void Seats(BindingContext context, Scenario s)
     {
         foreach (var organ in s.Charter.Organs)
         {
@@ -85,7 +85,7 @@ internal static class ScenarioChecks
         bool IsWithin(OrganId seats, OrganId body) => seats == body || s.Charter[body].Joins.Any(part => IsWithin(seats, part));
     }
 
-    private static void Heads(Context context, Scenario s)
+    private static void Heads(BindingContext context, Scenario s)
     {
         foreach (var body in s.Charter.Organs.Where(o => o.OfficeOf is not null).GroupBy(o => o.OfficeOf!.Value).Where(g => g.Count() > 1))
         {
@@ -101,7 +101,7 @@ internal static class ScenarioChecks
     }
 
     // Each seat a person holds is tried against the limits, with the person in all their other seats.
-    private static void Exclusive(Context context, Scenario s)
+    private static void Exclusive(BindingContext context, Scenario s)
     {
         var limits = s.Charter.Clauses.SelectMany(c => c.Rules.OfType<Limit>().Select(r => (c.Id, Rule: r))).ToList();
         if (limits.Count == 0)
@@ -128,7 +128,7 @@ internal static class ScenarioChecks
         }
     }
 
-    private static void Filled(Context context, Scenario s)
+    private static void Filled(BindingContext context, Scenario s)
     {
         var filled = s.Charter.Clauses.SelectMany(c => c.Rules).OfType<SelectionRule>().SelectMany(r => r.Fills).ToHashSet();
         filled.UnionWith(s.Events.Select(e => e.Happening.Fills).OfType<OrganId>());
@@ -142,7 +142,7 @@ internal static class ScenarioChecks
     }
 
     // Where some are named and nobody else stands ready, a body may have more seats than there are people.
-    private static void Enough(Context context, Scenario s)
+    private static void Enough(BindingContext context, Scenario s)
     {
         var people = s.Cast.People.Length;
         if (people == 0 || s.Cast.Cadres > 0)
@@ -158,7 +158,7 @@ internal static class ScenarioChecks
             );
     }
 
-    private static void Days(Context context, Scenario s)
+    private static void Days(BindingContext context, Scenario s)
     {
         foreach (var e in s.Events.Where(e => e.Date < s.Calendar.From || e.Date > s.Calendar.Until))
             context.Diagnostics.Warning(
@@ -168,7 +168,7 @@ internal static class ScenarioChecks
             );
     }
 
-    private static void Branches(Context context, Scenario s)
+    private static void Branches(BindingContext context, Scenario s)
     {
         foreach (
             var organ in s.Charter.Organs.Where(o =>
@@ -184,7 +184,7 @@ internal static class ScenarioChecks
             );
     }
 
-    private static void Parts(Context context, Scenario s)
+    private static void Parts(BindingContext context, Scenario s)
     {
         if (!s.Cast.Branches.IsEmpty)
             return;
@@ -199,7 +199,7 @@ internal static class ScenarioChecks
     }
 
     // Some may sit in a body for another that sends them; where nobody is known to, its own members are meant.
-    private static void Quorums(Context context, Scenario s)
+    private static void Quorums(BindingContext context, Scenario s)
     {
         var rules = s.Charter.Clauses.SelectMany(c =>
             c.Rules.SelectMany(r => r.AllNorms.OfType<QuorumNorm>().Select(n => (Clause: c, Norm: n)))
@@ -229,7 +229,7 @@ internal static class ScenarioChecks
             && (filling.ByVirtueOf == who || rule.Tails.Any(t => t.OnlyFrom == who))
         ) || rule.Norms.OfType<EligibilityNorm>().Any(n => n.Organ == body && n.Other == who);
 
-    private static void ClauseChanges(Context context, Scenario s)
+    private static void ClauseChanges(BindingContext context, Scenario s)
     {
         foreach (var e in s.Events)
         {
@@ -246,7 +246,7 @@ internal static class ScenarioChecks
     }
 
     // A seat in a joint meeting is really a seat in one of its parts, so clauses must name that part.
-    private static void Joint(Context context, Scenario s)
+    private static void Joint(BindingContext context, Scenario s)
     {
         foreach (
             var (clause, organ) in Held(s, Hold.Fill, Hold.List, Hold.Confirm, Hold.Remove, Hold.Expel)
@@ -264,7 +264,7 @@ internal static class ScenarioChecks
         }
     }
 
-    private static void Unread(Context context, Scenario s)
+    private static void Unread(BindingContext context, Scenario s)
     {
         var leaders = s.Charter.Organs.FirstOrDefault(o => o.LeadsBranches);
         foreach (var (clause, organ) in Held(s, Hold.Press).Where(x => !x.Organ.LeadsBranches))
@@ -286,7 +286,7 @@ internal static class ScenarioChecks
             .Select(x => (x.Clause, s.Charter[x.To]))
             .Distinct();
 
-    private static void Asked(Context context, Scenario s)
+    private static void Asked(BindingContext context, Scenario s)
     {
         if (s.Question is not { } q)
             return;
@@ -308,7 +308,7 @@ internal static class ScenarioChecks
     }
 
     // Sizes and meetings are listed by body: a line for each, not one for each day.
-    private static void HeldAtTheRecord(Context context, Scenario s)
+    private static void HeldAtTheRecord(BindingContext context, Scenario s)
     {
         var recorded = s.Events.Where(e => e.Kind == FactKind.Recorded).ToList();
         var lines = new List<string>();
@@ -338,7 +338,7 @@ internal static class ScenarioChecks
         );
     }
 
-    private static void Defaults(Context context, Scenario s)
+    private static void Defaults(BindingContext context, Scenario s)
     {
         var defaults = s.Charter.Clauses.Where(c => c.DefaultOf is not null).ToList();
         if (defaults.Count == 0)
@@ -352,7 +352,7 @@ internal static class ScenarioChecks
         );
     }
 
-    private static void Played(Context context, Scenario s)
+    private static void Played(BindingContext context, Scenario s)
     {
         var all = NotPlayed.In(s);
         if (all.IsEmpty)

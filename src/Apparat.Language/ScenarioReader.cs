@@ -38,7 +38,7 @@ public sealed class ScenarioReader(Lexicon lexicon)
         var diagnostics = new Diagnostics();
         var digest = new FingerprintBuilder();
         Digest(ref digest, bytes);
-        var context = new Context(
+        var context = new BindingContext(
             lexicon,
             diagnostics,
             file =>
@@ -54,7 +54,7 @@ public sealed class ScenarioReader(Lexicon lexicon)
         context.Lines[name] = yaml.Lines;
         Scenario? scenario = null;
         if (yaml.Root is { Kind: NodeKind.Map } root)
-            scenario = Bind(context, Lineage.Whole(context, root));
+            scenario = Bind(context, ParentScenarioMerger.Whole(context, root));
         else if (yaml.Root is { } other)
             diagnostics.Error("APP114", other.Span, "A scenario must be a list of names with values.", "scenario: its title", howToStart);
         if (scenario is not null)
@@ -78,7 +78,7 @@ public sealed class ScenarioReader(Lexicon lexicon)
         }
     }
 
-    private static Scenario? Bind(Context context, Node root)
+    private static Scenario? Bind(BindingContext context, Node root)
     {
         context.Know(root, "A scenario", ScenarioShapes.Scenario);
         ReadSources(context, root);
@@ -125,7 +125,7 @@ public sealed class ScenarioReader(Lexicon lexicon)
         var issues = Issues(context, root["issues"]);
         var people = PeopleBinder.Bind(context, root["people"], tables?["people"], root["traits"]);
         var cast = PeopleBinder.BindCast(context, root, tables, people, issues);
-        var step = StepBinder.Bind(context, root["step"], organs, from, until);
+        var step = TimeStepBinder.Bind(context, root["step"], organs, from, until);
         // Without organs no sentence can be read: one complaint is enough.
         if (organs.IsEmpty)
             return null;
@@ -147,7 +147,7 @@ public sealed class ScenarioReader(Lexicon lexicon)
             );
         var measures = QuestionBinder.Measures(context, root["measures"], organs);
         var question = QuestionBinder.Question(context, root["question"], outcomes);
-        var record = RecordBinder.Bind(context, root["record"], tables?["record"], cast.People);
+        var record = SeatRecordBinder.Bind(context, root["record"], tables?["record"], cast.People);
         if (from is null || until is null || from > until || alliances.Count != 1 || title is null)
             return null;
         var scenario = new Scenario
@@ -159,7 +159,7 @@ public sealed class ScenarioReader(Lexicon lexicon)
             Charter = Composition.SpellOut(new Charter(organs, clauses)),
             Law = law,
             Unread = [.. context.List(root["unread"]).Select(n => n.Text)],
-            Checks = ChecksBinder.Bind(context, root["checks"]),
+            Checks = ReadingChecksBinder.Bind(context, root["checks"]),
             Cast = cast,
             Issues = issues,
             IssueEnds = [.. context.Entries(root["issues"], "issues").Select(e => EndsOf(context, e.Value))],
@@ -186,17 +186,17 @@ public sealed class ScenarioReader(Lexicon lexicon)
             scenario = scenario with { Factors = QuestionBinder.Factors(context, factors, amendments) };
         scenario = scenario with
         {
-            Cards = CardBinder.Cards(context, root["cards"], scenario.Factors, amendments),
-            Stages = CardBinder.Stages(context, root["stages"], cast.Contenders),
+            Cards = MechanismCardBinder.Cards(context, root["cards"], scenario.Factors, amendments),
+            Stages = MechanismCardBinder.Stages(context, root["stages"], cast.Contenders),
             Facts = root["facts"] is { } facts ? new FactBinder(context, scenario).Bind(facts) : [],
-            Lesson = CardBinder.Lesson(context, root["lesson"]),
+            Lesson = MechanismCardBinder.Lesson(context, root["lesson"]),
         };
         scenario = scenario with { Phrasebook = PhrasebookBinder.Bind(context, root["phrasebook"], scenario) };
         ScenarioChecks.Run(context, scenario);
         return scenario;
     }
 
-    private static Scenario WithDeeds(Context context, Node? node, Scenario scenario)
+    private static Scenario WithDeeds(BindingContext context, Node? node, Scenario scenario)
     {
         if (node is null)
             return scenario;
@@ -212,7 +212,7 @@ public sealed class ScenarioReader(Lexicon lexicon)
         return scenario;
     }
 
-    private static void ReadSources(Context context, Node root)
+    private static void ReadSources(BindingContext context, Node root)
     {
         var name = context.Text(root["sources"], "The bibliography") ?? "sources.bib";
         if (context.Open(name) is not { } bytes)
@@ -224,16 +224,16 @@ public sealed class ScenarioReader(Lexicon lexicon)
         if (TextFile.Read(name, bytes, context.Diagnostics) is not { } text)
             return;
         context.Lines[name] = [.. text.Split('\n')];
-        foreach (var source in Bibliography.Read(name, text, context.Diagnostics))
+        foreach (var source in BibTexReader.Read(name, text, context.Diagnostics))
             context.Sources.Add(source.Key, source);
     }
 
-    private static (string?, string?) EndsOf(Context context, Node issue) =>
+    private static (string?, string?) EndsOf(BindingContext context, Node issue) =>
         issue.Kind == NodeKind.Map
             ? (context.Text(issue["down"], "What -1 stands for"), context.Text(issue["up"], "What 1 stands for"))
             : default;
 
-    private static ImmutableArray<(string, double)> Issues(Context context, Node? node)
+    private static ImmutableArray<(string, double)> Issues(BindingContext context, Node? node)
     {
         var issues = context
             .Entries(node, "issues")
@@ -248,7 +248,7 @@ public sealed class ScenarioReader(Lexicon lexicon)
         return [.. issues.Take(3)];
     }
 
-    private static ImmutableDictionary<string, Setting> Priors(Context context, Node? node, Scenario scenario)
+    private static ImmutableDictionary<string, Setting> Priors(BindingContext context, Node? node, Scenario scenario)
     {
         var settings = ImmutableDictionary.CreateBuilder<string, Setting>();
         var known = scenario.Parameters.Select(p => p.Name).ToList();

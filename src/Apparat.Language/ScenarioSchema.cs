@@ -101,7 +101,7 @@ public static class ScenarioSchema
         return definitions.ContainsKey(name) ? $"{name}-{definitions.Count}" : name;
     }
 
-    private static JsonObject Of(Shape shape, Lexicon lexicon)
+    private static JsonObject Of(ValueShape shape, Lexicon lexicon)
     {
         var schema = shape switch
         {
@@ -109,7 +109,7 @@ public static class ScenarioSchema
             TextShape { Pattern: { } pattern } => new JsonObject { ["type"] = "string", ["pattern"] = pattern },
             TextShape => Types("string", "number", "boolean"),
             NumberShape => Types("number", "string"),
-            WholeShape => Types("integer", "string"),
+            WholeNumberShape => Types("integer", "string"),
             DateShape => new JsonObject { ["type"] = "string", ["pattern"] = @"^\d{4}-\d{2}-\d{2}$" },
             FlagShape => new JsonObject { ["enum"] = new JsonArray(true, false, "yes", "no") },
             SentenceShape sentence => Sentence(sentence, lexicon),
@@ -121,7 +121,7 @@ public static class ScenarioSchema
                     Types("null")
                 ),
             },
-            NamesShape names => Names(names, lexicon),
+            NamedEntriesShape names => Names(names, lexicon),
             FieldsShape fields => Fields(fields, lexicon),
             EitherShape either => new JsonObject { ["anyOf"] = new JsonArray([.. either.Shapes.Select(s => Of(s, lexicon))]) },
             _ => throw new NotSupportedException($"There is no schema of a {shape.GetType().Name}."),
@@ -130,7 +130,7 @@ public static class ScenarioSchema
         return schema;
     }
 
-    private static JsonObject Names(NamesShape names, Lexicon lexicon)
+    private static JsonObject Names(NamedEntriesShape names, Lexicon lexicon)
     {
         var schema = Types("object", "null");
         if (names.KeyPattern is { } pattern)
@@ -177,8 +177,8 @@ public static class ScenarioSchema
     // Of a key with two names either will do.
     private static JsonObject Require(JsonObject schema, FieldsShape fields)
     {
-        schema["required"] = Array(fields.Required.Where(k => KeyNames.Older(k) is null));
-        if (fields.Required.Where(k => KeyNames.Older(k) is not null).ToList() is { Count: > 0 } either)
+        schema["required"] = Array(fields.Required.Where(k => KeyAliases.Older(k) is null));
+        if (fields.Required.Where(k => KeyAliases.Older(k) is not null).ToList() is { Count: > 0 } either)
             schema["allOf"] = new JsonArray([
                 .. either.Select(k => new JsonObject
                 {
@@ -188,10 +188,10 @@ public static class ScenarioSchema
         return schema;
     }
 
-    private static string[] BothNames(string key) => KeyNames.Older(key) is { } older ? [key, older] : [key];
+    private static string[] BothNames(string key) => KeyAliases.Older(key) is { } older ? [key, older] : [key];
 
     // A key with nothing behind it is as good as none.
-    private static JsonObject OrNull(Shape shape, Lexicon lexicon)
+    private static JsonObject OrNull(ValueShape shape, Lexicon lexicon)
     {
         var schema = Of(shape, lexicon);
         switch (schema["type"])

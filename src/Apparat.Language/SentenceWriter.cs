@@ -13,7 +13,7 @@ public sealed class SentenceWriter
     {
         ArgumentNullException.ThrowIfNull(scenario);
         _scenario = scenario;
-        _grammar = Grammar.For(lexicon, Names.Of(scenario), Grammar.RuleFamilies);
+        _grammar = Grammar.For(lexicon, DeclaredNames.Of(scenario), Grammar.RuleFamilies);
     }
 
     /// <summary>

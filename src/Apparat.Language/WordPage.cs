@@ -213,15 +213,15 @@ public sealed record WordPage
     }
 
     private static string Shown(string template) =>
-        string.Join(' ', Words(Template.Parse(template))).Replace(" ,", ",").Replace("[ ", "[").Replace(" ]", "]");
+        string.Join(' ', Words(TemplateParser.Parse(template))).Replace(" ,", ",").Replace("[ ", "[").Replace(" ]", "]");
 
-    private static IEnumerable<string> Words(IEnumerable<Piece> pieces) =>
+    private static IEnumerable<string> Words(IEnumerable<TemplatePiece> pieces) =>
         pieces.SelectMany(p =>
             p switch
             {
-                Literal words => [words.Spellings[0].One],
-                Slot slot => [slot.As is null ? $"<{slot.Name}>" : $"{slot.As} <{slot.Name}>"],
-                Optional optional => Words(optional.Pieces).Prepend("[").Append("]"),
+                LiteralPiece words => [words.Spellings[0].One],
+                SlotPiece slot => [slot.As is null ? $"<{slot.Name}>" : $"{slot.As} <{slot.Name}>"],
+                OptionalPiece optional => Words(optional.Pieces).Prepend("[").Append("]"),
                 _ => Array.Empty<string>(),
             }
         );

@@ -15,7 +15,7 @@ internal sealed class ApiKey
     /// <exception cref="LanguageModelException">No header could carry it.</exception>
     public ApiKey(string variable, string value) =>
         _value = value.AsSpan().ContainsAnyExceptInRange('!', '~')
-            ? throw Failures.SetUp($"{variable} has a space or another sign that no key has. Set it to the key alone.")
+            ? throw ModelFailureWording.SetUp($"{variable} has a space or another sign that no key has. Set it to the key alone.")
             : value;
 
     public AuthenticationHeaderValue Header => new("Bearer", _value);

@@ -6,7 +6,7 @@ using Microsoft.Extensions.AI;
 namespace Apparat.LanguageModels;
 
 /// <summary>Asks any language model, and accepts only a whole reply to the whole request.</summary>
-[Experimental(Unsettled.Id)]
+[Experimental(ExperimentalApi.Id)]
 public static class LanguageModel
 {
     /// <summary>The code under which chat clients report that a model refuses.</summary>
@@ -27,7 +27,7 @@ public static class LanguageModel
     {
         ArgumentNullException.ThrowIfNull(client);
         ArgumentException.ThrowIfNullOrWhiteSpace(request);
-        var reply = new Reply();
+        var reply = new StreamedReply();
         try
         {
             await foreach (var update in client.GetStreamingResponseAsync(request, cancellationToken: cancel))
@@ -39,13 +39,13 @@ public static class LanguageModel
         catch (Exception e) when (e is not LanguageModelException)
         {
             cancel.ThrowIfCancellationRequested();
-            throw Failures.Of(e);
+            throw ModelFailureWording.Of(e);
         }
         return reply.Whole(request);
     }
 
     /// <summary>A reply as it arrives.</summary>
-    private sealed class Reply
+    private sealed class StreamedReply
     {
         private readonly StringBuilder _text = new();
         private bool _isRefusal;
@@ -59,25 +59,25 @@ public static class LanguageModel
             _ending = update.FinishReason?.Value ?? _ending;
             foreach (var content in update.Contents)
                 Add(content);
-            if (_text.Length > ModelReply.MostCharacters)
-                throw Failures.ReplyTooLong();
+            if (_text.Length > ModelReplyCleaner.MostCharacters)
+                throw ModelFailureWording.ReplyTooLong();
         }
 
         public string Whole(string request)
         {
             var text = _text.ToString();
-            if (_tokensRead is > 0 and var read && read < Tokens.AtLeast(request))
-                throw Failures.Shortened(read);
+            if (_tokensRead is > 0 and var read && read < TokenEstimator.AtLeast(request))
+                throw ModelFailureWording.Shortened(read);
             if (_isRefusal)
-                throw Failures.Refusal(text);
+                throw ModelFailureWording.Refusal(text);
             return _ending?.ToLowerInvariant() switch
             {
-                "stop" or "end_turn" => string.IsNullOrWhiteSpace(text) ? throw Failures.EmptyReply() : text,
-                "length" or "max_tokens" or "model_context_window_exceeded" => throw Failures.CutOff(),
-                null => throw Failures.BrokenOff(),
-                "refusal" => throw Failures.Refusal(text),
-                var other when other.StartsWith("content_filter", StringComparison.Ordinal) => throw Failures.Refusal(_ending),
-                _ => throw Failures.BrokenOff(_ending),
+                "stop" or "end_turn" => string.IsNullOrWhiteSpace(text) ? throw ModelFailureWording.EmptyReply() : text,
+                "length" or "max_tokens" or "model_context_window_exceeded" => throw ModelFailureWording.CutOff(),
+                null => throw ModelFailureWording.BrokenOff(),
+                "refusal" => throw ModelFailureWording.Refusal(text),
+                var other when other.StartsWith("content_filter", StringComparison.Ordinal) => throw ModelFailureWording.Refusal(_ending),
+                _ => throw ModelFailureWording.BrokenOff(_ending),
             };
         }
 
@@ -100,7 +100,7 @@ public static class LanguageModel
                     _isRefusal = true;
                     break;
                 case ErrorContent error:
-                    throw Failures.OfServer(status: null, error.Message);
+                    throw ModelFailureWording.OfServer(status: null, error.Message);
             }
         }
     }

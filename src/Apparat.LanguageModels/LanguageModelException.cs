@@ -4,7 +4,7 @@ using Apparat.Language.Files;
 namespace Apparat.LanguageModels;
 
 /// <summary>Why a language model gave no reply that can be used.</summary>
-[Experimental(Unsettled.Id)]
+[Experimental(ExperimentalApi.Id)]
 public enum ModelFailure
 {
     /// <summary>The name, the address, the key or the server is not as it must be.</summary>
@@ -42,7 +42,7 @@ public enum ModelFailure
 }
 
 /// <summary>A language model gave no reply that can be used. The message says why, and what to do.</summary>
-[Experimental(Unsettled.Id)]
+[Experimental(ExperimentalApi.Id)]
 public sealed class LanguageModelException : Exception
 {
     private const int LongestQuotation = 400;

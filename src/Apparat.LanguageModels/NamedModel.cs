@@ -21,7 +21,7 @@ internal sealed class NamedModel
         if (provider is null || parts is not [_, [_, ..] name] || name.Any(char.IsControl))
         {
             var providers = Writing.List(Provider.All.Select(one => one.Name), "or");
-            throw Failures.SetUp($"Name a model as PROVIDER/NAME, such as ollama/gemma3. The provider is {providers}.");
+            throw ModelFailureWording.SetUp($"Name a model as PROVIDER/NAME, such as ollama/gemma3. The provider is {providers}.");
         }
         (_provider, _name, _environment) = (provider, name, environment);
     }
@@ -30,7 +30,7 @@ internal sealed class NamedModel
     public TimeProvider Clock { get; init; } = TimeProvider.System;
 
     /// <exception cref="LanguageModelException">The address is malformed, or a hosted service has no key.</exception>
-    public Endpoint Endpoint => field ??= Endpoint.Of(_provider, _environment);
+    public ProviderEndpoint Endpoint => field ??= ProviderEndpoint.Of(_provider, _environment);
 
     /// <summary>Where a request goes, such as "ollama/gemma3 on this computer (127.0.0.1:11434)".</summary>
     public string Destination =>
@@ -42,7 +42,7 @@ internal sealed class NamedModel
     /// <exception cref="LanguageModelException">There is no reply that can be used.</exception>
     public async Task<string> AskAsync(string request, IProgress<long>? progress, CancellationToken cancel)
     {
-        using var client = _provider.Connect(new ModelServer(Endpoint, Clock), _name);
+        using var client = _provider.Connect(new ModelServerConnection(Endpoint, Clock), _name);
         using var timeLimit = new CancellationTokenSource(Endpoint.IsHosted ? HostedTimeLimit : OtherTimeLimit, Clock);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(cancel, timeLimit.Token);
         try
@@ -52,7 +52,7 @@ internal sealed class NamedModel
         }
         catch (OperationCanceledException) when (!cancel.IsCancellationRequested)
         {
-            throw Failures.TimedOut();
+            throw ModelFailureWording.TimedOut();
         }
         catch (LanguageModelException e) when (Endpoint.Key is { } key)
         {

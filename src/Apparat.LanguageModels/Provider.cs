@@ -14,7 +14,7 @@ internal sealed record Provider(
     Uri UsualAddress,
     string? AddressVariable,
     ImmutableArray<string> KeyVariables,
-    Func<ModelServer, string, IChatClient> Connect
+    Func<ModelServerConnection, string, IChatClient> Connect
 )
 {
     public static readonly ImmutableArray<Provider> All =
@@ -36,9 +36,9 @@ internal sealed record Provider(
     /// <summary>True for a company's service, false for a program that users run themselves.</summary>
     public bool IsHosted => !UsualAddress.IsLoopback;
 
-    private static OllamaClient Ollama(ModelServer server, string model) => new(server, model);
+    private static OllamaClient Ollama(ModelServerConnection server, string model) => new(server, model);
 
-    private static LmStudioClient LmStudio(ModelServer server, string model) => new(server, model);
+    private static LmStudioClient LmStudio(ModelServerConnection server, string model) => new(server, model);
 
-    private static OpenAiStyleClient OpenAiStyle(ModelServer server, string model) => new(server, model);
+    private static OpenAiStyleClient OpenAiStyle(ModelServerConnection server, string model) => new(server, model);
 }

@@ -77,14 +77,14 @@ public static class StableMath
     public static void Logistic(ReadOnlySpan<double> x, Span<double> into) => InFours<LogisticOfFour>(x, into);
 
     // Something of a number, worked out for four of them at once with the bits of one alone.
-    private interface IFour
+    private interface IVectorFunction
     {
         static abstract Vector256<double> Of(Vector256<double> x);
     }
 
     // The last four may hold some of those before them. They are worked out first: where values are replaced they would be gone.
     private static void InFours<T>(ReadOnlySpan<double> x, Span<double> into)
-        where T : IFour
+        where T : IVectorFunction
     {
         if (x.Length != into.Length)
             throw new ArgumentException("One place for each value is needed.", nameof(into));
@@ -100,12 +100,12 @@ public static class StableMath
         last.CopyTo(into[^4..]);
     }
 
-    private readonly struct ExpOfFour : IFour
+    private readonly struct ExpOfFour : IVectorFunction
     {
         public static Vector256<double> Of(Vector256<double> x) => Exp(x);
     }
 
-    private readonly struct LogisticOfFour : IFour
+    private readonly struct LogisticOfFour : IVectorFunction
     {
         public static Vector256<double> Of(Vector256<double> x)
         {
@@ -118,7 +118,7 @@ public static class StableMath
         }
     }
 
-    private readonly struct LogOfFour : IFour
+    private readonly struct LogOfFour : IVectorFunction
     {
         public static Vector256<double> Of(Vector256<double> x) =>
             Vector256.GreaterThanOrEqualAll(x, Vector256.Create(2.2250738585072014e-308))
@@ -127,7 +127,7 @@ public static class StableMath
                 : Vector256.Create(Log(x[0]), Log(x[1]), Log(x[2]), Log(x[3]));
     }
 
-    private readonly struct NormalQuantileOfFour : IFour
+    private readonly struct NormalQuantileOfFour : IVectorFunction
     {
         public static Vector256<double> Of(Vector256<double> p)
         {

@@ -3,13 +3,13 @@ using Apparat.Linting;
 namespace Apparat.Reaching;
 
 /// <summary>Who takes part: the named, and newcomers, who hold nothing on the first day.</summary>
-internal sealed class ReachCast
+internal sealed class ReachParticipants
 {
     private readonly OfficeRules _rules;
     private readonly ReachQuestion _question;
     private readonly bool[] _willing;
 
-    public ReachCast(OfficeRules rules, Cast cast, ReachQuestion question, int newcomers)
+    public ReachParticipants(OfficeRules rules, Cast cast, ReachQuestion question, int newcomers)
     {
         _rules = rules;
         _question = question;
@@ -195,7 +195,7 @@ internal sealed record Occupancy(ulong[] Held, ulong[] Marks, int[] Unnamed)
 /// <param name="Person">Who takes the seat or loses it; -1 for somebody without a name.</param>
 /// <param name="Room">How the seat came to be free.</param>
 /// <param name="Instead">Whose seat it was: -1 for somebody without a name, -2 for nobody.</param>
-internal readonly record struct SeatChange(Entry? Entry, Exit? Exit, int Person, MadeRoom Room, int Instead);
+internal readonly record struct SeatChange(OfficeEntryRule? Entry, OfficeRemovalRule? Exit, int Person, MadeRoom Room, int Instead);
 
 /// <summary>Which acts can be done at a moment.</summary>
 /// <param name="rules">The rules.</param>
@@ -204,12 +204,12 @@ internal readonly record struct SeatChange(Entry? Entry, Exit? Exit, int Person,
 /// <param name="atBest">
 /// True if the moment is a best case in which the willing hold every seat they can ever hold at once and the others only those they never lose.
 /// </param>
-internal sealed class Acting(OfficeRules rules, ReachCast cast, ReachQuestion question, bool atBest = false)
+internal sealed class ActAvailabilityChecker(OfficeRules rules, ReachParticipants cast, ReachQuestion question, bool atBest = false)
 {
-    private readonly Dictionary<OrganId, Parts> _parts = [];
+    private readonly Dictionary<OrganId, BodyComposition> _parts = [];
 
     /// <summary>True if what must be agreed to can be.</summary>
-    public bool Agrees(Occupancy now, Agreement agreement)
+    public bool Agrees(Occupancy now, RequiredConsent agreement)
     {
         foreach (var say in agreement.Any)
         {
@@ -220,13 +220,13 @@ internal sealed class Acting(OfficeRules rules, ReachCast cast, ReachQuestion qu
     }
 
     /// <summary>True if the willing carry a decision of an organ: a quorum is there, and enough of those who sit in it agree.</summary>
-    public bool Carries(Occupancy now, Say say)
+    public bool Carries(Occupancy now, DecidingOrgan say)
     {
         if (question.WillingOrgans.Contains(say.Organ))
             return true;
         var part = PartsOf(say.Organ);
         if (part.HasMass)
-            return cast.Everybody || (part.Leaders.Length > 0 && part.Leaders.Any(l => Carries(now, new Say(l, say.Majority))));
+            return cast.Everybody || (part.Leaders.Length > 0 && part.Leaders.Any(l => Carries(now, new DecidingOrgan(l, say.Majority))));
         var (filled, willing) = Count(now, part);
         var present = atBest ? willing + Unwilling(cast.First, part) : filled;
         return willing > 0
@@ -235,10 +235,11 @@ internal sealed class Acting(OfficeRules rules, ReachCast cast, ReachQuestion qu
     }
 
     /// <summary>True if the willing can remove somebody in this way, and the others cannot overturn it.</summary>
-    public bool IsOpen(Occupancy now, Exit exit) => Agrees(now, exit.Agreement) && !exit.Referendums.Any(vote => Blocks(now, vote));
+    public bool IsOpen(Occupancy now, OfficeRemovalRule exit) =>
+        Agrees(now, exit.Agreement) && !exit.Referendums.Any(vote => Blocks(now, vote));
 
     /// <summary>True if an entry can be used now, no matter who is to take the seat.</summary>
-    public bool IsOpen(Occupancy now, Entry entry)
+    public bool IsOpen(Occupancy now, OfficeEntryRule entry)
     {
         foreach (var agreement in entry.Agreements)
         {
@@ -271,7 +272,7 @@ internal sealed class Acting(OfficeRules rules, ReachCast cast, ReachQuestion qu
     }
 
     // True if those who are not willing can refuse by majority.
-    private bool Blocks(Occupancy now, Say say)
+    private bool Blocks(Occupancy now, DecidingOrgan say)
     {
         if (question.WillingOrgans.Contains(say.Organ))
             return false;
@@ -282,7 +283,7 @@ internal sealed class Acting(OfficeRules rules, ReachCast cast, ReachQuestion qu
         return filled - willing > 0 && filled - willing >= say.Majority.Needed(filled);
     }
 
-    private (int Filled, int Willing) Count(Occupancy now, Parts part)
+    private (int Filled, int Willing) Count(Occupancy now, BodyComposition part)
     {
         int filled = 0,
             willing = 0;
@@ -298,7 +299,7 @@ internal sealed class Acting(OfficeRules rules, ReachCast cast, ReachQuestion qu
         return (filled, willing);
     }
 
-    private int Unwilling(Occupancy now, Parts part) => part.Posts.Sum(p => Count(now, p.Post, p.Sitting).Others);
+    private int Unwilling(Occupancy now, BodyComposition part) => part.Posts.Sum(p => Count(now, p.Post, p.Sitting).Others);
 
     private (int Others, int Willing) Count(Occupancy now, int post, ulong mask)
     {
@@ -315,7 +316,7 @@ internal sealed class Acting(OfficeRules rules, ReachCast cast, ReachQuestion qu
         return (others, willing);
     }
 
-    private Parts PartsOf(OrganId organ)
+    private BodyComposition PartsOf(OrganId organ)
     {
         if (_parts.TryGetValue(organ, out var known))
             return known;
@@ -330,7 +331,7 @@ internal sealed class Acting(OfficeRules rules, ReachCast cast, ReachQuestion qu
         );
     }
 
-    private sealed record Parts(
+    private sealed record BodyComposition(
         ImmutableArray<(int Post, ulong Sitting)> Posts,
         int Seats,
         int Quorum,

@@ -6,18 +6,18 @@ namespace Apparat.Reaching;
 /// <param name="Kind">What is looked at.</param>
 /// <param name="Mask">Seats, or marks of seats once held.</param>
 /// <param name="Provision">Where it is written.</param>
-internal readonly record struct Requirement(RequirementKind Kind, ulong Mask, string Provision)
+internal readonly record struct EntryRequirement(EntryRequirementKind Kind, ulong Mask, string Provision)
 {
     public bool Holds(ulong held, ulong marks) =>
         Kind switch
         {
-            RequirementKind.Sits => (held & Mask) != 0,
-            RequirementKind.HasSat => (marks & Mask) != 0,
+            EntryRequirementKind.Sits => (held & Mask) != 0,
+            EntryRequirementKind.HasSat => (marks & Mask) != 0,
             _ => (marks & Mask) == 0,
         };
 }
 
-internal enum RequirementKind
+internal enum EntryRequirementKind
 {
     Sits,
 
@@ -28,7 +28,7 @@ internal enum RequirementKind
 }
 
 /// <summary>An organ that acts by a majority.</summary>
-internal readonly record struct Say(OrganId Organ, Majority Majority)
+internal readonly record struct DecidingOrgan(OrganId Organ, Majority Majority)
 {
     /// <summary>How many must be there for this matter, besides the ordinary quorum.</summary>
     public Quantity Quorum { get; init; }
@@ -41,17 +41,17 @@ internal readonly record struct Say(OrganId Organ, Majority Majority)
 /// A consent that is needed. Any one of the bodies can give it; if <paramref name="Silent"/>, it is also given when nobody is there to
 /// refuse.
 /// </summary>
-internal sealed record Agreement(ImmutableArray<Say> Any, bool Silent);
+internal sealed record RequiredConsent(ImmutableArray<DecidingOrgan> Any, bool Silent);
 
 /// <summary>A way into an organ.</summary>
-internal sealed record Entry(
+internal sealed record OfficeEntryRule(
     string Provision,
     ReachAct Act,
     OrganId? Actor,
     int Post,
-    ImmutableArray<Agreement> Agreements,
+    ImmutableArray<RequiredConsent> Agreements,
     ImmutableArray<OrganId> Agreed,
-    ImmutableArray<Requirement> Conditions,
+    ImmutableArray<EntryRequirement> Conditions,
     bool Renews,
     int Line
 )
@@ -67,10 +67,10 @@ internal sealed record Entry(
 }
 
 /// <summary>A way out of an organ against one's will.</summary>
-internal sealed record Exit(string Provision, bool Expels, OrganId Actor, int Post, Agreement Agreement)
+internal sealed record OfficeRemovalRule(string Provision, bool Expels, OrganId Actor, int Post, RequiredConsent Agreement)
 {
     /// <summary>The votes that could overturn it.</summary>
-    public ImmutableArray<Say> Referendums { get; init; } = [];
+    public ImmutableArray<DecidingOrgan> Referendums { get; init; } = [];
 }
 
 /// <summary>
@@ -164,9 +164,9 @@ internal sealed class OfficeRules
     /// <summary>Marks of the body that a post heads.</summary>
     public ImmutableArray<ulong> BodyMarks { get; } = [];
 
-    public ImmutableArray<Entry> Entries { get; } = [];
+    public ImmutableArray<OfficeEntryRule> Entries { get; } = [];
 
-    public ImmutableArray<Exit> Exits { get; } = [];
+    public ImmutableArray<OfficeRemovalRule> Exits { get; } = [];
 
     /// <summary>The post of an organ; -1 if it has none.</summary>
     public int PostOf(OrganId organ) => _postOf[organ.Index];
@@ -330,7 +330,7 @@ internal sealed class OfficeRules
 
     private IEnumerable<OrganId> Heads(OrganId body) => _graph.Index.Offices(body);
 
-    private IEnumerable<Entry> EntriesOf(OrganId organ, int post)
+    private IEnumerable<OfficeEntryRule> EntriesOf(OrganId organ, int post)
     {
         var conditions = ConditionsOf(organ).ToList();
         foreach (var (name, _, rule) in _rules)
@@ -346,7 +346,7 @@ internal sealed class OfficeRules
                 from is { } one ? SitsIn([one], line is null ? $"{name}/{Charter.TailName(tail!)}" : name)
                 : Charter[organ].Closed ? SitsIn(Charter[organ].Pool, "")
                 : null;
-            ImmutableArray<Requirement> own = chosenFrom is { } bound ? [.. conditions, bound] : [.. conditions];
+            ImmutableArray<EntryRequirement> own = chosenFrom is { } bound ? [.. conditions, bound] : [.. conditions];
             var renews =
                 selection is { OnlyVacancies: false, ByVirtueOf: null }
                 && (selection.InLineFrom is null || rule.NormOf<SuccessionNorm>() is not null)
@@ -386,7 +386,7 @@ internal sealed class OfficeRules
         }
     }
 
-    private IEnumerable<Requirement> ConditionsOf(OrganId organ)
+    private IEnumerable<EntryRequirement> ConditionsOf(OrganId organ)
     {
         foreach (var (name, norm) in Norms)
         {
@@ -396,20 +396,20 @@ internal sealed class OfficeRules
                     yield return sits;
                     break;
                 case EligibilityNorm { Kind: Eligibility.MustHaveHeld } e when e.Organ == organ && IsPost(e.Other):
-                    yield return new(RequirementKind.HasSat, Mark(PostOf(e.Other), 1), name);
+                    yield return new(EntryRequirementKind.HasSat, Mark(PostOf(e.Other), 1), name);
                     break;
                 case TermLimitNorm { InAll: true, Terms: <= MostTerms } t when t.Organ == organ:
-                    yield return new(RequirementKind.NotTooOften, Mark(PostOf(organ), t.Terms), name);
+                    yield return new(EntryRequirementKind.NotTooOften, Mark(PostOf(organ), t.Terms), name);
                     break;
             }
         }
     }
 
     // Null where members are counted and not named: anybody may be one of them.
-    private Requirement? SitsIn(ImmutableArray<OrganId> organs, string provision) =>
+    private EntryRequirement? SitsIn(ImmutableArray<OrganId> organs, string provision) =>
         organs.Any(Charter.HasCountedMembers)
             ? null
-            : new Requirement(RequirementKind.Sits, organs.Aggregate(0UL, (mask, o) => mask | SittingIn(o)), provision);
+            : new EntryRequirement(EntryRequirementKind.Sits, organs.Aggregate(0UL, (mask, o) => mask | SittingIn(o)), provision);
 
     private ulong Mark(int post, int time)
     {
@@ -424,17 +424,18 @@ internal sealed class OfficeRules
 
     public (int Post, int Time) Marked(int mark) => _marked[mark];
 
-    private static Agreement Voting(Rule rule, OrganId by) => new([SayOf(rule, by)], Silent: false);
+    private static RequiredConsent Voting(Rule rule, OrganId by) => new([SayOf(rule, by)], Silent: false);
 
-    private static Say SayOf(Rule rule, OrganId by) =>
+    private static DecidingOrgan SayOf(Rule rule, OrganId by) =>
         new(by, rule.By(by).Majority) { Quorum = rule.NormOf<MatterQuorumNorm>()?.Least ?? default };
 
     // Where a body names without a vote, its head alone is enough.
-    private Agreement Naming(OrganId by) => new([.. Heads(by).Prepend(by).Select(o => new Say(o, Majority.Simple))], Silent: false);
+    private RequiredConsent Naming(OrganId by) =>
+        new([.. Heads(by).Prepend(by).Select(o => new DecidingOrgan(o, Majority.Simple))], Silent: false);
 
-    private (ImmutableArray<Agreement>, ImmutableArray<OrganId>) AgreementsOn(Rule rule, OrganId organ)
+    private (ImmutableArray<RequiredConsent>, ImmutableArray<OrganId>) AgreementsOn(Rule rule, OrganId organ)
     {
-        var agreements = ImmutableArray.CreateBuilder<Agreement>();
+        var agreements = ImmutableArray.CreateBuilder<RequiredConsent>();
         var agreed = ImmutableArray.CreateBuilder<OrganId>();
         foreach (var tail in rule.Tails)
         {
@@ -444,7 +445,7 @@ internal sealed class OfficeRules
                 if (i is { Hold: Hold.List, Decides: true })
                     agreements.Add(Naming(i.From) with { Silent = true });
                 else if (i.Hold == Hold.Confirm)
-                    agreements.Add(new([new Say(i.From, Majority.Simple)], tail.SettlesSilence));
+                    agreements.Add(new([new DecidingOrgan(i.From, Majority.Simple)], tail.SettlesSilence));
                 else
                     continue;
                 agreed.Add(i.From);
@@ -461,12 +462,18 @@ internal sealed class OfficeRules
         return (agreements.ToImmutable(), agreed.ToImmutable());
     }
 
-    private IEnumerable<Exit> ExitsOf(OrganId organ, int post) =>
+    private IEnumerable<OfficeRemovalRule> ExitsOf(OrganId organ, int post) =>
         from r in _rules
         from i in r.Rule.Influences
         where i.To == organ && (i.Hold is Hold.Remove or Hold.Expel)
         let recuses = ((SittingIn(i.From) >> post) & 1) != 0 && RecusalNorm.Binds(r.Rule, About<RecusalNorm>(i.From))
-        select new Exit(r.Name, i.Hold == Hold.Expel, i.From, post, new([SayOf(r.Rule, i.From) with { Recuses = recuses }], Silent: false))
+        select new OfficeRemovalRule(
+            r.Name,
+            i.Hold == Hold.Expel,
+            i.From,
+            post,
+            new([SayOf(r.Rule, i.From) with { Recuses = recuses }], Silent: false)
+        )
         {
             Referendums =
             [

@@ -8,16 +8,16 @@ internal sealed class ReachEligibility : SeatEligibility
 {
     private readonly OfficeRules _rules;
     private readonly (Qualification Limit, int Provision)[][] _limits;
-    private readonly Career _career;
+    private readonly OnePersonView _career;
 
     /// <param name="rules">The rules.</param>
     /// <param name="cast">Who takes part.</param>
     /// <param name="by">The day by which it must have happened; null if there is time for every waiting period.</param>
-    public ReachEligibility(OfficeRules rules, ReachCast cast, DateOnly? by)
+    public ReachEligibility(OfficeRules rules, ReachParticipants cast, DateOnly? by)
         : base(rules.Charter)
     {
         _rules = rules;
-        _career = new Career(rules, cast, by ?? DateOnly.MaxValue);
+        _career = new OnePersonView(rules, cast, by ?? DateOnly.MaxValue);
         var limits = rules
             .Limits.SelectMany(l => l.AllEffects(rules.Charter.Organs))
             .Select(s => s.Effect)
@@ -34,7 +34,7 @@ internal sealed class ReachEligibility : SeatEligibility
     /// What a person holds when it is chosen by an entry: all its seats or, where some of them bar it, those left after stepping down
     /// from these. Null if it may not be chosen either way.
     /// </summary>
-    public ulong? HeldWhenChosen(int person, Entry entry, ulong held, ulong marks)
+    public ulong? HeldWhenChosen(int person, OfficeEntryRule entry, ulong held, ulong marks)
     {
         if (MayTake(person, entry, held, marks))
             return held;
@@ -42,7 +42,7 @@ internal sealed class ReachEligibility : SeatEligibility
         return free != held && MayTake(person, entry, free, marks) ? free : null;
     }
 
-    private bool MayTake(int person, Entry entry, ulong held, ulong marks)
+    private bool MayTake(int person, OfficeEntryRule entry, ulong held, ulong marks)
     {
         foreach (var condition in entry.Conditions)
         {
@@ -54,7 +54,7 @@ internal sealed class ReachEligibility : SeatEligibility
     }
 
     // One person's seats, as limits look at them. Time is no hindrance: all waiting periods count as served.
-    private sealed class Career(OfficeRules rules, ReachCast cast, DateOnly today) : WorldView
+    private sealed class OnePersonView(OfficeRules rules, ReachParticipants cast, DateOnly today) : WorldView
     {
         private readonly ulong[] _sitting = [.. rules.Charter.Organs.Select(o => rules.SittingIn(o.Id))];
         private readonly double[] _rank = [.. rules.Charter.Organs.Select(o => rules.Rank(o.Id))];

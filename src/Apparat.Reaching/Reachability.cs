@@ -111,7 +111,7 @@ public sealed class Reachability
     }
 
     // One search: the rules as struck, the verdict, and what was found on the way.
-    private Found Find(ReachQuestion question)
+    private SearchOutcome Find(ReachQuestion question)
     {
         var rules = new OfficeRules(_context, question.Organ, question.Struck, question.Willing is null);
         if (rules.IsTooLarge)
@@ -126,19 +126,19 @@ public sealed class Reachability
         }
     }
 
-    private Found Find(ReachQuestion question, OfficeRules rules, int newcomers, bool isEverybody)
+    private SearchOutcome Find(ReachQuestion question, OfficeRules rules, int newcomers, bool isEverybody)
     {
         _cancel.ThrowIfCancellationRequested();
-        var people = new ReachCast(rules, _cast, question, newcomers);
-        var acting = new Acting(rules, people, question);
+        var people = new ReachParticipants(rules, _cast, question, newcomers);
+        var acting = new ActAvailabilityChecker(rules, people, question);
         var open = EverOpen(rules, people, question);
         var eligibility = new ReachEligibility(rules, people, question.By);
-        var own = new OwnOffices(rules, people, eligibility, open, question.MostStates);
-        var joint = new JointSearch(rules, people, question, open, own);
+        var own = new OnePersonRouteSearch(rules, people, eligibility, open, question.MostStates);
+        var joint = new JointRouteSearch(rules, people, question, open, own);
         if (joint.IsReached(people.First))
             return new(rules, people, ReachVerdict.Yes, [], true, true, open);
 
-        var ways = new List<(int Person, ImmutableArray<Entry> Way)>();
+        var ways = new List<(int Person, ImmutableArray<OfficeEntryRule> Way)>();
         var (certain, hopeless) = (true, 0);
         foreach (var t in Targets(people))
         {
@@ -177,7 +177,7 @@ public sealed class Reachability
         };
     }
 
-    private static IEnumerable<int> Targets(ReachCast people) => Enumerable.Range(0, people.Count).Where(p => people.IsTarget[p]);
+    private static IEnumerable<int> Targets(ReachParticipants people) => Enumerable.Range(0, people.Count).Where(p => people.IsTarget[p]);
 
     // Where not everybody is willing no newcomer is; of a charter without people nobody is missing.
     private int WantedNewcomers(OfficeRules rules, ReachQuestion question) =>
@@ -194,15 +194,15 @@ public sealed class Reachability
         ];
 
     // Entries whose organs can ever act: more and more of them, as more seats can ever be held by the willing and lost by the others.
-    private static ImmutableArray<Entry> EverOpen(OfficeRules rules, ReachCast people, ReachQuestion question)
+    private static ImmutableArray<OfficeEntryRule> EverOpen(OfficeRules rules, ReachParticipants people, ReachQuestion question)
     {
-        var acting = new Acting(rules, people, question, atBest: true);
-        ImmutableArray<Entry> open = [];
+        var acting = new ActAvailabilityChecker(rules, people, question, atBest: true);
+        ImmutableArray<OfficeEntryRule> open = [];
         var (emptied, expelled) = (0UL, 0UL);
         while (true)
         {
             var best = AtBest(rules, people, open, emptied, expelled);
-            ImmutableArray<Entry> more = [.. rules.Entries.Where(e => acting.IsOpen(best, e))];
+            ImmutableArray<OfficeEntryRule> more = [.. rules.Entries.Where(e => acting.IsOpen(best, e))];
             var exits = rules.Exits.Where(e => acting.IsOpen(best, e)).ToList();
             var lost = more.Where(e => e.Renews)
                 .Select(e => e.Post)
@@ -215,7 +215,13 @@ public sealed class Reachability
         }
     }
 
-    private static Occupancy AtBest(OfficeRules rules, ReachCast people, ImmutableArray<Entry> open, ulong emptied, ulong expelled)
+    private static Occupancy AtBest(
+        OfficeRules rules,
+        ReachParticipants people,
+        ImmutableArray<OfficeEntryRule> open,
+        ulong emptied,
+        ulong expelled
+    )
     {
         var best = people.First.Copy();
         var known = new Dictionary<(int, ulong, ulong), ulong>();
@@ -228,7 +234,7 @@ public sealed class Reachability
             }
             var key = (people.Class[p], people.First.Held[p], people.First.Marks[p]);
             if (!known.TryGetValue(key, out var ever))
-                known[key] = ever = OwnOffices.Ever(rules, people, open, p);
+                known[key] = ever = OnePersonRouteSearch.Ever(rules, people, open, p);
             best.Held[p] = ever;
         }
         for (var post = 0; post < best.Unnamed.Length && !people.Everybody; post++)
@@ -239,7 +245,7 @@ public sealed class Reachability
         return best;
     }
 
-    private ReachAnswer Tell(ReachQuestion question, Found found)
+    private ReachAnswer Tell(ReachQuestion question, SearchOutcome found)
     {
         var answer = new ReachAnswer
         {
@@ -260,7 +266,7 @@ public sealed class Reachability
             EndedAtBound = found.EndedAtBound,
             Proof =
                 found.Verdict == ReachVerdict.No
-                    ? ReachProof.Of(_context, found.Rules, found.People, found.Open, found.BySinglePerson)
+                    ? NoRouteExplainer.Of(_context, found.Rules, found.People, found.Open, found.BySinglePerson)
                     : [],
             NotRead = found.People.Everybody ? [] : Enlarging(found.Rules, question),
         };
@@ -268,7 +274,7 @@ public sealed class Reachability
 
     private string NewcomerName => _cast.Cadres > 0 ? _cast.CadreName : "a newcomer";
 
-    private ImmutableArray<ReachStep> StepsOf(Found found, DateOnly? by)
+    private ImmutableArray<ReachStep> StepsOf(SearchOutcome found, DateOnly? by)
     {
         var (rules, people) = (found.Rules, found.People);
         var eligibility = new ReachEligibility(rules, people, by);
@@ -282,7 +288,14 @@ public sealed class Reachability
         return steps.ToImmutable();
     }
 
-    private ReachStep Taken(OfficeRules rules, ReachCast people, ReachEligibility eligibility, Occupancy now, SeatChange deed, Entry entry)
+    private ReachStep Taken(
+        OfficeRules rules,
+        ReachParticipants people,
+        ReachEligibility eligibility,
+        Occupancy now,
+        SeatChange deed,
+        OfficeEntryRule entry
+    )
     {
         var (held, marks) = (now.Held[deed.Person], now.Marks[deed.Person]);
         var when = eligibility.HeldWhenChosen(deed.Person, entry, held, marks) ?? held;
@@ -304,7 +317,7 @@ public sealed class Reachability
             [.. entry.Agreed.Distinct().Select(_context.Name)],
             [
                 .. entry
-                    .Conditions.Where(c => c.Kind != RequirementKind.NotTooOften)
+                    .Conditions.Where(c => c.Kind != EntryRequirementKind.NotTooOften)
                     .Select(c => (Need: Need(rules, c, when), c.Provision))
                     .DistinctBy(n => n.Need),
             ],
@@ -317,7 +330,7 @@ public sealed class Reachability
         };
     }
 
-    private ReachStep Lost(OfficeRules rules, ReachCast people, SeatChange deed) =>
+    private ReachStep Lost(OfficeRules rules, ReachParticipants people, SeatChange deed) =>
         new(
             deed.Exit!.Expels ? ReachAct.Expels : ReachAct.Removes,
             _context.Name(deed.Exit.Actor),
@@ -333,9 +346,9 @@ public sealed class Reachability
             null
         );
 
-    private static string Need(OfficeRules rules, Requirement condition, ulong held)
+    private static string Need(OfficeRules rules, EntryRequirement condition, ulong held)
     {
-        if (condition.Kind == RequirementKind.HasSat)
+        if (condition.Kind == EntryRequirementKind.HasSat)
             return $"has sat in {rules.Name(rules.Marked(System.Numerics.BitOperations.TrailingZeroCount(condition.Mask)).Post)}";
         var by = condition.Mask & held;
         return $"sits in {rules.Name(System.Numerics.BitOperations.TrailingZeroCount(by == 0 ? condition.Mask : by))}";
@@ -344,7 +357,7 @@ public sealed class Reachability
     private static IEnumerable<string> Names(OfficeRules rules, ulong posts) =>
         Enumerable.Range(0, rules.Posts.Length).Where(p => ((posts >> p) & 1) != 0).Select(rules.Name);
 
-    private ReachAnswer WithCuts(ReachAnswer answer, Found found)
+    private ReachAnswer WithCuts(ReachAnswer answer, SearchOutcome found)
     {
         var question = answer.Question;
         var clauses = ProvisionsOf(found);
@@ -369,7 +382,7 @@ public sealed class Reachability
         };
     }
 
-    private Found Without(ReachQuestion question, IEnumerable<string> clauses) =>
+    private SearchOutcome Without(ReachQuestion question, IEnumerable<string> clauses) =>
         Find(question with { Struck = question.Struck.Union(clauses) });
 
     private int Place(string provision)
@@ -383,10 +396,10 @@ public sealed class Reachability
         return all.Length;
     }
 
-    private static List<string> ProvisionsOf(Found found) =>
+    private static List<string> ProvisionsOf(SearchOutcome found) =>
         [.. found.Deeds.Select(d => d.Entry?.Provision ?? d.Exit!.Provision).Distinct()];
 
-    private ImmutableArray<string> SeatsOnEveryWay(ReachQuestion question, Found found) =>
+    private ImmutableArray<string> SeatsOnEveryWay(ReachQuestion question, SearchOutcome found) =>
         [
             .. found
                 .Deeds.Where(d => d.Entry is { } e && found.People.IsTarget[d.Person] && e.Post != found.Rules.Goal)
@@ -441,14 +454,14 @@ public sealed class Reachability
         return Find(question with { Who = others, Seats = 1 }).Verdict == ReachVerdict.No;
     }
 
-    private sealed record Found(
+    private sealed record SearchOutcome(
         OfficeRules Rules,
-        ReachCast People,
+        ReachParticipants People,
         ReachVerdict Verdict,
         ImmutableArray<SeatChange> Deeds,
         bool IsShortest,
         bool BySinglePerson,
-        ImmutableArray<Entry> Open
+        ImmutableArray<OfficeEntryRule> Open
     )
     {
         public bool EndedAtBound { get; init; }

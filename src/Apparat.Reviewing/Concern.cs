@@ -5,7 +5,7 @@ using Apparat.Model;
 namespace Apparat.Reviewing;
 
 /// <summary>What a concern takes from the clauses that it quotes.</summary>
-internal enum QuotedFor
+internal enum QuotationPurpose
 {
     /// <summary>Who has a power.</summary>
     Power,
@@ -57,7 +57,7 @@ internal sealed record Concern(OrganId Body, Severity Severity, string Title)
     /// <summary>How likely it is, where neither reader has a say on it; otherwise null.</summary>
     public double? Probability { get; init; }
 
-    /// <summary>The probability from which it is among the points; null for that of its kind, which <see cref="Corroboration"/> has.</summary>
+    /// <summary>The probability from which it is among the points; null for that of its kind, which <see cref="LoopholeQuoteChecker"/> has.</summary>
     public double? ShownFrom { get; init; }
 
     public ImmutableArray<StoryStep> Steps { get; init; } = [];
@@ -81,9 +81,9 @@ internal sealed record Concern(OrganId Body, Severity Severity, string Title)
     public ImmutableArray<CitedSentence> Sentences { get; init; } = [];
 
     /// <summary>What its quotation must speak of while it is in doubt, besides the words of its loophole.</summary>
-    public Topic ShownBy { get; init; } = Topic.Anything;
+    public ByLawTopic ShownBy { get; init; } = ByLawTopic.Anything;
 
-    public QuotedFor RestsOn { get; init; }
+    public QuotationPurpose RestsOn { get; init; }
 
     /// <summary>The answers that it rests on besides those of its causes.</summary>
     public ImmutableArray<Premise> Needs { get; init; } = [];
@@ -99,27 +99,27 @@ internal sealed record Concern(OrganId Body, Severity Severity, string Title)
     public string Advice { get; init; } = "";
 
     /// <summary>The topic on which it claims that the rules say nothing more. Unless that silence is assured, the concern is only a question.</summary>
-    public Topic? Lacks { get; init; }
+    public ByLawTopic? Lacks { get; init; }
 
     /// <summary>A topic on which sentences that were not understood could change the picture.</summary>
-    public Topic? DependsOn { get; init; }
+    public ByLawTopic? DependsOn { get; init; }
 
     /// <summary>The bodies whose sizes its numbers use, where it has any: see <see cref="SureFigures"/>.</summary>
     public ImmutableArray<OrganId> Counts { get; init; } = [];
 
     /// <summary>The usual fix; null to let <see cref="Amending.RemedySearch"/> search for one.</summary>
-    public Proposal? Fix { get; init; }
+    public ProposedFix? Fix { get; init; }
 
     /// <summary>Whether it gets only a sentence in the closing paragraph.</summary>
     public bool IsCommon => Steps.IsEmpty;
 
-    public static Concern Common(OrganId body, string title, Topic? lacks = null) => new(body, Severity.Note, title) { Lacks = lacks };
+    public static Concern Common(OrganId body, string title, ByLawTopic? lacks = null) => new(body, Severity.Note, title) { Lacks = lacks };
 }
 
 /// <summary>New words for the by-laws, and what they mean.</summary>
 /// <param name="Words">The new sentences.</param>
 /// <param name="Changes">Each new rule, with the provision it takes the place of, if any.</param>
-internal sealed record Proposal(string Words, params ImmutableArray<(string? Replaces, Rule Rule)> Changes)
+internal sealed record ProposedFix(string Words, params ImmutableArray<(string? Replaces, Rule Rule)> Changes)
 {
     /// <summary>Whether the words state the whole rule, so that they can replace its old sentence.</summary>
     public bool IsWhole { get; init; }

@@ -21,7 +21,7 @@ internal sealed class DocumentIndex
     private readonly Dictionary<string, CitedSentence> _byId;
     private readonly ILookup<string?, CitedSentence> _additions;
     private readonly ILookup<string, string> _items;
-    private readonly HashSet<Topic> _defaulted;
+    private readonly HashSet<ByLawTopic> _defaulted;
     private readonly List<CitedSentence> _unread;
 
     public DocumentIndex(Scenario scenario, ReviewSource source)
@@ -51,21 +51,21 @@ internal sealed class DocumentIndex
         _byId.TryGetValue(clause.Id.Text, out var own) ? _additions[own.Id].Prepend(own) : [];
 
     /// <summary>The sentences that speak of a topic for a body, in words that no rule carries.</summary>
-    public List<CitedSentence> Unread(Topic topic, OrganId body) =>
+    public List<CitedSentence> Unread(ByLawTopic topic, OrganId body) =>
         [.. _unread.Where(s => (topic.IsIn(s) || IsHeaded(s, topic)) && (!topic.IsPerBody || MayConcern(s, body)))];
 
     /// <summary>The same for a finding that quotes some clauses. Of those, only the left-out words can disprove it.</summary>
-    public List<CitedSentence> Unread(Topic topic, OrganId body, IEnumerable<Clause> quoted)
+    public List<CitedSentence> Unread(ByLawTopic topic, OrganId body, IEnumerable<Clause> quoted)
     {
         var own = quoted.SelectMany(SentencesOf).ToHashSet();
         return Unread(topic, body).FindAll(s => !own.Contains(s) || s.LeftOut.Any(words => topic.MayGoOnIn(words)));
     }
 
     /// <summary>The sentences that speak of a topic, whether they were read or not.</summary>
-    public ImmutableArray<CitedSentence> On(Topic topic) => [.. _sentences.Where(s => topic.IsIn(s))];
+    public ImmutableArray<CitedSentence> On(ByLawTopic topic) => [.. _sentences.Where(s => topic.IsIn(s))];
 
     /// <summary>The sentences close to a clause and under its heading that speak of some topics, whether they were read or not.</summary>
-    public ImmutableArray<CitedSentence> Beside(Clause clause, params Topic[] topics)
+    public ImmutableArray<CitedSentence> Beside(Clause clause, params ByLawTopic[] topics)
     {
         if (!_byId.TryGetValue(clause.Id.Text, out var own))
             return [];
@@ -92,7 +92,7 @@ internal sealed class DocumentIndex
 
     /// <summary>The unread sentences on the topics of a clause.</summary>
     public IEnumerable<CitedSentence> Displacing(Clause clause) =>
-        clause.Rules.SelectMany(TopicsOf).SelectMany(t => Unread(t.Topic, t.Body).Where(s => s.IsOpen || t.Topic != Topic.Anything));
+        clause.Rules.SelectMany(TopicsOf).SelectMany(t => Unread(t.Topic, t.Body).Where(s => s.IsOpen || t.Topic != ByLawTopic.Anything));
 
     /// <summary>The edition that was opened for a section of the law; empty for any other clause, or if the law does not say.</summary>
     public string EditionOf(Clause clause) =>
@@ -120,7 +120,7 @@ internal sealed class DocumentIndex
         IsCitedByHeading(sentence) ? $"“{sentence.Number}”"
         : sentence.Number.Length > 0 ? $"clause {sentence.Number}"
         : sentence.Heading.Length > 0 ? $"the section “{sentence.Heading}”"
-        : $"“{Prose.Opening(sentence.Text)}”";
+        : $"“{QuantityWording.Opening(sentence.Text)}”";
 
     public static string Cite(IEnumerable<CitedSentence> sentences)
     {
@@ -146,25 +146,25 @@ internal sealed class DocumentIndex
     private bool IsDefault(Clause clause) => clause.DefaultOf is not null && _scenario.Law?.Binding.Contains(clause.Id) != true;
 
     // Where the law would step in, a heading is enough to show that the document has its own rule.
-    private bool IsHeaded(CitedSentence sentence, Topic topic) => _defaulted.Contains(topic) && topic.IsIn(sentence.Heading);
+    private bool IsHeaded(CitedSentence sentence, ByLawTopic topic) => _defaulted.Contains(topic) && topic.IsIn(sentence.Heading);
 
-    private static IEnumerable<(Topic Topic, OrganId Body)> TopicsOf(Rule rule) =>
+    private static IEnumerable<(ByLawTopic Topic, OrganId Body)> TopicsOf(Rule rule) =>
         from matter in rule.Matters
         let topic = rule switch
         {
-            Quorum or AdjournedQuorum => Topic.Quorum,
-            Proxy or NoProxy => Topic.Proxies,
-            Amends => Topic.Amending,
-            Dissolves => Topic.Dissolution,
-            Dismisses or Recalls => Topic.Removal,
-            Expels or Suspends => Topic.Expulsion,
-            Requisitions or CallsSpecialMeetings or Convenes => Topic.Calling,
-            SelectionRule selection => selection.OnlyVacancies ? Topic.Vacancy : Topic.Election,
-            Admits or WaitingPeriod => Topic.Joining,
-            HearsAppeals => Topic.Appeal,
-            BreaksTies => Topic.Ties,
-            TermLimit => Topic.Term,
-            _ => Topic.Anything,
+            Quorum or AdjournedQuorum => ByLawTopic.Quorum,
+            Proxy or NoProxy => ByLawTopic.Proxies,
+            Amends => ByLawTopic.Amending,
+            Dissolves => ByLawTopic.Dissolution,
+            Dismisses or Recalls => ByLawTopic.Removal,
+            Expels or Suspends => ByLawTopic.Expulsion,
+            Requisitions or CallsSpecialMeetings or Convenes => ByLawTopic.Calling,
+            SelectionRule selection => selection.OnlyVacancies ? ByLawTopic.Vacancy : ByLawTopic.Election,
+            Admits or WaitingPeriod => ByLawTopic.Joining,
+            HearsAppeals => ByLawTopic.Appeal,
+            BreaksTies => ByLawTopic.Ties,
+            TermLimit => ByLawTopic.Term,
+            _ => ByLawTopic.Anything,
         }
         select (topic, matter.About ?? default);
 

@@ -54,7 +54,7 @@ internal sealed class FindingDoubts(ReviewContext rules)
             return true;
         if (FactOn(concern) is not { } id || Assured(id, exactly: false) is not ({ } answer and not "silent"))
             return false;
-        return concern.RestsOn == QuotedFor.Silence
+        return concern.RestsOn == QuotationPurpose.Silence
             || id == MembersRemove
             || (id == ChairRemovedBy && rules.Elections(concern.Body).Any(e => answer.Split('+').Contains(Claims.RoleOf(e.Holder))));
     }
@@ -90,7 +90,7 @@ internal sealed class FindingDoubts(ReviewContext rules)
             ];
 
     /// <summary>Whether a provision can be stated as a fact: with its figures, or only who has the power.</summary>
-    public bool IsAssured(string provision, OrganId about, QuotedFor basis = QuotedFor.Figure) =>
+    public bool IsAssured(string provision, OrganId about, QuotationPurpose basis = QuotationPurpose.Figure) =>
         _checks is null || OfProvision(provision, basis, about) is null;
 
     /// <summary>Whether the majority in a provision can be stated. The page has it only where it asks "by what vote".</summary>
@@ -103,7 +103,7 @@ internal sealed class FindingDoubts(ReviewContext rules)
 
     /// <summary>The figure of an <see cref="Answer"/>, if it has one.</summary>
     public RequiredCount? CountFor(RuleQuestion id) =>
-        ByLaws.Questions.Answer.Parse(id, Answer(id) ?? "") is { } answer ? RequiredCount.Of(answer) : null;
+        ByLaws.Questions.CanonicalAnswer.Parse(id, Answer(id) ?? "") is { } answer ? RequiredCount.Of(answer) : null;
 
     /// <summary>The sentences that the page gives for an answer; none unless its gist is sure or confirmed.</summary>
     public IEnumerable<CitedSentence> SentencesFor(RuleQuestion id) =>
@@ -115,10 +115,10 @@ internal sealed class FindingDoubts(ReviewContext rules)
 
     /// <summary>The id of the answer that bears out a provision; null if none does.</summary>
     public RuleQuestion? FactBehind(string provision, OrganId about) =>
-        !IsGiven(provision) && IsAssured(provision, about, QuotedFor.Power) ? ClaimOf(provision, about)?.Question : null;
+        !IsGiven(provision) && IsAssured(provision, about, QuotationPurpose.Power) ? ClaimOf(provision, about)?.Question : null;
 
     private static IEnumerable<string> ProvisionsOf(Finding finding, Concern concern) =>
-        concern.RestsOn == QuotedFor.Silence || (concern.IsCommon && concern.Lacks is not null) ? []
+        concern.RestsOn == QuotationPurpose.Silence || (concern.IsCommon && concern.Lacks is not null) ? []
         : concern.Causes.IsEmpty && concern.Sentences.IsEmpty ? finding.Evidence.Where(e => e.Clause is not null).Select(e => e.Name)
         : concern.Causes;
 
@@ -128,7 +128,7 @@ internal sealed class FindingDoubts(ReviewContext rules)
         ?? rules.Rule(provision);
 
     private bool IsFarFetched(RuleQuestion? fact) =>
-        PageLoopholes.Facts.Any(one =>
+        LoopholeQuestionPicker.Facts.Any(one =>
             one.Value == fact && _checks!.Loopholes.TryGetValue(one.Key.Id(), out var clauses) && clauses.IsEmpty
         );
 
@@ -149,24 +149,24 @@ internal sealed class FindingDoubts(ReviewContext rules)
             ? Claims.Of(rule, about)
             : Claims.Of(rule).Where(c => !c.IsOfTail).Cast<RuleClaim?>().FirstOrDefault();
 
-    private Doubt? OfProvision(string provision, QuotedFor basis, OrganId about)
+    private Doubt? OfProvision(string provision, QuotationPurpose basis, OrganId about)
     {
         if (IsGiven(provision))
             return null;
         var rule = AsWritten(provision);
         // The page does not ask who draws up a slate.
         var isSlate = provision != Charter.SentenceOf(provision) && rule.TailOf<Slate>() is not null;
-        if (basis == QuotedFor.Words || isSlate || ClaimOf(provision, about) is not var (id, own))
+        if (basis == QuotationPurpose.Words || isSlate || ClaimOf(provision, about) is not var (id, own))
             return new();
-        if (Assured(id, exactly: basis == QuotedFor.Figure) is not { } answer)
-            return new(new(id, Ask(id, rule, provision), IsExact: basis == QuotedFor.Figure));
+        if (Assured(id, exactly: basis == QuotationPurpose.Figure) is not { } answer)
+            return new(new(id, Ask(id, rule, provision), IsExact: basis == QuotationPurpose.Figure));
         if (rules.Clause(provision).DefaultOf is not null)
             return null;
         var isBorneOut = id.Kind switch
         {
             // Where an answer names several bodies, the page does not know whether each can act alone.
-            AnswerKind.Who => answer == own || (own == Roles.Members && answer.StartsWith(own, StringComparison.Ordinal)),
-            AnswerKind.Vote => basis != QuotedFor.Figure || answer is not ("yes" or "special"),
+            AnswerKind.Who => answer == own || (own == AnswerRoles.Members && answer.StartsWith(own, StringComparison.Ordinal)),
+            AnswerKind.Vote => basis != QuotationPurpose.Figure || answer is not ("yes" or "special"),
             _ => true,
         };
         return isBorneOut ? null : new();
@@ -190,12 +190,12 @@ internal sealed class FindingDoubts(ReviewContext rules)
                 && (answer != "silent" || (_checks.Sure.ContainsKey(id.Id) && !unread.Exists(s => s.IsOpen)))
             );
         var question =
-            topic == Topic.Removal ? "Is that so, also under a name such as recall or no confidence?"
-            : topic == Topic.Calling ? "Are the rules silent on a meeting at the members' request?"
-            : topic == Topic.Quorum ? $"Are the rules silent on how many of {rules.The(concern.Body)} must take part?"
+            topic == ByLawTopic.Removal ? "Is that so, also under a name such as recall or no confidence?"
+            : topic == ByLawTopic.Calling ? "Are the rules silent on a meeting at the members' request?"
+            : topic == ByLawTopic.Quorum ? $"Are the rules silent on how many of {rules.The(concern.Body)} must take part?"
             : $"Do the rules say nothing{(concern.Causes.IsEmpty ? "" : " more")} about {topic.Name}?";
         // The page may have a rule that the scenario has no words for, such as a quorum by formula.
-        var isContrary = concern.RestsOn == QuotedFor.Silence && rules.Source.Answering[id.Id].Any();
+        var isContrary = concern.RestsOn == QuotationPurpose.Silence && rules.Source.Answering[id.Id].Any();
         return isAssured ? null : new(new(id, question) { IsContrary = isContrary }, unread);
     }
 
@@ -203,18 +203,18 @@ internal sealed class FindingDoubts(ReviewContext rules)
     private RuleQuestion? FactOn(Concern concern) =>
         (concern.Lacks, Claims.RoleOf(concern.Body)) switch
         {
-            (var topic, Roles.Members) when topic == Topic.Quorum => MembersQuorum,
-            (var topic, Roles.Members) when topic == Topic.Calling => MembersCallMeeting,
-            (var topic, Roles.Members) when topic == Topic.Amending => MembersAmend,
-            (var topic, Roles.Board) when topic == Topic.Quorum => BoardQuorum,
-            (var topic, Roles.Board) when topic == Topic.Removal && rules.Elections(concern.Body).Any(e => rules.AreMembers(e.Holder)) =>
-                MembersRemove,
-            (var topic, Roles.Board) when topic == Topic.RemovalVote => BoardRemoves,
-            (var topic, Roles.Board) when topic == Topic.Vacancy => VacancyFilledBy,
-            (var topic, Roles.Board) when topic == Topic.Election => BoardChosenBy,
-            (var topic, Roles.Board) when topic == Topic.Nomination => NominatedBy,
-            (var topic, Roles.Chair) when topic == Topic.Election => ChairChosenBy,
-            (var topic, Roles.Chair) when topic == Topic.Removal => ChairRemovedBy,
+            (var topic, AnswerRoles.Members) when topic == ByLawTopic.Quorum => MembersQuorum,
+            (var topic, AnswerRoles.Members) when topic == ByLawTopic.Calling => MembersCallMeeting,
+            (var topic, AnswerRoles.Members) when topic == ByLawTopic.Amending => MembersAmend,
+            (var topic, AnswerRoles.Board) when topic == ByLawTopic.Quorum => BoardQuorum,
+            (var topic, AnswerRoles.Board)
+                when topic == ByLawTopic.Removal && rules.Elections(concern.Body).Any(e => rules.AreMembers(e.Holder)) => MembersRemove,
+            (var topic, AnswerRoles.Board) when topic == ByLawTopic.RemovalVote => BoardRemoves,
+            (var topic, AnswerRoles.Board) when topic == ByLawTopic.Vacancy => VacancyFilledBy,
+            (var topic, AnswerRoles.Board) when topic == ByLawTopic.Election => BoardChosenBy,
+            (var topic, AnswerRoles.Board) when topic == ByLawTopic.Nomination => NominatedBy,
+            (var topic, AnswerRoles.Chair) when topic == ByLawTopic.Election => ChairChosenBy,
+            (var topic, AnswerRoles.Chair) when topic == ByLawTopic.Removal => ChairRemovedBy,
             _ => null,
         };
 
@@ -226,8 +226,8 @@ internal sealed class FindingDoubts(ReviewContext rules)
             (VacancyFilledBy, { } who) => $"Can {who} fill a vacancy on {rules.The(Claims.Board!.Value)}?",
             (NominatedBy, { } who) => $"Can only {who} put candidates forward?",
 
-            (MembersAmend, { } who) => $"Can {who} change these rules with {Prose.Of(ScenarioToPage.MajorityOf(rule))}?",
-            (BoardRemoves, { } who) => $"Can {who} remove one of its own with {Prose.Of(ScenarioToPage.MajorityOf(rule))}?",
+            (MembersAmend, { } who) => $"Can {who} change these rules with {QuantityWording.Of(ScenarioToPage.MajorityOf(rule))}?",
+            (BoardRemoves, { } who) => $"Can {who} remove one of its own with {QuantityWording.Of(ScenarioToPage.MajorityOf(rule))}?",
             _ => $"Does {rules.Cite(provision)} mean “{rules.ReadBack(AsWritten(provision)).TrimEnd('.')}”?",
         };
 }

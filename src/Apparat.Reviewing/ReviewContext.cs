@@ -19,7 +19,7 @@ internal sealed class ReviewContext
         ArgumentNullException.ThrowIfNull(scenario);
         Source = source ?? ReviewSource.Of(scenario.Charter);
         Document = new DocumentIndex(scenario, Source);
-        var contexts = new LintContexts(scenario, Document);
+        var contexts = new LintContextFactory(scenario, Document);
         (Scenario, Displaced, Charter) = (scenario, contexts.Displaced, contexts.Of(scenario, cancel, Source.Slips));
         _rules = Charter.Rules.ToDictionary(r => r.Name, r => (r.Clause, r.Rule));
         _bodies = scenario.Charter.Organs.ToDictionary(o => o.Name, o => o.Id);
@@ -94,7 +94,7 @@ internal sealed class ReviewContext
 
     public bool IsAssumed(OrganId body, AssumedFacts fact) => Source.Assumed.GetValueOrDefault(this[body].Name).HasFlag(fact);
 
-    public bool IsSilent(Topic topic, OrganId body) => Document.IsWhole && Document.Unread(topic, body).Count == 0;
+    public bool IsSilent(ByLawTopic topic, OrganId body) => Document.IsWhole && Document.Unread(topic, body).Count == 0;
 
     /// <summary>The places to check in a scan for some provisions, and for the sizes and quorums of some bodies; null if there are none.</summary>
     public string? Recognised(IEnumerable<string> provisions, params IReadOnlyList<OrganId> bodies) =>
@@ -110,7 +110,7 @@ internal sealed class ReviewContext
             ? $"This rests on text recognition: check the numbers in {LintContext.And(places)} against the page."
             : null;
 
-    public string ReadBack(Rule rule) => new SentenceWriter(WordsInUse.Of(Scenario), Scenario).ReadBack(rule);
+    public string ReadBack(Rule rule) => new SentenceWriter(ActiveLexicon.Of(Scenario), Scenario).ReadBack(rule);
 
     public string The(OrganId body) => this[body].NameInText;
 
@@ -130,8 +130,8 @@ internal sealed class ReviewContext
         {
             // Members may vote by post or online, so only "those present" shows that they meet.
             return majority.Base == MajorityBase.Present && !AreMembers(body)
-                ? $"{Prose.Of(majority)} at a meeting of {The(body)}"
-                : $"{Prose.ShareOf(majority)} of {The(body)}{(majority.Base == MajorityBase.Present ? " at a meeting" : "")}";
+                ? $"{QuantityWording.Of(majority)} at a meeting of {The(body)}"
+                : $"{QuantityWording.ShareOf(majority)} of {The(body)}{(majority.Base == MajorityBase.Present ? " at a meeting" : "")}";
         }
         return Charter.VotesFor(body, majority) switch
         {
@@ -224,8 +224,8 @@ internal sealed class ReviewContext
         !IsDocument
         || (
             WordsBehind(provision, body) is var words
-            && !Topic.Stopgaps.IsIn(words)
-            && (Topic.AnyCause.IsIn(words) || (Topic.Vacancy.IsIn(words) && !Topic.Departure.IsIn(words)))
+            && !ByLawTopic.Stopgaps.IsIn(words)
+            && (ByLawTopic.AnyCause.IsIn(words) || (ByLawTopic.Vacancy.IsIn(words) && !ByLawTopic.Departure.IsIn(words)))
         );
 
     /// <summary>Who else is sure to be able to remove the members of a body or reverse its decisions, a sentence each.</summary>
@@ -235,7 +235,7 @@ internal sealed class ReviewContext
                 .Graph.Edges.Where(e =>
                     IsWithin(e.Held, body) && e.Holder != body && e.From != e.To && (e.Hold == Hold.Remove || Overrules(e))
                 )
-                .Where(e => Doubts.IsAssured(e.Provision, e.Held, QuotedFor.Power))
+                .Where(e => Doubts.IsAssured(e.Provision, e.Held, QuotationPurpose.Power))
                 .DistinctBy(e => (e.Holder, e.Hold))
                 .Select(e =>
                     $"{Writing.Capital(The(e.Holder))} can {(Rule(e.Provision).NormOf<AppealNorm>() is not null ? "hear some appeals against" : e.Hold == Hold.Review ? "overrule" : Charter.SizeOf(body) > 1 ? "remove members of" : "remove")} {The(body)} ({Cite(e.Provision)})."

@@ -15,26 +15,26 @@ internal static class ReviewWriter
 {
     public static ByLawReview Write(ReviewContext rules, Func<Finding, bool> isWanted)
     {
-        var slips = rules.Findings.Where(f => f.Rule is ProofRule).ToList();
-        var linted = Storyteller.Tell(rules, rules.Findings.Except(slips).Where(isWanted));
-        var others = OtherReadings.Of(rules, isWanted).ToList();
-        var further = Storyteller.TellFurther(rules, linted, others.Select(other => other.Told), isWanted);
-        var all = Storyteller.WithoutNeedlessQuestions(
+        var slips = rules.Findings.Where(f => f.Rule is ProofreadingRule).ToList();
+        var linted = ConcernBuilder.Tell(rules, rules.Findings.Except(slips).Where(isWanted));
+        var others = OtherReadingConcerns.Of(rules, isWanted).ToList();
+        var further = ConcernBuilder.TellFurther(rules, linted, others.Select(other => other.Told), isWanted);
+        var all = ConcernBuilder.WithoutNeedlessQuestions(
             [.. further.Concat(linted).Select(told => (Rules: rules, Told: told)), .. others],
             one => one.Told
         );
         var stories = all.Select(t => t.Told)
             .Where(told => told.IsWeakPoint)
-            .OrderBy(told => Storyteller.RankOf(told.Findings[0]))
+            .OrderBy(told => ConcernBuilder.RankOf(told.Findings[0]))
             .Select(told => WeakPoint(rules, told));
-        var proofread = SlipReport.Of(slips.Where(isWanted)).ToList();
+        var proofread = SlipWeakPointWriter.Of(slips.Where(isWanted)).ToList();
         ImmutableArray<WeakPoint> points = [.. stories.Concat(proofread).OrderByDescending(p => p.Severity)];
         ImmutableArray<OpenQuestion> questions =
         [
             .. all.Where(t => t.Told.IsQuestion)
                 .OrderBy(t => t.Told.Concern.IsCommon)
                 .ThenByDescending(t => t.Told.Concern.Severity)
-                .ThenBy(t => Storyteller.RankOf(t.Told.Findings[0]))
+                .ThenBy(t => ConcernBuilder.RankOf(t.Told.Findings[0]))
                 .Select(t => Question(t.Rules, t.Told)),
         ];
         var common = all.Select(t => t.Told).Where(t => t.Concern.IsCommon && !t.IsQuestion).ToList();
@@ -54,7 +54,7 @@ internal static class ReviewWriter
             [.. Basis(rules)]
         )
         {
-            Opening = new WhoControls(rules, top).Say(),
+            Opening = new ControlSummaryWriter(rules, top).Say(),
             Seats = canJudge ? rules.Source.Seating : null,
             IsReadByModel = rules.Source.ModelPoints is not null,
             ModelPoints = rules.Source.ModelPoints ?? [],
@@ -85,12 +85,12 @@ internal static class ReviewWriter
                 : $" It has {Writing.Count(questions, "question")} for you, and {(questions == 1 ? "it" : "each")} may show a weak point."
         );
 
-    private static OpenQuestion Question(ReviewContext rules, ToldConcern told)
+    private static OpenQuestion Question(ReviewContext rules, ConcernWithEvidence told)
     {
         var (concern, doubts) = (told.Concern, told.Doubts);
         // Where a yes or no is needed anyway, it may as well settle everything. Only the page can take up another reading.
         var premises = told.NeedsVerdict && told.Against is null ? [] : doubts.Select(doubt => doubt.Premise).OfType<Premise>().ToList();
-        var odds = new PointOdds(rules, told);
+        var odds = new ConcernScorer(rules, told);
         var text = concern.IsCommon
             ? $"Is it true that {concern.Title}?"
             : $"It {(odds.IsCertain ? "is all but certain" : "may be")} that {concern.Title}. {odds.Check}";
@@ -101,13 +101,13 @@ internal static class ReviewWriter
         var unread = doubts
             .SelectMany(doubt => doubt.Unread ?? [])
             .OrderBy(s => !s.IsOpen)
-            .Take(Quotations.Most - 1)
+            .Take(QuotationPicker.Most - 1)
             .Select(rules.Document.Quote);
         return new(
             told.Key,
             concern.Severity,
             text,
-            [.. Quotations.For(rules, concern, causes).Union(odds.Quotation is { } shown ? unread.Prepend(shown) : unread)],
+            [.. QuotationPicker.For(rules, concern, causes).Union(odds.Quotation is { } shown ? unread.Prepend(shown) : unread)],
             [.. told.Findings.Select(finding => finding with { Severity = concern.Severity, IsQuestion = true })]
         )
         {
@@ -137,7 +137,7 @@ internal static class ReviewWriter
                 rules.IsConditional(removal.Provision) || rules.Rule(removal.Provision).Tails.Any(t => t is not Threshold)
                     ? ", which sets conditions"
                     : "";
-            yield return $"{Writing.Capital(rules.The(members))} can remove {whom} with {Prose.Of(rules.Rule(removal.Provision).By(removal.Holder).Majority)} ({rules.Cite(removal.Provision)}{conditions}).";
+            yield return $"{Writing.Capital(rules.The(members))} can remove {whom} with {QuantityWording.Of(rules.Rule(removal.Provision).By(removal.Holder).Majority)} ({rules.Cite(removal.Provision)}{conditions}).";
             if (rules.Scenario.Law?.BySize.Contains(rules.Clause(removal.Provision).Id) == true)
                 yield return rules[members].Assumed.Contains("count")
                     ? $"That depends on the number of members, which Apparat assumed to be {rules.Charter.SizeOf(members)}."
@@ -145,18 +145,18 @@ internal static class ReviewWriter
             if (rules.Recognised([removal.Provision]) is { } caveat)
                 yield return caveat;
         }
-        if (rules.Document.Unread(Topic.HigherDocument, default) is [_, ..] ranking)
+        if (rules.Document.Unread(ByLawTopic.HigherDocument, default) is [_, ..] ranking)
             yield return $"Other documents may rank above these rules ({DocumentIndex.Cite(ranking)}), and Apparat has not seen them.";
     }
 
-    private static WeakPoint WeakPoint(ReviewContext rules, ToldConcern told) =>
+    private static WeakPoint WeakPoint(ReviewContext rules, ConcernWithEvidence told) =>
         new()
         {
             Key = told.Key,
             Severity = told.Concern.Severity,
             Title = Writing.Capital(told.Concern.Title),
             Steps = told.Concern.Steps,
-            Clauses = [.. Quotations.For(rules, told.Concern, told.Concern.IsQuoted ? told.Concern.Causes : [])],
+            Clauses = [.. QuotationPicker.For(rules, told.Concern, told.Concern.IsQuoted ? told.Concern.Causes : [])],
             Safeguards = told.Concern.Safeguards,
             Advice = told.Concern.Advice,
             Caveats = [.. Caveats(rules, told.Concern).Append(told.Findings[0].Caveat).OfType<string>().Distinct()],
@@ -171,7 +171,7 @@ internal static class ReviewWriter
             where concern.IsQuoted
             from sentence in rules.Document.SentencesOf(rules.Clause(provision))
             from words in sentence.LeftOut
-            group $"“{Prose.Opening(words)}”" by DocumentIndex.Cite(sentence);
+            group $"“{QuantityWording.Opening(words)}”" by DocumentIndex.Cite(sentence);
         foreach (var words in leftOut)
             yield return $"Apparat did not weigh the words {LintContext.And([.. words.Distinct()])} in {words.Key}.";
         foreach (

@@ -63,7 +63,7 @@ internal static class TopPoints
     }
 
     /// <summary>A language model's weak point, with whole sentences. It is no finding, so it fails no check.</summary>
-    public static ReviewPoint Of(ModelPoint point, int index) =>
+    public static ReviewPoint Of(ReplyWeakPoint point, int index) =>
         new()
         {
             Key = $"model:{index + 1}",
@@ -100,9 +100,9 @@ internal static class TopPoints
             Steps = own.Steps,
         };
 
-    public static RankedPoint Of(ReviewContext rules, ToldConcern told)
+    public static RankedPoint Of(ReviewContext rules, ConcernWithEvidence told)
     {
-        var (concern, odds) = (told.Concern, new PointOdds(rules, told));
+        var (concern, odds) = (told.Concern, new ConcernScorer(rules, told));
         var point = new ReviewPoint
         {
             Key = told.Key,
@@ -133,7 +133,7 @@ internal static class TopPoints
                 Steps = slip.Steps,
             },
             Probability: 1,
-            PointOdds.GravityOf(slip.Severity)
+            ConcernScorer.GravityOf(slip.Severity)
         );
 
     /// <summary>Of a long clause, its start and the stretch that has most words of the statement about it.</summary>

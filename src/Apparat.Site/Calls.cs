@@ -57,7 +57,7 @@ internal abstract record ScenarioCall(string Scenario) : Call
     /// <summary>The files of a scenario of the visitor's own. Its name is then an id of the page's choosing.</summary>
     public Dictionary<string, byte[]>? Files { get; init; }
 
-    public abstract Reply Answer(OpenScenario open, Action<double> progress, CancellationToken cancel);
+    public abstract Reply Answer(LoadedScenario open, Action<double> progress, CancellationToken cancel);
 }
 
 /// <summary>Put a <see cref="ScenarioCall"/> to the scenario drafted from the document, with the motions being tried.</summary>

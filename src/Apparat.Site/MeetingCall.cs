@@ -25,7 +25,7 @@ internal sealed record AttendanceCall(string Name, byte[] Bytes, TableAnswerView
     {
         try
         {
-            var (tally, notes) = MemberList.Count(VoteFile.Of(Name, Bytes), new(TableAnswerView.Read(Answers)), Day, cancel);
+            var (tally, notes) = AttendanceCounter.Count(TableInputFile.Of(Name, Bytes), new(TableAnswerView.Read(Answers)), Day, cancel);
             return new(tally, notes);
         }
         catch (TableException question)

@@ -8,11 +8,11 @@ internal sealed record ShelfCall : Call
 {
     public static ShelfItem[] Items() =>
         [
-            .. from name in OpenScenario.ShippedNames()
-            let folder = OpenScenario.FolderOf(name)
+            .. from name in LoadedScenario.ShippedNames()
+            let folder = LoadedScenario.FolderOf(name)
             let scenario = Root(folder, ScenarioFile.MainFile)
             where scenario?["contenders"] is not null && scenario["question"] is not null
-            let title = Root(folder, Story.FileName)?["title"]
+            let title = Root(folder, GameStoryFile.FileName)?["title"]
             orderby title is null
             select new ShelfItem(name, (title ?? scenario["scenario"])?.Text ?? name),
         ];
@@ -23,14 +23,14 @@ internal sealed record ShelfCall : Call
 
 internal sealed record LobbyCall(string Scenario) : ScenarioCall(Scenario)
 {
-    public override Reply Answer(OpenScenario open, Action<double> progress, CancellationToken cancel) =>
-        new() { Lobby = LiveGame.Of(open, new(0, [], [])).Setup.Lobby() with { Edition = Edition.Of(open) } };
+    public override Reply Answer(LoadedScenario open, Action<double> progress, CancellationToken cancel) =>
+        new() { Lobby = GameLinkRunner.Of(open, new(0, [], [])).Setup.Lobby() with { Edition = Edition.Of(open) } };
 }
 
 internal sealed record GameCall(string Scenario, GameLink Game) : ScenarioCall(Scenario)
 {
-    public override Reply Answer(OpenScenario open, Action<double> progress, CancellationToken cancel) =>
-        new() { Game = LiveGame.Of(open, Game).View(Game, cancel) };
+    public override Reply Answer(LoadedScenario open, Action<double> progress, CancellationToken cancel) =>
+        new() { Game = GameLinkRunner.Of(open, Game).View(Game, cancel) };
 }
 
 /// <summary>
@@ -38,11 +38,11 @@ internal sealed record GameCall(string Scenario, GameLink Game) : ScenarioCall(S
 /// </summary>
 internal sealed record RehearsalCall(string Scenario, GameLink Game) : ScenarioCall(Scenario)
 {
-    public override Reply Answer(OpenScenario open, Action<double> progress, CancellationToken cancel)
+    public override Reply Answer(LoadedScenario open, Action<double> progress, CancellationToken cancel)
     {
-        string[] round = [.. Game.Chairs.Select(_ => Choice.LeftToModel)];
+        string[] round = [.. Game.Chairs.Select(_ => PlayerChoice.LeftToModel)];
         var link = Game with { Moves = [round] };
-        return new() { Rehearsal = new LiveGame(LiveGame.Of(open, Game).Setup).View(link, cancel) };
+        return new() { Rehearsal = new GameLinkRunner(GameLinkRunner.Of(open, Game).Setup).View(link, cancel) };
     }
 }
 
@@ -51,26 +51,26 @@ internal sealed record ReplaysCall(string Scenario, GameLink Game, int Count) : 
 {
     private const int Runs = 100;
 
-    public override Reply Answer(OpenScenario open, Action<double> progress, CancellationToken cancel) =>
-        new() { Replays = LiveGame.Of(open, Game).WithOtherLuck(Game, Runs, Count, cancel) };
+    public override Reply Answer(LoadedScenario open, Action<double> progress, CancellationToken cancel) =>
+        new() { Replays = GameLinkRunner.Of(open, Game).WithOtherLuck(Game, Runs, Count, cancel) };
 }
 
 /// <summary>Say what difference the last decision made. It replays the whole game, so the page does not wait for it.</summary>
 internal sealed record OtherwiseCall(string Scenario, GameLink Game) : ScenarioCall(Scenario)
 {
-    public override Reply Answer(OpenScenario open, Action<double> progress, CancellationToken cancel) =>
-        new() { Otherwise = LiveGame.Of(open, Game).Otherwise(Game, cancel) };
+    public override Reply Answer(LoadedScenario open, Action<double> progress, CancellationToken cancel) =>
+        new() { Otherwise = GameLinkRunner.Of(open, Game).Otherwise(Game, cancel) };
 }
 
 /// <summary>Say why each named person voted as they did in the vote with a <see cref="VoteView.Number"/>.</summary>
 internal sealed record VotersCall(string Scenario, GameLink Game, int Vote) : ScenarioCall(Scenario)
 {
-    public override Reply Answer(OpenScenario open, Action<double> progress, CancellationToken cancel) =>
+    public override Reply Answer(LoadedScenario open, Action<double> progress, CancellationToken cancel) =>
         new()
         {
             Voters =
             [
-                .. LiveGame.Of(open, Game).Explain(Game, [Vote], cancel).Select(why => new VoterView(why.Voter, why.IsYes, why.Text)),
+                .. GameLinkRunner.Of(open, Game).Explain(Game, [Vote], cancel).Select(why => new VoterView(why.Voter, why.IsYes, why.Text)),
             ],
         };
 }

@@ -20,8 +20,12 @@ internal sealed record RecountCall(Dictionary<string, byte[]> Files, RecountOpti
     public RecountView Answer(CancellationToken cancel)
     {
         var (told, before) = (new List<string>(), ReadingChoices.Current);
-        var folder = new TableFolder(Files.Count == 0 ? VoteFile.In(OpenScenario.FolderOf(Example)) : Files.Select(Sent), [], cancel);
-        VoteSource? source = null;
+        var folder = new RecountFileLoader(
+            Files.Count == 0 ? TableInputFile.In(LoadedScenario.FolderOf(Example)) : Files.Select(Sent),
+            [],
+            cancel
+        );
+        VoteFilesImporter? source = null;
         VotingRecord? record = null;
         try
         {
@@ -32,7 +36,7 @@ internal sealed record RecountCall(Dictionary<string, byte[]> Files, RecountOpti
             var error = folder.Diagnostics.All.First(d => d.Severity == Severity.Error);
             // Where the repair is an option of the command line, the page has a control for it.
             var repair = error.Repair?.Contains("--", StringComparison.Ordinal) == false ? $" {error.Repair}" : "";
-            return View(RefusedCallException.At(error.Span, RecountAdvice.Omit(error.Message) + repair).Message);
+            return View(RefusedCallException.At(error.Span, RecountOptionHints.Omit(error.Message) + repair).Message);
         }
         catch (VoteChoiceException e)
         {
@@ -46,10 +50,10 @@ internal sealed record RecountCall(Dictionary<string, byte[]> Files, RecountOpti
         RecountView View(string question) =>
             new(
                 question,
-                [.. (record?.Reading ?? []).Concat(told).Concat(record?.Notices ?? []).Select(RecountAdvice.Omit)],
+                [.. (record?.Reading ?? []).Concat(told).Concat(record?.Notices ?? []).Select(RecountOptionHints.Omit)],
                 [.. source?.Sheets ?? []],
                 [.. (source?.Headings ?? []).Union(folder.WeightHeading is [_, ..] weights ? [weights] : [])],
-                [.. Roles.Chosen.Select(role => new ColumnView(role, source?.List?.Taken.GetValueOrDefault(role)?.Heading))],
+                [.. BallotColumnRoles.Chosen.Select(role => new ColumnView(role, source?.List?.Taken.GetValueOrDefault(role)?.Heading))],
                 [
                     .. (source?.Words ?? [])
                         .Concat(UnclearResults(record))
@@ -63,7 +67,7 @@ internal sealed record RecountCall(Dictionary<string, byte[]> Files, RecountOpti
                 ],
                 [.. (record?.Memberships ?? []).DistinctBy(m => m.Member).Select(m => new MemberView(m.Member.Name, m.AppointedBy))],
                 [.. record?.Groups ?? []],
-                record is null ? "" : RecountFiles.Members(record)
+                record is null ? "" : RecountCsv.Members(record)
             );
     }
 
@@ -76,11 +80,11 @@ internal sealed record RecountCall(Dictionary<string, byte[]> Files, RecountOpti
 
     private static string[] Listed(string text) => text.Split(';', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
 
-    private VoteFile Sent(KeyValuePair<string, byte[]> file) =>
+    private TableInputFile Sent(KeyValuePair<string, byte[]> file) =>
         new(file.Key, () => new MemoryStream(file.Value)) { IsChosen = Files.Count == 1 };
 
-    private VoteChoices Choices() =>
-        new VoteChoices
+    private VoteReadingOptions Choices() =>
+        new VoteReadingOptions
         {
             Sheet = Options.Sheet.Length > 0 ? Options.Sheet : null,
             Presumed = VoteWords.SideOf(Options.Presume),
@@ -94,13 +98,13 @@ internal sealed record RecountCall(Dictionary<string, byte[]> Files, RecountOpti
 
     private string Page(VotingRecord record)
     {
-        Newcomers newcomers =
-            Options.By.Length > 0 ? Newcomers.By(record, Options.By)
-            : Options.Since.Length > 0 ? Newcomers.Since(record, Options.Since)
-            : Newcomers.ByDefault(record);
-        var recounted = new Recounted(record, newcomers);
+        NewMemberCriterion newcomers =
+            Options.By.Length > 0 ? NewMemberCriterion.By(record, Options.By)
+            : Options.Since.Length > 0 ? NewMemberCriterion.Since(record, Options.Since)
+            : NewMemberCriterion.ByDefault(record);
+        var recounted = new RecountResults(record, newcomers);
         var page = new RecountPage(recounted, null).With(
-            RecountReport.Of(recounted, null, RecountAdvice.ByFields),
+            RecountReport.Of(recounted, null, RecountOptionHints.ByFields),
             showsReading: IsForSaving
         );
         return IsForSaving ? page.Document : page.Article.ToString();

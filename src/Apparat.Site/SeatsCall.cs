@@ -18,12 +18,12 @@ internal sealed record SeatsCall(string Name, byte[]? Bytes, Dictionary<string, 
         try
         {
             var list = Bytes is null
-                ? VoteFile.At(OpenScenario.FolderOf($"seats/{Path.GetFileName(Name)}/{TableFolder.Members}"))
-                : VoteFile.Of(Name, Bytes);
+                ? TableInputFile.At(LoadedScenario.FolderOf($"seats/{Path.GetFileName(Name)}/{RecountFileLoader.Members}"))
+                : TableInputFile.Of(Name, Bytes);
             var answer = CountSeats.In(
                 list,
                 Form.ToOptions(),
-                Leaders.Select(file => VoteFile.Of(file.Key, file.Value)).FirstOrDefault(),
+                Leaders.Select(file => TableInputFile.Of(file.Key, file.Value)).FirstOrDefault(),
                 cancel
             );
             return IsForSaving
@@ -40,7 +40,7 @@ internal sealed record SeatsCall(string Name, byte[]? Bytes, Dictionary<string, 
 /// <summary>Whether a file that came to another page is a list of members for this one.</summary>
 internal sealed record IsSeatListCall(string Name, byte[] Bytes) : Call
 {
-    public bool Answer(CancellationToken cancel) => SeatListSigns.AreIn(VoteFile.Of(Name, Bytes), cancel);
+    public bool Answer(CancellationToken cancel) => SeatListDetector.AreIn(TableInputFile.Of(Name, Bytes), cancel);
 }
 
 /// <summary>The same as <see cref="SeatOptions"/>, which the first download of the site does not have.</summary>
@@ -111,7 +111,7 @@ internal sealed record SeatCountView(
         var (page, body) = (new SeatPage(answer), answer.Bodies is [var only] ? only : null);
         var rows = answer
             .Bodies.Where(_ => body is null)
-            .Select(b => new BodyRowView(b.Name, $"{SeatPage.DotsOf(b)}", SeatVerdict.InShort(answer, b)));
+            .Select(b => new BodyRowView(b.Name, $"{SeatPage.DotsOf(b)}", SeatVerdictWording.InShort(answer, b)));
         var appointers = answer.Bodies.SelectMany(b =>
             b.Appointers.Select(a => a.AppointedBy).Concat(b.Listed.Vacancies.Select(v => v.FilledBy))
         );
@@ -126,7 +126,12 @@ internal sealed record SeatCountView(
                 : null,
             [.. appointers.Distinct().Where(AppointerNames.Appoints).Take(MostOffered)],
             [.. answer.List.Headings],
-            [.. SeatRoles.Chosen.Select(role => new ColumnView(role, answer.List.Columns.Find(column => column.Role == role).Heading))],
+            [
+                .. SeatColumnRoles.Chosen.Select(role => new ColumnView(
+                    role,
+                    answer.List.Columns.Find(column => column.Role == role).Heading
+                )),
+            ],
             answer.Bodies.Any(b => b.Members.Any(member => member is { TermEnds: not null, HoldsOver: false }))
         );
     }

@@ -50,7 +50,7 @@ internal sealed record SeatsOverTime(string Rule, string Result, string Key, str
             new(
                 rule,
                 result,
-                $"{chart.Key(SeatVerdict.Goal(answer))}",
+                $"{chart.Key(SeatVerdictWording.Goal(answer))}",
                 $"{chart.Draw(SeatPage.ChartTitle)}",
                 [.. before, .. days],
                 before.Count + first

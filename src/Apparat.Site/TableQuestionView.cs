@@ -9,9 +9,9 @@ internal sealed record TableQuestionView(string Text, TableAnswerView[] Answers)
         new(question.Message, Array.ConvertAll(question.Answers, one => new TableAnswerView(one.Option, one.Value, one.Label)));
 }
 
-/// <summary>A <see cref="TableAnswer"/> for the page, which must know all calls before it has loaded the reader of tables.</summary>
+/// <summary>A <see cref="TableQuestionChoice"/> for the page, which must know all calls before it has loaded the reader of tables.</summary>
 internal sealed record TableAnswerView(string Option, string Value, string Label)
 {
-    public static IEnumerable<TableAnswer> Read(IEnumerable<TableAnswerView> given) =>
-        given.Select(one => new TableAnswer(one.Option, one.Value));
+    public static IEnumerable<TableQuestionChoice> Read(IEnumerable<TableAnswerView> given) =>
+        given.Select(one => new TableQuestionChoice(one.Option, one.Value));
 }

@@ -118,7 +118,7 @@ public sealed class LintContext
     internal IReadOnlyList<Takeovers.LawConflict> Conflicts { get; init; } = [];
 
     /// <summary>What proofreading found in the document; empty if there is only a scenario.</summary>
-    internal IReadOnlyList<Takeovers.Slip> Slips { get; init; } = [];
+    internal IReadOnlyList<Takeovers.DraftingSlip> Slips { get; init; } = [];
 
     /// <summary>Cancels the analysis.</summary>
     public CancellationToken Cancel { get; init; }
@@ -487,7 +487,7 @@ public sealed class LintContext
     public IEnumerable<ImmutableSortedSet<int>> Groups()
     {
         var chosen = Ordinary.ToLookup(e => e.From, e => e.To);
-        return StrongGroups
+        return StronglyConnectedGroups
             .Of(Graph.Nodes.Length, n => [.. chosen[n]])
             .Where(g => g.Length > 1)
             .OrderBy(g => g[0])

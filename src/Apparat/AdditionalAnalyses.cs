@@ -155,7 +155,7 @@ internal sealed class AdditionalAnalyses
         {
             if (cancel.IsCancellationRequested)
                 return default;
-            var tally = new Tally(runner);
+            var tally = new RunCountingRunner(runner);
             var answered = await answer(tally).ConfigureAwait(false);
             costs.Add(new(name, tally.Worlds.Count, tally.Worlds.Sum(w => w.Runs)));
             worlds.AddRange(tally.Worlds);
@@ -176,7 +176,7 @@ internal sealed class AdditionalAnalyses
     private static bool HasNamedSeats(Organ organ) => !organ.Counted && organ.Joins.IsEmpty && organ.Count is null;
 
     /// <summary>Keeps count of what is simulated.</summary>
-    private sealed class Tally(IEnsembleRunner inner) : IEnsembleRunner
+    private sealed class RunCountingRunner(IEnsembleRunner inner) : IEnsembleRunner
     {
         public List<WorldRun> Worlds { get; } = [];
 

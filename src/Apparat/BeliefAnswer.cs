@@ -5,7 +5,7 @@ using Apparat.Reporting;
 namespace Apparat;
 
 /// <summary>Recorded votes, replayed without the powers of an office.</summary>
-[Experimental(Unsettled.Id)]
+[Experimental(ExperimentalApi.Id)]
 public sealed class BeliefAnswer
 {
     private readonly BeliefFile _file;
@@ -49,5 +49,5 @@ public sealed class BeliefAnswer
 /// <param name="PowersEnd">The day on which the powers end.</param>
 /// <param name="Verdict">What holds under all beliefs that fit the record.</param>
 /// <param name="Fails">The chance that the motion fails with the chosen beliefs, from 0 to 1.</param>
-[Experimental(Unsettled.Id)]
+[Experimental(ExperimentalApi.Id)]
 public sealed record VoteWithoutPowers(string Title, DateOnly Date, DateOnly PowersEnd, BeliefVerdict Verdict, double Fails);

@@ -4,7 +4,7 @@ using Apparat.Recounting.Evidence;
 namespace Apparat;
 
 /// <summary>What to believe, and how long to simulate. These are the options of <c>apparat beliefs</c>.</summary>
-[Experimental(Unsettled.Id)]
+[Experimental(ExperimentalApi.Id)]
 public sealed record BeliefOrder
 {
     internal const int UsualRuns = 1000;

@@ -9,13 +9,13 @@ using Apparat.Simulation.History;
 namespace Apparat;
 
 /// <summary>What would one have to believe for an office to have decided the recorded votes?</summary>
-[Experimental(Unsettled.Id)]
+[Experimental(ExperimentalApi.Id)]
 public sealed class Beliefs
 {
     private readonly Scenario _scenario;
     private readonly ImmutableArray<string> _powers;
 
-    private Beliefs(Scenario scenario, ImmutableArray<Showdown> votes)
+    private Beliefs(Scenario scenario, ImmutableArray<VoteWonByHolder> votes)
     {
         (_scenario, Votes) = (scenario, votes);
         _powers = OfficePowers.Of(scenario.Charter, scenario.Question!.Office);
@@ -23,7 +23,7 @@ public sealed class Beliefs
         Supports = scenario.Cast.Branches.IsEmpty ? [null] : [null, 0.2, 0.3, 0.4];
     }
 
-    internal ImmutableArray<Showdown> Votes { get; }
+    internal ImmutableArray<VoteWonByHolder> Votes { get; }
 
     internal ImmutableArray<BeliefVote> ListedVotes =>
         [.. Votes.Select(v => new BeliefVote(v.Vote.Title, v.Vote.Date, v.Needed, v.Count is not null))];
@@ -33,7 +33,7 @@ public sealed class Beliefs
 
     internal ImmutableArray<double> Deferences { get; set; } = [0, 1, 2];
 
-    internal VoteOdds Odds { get; set; } = new();
+    internal VoteLikelihood Odds { get; set; } = new();
 
     private ImmutableArray<DateOnly> Starts =>
         _scenario.Question!.Branch is { } day && day > _scenario.Calendar.From && Votes.Any(v => v.Vote.Date >= day)
@@ -77,7 +77,7 @@ public sealed class Beliefs
 
     /// <summary>Null if the scenario has no recorded vote that it can replay.</summary>
     internal static Beliefs? Of(Recount? recount) =>
-        recount is { Scenario: { } scenario } && Showdown.All(recount.Record, scenario) is { IsEmpty: false } votes
+        recount is { Scenario: { } scenario } && VoteWonByHolder.All(recount.Record, scenario) is { IsEmpty: false } votes
             ? new(scenario, votes)
             : null;
 
@@ -143,7 +143,7 @@ public sealed class Beliefs
             0,
             runs,
             new ParallelOptions { MaxDegreeOfParallelism = threads > 0 ? threads : Environment.ProcessorCount, CancellationToken = cancel },
-            () => new RecordedMotions(world, motions),
+            () => new RecordedMotionForecaster(world, motions),
             (run, _, replay) =>
             {
                 byRun[run] = replay.Forecast(seed, run, Deferences);
@@ -172,6 +172,6 @@ public sealed class Beliefs
         double? support,
         double deference,
         WeightedRuns runs,
-        ImmutableArray<ImmutableArray<WithoutPowers>> without
+        ImmutableArray<ImmutableArray<ForecastWithoutPowers>> without
     ) => new(support, deference, !without.IsEmpty, Math.Round(runs.Fit, 2), (int)runs.EffectiveRuns, without);
 }

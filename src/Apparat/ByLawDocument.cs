@@ -20,7 +20,7 @@ namespace Apparat;
 /// By-laws with all that their user has confirmed. The commands and the site work through it, so a program gets the same results.
 /// It never changes: each answer gives a new one.
 /// </summary>
-[Experimental(Unsettled.Id)]
+[Experimental(ExperimentalApi.Id)]
 public sealed class ByLawDocument
 {
     private readonly string _file;
@@ -43,7 +43,7 @@ public sealed class ByLawDocument
     public string Answers => AnswersFile.Write(Draft.Choices.Answers);
 
     /// <summary>Where <see cref="Save"/> puts that text; null if the document has no file.</summary>
-    public string? AnswersPath => _file == AnswersBeside.NoFile ? null : AnswersFile.PathFor(_file);
+    public string? AnswersPath => _file == AnswersFileStore.NoFile ? null : AnswersFile.PathFor(_file);
 
     /// <summary>What to give a language model so that it reads the document. It holds the document's whole text.</summary>
     public string Request => RulebookRequest.For(Draft.Source);
@@ -83,7 +83,7 @@ public sealed class ByLawDocument
     {
         ArgumentNullException.ThrowIfNull(choices);
         var saved = AnswersFile.Read("The saved answers", Encoding.UTF8.GetBytes(answers));
-        return new(Import.Draft(document, choices with { Answers = saved }, cancel), AnswersBeside.NoFile, saved);
+        return new(Import.Draft(document, choices with { Answers = saved }, cancel), AnswersFileStore.NoFile, saved);
     }
 
     /// <summary>Who is in control, and the weak points.</summary>
@@ -94,7 +94,9 @@ public sealed class ByLawDocument
     public RuleAnswer Ask(string question, DateOnly? meetingDay = null, CancellationToken cancel = default)
     {
         ArgumentNullException.ThrowIfNull(question);
-        var inquiry = Apparat.Ask.Problem(question) is { } problem ? throw new ByLawException(problem) : Apparat.Ask.Read(Draft, question);
+        var inquiry = Apparat.MemberQuestions.Problem(question) is { } problem
+            ? throw new ByLawException(problem)
+            : Apparat.MemberQuestions.Read(Draft, question);
         return Ask(inquiry with { MeetingDay = meetingDay ?? inquiry.MeetingDay }, cancel);
     }
 
@@ -114,7 +116,7 @@ public sealed class ByLawDocument
     public ByLawDocument Confirm(string rule, MeetingKind? meeting = null, CancellationToken cancel = default)
     {
         ArgumentNullException.ThrowIfNull(rule);
-        return Confirm(TypedAnswer.Parse(rule), meeting, cancel);
+        return Confirm(TypedConfirmation.Parse(rule), meeting, cancel);
     }
 
     /// <summary>The same document with a language model's reply to <see cref="Request"/>. That replaces no answer of a person.</summary>
@@ -126,7 +128,7 @@ public sealed class ByLawDocument
     public ByLawDocument WithReply(string reply, string? model = null, Action<string>? tell = null, CancellationToken cancel = default)
     {
         ArgumentNullException.ThrowIfNull(reply);
-        return With(Reply.Take(Draft.Source, Draft.Choices.Answers, reply, model ?? ""), tell, cancel);
+        return With(ModelReplyImporter.Take(Draft.Source, Draft.Choices.Answers, reply, model ?? ""), tell, cancel);
     }
 
     /// <summary>Who gains or loses which power since an older version. A version without saved answers takes those of the other.</summary>
@@ -140,7 +142,7 @@ public sealed class ByLawDocument
     public CheckedQuotation? CheckQuotation(string words, CancellationToken cancel = default)
     {
         ArgumentNullException.ThrowIfNull(words);
-        return new QuotedDocument("", _file, this, cancel).Find(words) is { } found
+        return new QuotableDocument("", _file, this, cancel).Find(words) is { } found
             ? new(found.Sentences[0].Passage.Citation, found.Text, found.Doubt ?? found.CutShort)
             : null;
     }
@@ -154,7 +156,7 @@ public sealed class ByLawDocument
     {
         if (AnswersPath is null || !HasUnsavedAnswers)
             return this;
-        var all = AnswersBeside.Save(_file, _lastSaved, Draft.Choices.Answers, tell);
+        var all = AnswersFileStore.Save(_file, _lastSaved, Draft.Choices.Answers, tell);
         return new(With(all, cancel).Draft, _file, all);
     }
 
@@ -177,7 +179,7 @@ public sealed class ByLawDocument
         ImportChoices earlier,
         ByLawOptions options,
         CancellationToken cancel
-    ) => Import.Draft(document, options.AddTo(earlier with { Answers = AnswersBeside.Read(file) }, document, cancel), cancel);
+    ) => Import.Draft(document, options.AddTo(earlier with { Answers = AnswersFileStore.Read(file) }, document, cancel), cancel);
 
     /// <summary>A document in which the built-in reader need not find any rule, without saved answers.</summary>
     internal static ByLawDocument OfAnyText(Documents.Document document, CancellationToken cancel) =>
@@ -187,7 +189,7 @@ public sealed class ByLawDocument
 
     internal static byte[] ReadFile(string file) => InputFile.ReadShared(file, DocumentReader.MostBytes);
 
-    internal ByLawDocument Confirm(TypedAnswer answer, MeetingKind? meeting, CancellationToken cancel) =>
+    internal ByLawDocument Confirm(TypedConfirmation answer, MeetingKind? meeting, CancellationToken cancel) =>
         With(answer.AddTo(this, meeting, cancel), cancel);
 
     /// <summary>The same document with a filled-in <see cref="Questionnaire"/>.</summary>
@@ -225,12 +227,12 @@ public sealed class ByLawDocument
     private ByLawDocument OrWithAnswersOf(ByLawDocument other, CancellationToken cancel) =>
         HasAnswers || !other.HasAnswers ? this : With(other.Draft.Choices.Answers, cancel);
 
-    private Answerer Prepare(CancellationToken cancel) => _answerer ??= Apparat.Ask.About(Draft, cancel);
+    private Answerer Prepare(CancellationToken cancel) => _answerer ??= Apparat.MemberQuestions.About(Draft, cancel);
 }
 
 /// <summary>A quotation that the rules have.</summary>
 /// <param name="Citation">Its clause.</param>
 /// <param name="Sentences">The whole sentences that it is from.</param>
 /// <param name="Doubt">How a cut may have turned their meaning; null if none did.</param>
-[Experimental(Unsettled.Id)]
+[Experimental(ExperimentalApi.Id)]
 public sealed record CheckedQuotation(string Citation, string Sentences, string? Doubt);

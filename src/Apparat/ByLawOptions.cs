@@ -6,7 +6,7 @@ using Apparat.Reviewing.Page;
 namespace Apparat;
 
 /// <summary>What a document does not say and its user knows. What is left out stays as it was saved, or as Apparat assumes it.</summary>
-[Experimental(Unsettled.Id)]
+[Experimental(ExperimentalApi.Id)]
 public sealed record ByLawOptions
 {
     /// <summary>The day from which dates count.</summary>
@@ -32,7 +32,7 @@ public sealed record ByLawOptions
         var isAboutMembers = Members is not null || Turnout is not null;
         var bodies =
             isAboutMembers || Seats.Count > 0
-                ? PageBodies.Of(document, new PageReader(document, earlier.Answers, cancel).Read(cancel))
+                ? PageBodies.Of(document, new RulesPageBuilder(document, earlier.Answers, cancel).Read(cancel))
                 : [];
         var sizes = Seats.Select(given => KeyValuePair.Create(Find(given.Body, bodies).Name, given.Seats)).ToList();
         var changed = sizes.ConvertAll(size => size.Key);
@@ -55,7 +55,7 @@ public sealed record ByLawOptions
     private static Body Find(string? name, IEnumerable<Body> bodies)
     {
         var seated = bodies.Where(body => body.Kind is BodyKind.Committee or BodyKind.Office).ToList();
-        return seated.Find(body => name is null ? body.Governs : ClauseDetails.IsCalled(body, name))
+        return seated.Find(body => name is null ? body.Governs : ClauseDetailReader.IsCalled(body, name))
             ?? throw new ByLawException(
                 $"The document has no {(name is null ? "governing body" : $"body \"{name}\"")} with seats. It has: {string.Join(", ", seated.Select(body => body.Name))}."
             );

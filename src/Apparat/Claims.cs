@@ -30,7 +30,7 @@ public sealed class Claims
         Ledger = Ledger.Of(record, read.Claims, read.Accounts);
         _finder = new(() => new(scenario, record, read.Language, textbook));
         _asker = new(() => new(_finder.Value, read.Language, Ledger));
-        _rows = new(() => RecordRows.Of(record, textbook));
+        _rows = new(() => RecordRowLister.Of(record, textbook));
     }
 
     /// <summary>The scenario the case belongs to.</summary>

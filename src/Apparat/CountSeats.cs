@@ -6,7 +6,7 @@ using Apparat.Recounting.Tables;
 namespace Apparat;
 
 /// <summary>Counts who appointed the members of a body, when one appointer can have a majority, and what would stop it.</summary>
-[Experimental(Unsettled.Id)]
+[Experimental(ExperimentalApi.Id)]
 public static class CountSeats
 {
     /// <summary>Reads a list of members as it was published, and counts it.</summary>
@@ -30,7 +30,7 @@ public static class CountSeats
     }
 
     /// <exception cref="TableException">The list cannot be counted, or leaves a question.</exception>
-    internal static SeatAnswer In(VoteFile list, SeatOptions options, VoteFile? leaders, CancellationToken cancel)
+    internal static SeatAnswer In(TableInputFile list, SeatOptions options, TableInputFile? leaders, CancellationToken cancel)
     {
         if (options.Mistake is { } mistake)
             throw new TableException(mistake);
@@ -47,12 +47,12 @@ public static class CountSeats
     internal static string PathOf(string name) =>
         ScenarioFile
             .Shelves()
-            .Select(shelf => Path.Combine(shelf, name, TableFolder.Members))
+            .Select(shelf => Path.Combine(shelf, name, RecountFileLoader.Members))
             .Prepend(name)
             .FirstOrDefault(File.Exists, name);
 
-    private static VoteFile Find(string name) =>
+    private static TableInputFile Find(string name) =>
         PathOf(name) is var path && File.Exists(path)
-            ? VoteFile.At(path)
+            ? TableInputFile.At(path)
             : throw new FileNotFoundException($"There is no file \"{name}\".", name);
 }

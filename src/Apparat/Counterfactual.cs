@@ -81,8 +81,8 @@ public static class Counterfactual
             study.Needs(set).Count == 0
         )
         {
-            WhoWinsInstead = isOnWinning && comparison.Runs > 0 ? Endings.Of(second, set).WhoWinsInstead(scenario) : "",
-            MissedRecord = isOnWinning && both is null ? Endings.Of(first, set).MissedRecord(scenario) : null,
+            WhoWinsInstead = isOnWinning && comparison.Runs > 0 ? RunOutcomes.Of(second, set).WhoWinsInstead(scenario) : "",
+            MissedRecord = isOnWinning && both is null ? RunOutcomes.Of(first, set).MissedRecord(scenario) : null,
         };
     }
 

@@ -11,13 +11,13 @@ namespace Apparat;
 /// An essay on a case, with the reply of a language model if it has one. The command, the site and assistants work through it.
 /// It sends nothing anywhere, and never changes: <see cref="WithReply"/> gives a new one.
 /// </summary>
-[Experimental(Unsettled.Id)]
+[Experimental(ExperimentalApi.Id)]
 public sealed class Essay
 {
-    private readonly ModelReading? _reading;
+    private readonly ModelEssayMarker? _reading;
     private readonly string? _notice;
 
-    private Essay(EssayDocument document, SavedReply? saved, ModelReading? reading = null, string? notice = null) =>
+    private Essay(EssayDocument document, ModelReplyFile? saved, ModelEssayMarker? reading = null, string? notice = null) =>
         (Document, Saved, _reading, _notice) = (document, saved, reading, notice);
 
     /// <summary>What to give a language model: the task, the record and the whole essay.</summary>
@@ -31,7 +31,7 @@ public sealed class Essay
 
     internal EssayDocument Document { get; }
 
-    internal SavedReply? Saved { get; }
+    internal ModelReplyFile? Saved { get; }
 
     /// <summary>Opens an essay, with the reply that is saved beside it unless the essay or the record has changed since.</summary>
     /// <param name="file">A document in any format that Apparat reads.</param>
@@ -70,7 +70,7 @@ public sealed class Essay
 
     internal static Essay Of(EssayDocument document, string? file)
     {
-        var saved = file is null ? null : new SavedReply(file);
+        var saved = file is null ? null : new ModelReplyFile(file);
         try
         {
             return new(document, saved, saved?.Read() is { } reply ? new(document.Request, reply) : null);

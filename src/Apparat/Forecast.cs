@@ -63,7 +63,7 @@ public static class Forecast
     /// <exception cref="ScenarioException">It has errors.</exception>
     public static ProbabilityScores Score(string file)
     {
-        var source = new NumberFile(file);
+        var source = new NumberTableFile(file);
         var forecasts = source.Numbers(source.Find("forecast", "forecasts", "probability", "p"));
         var outcomes = source.Numbers(source.Find("outcome", "outcomes", "observed", "happened"));
         if (forecasts.Length == 0)

@@ -22,14 +22,14 @@ public static class Lint
     public static LintResult Run(Scenario scenario, CancellationToken cancel)
     {
         ArgumentNullException.ThrowIfNull(scenario);
-        return CharterLinter.Lint(new LintContexts(scenario).Of(scenario, cancel));
+        return CharterLinter.Lint(new LintContextFactory(scenario).Of(scenario, cancel));
     }
 
     /// <summary>The charter of a scenario as rules and searches see it.</summary>
     public static LintContext Context(Scenario scenario)
     {
         ArgumentNullException.ThrowIfNull(scenario);
-        return new LintContexts(scenario).Of(scenario, CancellationToken.None);
+        return new LintContextFactory(scenario).Of(scenario, CancellationToken.None);
     }
 
     /// <summary>Everything the rules find in a file.</summary>

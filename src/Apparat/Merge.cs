@@ -23,17 +23,17 @@ public static class Merge
     )
     {
         ArgumentNullException.ThrowIfNull(folders);
-        var parts = folders.Select(Part.Read).ToArray();
+        var parts = folders.Select(SliceFolder.Read).ToArray();
         Check(parts);
         await using var result = ResultFolder.Begin(to, force);
         var columns = ResultFolder.Reading(folders[0], ResultFolder.Columns, ResultColumns.Read);
         var keys = parts[0].Plan["design"] is JsonObject ? 2 : 1;
         var (runs, fingerprint) = (0L, new FingerprintBuilder());
-        await using (var tables = new TableFiles(result.Staging))
+        await using (var tables = new ResultTableWriter(result.Staging))
         {
             foreach (var (table, its) in columns)
             {
-                var feed = new TableFeed(table, its, tables);
+                var feed = new ResultRowBuffer(table, its, tables);
                 await foreach (var (rows, row) in Joined(parts, table, its, keys, cancel).ConfigureAwait(false))
                 {
                     await feed.MakeRoom().ConfigureAwait(false);
@@ -59,7 +59,7 @@ public static class Merge
         return (runs, fingerprint.Value);
     }
 
-    private static void Check(Part[] parts)
+    private static void Check(SliceFolder[] parts)
     {
         foreach (var part in parts)
         {
@@ -82,7 +82,7 @@ public static class Merge
             );
     }
 
-    private static void Keep(ResultFolder result, Part[] parts, long runs, Fingerprint fingerprint)
+    private static void Keep(ResultFolder result, SliceFolder[] parts, long runs, Fingerprint fingerprint)
     {
         var plan = parts[0].Plan.DeepClone().AsObject();
         plan["slice"] = null;
@@ -108,7 +108,7 @@ public static class Merge
 
     // The tables of slices are in order of point and run, and a run is in one slice only: the least of their next rows is next.
     private static async IAsyncEnumerable<(ResultRows Rows, int Row)> Joined(
-        Part[] parts,
+        SliceFolder[] parts,
         string table,
         ImmutableArray<Column> columns,
         int keys,
@@ -183,7 +183,7 @@ public static class Merge
         public ValueTask DisposeAsync() => groups.DisposeAsync();
     }
 
-    private sealed record Part(
+    private sealed record SliceFolder(
         string Folder,
         JsonObject Plan,
         JsonObject Provenance,
@@ -193,7 +193,7 @@ public static class Merge
         string Columns
     )
     {
-        public static Part Read(string folder) =>
+        public static SliceFolder Read(string folder) =>
             ResultFolder.Reading(
                 folder,
                 ResultFolder.Plan,
@@ -201,7 +201,7 @@ public static class Merge
                     ResultFolder.Reading(
                         folder,
                         ResultFolder.Provenance,
-                        made => new Part(
+                        made => new SliceFolder(
                             folder,
                             RunOrder.IsWhole(plan) ? plan : throw new FormatException(),
                             made,
@@ -214,7 +214,7 @@ public static class Merge
             );
 
         /// <summary>Why this is no slice of the same plan, made by the same program, as another; null if it is.</summary>
-        public string? Same(Part other)
+        public string? Same(SliceFolder other)
         {
             foreach (var (name, value) in Plan)
             {

@@ -23,7 +23,8 @@ public sealed class Recount
     internal VotingRecord Record { get; }
 
     /// <summary>A scenario asks about those who came after its first day.</summary>
-    internal Newcomers UsualNewcomers => Scenario is null ? Newcomers.ByDefault(Record) : new CameAfter(Scenario.Calendar.From);
+    internal NewMemberCriterion UsualNewcomers =>
+        Scenario is null ? NewMemberCriterion.ByDefault(Record) : new CameAfterCriterion(Scenario.Calendar.From);
 
     /// <summary>Reads the votes and counts them again, as <c>apparat recount</c> does.</summary>
     /// <param name="name">A file of votes (CSV or Excel), a folder with such files, or a scenario with a folder "recount" next to it.</param>
@@ -33,7 +34,7 @@ public sealed class Recount
     /// <exception cref="FileNotFoundException">There are no such tables.</exception>
     /// <exception cref="ScenarioException">They have errors, or it is not clear how to read them.</exception>
     /// <exception cref="VoteChoiceException">The order does not fit the votes.</exception>
-    [Experimental(Unsettled.Id)]
+    [Experimental(ExperimentalApi.Id)]
     public static RecountAnswer Run(
         string name,
         RecountOrder? order = null,
@@ -58,7 +59,7 @@ public sealed class Recount
     {
         try
         {
-            return Load(name, VoteChoices.None, null, cancel);
+            return Load(name, VoteReadingOptions.None, null, cancel);
         }
         catch (VoteChoiceException e)
         {
@@ -68,33 +69,33 @@ public sealed class Recount
 
     /// <summary>The answer with its tables and pictures.</summary>
     /// <param name="since">Members who came after this day are new; null for the day that <c>apparat recount</c> takes.</param>
-    public Report Report(DateOnly? since = null) => Count(since is { } day ? new CameAfter(day) : UsualNewcomers).Report;
+    public Report Report(DateOnly? since = null) => Count(since is { } day ? new CameAfterCriterion(day) : UsualNewcomers).Report;
 
     /// <summary>Counts all votes, or those with some words in their name. A scenario's question is answered only from all.</summary>
-    internal RecountAnswer Count(Newcomers newcomers, string? only = null)
+    internal RecountAnswer Count(NewMemberCriterion newcomers, string? only = null)
     {
-        var recounted = new Recounted(only is null ? Record : Record with { Votes = VotesNamed(only) }, newcomers);
-        return new(recounted, Contest.Of(recounted, only is null ? Scenario : null));
+        var recounted = new RecountResults(only is null ? Record : Record with { Votes = VotesNamed(only) }, newcomers);
+        return new(recounted, OfficeHolderVotes.Of(recounted, only is null ? Scenario : null));
     }
 
     /// <summary>The recount of a scenario that is already read; null if it has no recorded votes.</summary>
     internal static Recount? Of(string name, Scenario scenario, CancellationToken cancel = default) =>
-        FolderOfVotes(name) is { } folder ? Read(folder, VoteFile.In(folder), scenario, VoteChoices.None, cancel) : null;
+        FolderOfVotes(name) is { } folder ? Read(folder, TableInputFile.In(folder), scenario, VoteReadingOptions.None, cancel) : null;
 
     /// <param name="name">A file, a folder or a scenario.</param>
     /// <param name="choices">What the user says about the votes.</param>
     /// <param name="members">A file to take as members.csv.</param>
     /// <param name="cancel">Ends the reading.</param>
     /// <exception cref="VoteChoiceException">A choice does not fit the votes.</exception>
-    internal static Recount Load(string name, VoteChoices choices, string? members, CancellationToken cancel)
+    internal static Recount Load(string name, VoteReadingOptions choices, string? members, CancellationToken cancel)
     {
         var (folder, files, scenario) = Locate(name);
         if (members is not null && !File.Exists(members))
             throw new FileNotFoundException($"There is no file \"{members}\". To start one, use --write-members.");
         if (members is not null)
         {
-            var given = VoteFile.At(members) with { Name = Path.GetRelativePath(folder, members), Table = TableFolder.Members };
-            files = [.. files.Where(file => file.Name != given.Name && !file.Is(TableFolder.Members)), given];
+            var given = TableInputFile.At(members) with { Name = Path.GetRelativePath(folder, members), Table = RecountFileLoader.Members };
+            files = [.. files.Where(file => file.Name != given.Name && !file.Is(RecountFileLoader.Members)), given];
         }
         // Subfolders may hold old copies, so they count only if the folder's own files do not do.
         var own = files.Where(file => !file.Table.Contains('/')).ToList();
@@ -108,7 +109,7 @@ public sealed class Recount
         }
     }
 
-    internal static ScenarioException Errors(TableFolder tables, string folder) =>
+    internal static ScenarioException Errors(RecountFileLoader tables, string folder) =>
         new(
             new(null, [.. tables.Diagnostics.All], tables.Lines.ToImmutableDictionary(StringComparer.Ordinal), [])
             {
@@ -118,9 +119,9 @@ public sealed class Recount
 
     /// <summary>Any of a recount's own tables stands for all of them.</summary>
     internal static bool StandsForItsFolder(string file) =>
-        VoteSource.IsOwnTable(VoteFile.At(file)) && HasBallots(Path.GetDirectoryName(Path.GetFullPath(file))!);
+        VoteFilesImporter.IsOwnTable(TableInputFile.At(file)) && HasBallots(Path.GetDirectoryName(Path.GetFullPath(file))!);
 
-    private static bool HasBallots(string folder) => VoteFile.In(folder).Any(file => file.Is(TableFolder.Ballots));
+    private static bool HasBallots(string folder) => TableInputFile.In(folder).Any(file => file.Is(RecountFileLoader.Ballots));
 
     private static string? FolderOfVotes(string scenario) =>
         scenario != ScenarioFile.StandardInput
@@ -129,62 +130,72 @@ public sealed class Recount
             ? folder
             : null;
 
-    private static (string Folder, IEnumerable<VoteFile> Files, Scenario? Scenario) Locate(string name)
+    private static (string Folder, IEnumerable<TableInputFile> Files, Scenario? Scenario) Locate(string name)
     {
         var folder = Directory.Exists(name)
             ? name
             : ScenarioFile.Shelves().Select(shelf => Path.Combine(shelf, name)).FirstOrDefault(Directory.Exists);
         if (File.Exists(name) && Path.GetExtension(name).ToLowerInvariant() is not (".yaml" or ".yml" or ".json"))
         {
-            var (file, beside) = (VoteFile.At(name), Path.GetDirectoryName(Path.GetFullPath(name))!);
-            return (beside, StandsForItsFolder(name) ? VoteFile.In(beside) : VoteSource.Around(file.Name, VoteFile.In(beside)), null);
+            var (file, beside) = (TableInputFile.At(name), Path.GetDirectoryName(Path.GetFullPath(name))!);
+            return (
+                beside,
+                StandsForItsFolder(name) ? TableInputFile.In(beside) : VoteFilesImporter.Around(file.Name, TableInputFile.In(beside)),
+                null
+            );
         }
-        if (folder is null && VoteFile.At(name).IsTable)
+        if (folder is null && TableInputFile.At(name).IsTable)
             throw new FileNotFoundException($"There is no file \"{name}\".");
-        var files = folder is null ? [] : (HasBallots(folder) ? VoteFile.In(folder) : VoteFile.Below(folder)).ToList();
+        var files = folder is null ? [] : (HasBallots(folder) ? TableInputFile.In(folder) : TableInputFile.Below(folder)).ToList();
         var isScenario =
             files.Exists(file => file.Is(ScenarioReader.MainFile))
-            && !(HasBallots(folder!) && files.Exists(file => file.Is(TableFolder.Members)));
+            && !(HasBallots(folder!) && files.Exists(file => file.Is(RecountFileLoader.Members)));
         if (folder is not null && !isScenario)
-            return files.Exists(file => file.IsTable && !file.Is(TableFolder.Members))
+            return files.Exists(file => file.IsTable && !file.Is(RecountFileLoader.Members))
                 ? (folder, files, null)
                 : throw new FileNotFoundException(
-                    $"There is no file of votes in \"{folder}\". A recount needs a CSV or Excel file, such as {TableFolder.Ballots} (vote, date, name, side). "
+                    $"There is no file of votes in \"{folder}\". A recount needs a CSV or Excel file, such as {RecountFileLoader.Ballots} (vote, date, name, side). "
                         + "For an example: apparat recount votes/legal-tender"
                 );
         var scenario = ScenarioFile.Load(name);
         return FolderOfVotes(name) is { } votes
-            ? (votes, VoteFile.In(votes), scenario)
+            ? (votes, TableInputFile.In(votes), scenario)
             : throw new FileNotFoundException(
-                $"The scenario \"{name}\" has no recorded votes. Put {TableFolder.Ballots} (vote, date, body, name, side) into a folder \"{Subfolder}\" next to it."
+                $"The scenario \"{name}\" has no recorded votes. Put {RecountFileLoader.Ballots} (vote, date, body, name, side) into a folder \"{Subfolder}\" next to it."
             );
     }
 
     private static Recount Read(
         string folder,
-        IEnumerable<VoteFile> files,
+        IEnumerable<TableInputFile> files,
         Scenario? scenario,
-        VoteChoices choices,
+        VoteReadingOptions choices,
         CancellationToken cancel
     )
     {
-        var (record, earlier) = (RecordIn(folder, files, choices), Path.Combine(folder, TableFolder.Before));
+        var (record, earlier) = (RecordIn(folder, files, choices), Path.Combine(folder, RecountFileLoader.Before));
         var hasEarlier = (scenario is not null || !record.Renewals.IsEmpty) && HasBallots(earlier);
-        return new(scenario, record with { Before = hasEarlier ? RecordIn(earlier, VoteFile.In(earlier), choices.ForOtherVotes) : null });
+        return new(
+            scenario,
+            record with
+            {
+                Before = hasEarlier ? RecordIn(earlier, TableInputFile.In(earlier), choices.ForOtherVotes) : null,
+            }
+        );
 
-        VotingRecord RecordIn(string path, IEnumerable<VoteFile> some, VoteChoices said)
+        VotingRecord RecordIn(string path, IEnumerable<TableInputFile> some, VoteReadingOptions said)
         {
-            var tables = new TableFolder(some, scenario?.Sources ?? [], cancel) { Encoding = said.Encoding };
-            return new VoteSource(tables, said).Read(scenario) ?? throw Errors(tables, path);
+            var tables = new RecountFileLoader(some, scenario?.Sources ?? [], cancel) { Encoding = said.Encoding };
+            return new VoteFilesImporter(tables, said).Read(scenario) ?? throw Errors(tables, path);
         }
     }
 
-    private Newcomers NewcomersOf(RecountOrder order) =>
+    private NewMemberCriterion NewcomersOf(RecountOrder order) =>
         order switch
         {
             { Since: null, By: [] } => UsualNewcomers,
-            { Since: { } day, By: [] } => Newcomers.Since(Record, day),
-            { Since: null } => Newcomers.By(Record, order.By),
+            { Since: { } day, By: [] } => NewMemberCriterion.Since(Record, day),
+            { Since: null } => NewMemberCriterion.By(Record, order.By),
             _ => throw new VoteChoiceException("Give either --since or --by: each says who counts as new."),
         };
 

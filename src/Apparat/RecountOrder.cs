@@ -4,7 +4,7 @@ using Apparat.Recounting.Evidence;
 namespace Apparat;
 
 /// <summary>Who counts as new, and what the files of votes do not say. These are the options of <c>apparat recount</c>, in the same words.</summary>
-[Experimental(Unsettled.Id)]
+[Experimental(ExperimentalApi.Id)]
 public sealed record RecountOrder
 {
     /// <summary>Members who came in after this day, month or year are new: "2019-12-31" or "2019".</summary>
@@ -50,8 +50,8 @@ public sealed record RecountOrder
                 ?? throw new VoteChoiceException($"The presumed side must be for, against, abstain, absent or unknown, not \"{Presume}\".");
 
     /// <exception cref="VoteChoiceException">One of the texts cannot be read.</exception>
-    internal VoteChoices ToChoices() =>
-        new VoteChoices
+    internal VoteReadingOptions ToChoices() =>
+        new VoteReadingOptions
         {
             Presumed = PresumedSide,
             Chairs = [.. CastingVotes],

@@ -19,7 +19,7 @@ public static class Sensitivity
     public static SensitivityAnswer OfTable(string file, string? result, IReadOnlyList<string> inputs, CancellationToken cancel = default)
     {
         ArgumentNullException.ThrowIfNull(inputs);
-        var source = new NumberFile(file);
+        var source = new NumberTableFile(file);
         var headings = source.Table.Headings;
         var isOfRuns = headings.Contains("fingerprint");
         var usable = Enumerable

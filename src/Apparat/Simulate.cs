@@ -55,7 +55,7 @@ public static class Simulate
         await using (result.ConfigureAwait(false))
         {
             RunSummary summary;
-            var tables = new TableFiles(result.Staging);
+            var tables = new ResultTableWriter(result.Staging);
             await using (tables.ConfigureAwait(false))
                 summary = await Play(order, changes, columns, [], tables, runner, threads, progress, cancel).ConfigureAwait(false);
             try
@@ -80,14 +80,14 @@ public static class Simulate
         ImmutableArray<Amendment?> changes,
         ResultColumns columns,
         ImmutableArray<ImmutableArray<int>> only,
-        IResultTables? tables,
+        IResultRowSink? tables,
         IEnsembleRunner runner,
         int threads,
         IProgress<EnsembleProgress>? progress,
         CancellationToken cancel
     )
     {
-        var rows = tables is null ? null : new ResultWriter(order, columns, tables, threads);
+        var rows = tables is null ? null : new EnsembleRowWriter(order, columns, tables, threads);
         var fingerprint = new FingerprintBuilder();
         var worlds = ImmutableArray.CreateBuilder<WorldSummary>();
         var (complete, precise) = (true, true);
@@ -112,7 +112,7 @@ public static class Simulate
 
         async Task Take(int point, IAsyncEnumerator<Ensemble> played)
         {
-            var (plan, tally) = (plans[point], new Tally(order.Source.Scenario));
+            var (plan, tally) = (plans[point], new WorldSummaryBuilder(order.Source.Scenario));
             for (var taken = 0; taken < plan.Numbers.Length && complete; )
             {
                 if (!await played.MoveNextAsync().ConfigureAwait(false))
@@ -161,27 +161,27 @@ public static class Simulate
 }
 
 /// <summary>Turns ensembles into rows of result tables; runs that are to be followed are simulated again with everything written down.</summary>
-internal sealed class ResultWriter
+internal sealed class EnsembleRowWriter
 {
     private readonly RunOrder _order;
     private readonly ResultColumns _columns;
     private readonly int _threads;
-    private readonly ImmutableArray<TableFeed> _feeds;
-    private readonly TableFeed _runs;
-    private readonly TableFeed _people;
-    private readonly TableFeed? _turns;
-    private readonly TableFeed? _acts;
+    private readonly ImmutableArray<ResultRowBuffer> _feeds;
+    private readonly ResultRowBuffer _runs;
+    private readonly ResultRowBuffer _people;
+    private readonly ResultRowBuffer? _turns;
+    private readonly ResultRowBuffer? _acts;
 
-    public ResultWriter(RunOrder order, ResultColumns columns, IResultTables tables, int threads)
+    public EnsembleRowWriter(RunOrder order, ResultColumns columns, IResultRowSink tables, int threads)
     {
         (_order, _columns, _threads) = (order, columns, threads);
         _runs = Feed(ResultColumns.Runs)!;
         _people = Feed(ResultColumns.People)!;
         _turns = Feed(ResultColumns.Turns);
         _acts = Feed(ResultColumns.Acts);
-        _feeds = [.. new[] { _runs, _people, _turns, _acts }.OfType<TableFeed>()];
+        _feeds = [.. new[] { _runs, _people, _turns, _acts }.OfType<ResultRowBuffer>()];
 
-        TableFeed? Feed(string table) => columns.Tables.TryGetValue(table, out var c) ? new TableFeed(table, c, tables) : null;
+        ResultRowBuffer? Feed(string table) => columns.Tables.TryGetValue(table, out var c) ? new ResultRowBuffer(table, c, tables) : null;
     }
 
     private Scenario Scenario => _order.Source.Scenario;

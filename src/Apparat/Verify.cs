@@ -47,7 +47,7 @@ public static class Verify
         var changes = order.Changes();
         var kept = ResultFolder.ReadJson(folder, ResultFolder.Columns);
         var columns = ResultFolder.Reading(folder, ResultFolder.Columns, ResultColumns.Of(order, changes).NamedAs);
-        var check = new TableCheck(folder, columns, isReworded: Other(made) is not null);
+        var check = new ResultTableVerifier(folder, columns, isReworded: Other(made) is not null);
         var complete = ResultFolder.Reading(folder, ResultFolder.Provenance, p => p["is_complete"]!.GetValue<bool>());
         var stated = ResultFolder.Reading(folder, ResultFolder.Provenance, p => Fingerprint.Parse(p["fingerprint"]!.GetValue<string>()));
         // Where a run was cancelled or stopped at its precision, the table says which runs there are.

@@ -7,7 +7,7 @@ namespace Apparat.WhatIfs;
 /// <summary>A line of the menu of what-ifs.</summary>
 /// <param name="Group">The heading that it stands under.</param>
 /// <param name="Question">Its words.</param>
-[Experimental(Unsettled.Id)]
+[Experimental(ExperimentalApi.Id)]
 public sealed record OfferedWhatIf(string Group, string Question);
 
 /// <summary>Turns a what-if in everyday words into a change, or says why the model has no answer. It simulates nothing.</summary>
@@ -29,7 +29,7 @@ public static class WhatIf
     }
 
     /// <summary>The what-ifs that a scenario offers, under their headings. <see cref="Read"/> takes each question.</summary>
-    [Experimental(Unsettled.Id)]
+    [Experimental(ExperimentalApi.Id)]
     public static ImmutableArray<OfferedWhatIf> Menu(Scenario scenario)
     {
         ArgumentNullException.ThrowIfNull(scenario);

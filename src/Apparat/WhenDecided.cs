@@ -92,7 +92,7 @@ public static class WhenDecided
             return
             [
                 .. Moves(scenario, at, holders),
-                .. sizes.TriesDeeds ? SingleMoves.At(scenario, said, at.Day, holders.Select(h => h.Person)) : [],
+                .. sizes.TriesDeeds ? TurningPointMoves.At(scenario, said, at.Day, holders.Select(h => h.Person)) : [],
             ];
         }
     }

@@ -14,17 +14,17 @@ public static class Words
     private static readonly ConditionalWeakTable<Lexicon, StrongBox<ImmutableArray<WordPage>>> Pages = [];
 
     /// <summary>The words scenario files are read with: the standard ones, and those of added assemblies.</summary>
-    public static Lexicon Lexicon => WordsInUse.Lexicon;
+    public static Lexicon Lexicon => ActiveLexicon.Lexicon;
 
     /// <summary>The pages of all words, by family and name.</summary>
     public static ImmutableArray<WordPage> All => Pages.GetValue(Lexicon, lexicon => new(WordPage.All(lexicon))).Value;
 
     /// <summary>Adds the words of another assembly; scenario files that are read from then on may use them. Call it before anything is read.</summary>
     [RequiresUnreferencedCode("Words of another assembly are found by reflection.")]
-    public static void Add(Assembly assembly) => WordsInUse.Lexicon = Lexicon.With(Lexicon.Of(assembly));
+    public static void Add(Assembly assembly) => ActiveLexicon.Lexicon = Lexicon.With(Lexicon.Of(assembly));
 
     /// <summary>The words a scenario was read with, or the present ones if it was made in memory.</summary>
-    internal static Lexicon Of(Scenario scenario) => WordsInUse.Of(scenario);
+    internal static Lexicon Of(Scenario scenario) => ActiveLexicon.Of(scenario);
 
     /// <summary>The assemblies whose code decides what a run does besides the engine's own.</summary>
     internal static Assembly[] Assemblies => [.. Lexicon.Entries.Select(e => e.Type.Assembly).Distinct()];

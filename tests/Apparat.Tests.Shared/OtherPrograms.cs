@@ -17,7 +17,7 @@ internal static class OtherPrograms
 
     public static void Require(string program)
     {
-        using var run = InstalledPrograms.Find(program);
+        using var run = ExternalConverters.Find(program);
         Require(run is not null, $"{program} is not installed.");
     }
 

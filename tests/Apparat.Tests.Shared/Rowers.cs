@@ -34,10 +34,10 @@ internal static class Rowers
     public static ScenarioDraft Confirmed(ScenarioDraft draft, string id, string answer, string clause = "")
     {
         var given = new PageAnswer(
-            Answers.Of(draft.Page[id].Question, answer),
-            new Passages(draft.Source).WithId(clause) is { } passage ? [passage] : []
+            AnswerParser.Of(draft.Page[id].Question, answer),
+            new PassageIndex(draft.Source).WithId(clause) is { } passage ? [passage] : []
         );
-        return Import.Draft(draft.Source, draft.Choices with { Answers = Confirming.Answer(draft, id, given) });
+        return Import.Draft(draft.Source, draft.Choices with { Answers = SavedAnswersEditor.Answer(draft, id, given) });
     }
 
     public static LintedCharter Linted(ScenarioDraft draft) => Review.AddTo(Lint.Document(draft, "by-laws.md", []));

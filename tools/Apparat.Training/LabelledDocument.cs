@@ -6,9 +6,9 @@ namespace Apparat.Training;
 /// <summary>The right answers to one question.</summary>
 /// <param name="Answers">Each is acceptable.</param>
 /// <param name="Sentences">The sentences that hold the label's quotations.</param>
-internal sealed record Label(Answer[] Answers, int[] Sentences)
+internal sealed record Label(CanonicalAnswer[] Answers, int[] Sentences)
 {
-    public bool IsStated => !Answers.Contains(Answer.Silent);
+    public bool IsStated => !Answers.Contains(CanonicalAnswer.Silent);
 }
 
 /// <summary>A document with its right answers.</summary>
@@ -52,7 +52,10 @@ internal sealed record LabelledDocument(
                 names[row.Id] = row.Answer;
             else if (RuleQuestion.Find(row.Id) is not { } question)
                 log.WriteLine($"{row.Place}: there is no question \"{row.Id}\".");
-            else if (row.Answer.Split('|').Select(text => Answer.Parse(question, text)).OfType<Answer>().ToArray() is [_, ..] answers)
+            else if (
+                row.Answer.Split('|').Select(text => CanonicalAnswer.Parse(question, text)).OfType<CanonicalAnswer>().ToArray()
+                is [_, ..] answers
+            )
                 labels[RuleQuestion.All.IndexOf(question)] = new(answers, [.. quotations.Find(row.Quotes)]);
             else
                 log.WriteLine($"{row.Place}: \"{row.Answer}\" is no answer to {question.Id}.");

@@ -15,7 +15,7 @@ internal sealed class Softmax(Schedule schedule)
     private readonly List<Example> _examples = [];
 
     /// <summary>Adds an example and returns its number. Each choice gets credit from 0 to 1; without any, it is only predicted.</summary>
-    public int Add<T>(int document, IReadOnlyList<Choice<T>> choices, Func<T, double> credit)
+    public int Add<T>(int document, IReadOnlyList<ModelCandidate<T>> choices, Func<T, double> credit)
     {
         var parts = choices.SelectMany(c => c.Features).Distinct().Index().ToDictionary(p => p.Item, p => p.Index);
         _examples.Add(
@@ -102,7 +102,7 @@ internal sealed class Softmax(Schedule schedule)
             for (var c = 0; c < sums.Length; c++)
                 foreach (var part in PartsOf[c])
                     sums[c] += scores[part];
-            return Choices.Softmax(sums);
+            return CandidateProbabilities.Softmax(sums);
         }
     }
 }

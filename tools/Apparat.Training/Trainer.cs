@@ -22,7 +22,7 @@ internal sealed class Trainer(IReadOnlyList<LabelledDocument> documents, TextWri
         var (ranking, choosings) = LearnRanks(terms);
         var (choosing, options) = LearnChoices(choosings);
         var (weighing, answers) = LearnWeighing(choosings, options, doubts);
-        var sureFrom = new Thresholds(
+        var sureFrom = new ConfidenceThresholds(
             Lowest(answers, Questions[..RuleQuestion.Main], from => new(from, 1)),
             Lowest(answers, Questions[RuleQuestion.Main..], from => new(1, from))
         );
@@ -32,7 +32,7 @@ internal sealed class Trainer(IReadOnlyList<LabelledDocument> documents, TextWri
         );
     }
 
-    private (Weights, RuleTerms[], double[] Doubts) LearnNames()
+    private (Weights, DocumentTerms[], double[] Doubts) LearnNames()
     {
         log.WriteLine($"Learning who is who from {documents.Count} documents.");
         var learner = new Softmax(new(Passes: 10, Rate: 0.3f, Damping: 0.5f));
@@ -40,7 +40,7 @@ internal sealed class Trainer(IReadOnlyList<LabelledDocument> documents, TextWri
             .Select(
                 (document, d) =>
                 {
-                    var naming = new Naming(document.Sentences, document.Reading);
+                    var naming = new RoleNamingStep(document.Sentences, document.Reading);
                     var board = learner.Add(d, naming.Boards, body => IsCalled(body, document.Names.GetValueOrDefault("board_name")));
                     var chair = learner.Add(d, naming.Chairs, body => IsCalled(body, document.Names.GetValueOrDefault("chair_name")));
                     return (document, naming, board, chair);
@@ -54,19 +54,21 @@ internal sealed class Trainer(IReadOnlyList<LabelledDocument> documents, TextWri
                 .. prepared.Select(p =>
                 {
                     var names = new RoleNames(Best(p.naming.Boards, p.board), p.naming.Members[0], Best(p.naming.Chairs, p.chair));
-                    return new RuleTerms(p.document.Sentences, p.document.Reading, names, default);
+                    return new DocumentTerms(p.document.Sentences, p.document.Reading, names, default);
                 }),
             ],
             [.. prepared.Select(p => 1 - heldOut[p.board].Max())]
         );
 
-        string Best(Choice<Body>[] bodies, int example) => bodies.Zip(heldOut[example]).MaxBy(b => b.Second).First.Value.Name;
+        string Best(ModelCandidate<Body>[] bodies, int example) => bodies.Zip(heldOut[example]).MaxBy(b => b.Second).First.Value.Name;
     }
 
     private static double IsCalled(Body body, string? label) =>
-        body.Also.Prepend(body.Name).Select(WhoIsWho.KeyOf).Intersect(label?.Split('|').Select(WhoIsWho.KeyOf) ?? []).Any() ? 1 : 0;
+        body.Also.Prepend(body.Name).Select(BodyDirectory.KeyOf).Intersect(label?.Split('|').Select(BodyDirectory.KeyOf) ?? []).Any()
+            ? 1
+            : 0;
 
-    private (Weights, Choosing[]) LearnRanks(RuleTerms[] terms)
+    private (Weights, AnswerChoosingStep[]) LearnRanks(DocumentTerms[] terms)
     {
         log.WriteLine($"Learning to rank {terms.Sum(t => t.Passages.Length)} sentences.");
         var families = Questions.GroupBy(q => RuleQuestion.All[q].Topic).Where(g => g.Count() > 1).Select(g => g.ToArray());
@@ -82,10 +84,10 @@ internal sealed class Trainer(IReadOnlyList<LabelledDocument> documents, TextWri
             );
         }
         var (weights, heldOut) = learner.Learn(Folds, leastWeight: 0.04, grain: 4);
-        return (weights, [.. terms.Select((document, d) => new Choosing(document, [.. heldOut[d]]))]);
+        return (weights, [.. terms.Select((document, d) => new AnswerChoosingStep(document, [.. heldOut[d]]))]);
     }
 
-    private (Weights, AnswerOption[][][]) LearnChoices(Choosing[] choosings)
+    private (Weights, AnswerOption[][][]) LearnChoices(AnswerChoosingStep[] choosings)
     {
         log.WriteLine("Learning to choose answers.");
         var learner = new Softmax(new(Passes: 6, Rate: 0.1f, Damping: 0.3f));
@@ -100,7 +102,7 @@ internal sealed class Trainer(IReadOnlyList<LabelledDocument> documents, TextWri
             }
         );
         var (weights, heldOut) = learner.Learn(Folds, least: 0.016);
-        return (weights, Each((d, q) => Weighing.Merge(examples[d][q].Proposals, heldOut[examples[d][q].Number])));
+        return (weights, Each((d, q) => AnswerWeighingStep.Merge(examples[d][q].Proposals, heldOut[examples[d][q].Number])));
     }
 
     // The right answer from another sentence than the labelled one may be right by luck.
@@ -109,14 +111,14 @@ internal sealed class Trainer(IReadOnlyList<LabelledDocument> documents, TextWri
         : proposal.Answer.IsSilent || label.Sentences.Contains(proposal.Sentence ?? -1) ? 1
         : 0.3;
 
-    private (Weights, QuestionReading[][]) LearnWeighing(Choosing[] choosings, AnswerOption[][][] options, double[] doubts)
+    private (Weights, QuestionReading[][]) LearnWeighing(AnswerChoosingStep[] choosings, AnswerOption[][][] options, double[] doubts)
     {
         log.WriteLine("Learning how sure to be.");
         var learner = new Softmax(new(Passes: 6, Rate: 0.1f, Damping: 1f));
         var examples = Each(
             (d, q) =>
             {
-                var (choices, right) = (Weighing.For(q, options[d], choosings[d], doubts[d]), documents[d].Labels[q]?.Answers);
+                var (choices, right) = (AnswerWeighingStep.For(q, options[d], choosings[d], doubts[d]), documents[d].Labels[q]?.Answers);
                 var isMissing = right is not null && !options[d][q].Any(o => right.Contains(o.Answer));
                 return (
                     Number: learner.Add(
@@ -137,7 +139,7 @@ internal sealed class Trainer(IReadOnlyList<LabelledDocument> documents, TextWri
 
     // The lowest threshold, in steps of a tenth of a percentage point, at which few enough of the sure answers are wrong. With few
     // documents the fixed thresholds alone let too many through, and then it is the one with the smallest share.
-    private double Lowest(QuestionReading[][] answers, int[] questions, Func<double, Thresholds> thresholds)
+    private double Lowest(QuestionReading[][] answers, int[] questions, Func<double, ConfidenceThresholds> thresholds)
     {
         var judged = documents
             .SelectMany((document, d) => questions.Select(q => (Question: q, answers[d][q].Best, Label: document.Labels[q])))
@@ -148,7 +150,7 @@ internal sealed class Trainer(IReadOnlyList<LabelledDocument> documents, TextWri
             .Select(thousandths => thousandths / 1000.0)
             .MinBy(from => Math.Max(SureButWrong, ShareWrong(thresholds(from))));
 
-        double ShareWrong(Thresholds from) =>
+        double ShareWrong(ConfidenceThresholds from) =>
             judged.FindAll(a => a.Best.Probability >= from.For(a.Question, a.Best.Answer)) is [_, ..] sure
                 ? sure.Count(a => !a.Label!.Answers.Contains(a.Best.Answer)) / (double)sure.Count
                 : 0;

@@ -158,7 +158,7 @@ public sealed class RivalAccounts : IStudy<AccountsAnswer>
         return new(parameter, Estimate.OfProportions(p - q, error, Math.Min(low.Length, high.Length)) with { Runs = drawn.Length });
     }
 
-    private sealed record Scored(
+    private sealed record AccountScores(
         ImmutableArray<ObservedUnder> Observables,
         ImmutableArray<Estimate?> Scores,
         ConfusionMatrix Confusion,
@@ -166,7 +166,7 @@ public sealed class RivalAccounts : IStudy<AccountsAnswer>
     );
 
     // Nothing where the record settles nothing in which runs differ.
-    private Scored? Score(Rows[] rows, RecordedRow record)
+    private AccountScores? Score(Rows[] rows, RecordedRow record)
     {
         var observables = Observable.All(_model, record, rows);
         if (observables.IsEmpty)

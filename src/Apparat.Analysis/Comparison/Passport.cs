@@ -111,7 +111,10 @@ public sealed record Passport(
 
         OrderedDictionary<string, Amendment> Named(Simulation.EnsemblePlan plan) =>
             new(
-                Amendments.Flat(plan.Change).DistinctBy(c => c.Describe(scenario)).Select(c => KeyValuePair.Create(c.Describe(scenario), c))
+                AmendmentCombiner
+                    .Flat(plan.Change)
+                    .DistinctBy(c => c.Describe(scenario))
+                    .Select(c => KeyValuePair.Create(c.Describe(scenario), c))
             );
 
         string Told(List<Amendment> changes) => string.Join(", ", changes.Select(c => c.InWords(scenario)));

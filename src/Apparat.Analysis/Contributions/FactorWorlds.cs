@@ -44,7 +44,7 @@ internal sealed class FactorWorlds
     public Amendment? World(Setting present)
     {
         var absent = Factors.Where((_, i) => (present >> i).IsEven).Select(f => ReferenceOf(f).Change);
-        return Amendments.Join(absent.Prepend(_base));
+        return AmendmentCombiner.Join(absent.Prepend(_base));
     }
 
     public EnsemblePlan Plan(Setting present, ulong seed, ImmutableArray<int> numbers, Watched watched) =>

@@ -74,7 +74,7 @@ public sealed class OwenShares : IStudy<Shares>
     public Shares Read(EnsembleSet ensembles)
     {
         ArgumentNullException.ThrowIfNull(ensembles);
-        var table = new SettingTable(_worlds);
+        var table = new OutcomesBySetting(_worlds);
         var strata = Strata(ensembles);
         foreach (var (set, runs) in Visits(strata))
         {
@@ -99,7 +99,7 @@ public sealed class OwenShares : IStudy<Shares>
             )
         );
 
-    private Shares Read(SettingTable table, ImmutableArray<Stratum> strata, Func<SettingTable, int, long[]> marginals)
+    private Shares Read(OutcomesBySetting table, ImmutableArray<Stratum> strata, Func<OutcomesBySetting, int, long[]> marginals)
     {
         var unit = _exact ? _worlds.Unions!.Denominator : 2;
         var (none, luck) = (Part(), Part());
@@ -211,7 +211,7 @@ public sealed class OwenShares : IStudy<Shares>
     }
 
     // Only runs that were finished in every setting; nothing at all if a kind is then left without one.
-    private ImmutableArray<Stratum> Finished(SettingTable table, ImmutableArray<Stratum> strata)
+    private ImmutableArray<Stratum> Finished(OutcomesBySetting table, ImmutableArray<Stratum> strata)
     {
         ImmutableArray<Stratum> finished =
         [
@@ -242,7 +242,7 @@ public sealed class OwenShares : IStudy<Shares>
             ? Enumerable.Range(0, (int)_worlds.All + 1).Select(set => (Setting)set)
             : _worlds.Path(_seed, run, reversed: false).Union(_worlds.Path(_seed, run, reversed: true));
 
-    private long[] MarginalsOfPair(SettingTable table, int run)
+    private long[] MarginalsOfPair(OutcomesBySetting table, int run)
     {
         var shares = new long[_worlds.Factors.Length];
         foreach (var reversed in (ReadOnlySpan<bool>)[false, true])
@@ -254,7 +254,7 @@ public sealed class OwenShares : IStudy<Shares>
         return shares;
     }
 
-    private long[] MarginalsOfAll(SettingTable table, int run)
+    private long[] MarginalsOfAll(OutcomesBySetting table, int run)
     {
         var shares = new long[_worlds.Factors.Length];
         for (var i = 0; i < shares.Length; i++)
@@ -265,5 +265,6 @@ public sealed class OwenShares : IStudy<Shares>
         return shares;
     }
 
-    private static int Step(SettingTable table, Setting from, Setting to, int run) => (table[to, run] ? 1 : 0) - (table[from, run] ? 1 : 0);
+    private static int Step(OutcomesBySetting table, Setting from, Setting to, int run) =>
+        (table[to, run] ? 1 : 0) - (table[from, run] ? 1 : 0);
 }

@@ -8,7 +8,7 @@ internal static class PairInteractions
     private const int Groups = 40;
 
     /// <summary>From every setting of every run: each pair's index in each run, and their mean.</summary>
-    public static ImmutableArray<Interaction> OfAllSettings(SettingTable table, FactorWorlds worlds, IReadOnlyList<int> runs)
+    public static ImmutableArray<Interaction> OfAllSettings(OutcomesBySetting table, FactorWorlds worlds, IReadOnlyList<int> runs)
     {
         var k = worlds.Factors.Length;
         var pairs = new List<Interaction>();
@@ -35,7 +35,7 @@ internal static class PairInteractions
     /// and so are all pairs of more factors than their orders can be counted for.
     /// </summary>
     public static ImmutableArray<Interaction> OfVisited(
-        SettingTable table,
+        OutcomesBySetting table,
         FactorWorlds worlds,
         IReadOnlyList<(int Run, double Weight)> runs
     )
@@ -101,7 +101,7 @@ internal static class PairInteractions
         private readonly int _groups;
         private readonly int _runs;
 
-        public Means(SettingTable table, IReadOnlyList<(int Run, double Weight)> runs)
+        public Means(OutcomesBySetting table, IReadOnlyList<(int Run, double Weight)> runs)
         {
             _runs = runs.Count;
             _groups = Math.Min(Groups, runs.Count);
@@ -147,7 +147,7 @@ internal static class PairInteractions
             return value;
         }
 
-        private void Table(SettingTable table, int run, double weight, int group)
+        private void Table(OutcomesBySetting table, int run, double weight, int group)
         {
             foreach (var set in table.SettingsOf(run))
             {

@@ -104,7 +104,8 @@ public sealed class RobustnessStudy : IStudy<RobustnessAnswer>
         _standard = Worlds(null);
         _plans = [.. choices.Select(c => Worlds(c.Change))];
 
-        (EnsemblePlan, EnsemblePlan) Worlds(Amendment? change) => (Plan(change), Plan(Amendments.Join([change, new Strike(powers)])));
+        (EnsemblePlan, EnsemblePlan) Worlds(Amendment? change) =>
+            (Plan(change), Plan(AmendmentCombiner.Join([change, new Strike(powers)])));
 
         EnsemblePlan Plan(Amendment? change) =>
             EnsemblePlan.Of(scenario, change, seed, runs) with

@@ -41,9 +41,11 @@ internal sealed class KnownBody(string name, BodyKind kind, string noun)
     {
         var seats = (LeastSeats, MostSeats) switch
         {
-            ({ } least, { } most) => least == most ? RuleText.Whole(most) : $"{RuleText.Whole(least)} to {RuleText.Whole(most)}",
-            ({ } least, null) => $"at least {RuleText.Whole(least)}",
-            (null, { } most) => $"at most {RuleText.Whole(most)}",
+            ({ } least, { } most) => least == most
+                ? ScenarioPhraseWriter.Whole(most)
+                : $"{ScenarioPhraseWriter.Whole(least)} to {ScenarioPhraseWriter.Whole(most)}",
+            ({ } least, null) => $"at least {ScenarioPhraseWriter.Whole(least)}",
+            (null, { } most) => $"at most {ScenarioPhraseWriter.Whole(most)}",
             _ => null,
         };
         if (seats is not null)

@@ -13,42 +13,46 @@ internal static class FigureReader
 {
     private const int LongestPhrase = 24;
 
-    private static readonly Pattern Above = new(
+    private static readonly TokenPattern Above = new(
         "figure/more-than",
         "more than",
         "( more|greater [vote|member] than|then | over|exceeding|above | excess of ) $"
     );
-    private static readonly Pattern MoreBefore = new(
+    private static readonly TokenPattern MoreBefore = new(
         "figure/one-more-than",
         "one more than",
         "plus=<number> [member|director|vote] more than $"
     );
-    private static readonly Pattern MoreAfter = new(
+    private static readonly TokenPattern MoreAfter = new(
         "figure/plus-one",
         "one third of the members plus one",
         "plus plus=<number> | less|minus minus=<number>"
     );
-    private static readonly Pattern Against = new(
+    private static readonly TokenPattern Against = new(
         "figure/votes-against",
         "votes against",
         "^ [vote|member] [vote|voting] against|dissenting|opposing|opposed|negative"
     );
-    private static readonly Pattern AllBut = new("figure/all-but", "all but", "all but|except|save $");
-    private static readonly Pattern OutOf = new("figure/out-of", "out of the seven directors", "^ out of [their|total] whole=<number>");
-    private static readonly Pattern Down = new("figure/rounded-down", "one third, rounded down", "round|rounded|rounding .. down");
-    private static readonly Pattern Fewer = new(
+    private static readonly TokenPattern AllBut = new("figure/all-but", "all but", "all but|except|save $");
+    private static readonly TokenPattern OutOf = new(
+        "figure/out-of",
+        "out of the seven directors",
+        "^ out of [their|total] whole=<number>"
+    );
+    private static readonly TokenPattern Down = new("figure/rounded-down", "one third, rounded down", "round|rounded|rounding .. down");
+    private static readonly TokenPattern Fewer = new(
         "figure/whichever-is-fewer",
         "The quorum is ten members or 5%, whichever is less.",
         "lesser|fewer|fewest|smaller|smallest|lower|lowest | whichever .. less|least"
     );
-    private static readonly Pattern Greater = new(
+    private static readonly TokenPattern Greater = new(
         "figure/whichever-is-more",
         "The quorum is ten members or 5%, whichever is more.",
         "greater|larger|higher|greatest|largest|highest | whichever .. more"
     );
 
     // "Voting members" and "entitled to vote" say who may vote, not who does. "Voting in favour" says how.
-    private static readonly Pattern Voters = new(
+    private static readonly TokenPattern Voters = new(
         "base/votes-cast",
         "two thirds of those present and voting",
         "valid .. vote | vote|ballot cast|returned|received|expressed | who vote|cast|return | ^ of vote|voter &( $ | , ) | non abstaining | participating in vote "
@@ -56,26 +60,28 @@ internal static class FigureReader
             + "| affirmatively|yes | in favour|favor|affirmative|assent|support )"
     );
 
-    private static readonly Pattern AtMeeting = new(
+    private static readonly TokenPattern AtMeeting = new(
         "base/at-a-meeting",
         "a majority of the members at a general meeting",
         "at|during|in .. meeting|agm|egm|sgm|assembly | attend|cast"
     );
 
-    private static readonly Pattern Formula = new(
+    private static readonly TokenPattern Formula = new(
         "figure/formula",
         "The quorum is twice the number of directors.",
         "square root | average .. attendance | twice|double [of] [filled|elected|total] number|size "
             + "| attendance .. at first|last|previous|preceding | number of ... plus"
     );
 
-    private static readonly HashSet<string> Officials = Scanner.Set("director officer trustee board committee executive");
-    private static readonly HashSet<string> NotVoters = Scanner.Set("all of or eligible active total with having their full");
-    private static readonly HashSet<string> Present = Scanner.Set(
+    private static readonly HashSet<string> Officials = WordScanner.Set("director officer trustee board committee executive");
+    private static readonly HashSet<string> NotVoters = WordScanner.Set("all of or eligible active total with having their full");
+    private static readonly HashSet<string> Present = WordScanner.Set(
         "present attend attending attendance attendee represented participating appearing appeared"
     );
-    private static readonly HashSet<string> Everybody = Scanner.Set("entire whole total all authorised authorized fixed sitting serving");
-    private static readonly HashSet<string> EndsBase = Scanner.Set(
+    private static readonly HashSet<string> Everybody = WordScanner.Set(
+        "entire whole total all authorised authorized fixed sitting serving"
+    );
+    private static readonly HashSet<string> EndsBase = WordScanner.Set(
         "; provided unless except if after where notice quorum shall electronic online"
     );
 
@@ -200,7 +206,7 @@ internal static class FigureReader
                 return new(new(1, 1)) { Plus = -token.Value };
             // "Two out of three" is a share of the votes, and "five out of the seven" one of all.
             case Token.Number when OutOf.At(after, 0)?.Number("whole") is { } whole && whole >= token.Value:
-                return new(Answer.Reduced(token.Value, whole)) { Base = whole > 4 ? MajorityBase.Members : null };
+                return new(CanonicalAnswer.Reduced(token.Value, whole)) { Base = whole > 4 ? MajorityBase.Members : null };
             case Token.Number:
                 return new(new(Above.IsIn(before) && !before.Has("not", "no") ? token.Value + 1 : token.Value));
         }
@@ -215,7 +221,7 @@ internal static class FigureReader
                     && before is [.., { Symbol: "majority" }] or [.., { Symbol: "majority" }, { Symbol: "<open>" }]
                 )
             );
-        return new(Answer.Reduced(token.Value, token.Unit) with { MoreThan = isAbove })
+        return new(CanonicalAnswer.Reduced(token.Value, token.Unit) with { MoreThan = isAbove })
         {
             Plus = plus,
             RoundsDown = !isAbove && Down.IsIn(WordsOnRounding(tokens, at)),

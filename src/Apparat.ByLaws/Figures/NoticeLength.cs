@@ -12,9 +12,9 @@ internal readonly record struct NoticeLength(int Count, DayKind Kind)
     private const int LongestLink = 6;
     private const int LongestName = 3;
 
-    private static readonly HashSet<string> Links = Scanner.Set("to and or nor but , atmost atleast more less than");
+    private static readonly HashSet<string> Links = WordScanner.Set("to and or nor but , atmost atleast more less than");
 
-    private static readonly HashSet<string> OwnKinds = Scanner.Set(
+    private static readonly HashSet<string> OwnKinds = WordScanner.Set(
         "school class academic teaching instructional lecture term trading banking"
     );
 
@@ -22,7 +22,7 @@ internal readonly record struct NoticeLength(int Count, DayKind Kind)
     public string? OwnName { get; init; }
 
     /// <summary>As saved answers and labels have it: a month is 30 days, and the kind of days is left out.</summary>
-    public int NominalDays => Count * (Kind == DayKind.Months ? Numbers.Month : 1);
+    public int NominalDays => Count * (Kind == DayKind.Months ? NumberTokenReader.Month : 1);
 
     /// <summary>The fewest and the most days that it can take from the day of sending to the day of the meeting.</summary>
     public (int Least, int Most) Days =>
@@ -56,14 +56,14 @@ internal readonly record struct NoticeLength(int Count, DayKind Kind)
             return new(token.Value, DayKind.Own) { OwnName = name };
         if (token.Symbol is "week" or "month" or "fortnight" && token.Article?.Symbol == "a")
             return token.Symbol == "month" ? new(1, DayKind.Months) : new(token.Symbol == "week" ? Week : 2 * Week, DayKind.Plain);
-        if (token.Symbol != Token.Length || token.Unit == Numbers.Year)
+        if (token.Symbol != Token.Length || token.Unit == NumberTokenReader.Year)
             return null;
         var kind =
             token.Has("working", "business") ? DayKind.Working
             : token.Has("clear", "full") || tokens.At(at - 1) == "clear" ? DayKind.Clear
             : token.Has("academic") ? DayKind.Own
             : DayKind.Plain;
-        return token.Unit == Numbers.Month
+        return token.Unit == NumberTokenReader.Month
             ? new(token.Value, DayKind.Months)
             : new(token.Value * token.Unit, kind) { OwnName = kind == DayKind.Own ? "academic day" : null };
     }

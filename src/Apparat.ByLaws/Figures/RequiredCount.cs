@@ -22,11 +22,11 @@ internal sealed record RequiredCount(Quantity Amount)
     public MajorityBase? Base { get; init; }
 
     /// <summary>As saved answers and labels spell it. That has no room for "plus one" or "more than", and calls 51% a majority.</summary>
-    public Answer Spelling =>
+    public CanonicalAnswer Spelling =>
         Amount switch
         {
             { Number: 0 } => new("any"),
-            { IsShare: false } => Answer.Of(Amount.Number),
+            { IsShare: false } => CanonicalAnswer.Of(Amount.Number),
             _ when OrNumber is { } number => new(Invariant($"{(TakesFewer ? "min" : "max")}({number},{Spell(Amount)})")),
             _ => Spell(Amount),
         };
@@ -63,16 +63,16 @@ internal sealed record RequiredCount(Quantity Amount)
         : "";
 
     /// <summary>The count that an answer spells; null for silence, and for a vote without a figure.</summary>
-    public static RequiredCount? Of(Answer answer) =>
+    public static RequiredCount? Of(CanonicalAnswer answer) =>
         answer.Text.Split('(', ',', ')') switch
         {
-            [var which, var number, var share, _] => new(Answer.QuantityIn(share)!.Value)
+            [var which, var number, var share, _] => new(CanonicalAnswer.QuantityIn(share)!.Value)
             {
-                OrNumber = Answer.Number(number),
+                OrNumber = CanonicalAnswer.Number(number),
                 TakesFewer = which == "min",
             },
             ["any"] => new(Quantity.WhoeverIsPresent),
-            [var one] when Answer.QuantityIn(one) is { } amount => new(amount),
+            [var one] when CanonicalAnswer.QuantityIn(one) is { } amount => new(amount),
             _ => null,
         };
 
@@ -131,5 +131,6 @@ internal sealed record RequiredCount(Quantity Amount)
         return Math.Max(atMost ? 0 : step, part + Plus);
     }
 
-    private static Answer Spell(Quantity share) => share == Quantity.Majority ? new("majority") : Answer.Share(share.Number, share.OutOf);
+    private static CanonicalAnswer Spell(Quantity share) =>
+        share == Quantity.Majority ? new("majority") : CanonicalAnswer.Share(share.Number, share.OutOf);
 }

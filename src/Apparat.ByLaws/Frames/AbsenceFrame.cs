@@ -6,9 +6,9 @@ using Apparat.English;
 namespace Apparat.ByLaws.Frames;
 
 /// <summary>A seat is lost by missing meetings.</summary>
-internal sealed class AbsenceFrame() : Frame("absent absence miss missed missing attend attended attending")
+internal sealed class AbsenceFrame() : RuleFrame("absent absence miss missed missing attend attended attending")
 {
-    private static readonly Pattern Misses = new([
+    private static readonly TokenPattern Misses = new([
         new(
             "absence/misses-meetings",
             "A director who misses three consecutive meetings ceases to hold office.",
@@ -21,11 +21,11 @@ internal sealed class AbsenceFrame() : Frame("absent absence miss missed missing
             "count=<number> [or more] consecutive [unexcused] absence"
         ),
     ]);
-    private static readonly HashSet<string> Loses = Scanner.Set(
+    private static readonly HashSet<string> Loses = WordScanner.Set(
         "vacant vacate vacated vacancy resigned resignation cease forfeit forfeited removed removal lose terminated"
     );
 
-    protected override void Read(Statement s)
+    protected override void Read(ParsedStatement s)
     {
         if (Misses.Find(s.Words) is not { } match || !s.Clause.Has(Loses))
             return;
@@ -33,7 +33,7 @@ internal sealed class AbsenceFrame() : Frame("absent absence miss missed missing
             return;
 
         s.Say(
-            new(Form.Absence, null, body, RuleText.Whole(match.Number("count")!.Value + (match.Has("over") ? 1 : 0))),
+            new(RuleTemplate.Absence, null, body, ScenarioPhraseWriter.Whole(match.Number("count")!.Value + (match.Has("over") ? 1 : 0))),
             [.. match.Words, .. s.OpenerOf(match)]
         );
     }

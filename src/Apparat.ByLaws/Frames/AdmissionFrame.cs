@@ -6,19 +6,19 @@ using Apparat.ByLaws.Words;
 namespace Apparat.ByLaws.Frames;
 
 /// <summary>Who decides whether a person becomes a member.</summary>
-internal sealed class AdmissionFrame() : Frame($"{Admit.Cues} application confirmed promoted become membership")
+internal sealed class AdmissionFrame() : RuleFrame($"{Admit.Cues} application confirmed promoted become membership")
 {
     private const string Applicants =
         "[written] [membership|<body>] application|applicant|request [for membership|admission] "
         + "| admission [of <body> | to membership] | membership | candidate for membership";
 
-    private static readonly Verb Admit = new(
+    private static readonly VerbFamily Admit = new(
         "admit|accept|approve|refuse|reject|decline|deny",
         "admitted|accepted|approved|added|granted|decided|received|appointed|voted|determined|considered|elected|conferred",
         "admission|acceptance|admitting|approving|election",
         $"{Applicants} | [PERSON as|to|into] ( <body> | membership )"
     );
-    private static readonly Pattern ToJoin = new([
+    private static readonly TokenPattern ToJoin = new([
         new(
             "admission/to-join",
             "To become a member, a rower must be approved by the Board.",
@@ -48,13 +48,13 @@ internal sealed class AdmissionFrame() : Frame($"{Admit.Cues} application confir
         ),
     ]);
 
-    private static readonly Pattern Received = new(
+    private static readonly TokenPattern Received = new(
         "admission/received",
         "Rowers are received into membership by a vote of the Board.",
         "be admitted|received|accepted|elected as|to|into <body>|membership | become <body> $"
     );
 
-    protected override void Read(Statement s)
+    protected override void Read(ParsedStatement s)
     {
         if (
             (s.IsNegative && !s.Words.Has("until", "unless"))
@@ -71,15 +71,15 @@ internal sealed class AdmissionFrame() : Frame($"{Admit.Cues} application confir
                 && (s.IsAbout("membership", "admission") || s.Context.Topic.Contains(members))
             );
         foreach (var act in Admit.In(s).Where(act => IsOfMembers([act.Verb, .. act.Object]) && MayAdmit(act, s, members)))
-            SayForAgents(s, act, by => new(Form.Admits, by, members));
+            SayForAgents(s, act, by => new(RuleTemplate.Admits, by, members));
         if (Received.Find(s.Core) is { } received && s.Decider is { } decider && IsOfMembers(received.Words))
-            s.Say(new(Form.Admits, decider, members), received.Words);
+            s.Say(new(RuleTemplate.Admits, decider, members), received.Words);
         else if (ToJoin.Find(s.Words) is { } match && match.Body("who") is { } body && IsOfMembers([.. match.Words.Except(match["who"])]))
-            s.Say(new(Form.Admits, body, members), [.. match.Words, .. s.Negation, .. s.OpenerOf(match)]);
+            s.Say(new(RuleTemplate.Admits, body, members), [.. match.Words, .. s.Negation, .. s.OpenerOf(match)]);
     }
 
     // The verbs of admission also fill seats and grant other things.
-    private static bool MayAdmit(Act act, Statement s, KnownBody members)
+    private static bool MayAdmit(VerbMatch act, ParsedStatement s, KnownBody members)
     {
         if (s.SeatsIn(act.Object).Length > 0)
             return false;
@@ -93,6 +93,6 @@ internal sealed class AdmissionFrame() : Frame($"{Admit.Cues} application confir
     }
 
     // An election admits only under a heading on membership, and not if it is of a number of people.
-    private static bool ElectsToMembership(Act act, Statement s) =>
+    private static bool ElectsToMembership(VerbMatch act, ParsedStatement s) =>
         act.Object.Length > 0 && !act.Object.Has(Token.Number) && s.Context.Heading.Has("membership", "admission") && s.Context.Seats is [];
 }

@@ -6,21 +6,21 @@ using Apparat.ByLaws.Words;
 namespace Apparat.ByLaws.Frames;
 
 /// <summary>Who decides what a meeting deals with.</summary>
-internal sealed class AgendaFrame() : Frame("agenda")
+internal sealed class AgendaFrame() : RuleFrame("agenda")
 {
-    private static readonly Verb Set = new(
+    private static readonly VerbFamily Set = new(
         "set|prepare|determine|establish|draw|fix|make|create|compile",
         "set|prepared|determined|established|drawn|fixed",
         "setting|preparing",
         "[up] [their] agenda"
     );
-    private static readonly Pattern For = new(
+    private static readonly TokenPattern For = new(
         "agenda/of-a-meeting",
         "The Chair prepares the agenda for the general meeting.",
         "agenda of|for [and preside over|at] [general=general and] what=( WHO {AND [of|for] WHO} )"
     );
 
-    protected override void Read(Statement s)
+    protected override void Read(ParsedStatement s)
     {
         var named = For.Find(s.Main);
         KnownBody?[] meetings = named is null
@@ -29,7 +29,7 @@ internal sealed class AgendaFrame() : Frame("agenda")
         foreach (var act in Set.In(s).Where(a => a.Object.Length > 0))
         {
             foreach (var meeting in meetings.OfType<KnownBody>().Where(m => !m.IsOffice).Except(act.Agents))
-                SayForAgents(s, act, by => new(Form.SetsAgenda, by, meeting));
+                SayForAgents(s, act, by => new(RuleTemplate.SetsAgenda, by, meeting));
         }
     }
 }

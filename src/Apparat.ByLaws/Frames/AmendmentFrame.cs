@@ -5,21 +5,21 @@ using Apparat.ByLaws.Words;
 namespace Apparat.ByLaws.Frames;
 
 /// <summary>Who can change the rules, and who can propose a change.</summary>
-internal sealed class AmendmentFrame() : Frame($"{Amend.Cues} adoption")
+internal sealed class AmendmentFrame() : RuleFrame($"{Amend.Cues} adoption")
 {
-    private static readonly Verb Amend = new(
+    private static readonly VerbFamily Amend = new(
         "amend|alter|change|modify|revise",
         "amended|altered|changed|modified|revised|updated|varied",
         "amendment|alteration|modification|revision|amending|changing",
         "[provision|part of] RULES [of organisation]"
     );
-    private static readonly Verb Adopt = new(
+    private static readonly VerbFamily Adopt = new(
         "adopt|approve",
         "adopted|approved|ratified|passed|made",
         "adoption",
         "[proposed] ( amendment|change|alteration to|of RULES | bylaw amendment|change )"
     );
-    private static readonly Pattern Proposed = new([
+    private static readonly TokenPattern Proposed = new([
         new(
             "amendment/proposed-by",
             "Amendments to these by-laws may be proposed by the Board.",
@@ -36,24 +36,24 @@ internal sealed class AmendmentFrame() : Frame($"{Amend.Cues} adoption")
             "^ ( PORTION | WHO ) [or ( PORTION | WHO )] [shall] ( propose|initiate|submit | petition for ) amendment"
         ),
     ]);
-    private static readonly Pattern ThenAdopted = new(
+    private static readonly TokenPattern ThenAdopted = new(
         "amendment/then-adopted",
         "Amendments to these by-laws are proposed by the Board and then adopted by the members.",
         "and [then] approved|adopted|passed|ratified|carried"
     );
-    private static readonly Pattern Ratified = new(
+    private static readonly TokenPattern Ratified = new(
         "amendment/ratified",
         "An amendment adopted by the Board must be ratified by the members under these by-laws.",
         "amendment|change adopted|made|passed by first=WHO be ratified|approved|confirmed [by second=WHO]"
     );
-    private static readonly Pattern Proposer = new(
+    private static readonly TokenPattern Proposer = new(
         "amendment/proposer",
         "Amendments to these by-laws may be proposed by ten members.",
         "( ^ | by|or|,|plus [of] | petition|request|proposal|initiative [signed] of|by ) "
             + "[majority [vote] of] ( some=PORTION | who=WHO )"
     );
 
-    protected override void Read(Statement s)
+    protected override void Read(ParsedStatement s)
     {
         var isOfRules =
             s.IsAbout("bylaw")
@@ -68,12 +68,12 @@ internal sealed class AmendmentFrame() : Frame($"{Amend.Cues} adoption")
                 if (match.Words.Bodies() is [var body])
                     s.Say(
                         new(
-                            Form.ProposesAmendments,
+                            RuleTemplate.ProposesAmendments,
                             body,
                             null,
                             match.Words.Has("plus") && match.Number("some") is { } seconders ? DraftRule.Portion(seconders + 1, body)
                                 : match.Has("some") ? DraftRule.Portion(match["some"], body)
-                                : Verb.IsOnePerson(match.Words[^1]) ? DraftRule.Portion(1, body)
+                                : VerbFamily.IsOnePerson(match.Words[^1]) ? DraftRule.Portion(1, body)
                                 : body.Name
                         ),
                         match.Words
@@ -91,7 +91,11 @@ internal sealed class AmendmentFrame() : Frame($"{Amend.Cues} adoption")
             && first != second
         )
         {
-            s.Say(new DraftRule(Form.Amends, first).With(DraftTail.ConsentOf(second)), ratified.Words, sure: !s.How.Has(Tails.Majority));
+            s.Say(
+                new DraftRule(RuleTemplate.Amends, first).With(DraftCondition.ConsentOf(second)),
+                ratified.Words,
+                sure: !s.How.Has(ConditionKinds.Majority)
+            );
             return;
         }
         foreach (var act in Amend.In(s).Concat(Adopt.In(s).Where(a => a.Object.Length > 0 || s.Context.Heading.Has("amendment"))).Take(1))
@@ -101,23 +105,23 @@ internal sealed class AmendmentFrame() : Frame($"{Amend.Cues} adoption")
         }
     }
 
-    private static void Read(Statement s, Act act)
+    private static void Read(ParsedStatement s, VerbMatch act)
     {
         if (act.Agents.Length > 0)
             SayForAgents(
                 s,
                 act,
-                by => new(Form.Amends, by),
+                by => new(RuleTemplate.Amends, by),
                 sure: !s.Words.Has("editorial", "clerical", "typographical", "formal", "authority", "substantive")
             );
-        else if (s.How.Of(Tails.Consent).FirstOrDefault() is ({ Body: { } approver }, _) && !s.How.SaysVote)
-            s.Say(s.Context.Recent(Form.Amends).FirstOrDefault() ?? new(Form.Amends, approver), act.Words);
+        else if (s.How.Of(ConditionKinds.Consent).FirstOrDefault() is ({ Body: { } approver }, _) && !s.How.SaysVote)
+            s.Say(s.Context.Recent(RuleTemplate.Amends).FirstOrDefault() ?? new(RuleTemplate.Amends, approver), act.Words);
         else if (s.How.SaysVote && !act.IsByStranger)
         {
-            var earlier = (s.Context.Recent(Form.Amends).FirstOrDefault() ?? s.Context.First(Form.Amends))?.Actor;
+            var earlier = (s.Context.Recent(RuleTemplate.Amends).FirstOrDefault() ?? s.Context.First(RuleTemplate.Amends))?.Actor;
             if ((earlier ?? s.Who.GeneralMeeting ?? s.Who.Governing) is { } by)
                 s.Say(
-                    new(Form.Amends, by),
+                    new(RuleTemplate.Amends, by),
                     act.Words,
                     sure: earlier is not null || s.Who.Governing is null || by == s.Context.Forum || s.Who.Membership is null
                 );
@@ -125,7 +129,7 @@ internal sealed class AmendmentFrame() : Frame($"{Amend.Cues} adoption")
     }
 
     // A board often makes lesser "rules" or "by-laws" under a constitution.
-    private static bool MeansThisDocument(Token[] words, Statement s)
+    private static bool MeansThisDocument(Token[] words, ParsedStatement s)
     {
         if (words.Find("bylaw", "article", "rule", "document") is not { } name || s.Main.Has("incorporation"))
             return false;
@@ -138,7 +142,7 @@ internal sealed class AmendmentFrame() : Frame($"{Amend.Cues} adoption")
     }
 
     // By-laws that somebody may "make" are lesser ones, unless they are a constitution or the same power repeals "the" or "any" by-laws.
-    private static bool AreLesserByLaws(Token name, Statement s)
+    private static bool AreLesserByLaws(Token name, ParsedStatement s)
     {
         if (name.Article?.Symbol == "such")
             return true;

@@ -6,9 +6,9 @@ using Apparat.ByLaws.Words;
 namespace Apparat.ByLaws.Frames;
 
 /// <summary>To whom a person can appeal against a decision.</summary>
-internal sealed class AppealsFrame() : Frame("appeal appealed objection call")
+internal sealed class AppealsFrame() : RuleFrame("appeal appealed objection call")
 {
-    private static readonly Pattern To = new([
+    private static readonly TokenPattern To = new([
         new("appeal/to", "An expelled rower may appeal to the general meeting.", "appeal|appealed .. to|before|with who=WHO"),
         new("appeal/calls-on", "An expelled rower may call on the general meeting.", "shall call on who=<meeting>"),
         new("appeal/hears", "The Board hears appeals.", "^ who=WHO [shall] hear|decide|determine [on] appeal"),
@@ -24,7 +24,7 @@ internal sealed class AppealsFrame() : Frame("appeal appealed objection call")
             "^ who=WHO be responsible ... deciding|decision on appeal"
         ),
     ]);
-    private static readonly Pattern Against = new([
+    private static readonly TokenPattern Against = new([
         new(
             "appeal/decision-of",
             "A rower may appeal to the members against a decision of the Board.",
@@ -33,7 +33,7 @@ internal sealed class AppealsFrame() : Frame("appeal appealed objection call")
         new("appeal/whose-decision", "A rower may appeal to the members against the Board's decision.", "who=<body> 's decision"),
     ]);
 
-    private static readonly Pattern Refuses = new([
+    private static readonly TokenPattern Refuses = new([
         new(
             "appeal/refuses",
             "If the Board refuses a rower, the rower may appeal to the members.",
@@ -46,16 +46,20 @@ internal sealed class AppealsFrame() : Frame("appeal appealed objection call")
         ),
     ]);
 
-    protected override void Read(Statement s)
+    protected override void Read(ParsedStatement s)
     {
         if (s.IsNegative || To.Find(s.Main) is not { } to || to.Body("who") is not { } court)
             return;
         var named =
             Against.Find(s.Words)?.Body("who")
             ?? Refuses.Find(s.Words)?.Body("who")
-            ?? s.Context.Recent(Form.Expels, Form.Suspends, Form.Dismisses, Form.Admits).FirstOrDefault()?.Actor
+            ?? s.Context.Recent(RuleTemplate.Expels, RuleTemplate.Suspends, RuleTemplate.Dismisses, RuleTemplate.Admits)
+                .FirstOrDefault()
+                ?.Actor
             ?? (
-                s.Words.Has("exclusion", "expulsion", "expelled", "excluded") ? s.Context.First(Form.Expels, s.Who.Membership)?.Actor : null
+                s.Words.Has("exclusion", "expulsion", "expelled", "excluded")
+                    ? s.Context.First(RuleTemplate.Expels, s.Who.Membership)?.Actor
+                    : null
             );
         KnownBody?[] likely = named is not null
             ? [named]
@@ -68,6 +72,6 @@ internal sealed class AppealsFrame() : Frame("appeal appealed objection call")
                 s.Who.Governing,
             ];
         foreach (var against in likely.OfType<KnownBody>().Where(b => b != court))
-            s.Say(new(Form.HearsAppeals, court, against), to.Words, sure: named is not null);
+            s.Say(new(RuleTemplate.HearsAppeals, court, against), to.Words, sure: named is not null);
     }
 }

@@ -6,25 +6,25 @@ namespace Apparat.ByLaws.Frames;
 
 /// <summary>How an election is held, where the sentence does not say who elects whom: "Elections are by secret ballot".</summary>
 internal sealed class BallotsFrame()
-    : Frame(
+    : RuleFrame(
         "secret secretly anonymously anonymous <share> plurality majority largest highest "
             + "greatest most condorcet schulze stv transferable transferrable instant ranked lot"
     )
 {
-    private static readonly Pattern MostVotes = new(
+    private static readonly TokenPattern MostVotes = new(
         "ballot/most-votes",
         "The candidate with the most votes is elected.",
         "receiving|receive|received|with|obtaining|obtain|polling|having|securing|gaining|getting "
             + "( largest|highest|greatest number of vote | most vote | highest vote )"
     );
-    private static readonly Pattern ByLot = new("ballot/by-lot", "A tie in an election is settled by lot.", "by [drawing [of]] lot");
-    private static readonly Pattern Whose = new([
+    private static readonly TokenPattern ByLot = new("ballot/by-lot", "A tie in an election is settled by lot.", "by [drawing [of]] lot");
+    private static readonly TokenPattern Whose = new([
         new("ballot/election-of", "The election of the Chair is by secret ballot.", "election|ballot|voting of|to|for who=BODIES"),
         new("ballot/whose-election", "Board elections are by secret ballot.", "who=<body> election"),
         new("ballot/are-elected", "Directors are elected by secret ballot.", "^ who=BODIES be elected"),
     ]);
 
-    protected override void Read(Statement s)
+    protected override void Read(ParsedStatement s)
     {
         if (
             s.Notes.HasRead(s)
@@ -37,12 +37,15 @@ internal sealed class BallotsFrame()
             s.Front.Has("election")
             || (s.Main.Has("candidate", "nominee") && s.Main.Has("elected", "winner", "win"))
             || s.Predicate.Take(3).Any(t => t.Symbol == "elected")
-            || (s.IsAbout("election", "electing", "ballot") && (s.How.Has(Tails.Method | Tails.Secret) || s.Main.Has("lot")));
+            || (
+                s.IsAbout("election", "electing", "ballot")
+                && (s.How.Has(ConditionKinds.Method | ConditionKinds.Secret) || s.Main.Has("lot"))
+            );
         var (most, lot) = (MostVotes.Find(s.Main), s.Words.Has("tie", "tied", "equal", "equality", "same") ? ByLot.Find(s.Main) : null);
         if (
             !isElection
-            || (most is null && lot is null && !s.How.Has(Tails.Secret | Tails.Method | Tails.Majority))
-            || s.Main.Has("runoff", "run", "second") && !s.How.Has(Tails.Method)
+            || (most is null && lot is null && !s.How.Has(ConditionKinds.Secret | ConditionKinds.Method | ConditionKinds.Majority))
+            || s.Main.Has("runoff", "run", "second") && !s.How.Has(ConditionKinds.Method)
         )
             return;
         var named = Whose.Find(s.Core) is { } whose ? s.SeatsIn(whose["who"]) : [];
@@ -56,8 +59,8 @@ internal sealed class BallotsFrame()
             var known = s.Context.SelectionOf(target);
             if (
                 (
-                    known?.Form == Form.Elects ? known
-                    : s.Who.GeneralMeeting is { } members ? new DraftRule(Form.Elects, members, target)
+                    known?.Form == RuleTemplate.Elects ? known
+                    : s.Who.GeneralMeeting is { } members ? new DraftRule(RuleTemplate.Elects, members, target)
                     : null
                 )
                 is not { } rule
@@ -66,11 +69,11 @@ internal sealed class BallotsFrame()
             if (s.How.Voters is { IsVague: false, Named: { } voters } && voters != rule.Actor)
                 continue;
             rule =
-                lot is not null ? rule.With(Tails.Ties, "ties by lot")
-                : most is not null ? rule.With(Tails.Majority, "by plurality")
+                lot is not null ? rule.With(ConditionKinds.Ties, "ties by lot")
+                : most is not null ? rule.With(ConditionKinds.Majority, "by plurality")
                 : rule;
             var sure =
-                (known?.Form == Form.Elects || (known is null && target == s.Who.Governing && s.Context.HasPreview))
+                (known?.Form == RuleTemplate.Elects || (known is null && target == s.Who.Governing && s.Context.HasPreview))
                 && (lot is not null || !s.Words.Has("if", "when"))
                 && !VacanciesFrame.IsAbout(s);
             s.Say(rule, [.. most?.Words ?? [], .. lot is null ? [] : s.Words], sure);

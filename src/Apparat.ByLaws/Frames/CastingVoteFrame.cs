@@ -6,9 +6,9 @@ using Apparat.English;
 namespace Apparat.ByLaws.Frames;
 
 /// <summary>Who decides when the votes are equal.</summary>
-internal sealed class CastingVoteFrame() : Frame("casting deciding tie tied equal equality equally")
+internal sealed class CastingVoteFrame() : RuleFrame("casting deciding tie tied equal equality equally")
 {
-    private static readonly Pattern Casts = new([
+    private static readonly TokenPattern Casts = new([
         new(
             "tie/casting-vote",
             "The Chair has a casting vote.",
@@ -23,7 +23,7 @@ internal sealed class CastingVoteFrame() : Frame("casting deciding tie tied equa
         new("tie/decides", "If there is a tie, the Chair decides.", "^ who=<body> [shall] decide $"),
         new("tie/broken-by", "A tie is broken by the Chair.", "tie [vote] be broken|decided|resolved by who=<body>"),
     ]);
-    private static readonly Pattern InPassing = new([
+    private static readonly TokenPattern InPassing = new([
         new(
             "tie/except-who-has",
             "Each director has one vote, except the Chair, who has a casting vote.",
@@ -31,14 +31,14 @@ internal sealed class CastingVoteFrame() : Frame("casting deciding tie tied equa
         ),
         new("tie/having", "The Board decides by majority, the Chair having a casting vote.", "who=<body> having [second or] casting vote"),
     ]);
-    private static readonly Pattern Only = new(
+    private static readonly TokenPattern Only = new(
         "tie/votes-only",
         "The Chair votes only to break a tie.",
         "( vote only | only vote | not vote [,] except|unless | no vote except ) .. tie"
     );
-    private static readonly HashSet<string> Tie = Scanner.Set("tie tied equal equality equally divided level deadlock split draw");
+    private static readonly HashSet<string> Tie = WordScanner.Set("tie tied equal equality equally divided level deadlock split draw");
 
-    protected override void Read(Statement s)
+    protected override void Read(ParsedStatement s)
     {
         var only = Only.Find(s.Words);
         if ((only ?? (s.IsNegative ? null : Casts.Find(s.Main) ?? InPassing.Find(s.Words))) is not { } match)
@@ -62,10 +62,10 @@ internal sealed class CastingVoteFrame() : Frame("casting deciding tie tied equa
                 is not { } body
         )
             return;
-        var rule = new DraftRule(only is null ? Form.BreaksTies : Form.OnlyBreaksTies, office, body);
+        var rule = new DraftRule(only is null ? RuleTemplate.BreaksTies : RuleTemplate.OnlyBreaksTies, office, body);
         var besides = only is null && s.Words.Has("second", "addition", "additional", "double", "twice");
         s.Say(
-            besides ? rule.With(Tails.Own, "besides voting") : rule,
+            besides ? rule.With(ConditionKinds.Own, "besides voting") : rule,
             [.. match.Words, .. s.Subject, .. s.Conditions.Where(c => c.Has(Tie)).SelectMany(c => c)]
         );
     }

@@ -7,7 +7,7 @@ namespace Apparat.ByLaws.Frames;
 
 /// <summary>Who calls meetings, and who can demand one.</summary>
 internal sealed class ConveningFrame()
-    : Frame(
+    : RuleFrame(
         "call called convene convened summon summoned request requested requisition demand petition "
             + "place notice invite invitation schedule apply convening convocation held calling requisitioned wish"
     )
@@ -15,25 +15,25 @@ internal sealed class ConveningFrame()
     private const string Caller = "( PORTION | <body> )";
     private const string Callers = $"{Caller} {{[ENTITLED] AND [by [majority] resolution|decision|vote of | by|of] {Caller}}}";
 
-    private static readonly Pattern Active = new(
+    private static readonly TokenPattern Active = new(
         "convening/calls",
         "The Chair may call a meeting of the Board.",
         "( ^ | ,|and|or ) ( invite [<body>] to | be responsible for calling|convening "
             + "| call|convene|summon|schedule|request|requisition|demand [and chair|preside [over|at]] [for] "
             + "| &^ set|fix [date [,]] time and place of | require|instruct|direct|request <body> to call|convene ) what=WHO &EDGE"
     );
-    private static readonly Pattern Passive = new(
+    private static readonly TokenPattern Passive = new(
         "convening/is-called",
         "Meetings of the Board are called by the Chair.",
         "^ [only] ( be [..] called|convened|summoned|held|triggered|requested|requisitioned|initiated | meet|sit | take place )"
     );
-    private static readonly Pattern By = new(
+    private static readonly TokenPattern By = new(
         "convening/called-by",
         "A special general meeting may be called by the Board.",
         "( ( called|convened|summoned|directed .. | held [:] ) by [majority [<open> .. <close>] &resolution|decision|vote] "
             + $"[order|resolution|decision|vote of | or at request|direction of] | at|on call|invitation of ) who=( {Callers} )"
     );
-    private static readonly Pattern Demand = new([
+    private static readonly TokenPattern Demand = new([
         new(
             "convening/on-request",
             "A special general meeting is held on the request of ten members.",
@@ -48,12 +48,12 @@ internal sealed class ConveningFrame()
                 + "[so | submit|make|sign [written]] request|demand|require|ask|petition|apply|wish|desire"
         ),
     ]);
-    private static readonly Pattern GivesNotice = new(
+    private static readonly TokenPattern GivesNotice = new(
         "convening/gives-notice",
         "The Secretary shall give ten days' notice of the general meeting.",
         "give|send|mail|notify|issue|cause"
     );
-    private static readonly Pattern Invites = new([
+    private static readonly TokenPattern Invites = new([
         new("convening/invites", "The Chair shall invite the members with ten days' notice.", "who=<body> [shall] invite <body> !to"),
         new(
             "convening/invitation-by",
@@ -61,48 +61,48 @@ internal sealed class ConveningFrame()
             "convening|convocation|invitation .. ( be done|made|issued|sent | take place ) .. by who=<body>"
         ),
     ]);
-    private static readonly Pattern GivenBy = new(
+    private static readonly TokenPattern GivenBy = new(
         "convening/notice-given-by",
         "Ten days' notice of the general meeting is given by the Secretary.",
         "[written] [notice] of at=<meeting> be given|sent|issued [to <body>] by who=<body>"
     );
-    private static readonly Pattern Leading = new(
+    private static readonly TokenPattern Leading = new(
         "convening/callers-first",
         "Ten members or the Chair may call a special general meeting.",
         $"^ who=( {Callers} )"
     );
-    private static readonly Pattern One = new("convening/one-caller", "Three directors may call a meeting of the Board.", Caller);
+    private static readonly TokenPattern One = new("convening/one-caller", "Three directors may call a meeting of the Board.", Caller);
 
-    protected override void Read(Statement s)
+    protected override void Read(ParsedStatement s)
     {
         if (s.IsNegative || s.Main.Has("again", "reconvene", "adjourned") || s.Main.Has("order") && !s.Main.Has("by"))
             return;
         var active = Active.Find(s.Predicate);
         var meeting = active?["what"][0] ?? (Passive.At(s.Predicate, 0) is null ? null : s.Subject.FirstOrDefault());
         if (
-            s.How.Has(Tails.Notice)
+            s.How.Has(ConditionKinds.Notice)
             && GivesNotice.At(s.Predicate, 0) is not null
             && s.Actor is { HasSeats: true } sender
             && (s.NamedForum ?? (s.Context.Heading.Has(Token.Meeting) ? s.Context.Forum : null)) is { } told
             && told != sender
-            && s.Context.First(Form.Convenes, told) is null
+            && s.Context.First(RuleTemplate.Convenes, told) is null
         )
-            s.Say(new(Form.Convenes, sender, told), [], sure: !s.Words.Has("if", "agenda") && !s.Words.Any(t => t.Has("special")));
-        if (Invites.At(s.Core, 0) is { } invites && s.How.Has(Tails.Notice) && (s.NamedForum ?? s.Context.Forum) is { } invited)
+            s.Say(new(RuleTemplate.Convenes, sender, told), [], sure: !s.Words.Has("if", "agenda") && !s.Words.Any(t => t.Has("special")));
+        if (Invites.At(s.Core, 0) is { } invites && s.How.Has(ConditionKinds.Notice) && (s.NamedForum ?? s.Context.Forum) is { } invited)
             Say(s, invites["who"], invited, isSpecial: false, invites.Words);
         if (
             GivenBy.At(s.Core, 0) is { } given
-            && s.How.Has(Tails.Notice)
+            && s.How.Has(ConditionKinds.Notice)
             && s.NamedForum is { } notified
             && !given["at"][0].Has("special", "egm", "sgm")
-            && s.Context.First(Form.Convenes, notified) is null
+            && s.Context.First(RuleTemplate.Convenes, notified) is null
         )
             Say(s, given["who"], notified, isSpecial: false, given.Words);
         // "It must do so if a tenth of the members ask for it"
         if (
             s.Predicate is [{ Symbol: "do" }, { Symbol: "so" }, ..] or [{ Symbol: "call" or "convene" }, { Symbol: Token.Number, Value: 1 }]
             && Demand.Find(s.Words) is { } asked
-            && s.Context.Recent(Form.Convenes, Form.CallsSpecial, Form.Requisitions) is [{ Target: { } same }, ..]
+            && s.Context.Recent(RuleTemplate.Convenes, RuleTemplate.CallsSpecial, RuleTemplate.Requisitions) is [{ Target: { } same }, ..]
         )
             Say(s, [.. asked["who"].Except(s.Subject)], same, isSpecial: true, [.. asked.Words, .. s.Subject]);
         if (meeting is null || (meeting.Symbol == Token.Body && active is not null && !active.Words.Has("convene")))
@@ -157,7 +157,7 @@ internal sealed class ConveningFrame()
             );
     }
 
-    public static void Say(Statement s, Token[] callers, KnownBody meeting, bool isSpecial, Token[] words)
+    public static void Say(ParsedStatement s, Token[] callers, KnownBody meeting, bool isSpecial, Token[] words)
     {
         foreach (var one in One.All(callers))
         {
@@ -165,9 +165,10 @@ internal sealed class ConveningFrame()
             if ((who.IsVague && meeting.IsCommittee ? meeting : who.Named) is not { } caller)
                 continue;
             DraftRule? rule =
-                one.Words.Length > 1 ? new(Form.Requisitions, caller, meeting, DraftRule.Portion(one.Words, caller))
-                : Verb.IsOnePerson(who) ? new(Form.Requisitions, caller, meeting, DraftRule.Portion(1, caller))
-                : caller.HasSeats && (isSpecial || caller != meeting) ? new(isSpecial ? Form.CallsSpecial : Form.Convenes, caller, meeting)
+                one.Words.Length > 1 ? new(RuleTemplate.Requisitions, caller, meeting, DraftRule.Portion(one.Words, caller))
+                : VerbFamily.IsOnePerson(who) ? new(RuleTemplate.Requisitions, caller, meeting, DraftRule.Portion(1, caller))
+                : caller.HasSeats && (isSpecial || caller != meeting)
+                    ? new(isSpecial ? RuleTemplate.CallsSpecial : RuleTemplate.Convenes, caller, meeting)
                 : null;
             if (rule is not null)
                 s.Say(

@@ -6,9 +6,9 @@ namespace Apparat.ByLaws.Frames;
 
 /// <summary>Who acts for an office-holder who is away.</summary>
 internal sealed class DeputiesFrame()
-    : Frame("absence absent unable inability incapacity disability unavailable prevented away stand deputise deputize stead")
+    : RuleFrame("absence absent unable inability incapacity disability unavailable prevented away stand deputise deputize stead")
 {
-    private static readonly Pattern Acts = new([
+    private static readonly TokenPattern Acts = new([
         new(
             "deputy/performs-duties",
             "The Vice Chair performs the duties of the Chair when the Chair is away.",
@@ -17,7 +17,7 @@ internal sealed class DeputiesFrame()
         ),
         new("deputy/stands-in", "The Vice Chair stands in for the Chair.", "stand in for | deputise|deputize"),
     ]);
-    private static readonly Pattern Away = new([
+    private static readonly TokenPattern Away = new([
         new(
             "deputy/absence-of",
             "In the absence of the Chair, the Vice Chair presides.",
@@ -35,20 +35,20 @@ internal sealed class DeputiesFrame()
         ),
     ]);
 
-    private static readonly Pattern Purpose = new(
+    private static readonly TokenPattern Purpose = new(
         "deputy/chosen-to-act",
         "The Board elects a Vice Chair to act in the absence of the Chair.",
         "<body> to act|serve|preside .. ( absence of <body> | <body> 's absence )"
     );
 
-    protected override void Read(Statement s)
+    protected override void Read(ParsedStatement s)
     {
         if (
             !s.IsNegative
             && Purpose.Find(s.Main) is { } purpose
             && purpose.Words.Bodies() is [{ IsOffice: true } second, { IsOffice: true } first]
         )
-            s.Say(new(Form.StandsIn, second, first), purpose.Words);
+            s.Say(new(RuleTemplate.StandsIn, second, first), purpose.Words);
         if (s.IsNegative || s.Actor is not { IsOffice: true } deputy || Acts.Find(s.Predicate) is not { } acts)
             return;
         if (Away.All(s.Clause).Select(m => m.Body("who")).FirstOrDefault(b => b is { IsOffice: true } && b != deputy) is not { } office)
@@ -58,6 +58,6 @@ internal sealed class DeputiesFrame()
                 c.Has("absence", "absent", "unable", "unavailable", "prevented", "disability", "inability", "away") && !c.Has("not")
             )
             .SelectMany(c => c);
-        s.Say(new(Form.StandsIn, deputy, office), [.. acts.Words, .. occasion], sure: !s.Words.Has("together", "jointly"));
+        s.Say(new(RuleTemplate.StandsIn, deputy, office), [.. acts.Words, .. occasion], sure: !s.Words.Has("together", "jointly"));
     }
 }

@@ -5,19 +5,19 @@ using Apparat.ByLaws.Words;
 namespace Apparat.ByLaws.Frames;
 
 /// <summary>Who can end the organisation.</summary>
-internal sealed class DissolutionFrame() : Frame(Dissolve.Cues)
+internal sealed class DissolutionFrame() : RuleFrame(Dissolve.Cues)
 {
-    private static readonly Verb Dissolve = new("dissolve|wind", "dissolved|wound", "dissolution|dissolving", "[up] organisation");
+    private static readonly VerbFamily Dissolve = new("dissolve|wind", "dissolved|wound", "dissolution|dissolving", "[up] organisation");
 
-    protected override void Read(Statement s)
+    protected override void Read(ParsedStatement s)
     {
         foreach (var act in Dissolve.In(s))
         {
             if (act.Agents.Length > 0)
-                SayForAgents(s, act, by => new(Form.Dissolves, by));
+                SayForAgents(s, act, by => new(RuleTemplate.Dissolves, by));
             else if (s.How.SaysVote && s.Who.GeneralMeeting is { } members)
                 s.Say(
-                    new(Form.Dissolves, members),
+                    new(RuleTemplate.Dissolves, members),
                     act.Words,
                     sure: (s.Who.Governing is null || s.Context.Forum == members) && s.Main.Count(t => t.Symbol == Token.Share) < 2
                 );

@@ -5,9 +5,9 @@ using Apparat.ByLaws.Words;
 namespace Apparat.ByLaws.Frames;
 
 /// <summary>Who can hold a seat: only a member, only after some years, only between two ages.</summary>
-internal sealed class EligibilityFrame() : Frame("be been age become membership")
+internal sealed class EligibilityFrame() : RuleFrame("be been age become membership")
 {
-    private static readonly Pattern MustBe = new([
+    private static readonly TokenPattern MustBe = new([
         new(
             "eligibility/must-be",
             "The Chair must be a director.",
@@ -24,7 +24,7 @@ internal sealed class EligibilityFrame() : Frame("be been age become membership"
             "( ^ who=<body> [shall] cease|vacate | cease to be who=<body> | office of who=<body> ) ... if .. cease to be pool=<body> $"
         ),
     ]);
-    private static readonly Pattern Standing = new([
+    private static readonly TokenPattern Standing = new([
         new("eligibility/has-been", "Directors must have been members for two years.", "been <body> .. for [atleast] length=<length>"),
         new(
             "eligibility/years-of-membership",
@@ -32,17 +32,17 @@ internal sealed class EligibilityFrame() : Frame("be been age become membership"
             "have [completed] [atleast] length=<length> ['s] [of] [continuous] membership"
         ),
     ]);
-    private static readonly Pattern LeastAge = new([
+    private static readonly TokenPattern LeastAge = new([
         new("eligibility/at-least-years-old", "Directors must be at least 21 years old.", "atleast age=<length> ( old | of age )"),
         new("eligibility/or-older", "Directors must be 21 or older.", "[aged] age=<length>|<number> [of age] or older|over"),
     ]);
-    private static readonly Pattern RetiringAge = new(
+    private static readonly TokenPattern RetiringAge = new(
         "eligibility/retiring-age",
         "Directors retire at the age of 75.",
         "retire|cease|vacate|end .. age [of] age=<number>|<length>"
     );
 
-    protected override void Read(Statement s)
+    protected override void Read(ParsedStatement s)
     {
         if ((s.IsNegative && !(s.Main.Has("eligible") && s.Words.Has("unless"))) || s.Notes.HasRead(s))
             return;
@@ -55,15 +55,15 @@ internal sealed class EligibilityFrame() : Frame("be been age become membership"
         {
             var isAllowed = match.Words.Find("be")?.Has("may", "can") == true && !match.Words.Has("only");
             foreach (var body in match["who"].Bodies().Where(b => b.HasSeats && b != pool && !isAllowed))
-                s.Say(new(Form.MustHold, pool, body), match.Words);
+                s.Say(new(RuleTemplate.MustHold, pool, body), match.Words);
         }
         if (
             s.Predicate is [{ Symbol: "be" }, { Symbol: "chosen" or "elected" or "selected" or "drawn" }]
-            && s.How.Of(Tails.Pool).FirstOrDefault() is ({ Body: { } among }, var words)
+            && s.How.Of(ConditionKinds.Pool).FirstOrDefault() is ({ Body: { } among }, var words)
         )
         {
             foreach (var body in s.Holders.Where(b => b != among))
-                s.Say(new(Form.MustHold, among, body), [.. s.Predicate, .. words]);
+                s.Say(new(RuleTemplate.MustHold, among, body), [.. s.Predicate, .. words]);
         }
         foreach (
             var body in !s.Main.Has("candidate", "nominee", "eligible") || s.Main.Has("vote") ? s.Holders
@@ -73,20 +73,20 @@ internal sealed class EligibilityFrame() : Frame("be been age become membership"
         {
             if (
                 Standing.Find(s.Words) is { } standing
-                && standing["length"][0].Unit == Numbers.Year
+                && standing["length"][0].Unit == NumberTokenReader.Year
                 && standing.Words.Bodies() is [] or [{ HasSeats: false }]
             )
                 s.Say(
-                    new(Form.Standing, null, body, RuleText.Whole(standing["length"][0].Value)),
+                    new(RuleTemplate.Standing, null, body, ScenarioPhraseWriter.Whole(standing["length"][0].Value)),
                     [.. standing.Words, .. s.Negation, .. s.OpenerOf(standing)]
                 );
             if (LeastAge.Find(s.Words) is { } least)
                 s.Say(
-                    new(Form.LeastAge, null, body, RuleText.Whole(least["age"][0].Value)),
+                    new(RuleTemplate.LeastAge, null, body, ScenarioPhraseWriter.Whole(least["age"][0].Value)),
                     [.. least.Words, .. s.Negation, .. s.OpenerOf(least)]
                 );
             else if (RetiringAge.Find(s.Words) is { } most)
-                s.Say(new(Form.RetiringAge, null, body, RuleText.Whole(most["age"][0].Value)), most.Words);
+                s.Say(new(RuleTemplate.RetiringAge, null, body, ScenarioPhraseWriter.Whole(most["age"][0].Value)), most.Words);
         }
     }
 }

@@ -5,9 +5,9 @@ using Apparat.ByLaws.Words;
 namespace Apparat.ByLaws.Frames;
 
 /// <summary>A sentence that adds notice, a majority or secrecy to the rule before it: "The member must be given 14 days' notice".</summary>
-internal sealed class FurtherConditionsFrame() : Frame("<length> <share> majority secret")
+internal sealed class FurtherConditionsFrame() : RuleFrame("<length> <share> majority secret")
 {
-    private static readonly Pattern PointsBack = new([
+    private static readonly TokenPattern PointsBack = new([
         new(
             "follow-up/this-requires",
             "This requires a two-thirds majority.",
@@ -21,41 +21,44 @@ internal sealed class FurtherConditionsFrame() : Frame("<length> <share> majorit
         ),
     ]);
 
-    private static readonly Pattern HeardBy = new(
+    private static readonly TokenPattern HeardBy = new(
         "follow-up/hearing",
         "A rower is given ten days' notice of a hearing before the Board.",
         "hearing by|before who=WHO"
     );
-    private static readonly Pattern OfAgenda = new(
+    private static readonly TokenPattern OfAgenda = new(
         "follow-up/notice-of-agenda",
         "The Chair convenes the Board.\nTen days' notice of the agenda must be given.",
         "notice of agenda|business|item"
     );
 
-    protected override void Read(Statement s)
+    protected override void Read(ParsedStatement s)
     {
         if (s.Notes.HasRead(s) || s.Words.Has("appeal", "adjourned", "reconvened"))
             return;
-        var isNotice = s.How.Has(Tails.Notice) && (!s.IsNegative || s.Words.Has("unless", "without"));
+        var isNotice = s.How.Has(ConditionKinds.Notice) && (!s.IsNegative || s.Words.Has("unless", "without"));
         var isVote =
-            !s.IsNegative && s.How.Has(Tails.Majority | Tails.Secret) && PointsBack.At(s.Core, 0) is not null && !s.Core[0].IsPlural;
+            !s.IsNegative
+            && s.How.Has(ConditionKinds.Majority | ConditionKinds.Secret)
+            && PointsBack.At(s.Core, 0) is not null
+            && !s.Core[0].IsPlural;
         if (!isNotice && !isVote)
             return;
         var rules = s.Context.Recent(
-            Form.Dismisses,
-            Form.Expels,
-            Form.Amends,
-            Form.Dissolves,
-            Form.Convenes,
-            Form.CallsSpecial,
-            Form.Requisitions
+            RuleTemplate.Dismisses,
+            RuleTemplate.Expels,
+            RuleTemplate.Amends,
+            RuleTemplate.Dissolves,
+            RuleTemplate.Convenes,
+            RuleTemplate.CallsSpecial,
+            RuleTemplate.Requisitions
         );
         // Notice of meetings in general goes with the regular way to call them.
         if (
-            Array.Exists(rules, r => r.Form == Form.CallsSpecial || r.Form == Form.Requisitions)
+            Array.Exists(rules, r => r.Form == RuleTemplate.CallsSpecial || r.Form == RuleTemplate.Requisitions)
             && !s.Main.Concat(s.Context.Heading).Any(t => t.Has("special") || t.Article?.Symbol == "such")
         )
-            rules = Array.FindAll(rules, r => r.Form == Form.Convenes);
+            rules = Array.FindAll(rules, r => r.Form == RuleTemplate.Convenes);
         // Notice of a hearing by one body does not bind another.
         if (HeardBy.Find(s.Main)?.Body("who") is { } judges && rules.Length > 0 && !Array.Exists(rules, r => r.Actor == judges))
             return;
@@ -64,11 +67,15 @@ internal sealed class FurtherConditionsFrame() : Frame("<length> <share> majorit
             [
                 .. new[]
                 {
-                    s.IsAbout("amendment") ? s.Context.First(Form.Amends) : s.Context.First(Form.Convenes, s.NamedForum ?? s.Context.Forum),
+                    s.IsAbout("amendment")
+                        ? s.Context.First(RuleTemplate.Amends)
+                        : s.Context.First(RuleTemplate.Convenes, s.NamedForum ?? s.Context.Forum),
                 }.OfType<DraftRule>(),
             ];
         foreach (
-            var rule in rules.Where(r => r.Form.Takes.HasFlag(Tails.Majority) ? isVote || IsOfMotion(s) : isNotice && IsOfMeeting(s, r))
+            var rule in rules.Where(r =>
+                r.Form.Takes.HasFlag(ConditionKinds.Majority) ? isVote || IsOfMotion(s) : isNotice && IsOfMeeting(s, r)
+            )
         )
             s.Say(
                 rule,
@@ -79,7 +86,7 @@ internal sealed class FurtherConditionsFrame() : Frame("<length> <share> majorit
             );
     }
 
-    private static bool IsOfMotion(Statement s) =>
+    private static bool IsOfMotion(ParsedStatement s) =>
         s.IsAbout(
             "amendment",
             "alteration",
@@ -95,14 +102,14 @@ internal sealed class FurtherConditionsFrame() : Frame("<length> <share> majorit
             "reason"
         );
 
-    private static bool IsOfMeeting(Statement s, DraftRule rule) =>
+    private static bool IsOfMeeting(ParsedStatement s, DraftRule rule) =>
         (s.NamedForum ?? rule.Target) == rule.Target
         && s.Main.Has("notice", "invitation", "convened", "called")
         && !s.Main.Has("motion", "nomination", "proposal", "resolution")
         && !OfAgenda.IsIn(s.Main)
         && !s.Words.Has("if")
         && (
-            rule.Form == Form.Convenes
+            rule.Form == RuleTemplate.Convenes
                 ? !Array.Exists(s.Main, t => t.Has("special"))
                 : !Array.Exists(s.Main, t => t.Has("annual", "regular"))
         );

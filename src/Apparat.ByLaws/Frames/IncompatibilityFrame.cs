@@ -6,11 +6,11 @@ using Apparat.ByLaws.Words;
 namespace Apparat.ByLaws.Frames;
 
 /// <summary>Posts that one person cannot hold together.</summary>
-internal sealed class IncompatibilityFrame() : Frame("not no nobody neither distinct different incompatible except same combined")
+internal sealed class IncompatibilityFrame() : RuleFrame("not no nobody neither distinct different incompatible except same combined")
 {
     private const string Together = "[simultaneously|concurrently | at same time]";
 
-    private static readonly Pattern Apart = new([
+    private static readonly TokenPattern Apart = new([
         new(
             "incompatibility/different-people",
             "The Chair and the Treasurer must be different people.",
@@ -45,7 +45,7 @@ internal sealed class IncompatibilityFrame() : Frame("not no nobody neither dist
             "one=<body> be incompatible with [that|office of] other=BODIES"
         ),
     ]);
-    private static readonly Pattern OneOffice = new([
+    private static readonly TokenPattern OneOffice = new([
         new(
             "incompatibility/more-than-one-office",
             "No person may hold more than one office.",
@@ -63,13 +63,13 @@ internal sealed class IncompatibilityFrame() : Frame("not no nobody neither dist
         ),
     ]);
 
-    private static readonly Pattern Combined = new(
+    private static readonly TokenPattern Combined = new(
         "incompatibility/may-be-combined",
         "The offices of Secretary and Treasurer may be combined.",
         "all=( <body> and <body> ) be ( combined | held by same person|individual )"
     );
 
-    protected override void Read(Statement s)
+    protected override void Read(ParsedStatement s)
     {
         if ((Apart.Find(s.Words) ?? Apart.At([.. s.Subject, .. s.Predicate], 0)) is { } match)
         {
@@ -98,9 +98,9 @@ internal sealed class IncompatibilityFrame() : Frame("not no nobody neither dist
     private static IEnumerable<(KnownBody One, KnownBody Other)> Pairs(KnownBody[] bodies) =>
         bodies.SelectMany((one, i) => bodies[(i + 1)..].Select(other => (one, other)));
 
-    private static void Say(Statement s, IEnumerable<(KnownBody One, KnownBody Other)> pairs, Token[] words)
+    private static void Say(ParsedStatement s, IEnumerable<(KnownBody One, KnownBody Other)> pairs, Token[] words)
     {
         foreach (var (one, other) in pairs.Where(p => p.One != p.Other && p.One.HasSeats && p.Other.HasSeats))
-            s.Say(new(Form.NotTogether, one, other), words);
+            s.Say(new(RuleTemplate.NotTogether, one, other), words);
     }
 }

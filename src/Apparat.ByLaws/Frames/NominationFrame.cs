@@ -6,9 +6,9 @@ using Apparat.ByLaws.Words;
 namespace Apparat.ByLaws.Frames;
 
 /// <summary>Who puts up candidates: a committee, any member, or so many members together.</summary>
-internal sealed class NominationFrame() : Frame("nominate nominated nomination slate nominee candidate")
+internal sealed class NominationFrame() : RuleFrame("nominate nominated nomination slate nominee candidate")
 {
-    private static readonly Pattern Makes = new([
+    private static readonly TokenPattern Makes = new([
         new(
             "nomination/nominates",
             "The Finance Committee nominates candidates for the Board.",
@@ -21,7 +21,7 @@ internal sealed class NominationFrame() : Frame("nominate nominated nomination s
             "^ be responsible for nominating"
         ),
     ]);
-    private static readonly Pattern MadeBy = new([
+    private static readonly TokenPattern MadeBy = new([
         new(
             "nomination/nominated-by",
             "Directors are nominated by the Finance Committee.",
@@ -34,7 +34,7 @@ internal sealed class NominationFrame() : Frame("nominate nominated nomination s
                 + "|taken|supported .. ( from floor | by [[written] petition [signed] of|by] ( some=PORTION | who=<body> ) )"
         ),
     ]);
-    private static readonly Pattern For = new([
+    private static readonly TokenPattern For = new([
         new(
             "nomination/for",
             "The Finance Committee nominates candidates for the office of Chair.",
@@ -42,7 +42,7 @@ internal sealed class NominationFrame() : Frame("nominate nominated nomination s
         ),
         new("nomination/as", "The Finance Committee nominates the Treasurer.", "nominate|as who=BODIES"),
     ]);
-    private static readonly Pattern ForEachSeat = new([
+    private static readonly TokenPattern ForEachSeat = new([
         new(
             "nomination/as-many-as-seats",
             "The Finance Committee nominates at least the number of seats.",
@@ -55,7 +55,7 @@ internal sealed class NominationFrame() : Frame("nominate nominated nomination s
         ),
     ]);
 
-    protected override void Read(Statement s)
+    protected override void Read(ParsedStatement s)
     {
         if (
             s.IsNegative
@@ -80,7 +80,7 @@ internal sealed class NominationFrame() : Frame("nominate nominated nomination s
             : [];
         var targets =
             named.Length > 0 ? named
-            : s.Context.Recent(Form.Nominates, Form.NominatesForEach, Form.NominateTogether) is [_, ..] earlier
+            : s.Context.Recent(RuleTemplate.Nominates, RuleTemplate.NominatesForEach, RuleTemplate.NominateTogether) is [_, ..] earlier
                 ? [.. earlier.Select(r => r.Target!).Distinct()]
             : [.. s.Context.Seats.Where(b => b != maker && b != s.Who.UnnamedCommittee)];
         var sure =
@@ -93,9 +93,10 @@ internal sealed class NominationFrame() : Frame("nominate nominated nomination s
         foreach (var target in maker is null ? [] : targets.DefaultIfEmpty(s.Who.Governing).OfType<KnownBody>())
         {
             DraftRule rule =
-                some.Length > 0 ? new(Form.NominateTogether, maker, target, DraftRule.Portion(some, maker!))
-                : each is not null ? new(Form.NominatesForEach, maker, target, RuleText.Whole(each.Number("count") ?? 1))
-                : new(Form.Nominates, maker, target);
+                some.Length > 0 ? new(RuleTemplate.NominateTogether, maker, target, DraftRule.Portion(some, maker!))
+                : each is not null
+                    ? new(RuleTemplate.NominatesForEach, maker, target, ScenarioPhraseWriter.Whole(each.Number("count") ?? 1))
+                : new(RuleTemplate.Nominates, maker, target);
             s.Say(rule, [.. match.Words, .. some, .. each?.Words ?? []], sure);
         }
     }

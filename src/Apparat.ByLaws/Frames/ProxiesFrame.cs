@@ -5,9 +5,9 @@ using Apparat.ByLaws.Words;
 namespace Apparat.ByLaws.Frames;
 
 /// <summary>Whether one member may vote for another, and for how many.</summary>
-internal sealed class ProxiesFrame() : Frame("proxy represented represent transferred delegated")
+internal sealed class ProxiesFrame() : RuleFrame("proxy represented represent transferred delegated")
 {
-    private static readonly Pattern Allowed = new([
+    private static readonly TokenPattern Allowed = new([
         new("proxy/votes-by", "Members may vote by proxy.", "vote|cast|given|voting|represented|act .. by [written] proxy"),
         new("proxy/appoints", "A member may appoint a proxy.", "appoint|designate|give|grant|nominate|send|assign .. proxy"),
         new(
@@ -30,7 +30,7 @@ internal sealed class ProxiesFrame() : Frame("proxy represented represent transf
             "vote|right be transferred|delegated to other=<body>"
         ),
     ]);
-    private static readonly Pattern Cap = new([
+    private static readonly TokenPattern Cap = new([
         new(
             "proxy/holds-at-most",
             "A member may hold at most two proxies.",
@@ -44,13 +44,13 @@ internal sealed class ProxiesFrame() : Frame("proxy represented represent transf
         ),
     ]);
 
-    protected override void Read(Statement s)
+    protected override void Read(ParsedStatement s)
     {
         var (cap, allowed) = (Cap.Find(s.Main), Allowed.Find(s.Core));
         if (
             (cap ?? allowed) is not { } match
             || s.Main.Has("quorum", "form", "instrument", "valid", "revoked")
-            || s.How.Has(Tails.Majority)
+            || s.How.Has(ConditionKinds.Majority)
             || (match.Has("other") && !match["other"][0].Has("another", "other"))
         )
             return;
@@ -67,16 +67,19 @@ internal sealed class ProxiesFrame() : Frame("proxy represented represent transf
             return;
         if (cap is not null)
             s.Say(
-                new DraftRule(Form.Proxy, body).With(Tails.Own, $"at most {RuleText.Amount(cap["most"])} each"),
+                new DraftRule(RuleTemplate.Proxy, body).With(
+                    ConditionKinds.Own,
+                    $"at most {ScenarioPhraseWriter.Amount(cap["most"])} each"
+                ),
                 [.. cap.Words, .. s.Negation]
             );
         else if (s.IsNegative || s.Predicate.Has("prohibited", "not"))
             s.Say(
-                new(Form.NoProxy, body),
+                new(RuleTemplate.NoProxy, body),
                 [.. match.Words, .. s.Negation],
                 sure: s.Conditions.Count == 0 && !s.Main.Has(Token.Length, Token.Number)
             );
         else if (!s.Front.Has("notice"))
-            s.Say(new(Form.Proxy, body), match.Words);
+            s.Say(new(RuleTemplate.Proxy, body), match.Words);
     }
 }

@@ -5,11 +5,11 @@ using Apparat.ByLaws.Words;
 namespace Apparat.ByLaws.Frames;
 
 /// <summary>How many must be present, at a meeting and at the one called again for lack of them.</summary>
-internal sealed class QuorumFrame() : Frame("quorum quorate present presence attendance attend arrived")
+internal sealed class QuorumFrame() : RuleFrame("quorum quorate present presence attendance attend arrived")
 {
     private const string Least = "[presence|attendance [..] of] least=( PORTION | AMOUNT )";
 
-    private static readonly Pattern Stated = new([
+    private static readonly TokenPattern Stated = new([
         new(
             "quorum/amount-makes-one",
             "Four directors constitute a quorum.",
@@ -53,7 +53,7 @@ internal sealed class QuorumFrame() : Frame("quorum quorate present presence att
             "^ presence of least=PORTION .. be necessary|required"
         ),
     ]);
-    private static readonly Pattern Whoever = new([
+    private static readonly TokenPattern Whoever = new([
         new(
             "quorum/whatever-the-number",
             "The general meeting is quorate whatever the number present.",
@@ -76,12 +76,12 @@ internal sealed class QuorumFrame() : Frame("quorum quorate present presence att
             "quorum .. [shall] ( consist of | be ) [those] ( <body> | those ) PRESENT [and voting] $"
         ),
     ]);
-    private static readonly Pattern ForEach = new(
+    private static readonly TokenPattern ForEach = new(
         "quorum/for-each-meeting",
         "The quorum is four for meetings of the Board and twenty for general meetings.",
         "least=( PORTION | AMOUNT ) [[shall] constitute|form|be quorum] for|at at=<meeting>"
     );
-    private static readonly Pattern Again = new([
+    private static readonly TokenPattern Again = new([
         new(
             "quorum/second-meeting",
             "The quorum of an adjourned general meeting is five.",
@@ -89,30 +89,30 @@ internal sealed class QuorumFrame() : Frame("quorum quorate present presence att
         ),
         new("quorum/called-again", "If it is called again, the quorum is five.", "convened|called again | reconvened | been adjourned"),
     ]);
-    private static readonly Pattern ToVote = new(
+    private static readonly TokenPattern ToVote = new(
         "quorum/to-vote",
         "The quorum to vote at a general meeting is twenty.",
         "quorum scope=( to vote in|at <meeting> )"
     );
-    private static readonly Pattern OfClass = new(
+    private static readonly TokenPattern OfClass = new(
         "quorum/of-a-class",
         "The quorum is half of the keen paddling directors.",
         "AMOUNT of !( $ | PREPOSITION | present|elected|appointed | all|those|them|total|vote|voting|number|whole|<body> | .. of ) "
             + ".. <body>"
     );
-    private static readonly Pattern OfSome = new(
+    private static readonly TokenPattern OfSome = new(
         "quorum/of-some",
         "The quorum is half of the members who own a boat.",
         "PART of <body> !( PRESENT | ENTITLED ) who"
     );
 
-    private static readonly Pattern Rival = new(
+    private static readonly TokenPattern Rival = new(
         "quorum/whichever",
         "The quorum is twenty members or one tenth, whichever is less.",
         "whichever | lesser|greater of | or|plus AMOUNT"
     );
 
-    protected override void Read(Statement s)
+    protected override void Read(ParsedStatement s)
     {
         var again = Again.IsIn(s.Clause);
         var occasion = again ? s.Conditions.Where(c => c.Has("not", "no") && !c.Has("atleast")).SelectMany(c => c) : [];
@@ -121,14 +121,22 @@ internal sealed class QuorumFrame() : Frame("quorum quorate present presence att
             var least = s.Clause.SkipWhile(t => t.Symbol != "atleast").Skip(1).FirstOrDefault() is { Symbol: Token.Number } number
                 ? number
                 : null;
-            if (again || (s.Context.Recent(Form.Quorum).Length > 0 && s.Front.Any(t => t.Symbol == "it" || t.Article?.Symbol == "this")))
+            if (
+                again
+                || (s.Context.Recent(RuleTemplate.Quorum).Length > 0 && s.Front.Any(t => t.Symbol == "it" || t.Article?.Symbol == "this"))
+            )
                 s.Say(
-                    new(Form.AdjournedQuorum, forum, null, least is null ? "whoever is present" : DraftRule.Portion([least], forum)),
+                    new(
+                        RuleTemplate.AdjournedQuorum,
+                        forum,
+                        null,
+                        least is null ? "whoever is present" : DraftRule.Portion([least], forum)
+                    ),
                     [.. whoever.Words, .. occasion, .. s.Clause.Where(t => t == least)]
                 );
             else
                 s.Say(
-                    new(Form.Quorum, forum, null, DraftRule.Portion(1, forum)),
+                    new(RuleTemplate.Quorum, forum, null, DraftRule.Portion(1, forum)),
                     [.. whoever.Words, .. s.Main.Where(t => t.Symbol == "quorum")]
                 );
             return;
@@ -144,7 +152,7 @@ internal sealed class QuorumFrame() : Frame("quorum quorate present presence att
         {
             foreach (var one in several)
                 s.Say(
-                    new(Form.Quorum, one.Body("at"), null, DraftRule.Portion(one["least"], one.Body("at")!)),
+                    new(RuleTemplate.Quorum, one.Body("at"), null, DraftRule.Portion(one["least"], one.Body("at")!)),
                     [.. match.Words, .. one.Words]
                 );
             return;
@@ -154,19 +162,23 @@ internal sealed class QuorumFrame() : Frame("quorum quorate present presence att
         if (body is null or { IsOffice: true })
             return;
         var rule = new DraftRule(
-            again ? Form.AdjournedQuorum : Form.Quorum,
+            again ? RuleTemplate.AdjournedQuorum : RuleTemplate.Quorum,
             body,
             null,
             DraftRule.Portion(match["least"], body.Kind == BodyKind.Meeting ? body.Of ?? body : body)
         );
-        if (s.IsAbout("amendment", "amend", "dissolution") && !again && s.Context.Recent(Form.Amends, Form.Dissolves) is [var matter])
-            rule = matter.With(Tails.Quorum, $"with a quorum of {RuleText.Amount(match["least"])}");
-        else if (s.Notes.HasRead(s) && s.Notes.Rules.Last() is var power && power.Form.Takes.HasFlag(Tails.Quorum))
-            rule = power.With(Tails.Quorum, $"with a quorum of {RuleText.Amount(match["least"])}");
+        if (
+            s.IsAbout("amendment", "amend", "dissolution")
+            && !again
+            && s.Context.Recent(RuleTemplate.Amends, RuleTemplate.Dissolves) is [var matter]
+        )
+            rule = matter.With(ConditionKinds.Quorum, $"with a quorum of {ScenarioPhraseWriter.Amount(match["least"])}");
+        else if (s.Notes.HasRead(s) && s.Notes.Rules.Last() is var power && power.Form.Takes.HasFlag(ConditionKinds.Quorum))
+            rule = power.With(ConditionKinds.Quorum, $"with a quorum of {ScenarioPhraseWriter.Amount(match["least"])}");
         s.Say(
             rule with
             {
-                Proviso = Scope(s) is [_, ..] scope ? $"only {RuleText.InQuotes(scope)}" : null,
+                Proviso = Scope(s) is [_, ..] scope ? $"only {ScenarioPhraseWriter.InQuotes(scope)}" : null,
             },
             [.. match.Words, .. occasion, .. s.Negation, .. s.OpenerOf(match)],
             sure: !Rival.IsIn(s.Main) && !OfSome.IsIn(s.Main) && (counted is not null || !OfClass.IsIn(s.Main))
@@ -174,9 +186,9 @@ internal sealed class QuorumFrame() : Frame("quorum quorate present presence att
     }
 
     // A quorum for elections, or for votes in a meeting, leaves other ways to decide.
-    private static Token[] Scope(Statement s) => s.Front.Has("election") ? s.Front : ToVote.Find(s.Main)?["scope"] ?? [];
+    private static Token[] Scope(ParsedStatement s) => s.Front.Has("election") ? s.Front : ToVote.Find(s.Main)?["scope"] ?? [];
 
     // "If a quorum is present, a majority decides"
-    private static bool IsOnlyMentioned(Statement s, PatternMatch match) =>
+    private static bool IsOnlyMentioned(ParsedStatement s, PatternMatch match) =>
         match.Words.Find("quorum") is { } quorum && (!s.Main.Contains(quorum) || s.How.Needless.Contains(quorum));
 }

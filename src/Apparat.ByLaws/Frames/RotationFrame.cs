@@ -5,9 +5,9 @@ using Apparat.ByLaws.Words;
 namespace Apparat.ByLaws.Frames;
 
 /// <summary>Part of a body leaves at each election: "One third of the directors retire each year".</summary>
-internal sealed class RotationFrame() : Frame("retire retiring reelection renewed elected expire expiring election divided")
+internal sealed class RotationFrame() : RuleFrame("retire retiring reelection renewed elected expire expiring election divided")
 {
-    private static readonly Pattern Part = new([
+    private static readonly TokenPattern Part = new([
         new(
             "rotation/share-retires",
             "One third of the directors retire each year.",
@@ -21,12 +21,12 @@ internal sealed class RotationFrame() : Frame("retire retiring reelection renewe
         ),
         new("rotation/classes", "The directors are divided into three classes.", "who=<body> be divided into part=<number> class|group"),
     ]);
-    private static readonly Pattern Longest = new(
+    private static readonly TokenPattern Longest = new(
         "rotation/longest-in-office",
         "One third of the directors retire each year.\nThose longest in office retire first.",
         "longest in office | in office longest | served longest | longest serving"
     );
-    private static readonly Pattern ByLot = new(
+    private static readonly TokenPattern ByLot = new(
         "rotation/by-lot",
         "One third of the directors retire each year.\nThose to retire are chosen by lot.",
         "by [drawing] lot"
@@ -35,13 +35,13 @@ internal sealed class RotationFrame() : Frame("retire retiring reelection renewe
     private static string? ShareOf(Token part) =>
         part switch
         {
-            { Symbol: Token.Share } => part.Value * 2 <= part.Unit ? RuleText.Share(part) : null,
+            { Symbol: Token.Share } => part.Value * 2 <= part.Unit ? ScenarioPhraseWriter.Share(part) : null,
             { Symbol: "third" } or { Value: 3 } => "one third",
             { Value: 2 } => "half",
             _ => null,
         };
 
-    protected override void Read(Statement s)
+    protected override void Read(ParsedStatement s)
     {
         if (s.IsNegative)
             return;
@@ -50,13 +50,20 @@ internal sealed class RotationFrame() : Frame("retire retiring reelection renewe
         {
             var body = s.SeatsIn(part["who"]).Concat(s.Context.Seats).FirstOrDefault() ?? s.Who.Governing;
             if (body is { IsCommittee: true } && (s.NamedForum ?? s.Who.GeneralMeeting ?? body) is var meeting)
-                s.Say(new(Form.Retires, meeting, body, share), part.Words, sure: !s.How.Rhythm.Has("second", "other", Token.Length));
+                s.Say(
+                    new(RuleTemplate.Retires, meeting, body, share),
+                    part.Words,
+                    sure: !s.How.Rhythm.Has("second", "other", Token.Length)
+                );
         }
-        if (!s.Main.Has("retire") || s.Context.Recent(Form.Retires) is not [var rule])
+        if (!s.Main.Has("retire") || s.Context.Recent(RuleTemplate.Retires) is not [var rule])
             return;
         if (Longest.Find(s.Main) is { } longest)
-            s.Say(rule.With(Tails.Order, "longest in office first"), [.. longest.Words, .. s.Main.Where(t => t.Symbol == "who")]);
+            s.Say(rule.With(ConditionKinds.Order, "longest in office first"), [.. longest.Words, .. s.Main.Where(t => t.Symbol == "who")]);
         if (ByLot.Find(s.Main) is { } lot)
-            s.Say(rule.With(Tails.Ties, "ties by lot"), [.. lot.Words, .. s.Conditions.Where(c => c.Has("same")).SelectMany(c => c)]);
+            s.Say(
+                rule.With(ConditionKinds.Ties, "ties by lot"),
+                [.. lot.Words, .. s.Conditions.Where(c => c.Has("same")).SelectMany(c => c)]
+            );
     }
 }

@@ -6,9 +6,9 @@ using Apparat.ByLaws.Words;
 namespace Apparat.ByLaws.Frames;
 
 /// <summary>Who chooses whom: "The officers are elected by the Board from among its members".</summary>
-internal sealed class SelectionFrame() : Frame($"{Choose.Cues} {Confirm.Cues} {Enlarge.Cues}")
+internal sealed class SelectionFrame() : RuleFrame($"{Choose.Cues} {Confirm.Cues} {Enlarge.Cues}")
 {
-    private static readonly Verb Choose = new(
+    private static readonly VerbFamily Choose = new(
         "elect|appoint|choose|select|pick|designate|name|coopt|add|hire|employ",
         "elected|appointed|chosen|selected|designated|named|coopted|hired|employed|reaffirmed|affirmed|called|added|filled|voted",
         "election|appointment|electing|appointing|selecting|selection|hiring|renewal|call",
@@ -16,45 +16,45 @@ internal sealed class SelectionFrame() : Frame($"{Choose.Cues} {Confirm.Cues} {E
             + "[their] ( BODIES | itself ) | <body> consist [of] [:] BODIES | following <body>|position|role|office [:] BODIES "
             + "| [COUNT] [additional|other] person|people | [their [own] | slate|post|office|position of] BODIES"
     );
-    private static readonly Verb Confirm = new(
+    private static readonly VerbFamily Confirm = new(
         "confirm|ratify",
         "confirmed|ratified",
         "confirmation",
         "[appointment|election of] BODIES [appointment]"
     );
-    private static readonly Verb Enlarge = new(
+    private static readonly VerbFamily Enlarge = new(
         "increase|enlarge|fix|determine|change|set|decide",
         "increased|enlarged|fixed|determined|changed|set",
         "increasing|fixing",
         "[or decrease|reduce] [authorised|authorized|exact|precise] number|size of [seat on] <body>"
     );
-    private static readonly Pattern Role = new(
+    private static readonly TokenPattern Role = new(
         "selection/as-office",
         "The Board elects a director as Chair.",
         "as|be|to|onto|on|consist|: [of] [:] [their] role=( BODIES | itself ) $"
     );
-    private static readonly Pattern ToChair = new(
+    private static readonly TokenPattern ToChair = new(
         "selection/to-chair",
         "The Board elects a director to chair its meetings.",
         "<body> to chair their <meeting>"
     );
-    private static readonly Pattern ElectionFor = new(
+    private static readonly TokenPattern ElectionFor = new(
         "selection/election-for",
         "An election shall be held for the Chair.",
         "election be held ( for|to [elect] [each of] [following position|role|office|<body> [:]] ) who=BODIES"
     );
-    private static readonly Pattern ToServe = new(
+    private static readonly TokenPattern ToServe = new(
         "selection/to-serve",
         "The members elect five directors to serve for two years.",
         "to ( serve !as|on | hold office | replace|succeed )"
     );
-    private static readonly Pattern ForOneMeeting = new(
+    private static readonly TokenPattern ForOneMeeting = new(
         "selection/for-one-meeting",
         "The Board may elect a Chair for that meeting.",
         "pro tem|tempore | <body> of|for [that|particular] <meeting>"
     );
 
-    protected override void Read(Statement s)
+    protected override void Read(ParsedStatement s)
     {
         if ((s.Notes.HasRead(s) && s.Predicate.At(0) != "elect") || VacanciesFrame.IsAbout(s) || IsTransitional(s))
             return;
@@ -62,7 +62,7 @@ internal sealed class SelectionFrame() : Frame($"{Choose.Cues} {Confirm.Cues} {E
         {
             foreach (var target in s.SeatsIn(held["who"]))
                 s.Say(
-                    new(Form.Elects, electors, target),
+                    new(RuleTemplate.Elects, electors, target),
                     held.Words,
                     sure: s.Decider is not null || s.Context.Forum == electors || s.Main.Has("annual")
                 );
@@ -88,19 +88,19 @@ internal sealed class SelectionFrame() : Frame($"{Choose.Cues} {Confirm.Cues} {E
                 Read(s, act, target);
         }
         foreach (var (act, target) in Confirm.In(s).SelectMany(a => s.SeatsIn(a.Object), (a, t) => (a, t)))
-            SayForAgents(s, act, by => new(Form.Confirms, by, target));
+            SayForAgents(s, act, by => new(RuleTemplate.Confirms, by, target));
         foreach (var (act, target) in Enlarge.In(s).SelectMany(a => s.SeatsIn(a.Object), (a, t) => (a, t)))
-            SayForAgents(s, act, by => new(Form.Enlarges, by, target));
+            SayForAgents(s, act, by => new(RuleTemplate.Enlarges, by, target));
     }
 
-    private static void Read(Statement s, Act act, KnownBody target)
+    private static void Read(ParsedStatement s, VerbMatch act, KnownBody target)
     {
         var count = CountOf(target, act.Object);
-        var (least, most) = SizeFrame.Bounds(count);
+        var (least, most) = BodySizeFrame.Bounds(count);
         var isException =
             s.Conditions.Any(c => c[0].Symbol is "if" or "when" or "where" or "shall" && c.Length > 3)
             && s.How.Rhythm.Length == 0
-            && !s.How.Has(Tails.Shortage);
+            && !s.How.Has(ConditionKinds.Shortage);
 
         var picksItsOwn = act.Agents.Contains(target) && act.Object is [{ Symbol: Token.Number }, { Symbol: "of" }, _];
         if (GivesTask(s, act, target) || picksItsOwn || ForOneMeeting.IsIn(s.Main) && target.IsOffice)
@@ -120,11 +120,11 @@ internal sealed class SelectionFrame() : Frame($"{Choose.Cues} {Confirm.Cues} {E
             return;
         TermsFrame.FromQualifiers(s, [target]);
         if (target.IsOffice && (most ?? least) > 1 && Array.Exists(act.Object, t => t.Named == target))
-            SizeFrame.Set(s, target, least, most, count);
+            BodySizeFrame.Set(s, target, least, most, count);
     }
 
     // "Appoints a director to sign" and "appoints the Treasurer to be chair" give a task, not a seat.
-    private static bool GivesTask(Statement s, Act act, KnownBody target)
+    private static bool GivesTask(ParsedStatement s, VerbMatch act, KnownBody target)
     {
         if (act.Object is not [.., var last] || s.Predicate.At(0) == "be" || Role.Find(act.Object) is not null)
             return false;
@@ -134,40 +134,40 @@ internal sealed class SelectionFrame() : Frame($"{Choose.Cues} {Confirm.Cues} {E
 
     private static bool NamesSomebodyInOffice(Token word, KnownBody body) =>
         body.IsCommittee
-            ? word.Has("member", "number") || !word.Has(body.Noun) || Nouns.SeatHolders.Contains(body.Noun)
+            ? word.Has("member", "number") || !word.Has(body.Noun) || BodyNouns.SeatHolders.Contains(body.Noun)
             : word.Article?.Symbol == "the";
 
-    private static DraftRule Chooses(Statement s, Act act, KnownBody by, KnownBody target)
+    private static DraftRule Chooses(ParsedStatement s, VerbMatch act, KnownBody by, KnownBody target)
     {
         var votes =
             act.Verb.Symbol is "elect" or "elected" or "election" or "electing" or "choose" or "chosen" or "voted"
             || s.Predicate.Take(3).Any(t => t.Symbol == "election")
             || s.Predicate.At(1) == "elected"
-            || s.How.Has(Tails.Secret)
-            || s.How[Tails.Majority] is { Text: not "by majority" };
+            || s.How.Has(ConditionKinds.Secret)
+            || s.How[ConditionKinds.Majority] is { Text: not "by majority" };
         // Where others elect a body, it can add people only to the seats that they left empty.
         if (by == target && act.Verb.Symbol is "appoint" or "appointed" && s.Context.SelectionOf(target) is { Actor.HasSeats: false })
-            return new(Form.FillsVacancies, by, target);
+            return new(RuleTemplate.FillsVacancies, by, target);
         var rule = new DraftRule(
-            by == target && by.IsCommittee ? Form.Coopts
-                : !by.HasSeats || (votes && !by.IsOffice) ? Form.Elects
-                : Form.Appoints,
+            by == target && by.IsCommittee ? RuleTemplate.Coopts
+                : !by.HasSeats || (votes && !by.IsOffice) ? RuleTemplate.Elects
+                : RuleTemplate.Appoints,
             by,
             target
         );
         if (ToChair.IsIn(s.Predicate))
-            return rule.With(DraftTail.From(by));
+            return rule.With(DraftCondition.From(by));
         // "The directors appoint one of their number as Chair"
         return
             Role.Find(act.Object) is { } role
             && !act.Object.Has("consist", ":")
             && act.Object[..role.Start].Bodies() is [{ IsCommittee: true } pool]
             && pool != target
-            ? rule.With(DraftTail.From(pool))
+            ? rule.With(DraftCondition.From(pool))
             : rule;
     }
 
-    private static KnownBody[] Targets(Statement s, Act act)
+    private static KnownBody[] Targets(ParsedStatement s, VerbMatch act)
     {
         // "Elects a Vice Chair to act as Chair" fills the first of the two.
         var named = act.Object is [{ Named.IsOffice: true, Article.Symbol: "a" or "an" } first, { Symbol: "to" }, ..]

@@ -5,16 +5,16 @@ using Apparat.ByLaws.Words;
 namespace Apparat.ByLaws.Frames;
 
 /// <summary>One office passes to the holder of another without a vote: "The Chair-Elect becomes Chair".</summary>
-internal sealed class SuccessionFrame() : Frame("succeed become assume take serve")
+internal sealed class SuccessionFrame() : RuleFrame("succeed become assume take serve")
 {
-    private static readonly Pattern Becomes = new(
+    private static readonly TokenPattern Becomes = new(
         "succession/becomes",
         "If the Chair resigns, the Vice Chair becomes Chair.",
         "( ^ | and ) ( succeed [to] | become | assume | take over [as] | serves=serve as ) "
             + "( [office|position|role of] office=<body> &EDGE | presidency | [that] office|it $ )"
     );
 
-    protected override void Read(Statement s)
+    protected override void Read(ParsedStatement s)
     {
         if (s.IsNegative || s.Actor is not { IsOffice: true } heir || Becomes.Find(s.Predicate) is not { } match)
             return;
@@ -29,7 +29,7 @@ internal sealed class SuccessionFrame() : Frame("succeed become assume take serv
         if (match.Has("serves") && !s.Words.Has("vacancy", "vacant"))
             return;
         s.Say(
-            new(Form.Succeeds, heir, office, inVacancy ? "in a vacancy" : ""),
+            new(RuleTemplate.Succeeds, heir, office, inVacancy ? "in a vacancy" : ""),
             inVacancy && !s.Words.Has("unless", "except", "until", "interim") ? s.Words : match.Words.Concat(atEnd)
         );
     }

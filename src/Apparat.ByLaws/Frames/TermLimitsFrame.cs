@@ -6,11 +6,11 @@ using Apparat.ByLaws.Words;
 namespace Apparat.ByLaws.Frames;
 
 /// <summary>How often a person can be chosen: "No director may serve more than two consecutive terms".</summary>
-internal sealed class TermLimitsFrame() : Frame("term reelected reelection renewable serve hold")
+internal sealed class TermLimitsFrame() : RuleFrame("term reelected reelection renewable serve hold")
 {
     private const string Count = "count=<number> [,] {consecutive|full|complete|elected|<length>} term [of office|<length>] [consecutive]";
 
-    private static readonly Pattern Forbidden = new([
+    private static readonly TokenPattern Forbidden = new([
         new(
             "term-limit/not-more-than",
             "No director may serve more than two consecutive terms.",
@@ -22,7 +22,7 @@ internal sealed class TermLimitsFrame() : Frame("term reelected reelection renew
             $"served|serving|completed|completing|after [for] {Count}"
         ),
     ]);
-    private static readonly Pattern Allowed = new([
+    private static readonly TokenPattern Allowed = new([
         new(
             "term-limit/at-most",
             "Directors are limited to two terms.",
@@ -34,24 +34,24 @@ internal sealed class TermLimitsFrame() : Frame("term reelected reelection renew
             $"serve [for] &( <number> consecutive ) {Count}"
         ),
     ]);
-    private static readonly Pattern Again = new(
+    private static readonly TokenPattern Again = new(
         "term-limit/re-elected-once",
         "A director may be re-elected once.",
         "reelected|reelection|renewable [only|atmost] "
             + "( once|twice | for [only] count=<number> [additional|more] [consecutive] term ) [consecutive]"
     );
-    private static readonly Pattern Years = new(
+    private static readonly TokenPattern Years = new(
         "term-limit/years",
         "No director may serve more than six years.",
         "serve|hold .. ( more than | atmost ) years=<length> [consecutive] !term"
     );
-    private static readonly Pattern Break = new(
+    private static readonly TokenPattern Break = new(
         "term-limit/break",
         "No director may serve more than two consecutive terms without a break of one year.",
         "( until|after|without|for | break|gap|interval|absence of ) [atleast] wait=<length> !term"
     );
 
-    protected override void Read(Statement s)
+    protected override void Read(ParsedStatement s)
     {
         var holders =
             s.Holders is [_, ..] named ? named
@@ -64,7 +64,7 @@ internal sealed class TermLimitsFrame() : Frame("term reelected reelection renew
         if (
             Years.Find(s.Main) is { } years
             && forbids == years.Words.Has("than")
-            && years["years"][0] is { Unit: Numbers.Year, Value: var most }
+            && years["years"][0] is { Unit: NumberTokenReader.Year, Value: var most }
         )
         {
             foreach (var body in holders.Where(b => b.TermYears > 0 && most % b.TermYears == 0 && most > b.TermYears))
@@ -74,20 +74,20 @@ internal sealed class TermLimitsFrame() : Frame("term reelected reelection renew
             Say(s, holders, again, 1 + (again.Number("count") ?? (again.Words.Has("twice") ? 2 : 1)));
     }
 
-    private static void Say(Statement s, KnownBody[] holders, PatternMatch match, int terms)
+    private static void Say(ParsedStatement s, KnownBody[] holders, PatternMatch match, int terms)
     {
         var inARow = Array.Exists(match.Words, t => t.Has("consecutive", "successive"));
         var wait = inARow ? Break.Find(s.Main, match.End) : null;
         foreach (var body in holders)
         {
             var rule = new DraftRule(
-                Form.TermLimit,
+                RuleTemplate.TermLimit,
                 null,
                 body,
-                $"{RuleText.Whole(terms)} {(inARow ? "consecutive terms" : "terms in all")}"
+                $"{ScenarioPhraseWriter.Whole(terms)} {(inARow ? "consecutive terms" : "terms in all")}"
             );
             s.Say(
-                wait is null ? rule : rule.With(Tails.Own, $"then waits {RuleText.Length(wait["wait"][0])}"),
+                wait is null ? rule : rule.With(ConditionKinds.Own, $"then waits {ScenarioPhraseWriter.Length(wait["wait"][0])}"),
                 [.. match.Words, .. wait?.Words ?? [], .. s.Negation]
             );
         }

@@ -6,15 +6,15 @@ using Apparat.ByLaws.Words;
 namespace Apparat.ByLaws.Frames;
 
 /// <summary>How long people keep a seat: "Directors serve for three years".</summary>
-internal sealed class TermsFrame() : Frame("<length> until annually yearly year retire")
+internal sealed class TermsFrame() : RuleFrame("<length> until annually yearly year retire")
 {
-    private static readonly Pattern Serves = new(
+    private static readonly TokenPattern Serves = new(
         "term/serves",
         "Directors serve for two years.",
         "^ ( serve | hold [their] office | remain|continue in office "
             + "| be [..] elected|appointed|chosen|selected|renewed | have|retire $ )"
     );
-    private static readonly Pattern TermIs = new([
+    private static readonly TokenPattern TermIs = new([
         new(
             "term/is",
             "The term of office of directors is two years.",
@@ -23,20 +23,20 @@ internal sealed class TermsFrame() : Frame("<length> until annually yearly year 
         ),
         new("term/whose-term-is", "Board terms last two years.", "^ who=<body> term|post|position [shall] be|last [for] length=<length>"),
     ]);
-    private static readonly Pattern Several = new(
+    private static readonly TokenPattern Several = new(
         "term/several",
         "Directors are elected for two years, and officers for one year.",
         "<length> ... ,|and .. for|of <length>"
     );
 
-    protected override void Read(Statement s)
+    protected override void Read(ParsedStatement s)
     {
         if (
             s.IsNegative
             || IsTransitional(s)
             || VacanciesFrame.IsAbout(s)
             || s.Main.TakeWhile(t => t.Symbol != ",").Any(t => t.Symbol is "consecutive" or "additional")
-            || s.How.Has(Tails.Lasting)
+            || s.How.Has(ConditionKinds.Lasting)
         )
             return;
         if (
@@ -53,7 +53,7 @@ internal sealed class TermsFrame() : Frame("<length> until annually yearly year 
             && each.Has("each")
             && !s.Main.Has(Token.Share, Token.Number, "who")
         )
-            Set(s, s.Holders, DraftTail.UntilNext(meeting).Text, s.How.Venue);
+            Set(s, s.Holders, DraftCondition.UntilNext(meeting).Text, s.How.Venue);
         else if (Serves.At(s.Predicate, 0) is not null && !s.Front.Has("appointed", "coopted"))
         {
             if (s.Predicate is [{ Symbol: "serve" }, { Symbol: Token.Length } length, ..])
@@ -63,17 +63,17 @@ internal sealed class TermsFrame() : Frame("<length> until annually yearly year 
         }
     }
 
-    private static void Skim(Statement s)
+    private static void Skim(ParsedStatement s)
     {
         var bodies = s.SeatsIn(s.Front) is [_, ..] named ? named : s.Context.Seats;
         if (Array.FindAll(s.Main, t => t.Symbol == Token.Length) is [var length])
             Set(s, bodies, length, [length]);
-        else if (s.How.Has(Tails.Until))
+        else if (s.How.Has(ConditionKinds.Until))
             FromQualifiers(s, bodies);
     }
 
     /// <summary>Takes the term from "for two years", "until the next meeting" or "annually".</summary>
-    public static void FromQualifiers(Statement s, KnownBody[] bodies)
+    public static void FromQualifiers(ParsedStatement s, KnownBody[] bodies)
     {
         if (Several.IsIn(s.Main))
             return;
@@ -84,7 +84,7 @@ internal sealed class TermsFrame() : Frame("<length> until annually yearly year 
             && s.Main.At(Array.IndexOf(s.Main, s.How.Term[0]) - 1) is Token.Body or "elected" or "appointed" or "serve" or "office"
         )
             Set(s, bodies, "1 year", s.How.Term);
-        else if (s.How.Of(Tails.Until).FirstOrDefault() is ({ } until, var words) && !s.Core.Has(Token.Length, "year", "which"))
+        else if (s.How.Of(ConditionKinds.Until).FirstOrDefault() is ({ } until, var words) && !s.Core.Has(Token.Length, "year", "which"))
             Set(s, bodies, until.Text, words);
         // A committee that is elected every year may be elected in thirds.
         else if (
@@ -98,16 +98,16 @@ internal sealed class TermsFrame() : Frame("<length> until annually yearly year 
             Set(s, bodies, every, s.How.Rhythm);
     }
 
-    private static void Set(Statement s, KnownBody[] bodies, Token length, Token[] words)
+    private static void Set(ParsedStatement s, KnownBody[] bodies, Token length, Token[] words)
     {
-        if (length.Unit < Numbers.Month)
+        if (length.Unit < NumberTokenReader.Month)
             return;
-        foreach (var body in bodies.Where(b => b.Term is null && length.Unit == Numbers.Year))
+        foreach (var body in bodies.Where(b => b.Term is null && length.Unit == NumberTokenReader.Year))
             body.TermYears = length.Value;
-        Set(s, bodies, RuleText.Length(length), words);
+        Set(s, bodies, ScenarioPhraseWriter.Length(length), words);
     }
 
-    private static void Set(Statement s, KnownBody[] bodies, string term, Token[] words)
+    private static void Set(ParsedStatement s, KnownBody[] bodies, string term, Token[] words)
     {
         foreach (var body in bodies.Where(b => (b.Term ??= term) == term))
             s.Notes.Describe(body, s, words);

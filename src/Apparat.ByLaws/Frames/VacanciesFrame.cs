@@ -7,27 +7,27 @@ namespace Apparat.ByLaws.Frames;
 
 /// <summary>Who fills a seat that falls empty between elections, and for how long.</summary>
 internal sealed class VacanciesFrame()
-    : Frame(
+    : RuleFrame(
         "vacancy vacant vacated fill filled successor replacement substitute "
             + "appointed coopted next remainder unexpired coopt elect appoint until"
     )
 {
     private const string Newcomer = "successor|replacement|substitute [<body>]";
 
-    private static readonly Verb Fill = new(
+    private static readonly VerbFamily Fill = new(
         "fill",
         "filled",
         "filling",
         "[all|that] [<body>] VACANCY [[occurring|arising] in|on|of|among [office|position of] ( BODIES | office )] "
             + "| it|position|seat|office"
     );
-    private static readonly Verb Replace = new(
+    private static readonly VerbFamily Replace = new(
         "appoint|elect|choose|select|designate|coopt|provide|name|pick",
         "appointed|elected|chosen|selected|designated|coopted",
         "appointing",
         $"[for] [their] [temporary|interim] {Newcomer} | PERSON"
     );
-    private static readonly Pattern Empty = new([
+    private static readonly TokenPattern Empty = new([
         new(
             "vacancy/arises",
             "The Board fills any vacancy.",
@@ -39,7 +39,7 @@ internal sealed class VacanciesFrame()
             "if|when|where|on .. death|resignation|resign|die|dy|leave|retire ... successor|replacement|substitute|coopt|elect|appoint"
         ),
     ]);
-    private static readonly Pattern Where = new([
+    private static readonly TokenPattern Where = new([
         new(
             "vacancy/in",
             "The Board fills a vacancy in the office of Treasurer.",
@@ -58,22 +58,22 @@ internal sealed class VacanciesFrame()
             "if who=BODIES resign|dy|die|leave|cease|retire"
         ),
     ]);
-    private static readonly Pattern RunnerUp = new(
+    private static readonly TokenPattern RunnerUp = new(
         "vacancy/runner-up",
         "A vacancy goes to the runner-up.",
         "next [most|highest|best] preferred|ranked|placed|highest | runner up | next candidate"
     );
-    private static readonly Pattern Stays = new(
+    private static readonly TokenPattern Stays = new(
         "vacancy/newcomer-stays",
         "A director who fills a vacancy serves until the next general meeting.",
         "^ ( serve|complete | hold [their] office | remain|continue [in office] | be [elected|appointed] &( $ | of ) | retire )"
     );
 
     /// <summary>Whether a statement is about a seat that fell empty, and so not about regular elections.</summary>
-    public static bool IsAbout(Statement s) =>
+    public static bool IsAbout(ParsedStatement s) =>
         Empty.IsIn([.. s.Words.TakeWhile((t, i) => i == 0 || t.Symbol is not ("except" or "provided"))]);
 
-    protected override void Read(Statement s)
+    protected override void Read(ParsedStatement s)
     {
         if (s.IsNegative || s.Notes.HasRead(s))
             return;
@@ -84,18 +84,18 @@ internal sealed class VacanciesFrame()
         {
             if (exception.Bodies() is [.., var filler] && s.Holders is [var seats])
                 s.Notes.Offer(
-                    new Qualifiers(exception, [], s.Context)
-                        .Of(Form.FillsVacancies.Takes)
-                        .Aggregate(new DraftRule(Form.FillsVacancies, filler, seats), (rule, how) => rule.With(how.Tail))
+                    new StatementQualifiers(exception, [], s.Context)
+                        .Of(RuleTemplate.FillsVacancies.Takes)
+                        .Aggregate(new DraftRule(RuleTemplate.FillsVacancies, filler, seats), (rule, how) => rule.With(how.Tail))
                 );
         }
         var isAbout =
             IsAbout(s)
             || s.Context.Heading is [.., { Symbol: "vacancy" }] and not [_, _, _, ..]
-            || s.Notes.Rules.Any(r => r.Form == Form.FillsVacancies);
+            || s.Notes.Rules.Any(r => r.Form == RuleTemplate.FillsVacancies);
         if (isAbout && RunnerUp.Find(s.Main) is { } next && Seats(s, null) is [var body])
         {
-            s.Say(new(Form.NextPlaced, null, body), [.. next.Words, .. Occasion(s)]);
+            s.Say(new(RuleTemplate.NextPlaced, null, body), [.. next.Words, .. Occasion(s)]);
             return;
         }
         foreach (var act in isAbout ? Fill.In(s).Concat(Replace.In(s)).Where(a => a.Object.Length > 0 && a.Agents.Length > 0).Take(1) : [])
@@ -107,29 +107,31 @@ internal sealed class VacanciesFrame()
                     {
                         Words = [.. act.Words, .. Occasion(s)],
                     },
-                    by => new(Form.FillsVacancies, by, target),
+                    by => new(RuleTemplate.FillsVacancies, by, target),
                     sure: s.Front.At(1) != "created" && act.Object is not [{ Named.IsOffice: true, Article.Symbol: "the" }]
                 );
         }
         if (isAbout && s.Predicate is [{ Symbol: "coopt" }] && s.Actor is { IsCommittee: true } itself)
-            s.Say(new(Form.FillsVacancies, itself, itself), [.. s.Predicate, .. Occasion(s)]);
+            s.Say(new(RuleTemplate.FillsVacancies, itself, itself), [.. s.Predicate, .. Occasion(s)]);
         if (!s.Notes.HasRead(s) && (isAbout || s.Front.Has("appointed", "coopted")) && Stays.At(s.Predicate, 0) is { } stays)
             ReadTerm(s, stays);
     }
 
-    private static void ReadTerm(Statement s, PatternMatch stays)
+    private static void ReadTerm(ParsedStatement s, PatternMatch stays)
     {
         var retires = stays.Words.Has("retire") && Array.Exists(s.Main, t => t.Has("next")) ? s.Who.GeneralMeeting : null;
-        if (retires is null && !s.How.Has(Tails.Until | Tails.RestOfTerm))
+        if (retires is null && !s.How.Has(ConditionKinds.Until | ConditionKinds.RestOfTerm))
             return;
         foreach (
-            var rule in s.Context.Recent(Form.FillsVacancies, Form.Coopts).Where(r => s.Holders.Length == 0 || s.Holders.Contains(r.Target))
+            var rule in s
+                .Context.Recent(RuleTemplate.FillsVacancies, RuleTemplate.Coopts)
+                .Where(r => s.Holders.Length == 0 || s.Holders.Contains(r.Target))
         )
-            s.Say(retires is null ? rule : rule.With(DraftTail.UntilNext(retires)), stays.Words);
+            s.Say(retires is null ? rule : rule.With(DraftCondition.UntilNext(retires)), stays.Words);
     }
 
     // "If a seat falls vacant" is no condition on filling vacancies.
-    private static IEnumerable<Token> Occasion(Statement s) =>
+    private static IEnumerable<Token> Occasion(ParsedStatement s) =>
         s
             .Conditions.Where(c =>
                 c[0].Symbol is "if" or "when" or "shall" or "where"
@@ -138,7 +140,7 @@ internal sealed class VacanciesFrame()
             )
             .SelectMany(c => c);
 
-    private static KnownBody[] Seats(Statement s, Act? act)
+    private static KnownBody[] Seats(ParsedStatement s, VerbMatch? act)
     {
         if (act?.Object is [{ Named.IsOffice: true } post] && post.Has("new", "interim"))
             return [post.Named];

@@ -5,9 +5,9 @@ using Apparat.ByLaws.Words;
 namespace Apparat.ByLaws.Frames;
 
 /// <summary>Decisions made in writing, without a meeting.</summary>
-internal sealed class WrittenConsentFrame() : Frame("written writing")
+internal sealed class WrittenConsentFrame() : RuleFrame("written writing")
 {
-    private static readonly Pattern NoMeeting = new([
+    private static readonly TokenPattern NoMeeting = new([
         new(
             "written-consent/without-meeting",
             "The Board may act without a meeting if all directors agree in writing.",
@@ -24,13 +24,13 @@ internal sealed class WrittenConsentFrame() : Frame("written writing")
             "by [unanimous] written consent|resolution"
         ),
     ]);
-    private static readonly Pattern Everyone = new(
+    private static readonly TokenPattern Everyone = new(
         "written-consent/everyone",
         "The Board may act without a meeting if its written consent is unanimous.",
         "unanimous|unanimously | all of <body>"
     );
 
-    protected override void Read(Statement s)
+    protected override void Read(ParsedStatement s)
     {
         if (
             s.IsNegative
@@ -41,11 +41,11 @@ internal sealed class WrittenConsentFrame() : Frame("written writing")
                 is not { IsOffice: false } body
         )
             return;
-        if (s.How[Tails.Majority] is { } majority)
-            s.Say(new DraftRule(Form.DecidesInWriting, body).With(majority), match.Words);
+        if (s.How[ConditionKinds.Majority] is { } majority)
+            s.Say(new DraftRule(RuleTemplate.DecidesInWriting, body).With(majority), match.Words);
         else if (Everyone.IsIn(s.Words) || Array.Exists(s.Words, t => t.Symbol == Token.Body && t.Has("all", "each")))
             s.Say(
-                new DraftRule(Form.DecidesInWriting, body).With(Tails.Majority, "by unanimity"),
+                new DraftRule(RuleTemplate.DecidesInWriting, body).With(ConditionKinds.Majority, "by unanimity"),
                 [.. match.Words, .. s.Conditions.Where(c => c[0].Symbol == "if" && c.Has("written", "writing")).SelectMany(c => c)]
             );
     }

@@ -6,8 +6,8 @@ using Apparat.Numerics;
 namespace Apparat.ByLaws.Questions;
 
 /// <summary>
-/// Answers the questions of the page of rules in four learned steps: <see cref="Naming"/>, <see cref="SentenceFeatures"/>, <see cref="Choosing"/>
-/// and <see cref="Weighing"/>.
+/// Answers the questions of the page of rules in four learned steps: <see cref="RoleNamingStep"/>, <see cref="SentenceFeatures"/>, <see cref="AnswerChoosingStep"/>
+/// and <see cref="AnswerWeighingStep"/>.
 /// </summary>
 internal static class QuestionReader
 {
@@ -21,14 +21,14 @@ internal static class QuestionReader
     /// <param name="reading">What the sentence reader made of them, as evidence.</param>
     /// <param name="names">Who is who, if the user has said so.</param>
     /// <param name="cancel">Stops the work.</param>
-    public static PageReading Read(
+    public static LearnedReading Read(
         IReadOnlyList<SourceSentence> sentences,
         DocumentReading reading,
         RoleNames? names,
         CancellationToken cancel
     ) => Read(ReaderModel.Shipped, sentences, reading, names, cancel);
 
-    public static PageReading Read(
+    public static LearnedReading Read(
         ReaderModel model,
         IReadOnlyList<SourceSentence> sentences,
         DocumentReading reading,
@@ -36,37 +36,37 @@ internal static class QuestionReader
         CancellationToken cancel
     )
     {
-        var naming = new Naming(sentences, reading);
+        var naming = new RoleNamingStep(sentences, reading);
         var (boards, chairs) = (Likeliest(naming.Boards), Likeliest(naming.Chairs));
         var doubt = names is null ? 1 - boards[0].Probability : 0;
         names ??= new(boards[0].Name, naming.Members[0], chairs[0].Name);
 
-        var document = new RuleTerms(sentences, reading, names, cancel);
+        var document = new DocumentTerms(sentences, reading, names, cancel);
         var (scores, loopholes) = (new double[sentences.Count][], new double[sentences.Count][]);
         foreach (var (index, passage) in document.Passages.Index())
         {
             cancel.ThrowIfCancellationRequested();
             var signs = SentenceFeatures.SignsOf(passage, document);
             scores[index] = model.Ranking.Scores(signs);
-            loopholes[index] = LoopholeModel.Shipped.Ranking.Scores(Loopholes.AddSigns(signs, passage, reading.Tokens[index]));
+            loopholes[index] = LoopholeModel.Shipped.Ranking.Scores(LoopholeScorer.AddSigns(signs, passage, reading.Tokens[index]));
         }
-        var choosing = new Choosing(document, scores);
+        var choosing = new AnswerChoosingStep(document, scores);
         var proposals = RuleQuestion
             .All.Select((_, q) => choosing.For(q))
             .Select(all => (Values: all.ConvertAll(c => c.Value), Probabilities: model.Choosing.Probabilities(all)))
             .ToArray();
-        var options = Array.ConvertAll(proposals, all => Weighing.Merge(all.Values, all.Probabilities));
+        var options = Array.ConvertAll(proposals, all => AnswerWeighingStep.Merge(all.Values, all.Probabilities));
         var hasChair = Array.Exists(document.Passages, p => p.Own.Has(Term.Chair));
         return new(names, [.. RuleQuestion.All.Select((_, q) => Answer(q))])
         {
-            Loopholes = Loopholes.Read(loopholes, LoopholeModel.Shipped.Gravities),
+            Loopholes = LoopholeScorer.Read(loopholes, LoopholeModel.Shipped.Gravities),
             BoardNames = [.. boards.Select(b => b.Name)],
             MemberNames = [.. naming.Members],
             ChairNames = [.. chairs.Select(c => c.Name)],
             IsSureOfNames = boards[0].Probability >= SureOfName && chairs[0].Probability > 0.5 && hasChair,
         };
 
-        (string Name, double Probability)[] Likeliest(Choice<Body>[] bodies) =>
+        (string Name, double Probability)[] Likeliest(ModelCandidate<Body>[] bodies) =>
             [
                 .. bodies
                     .Zip(model.Naming.Probabilities(bodies), (body, p) => (body.Value.Name, p))
@@ -76,7 +76,7 @@ internal static class QuestionReader
 
         QuestionReading Answer(int question)
         {
-            var choices = Weighing.For(question, options, choosing, doubt);
+            var choices = AnswerWeighingStep.For(question, options, choosing, doubt);
             // Who elects the directors says nothing of an office that the document does not have.
             if (!hasChair && RuleQuestion.All[question].IsAbout("chair") && options[question].Any(option => option.Answer.IsSilent))
                 choices.RemoveAll(choice => choice.Value is { Answer.IsSilent: false });
@@ -95,10 +95,10 @@ internal static class QuestionReader
 
     public static QuestionReading Conclude(
         int question,
-        List<Choice<AnswerOption?>> choices,
+        List<ModelCandidate<AnswerOption?>> choices,
         double[] probabilities,
-        Choosing choosing,
-        Thresholds sureFrom
+        AnswerChoosingStep choosing,
+        ConfidenceThresholds sureFrom
     )
     {
         ImmutableArray<AnswerOption> options =

@@ -13,7 +13,7 @@ internal static class RareWordings
         "only|sole [voting] member !( who|that|which|with|to|entitled|allowed|permitted|able|eligible|authorised|authorized "
         + "| of|on .. committee|subcommittee|panel|board|council|group|team )";
 
-    private static readonly Pattern SoleMembers = new([
+    private static readonly TokenPattern SoleMembers = new([
         new(
             "rare/are-the-only-members",
             "The directors are the only members.",
@@ -24,7 +24,7 @@ internal static class RareWordings
 
     private const string OrdinaryMember = "member !( of board|committee|council )";
 
-    private static readonly Pattern MadeToResign = new([
+    private static readonly TokenPattern MadeToResign = new([
         new(
             "rare/made-to-resign",
             "The Board may require a member to resign from the Club.",
@@ -37,7 +37,7 @@ internal static class RareWordings
         ),
     ]);
 
-    private static readonly Pattern ThenToMembers = new([
+    private static readonly TokenPattern ThenToMembers = new([
         new(
             "rare/then-to-members",
             "before the members ratify it",
@@ -53,7 +53,7 @@ internal static class RareWordings
         ),
     ]);
 
-    private static readonly Pattern BackedByBoard = new(
+    private static readonly TokenPattern BackedByBoard = new(
         "rare/backed-by-board",
         "if recommended by the Board",
         "recommended|recommendation|approved|approval|consent|endorsed|endorsement|vote|majority [unanimously] [by] [majority|quorum|<share>] [vote] "
@@ -61,7 +61,7 @@ internal static class RareWordings
     );
 
     // Members may be counted by what they hold: flats, lots or shares.
-    private static readonly Pattern Summoned = new([
+    private static readonly TokenPattern Summoned = new([
         new(
             "rare/summoned-by-holders",
             "A meeting is summoned by the Board or by the holders of four flats.",
@@ -74,61 +74,61 @@ internal static class RareWordings
         ),
     ]);
 
-    private static readonly Pattern OwnSuccessors = new(
+    private static readonly TokenPattern OwnSuccessors = new(
         "rare/own-successors",
         "The Board shall choose its own successors.",
         $"{BoardWords} [shall] appoint|elect|choose|select|name their|its own successor"
     );
 
-    private static readonly Pattern Age = new(
+    private static readonly TokenPattern Age = new(
         "rare/age",
         "under the age of 18 years",
         "age|aged [of] [atleast] age=<length> | age=<length> ( old | of age | or older )"
     );
 
-    private static readonly Pattern MissedQuorum = new(
+    private static readonly TokenPattern MissedQuorum = new(
         "rare/missed-quorum",
         "If a quorum is not present",
         "if|when|where ( .. no quorum | .. quorum .. not ) | adjourned|reconvened meeting"
     );
 
-    private static readonly Pattern WhatCarries = new(
+    private static readonly TokenPattern WhatCarries = new(
         "rare/what-carries",
         "The motion is carried by two thirds.",
         "motion|resolution|proposal [shall] [only] [be] carried|passed|pass|adopted|succeed|require|need"
     );
 
-    private static readonly Pattern Gate = new(
+    private static readonly TokenPattern Gate = new(
         "rare/goes-forward-if",
         "The motion goes forward if the Committee votes for it.",
         "motion|proposal|petition|amendment [to|of ..] [shall|be] [only] ( go forward|ahead|on | proceed | put|referred|submitted|presented|considered .. ) "
             + $"[only] if|when|once !not .. {BoardWords} [so] vote|agree|approve|consent|recommend|decide|support|endorse"
     );
 
-    private static readonly Pattern ChosenByBoard = new(
+    private static readonly TokenPattern ChosenByBoard = new(
         "rare/chosen-by-board",
         "Directors are chosen by the Board.",
         $"be [by] appointed|appointment | elected|chosen|selected|filled .. by {BoardWords} | {BoardWords} shall elect|choose|select|appoint | {BoardWords} .. have power ... election"
     );
 
-    private static readonly Pattern TakenToTheMembers = new(
+    private static readonly TokenPattern TakenToTheMembers = new(
         "rare/taken-to-the-members",
         "An expelled member may demand a general meeting.",
         "expelled|excluded|removed|terminated member|person shall .. call|demand|request|require|refer|ask .. general|special|membership meeting|assembly"
     );
 
-    private static readonly Pattern CountedSupermajority = new(
+    private static readonly TokenPattern CountedSupermajority = new(
         "rare/counted-supermajority",
         "A supermajority means seven of the nine directors.",
         "majority .. part=<number> [out] of whole=<number>"
     );
 
-    private static readonly HashSet<string> Grounds = Scanner.Set(
+    private static readonly HashSet<string> Grounds = WordScanner.Set(
         "cause conduct misconduct absent absence miss missing fail failed failing failure violate violated violating violation breach breached "
             + "neglect neglected detriment detrimental disrepute ground derelict dereliction"
     );
 
-    private static readonly HashSet<string> Clerical = Scanner.Set(
+    private static readonly HashSet<string> Clerical = WordScanner.Set(
         "spelling typographic typographical typo clerical grammar grammatical punctuation renumber renumbering editorial nonsubstantive"
     );
 
@@ -169,7 +169,7 @@ internal static class RareWordings
         words.Where((word, at) => Grounds.Contains(word.Symbol) && words.At(at - 1) != "without").Any();
 
     /// <summary>How many holders can have a meeting called; null if it names none.</summary>
-    public static Answer? FindSummoners(Token[] words) => Summoned.Find(words)?["amount"][0].Count?.Spelling;
+    public static CanonicalAnswer? FindSummoners(Token[] words) => Summoned.Find(words)?["amount"][0].Count?.Spelling;
 
     /// <summary>Whether a motion reaches a vote only if the board agrees.</summary>
     public static bool MakesTheBoardAGate(Token[] words) => Affirms(Gate, words);
@@ -195,6 +195,6 @@ internal static class RareWordings
 
     private static bool IsSupermajority(Token word) => word.Symbol == "majority" && word.Has("supermajority", "super");
 
-    private static bool Affirms(Pattern wording, Token[] words) =>
+    private static bool Affirms(TokenPattern wording, Token[] words) =>
         wording.Find(words) is { } found && !words[..found.End].Has("not", "no", "nor", "nobody");
 }

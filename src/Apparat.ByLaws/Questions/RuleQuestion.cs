@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 
 namespace Apparat.ByLaws.Questions;
 
-/// <summary>The form that the answers to a question have. Every question can also be answered with <see cref="Answer.Silent"/>.</summary>
+/// <summary>The form that the answers to a question have. Every question can also be answered with <see cref="CanonicalAnswer.Silent"/>.</summary>
 internal enum AnswerKind
 {
     /// <summary>"yes" or "no".</summary>

@@ -6,9 +6,9 @@ namespace Apparat.ByLaws.Questions;
 /// <summary>The second step: the signs by which a sentence is scored for every question.</summary>
 internal static class SentenceFeatures
 {
-    public static Features SignsOf(SentenceTerms passage, RuleTerms document)
+    public static Features SignsOf(SentenceTerms passage, DocumentTerms document)
     {
-        var topics = Array.FindAll(passage.Classes, Topics.IsTopic);
+        var topics = Array.FindAll(passage.Classes, SynonymGroups.IsTopic);
         return new Features()
             .Add("any sentence", 1)
             .AddBag("word", passage.Bag, 1.2)
@@ -46,7 +46,7 @@ internal static class SentenceFeatures
     }
 
     // "Two thirds of the Board must agree" takes its matter from the sentences before it.
-    public static IEnumerable<string> Procedure(SentenceTerms passage, RuleTerms document)
+    public static IEnumerable<string> Procedure(SentenceTerms passage, DocumentTerms document)
     {
         if (!passage.Classes.Any(c => c is "VOTE" or "vote" or "approve"))
             return [];
@@ -60,7 +60,7 @@ internal static class SentenceFeatures
 
     private static IEnumerable<string> Cues(SentenceTerms passage, string[] topics)
     {
-        var bones = passage.Whole.Select(t => Topics.CueOf(t.Word) ?? t.Role ?? (t.IsVote || t.Value > 0 ? "figure" : null));
+        var bones = passage.Whole.Select(t => SynonymGroups.CueOf(t.Word) ?? t.Role ?? (t.IsVote || t.Value > 0 ? "figure" : null));
         var order = bones.OfType<string>().ToArray();
         return passage
             .Cues.SelectMany(cue => topics.Concat(passage.Cues).Select(other => $"{cue} with {other}"))
@@ -87,10 +87,10 @@ internal static class SentenceFeatures
             yield return $"{topic} with {other}";
     }
 
-    private static IEnumerable<string> Context(SentenceTerms passage, string[] topics, RuleTerms document)
+    private static IEnumerable<string> Context(SentenceTerms passage, string[] topics, DocumentTerms document)
     {
         foreach (var own in passage.Classes)
-        foreach (var above in passage.HeadingClasses.Where(c => Topics.IsTopic(c) || Topics.IsTopic(own)))
+        foreach (var above in passage.HeadingClasses.Where(c => SynonymGroups.IsTopic(c) || SynonymGroups.IsTopic(own)))
             yield return $"{own} under {above}";
         var earlier = document.Near(passage, 2, 0).SelectMany(p => p.Classes).Distinct().ToList();
         foreach (var own in passage.Classes.Contains("VOTE") ? topics.Append("VOTE") : topics)

@@ -5,25 +5,25 @@ using Apparat.English;
 namespace Apparat.ByLaws.Rules;
 
 /// <summary>A condition on a rule as a scenario writes it, and the body it names.</summary>
-internal sealed record DraftTail(Tails Kind, string Text, KnownBody? Body = null)
+internal sealed record DraftCondition(ConditionKinds Kind, string Text, KnownBody? Body = null)
 {
     /// <summary>Where a document does not define the term, the law behind it does.</summary>
-    public static readonly DraftTail SpecialResolution = new(Tails.Majority, "by special resolution");
+    public static readonly DraftCondition SpecialResolution = new(ConditionKinds.Majority, "by special resolution");
 
-    public static DraftTail ConsentOf(KnownBody body) => new(Tails.Consent, $"with the consent of {body.Name}", body);
+    public static DraftCondition ConsentOf(KnownBody body) => new(ConditionKinds.Consent, $"with the consent of {body.Name}", body);
 
-    public static DraftTail From(KnownBody pool) => new(Tails.Pool, $"from {pool.Name}", pool);
+    public static DraftCondition From(KnownBody pool) => new(ConditionKinds.Pool, $"from {pool.Name}", pool);
 
-    public static DraftTail UntilNext(KnownBody meeting) => new(Tails.Until, $"until next {meeting.Name}", meeting);
+    public static DraftCondition UntilNext(KnownBody meeting) => new(ConditionKinds.Until, $"until next {meeting.Name}", meeting);
 
-    public static DraftTail PetitionOf(Token[] amount, KnownBody body) =>
-        new(Tails.Petition, $"on petition of {DraftRule.Portion(amount, body)}", body);
+    public static DraftCondition PetitionOf(Token[] amount, KnownBody body) =>
+        new(ConditionKinds.Petition, $"on petition of {DraftRule.Portion(amount, body)}", body);
 }
 
 /// <summary>A form with its roles filled.</summary>
-internal sealed record DraftRule(Form Form, KnownBody? Actor, KnownBody? Target = null, string Detail = "")
+internal sealed record DraftRule(RuleTemplate Form, KnownBody? Actor, KnownBody? Target = null, string Detail = "")
 {
-    public ImmutableList<DraftTail> Tails { get; private init; } = [];
+    public ImmutableList<DraftCondition> Tails { get; private init; } = [];
 
     /// <summary>A condition in the document's own words, for which the language has none.</summary>
     public string? Proviso { get; init; }
@@ -41,7 +41,7 @@ internal sealed record DraftRule(Form Form, KnownBody? Actor, KnownBody? Target 
         this with
         {
             Proviso = null,
-            Tails = Tails.ConvertAll(t => t == DraftTail.SpecialResolution ? t with { Text = "by three quarters" } : t),
+            Tails = Tails.ConvertAll(t => t == DraftCondition.SpecialResolution ? t with { Text = "by three quarters" } : t),
         };
 
     public string Head => Bare.Write([Target]);
@@ -51,10 +51,10 @@ internal sealed record DraftRule(Form Form, KnownBody? Actor, KnownBody? Target 
     public static string Portion(Token[] amount, KnownBody body) =>
         amount.Find(Token.Number, Token.Share, "majority") is { Symbol: Token.Number } number
             ? Portion(number.Value, body)
-            : $"{RuleText.Amount(amount)} of {body.Name}";
+            : $"{ScenarioPhraseWriter.Amount(amount)} of {body.Name}";
 
     public static string Portion(int number, KnownBody body) =>
-        $"{RuleText.Whole(number)} {(number == 1 ? body.Each ?? body.Name : body.Each is null || Inflection.IsPlural(body.Name) ? body.Name : Inflection.Plural(body.Each))}";
+        $"{ScenarioPhraseWriter.Whole(number)} {(number == 1 ? body.Each ?? body.Name : body.Each is null || Inflection.IsPlural(body.Name) ? body.Name : Inflection.Plural(body.Each))}";
 
     /// <summary>The sentences for some rules. Rules that differ only in their target share one.</summary>
     public static ImmutableArray<string> Write(IEnumerable<DraftRule> rules) =>
@@ -64,9 +64,9 @@ internal sealed record DraftRule(Form Form, KnownBody? Actor, KnownBody? Target 
                 .Select(g => g.First().Write([.. g.Select(r => r.Target).Distinct()])),
         ];
 
-    public DraftRule With(Tails kind, string text) => With(new DraftTail(kind, text));
+    public DraftRule With(ConditionKinds kind, string text) => With(new DraftCondition(kind, text));
 
-    public DraftRule With(DraftTail tail) => Tails.Exists(t => t.Kind == tail.Kind) ? this : this with { Tails = Tails.Add(tail) };
+    public DraftRule With(DraftCondition tail) => Tails.Exists(t => t.Kind == tail.Kind) ? this : this with { Tails = Tails.Add(tail) };
 
     /// <summary>One rule that says what both say; null if they disagree.</summary>
     public DraftRule? Merge(DraftRule other) =>
@@ -75,7 +75,7 @@ internal sealed record DraftRule(Form Form, KnownBody? Actor, KnownBody? Target 
             : other.Tails.Aggregate(
                 this with
                 {
-                    Form = other.Form == Form.Elects ? Form.Elects : Form,
+                    Form = other.Form == RuleTemplate.Elects ? RuleTemplate.Elects : Form,
                     Proviso = Proviso ?? other.Proviso,
                     Seats = Seats ?? other.Seats,
                 },
@@ -115,6 +115,6 @@ internal sealed record DraftRule(Form Form, KnownBody? Actor, KnownBody? Target 
 
     private static string OneOf(KnownBody body, string which) =>
         body.Each is null ? body.Name
-        : which == "a" ? RuleText.WithArticle(body.Each)
+        : which == "a" ? ScenarioPhraseWriter.WithArticle(body.Each)
         : $"{which} {body.Each}";
 }

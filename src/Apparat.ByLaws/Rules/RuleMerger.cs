@@ -24,7 +24,7 @@ internal sealed class RuleMerger
     public int Add(int sentence, DraftRule rule)
     {
         // A document may say "appoints" in one place and "elects" in another.
-        var head = (rule.Form == Form.Appoints ? rule with { Form = Form.Elects } : rule).Head;
+        var head = (rule.Form == RuleTemplate.Appoints ? rule with { Form = RuleTemplate.Elects } : rule).Head;
         var same = _byHead.TryGetValue(head, out var known) ? known : _byHead[head] = [];
         foreach (var at in same.TakeLast(MostVariants).Reverse())
         {

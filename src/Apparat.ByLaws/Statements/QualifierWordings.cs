@@ -2,12 +2,12 @@ using Apparat.ByLaws.Words;
 
 namespace Apparat.ByLaws.Statements;
 
-/// <summary>The phrases that <see cref="Qualifiers"/> takes out of a statement.</summary>
+/// <summary>The phrases that <see cref="StatementQualifiers"/> takes out of a statement.</summary>
 internal static class QualifierWordings
 {
     private const string Warning = "{prior|previous|advance|written|clear}";
 
-    public static readonly Pattern Notice = new([
+    public static readonly TokenPattern Notice = new([
         new(
             "qualifier/days-notice",
             "The Chair calls the Board with ten days' notice.",
@@ -26,7 +26,7 @@ internal static class QualifierWordings
         new("qualifier/days-before", "Notice is sent ten days before.", "[atleast] days=<length> [atleast] before"),
     ]);
 
-    public static readonly Pattern Secret = new([
+    public static readonly TokenPattern Secret = new([
         new("qualifier/secret-ballot-of", "The Chair is elected by a secret ballot of the members.", "secret &( ballot|vote of WHO )"),
         new(
             "qualifier/secret",
@@ -36,7 +36,7 @@ internal static class QualifierWordings
         ),
     ]);
 
-    public static readonly Pattern Cause = new([
+    public static readonly TokenPattern Cause = new([
         new(
             "qualifier/for-cause",
             "The Board may remove the Chair for cause.",
@@ -50,19 +50,19 @@ internal static class QualifierWordings
         ),
     ]);
 
-    public static readonly Pattern Pool = new(
+    public static readonly TokenPattern Pool = new(
         "qualifier/from-among",
         "The Board elects the Chair from among the directors.",
         "( [by and] from [among|within] | among | out of ) ( who=<body> &( EDGE | <body>|<number> ) | themselves )"
     );
 
-    public static readonly Pattern Slate = new(
+    public static readonly TokenPattern Slate = new(
         "qualifier/from-slate",
         "The members elect the Board from a slate prepared by the Finance Committee.",
         "from slate|list [of candidate|nominee|name] presented|prepared|proposed|submitted|provided by who=<body>"
     );
 
-    public static readonly Pattern Consent = new([
+    public static readonly TokenPattern Consent = new([
         new(
             "qualifier/with-consent-of",
             "The Chair appoints the Treasurer with the consent of the Board.",
@@ -80,25 +80,25 @@ internal static class QualifierWordings
         ),
     ]);
 
-    public static readonly Pattern Approved = new(
+    public static readonly TokenPattern Approved = new(
         "qualifier/and-approved-by",
         "The Treasurer is appointed by the Chair and approved by the Board.",
         "and approved|confirmed|ratified|affirmed by [[majority] vote of] who=WHO"
     );
 
-    public static readonly Pattern Petition = new(
+    public static readonly TokenPattern Petition = new(
         "qualifier/on-petition",
         "The members may remove the Chair on petition of fifty members.",
         "on|after|following [written] petition [signed] of|by|from who=PORTION"
     );
 
-    public static readonly Pattern Successive = new(
+    public static readonly TokenPattern Successive = new(
         "qualifier/successive-meetings",
         "These by-laws may be amended at two consecutive general meetings.",
         "at|by|in|on count=<number> consecutive|separate who=<meeting>"
     );
 
-    public static readonly Pattern Until = new(
+    public static readonly TokenPattern Until = new(
         "qualifier/until-meeting",
         "Directors serve until the next general meeting.",
         "[only] ( until|till|pending | up to ) [[and including] date|close|end|conclusion|start|beginning|adjournment|time of "
@@ -106,7 +106,7 @@ internal static class QualifierWordings
             + "( who=<meeting> | next {regular|annual|general|scheduled|regularly|<body>} election )"
     );
 
-    public static readonly Pattern RestOfTerm = new([
+    public static readonly TokenPattern RestOfTerm = new([
         new(
             "qualifier/rest-of-term",
             "The Board fills a vacancy for the rest of the term.",
@@ -120,26 +120,26 @@ internal static class QualifierWordings
         ),
     ]);
 
-    public static readonly Pattern Method = new(
+    public static readonly TokenPattern Method = new(
         "qualifier/counting-method",
         "The members elect the Board by single transferable vote.",
         "[by|using] ( stv=( single transferable|transferrable vote | stv ) | condorcet=condorcet|schulze | runoff=( instant runoff "
             + "| instant run off | ranked choice | alternative vote ) | approval voting ) [voting] [method|system]"
     );
 
-    public static readonly Pattern Lasting = new(
+    public static readonly TokenPattern Lasting = new(
         "qualifier/for-at-most",
         "The Board may suspend a member for up to 30 days.",
         "for [period [of]] atmost length=<length>"
     );
 
-    public static readonly Pattern Shortage = new(
+    public static readonly TokenPattern Shortage = new(
         "qualifier/too-few",
         "The Board may co-opt directors if there are fewer than five directors.",
         "if|when|while ( there be | <body>|it have ) ( fewer|less than fewer=<number> <body> | most=<number> <body> or fewer|less )"
     );
 
-    public static readonly Pattern TermOfOffice = new([
+    public static readonly TokenPattern TermOfOffice = new([
         new(
             "qualifier/term-of",
             "Directors are elected for a term of two years.",
@@ -153,16 +153,16 @@ internal static class QualifierWordings
         ),
     ]);
 
-    public static readonly Pattern Regularly = new("qualifier/rhythm", "The Board meets twice a year.", "RHYTHM");
+    public static readonly TokenPattern Regularly = new("qualifier/rhythm", "The Board meets twice a year.", "RHYTHM");
 
-    public static readonly Pattern Place = new(
+    public static readonly TokenPattern Place = new(
         "qualifier/at-meeting",
         "The Chair is elected at the general meeting.",
         "at|in|during|on [their] who=<meeting> {AND [at] <meeting>} "
             + "[[held] [after] <meeting>] [[specially] called|convened for [that] purpose]"
     );
 
-    public static readonly Pattern Idle = new(
+    public static readonly TokenPattern Idle = new(
         "qualifier/needless",
         "The members elect the Chair by show of hands.",
         "[held] at|in which ( quorum be present | there be quorum | quorum have been established ) "
@@ -172,7 +172,7 @@ internal static class QualifierWordings
             + "| [even] though|although less than quorum [of <body>] | [,] or by sole <body> | within meaning of section .. bgb|code"
     );
 
-    public static readonly Pattern IdleCondition = new(
+    public static readonly TokenPattern IdleCondition = new(
         "qualifier/needless-condition",
         "The Board elects the Chair if a quorum is present.",
         "if|when|provided ( quorum be present|met | there be quorum [present] ) [at <meeting>] $"

@@ -5,17 +5,17 @@ using Apparat.ByLaws.Words;
 namespace Apparat.ByLaws.Statements;
 
 /// <summary>What a reader has in mind on coming to a sentence: the headings above it and the sentences before it.</summary>
-internal sealed class ReadingContext(WhoIsWho who, ReadingContext? preview = null)
+internal sealed class ReadingContext(BodyDirectory who, ReadingContext? preview = null)
 {
     // How many sentences back "the removal" or "such a vacancy" may point.
     private const int Memory = 6;
 
     private readonly List<(DraftRule Rule, int Sentence)> _recent = [];
-    private readonly Dictionary<(Form, KnownBody?), DraftRule> _first = preview?._first ?? [];
+    private readonly Dictionary<(RuleTemplate, KnownBody?), DraftRule> _first = preview?._first ?? [];
     private ImmutableArray<string> _headings = [];
     private int _sentence;
 
-    public WhoIsWho Who => who;
+    public BodyDirectory Who => who;
 
     /// <summary>Whether the sentence is from a scenario, with no document around it.</summary>
     public bool IsAlone { get; init; }
@@ -63,7 +63,7 @@ internal sealed class ReadingContext(WhoIsWho who, ReadingContext? preview = nul
         _recent.Clear();
         foreach (var heading in headings)
         {
-            Heading = Mentions.Mark([.. ParsedText.Of(heading).Tokens.Take(SentenceOutline.MostTokens)], this);
+            Heading = BodyMentionMarker.Mark([.. ParsedText.Of(heading).Tokens.Take(TokenizedSentences.MostTokens)], this);
             // Under "Board", the headings "Members" and "Annual meeting" are about the Board.
             var named = Heading
                 .Where(t => Topic is not [{ IsCommittee: true }] || !(t.IsVague || (t.Has("annual") && !t.Has("general", "member"))))
@@ -82,7 +82,7 @@ internal sealed class ReadingContext(WhoIsWho who, ReadingContext? preview = nul
     }
 
     /// <summary>Takes note of whom a statement speaks of.</summary>
-    public void Follow(Statement statement)
+    public void Follow(ParsedStatement statement)
     {
         if (statement.Subject.Length > 0)
             LastSubject = statement.Subject;
@@ -100,15 +100,16 @@ internal sealed class ReadingContext(WhoIsWho who, ReadingContext? preview = nul
     }
 
     /// <summary>The rules of these forms in the last sentence nearby that had any, without their conditions.</summary>
-    public DraftRule[] Recent(params Form[] forms)
+    public DraftRule[] Recent(params RuleTemplate[] forms)
     {
         var found = _recent.FindAll(r => forms.Contains(r.Rule.Form));
         return [.. found.Where(r => r.Sentence == found[^1].Sentence).Select(r => r.Rule.Bare).DistinctBy(r => r.Head)];
     }
 
     /// <summary>The first rule of a form anywhere in the document.</summary>
-    public DraftRule? First(Form form, KnownBody? target = null) => _first.GetValueOrDefault((form, target));
+    public DraftRule? First(RuleTemplate form, KnownBody? target = null) => _first.GetValueOrDefault((form, target));
 
     /// <summary>The rule that says who chooses a body.</summary>
-    public DraftRule? SelectionOf(KnownBody body) => First(Form.Elects, body) ?? First(Form.Appoints, body) ?? First(Form.Coopts, body);
+    public DraftRule? SelectionOf(KnownBody body) =>
+        First(RuleTemplate.Elects, body) ?? First(RuleTemplate.Appoints, body) ?? First(RuleTemplate.Coopts, body);
 }

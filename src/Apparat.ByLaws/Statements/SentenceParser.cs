@@ -9,17 +9,17 @@ internal static class SentenceParser
 {
     private const int MostStatements = 20;
 
-    public static StatementNotes Read(string text, Token[] tokens, ReadingContext context)
+    public static SentenceParseResult Read(string text, Token[] tokens, ReadingContext context)
     {
-        var words = Paraphrases.Plain(Mentions.Mark(tokens, context), context);
-        var notes = new StatementNotes(text, words);
+        var words = WordOrderNormaliser.Plain(BodyMentionMarker.Mark(tokens, context), context);
+        var notes = new SentenceParseResult(text, words);
         foreach (var clause in Clauses(words))
         {
-            var (main, conditions) = Syntax.WithoutConditions(clause);
+            var (main, conditions) = StatementGrammar.WithoutConditions(clause);
             foreach (
-                var part in Syntax
+                var part in StatementGrammar
                     .Statements(main)
-                    .SelectMany(p => Paraphrases.Relatives(p).Prepend(p))
+                    .SelectMany(p => WordOrderNormaliser.Relatives(p).Prepend(p))
                     .DefaultIfEmpty([])
                     .Take(MostStatements)
             )
@@ -30,28 +30,28 @@ internal static class SentenceParser
                         is not { } before
                     || part.Contains(before)
                 );
-                var statement = new Statement(part, own, clause, context, notes);
+                var statement = new ParsedStatement(part, own, clause, context, notes);
                 notes.Statements.Add(statement);
-                Frame.ReadWithAll(statement);
+                RuleFrame.ReadWithAll(statement);
                 if (!notes.HasUsed(statement))
                     LookAgain(statement);
                 context.Follow(statement);
             }
         }
         foreach (var statement in notes.Statements.Where(s => !notes.IsRead || !notes.HasUsed(s)))
-            Guesses.Offer(statement);
+            RuleGuesser.Offer(statement);
         return notes;
     }
 
     // No list of wordings is complete, so what no frame knows is read once more: first in shorter forms, then by its key words.
-    private static void LookAgain(Statement whole)
+    private static void LookAgain(ParsedStatement whole)
     {
         var (stated, offered) = (whole.Notes.ReadCount, whole.Notes.Offered.Count);
         bool IsUnread() => (whole.Notes.ReadCount, whole.Notes.Offered.Count) == (stated, offered);
-        foreach (var shorter in Pruning.Of(whole.Main).TakeWhile(_ => IsUnread()))
-            Frame.ReadWithAll(new(shorter, whole.Conditions, whole.Clause, whole.Context, whole.Notes));
-        if (IsUnread() && offered == 0 && Gist.MayBeTaken(whole))
-            Frame.ReadWithAll(new(whole.Main, whole.Conditions, whole.Clause, whole.Context, whole.Notes) { IsSkimmed = true });
+        foreach (var shorter in StatementShortener.Of(whole.Main).TakeWhile(_ => IsUnread()))
+            RuleFrame.ReadWithAll(new(shorter, whole.Conditions, whole.Clause, whole.Context, whole.Notes));
+        if (IsUnread() && offered == 0 && KeyWordTrustChecker.MayBeTaken(whole))
+            RuleFrame.ReadWithAll(new(whole.Main, whole.Conditions, whole.Clause, whole.Context, whole.Notes) { IsSkimmed = true });
     }
 
     // A semicolon ends a clause, unless it only separates the entries of a list or comes before a proviso.
@@ -65,7 +65,7 @@ internal static class SentenceParser
                 clause.Add(word);
             else if (
                 words[(at + 1)..].TakeWhile(t => t.Symbol != ";").ToArray().Trimmed() is var next
-                && (next.At(0) is "provided" or "except" || WordLists.Verbs.Contains(next.At(0)) || Syntax.MainVerb(next) <= 0)
+                && (next.At(0) is "provided" or "except" || WordLists.Verbs.Contains(next.At(0)) || StatementGrammar.MainVerb(next) <= 0)
             )
                 clause.Add(new(",", word.Source, word.Start, word.End));
             else

@@ -2,7 +2,7 @@ using Apparat.ByLaws.Words;
 
 namespace Apparat.ByLaws.Statements;
 
-/// <summary>The constructions in which a <see cref="Verb"/> is found. All families of verbs share their names and examples.</summary>
+/// <summary>The constructions in which a <see cref="VerbFamily"/> is found. All families of verbs share their names and examples.</summary>
 internal sealed class VerbWordings
 {
     private const string Agents = "agents=( [COUNT] ( WHO | organisation|them|it ) {AND [by] [COUNT] WHO} ) &EDGE";
@@ -15,17 +15,17 @@ internal sealed class VerbWordings
         "decided|made|pronounced|resolved|adopted|approved|passed|effected|determined"
         + "|conducted|held|done|ratified|granted|carried|taken|voted|agreed|accepted";
 
-    public static readonly Pattern Role = new(
+    public static readonly TokenPattern Role = new(
         "verb/as-office",
         "A rower may be appointed as Treasurer.",
         "[as|onto | to [be]] role=<body>"
     );
-    public static readonly Pattern By = new(
+    public static readonly TokenPattern By = new(
         "verb/by-whom",
         "The Chair is elected by the members.",
         $"( with|of|for|in &( WHO $ ) | .. by [,] ) [[special] appointment|election of|within | , and .. of ,] {Agents}"
     );
-    public static readonly Pattern Competence = new([
+    public static readonly TokenPattern Competence = new([
         new(
             "verb/powers-of",
             "The powers of the Board include the election of the Chair.",
@@ -56,9 +56,9 @@ internal sealed class VerbWordings
         ),
     ]);
 
-    public static readonly Pattern Doer = new("verb/doer", "Removal of the Chair is possible by the members.", $"by {Agents}");
+    public static readonly TokenPattern Doer = new("verb/doer", "Removal of the Chair is possible by the members.", $"by {Agents}");
 
-    public static readonly Pattern Leads = new(
+    public static readonly TokenPattern Leads = new(
         "verb/leads-to-verb",
         "The Board holds the right to remove the Chair.",
         "( ^ WHO : | power|duty|task|competence|responsibility|responsible|right|authority|charge|decide|vote|resolve ) "
@@ -119,11 +119,11 @@ internal sealed class VerbWordings
         );
     }
 
-    public Pattern Active { get; }
-    public Pattern Passive { get; }
-    public Pattern Patient { get; }
-    public Pattern Attached { get; }
-    public Pattern Listed { get; }
-    public Pattern Noun { get; }
-    public Pattern Nearby { get; }
+    public TokenPattern Active { get; }
+    public TokenPattern Passive { get; }
+    public TokenPattern Patient { get; }
+    public TokenPattern Attached { get; }
+    public TokenPattern Listed { get; }
+    public TokenPattern Noun { get; }
+    public TokenPattern Nearby { get; }
 }

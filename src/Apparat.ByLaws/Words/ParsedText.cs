@@ -24,16 +24,16 @@ internal sealed class ParsedText
 
     public string Text { get; }
 
-    /// <summary>What a <see cref="Pattern"/> sees: set phrases are folded, and figures are read.</summary>
+    /// <summary>What a <see cref="TokenPattern"/> sees: set phrases are folded, and figures are read.</summary>
     public Token[] Tokens => field ??= Collect(part => part.Tokens) ?? Tokenizer.Read(Text);
 
     /// <summary>Its words as typed, in small letters.</summary>
-    public string[] Words => field ??= Collect(part => part.Words) ?? [.. Scanner.Words(Text)];
+    public string[] Words => field ??= Collect(part => part.Words) ?? [.. WordScanner.Words(Text)];
 
     /// <summary>What a <see cref="PhraseList"/> sees.</summary>
     public string[] Stems => field ??= Array.ConvertAll(PlacedStems, stem => stem.Symbol);
 
-    private Token[] PlacedStems => field ??= Collect(part => part.PlacedStems) ?? Stemming.Read(Text);
+    private Token[] PlacedStems => field ??= Collect(part => part.PlacedStems) ?? StemTokenizer.Read(Text);
 
     // For each list of phrases, the set of its entries that were found.
     private ConcurrentDictionary<object, object> Tags => field ??= new(concurrencyLevel: 1, capacity: 1);

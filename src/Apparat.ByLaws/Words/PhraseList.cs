@@ -40,7 +40,7 @@ internal static class PhraseList
 }
 
 /// <summary>
-/// Named lists of <see cref="Pattern"/>s that run over stems. A word stands for all its forms, a name in capitals for the words of an
+/// Named lists of <see cref="TokenPattern"/>s that run over stems. A word stands for all its forms, a name in capitals for the words of an
 /// earlier entry, and <c>@</c> for the figure that is being read. Where an "idiom" starts, no other phrase does.
 /// </summary>
 /// <typeparam name="T">The entries of its file.</typeparam>
@@ -106,8 +106,8 @@ internal sealed class PhraseList<T>
     public IEnumerable<FoundPhrase<T>> Around(string[] stems, int at)
     {
         var start = at > 0 && stems[at - 1] == stems[at] ? at - 1 : at;
-        string[] before = stems[Math.Max(0, start - Pattern.WordsOfSentence)..start];
-        return In([.. before, "@", .. stems.Skip(at + 1).Take(Pattern.WordsOfSentence)])
+        string[] before = stems[Math.Max(0, start - TokenPattern.WordsOfSentence)..start];
+        return In([.. before, "@", .. stems.Skip(at + 1).Take(TokenPattern.WordsOfSentence)])
             .Where(found => found.Start <= before.Length && before.Length < found.End);
     }
 
@@ -129,7 +129,8 @@ internal sealed class PhraseList<T>
     {
         var found = new List<FoundPhrase<T>>();
         foreach (
-            var phrase in _byFirstWord[words[start].Symbol].Concat(Stemming.Number(words[start].Symbol) is null ? [] : _byFirstWord["#"])
+            var phrase in _byFirstWord[words[start].Symbol]
+                .Concat(StemTokenizer.Number(words[start].Symbol) is null ? [] : _byFirstWord["#"])
         )
         {
             if ((everyday || !phrase.IsEveryday) && phrase.Pattern.At(words, start) is { } match)
@@ -140,8 +141,8 @@ internal sealed class PhraseList<T>
 
     private IEnumerable<string> Spell(string word) =>
         char.IsUpper(word[0]) ? NamedWords[word.ToLowerInvariant()]
-        : char.IsLetter(word[0]) ? Stemming.Read(word).Select(stem => stem.Symbol)
+        : char.IsLetter(word[0]) ? StemTokenizer.Read(word).Select(stem => stem.Symbol)
         : [word];
 
-    private sealed record Phrase(T Entry, double Points, int Order, bool IsEveryday, Pattern Pattern);
+    private sealed record Phrase(T Entry, double Points, int Order, bool IsEveryday, TokenPattern Pattern);
 }

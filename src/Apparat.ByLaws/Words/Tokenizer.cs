@@ -6,9 +6,10 @@ namespace Apparat.ByLaws.Words;
 /// <summary>Turns a sentence into tokens, so that the many ways to write one thing look the same to a pattern.</summary>
 internal static class Tokenizer
 {
-    private static readonly HashSet<string> Articles = Scanner.Set("the a an any such said this these");
+    private static readonly HashSet<string> Articles = WordScanner.Set("the a an any such said this these");
 
-    public static Token[] Read(string text) => FigureReader.Mark(SetPhrases.Fold(WithoutArticles(Numbers.Fold(Split(text)))));
+    public static Token[] Read(string text) =>
+        FigureReader.Mark(LegalPhraseSimplifier.Fold(WithoutArticles(NumberTokenReader.Fold(Split(text)))));
 
     private static Token[] Split(string text)
     {
@@ -16,7 +17,7 @@ internal static class Tokenizer
         for (var at = 0; at < text.Length; )
         {
             var start = at;
-            at = Scanner.End(text, start);
+            at = WordScanner.End(text, start);
             if (char.IsLetterOrDigit(text[start]))
             {
                 var word = text[start..at].ToLowerInvariant();

@@ -12,15 +12,15 @@ internal static class WordLists
         ", ; : <open> <close> and or but nor who whom whose which that if unless when where while except provided "
         + "subject then shall be have not no only each all both it they their them there those so atleast atmost";
 
-    public static HashSet<string> Prepositions { get; } = Scanner.Set(PrepositionWords);
+    public static HashSet<string> Prepositions { get; } = WordScanner.Set(PrepositionWords);
 
     /// <summary>Words that cannot be part of a name.</summary>
     public static HashSet<string> SmallWords { get; } =
-        Scanner.Set($"{PrepositionWords} {JoiningWords} <number> <share> <length> 's was were been neither");
+        WordScanner.Set($"{PrepositionWords} {JoiningWords} <number> <share> <length> 's was were been neither");
 
     /// <summary>Verbs of procedure, by which the main verb is found in a sentence without "shall".</summary>
     public static HashSet<string> Verbs { get; } =
-        Scanner.Set(
+        WordScanner.Set(
             "elect appoint choose select pick designate nominate coopt remove dismiss recall expel exclude suspend "
                 + "admit accept approve confirm amend alter decide convene call meet consist serve hold keep maintain "
                 + "fill require need constitute form take make set draw prepare act replace represent preside retire cease "
@@ -31,7 +31,7 @@ internal static class WordLists
 
     /// <summary>Words that can narrow or reverse what a sentence says.</summary>
     public static HashSet<string> Limiting { get; } =
-        Scanner.Set(
+        WordScanner.Set(
             "not no nor nobody neither none only if unless except provided subject when where while "
                 + "until without during but after whichever who otherwise first initial notwithstanding "
                 + "solely exclusive exceptional certain recommendation proposal consent approval"

@@ -26,7 +26,7 @@ internal sealed class WordingTrace : IDisposable
     /// <summary>What was found in each sentence, in the order of finding.</summary>
     public ILookup<int, FoundWording> Found => _found.Distinct().ToLookup(f => f.Sentence, f => f.Wording);
 
-    public static void Note(Wording wording, Token[] tokens, int start, int end)
+    public static void Note(PatternWording wording, Token[] tokens, int start, int end)
     {
         if (_running is { IsPaused: false } trace && start < tokens.Length)
             trace.Add(wording, tokens[start].Source, tokens[start..end]);
@@ -34,9 +34,9 @@ internal sealed class WordingTrace : IDisposable
 
     public void Dispose() => _running = null;
 
-    private void Add(Wording wording, string source, Token[] words)
+    private void Add(PatternWording wording, string source, Token[] words)
     {
         if ((Sentence ?? _byText.GetValueOrDefault(source, -1)) is >= 0 and var sentence)
-            _found.Add((sentence, new(wording.Name, RuleText.Shortened(words))));
+            _found.Add((sentence, new(wording.Name, ScenarioPhraseWriter.Shortened(words))));
     }
 }

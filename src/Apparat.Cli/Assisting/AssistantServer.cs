@@ -11,14 +11,14 @@ using ModelContextProtocol.Server;
 namespace Apparat.Cli.Assisting;
 
 /// <summary>Speaks the protocol: lists the tools, the prompt and the grammar, and turns each call into a result or an error.</summary>
-internal sealed class AssistantServer(Terminal terminal, Folders folders)
+internal sealed class AssistantServer(Terminal terminal, AllowedFolders folders)
 {
     private const string PromptName = "review_my_by_laws";
     private const string GrammarAddress = "apparat://grammar";
 
-    private readonly OpenDocuments _documents = new(terminal, folders);
-    private readonly Cases _cases = new();
-    private readonly RulesTool _rules = new();
+    private readonly DocumentCache _documents = new(terminal, folders);
+    private readonly ShippedCases _cases = new();
+    private readonly CheckRulesTool _rules = new();
 
     public McpServerOptions Options =>
         new()
@@ -102,7 +102,7 @@ internal sealed class AssistantServer(Terminal terminal, Folders folders)
 
     private static ReadResourceResult Read(string address) =>
         address == GrammarAddress
-            ? new() { Contents = [new TextResourceContents { Uri = address, Text = RulesTool.Grammar }] }
+            ? new() { Contents = [new TextResourceContents { Uri = address, Text = CheckRulesTool.Grammar }] }
             : throw new McpProtocolException($"The only resource is {GrammarAddress}.", McpErrorCode.InvalidParams);
 
     private CallToolResult Answer(RequestContext<CallToolRequestParams> request, CancellationToken cancel)
@@ -116,7 +116,7 @@ internal sealed class AssistantServer(Terminal terminal, Folders folders)
         try
         {
             var given = request.Params.Arguments?.Select(a => KeyValuePair.Create(a.Key, JsonNode.Parse(a.Value.GetRawText())));
-            var arguments = Arguments.Check(new JsonObject(given ?? []), JsonObject.Create(tool.InputSchema)!);
+            var arguments = ToolArguments.Check(new JsonObject(given ?? []), JsonObject.Create(tool.InputSchema)!);
             return Result(Run(tool.Name, arguments, new(request, cancel)), isError: false);
         }
         catch (ToolException e)
@@ -143,27 +143,27 @@ internal sealed class AssistantServer(Terminal terminal, Folders folders)
         }
     }
 
-    private JsonObject Run(string tool, Arguments arguments, Work work)
+    private JsonObject Run(string tool, ToolArguments arguments, ToolCallProgress work)
     {
         return tool switch
         {
-            "read_document" => ReadTool.Run(_documents, arguments, work),
+            "read_document" => ReadDocumentTool.Run(_documents, arguments, work),
             "count" => Count(Document()),
-            "read_rulebook" => RulebookTool.Read(OpenDocuments.WithAnswers(Document(), work.Cancel), arguments, work.Cancel),
-            "save_rulebook" => RulebookTool.Save(OpenDocuments.WithAnswers(Document(), work.Cancel), arguments, work.Cancel),
-            "search_record" => RecordTool.Run(_cases, arguments),
-            "mark_essay" => new EssayTool(terminal, folders, _cases).Run(arguments, work),
+            "read_rulebook" => RulebookTool.Read(DocumentCache.WithAnswers(Document(), work.Cancel), arguments, work.Cancel),
+            "save_rulebook" => RulebookTool.Save(DocumentCache.WithAnswers(Document(), work.Cancel), arguments, work.Cancel),
+            "search_record" => SearchRecordTool.Run(_cases, arguments),
+            "mark_essay" => new MarkEssayTool(terminal, folders, _cases).Run(arguments, work),
             "recount" => RecountTool.Run(arguments, work),
             "seats" => SeatsTool.Run(folders, arguments, work),
             "what_if" => WhatIfTool.Run(_cases, arguments, work),
             "check_rules" => _rules.Run(Document(), arguments, work),
-            _ => ReviewTool.Run(Document(), folders, arguments),
+            _ => SaveReviewTool.Run(Document(), folders, arguments),
         };
 
-        JsonObject Count(QuotedDocument document) =>
-            CountTool.Run(document, OpenDocuments.IfAnswered(document, work.Cancel), arguments, work.Cancel);
+        JsonObject Count(QuotableDocument document) =>
+            CountTool.Run(document, DocumentCache.IfAnswered(document, work.Cancel), arguments, work.Cancel);
 
-        QuotedDocument Document() => _documents.Find(arguments.Text("document")!, work);
+        QuotableDocument Document() => _documents.Find(arguments.Text("document")!, work);
     }
 
     // Many clients show the model only the text.

@@ -24,7 +24,7 @@ internal sealed class McpCommand(Terminal terminal)
         command.SetAction(
             async (parse, cancel) =>
             {
-                var allowed = new Folders(parse.GetValue(folders) ?? []);
+                var allowed = new AllowedFolders(parse.GetValue(folders) ?? []);
                 terminal.SayAll(allowed.Missing.Select(folder => $"There is no folder \"{folder}\", so it is left out."));
                 var options = new AssistantServer(terminal, allowed).Options;
                 if (terminal.HasKeyboard)

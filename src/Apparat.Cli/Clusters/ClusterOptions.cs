@@ -46,15 +46,15 @@ internal sealed partial class ClusterOptions(Terminal terminal)
         Description = "The time limit of each Slurm task, such as 30 (minutes), 2:00:00 or 1-12.",
         HelpName = "TIME",
     };
-    private readonly Option<int> _tasks = Options.AtLeast(
+    private readonly Option<int> _tasks = SharedOptions.AtLeast(
         1,
-        Options.Value<int>(
+        SharedOptions.Value<int>(
             "--tasks",
             "N",
             $"The most tasks in a job array; if you leave it out, one per {SlurmRunner.RunsPerTask} runs, up to {SlurmRunner.UsualMostTasks}."
         )
     );
-    private readonly Option<string?> _shared = Options.Text(
+    private readonly Option<string?> _shared = SharedOptions.Text(
         "--shared",
         "DIR",
         "A folder that all nodes share; if you leave it out, the current folder."
@@ -96,14 +96,14 @@ internal sealed partial class ClusterOptions(Terminal terminal)
                 : await action();
         var options = ForSbatch(parse);
         var folder = Path.GetFullPath(Path.Combine(parse.GetValue(_shared) ?? ".", NameOfWork(parse)));
-        var slurm = new Slurm($"apparat-{parse.CommandResult.Command.Name}-{Short(folder)}", options, Slurm.Call);
+        var slurm = new SlurmClient($"apparat-{parse.CommandResult.Command.Name}-{Short(folder)}", options, SlurmClient.Call);
         _runner = RunnerOn(slurm, folder, parse);
-        return await ClusterVisit.Run(terminal, slurm, folder, action, cancel);
+        return await ClusterSession.Run(terminal, slurm, folder, action, cancel);
     }
 
-    private SlurmRunner RunnerOn(Slurm slurm, string folder, ParseResult parse)
+    private SlurmRunner RunnerOn(SlurmClient slurm, string folder, ParseResult parse)
     {
-        if (!OutsideWords.CanLoad)
+        if (!VocabularyPluginOption.CanLoad)
             throw new UsageException(
                 "This is the native program, which cannot send work to a cluster. Use the .NET tool or the single file."
             );

@@ -7,7 +7,7 @@ using Apparat.Simulation;
 namespace Apparat.Cli.Clusters;
 
 /// <summary>What one task of a job array does on its node: it simulates the batches of its slice that have no result yet.</summary>
-[RequiresUnreferencedCode(PlainData.Reflects), RequiresDynamicCode(PlainData.Reflects)]
+[RequiresUnreferencedCode(ObjectGraphSerialiser.Reflects), RequiresDynamicCode(ObjectGraphSerialiser.Reflects)]
 internal static class NodeTask
 {
     /// <summary>The first argument of the program on a node. People never type it, so it is not one of the commands.</summary>
@@ -16,7 +16,7 @@ internal static class NodeTask
     /// <summary>The job script, which starts this very program in the folder of the array.</summary>
     public static string Script(IEnumerable<string> wordFiles)
     {
-        var program = PortableProgram.Locate();
+        var program = PortableBuildLauncher.Locate();
         return $$"""
             #!/bin/sh
             exec {{Quoted(program)}} {{Verb}} "$SLURM_ARRAY_TASK_ID" "${SLURM_CPUS_PER_TASK:-1}" {{Quoted(
@@ -33,10 +33,10 @@ internal static class NodeTask
     {
         try
         {
-            OutsideWords.Add(wordFiles);
+            VocabularyPluginOption.Add(wordFiles);
             terminal.DataLine($"Started on {Environment.GetEnvironmentVariable("SLURMD_NODENAME")}.");
             var runner = new LocalRunner(int.Parse(threads, CultureInfo.InvariantCulture));
-            await foreach (var batch in Play(new ArrayFolder("."), int.Parse(task, CultureInfo.InvariantCulture), runner))
+            await foreach (var batch in Play(new JobArrayFolder("."), int.Parse(task, CultureInfo.InvariantCulture), runner))
                 terminal.DataLine(
                     $"Saved {batch.Runs} runs as {batch.Key} after {Environment.CpuUsage.TotalTime.TotalSeconds:0.00} s of processor time."
                 );
@@ -50,16 +50,16 @@ internal static class NodeTask
     }
 
     /// <summary>Returns each batch once it is saved.</summary>
-    public static async IAsyncEnumerable<Batch> Play(ArrayFolder folder, int task, IEnsembleRunner runner)
+    public static async IAsyncEnumerable<RunBatch> Play(JobArrayFolder folder, int task, IEnsembleRunner runner)
     {
-        for (var waited = Stopwatch.StartNew(); !File.Exists(folder.SliceOf(task)) && waited.Elapsed < ArrayFolder.Lag; )
+        for (var waited = Stopwatch.StartNew(); !File.Exists(folder.SliceOf(task)) && waited.Elapsed < JobArrayFolder.Lag; )
             await Task.Delay(TimeSpan.FromSeconds(1));
-        var (data, earlier, journal) = (new PlainData(), new Journals(), folder.NewJournalOf(task));
-        var slice = Batch.ReadSlice(await File.ReadAllBytesAsync(folder.SliceOf(task)), data);
+        var (data, earlier, journal) = (new ObjectGraphSerialiser(), new BatchResultJournals(), folder.NewJournalOf(task));
+        var slice = RunBatch.ReadSlice(await File.ReadAllBytesAsync(folder.SliceOf(task)), data);
         earlier.Scan(folder.Location, task);
         foreach (var batch in slice.Where(b => !earlier.Has(b.Key)))
         {
-            Journals.Append(journal, batch.Key, Batch.WriteResult(await runner.Run(batch.Plan), data));
+            BatchResultJournals.Append(journal, batch.Key, RunBatch.WriteResult(await runner.Run(batch.Plan), data));
             yield return batch;
         }
     }

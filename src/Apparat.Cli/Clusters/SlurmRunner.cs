@@ -12,8 +12,8 @@ namespace Apparat.Cli.Clusters;
 /// <param name="folder">This command's own folder, which all nodes share.</param>
 /// <param name="script">The job script.</param>
 /// <param name="say">Tells the user.</param>
-[RequiresUnreferencedCode(PlainData.Reflects), RequiresDynamicCode(PlainData.Reflects)]
-internal sealed class SlurmRunner(Slurm slurm, string folder, string script, Action<string> say) : IEnsembleRunner
+[RequiresUnreferencedCode(ObjectGraphSerialiser.Reflects), RequiresDynamicCode(ObjectGraphSerialiser.Reflects)]
+internal sealed class SlurmRunner(SlurmClient slurm, string folder, string script, Action<string> say) : IEnsembleRunner
 {
     public const int RunsPerTask = 2000;
     public const int UsualMostTasks = 100;
@@ -22,8 +22,8 @@ internal sealed class SlurmRunner(Slurm slurm, string folder, string script, Act
     private const int Attempts = 3;
 
     private readonly EnsembleStore _keys = Explain.Store(folder);
-    private readonly PlainData _data = new();
-    private readonly Journals _results = new();
+    private readonly ObjectGraphSerialiser _data = new();
+    private readonly BatchResultJournals _results = new();
     private int? _mostTasks;
     private bool _hasBegun;
 
@@ -41,7 +41,7 @@ internal sealed class SlurmRunner(Slurm slurm, string folder, string script, Act
         [EnumeratorCancellation] CancellationToken cancel = default
     )
     {
-        Batch[][] batches = [.. plans.Select(p => Batch.Of(p, _keys.KeyOf(p)))];
+        RunBatch[][] batches = [.. plans.Select(p => RunBatch.Of(p, _keys.KeyOf(p)))];
         var total = plans.Sum(p => (long)p.Numbers.Length);
         await using var missing = Work([.. batches.SelectMany(b => b)], cancel).GetAsyncEnumerator(cancel);
         var isWorking = await missing.MoveNextAsync();
@@ -58,10 +58,10 @@ internal sealed class SlurmRunner(Slurm slurm, string folder, string script, Act
         }
     }
 
-    private bool IsFinished(Batch batch) => _results.Has(batch.Key);
+    private bool IsFinished(RunBatch batch) => _results.Has(batch.Key);
 
     /// <summary>Keeps the cluster working on some batches, and returns the number of runs still missing after each look at the folder.</summary>
-    private async IAsyncEnumerable<long> Work(List<Batch> missing, [EnumeratorCancellation] CancellationToken cancel)
+    private async IAsyncEnumerable<long> Work(List<RunBatch> missing, [EnumeratorCancellation] CancellationToken cancel)
     {
         yield return Look(folder);
         for (var failures = 0; missing.Count > 0 && !cancel.IsCancellationRequested; )
@@ -90,7 +90,7 @@ internal sealed class SlurmRunner(Slurm slurm, string folder, string script, Act
     }
 
     /// <summary>The array that an earlier start of the command left working on these batches, if there is one.</summary>
-    private async Task<JobArray?> Rejoin(List<Batch> missing)
+    private async Task<JobArrayWatcher?> Rejoin(List<RunBatch> missing)
     {
         if (_hasBegun)
             return null;
@@ -98,7 +98,7 @@ internal sealed class SlurmRunner(Slurm slurm, string folder, string script, Act
         if ((await slurm.Tasks()).Where(t => !t.HasEnded && t.State != "COMPLETING").MaxBy(t => (t.Job.Length, t.Job)) is not { } live)
             return null;
         if (
-            ArrayFolder.In(folder).LastOrDefault() is { } last
+            JobArrayFolder.In(folder).LastOrDefault() is { } last
             && File.Exists(last.Contents)
             && (await File.ReadAllLinesAsync(last.Contents)).ToHashSet().IsSupersetOf(missing.Select(b => b.Key))
         )
@@ -111,18 +111,18 @@ internal sealed class SlurmRunner(Slurm slurm, string folder, string script, Act
         return null;
     }
 
-    private async Task<JobArray> Submit(List<Batch> batches, CancellationToken cancel)
+    private async Task<JobArrayWatcher> Submit(List<RunBatch> batches, CancellationToken cancel)
     {
         var runs = batches.Sum(b => (long)b.Runs);
         var tasks = Math.Min(Tasks ?? Math.Clamp(runs / RunsPerTask, 1, UsualMostTasks), _mostTasks ??= await slurm.MostTasks());
         var slices = Divide(batches, runs, tasks);
-        var array = ArrayFolder.NextIn(folder);
+        var array = JobArrayFolder.NextIn(folder);
         Directory.CreateDirectory(array.Location);
         foreach (var (task, slice) in slices.Index())
-            await File.WriteAllBytesAsync(array.SliceOf(task), Batch.WriteSlice(slice, _data), CancellationToken.None);
+            await File.WriteAllBytesAsync(array.SliceOf(task), RunBatch.WriteSlice(slice, _data), CancellationToken.None);
         await File.WriteAllTextAsync(array.Script, script, CancellationToken.None);
         await File.WriteAllLinesAsync(array.Contents, batches.Select(b => b.Key), CancellationToken.None);
-        if (await new Submission(slurm, Time, say).Send(array, slices.Count, cancel) is not { } job)
+        if (await new JobArraySubmitter(slurm, Time, say).Send(array, slices.Count, cancel) is not { } job)
         {
             _mostTasks = slices.Count / 2;
             say($"The cluster's limit on jobs does not allow {slices.Count} tasks. Apparat tries {_mostTasks}; --tasks sets the number.");
@@ -136,9 +136,9 @@ internal sealed class SlurmRunner(Slurm slurm, string folder, string script, Act
     }
 
     // Neighbours stay together, so that the first tasks deliver the tables that are needed first.
-    private static List<List<Batch>> Divide(List<Batch> batches, long runs, long tasks)
+    private static List<List<RunBatch>> Divide(List<RunBatch> batches, long runs, long tasks)
     {
-        var (slices, before) = (new List<List<Batch>>(), 0L);
+        var (slices, before) = (new List<List<RunBatch>>(), 0L);
         foreach (var batch in batches)
         {
             if (before * tasks >= slices.Count * runs)
@@ -149,7 +149,7 @@ internal sealed class SlurmRunner(Slurm slurm, string folder, string script, Act
         return slices;
     }
 
-    private async Task<Ensemble> Collect(EnsemblePlan plan, Batch[] batches, CancellationToken cancel)
+    private async Task<Ensemble> Collect(EnsemblePlan plan, RunBatch[] batches, CancellationToken cancel)
     {
         var isComplete = batches.All(IsFinished);
         Ensemble[] parts = [.. batches.Where(IsFinished).Select(b => b.ReadResult(_results.Read(b.Key), _data, plan, isComplete))];

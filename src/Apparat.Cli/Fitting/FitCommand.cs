@@ -17,12 +17,12 @@ internal sealed class FitCommand(Terminal terminal)
         "Number of runs to compare with the facts. Each stops at the last fitted day."
     );
     private readonly TableFitOptions _table = new();
-    private readonly Option<string?> _until = Options.Text(
+    private readonly Option<string?> _until = SharedOptions.Text(
         "--until",
         "DATE",
         "Fit the facts up to this day. Later facts are held out to check the fit."
     );
-    private readonly Option<bool> _save = Options.Flag(
+    private readonly Option<bool> _save = SharedOptions.Flag(
         "--save",
         "Save the fit beside the scenario, where explain and decided find it. Add --force to replace an earlier one."
     );
@@ -68,7 +68,7 @@ internal sealed class FitCommand(Terminal terminal)
         Refuse(parse, _table.All, "is for a .csv table; a scenario states what was observed under \"facts:\"");
         var scenario = _study.Load(parse);
         var until =
-            Options.Day(parse.GetValue(_until))
+            SharedOptions.Day(parse.GetValue(_until))
             ?? throw new UsageException(
                 "Say up to which day the facts are fitted: add --until with a date. Later facts are used to check the fit."
             );

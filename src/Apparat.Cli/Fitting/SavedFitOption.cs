@@ -9,7 +9,7 @@ namespace Apparat.Cli.Fitting;
 internal sealed class SavedFitOption(Terminal terminal)
 {
     public Option<bool> Prior { get; } =
-        Options.Flag("--prior", "Use only the assumed ranges, even if a fit was saved with apparat fit --save.");
+        SharedOptions.Flag("--prior", "Use only the assumed ranges, even if a fit was saved with apparat fit --save.");
 
     /// <summary>What the command that repeats an answer must say.</summary>
     public string[] Words(ParseResult parse) => parse.GetValue(Prior) ? [Prior.Name] : [];

@@ -8,22 +8,22 @@ namespace Apparat.Cli.Fitting;
 /// <summary>The options of <c>apparat fit</c> for a table of simulations.</summary>
 internal sealed class TableFitOptions
 {
-    private readonly Option<string[]> _observed = Options.Texts(
+    private readonly Option<string[]> _observed = SharedOptions.Texts(
         "--observed",
         "COLUMN=VALUE",
         "For a table: a column to compare, with the value that was observed."
     );
-    private readonly Option<string?> _tolerance = Options.Text(
+    private readonly Option<string?> _tolerance = SharedOptions.Text(
         "--tolerance",
         "D",
         "For a table: accept every row within this distance, and adjust nothing."
     );
-    private readonly Option<string?> _model = Options.Text(
+    private readonly Option<string?> _model = SharedOptions.Text(
         "--model",
         "COLUMN",
         "For a table: the column that names the model of each row, to choose between models."
     );
-    private readonly Option<string?> _weight = Options.Text(
+    private readonly Option<string?> _weight = SharedOptions.Text(
         "--weight",
         "COLUMN",
         "For a table, with --tolerance: the column that holds the prior weight of each row."

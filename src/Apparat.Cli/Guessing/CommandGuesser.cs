@@ -6,13 +6,13 @@ namespace Apparat.Cli.Guessing;
 
 /// <summary>
 /// Finds what was meant by a command line that cannot work as it was typed. It has two rules: an example is found by its title or its people
-/// (<see cref="ExampleSearch"/>), and a file goes to the job for its kind (<see cref="FileJobs"/>).
+/// (<see cref="ExampleSearch"/>), and a file goes to the job for its kind (<see cref="FileCommandGuesser"/>).
 /// </summary>
 internal sealed class CommandGuesser(
     Terminal terminal,
     IReadOnlyList<ListedCommand> commands,
     ParseResult parsed,
-    TypedLine typed,
+    TypedCommandLine typed,
     CancellationToken cancel
 )
 {
@@ -20,10 +20,10 @@ internal sealed class CommandGuesser(
 
     private List<ShippedExample> Shipped => field ??= ShippedExample.All();
 
-    private FileJobs Jobs => field ??= new(terminal, Shipped, cancel);
+    private FileCommandGuesser Jobs => field ??= new(terminal, Shipped, cancel);
 
     /// <summary>The lines that fit equally well. None if the typed one stands as it is, or nothing fits.</summary>
-    public List<Guess> Guesses() =>
+    public List<GuessedCommandLine> Guesses() =>
         [
             .. from guess in typed.Command is { } command ? ForCommand(command) : WithoutCommand()
             select guess with
@@ -33,14 +33,14 @@ internal sealed class CommandGuesser(
             },
         ];
 
-    private bool DropsAFile(Guess guess) => typed.Subjects.Except(guess.Words).Any(FileJobs.IsFile);
+    private bool DropsAFile(GuessedCommandLine guess) => typed.Subjects.Except(guess.Words).Any(FileCommandGuesser.IsFile);
 
     // The surest sign decides: a file, a misspelt command, the user's own scenario, an example, and last a word from the help.
-    private IEnumerable<Guess> WithoutCommand()
+    private IEnumerable<GuessedCommandLine> WithoutCommand()
     {
         if (typed.Subjects is not [var first, .. var rest])
             return [];
-        if (typed.Subjects.Where(FileJobs.IsFile).ToArray() is [_, ..] files)
+        if (typed.Subjects.Where(FileCommandGuesser.IsFile).ToArray() is [_, ..] files)
             return ForFiles(files, [.. typed.Subjects.Except(files)]);
         if (Misspelt(first) is { } meant)
             return rest is [] ? [] : [new([meant.Name, .. rest]) { IsOnlyAdvice = true }];
@@ -49,13 +49,16 @@ internal sealed class CommandGuesser(
         var examples = Find(typed.Subjects, _ => true) is [_, ..] named ? named : Find(rest, _ => true);
         var described = DescribedBy(first);
         if (examples is [var only] && rest is not [] && described.FindAll(one => Takes(one.Command, only.Kind)) is [_, ..] verbs)
-            return verbs.Select(one => new Guess([one.Command.Name, only.Argument], one.Summary) { IsOnlyAdvice = true });
+            return verbs.Select(one => new GuessedCommandLine([one.Command.Name, only.Argument], one.Summary) { IsOnlyAdvice = true });
         if (examples is [] || (rest is [] && described is not []))
-            return described.Select(one => new Guess(Examples.FirstOf(one.Command.Name), one.Summary) { IsOnlyAdvice = true });
+            return described.Select(one => new GuessedCommandLine(UsageExamples.FirstOf(one.Command.Name), one.Summary)
+            {
+                IsOnlyAdvice = true,
+            });
         return examples.Select(OwnJob);
     }
 
-    private IEnumerable<Guess> ForFiles(string[] files, string[] words)
+    private IEnumerable<GuessedCommandLine> ForFiles(string[] files, string[] words)
     {
         if (words is [var verb, .. var others] && Misspelt(verb) is { } meant && Takes(meant, InputKind.ByLaws))
             return [new([meant.Name, .. files, .. others]) { IsOnlyAdvice = true }];
@@ -64,13 +67,13 @@ internal sealed class CommandGuesser(
         return Jobs.For(files);
     }
 
-    private IEnumerable<Guess> ForCommand(Command command)
+    private IEnumerable<GuessedCommandLine> ForCommand(Command command)
     {
         if (command.Arguments.Count == 0)
             return typed.Subjects is [] ? [] : [new([command.Name]) { IsOnlyAdvice = true }];
         if (command.Name == "compare" && typed.Subjects is [var older, var newer] && typed.Subjects.All(ScenarioSearch.IsProse))
             return [new(["rules", newer, "--against", older])];
-        if (typed.Subjects is [var list] && HasNoUseForMembers(command, list) && FileJobs.IsListOfMembers(list, cancel))
+        if (typed.Subjects is [var list] && HasNoUseForMembers(command, list) && FileCommandGuesser.IsListOfMembers(list, cancel))
             return [new([InputKind.Members.Command, list])];
         if (command.Name == "claims")
             return ForClaims();
@@ -93,7 +96,7 @@ internal sealed class CommandGuesser(
             : Takes(command, InputKind.ByLaws)
                 || command.Name is CheckCommand.Name or "explain" or "run" or "forecast" or "reach" or "control";
 
-    private IEnumerable<Guess> ForExample(Command command, string[] words, params string[] after)
+    private IEnumerable<GuessedCommandLine> ForExample(Command command, string[] words, params string[] after)
     {
         if (Find(words, example => Takes(command, example.Kind)) is not [_, ..] examples)
             return Find(typed.Subjects, _ => true).Select(example => OwnJob(example) with { IsOnlyAdvice = true });
@@ -103,7 +106,7 @@ internal sealed class CommandGuesser(
         var guardsABuild = terminal.IsInCi && command.Name is "lint" or CheckCommand.Name;
         return examples.Select(Line);
 
-        Guess Line(ShippedExample example)
+        GuessedCommandLine Line(ShippedExample example)
         {
             if (command.Name is "explain" or "compare" && WhatIfOn(example) is { } whatIf)
                 return whatIf;
@@ -116,17 +119,21 @@ internal sealed class CommandGuesser(
         }
     }
 
-    private IEnumerable<Guess> ForClaims()
+    private IEnumerable<GuessedCommandLine> ForClaims()
     {
         if (typed.Subjects.Where(ScenarioSearch.IsProse).ToArray() is [var essay])
         {
             string[] names = [.. typed.Subjects.Except([essay])];
             if (names is [var scenario] && ScenarioFile.IsAtHand(scenario))
                 return [new(["claims", scenario, "--essay", essay])];
-            return (names is [] ? Jobs.CasesOf(essay) : Find(names, one => one.HasRecord)).Select(one => FileJobs.EssayCheck(one, essay));
+            return (names is [] ? Jobs.CasesOf(essay) : Find(names, one => one.HasRecord)).Select(one =>
+                FileCommandGuesser.EssayCheck(one, essay)
+            );
         }
         if ((typed.Subjects is [] ? ValuesOf("--essay") : typed.Subjects) is [var folder] && Jobs.CasesOfFolder(folder) is [_, ..] ofClass)
-            return ofClass.Select(one => typed.Subjects is [] ? new(["claims", one.Name], one.Title) : FileJobs.EssayCheck(one, folder));
+            return ofClass.Select(one =>
+                typed.Subjects is [] ? new(["claims", one.Name], one.Title) : FileCommandGuesser.EssayCheck(one, folder)
+            );
         if (typed.Subjects.Any(IsExplicit))
             return [];
         var cases = typed.Subjects switch
@@ -136,11 +143,11 @@ internal sealed class CommandGuesser(
             _ => Find(typed.Subjects, one => one.HasRecord),
         };
         string[] statement = typed.Subjects is [.., var sentence] && sentence.Count(' ') > 1 ? ["--ask", sentence] : [];
-        return cases.Select(one => new Guess(["claims", one.Name, .. statement], one.Title));
+        return cases.Select(one => new GuessedCommandLine(["claims", one.Name, .. statement], one.Title));
     }
 
     // A name may stand before a number or a quoted question. Otherwise the question itself names its people.
-    private IEnumerable<Guess> ForWhatIf()
+    private IEnumerable<GuessedCommandLine> ForWhatIf()
     {
         var isNamed = typed.Subjects switch
         {
@@ -150,10 +157,10 @@ internal sealed class CommandGuesser(
         };
         string[] choice = isNamed ? typed.Subjects[1..] : [string.Join(' ', typed.Subjects)];
         return Find(isNamed ? typed.Subjects[..1] : typed.Subjects, example => example.Kind == InputKind.Question)
-            .Select(example => new Guess([WhatIfCommand.Name, example.Name, .. choice], example.Title));
+            .Select(example => new GuessedCommandLine([WhatIfCommand.Name, example.Name, .. choice], example.Title));
     }
 
-    private IEnumerable<Guess> ForPlay()
+    private IEnumerable<GuessedCommandLine> ForPlay()
     {
         var named = typed.Subjects is [] ? ValuesOf("--as") : typed.Subjects;
         var games = named is [] ? Shipped.FindAll(HasDilemmas) : Find(named, example => example.Kind.IsScenario);
@@ -172,7 +179,7 @@ internal sealed class CommandGuesser(
     /// <summary>Whether a word names its file exactly. A path that leads nowhere is a mistake to report, and no title.</summary>
     private bool IsExplicit(string word)
     {
-        if (word == ScenarioFile.StandardInput || FileJobs.IsFile(word) || ScenarioFile.IsAtHand(word))
+        if (word == ScenarioFile.StandardInput || FileCommandGuesser.IsFile(word) || ScenarioFile.IsAtHand(word))
             return true;
         var isWrittenAsPath = word.AsSpan().ContainsAny('/', '\\') || (Path.HasExtension(word) && !word.Contains(' '));
         return isWrittenAsPath && !Shipped.Exists(example => example.Name == word);
@@ -196,10 +203,11 @@ internal sealed class CommandGuesser(
         return described.Count <= MostCommandsForAWord && word.Length > 3 ? described : [];
     }
 
-    private Guess OwnJob(ShippedExample example) => WhatIfOn(example) ?? new([example.Kind.Command, example.Argument], example.Title);
+    private GuessedCommandLine OwnJob(ShippedExample example) =>
+        WhatIfOn(example) ?? new([example.Kind.Command, example.Argument], example.Title);
 
     /// <summary>A what-if is another question than the example's own, so it goes to the command for those.</summary>
-    private Guess? WhatIfOn(ShippedExample example)
+    private GuessedCommandLine? WhatIfOn(ShippedExample example)
     {
         var asked = string.Join(' ', typed.Subjects);
         var whatIf = asked.IndexOf("what if ", StringComparison.OrdinalIgnoreCase);

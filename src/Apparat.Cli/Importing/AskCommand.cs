@@ -9,7 +9,7 @@ internal sealed class AskCommand(Terminal terminal)
     private readonly Argument<string[]> words = new("document and question")
     {
         Description =
-            $"The by-laws ({DocumentFile.Formats}), or - for standard input, then the question in quotation marks. Several documents need --together.",
+            $"The by-laws ({DocumentLoader.Formats}), or - for standard input, then the question in quotation marks. Several documents need --together.",
         Arity = ArgumentArity.ZeroOrMore,
     };
     private readonly Option<string?> meeting = new("--meeting")
@@ -17,10 +17,10 @@ internal sealed class AskCommand(Terminal terminal)
         Description = "The day of the meeting, such as 2027-03-15. Deadlines are counted back from it.",
         HelpName = "DAY",
     };
-    private readonly Option<bool> quotes = Options.Flag("--quotes", "Show the document's own words under each step.");
-    private readonly Option<bool> json = Options.Json();
+    private readonly Option<bool> quotes = SharedOptions.Flag("--quotes", "Show the document's own words under each step.");
+    private readonly Option<bool> json = SharedOptions.Json();
     private readonly DocumentOptions options = new();
-    private readonly ByLawModel model = new(terminal);
+    private readonly ByLawLanguageModelReader model = new(terminal);
 
     public static Command Make(Terminal terminal)
     {
@@ -47,11 +47,11 @@ internal sealed class AskCommand(Terminal terminal)
             throw new UsageException("Name your by-laws and ask, as in: apparat ask by-laws.docx \"What is the quorum?\"");
         if (files.Length > 1 && !options.AreTogether(parse))
             throw new UsageException("Put the question in quotation marks. To read several documents as one set of rules, add --together.");
-        if (Ask.Problem(question) is { } problem)
+        if (MemberQuestions.Problem(question) is { } problem)
             throw new UsageException(problem);
         var day = parse.GetValue(meeting) is { } text ? Day(meeting, text) : (DateOnly?)null;
 
-        var byLaws = model.Read(new DocumentFile(terminal).Open(files, options.Read(parse), cancel), parse, cancel);
+        var byLaws = model.Read(new DocumentLoader(terminal).Open(files, options.Read(parse), cancel), parse, cancel);
         var answer = byLaws.Ask(question, day, cancel);
         terminal.SayAll(byLaws.Notices);
         if (parse.GetValue(json))

@@ -9,23 +9,27 @@ internal sealed class DocumentOptions
 {
     private const int MostSeats = 10_000;
 
-    private readonly Option<string?> law = Options.Text(
+    private readonly Option<string?> law = SharedOptions.Text(
         "--law",
         "LAW",
         $"The law that the organisation is under: {string.Join(", ", LawIds)}. If you leave it out, the one that the document says it is under."
     );
-    private readonly Option<int?> members = Options.Value<int?>("--members", "N", "For a document: how many members the organisation has.");
-    private readonly Option<string?> turnout = Options.Text(
+    private readonly Option<int?> members = SharedOptions.Value<int?>(
+        "--members",
+        "N",
+        "For a document: how many members the organisation has."
+    );
+    private readonly Option<string?> turnout = SharedOptions.Text(
         "--turnout",
         "SHARE",
         "For a document: how many of the members come to a meeting, such as 20%."
     );
-    private readonly Option<string[]> seats = Options.Texts(
+    private readonly Option<string[]> seats = SharedOptions.Texts(
         "--seats",
         "BODY=N",
         "For a document: how many seats a body has today, such as Board=9, or just 9."
     );
-    private readonly Option<bool> together = Options.Flag(
+    private readonly Option<bool> together = SharedOptions.Flag(
         "--together",
         "Read the documents as one set of rules, such as a constitution and its by-laws."
     );

@@ -11,17 +11,17 @@ internal sealed class ImportCommand(Terminal terminal)
     {
         var file = new Argument<string[]>("document")
         {
-            Description = $"The by-laws ({DocumentFile.Formats}), or - for standard input. Several need --together.",
+            Description = $"The by-laws ({DocumentLoader.Formats}), or - for standard input. Several need --together.",
             Arity = ArgumentArity.OneOrMore,
         };
-        var output = Options.Text(
+        var output = SharedOptions.Text(
             "--out",
             "FOLDER",
             "The folder for the scenario; if you leave it out, one named after the document. Choices from an earlier import into it are kept."
         );
-        var noQuestions = Options.Flag("--no-questions", "Leave unclear sentences open without asking.");
-        var json = Options.Flag("--json", "Print the reading of every sentence as JSON. Nothing is asked and no file is written.");
-        var trace = Options.Flag(
+        var noQuestions = SharedOptions.Flag("--no-questions", "Leave unclear sentences open without asking.");
+        var json = SharedOptions.Flag("--json", "Print the reading of every sentence as JSON. Nothing is asked and no file is written.");
+        var trace = SharedOptions.Flag(
             "--trace",
             "Print which of the reader's wordings were found in each sentence. Nothing is asked and no file is written."
         );
@@ -34,7 +34,7 @@ internal sealed class ImportCommand(Terminal terminal)
             json,
             trace,
         };
-        var model = new ByLawModel(terminal);
+        var model = new ByLawLanguageModelReader(terminal);
         options.AddTo(command);
         model.Options.AddTo(command);
         command.SetAction(
@@ -45,7 +45,7 @@ internal sealed class ImportCommand(Terminal terminal)
                     throw new UsageException(
                         "To read these documents as one set of rules, add --together. Otherwise import one at a time."
                     );
-                var document = new DocumentFile(terminal).Read(files, cancel);
+                var document = new DocumentLoader(terminal).Read(files, cancel);
                 if (parse.GetValue(trace))
                 {
                     if (parse.GetValue(json))
@@ -54,7 +54,7 @@ internal sealed class ImportCommand(Terminal terminal)
                         terminal.DataLine(ImportTrace.Text(document, cancel));
                     return Task.FromResult(ExitCode.Done);
                 }
-                var path = parse.GetValue(output) is { Length: > 0 } named ? named : DocumentFile.FolderFor(files[0]);
+                var path = parse.GetValue(output) is { Length: > 0 } named ? named : DocumentLoader.FolderFor(files[0]);
                 var folder = new ImportFolder(path);
                 var isNewVersion = folder.IsVersionOf(document);
                 if (!parse.GetValue(json) && !isNewVersion && (folder.DocumentName is not null || File.Exists(folder.ScenarioPath)))
@@ -78,7 +78,7 @@ internal sealed class ImportCommand(Terminal terminal)
                 if (!notKept.IsEmpty)
                     terminal.Say($"Import cannot keep all your edits to {string.Join(", ", notKept)}. Copy them back from that file.");
                 if (terminal.CanAsk && !parse.GetValue(noQuestions))
-                    Save(path, draft = OpenSentences.Ask(terminal, draft), sources);
+                    Save(path, draft = OpenSentenceInterview.Ask(terminal, draft), sources);
                 terminal.Prose(ImportSummary.Of(draft, folder.ScenarioPath));
                 terminal.Say($"Next: apparat lint {ImportSummary.Typed(path)}");
                 return Task.FromResult(ExitCode.Done);

@@ -12,16 +12,16 @@ internal sealed class LanguageModelOptions(Terminal terminal, string what)
     private const string ModelVariable = "APPARAT_LLM";
     private const string NoModel = "none";
 
-    private readonly Option<string?> _model = Options.Text(
+    private readonly Option<string?> _model = SharedOptions.Text(
         "--llm",
         "PROVIDER/NAME",
         $"Send the {what} to this language model for a better reading, such as ollama/gemma3. If you leave it out, the model in the variable {ModelVariable}, if any. With {NoModel}, nothing is sent."
     );
-    private readonly Option<bool> _request = Options.Flag(
+    private readonly Option<bool> _request = SharedOptions.Flag(
         "--request",
         $"Print a request that you can paste into any chatbot, to have it read the {what}. Apparat sends nothing."
     );
-    private readonly Option<string?> _reply = Options.Text(
+    private readonly Option<string?> _reply = SharedOptions.Text(
         "--reply",
         "FILE",
         "Take the chatbot's reply to that request from this file, or from standard input with -."
@@ -58,7 +58,7 @@ internal sealed class LanguageModelOptions(Terminal terminal, string what)
             throw new UsageException(
                 "--llm calls a model, while --request and --reply are for copy and paste. Use only one of the two ways."
             );
-        ModelCall.CheckName(name, source: typed is null ? ModelVariable : _model.Name);
+        LanguageModelCall.CheckName(name, source: typed is null ? ModelVariable : _model.Name);
         return name;
     }
 
@@ -66,7 +66,7 @@ internal sealed class LanguageModelOptions(Terminal terminal, string what)
     /// <exception cref="ReplyException">The model answered, but its reply cannot be used.</exception>
     /// <exception cref="UsageException">The model could not be asked.</exception>
     public string Ask(string model, string request, string fileName, CancellationToken cancel) =>
-        ModelCall.Ask(terminal, model, request, fileName, cancel);
+        LanguageModelCall.Ask(terminal, model, request, fileName, cancel);
 
     private string TextOfFile(string file)
     {

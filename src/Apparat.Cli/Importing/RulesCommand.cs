@@ -9,31 +9,31 @@ internal sealed class RulesCommand
 {
     private readonly Argument<string[]> documents = new("document")
     {
-        Description = $"The by-laws ({DocumentFile.Formats}), or - for standard input. Several need --together.",
+        Description = $"The by-laws ({DocumentLoader.Formats}), or - for standard input. Several need --together.",
         Arity = ArgumentArity.ZeroOrMore,
     };
-    private readonly Option<string[]> confirm = Options.Texts(
+    private readonly Option<string[]> confirm = SharedOptions.Texts(
         "--confirm",
         "ID[=ANSWER]",
         "Confirm an answer as it stands (expelled_by), give another (\"amend=two thirds of those present@IV.3\", with its clause), say who is who (board=Council) or who fills the seats (\"seats=5 by the chair; 4 by the members\"), or settle a question of the review (CAP015:Board=no)."
     );
-    private readonly Option<bool> quotes = Options.Flag("--quotes", "Show the document's own words under each answer.");
-    private readonly Option<bool> noQuestions = Options.Flag("--no-questions", "Show the page without asking anything.");
-    private readonly Option<bool> questionnaire = Options.Flag(
+    private readonly Option<bool> quotes = SharedOptions.Flag("--quotes", "Show the document's own words under each answer.");
+    private readonly Option<bool> noQuestions = SharedOptions.Flag("--no-questions", "Show the page without asking anything.");
+    private readonly Option<bool> questionnaire = SharedOptions.Flag(
         "--questionnaire",
         "Print the questions of the page as a form for a language model. --request gets a fuller reading."
     );
-    private readonly Option<string?> reply = Options.Text(
+    private readonly Option<string?> reply = SharedOptions.Text(
         "--answers",
         "FILE",
         "Take the filled-in form, or - for standard input. Its answers count as those of --reply do."
     );
-    private readonly Option<string?> html = Options.Text("--html", "FILE", "Save the page to print.");
-    private readonly Option<bool> json = Options.Json();
-    private readonly Option<bool> force = Options.Force();
+    private readonly Option<string?> html = SharedOptions.Text("--html", "FILE", "Save the page to print.");
+    private readonly Option<bool> json = SharedOptions.Json();
+    private readonly Option<bool> force = SharedOptions.Force();
     private readonly DocumentOptions options = new();
-    private readonly CompareOptions comparison;
-    private readonly ByLawModel model;
+    private readonly RuleComparisonOptions comparison;
+    private readonly ByLawLanguageModelReader model;
     private readonly Terminal terminal;
 
     private RulesCommand(Terminal terminal) => (this.terminal, comparison, model) = (terminal, new(terminal, options), new(terminal));
@@ -79,7 +79,7 @@ internal sealed class RulesCommand
             comparison.Run(parse, files, parse.GetValue(json), cancel);
             return ExitCode.Done;
         }
-        var opened = new DocumentFile(terminal).Open(files, options.Read(parse), cancel);
+        var opened = new DocumentLoader(terminal).Open(files, options.Read(parse), cancel);
         if (model.Options.WantsRequest(parse))
         {
             terminal.Data(opened.Request);
@@ -89,23 +89,23 @@ internal sealed class RulesCommand
         opened = model.Options.PastedReply(parse) is { } pasted
             ? model.Take(opened, pasted, null, cancel)
             : model.Read(opened, parse, cancel);
-        var byLaws = parse.GetValue(reply) is { } file ? opened.WithForm(file, DocumentFile.Bytes(file), terminal.Say, cancel) : opened;
+        var byLaws = parse.GetValue(reply) is { } file ? opened.WithForm(file, DocumentLoader.Bytes(file), terminal.Say, cancel) : opened;
         byLaws = ConfirmAll(byLaws, parse.GetValue(confirm) ?? [], cancel).Save(terminal.Say, cancel);
         terminal.SayAll(byLaws.Notices);
         if (byLaws.AnswersPath is not null && terminal.CanAsk && !parse.GetValue(noQuestions) && !parse.GetValue(json))
-            byLaws = new PageInterview(terminal, byLaws, cancel).Run();
+            byLaws = new RulesInterview(terminal, byLaws, cancel).Run();
 
         var (draft, sheet, review) = (byLaws.Draft, byLaws.Rules, byLaws.Review(cancel));
         if (parse.GetValue(json))
             terminal.Write(RulesJson.Of(draft, review));
         else
             terminal.Prose(
-                RulesText.Of(terminal, sheet, parse.GetValue(quotes))
-                    + RulesText.ToCheck(terminal, WorthChecking.In(byLaws, review), Typed(files))
+                RulesTextOutput.Of(terminal, sheet, parse.GetValue(quotes))
+                    + RulesTextOutput.ToCheck(terminal, RulesToDoubleCheck.In(byLaws, review), Typed(files))
             );
         if (!review.IsReadByModel && !parse.GetValue(json))
-            terminal.Say(ByLawModel.Offer(Typed(files)));
-        new DocumentFile(terminal).SaySaved(opened, byLaws);
+            terminal.Say(ByLawLanguageModelReader.Offer(Typed(files)));
+        new DocumentLoader(terminal).SaySaved(opened, byLaws);
         if (parse.GetValue(html) is { } page)
             terminal.Say($"Saved the page: {terminal.Files.Write(page, ReviewPage.Render(sheet), parse.GetValue(force))}");
         return ExitCode.Done;
@@ -120,7 +120,7 @@ internal sealed class RulesCommand
         var byLaws = first;
         foreach (var text in texts)
         {
-            var id = TypedAnswer.Parse(text).Id;
+            var id = TypedConfirmation.Parse(text).Id;
             if (id.Contains(':', StringComparison.Ordinal) && !IsOpen(byLaws, id) && IsOpen(first, id))
                 terminal.Say($"{text} was not saved: after your other answers, that question is no longer open.");
             else

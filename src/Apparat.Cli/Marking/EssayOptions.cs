@@ -9,17 +9,17 @@ namespace Apparat.Cli.Marking;
 /// <param name="WantsRequest">Print the request in place of the marks.</param>
 /// <param name="Reply">A reply that was pasted.</param>
 /// <param name="Model">The model to ask.</param>
-internal sealed record EssayOrder(string Path, bool WantsRequest, string? Reply, string? Model);
+internal sealed record EssayArguments(string Path, bool WantsRequest, string? Reply, string? Model);
 
 /// <summary>The options of <c>apparat claims</c> for essays.</summary>
 internal sealed class EssayOptions(Terminal terminal)
 {
     private static readonly string[] OfModels = ["--llm", "--request", "--reply"];
 
-    private readonly Option<string?> _essay = Options.Text(
+    private readonly Option<string?> _essay = SharedOptions.Text(
         "--essay",
         "FILE",
-        $"Check every sentence of an essay ({DocumentFile.Formats}), and list the causes that it weighs or omits; - reads standard input. For a folder of essays, save a page for each."
+        $"Check every sentence of an essay ({DocumentLoader.Formats}), and list the causes that it weighs or omits; - reads standard input. For a folder of essays, save a page for each."
     );
 
     public LanguageModelOptions Models { get; } = new(terminal, "essay");
@@ -35,7 +35,7 @@ internal sealed class EssayOptions(Terminal terminal)
     /// <param name="parse">The command line.</param>
     /// <param name="otherTasks">The options that ask for something else than an essay's marks.</param>
     /// <exception cref="UsageException">The options do not go together.</exception>
-    public EssayOrder? Read(ParseResult parse, params string[] otherTasks)
+    public EssayArguments? Read(ParseResult parse, params string[] otherTasks)
     {
         if (parse.GetValue(_essay) is not { } path)
             return Given(OfModels) is { } stray ? throw new UsageException($"{stray} is for an essay. Add --essay FILE.") : null;

@@ -8,29 +8,29 @@ internal sealed class MeetingCommand(Terminal terminal)
 {
     private readonly Argument<string[]> documents = new("document")
     {
-        Description = $"The by-laws ({DocumentFile.Formats}), or - for standard input. Several need --together.",
+        Description = $"The by-laws ({DocumentLoader.Formats}), or - for standard input. Several need --together.",
         Arity = ArgumentArity.ZeroOrMore,
     };
     private readonly MeetingOptions fields = new();
-    private readonly ByLawModel model = new(terminal);
-    private readonly Option<string[]> confirm = Options.Texts(
+    private readonly ByLawLanguageModelReader model = new(terminal);
+    private readonly Option<string[]> confirm = SharedOptions.Texts(
         "--confirm",
         "ID[=RULE][@CLAUSE]",
         "Confirm a rule as it stands (quorum), take it from another clause (amend@7.2), or correct or add one (\"amend=two thirds of those present\"). It is saved beside the document."
     );
     private readonly (MeetingPaper Paper, Option<string?> File)[] papers =
     [
-        (MeetingPaper.Calendar, Options.Text("--calendar", "FILE", "Save the deadlines for a calendar program, as in meeting.ics.")),
-        (MeetingPaper.Notice, Options.Text("--notice", "FILE", "Save a draft of the notice, as in notice.txt.")),
-        (MeetingPaper.Sheet, Options.Text("--sheet", "FILE", "Save the chair's sheet to print, as in sheet.html.")),
+        (MeetingPaper.Calendar, SharedOptions.Text("--calendar", "FILE", "Save the deadlines for a calendar program, as in meeting.ics.")),
+        (MeetingPaper.Notice, SharedOptions.Text("--notice", "FILE", "Save a draft of the notice, as in notice.txt.")),
+        (MeetingPaper.Sheet, SharedOptions.Text("--sheet", "FILE", "Save the chair's sheet to print, as in sheet.html.")),
     ];
-    private readonly Option<bool> together = Options.Flag(
+    private readonly Option<bool> together = SharedOptions.Flag(
         "--together",
         "Read the documents as one set of rules, such as a constitution and its by-laws."
     );
-    private readonly Option<bool> noQuestions = Options.Flag("--no-questions", "Count without asking whether the rules are right.");
-    private readonly Option<bool> json = Options.Json();
-    private readonly Option<bool> force = Options.Force();
+    private readonly Option<bool> noQuestions = SharedOptions.Flag("--no-questions", "Count without asking whether the rules are right.");
+    private readonly Option<bool> json = SharedOptions.Json();
+    private readonly Option<bool> force = SharedOptions.Force();
 
     public static Command Make(Terminal terminal)
     {
@@ -68,7 +68,7 @@ internal sealed class MeetingCommand(Terminal terminal)
             throw new UsageException("The calendar and the notice need the day of the meeting. Add it, as in --on 2027-04-20.");
         wanted.ForEach(paper => terminal.Files.EnsureWritable(paper.File, parse.GetValue(force)));
 
-        var opened = model.Read(new DocumentFile(terminal).Open(files, new(), cancel), parse, cancel);
+        var opened = model.Read(new DocumentLoader(terminal).Open(files, new(), cancel), parse, cancel);
         form = opened.WithSavedSize(form);
         var byLaws = (parse.GetValue(confirm) ?? []).Aggregate(opened, (before, rule) => before.Confirm(rule, form.Kind, cancel));
         terminal.SayAll(byLaws.Notices);
@@ -86,10 +86,10 @@ internal sealed class MeetingCommand(Terminal terminal)
             terminal.Write(MeetingOutput.Json(byLaws.Draft.Source.Document.FileName, meeting, form));
         else
             terminal.Prose(MeetingOutput.Text(terminal, meeting, form));
-        new DocumentFile(terminal).SaySaved(opened, byLaws.Save(terminal.Say, cancel));
+        new DocumentLoader(terminal).SaySaved(opened, byLaws.Save(terminal.Say, cancel));
         foreach (var (paper, file) in wanted)
             terminal.Say(
-                $"Saved the {paper.ToString().ToLowerInvariant()}: {terminal.Files.Write(file, MeetingPapers.Write(paper, meeting, form, DateTime.UtcNow), parse.GetValue(force))}"
+                $"Saved the {paper.ToString().ToLowerInvariant()}: {terminal.Files.Write(file, MeetingPaperWriter.Write(paper, meeting, form, DateTime.UtcNow), parse.GetValue(force))}"
             );
         if (wanted.Exists(paper => paper.Paper == MeetingPaper.Calendar))
             terminal.Say("If the meeting moves to another day, delete these events from your calendar.");

@@ -76,7 +76,7 @@ internal sealed class MeetingInterview(Terminal terminal, MeetingForm form, Canc
         {
             try
             {
-                return new DocumentFile(terminal).TrySave(byLaws.Confirm(answer, form.Kind, cancel), cancel);
+                return new DocumentLoader(terminal).TrySave(byLaws.Confirm(answer, form.Kind, cancel), cancel);
             }
             catch (ByLawException refusal)
             {
@@ -87,7 +87,7 @@ internal sealed class MeetingInterview(Terminal terminal, MeetingForm form, Canc
     }
 
     // Null if the user skips the rule.
-    private TypedAnswer? Ask(RuleView rule)
+    private TypedConfirmation? Ask(RuleView rule)
     {
         var agree = rule.Readings.Length switch
         {
@@ -99,10 +99,10 @@ internal sealed class MeetingInterview(Terminal terminal, MeetingForm form, Canc
         {
             var answer = key.ToLowerInvariant() switch
             {
-                "y" or "yes" => new TypedAnswer(rule.Id),
+                "y" or "yes" => new TypedConfirmation(rule.Id),
                 "a" => AskForSentence(rule),
                 "c" => Read($"Type the rule, such as {rule.Examples}. If there is none, type \"none\": ") is { } words
-                    ? TypedAnswer.Parse($"{rule.Id}={words}")
+                    ? TypedConfirmation.Parse($"{rule.Id}={words}")
                     : null,
                 _ => Pick(rule.Readings, key) is { } reading ? new(rule.Id, reading) : null,
             };
@@ -112,7 +112,7 @@ internal sealed class MeetingInterview(Terminal terminal, MeetingForm form, Canc
         return null;
     }
 
-    private TypedAnswer? AskForSentence(RuleView rule)
+    private TypedConfirmation? AskForSentence(RuleView rule)
     {
         List(rule.Others.Select(Quote));
         return Read($"{(rule.Others is [] ? "Type" : "Choose one, or type")} @ and the number of a clause or some of its words: ") switch

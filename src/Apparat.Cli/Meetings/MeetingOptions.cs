@@ -11,23 +11,23 @@ namespace Apparat.Cli.Meetings;
 /// <summary>The form of a meeting as options.</summary>
 internal sealed class MeetingOptions
 {
-    private readonly Option<string?> kind = Options.Text(
+    private readonly Option<string?> kind = SharedOptions.Text(
         "--kind",
         "KIND",
         "Who meets: the members (annual, special, regular or adjourned), or the board. If you leave it out, annual."
     );
-    private readonly Option<string?> day = Options.Text("--on", "DAY", "Before: the day of the meeting, such as 2027-04-20.");
-    private readonly Option<string?> sent = Options.Text("--sent", "DAY", "The day on which the notice went out, to test it.");
-    private readonly Option<string[]> holidays = Options.Texts("--holiday", "DAY", "A weekday that is no working day.");
-    private readonly Option<string?> time = Options.Text("--time", "TEXT", "The time of the meeting, for the notice.");
-    private readonly Option<string?> place = Options.Text("--place", "TEXT", "Its place, for the notice.");
+    private readonly Option<string?> day = SharedOptions.Text("--on", "DAY", "Before: the day of the meeting, such as 2027-04-20.");
+    private readonly Option<string?> sent = SharedOptions.Text("--sent", "DAY", "The day on which the notice went out, to test it.");
+    private readonly Option<string[]> holidays = SharedOptions.Texts("--holiday", "DAY", "A weekday that is no working day.");
+    private readonly Option<string?> time = SharedOptions.Text("--time", "TEXT", "The time of the meeting, for the notice.");
+    private readonly Option<string?> place = SharedOptions.Text("--place", "TEXT", "Its place, for the notice.");
     private readonly Option<string?> signatures = Votes("--signatures", "The valid signatures on a request for the meeting.");
-    private readonly Option<string?> list = Options.Text(
+    private readonly Option<string?> list = SharedOptions.Text(
         "--list",
         "FILE",
         "At the door: a list of members (.xlsx or CSV) with the columns name and present, and perhaps proxy for, guest and weight."
     );
-    private readonly TableOptions onTheList = new(ListRoles.Chosen);
+    private readonly PeopleTableOptions onTheList = new(AttendanceColumnRoles.Chosen);
     private readonly Option<int?> members = People("--members", "How many may vote, present or not. For a board, those in office.");
     private readonly Option<int?> vacancies = People("--vacancies", "The empty seats.");
     private readonly Option<int?> present = People("--present", "The people in the room, with any guests.");
@@ -36,7 +36,7 @@ internal sealed class MeetingOptions
     private readonly Option<string?> allVotes = Votes("--all-votes", "If votes have weights: those of all members.");
     private readonly Option<string?> votesPresent = Votes("--votes-present", "The votes of the members in the room.");
     private readonly Option<string?> votesByProxy = Votes("--votes-by-proxy", "The votes of the members who gave a proxy.");
-    private readonly Option<string?> decision = Options.Text(
+    private readonly Option<string?> decision = SharedOptions.Text(
         "--decision",
         "ID",
         "The count: what is decided, such as ordinary, amend or elect."
@@ -44,20 +44,20 @@ internal sealed class MeetingOptions
     private readonly Option<string?> yes = Votes("--for", "The votes in favour, with those by proxy.");
     private readonly Option<string?> no = Votes("--against", "The votes against.");
     private readonly Option<string?> abstain = Votes("--abstain", "The abstentions, with blank and spoilt ballots.");
-    private readonly Option<string?> casting = Options.Text("--casting-vote", "SIDE", "How a tie was broken: for or against.");
-    private readonly Option<string[]> exceptions = Options.Texts(
+    private readonly Option<string?> casting = SharedOptions.Text("--casting-vote", "SIDE", "How a tie was broken: for or against.");
+    private readonly Option<string[]> exceptions = SharedOptions.Texts(
         "--exception",
         "ID=ANSWER",
         "Whether an exception that the count asks about applies, such as amend-a=no."
     );
-    private readonly Option<string[]> candidates = Options.Texts(
+    private readonly Option<string[]> candidates = SharedOptions.Texts(
         "--candidate",
         "NAME=VOTES",
         "A candidate's total, such as Ada=17. Give it once for each."
     );
     private readonly Option<int?> places = People("--places", "How many are to be elected. If you leave it out, one.");
     private readonly Option<string?> ballots = Votes("--ballots", "The valid ballots, if there are several places.");
-    private readonly Option<string?> motion = Options.Text("--motion", "TEXT", "The motion or the office, for the minutes.");
+    private readonly Option<string?> motion = SharedOptions.Text("--motion", "TEXT", "The motion or the office, for the minutes.");
 
     public MeetingOptions()
     {
@@ -173,9 +173,10 @@ internal sealed class MeetingOptions
             ? new(id, answer == "yes")
             : throw new UsageException($"{exceptions.Name} takes an id and yes or no, such as amend-a=no, not \"{text}\".");
 
-    private static Option<int?> People(string name, string description) => Options.AtLeast(0, Options.Value<int?>(name, "N", description));
+    private static Option<int?> People(string name, string description) =>
+        SharedOptions.AtLeast(0, SharedOptions.Value<int?>(name, "N", description));
 
-    private static Option<string?> Votes(string name, string description) => Options.Text(name, "VOTES", description);
+    private static Option<string?> Votes(string name, string description) => SharedOptions.Text(name, "VOTES", description);
 
     private static decimal Number(Option option, string text) =>
         decimal.TryParse(text, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var number)
@@ -201,7 +202,7 @@ internal sealed class MeetingOptions
                 : throw new UsageException($"--{answers[0].Option} is about a list of members. Name it with --list.");
         try
         {
-            return MemberList.Count(TableOptions.FileAt(terminal, file), new(answers), meetingDay, cancel);
+            return AttendanceCounter.Count(PeopleTableOptions.FileAt(terminal, file), new(answers), meetingDay, cancel);
         }
         // Only a question ends with the code for questions.
         catch (TableException refusal) when (refusal.Answers is [])

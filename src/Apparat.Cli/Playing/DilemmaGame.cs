@@ -12,7 +12,7 @@ internal sealed class DilemmaGame
     public const string Help =
         "Type the number of an option. Or type why and a name to see the motives behind a vote, pass to do nothing, accept to take another player's offer, end to let the computer finish, or quit.";
 
-    private readonly LiveGame _game;
+    private readonly GameLinkRunner _game;
     private readonly GameSetup _setup;
     private readonly CancellationToken _cancel;
     private readonly Dictionary<int, string> _chosen = [];
@@ -62,10 +62,13 @@ internal sealed class DilemmaGame
     {
         var (word, options) = (line.Trim().ToLowerInvariant(), Turn!.Dilemma.Options);
         var code = int.TryParse(word, CultureInfo.InvariantCulture, out var number) ? options.ElementAtOrDefault(number - 1)?.Code : word;
-        if (code is not (TerminalGame.End or Choice.Pass or Choice.Accept or Choice.Unasked) && !options.Any(option => option.Code == code))
+        if (
+            code is not (TerminalGame.End or PlayerChoice.Pass or PlayerChoice.Accept or PlayerChoice.Unasked)
+            && !options.Any(option => option.Code == code)
+        )
             throw new UsageException($"\"{line}\" is no option now. The options are {string.Join(", ", options.Select(o => o.Code))}.");
         // A round without a decision adds to the last report.
-        if (code != Choice.Unasked)
+        if (code != PlayerChoice.Unasked)
             _votes.Clear();
         Take(code!);
     }
@@ -94,7 +97,7 @@ internal sealed class DilemmaGame
             && _setup.Dilemmas.All.Any(d => d.IsFor(Player, _setup.Rounds[round].From) && d.Options.Any(option => option.Key == word));
         if (isDisplaced)
             Remarks.Add($"The move \"{line}\" is not on offer in this run, so {Player} passes round {_link.Moves.Length + 1}.");
-        Answer(isDisplaced ? Choice.Pass : line);
+        Answer(isDisplaced ? PlayerChoice.Pass : line);
     }
 
     private bool IsInvited(int person) =>
@@ -106,9 +109,9 @@ internal sealed class DilemmaGame
         Answers.Add(code);
         if (code == TerminalGame.End)
         {
-            string[] later = [.. _link.Chairs.Select(_ => Choice.LeftToModel)];
+            string[] later = [.. _link.Chairs.Select(_ => PlayerChoice.LeftToModel)];
             var rounds = Enumerable.Range(0, _setup.Rounds.Length - _link.Moves.Length);
-            Play([.. rounds.Select(round => round == 0 ? Codes(Choice.LeftToModel) : later)]);
+            Play([.. rounds.Select(round => round == 0 ? Codes(PlayerChoice.LeftToModel) : later)]);
         }
         else
             _chosen[Turn!.Person] = code;
@@ -119,7 +122,7 @@ internal sealed class DilemmaGame
     public string Read()
     {
         while (Turn is { IsLive: false } turn && !IsInvited(turn.Person))
-            Take(Choice.Unasked);
+            Take(PlayerChoice.Unasked);
         var text = string.Join('\n', [.. _unread, .. _meanwhile, .. _view.Ending is { } ending ? Ending(ending) : Dilemma(Turn!)]);
         _unread.Clear();
         _meanwhile = [];
@@ -134,7 +137,7 @@ internal sealed class DilemmaGame
     {
         while (!IsOver && Turn is null)
         {
-            Play([Codes(Choice.Unasked)]);
+            Play([Codes(PlayerChoice.Unasked)]);
             if (_view.Meanwhile is null)
                 _unread.AddRange([.. _meanwhile, .. Report()]);
             _meanwhile = _view.Meanwhile is { } heading ? [$"\n{heading}", .. Headlines(), .. RealHistory()] : [];

@@ -11,10 +11,10 @@ namespace Apparat.Cli.Playing;
 /// <summary><c>apparat play</c>: steer one or more contenders through a run.</summary>
 internal sealed class PlayCommand(Terminal terminal)
 {
-    private readonly Argument<string> _file = Options.Scenario();
-    private readonly Option<bool> _json = Options.Json();
-    private readonly Option<ulong> _seed = Options.Seed();
-    private readonly Option<string[]> _with = Options.With();
+    private readonly Argument<string> _file = SharedOptions.Scenario();
+    private readonly Option<bool> _json = SharedOptions.Json();
+    private readonly Option<ulong> _seed = SharedOptions.Seed();
+    private readonly Option<string[]> _with = SharedOptions.With();
     private readonly Option<string[]> _as = new("--as")
     {
         Description = "The contender you play. Repeat it for several players.",
@@ -26,9 +26,14 @@ internal sealed class PlayCommand(Terminal terminal)
             "The answer for the next turn, such as \"oppose Anna\", pass or end. Repeat it, or give a file with one answer a line.",
         HelpName = "MOVE",
     };
-    private readonly Option<int> _run = Options.Number("--run", 0, 0, "The number of the run. Another number gives other random draws.");
-    private readonly Option<int> _months = Options.Number("--months", 1, 6, "The length of a round, in months.");
-    private readonly Option<int> _replays = Options.Number(
+    private readonly Option<int> _run = SharedOptions.Number(
+        "--run",
+        0,
+        0,
+        "The number of the run. Another number gives other random draws."
+    );
+    private readonly Option<int> _months = SharedOptions.Number("--months", 1, 6, "The length of a round, in months.");
+    private readonly Option<int> _replays = SharedOptions.Number(
         "--replays",
         0,
         100,
@@ -48,12 +53,12 @@ internal sealed class PlayCommand(Terminal terminal)
         Description = "Test the dilemmas: compare each player's scripted plan with idle, random and one-sided play, in --replays runs.",
     };
 
-    private readonly Option<string?> _edition = Options.Text(
+    private readonly Option<string?> _edition = SharedOptions.Text(
         "--edition",
         "NAME",
         $"The edition of the dilemmas: the one that the story names, or {Edition.Plain} for the scenario as it stands."
     );
-    private readonly Option<string?> _why = Options.Text(
+    private readonly Option<string?> _why = SharedOptions.Text(
         "--why",
         "NAME",
         "Explain this person's votes after the last dilemma that --move answers."
@@ -100,7 +105,7 @@ internal sealed class PlayCommand(Terminal terminal)
 
     private async Task<int> RunDilemmas(ParseResult parse, CancellationToken cancel)
     {
-        var open = OpenScenario.Named(parse.GetValue(_file)!, ScenarioFile.Changes(parse.GetValue(_with) ?? []));
+        var open = LoadedScenario.Named(parse.GetValue(_file)!, ScenarioFile.Changes(parse.GetValue(_with) ?? []));
         if (parse.GetValue(_plans))
             return TestPlans(parse, SetUp(parse, open, EditionOf(parse, open)), cancel);
         var script = ScenarioFile.Changes(parse.GetValue(_moves) ?? []);
@@ -109,12 +114,12 @@ internal sealed class PlayCommand(Terminal terminal)
         var why = parse.GetValue(_why) is { } voter ? game.Why(voter) : [];
         if (parse.GetValue(_json))
         {
-            terminal.Write(WhyOutput.AddTo(game.ToJson(parse.GetValue(_seed)), why));
+            terminal.Write(VoteExplanationOutput.AddTo(game.ToJson(parse.GetValue(_seed)), why));
             return ExitCode.Done;
         }
         if (why.Length > 0)
         {
-            terminal.Prose(WhyOutput.Text(why));
+            terminal.Prose(VoteExplanationOutput.Text(why));
             return ExitCode.Done;
         }
         var input = script.IsEmpty || terminal.HasKeyboard ? terminal.Input : TextReader.Null;
@@ -144,7 +149,7 @@ internal sealed class PlayCommand(Terminal terminal)
             && word.Equals("why", StringComparison.OrdinalIgnoreCase)
         )
         {
-            terminal.Prose(WhyOutput.Text(game.Why(string.Concat(name))));
+            terminal.Prose(VoteExplanationOutput.Text(game.Why(string.Concat(name))));
             return false;
         }
         game.Answer(line);
@@ -152,7 +157,7 @@ internal sealed class PlayCommand(Terminal terminal)
     }
 
     // An edition is written for the scenario as it stands, so a changed one is played without it unless it is asked for.
-    private string? EditionOf(ParseResult parse, OpenScenario open) =>
+    private string? EditionOf(ParseResult parse, LoadedScenario open) =>
         parse.GetValue(_edition) switch
         {
             Edition.Plain => null,
@@ -160,9 +165,9 @@ internal sealed class PlayCommand(Terminal terminal)
             var named => named,
         };
 
-    private GameSetup SetUp(ParseResult parse, OpenScenario open, string? edition)
+    private GameSetup SetUp(ParseResult parse, LoadedScenario open, string? edition)
     {
-        var story = new Story(Casting.WithContenders(open.Scenario), open.FileBeside(Story.FileName));
+        var story = new GameStoryFile(GameScenarioBuilder.WithContenders(open.Scenario), open.FileBeside(GameStoryFile.FileName));
         return new(open, fromRecord: !parse.GetValue(_firstDay) && story.Starts[0].RecordUntil is not null, edition);
     }
 
@@ -170,7 +175,7 @@ internal sealed class PlayCommand(Terminal terminal)
         [.. Players(setup.Scenario, parse.GetValue(_as) ?? []).Select(player => setup.PlaceOf(player)!.Value)];
 
     // Games that were saved before there were editions name none, and give their moves in words. Such moves are first tried without one.
-    private DilemmaGame Resume(ParseResult parse, OpenScenario open, ImmutableArray<string> script, CancellationToken cancel)
+    private DilemmaGame Resume(ParseResult parse, LoadedScenario open, ImmutableArray<string> script, CancellationToken cancel)
     {
         var edition = EditionOf(parse, open);
         var mayBeSaved = edition is not null && parse.GetValue(_edition) is null && script is [_, ..] && !script.Any(IsNumber);
@@ -201,9 +206,9 @@ internal sealed class PlayCommand(Terminal terminal)
             throw new UsageException("--why explains the votes of one game. Use it without --plans.");
         if (parse.GetValue(_replays) is not (> 1 and var runs))
             throw new UsageException("A test of plans needs several runs. Give --replays 2 or more.");
-        var trials = Chairs(parse, setup).Select(chair => PlanOutput.Of(setup, chair, parse.GetValue(_seed), runs, cancel));
+        var trials = Chairs(parse, setup).Select(chair => PlayPlansOutput.Of(setup, chair, parse.GetValue(_seed), runs, cancel));
         if (parse.GetValue(_json))
-            terminal.Write(PlanOutput.ToJson(setup, parse.GetValue(_seed), runs, trials));
+            terminal.Write(PlayPlansOutput.ToJson(setup, parse.GetValue(_seed), runs, trials));
         else
             terminal.Data(string.Join('\n', trials.SelectMany(trial => trial.Lines())));
         return ExitCode.Done;
@@ -338,7 +343,7 @@ internal sealed class PlayCommand(Terminal terminal)
         var said = scenario.Question is null
             ? Statement.Of(scenario.Outcomes[0], scenario[player], scenario)
             : Counterfactual.About(scenario, null);
-        using var progress = ProgressTeller.Of(terminal, null);
+        using var progress = RunProgressDisplay.Of(terminal, null);
         var answer = await Counterfactual
             .Run(scenario, null, new Together([.. match.Deeds]), said, parse.GetValue(_seed), runs, new LocalRunner(), progress, cancel)
             .ConfigureAwait(false);

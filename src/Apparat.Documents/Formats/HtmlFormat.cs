@@ -10,10 +10,10 @@ internal static class HtmlFormat
 {
     private const int MostElements = 400_000;
 
-    public static void Read(string text, Extraction into) => Read(text, into, new(into), Look.Plain, firstLine: 1);
+    public static void Read(string text, ExtractedLineCollector into) => Read(text, into, new(into), TextAppearance.Plain, firstLine: 1);
 
     /// <summary>Reads a piece of HTML inside another file.</summary>
-    public static void Read(string text, Extraction into, HtmlStyles styles, Look look, int firstLine)
+    public static void Read(string text, ExtractedLineCollector into, HtmlStyles styles, TextAppearance look, int firstLine)
     {
         var count = 0;
         IElement? last = null;
@@ -26,7 +26,7 @@ internal static class HtmlFormat
                 into.Cancel.ThrowIfCancellationRequested();
                 if (++count > MostElements)
                     throw into.TooLong();
-                if (last is not null && last.GetAncestors().Skip(Extraction.MostDepth).Any())
+                if (last is not null && last.GetAncestors().Skip(ExtractedLineCollector.MostDepth).Any())
                     throw into.TooDeep();
                 last = element;
             },
@@ -34,6 +34,6 @@ internal static class HtmlFormat
         using var page = new HtmlParser(options).ParseDocument(text);
         foreach (var sheet in page.GetElementsByTagName("style"))
             styles.Add(sheet.TextContent, sheet.GetAttribute("media"));
-        HtmlText.Write(page, into, styles, look, firstLine);
+        HtmlTextExtractor.Write(page, into, styles, look, firstLine);
     }
 }

@@ -6,7 +6,7 @@ using AngleSharp.Dom;
 namespace Apparat.Documents.Formats;
 
 /// <summary>What in a page's own style sheets bears on its meaning: numerals of lists, and bold, raised, hidden and crossed-out words.</summary>
-internal sealed partial class HtmlStyles(Extraction into)
+internal sealed partial class HtmlStyles(ExtractedLineCollector into)
 {
     private const int MostRulesForAName = 500;
     private const int MostSelectorParts = 5;
@@ -68,25 +68,25 @@ internal sealed partial class HtmlStyles(Extraction into)
         }
     }
 
-    public Look LookOf(IElement element, Look outer)
+    public TextAppearance LookOf(IElement element, TextAppearance outer)
     {
         var look =
             outer
             | element.LocalName switch
             {
-                "b" or "strong" => Look.Bold,
-                "del" or "s" or "strike" => Look.Struck,
-                "sup" => Look.Raised,
-                _ => Look.Plain,
+                "b" or "strong" => TextAppearance.Bold,
+                "del" or "s" or "strike" => TextAppearance.Struck,
+                "sup" => TextAppearance.Raised,
+                _ => TextAppearance.Plain,
             };
         if (Strikes(Value(element, Decoration)))
-            look |= Look.Struck;
+            look |= TextAppearance.Struck;
         if (IsHidden(element))
-            look |= Look.Hidden;
+            look |= TextAppearance.Hidden;
         if (Value(element, Alignment) is "super")
-            look |= Look.Raised;
+            look |= TextAppearance.Raised;
         return Value(element, Weight) is { } weight
-            ? look.With(Look.Bold, weight is "bold" or "bolder" or [>= '6' and <= '9', '0', '0'])
+            ? look.With(TextAppearance.Bold, weight is "bold" or "bolder" or [>= '6' and <= '9', '0', '0'])
             : look;
     }
 

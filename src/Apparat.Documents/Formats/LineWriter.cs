@@ -4,7 +4,7 @@ using Apparat.Documents.Structure;
 namespace Apparat.Documents.Formats;
 
 /// <summary>Builds lines from the pieces of text that markup comes in.</summary>
-internal sealed class LineWriter(Extraction into)
+internal sealed class LineWriter(ExtractedLineCollector into)
 {
     private const int LongestLookBack = 400;
 
@@ -13,9 +13,9 @@ internal sealed class LineWriter(Extraction into)
     private readonly StringBuilder raised = new();
     private readonly Queue<Action> notes = [];
     private readonly List<(int At, string What)> ornaments = [];
-    private readonly TableRows table = new(into);
+    private readonly TableRowInterpreter table = new(into);
     private bool boldEnded;
-    private Gap gap = Gap.Paragraph;
+    private LineBreakKind gap = LineBreakKind.Paragraph;
     private string label = "";
     private int labelIndent;
     private int startLine;
@@ -28,7 +28,7 @@ internal sealed class LineWriter(Extraction into)
 
     public bool IsNote { get; set; }
 
-    /// <summary>See <see cref="Line.IsCounted"/>. It holds for one line.</summary>
+    /// <summary>See <see cref="ExtractedLine.IsCounted"/>. It holds for one line.</summary>
     public bool IsCounted { get; set; }
 
     public string? Anchor { get; set; }
@@ -41,35 +41,35 @@ internal sealed class LineWriter(Extraction into)
         if (shown.Length == 0)
             return;
         if (label.Length > 0)
-            into.Add(new(label, new(LineNumber), Gap.Paragraph) { Indent = labelIndent, IsNote = IsNote });
+            into.Add(new(label, new(LineNumber), LineBreakKind.Paragraph) { Indent = labelIndent, IsNote = IsNote });
         // A bare "7" or "a" could be taken for the first word of the sentence.
         (label, labelIndent) = (shown + (char.IsLetterOrDigit(shown[^1]) ? ". " : " "), Indent);
     }
 
-    public void Write(string words, Look look = Look.Plain)
+    public void Write(string words, TextAppearance look = TextAppearance.Plain)
     {
-        if (text.Length + raised.Length > Extraction.MostLetters)
+        if (text.Length + raised.Length > ExtractedLineCollector.MostLetters)
             throw into.TooLong();
-        if (words.Length == 0 || look.HasFlag(Look.Hidden))
+        if (words.Length == 0 || look.HasFlag(TextAppearance.Hidden))
             return;
-        if (look.HasFlag(Look.Struck))
+        if (look.HasFlag(TextAppearance.Struck))
         {
             if (!string.IsNullOrWhiteSpace(words))
                 into.TellOfChanges();
         }
-        else if (look.HasFlag(Look.Raised))
+        else if (look.HasFlag(TextAppearance.Raised))
             raised.Append(words);
         else
         {
             EndRaised();
-            Append(words, look.HasFlag(Look.Bold));
+            Append(words, look.HasFlag(TextAppearance.Bold));
         }
     }
 
     /// <summary>Writes what a formula or a field prints, apart from a number before it. Without words, it is named as not read.</summary>
-    public void Insert(string what, string? words, Look look)
+    public void Insert(string what, string? words, TextAppearance look)
     {
-        if ((look & Look.Unprinted) != Look.Plain)
+        if ((look & TextAppearance.Unprinted) != TextAppearance.Plain)
             return;
         EndRaised();
         Write(
@@ -80,9 +80,9 @@ internal sealed class LineWriter(Extraction into)
     }
 
     /// <summary>Takes note of a picture or the like. It is named as not read if it turns out to stand inside a sentence.</summary>
-    public void Ornament(string what, Look look)
+    public void Ornament(string what, TextAppearance look)
     {
-        if ((look & Look.Unprinted) == Look.Plain && !(ornaments is [.., var last] && last.At == text.Length))
+        if ((look & TextAppearance.Unprinted) == TextAppearance.Plain && !(ornaments is [.., var last] && last.At == text.Length))
             ornaments.Add((text.Length, what));
     }
 
@@ -106,14 +106,16 @@ internal sealed class LineWriter(Extraction into)
     // A sentence may have begun on the line before.
     private string WordsBefore(int at) =>
         (
-            (gap == Gap.Wrap && into.Lines is [.., var last] ? last.Text + " " : "")
+            (gap == LineBreakKind.Wrap && into.Lines is [.., var last] ? last.Text + " " : "")
             + text.ToString(Math.Max(0, at - LongestLookBack), Math.Min(at, LongestLookBack))
         ).Trim();
 
     private void NameOrnaments()
     {
         var words = text.ToString();
-        var inside = ornaments.FindAll(ornament => Prose.Interrupts(WordsBefore(ornament.At), words.AsSpan(ornament.At).TrimStart()));
+        var inside = ornaments.FindAll(ornament =>
+            ProseHeuristics.Interrupts(WordsBefore(ornament.At), words.AsSpan(ornament.At).TrimStart())
+        );
         foreach (
             var (at, placeholder) in inside.ConvertAll(one => (one.At, into.Omit(one.What, WordsBefore(one.At)))).AsEnumerable().Reverse()
         )
@@ -124,7 +126,7 @@ internal sealed class LineWriter(Extraction into)
     private void EndRaised()
     {
         if (raised.Length > 0)
-            Append(NoteMarks.Raised(raised.ToString()), isBold: false);
+            Append(FootnoteMarkRemover.Raised(raised.ToString()), isBold: false);
         raised.Clear();
     }
 
@@ -144,17 +146,17 @@ internal sealed class LineWriter(Extraction into)
             boldEnded = true;
     }
 
-    public void End(Gap next = Gap.Paragraph)
+    public void End(LineBreakKind next = LineBreakKind.Paragraph)
     {
         EndRaised();
-        if (ornaments.Count > 0 && (text.Length > 0 || next != Gap.Wrap))
+        if (ornaments.Count > 0 && (text.Length > 0 || next != LineBreakKind.Wrap))
             NameOrnaments();
         if (text.Length == 0)
         {
-            gap = next == Gap.Wrap ? gap : Gap.Paragraph;
+            gap = next == LineBreakKind.Wrap ? gap : LineBreakKind.Paragraph;
             return;
         }
-        var (margin, words) = Margins.AtTab(text.ToString());
+        var (margin, words) = MarginHeadingFinder.AtTab(text.ToString());
         into.Add(
             new(label + words, new(startLine), gap)
             {
@@ -202,7 +204,7 @@ internal sealed class LineWriter(Extraction into)
         var second = into.Lines.Count;
         writeMeaning();
         End();
-        if (second != first + 1 || into.Lines.Count == second || Structure.Label.Read(into.Lines[first].Text) is not null)
+        if (second != first + 1 || into.Lines.Count == second || Structure.NumberingLabel.Read(into.Lines[first].Text) is not null)
             return;
         var (term, meaning) = (into.Lines[first], into.Lines[second]);
         if (!char.IsLower(meaning.Text[0]))

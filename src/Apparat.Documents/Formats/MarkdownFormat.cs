@@ -12,7 +12,12 @@ using Markdig.Syntax.Inlines;
 namespace Apparat.Documents.Formats;
 
 /// <summary>Markdown as GitHub and Pandoc read it.</summary>
-internal sealed partial class MarkdownFormat(Extraction into, Dictionary<int, string> anchors, HtmlStyles styles, MarkdownTags tags)
+internal sealed partial class MarkdownFormat(
+    ExtractedLineCollector into,
+    Dictionary<int, string> anchors,
+    HtmlStyles styles,
+    MarkdownHtmlTracker tags
+)
 {
     private readonly LineWriter writer = new(into);
 
@@ -29,7 +34,7 @@ internal sealed partial class MarkdownFormat(Extraction into, Dictionary<int, st
     /// <summary>Whether a text has Markdown's headings, comments or crossed-out words, or several bold labels.</summary>
     public static bool IsUsedIn(string text) => Signs.Matches(text).Where((sign, i) => i > 0 || sign.Value[0] is '#' or '~' or '<').Any();
 
-    public static void Read(string text, Extraction into)
+    public static void Read(string text, ExtractedLineCollector into)
     {
         var lines = text.Split('\n');
         var anchors = new Dictionary<int, string>();
@@ -44,7 +49,7 @@ internal sealed partial class MarkdownFormat(Extraction into, Dictionary<int, st
         new MarkdownFormat(into, anchors, styles, new(text, styles)).Write(Parse(string.Join('\n', lines), into));
     }
 
-    private static MarkdownDocument Parse(string text, Extraction into)
+    private static MarkdownDocument Parse(string text, ExtractedLineCollector into)
     {
         var builder = new MarkdownPipelineBuilder()
             .UseYamlFrontMatter()
@@ -78,7 +83,7 @@ internal sealed partial class MarkdownFormat(Extraction into, Dictionary<int, st
                 tags.Follow(html.Lines.ToString());
                 break;
             case CodeBlock code:
-                TextFormat.Read(code.Lines.ToString(), into, code.Line + 2);
+                PlainTextFormat.Read(code.Lines.ToString(), into, code.Line + 2);
                 break;
             case ListBlock list:
                 Write(list);
@@ -105,7 +110,7 @@ internal sealed partial class MarkdownFormat(Extraction into, Dictionary<int, st
             case LeafBlock { Inline: { } inline }:
                 writer.HeadingLevel = (block as HeadingBlock)?.Level ?? 0;
                 writer.Anchor = anchors.GetValueOrDefault(block.Line);
-                Write(inline, Look.Plain, depth: 0);
+                Write(inline, TextAppearance.Plain, depth: 0);
                 tags.EndParagraph();
                 writer.End();
                 break;
@@ -131,23 +136,25 @@ internal sealed partial class MarkdownFormat(Extraction into, Dictionary<int, st
         {
             // Some writers type "1." on every item; others skip the number of a repealed clause.
             number = Math.Max(number + 1, item.Order);
-            if ((tags.Look & Look.Unprinted) == Look.Plain)
-                writer.Label(list.IsOrdered ? Numerals.Write(number, NumeralStyle.Decimal) + list.OrderedDelimiter : Line.Bullet);
+            if ((tags.Look & TextAppearance.Unprinted) == TextAppearance.Plain)
+                writer.Label(
+                    list.IsOrdered ? ClauseNumerals.Write(number, NumeralStyle.Decimal) + list.OrderedDelimiter : ExtractedLine.Bullet
+                );
             writer.IsCounted = list.IsOrdered && (isCounted || number != item.Order);
-            writer.Indent += Line.IndentStep;
+            writer.Indent += ExtractedLine.IndentStep;
             WriteAll(item);
-            writer.Indent -= Line.IndentStep;
+            writer.Indent -= ExtractedLine.IndentStep;
         }
     }
 
-    private void Write(Inline inline, Look look, int depth)
+    private void Write(Inline inline, TextAppearance look, int depth)
     {
-        if (depth > Extraction.MostDepth)
+        if (depth > ExtractedLineCollector.MostDepth)
             throw into.TooDeep();
         switch (inline)
         {
             case HtmlInline html when html.Tag.Trim('<', '>', '/', ' ').Split(' ')[0] is "br" or "BR":
-                writer.End(Gap.LineBreak);
+                writer.End(LineBreakKind.LineBreak);
                 break;
             case HtmlInline html when html.Tag.StartsWith("<img", StringComparison.OrdinalIgnoreCase):
             case LinkInline { IsImage: true }:
@@ -160,19 +167,19 @@ internal sealed partial class MarkdownFormat(Extraction into, Dictionary<int, st
                 tags.Follow(html.Tag);
                 break;
             case LineBreakInline end:
-                writer.End(end.IsHard ? Gap.LineBreak : Gap.Wrap);
+                writer.End(end.IsHard ? LineBreakKind.LineBreak : LineBreakKind.Wrap);
                 writer.LineNumber++;
                 break;
-            case LinkInline when tags.Look.HasFlag(Look.Raised):
+            case LinkInline when tags.Look.HasFlag(TextAppearance.Raised):
                 break;
             case ContainerInline container:
                 writer.Write((container as DelimiterInline)?.ToLiteral() ?? "", look | tags.Look);
                 look |= container switch
                 {
-                    EmphasisInline { DelimiterChar: '~' } => Look.Struck,
-                    EmphasisInline { DelimiterChar: '^' } => Look.Raised,
-                    EmphasisInline { DelimiterCount: 2 } => Look.Bold,
-                    _ => Look.Plain,
+                    EmphasisInline { DelimiterChar: '~' } => TextAppearance.Struck,
+                    EmphasisInline { DelimiterChar: '^' } => TextAppearance.Raised,
+                    EmphasisInline { DelimiterCount: 2 } => TextAppearance.Bold,
+                    _ => TextAppearance.Plain,
                 };
                 foreach (var part in container)
                     Write(part, look, depth + 1);

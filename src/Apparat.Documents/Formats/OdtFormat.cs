@@ -4,30 +4,30 @@ using Apparat.Documents.Structure;
 namespace Apparat.Documents.Formats;
 
 /// <summary>An OpenDocument text as it prints with all tracked changes accepted, without headers, footers and comments.</summary>
-internal sealed class OdtFormat(Extraction into, OdtStyles styles, Func<string, OfficeElement> load)
+internal sealed class OdtFormat(ExtractedLineCollector into, OdtStyles styles, Func<string, OfficeXmlElement> load)
 {
     private const int LettersPerInch = 13;
 
     // The fields that show a value, which they may have been saved without.
-    private static readonly HashSet<string> Fields = Prose.Set(
+    private static readonly HashSet<string> Fields = ProseHeuristics.Set(
         "variable-set variable-get variable-input user-field-get user-field-input user-defined text-input drop-down expression sequence "
             + "database-display conditional-text placeholder reference-ref bookmark-ref sequence-ref meta-field dde-connection control"
     );
-    private static readonly HashSet<string> Shapes = Prose.Set(
+    private static readonly HashSet<string> Shapes = ProseHeuristics.Set(
         "frame custom-shape rect g ellipse circle polygon polyline regular-polygon path line connector caption"
     );
 
     private readonly LineWriter writer = new(into) { LineNumber = 0 };
-    private readonly OdtList outline = new(styles.Outline);
-    private readonly Dictionary<string, OdtList> listsById = [];
-    private readonly Dictionary<string, OdtList> listsByStyle = [];
-    private readonly Queue<OfficeElement> frames = [];
+    private readonly OdtListNumbering outline = new(styles.Outline);
+    private readonly Dictionary<string, OdtListNumbering> listsById = [];
+    private readonly Dictionary<string, OdtListNumbering> listsByStyle = [];
+    private readonly Queue<OfficeXmlElement> frames = [];
     private readonly HashSet<string?> deletions = [];
     private readonly HashSet<string?> openDeletions = [];
 
-    public static void Read(ZipArchive zip, Extraction into)
+    public static void Read(ZipArchive zip, ExtractedLineCollector into)
     {
-        OfficeElement Part(string name) => OfficeElement.Load(zip.GetEntry(name), into, isMixed: true);
+        OfficeXmlElement Part(string name) => OfficeXmlElement.Load(zip.GetEntry(name), into, isMixed: true);
         if (Part("META-INF/manifest.xml").Children.Any(file => file["encryption-data"] is not null))
             throw into.Locked();
         var content = Part("content.xml");
@@ -36,13 +36,13 @@ internal sealed class OdtFormat(Extraction into, OdtStyles styles, Func<string, 
         format.writer.Finish();
     }
 
-    private void WriteBlocks(OfficeElement parent)
+    private void WriteBlocks(OfficeXmlElement parent)
     {
         foreach (var block in parent.Children)
             WriteBlock(block);
     }
 
-    private void WriteBlock(OfficeElement block)
+    private void WriteBlock(OfficeXmlElement block)
     {
         into.Cancel.ThrowIfCancellationRequested();
         switch (block.Name)
@@ -95,7 +95,7 @@ internal sealed class OdtFormat(Extraction into, OdtStyles styles, Func<string, 
     }
 
     // The file keeps what a condition came to when it was saved (OpenDocument 1.3, part 3, 19.821).
-    private bool IsHidden(OfficeElement element)
+    private bool IsHidden(OfficeXmlElement element)
     {
         var condition = element.Attribute("condition")?.Split(':', 2)[^1].Trim().ToLowerInvariant();
         if (element.Attribute("is-hidden") is null && condition is not (null or "" or "0" or "1" or "true" or "false"))
@@ -104,22 +104,22 @@ internal sealed class OdtFormat(Extraction into, OdtStyles styles, Func<string, 
     }
 
     // One field whose condition fails is enough to show a paragraph (7.7.11).
-    private bool IsHiddenParagraph(OfficeElement paragraph) =>
+    private bool IsHiddenParagraph(OfficeXmlElement paragraph) =>
         paragraph
             .Children.SelectMany(part => part.Name is "span" ? part.Children : [part])
             .Where(part => part.Name is "hidden-paragraph")
             .ToList()
             is [_, ..] conditions
             ? conditions.TrueForAll(IsHidden)
-            : styles.LookOf(paragraph, Look.Plain).HasFlag(Look.Hidden) && paragraph["span"] is null;
+            : styles.LookOf(paragraph, TextAppearance.Plain).HasFlag(TextAppearance.Hidden) && paragraph["span"] is null;
 
     // A formula is a document of its own in the package, or stands in its frame (10.4.6.2).
-    private string? FormulaIn(OfficeElement embedded) =>
+    private string? FormulaIn(OfficeXmlElement embedded) =>
         (embedded["math"] ?? load($"{embedded.Attribute("href")?.Trim('.', '/')}/content.xml")) is { Name: "math" } math
-            ? Formula.Of(math)
+            ? FormulaTextReader.Of(math)
             : null;
 
-    private OdtList ListOf(OfficeElement element)
+    private OdtListNumbering ListOf(OfficeXmlElement element)
     {
         var name = element.Attribute("style-name") ?? styles.ListNameOf(element["list-item"]?["p"]) ?? "";
         var continued =
@@ -130,7 +130,7 @@ internal sealed class OdtFormat(Extraction into, OdtStyles styles, Func<string, 
         return listsById[element.Attribute("list-id") ?? element.Attribute("id") ?? ""] = listsByStyle[name] = list;
     }
 
-    private void WriteList(OfficeElement element, OdtList list, int depth)
+    private void WriteList(OfficeXmlElement element, OdtListNumbering list, int depth)
     {
         foreach (var item in element.Children)
         {
@@ -149,7 +149,7 @@ internal sealed class OdtFormat(Extraction into, OdtStyles styles, Func<string, 
         }
     }
 
-    private void WriteParagraph(OfficeElement paragraph, string label, (double Left, double FirstLine)? listIndent)
+    private void WriteParagraph(OfficeXmlElement paragraph, string label, (double Left, double FirstLine)? listIndent)
     {
         var left = styles.Length(paragraph, "margin-left", isOwn: listIndent is not null) ?? listIndent?.Left ?? 0;
         var firstLine =
@@ -157,23 +157,23 @@ internal sealed class OdtFormat(Extraction into, OdtStyles styles, Func<string, 
         writer.LineNumber++;
         writer.Indent = (int)(LettersPerInch * (left + Math.Min(0, firstLine)));
         writer.HeadingLevel =
-            paragraph.Name is "h" ? Math.Clamp(paragraph.Number("outline-level") ?? 1, 1, OdtList.Levels) + 1
+            paragraph.Name is "h" ? Math.Clamp(paragraph.Number("outline-level") ?? 1, 1, OdtListNumbering.Levels) + 1
             : styles.IsTitle(paragraph) ? 1
             : 0;
         writer.Label(label);
-        WriteWords(paragraph, Look.Plain);
+        WriteWords(paragraph, TextAppearance.Plain);
         writer.End();
         var beside = frames.ToList();
         frames.Clear();
         beside.ForEach(WriteBlock);
     }
 
-    private void WriteWords(OfficeElement parent, Look outer)
+    private void WriteWords(OfficeXmlElement parent, TextAppearance outer)
     {
         var own = styles.LookOf(parent, outer);
         foreach (var part in parent.Children)
         {
-            var look = openDeletions.Count > 0 ? Look.Struck : own;
+            var look = openDeletions.Count > 0 ? TextAppearance.Struck : own;
             switch (part.Name)
             {
                 case "":
@@ -183,7 +183,7 @@ internal sealed class OdtFormat(Extraction into, OdtStyles styles, Func<string, 
                     writer.Write(part.Name is "s" ? " " : "\t", look);
                     break;
                 case "line-break":
-                    writer.End(Gap.LineBreak);
+                    writer.End(LineBreakKind.LineBreak);
                     break;
                 case "note":
                     writer.Note(() => WriteBlocks(part));
@@ -195,7 +195,7 @@ internal sealed class OdtFormat(Extraction into, OdtStyles styles, Func<string, 
                     var isObject = (part["object"] ?? part["object-ole"]) is not null;
                     if (isObject || part.Attribute("anchor-type") is "as-char")
                         writer.Ornament(isObject ? "embedded object" : "picture", look);
-                    if ((look & Look.Unprinted) == Look.Plain)
+                    if ((look & TextAppearance.Unprinted) == TextAppearance.Plain)
                         frames.Enqueue(part);
                     break;
                 case "hidden-text":

@@ -6,7 +6,7 @@ namespace Apparat.Documents.Formats;
 /// <summary>The ZIP file around a .docx or an .odt document.</summary>
 internal static class OfficePackage
 {
-    public static void Read(byte[] bytes, Extraction into)
+    public static void Read(byte[] bytes, ExtractedLineCollector into)
     {
         try
         {
@@ -23,7 +23,7 @@ internal static class OfficePackage
     }
 
     /// <summary>A file in the container of Word 97 to 2003, which also wraps a locked .docx.</summary>
-    public static void ReadOld(byte[] bytes, Extraction into)
+    public static void ReadOld(byte[] bytes, ExtractedLineCollector into)
     {
         if (bytes.AsSpan().IndexOf(System.Text.Encoding.Unicode.GetBytes("EncryptedPackage")) >= 0)
             throw into.Locked();

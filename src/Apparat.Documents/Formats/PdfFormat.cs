@@ -10,18 +10,19 @@ internal static class PdfFormat
     private const int MostPages = 2_000;
     private const int LinesAtAnEdge = 3;
 
-    public static void ReadPicture(byte[] picture, Extraction into) => Read(Scans.OfPicture(picture, into), into);
+    public static void ReadPicture(byte[] picture, ExtractedLineCollector into) =>
+        Read(ScannedPageRecogniser.OfPicture(picture, into), into);
 
-    public static void Read(byte[] bytes, Extraction into)
+    public static void Read(byte[] bytes, ExtractedLineCollector into)
     {
         var pages = Pages(bytes, into);
         RemoveFurniture(pages);
-        var restore = PdfLigatures.Learn(pages.SelectMany(page => page).Select(line => line.Text));
+        var restore = PdfLigatureRepairer.Learn(pages.SelectMany(page => page).Select(line => line.Text));
         var all = pages
             .SelectMany(page => page)
             .Select(line => line with { Text = restore(line.Text), Bold = restore(line.Bold) })
             .ToList();
-        if (LineNumbers.Without(all.ConvertAll(line => line.Text)) is { } texts)
+        if (LineNumberRemover.Without(all.ConvertAll(line => line.Text)) is { } texts)
             all =
             [
                 .. all.Zip(texts, (line, text) => line with { Text = text, HasFootnoteMark = false }).Where(line => line.Text.Length > 0),
@@ -31,24 +32,24 @@ internal static class PdfFormat
         var bodySize = all.GroupBy(line => line.Size).MaxBy(same => same.Sum(line => line.Text.Length))!.Key;
         // Text recognition only guesses the size of type.
         all = all.ConvertAll(line => line.IsRecognised ? line with { Size = bodySize } : line);
-        Scans.TellOfRecognised(all, into);
+        ScannedPageRecogniser.TellOfRecognised(all, into);
         var footnotes = all.GroupBy(line => line.Page).SelectMany(page => Footnotes([.. page], bodySize)).ToList();
         Write([.. all.Except(footnotes)], bodySize, areNotes: false, into);
         Write(footnotes, bodySize, areNotes: true, into);
     }
 
-    private static List<List<PdfLine>> Pages(byte[] bytes, Extraction into)
+    private static List<List<PdfLine>> Pages(byte[] bytes, ExtractedLineCollector into)
     {
         try
         {
-            using var pdf = PdfDocument.Open(bytes, new() { FilterProvider = new PdfFilters(into), UseActualText = true });
+            using var pdf = PdfDocument.Open(bytes, new() { FilterProvider = new PdfSizeLimitedFilters(into), UseActualText = true });
             if (pdf.NumberOfPages > MostPages)
                 throw into.TooLong();
-            var (pages, scans) = (new List<List<PdfLine>>(), new Scans(bytes, pdf, into));
+            var (pages, scans) = (new List<List<PdfLine>>(), new ScannedPageRecogniser(bytes, pdf, into));
             foreach (var page in pdf.GetPages())
             {
                 into.CountUnpacked(page.Letters.Count);
-                pages.Add(PdfLayout.Lines(PdfSheet.Of(page, PdfMarkings.Of(pdf, page), scale: 1), page.Number, into));
+                pages.Add(PdfLayout.Lines(PdfPageGlyphs.Of(page, PdfAnnotations.Of(pdf, page), scale: 1), page.Number, into));
                 scans.Inspect(page, pages[^1]);
                 into.Report((double)(page.Number - scans.Count) / pdf.NumberOfPages);
             }
@@ -76,16 +77,16 @@ internal static class PdfFormat
         var furniture = edges
             .GroupBy(line =>
                 (
-                    Label.Read(line.Text) is null ? PageFurniture.WithoutDigits(line.Text) : line.Text,
+                    NumberingLabel.Read(line.Text) is null ? HeaderFooterFinder.WithoutDigits(line.Text) : line.Text,
                     line.IsRecognised ? 0 : Math.Round(line.Y / 2)
                 )
             )
             .Where(same =>
                 same.Count() >= Math.Clamp(pages.Count / 3, 2, 4)
-                && (same.Count() >= pages.Count / 3 || !Prose.EndsPhrase(same.First().Text))
+                && (same.Count() >= pages.Count / 3 || !ProseHeuristics.EndsPhrase(same.First().Text))
             )
             .SelectMany(same => same)
-            .Concat(edges.Where(line => PageFurniture.IsPageNumber(line.Text) || line.Text.All(char.IsAsciiDigit)))
+            .Concat(edges.Where(line => HeaderFooterFinder.IsPageNumber(line.Text) || line.Text.All(char.IsAsciiDigit)))
             .ToHashSet();
         pages.ForEach(page => page.RemoveAll(furniture.Contains));
     }
@@ -101,7 +102,7 @@ internal static class PdfFormat
     private static IEnumerable<PdfLine> Footnotes(List<PdfLine> page, double bodySize) =>
         page.Skip(page.FindLastIndex(line => line.Size >= bodySize) + 1).SkipWhile(line => !line.HasFootnoteMark);
 
-    private static void Write(List<PdfLine> lines, double bodySize, bool areNotes, Extraction into)
+    private static void Write(List<PdfLine> lines, double bodySize, bool areNotes, ExtractedLineCollector into)
     {
         var headingSizes = lines.Select(line => line.Size).Where(size => size > 1.12 * bodySize).Distinct().OrderDescending().ToList();
         var margins = lines
@@ -126,9 +127,9 @@ internal static class PdfFormat
             var firstWord = 0.6 * line.Size * ((line.Text + " ").IndexOf(' ') + 2);
             var gap =
                 before is null || (areNotes && line.HasFootnoteMark) || (number > 1 && before.Y - line.Y > 1.15 * leading * line.Size)
-                    ? Gap.Paragraph
-                : before.Right + firstWord < margins[before.Frame].Right ? Gap.LineBreak
-                : Gap.Wrap;
+                    ? LineBreakKind.Paragraph
+                : before.Right + firstWord < margins[before.Frame].Right ? LineBreakKind.LineBreak
+                : LineBreakKind.Wrap;
             into.Add(
                 new(
                     areNotes && line.HasFootnoteMark ? string.Concat(line.Text.SkipWhile(char.IsAsciiDigit)) : line.Text,

@@ -27,7 +27,7 @@ internal static class PdfLayout
     private const double SameLine = 0.55;
     private const int LongestStamp = 200;
 
-    public static List<PdfLine> Lines(IEnumerable<PdfSheet> sheets, int page, Extraction into)
+    public static List<PdfLine> Lines(IEnumerable<PdfPageGlyphs> sheets, int page, ExtractedLineCollector into)
     {
         var lines = new List<PdfLine>();
         foreach (var sheet in sheets)
@@ -37,7 +37,7 @@ internal static class PdfLayout
             if (
                 !sheet.IsMain
                 && own.DistinctBy(line => line.Text).Sum(line => line.Text.Length) < LongestStamp
-                && !own.Exists(line => Structure.Prose.HasVerb(line.Text))
+                && !own.Exists(line => Structure.ProseHeuristics.HasVerb(line.Text))
             )
                 continue;
             if (sheet.HasChanges)
@@ -47,12 +47,12 @@ internal static class PdfLayout
         return lines;
     }
 
-    private static List<PdfLine> Lines(PdfSheet sheet, int page)
+    private static List<PdfLine> Lines(PdfPageGlyphs sheet, int page)
     {
         var rows = InColumns(Rows(sheet.Glyphs), column: 0).ToList();
         var margins = rows.TrueForAll(row => row.Column == 0)
-            ? Margins.Of(rows.ConvertAll(row => Stretches(row.Glyphs)))
-            : new Stretch?[rows.Count];
+            ? MarginHeadingFinder.Of(rows.ConvertAll(row => Stretches(row.Glyphs)))
+            : new PositionedTextRun?[rows.Count];
         var lines = new List<PdfLine>();
         foreach (var ((glyphs, column), margin) in rows.Zip(margins))
         {
@@ -77,7 +77,7 @@ internal static class PdfLayout
                 and var at
             ? line with
             {
-                Text = $"{Formats.Line.Bullet} {line.Text}",
+                Text = $"{Formats.ExtractedLine.Bullet} {line.Text}",
                 Left = dots[at].Left,
             }
             : line;
@@ -98,7 +98,7 @@ internal static class PdfLayout
     private static IEnumerable<(List<Glyph> Glyphs, int Column)> InColumns(List<List<Glyph>> rows, int column)
     {
         var stretches = rows.ConvertAll(Stretches);
-        if (column > 2 || Columns.Gutter([.. stretches.SelectMany(row => row)]) is not { } gutter)
+        if (column > 2 || ColumnGutterFinder.Gutter([.. stretches.SelectMany(row => row)]) is not { } gutter)
             return rows.Select(row => (row, column));
         var ordered = new List<(List<Glyph>, int)>();
         for (int start = 0, end = 0; end <= rows.Count; end++)
@@ -120,10 +120,10 @@ internal static class PdfLayout
         (index == 0 || index == rows.Count - 1)
         && rows[index].TrueForAll(glyph => glyph.Size < 0.85 * rows.Skip(rows.Count / 2).Take(3).Min(row => row[^1].Size));
 
-    private static List<Stretch> Stretches(List<Glyph> row)
+    private static List<PositionedTextRun> Stretches(List<Glyph> row)
     {
         var ink = row.FindAll(glyph => !glyph.IsSpace);
-        var (stretches, text, first) = (new List<Stretch>(), new StringBuilder(), ink[0]);
+        var (stretches, text, first) = (new List<PositionedTextRun>(), new StringBuilder(), ink[0]);
         var next = 0;
         foreach (var glyph in row)
         {
@@ -134,14 +134,14 @@ internal static class PdfLayout
             text.Append(gap > WordGap ? " " : "");
             if (gap < ColumnGap)
                 continue;
-            stretches.Add(new(Extraction.Folded(text.ToString()), first.Left, glyph.Right, first.Y, first.Size));
+            stretches.Add(new(ExtractedLineCollector.Folded(text.ToString()), first.Left, glyph.Right, first.Y, first.Size));
             text.Clear();
             first = ink[Math.Min(next, ink.Count - 1)];
         }
         return stretches;
     }
 
-    private static PdfLine Line(List<Glyph> row, PdfSheet sheet, int page, int column)
+    private static PdfLine Line(List<Glyph> row, PdfPageGlyphs sheet, int page, int column)
     {
         var ink = row.FindAll(glyph => !glyph.IsSpace);
         var usual = new[] { ink[ink.Count / 3], ink[ink.Count / 2], ink[ink.Count * 2 / 3] }.MaxBy(glyph => glyph.Size)!;
@@ -157,7 +157,7 @@ internal static class PdfLayout
             var isRepeated = before?.Text == glyph.Text && glyph.Left - before.Left < 0.3 * (glyph.Right - glyph.Left);
             if (raised.Length > 0 && !IsRaised(glyph))
             {
-                text.Append(Structure.NoteMarks.Raised(raised.ToString()));
+                text.Append(Structure.FootnoteMarkRemover.Raised(raised.ToString()));
                 raised.Clear();
             }
             if (glyph.Left - before?.Right > WordGap * usual.Size)
@@ -174,10 +174,10 @@ internal static class PdfLayout
             if (glyph.IsBold && !boldEnded)
                 boldEnd = text.Length;
         }
-        text.Append(Structure.NoteMarks.Raised(raised.ToString()));
+        text.Append(Structure.FootnoteMarkRemover.Raised(raised.ToString()));
         var bold = boldEnd == 0 ? "" : text.ToString(boldStart, boldEnd - boldStart);
         return new(
-            Extraction.Folded(text.ToString()),
+            ExtractedLineCollector.Folded(text.ToString()),
             bold,
             page,
             column,
@@ -191,7 +191,11 @@ internal static class PdfLayout
             IsNearEdge = usual.Y < 0.13 * sheet.Height || usual.Y > 0.87 * sheet.Height,
             HasFootnoteMark =
                 (IsRaised(ink[0]) && ink[0].Text is [(>= '0' and <= '9') or '*' or '†'])
-                || (ink[0].Text is [>= '0' and <= '9'] && usual.Y < 0.25 * sheet.Height && Structure.Label.Read(text.ToString()) is null),
+                || (
+                    ink[0].Text is [>= '0' and <= '9']
+                    && usual.Y < 0.25 * sheet.Height
+                    && Structure.NumberingLabel.Read(text.ToString()) is null
+                ),
         };
     }
 }

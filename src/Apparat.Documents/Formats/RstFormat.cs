@@ -4,14 +4,14 @@ using Apparat.Documents.Structure;
 namespace Apparat.Documents.Formats;
 
 /// <summary>reStructuredText as Docutils shows it, but forgiving of wrong indents. No file is included.</summary>
-internal sealed partial class RstFormat(Extraction into, LineWriter writer, RstInline inline)
+internal sealed partial class RstFormat(ExtractedLineCollector into, LineWriter writer, RstInline inline)
 {
     private const int MostTablesInTables = 4;
 
-    private static readonly HashSet<string> Notes = Prose.Set(
+    private static readonly HashSet<string> Notes = ProseHeuristics.Set(
         "note admonition tip hint seealso todo sidebar epigraph versionadded versionchanged deprecated"
     );
-    private static readonly HashSet<string> Unprinted = Prose.Set(
+    private static readonly HashSet<string> Unprinted = ProseHeuristics.Set(
         "contents sectnum section-numbering header footer raw meta role default-role image figure index highlight title"
     );
 
@@ -41,7 +41,7 @@ internal sealed partial class RstFormat(Extraction into, LineWriter writer, RstI
     /// <summary>Whether a text has any of the markup. Without it, the ends of its lines say more when read as plain text.</summary>
     public static bool IsUsedIn(string text) => Signs.IsMatch(text);
 
-    public static void Read(string text, Extraction into)
+    public static void Read(string text, ExtractedLineCollector into)
     {
         var writer = new LineWriter(into);
         var format = new RstFormat(into, writer, new(text, writer));
@@ -57,7 +57,7 @@ internal sealed partial class RstFormat(Extraction into, LineWriter writer, RstI
 
     private static bool IsAutomatic(string words) => words is ['#', '.' or ')', ..] or ['(', '#', ')', ..];
 
-    private static bool IsItem(string words) => IsAutomatic(words) || words is ['|', ' ', ..] || Label.Read(words) is { Word: "" };
+    private static bool IsItem(string words) => IsAutomatic(words) || words is ['|', ' ', ..] || NumberingLabel.Read(words) is { Word: "" };
 
     private static int EndOfBlock(string[] lines, int start)
     {
@@ -119,13 +119,15 @@ internal sealed partial class RstFormat(Extraction into, LineWriter writer, RstI
             case "math":
                 writer.Insert(
                     "formula",
-                    Formula.OfTex(string.Join(' ', lines[Math.Min(next, EndOfBlock(lines, at))..EndOfBlock(lines, at)].Prepend(rest))),
-                    Look.Plain
+                    FormulaTextReader.OfTex(
+                        string.Join(' ', lines[Math.Min(next, EndOfBlock(lines, at))..EndOfBlock(lines, at)].Prepend(rest))
+                    ),
+                    TextAppearance.Plain
                 );
                 writer.End();
                 return EndOfBlock(lines, at);
-            case "raw" when lines[at..EndOfBlock(lines, at)].Any(Prose.HasVerb):
-                writer.Insert($"passage in {rest}", words: null, Look.Plain);
+            case "raw" when lines[at..EndOfBlock(lines, at)].Any(ProseHeuristics.HasVerb):
+                writer.Insert($"passage in {rest}", words: null, TextAppearance.Plain);
                 writer.End();
                 return EndOfBlock(lines, at);
             case "only" or "ifconfig":
@@ -139,7 +141,7 @@ internal sealed partial class RstFormat(Extraction into, LineWriter writer, RstI
                 return next;
             default:
                 inline.Write(rest);
-                writer.End(lines.ElementAtOrDefault(next) is [' ', ..] ? Gap.Wrap : Gap.Paragraph);
+                writer.End(lines.ElementAtOrDefault(next) is [' ', ..] ? LineBreakKind.Wrap : LineBreakKind.Paragraph);
                 return next;
         }
     }
@@ -176,7 +178,7 @@ internal sealed partial class RstFormat(Extraction into, LineWriter writer, RstI
         var (first, end) = (lines[at].TrimStart(), at + 1);
         var isItem = IsItem(first);
         // A term has its definition indented under it.
-        var isTerm = !isItem && Prose.IsTopic(first);
+        var isTerm = !isItem && ProseHeuristics.IsTopic(first);
         bool GoesOn(string line) =>
             line.TrimStart() is [_, ..] words
             && !IsAdornment(line)
@@ -191,7 +193,7 @@ internal sealed partial class RstFormat(Extraction into, LineWriter writer, RstI
             '\n',
             lines[(at + 1)..end].Prepend(Numbered(isField || first is ['|', ' ', ..] or "|" ? first[1..] : first))
         );
-        inline.Write(text, strikesNext ? Look.Struck : Look.Plain);
+        inline.Write(text, strikesNext ? TextAppearance.Struck : TextAppearance.Plain);
         writer.End();
         strikesNext = false;
         return end;
@@ -207,9 +209,9 @@ internal sealed partial class RstFormat(Extraction into, LineWriter writer, RstI
         {
             lists.Push((writer.Indent, last.Style, last.Value + 1));
             writer.IsCounted = true;
-            return string.Join(Numerals.Write(last.Value + 1, last.Style), words.Split('#', 2));
+            return string.Join(ClauseNumerals.Write(last.Value + 1, last.Style), words.Split('#', 2));
         }
-        if (Label.Read(words) is { IsBullet: false } label && label.Meanings.MinBy(meaning => meaning.Value) is var (style, value))
+        if (NumberingLabel.Read(words) is { IsBullet: false } label && label.Meanings.MinBy(meaning => meaning.Value) is var (style, value))
             lists.Push((writer.Indent, style, value));
         return words;
     }
@@ -219,13 +221,13 @@ internal sealed partial class RstFormat(Extraction into, LineWriter writer, RstI
     {
         var numbered = titles.SkipWhile((title, i) => i < 2 && titles.Count(other => other.Level == title.Level) == 1).ToList();
         var (top, counts) = (numbered.FirstOrDefault().Level, new int[titleStyles.Count + 1]);
-        counts[top] = Numerals.Whole(option("start")) - 1 ?? 0;
-        foreach (var (line, level) in numbered.Where(title => !(title.Level - top >= Numerals.Whole(option("depth")))))
+        counts[top] = ClauseNumerals.Whole(option("start")) - 1 ?? 0;
+        foreach (var (line, level) in numbered.Where(title => !(title.Level - top >= ClauseNumerals.Whole(option("depth")))))
         {
             counts[level]++;
             counts.AsSpan(level + 1).Clear();
             var number = option("prefix") + string.Join('.', counts[Math.Min(top, level)..(level + 1)]) + (option("suffix") ?? ".");
-            if (Label.Read(into.Lines[line].Text) is null)
+            if (NumberingLabel.Read(into.Lines[line].Text) is null)
                 into.Lines[line] = into.Lines[line] with { Text = $"{number} {into.Lines[line].Text}", IsCounted = true };
         }
     }

@@ -41,7 +41,7 @@ internal sealed partial class RstInline(string document, LineWriter writer)
     public static bool Strikes(string name) =>
         name is "del" or "deleted" or "s" or "struck" or "removed" || name.StartsWith("strike", StringComparison.Ordinal);
 
-    public void Write(string text, Look look = Look.Plain, int depth = 0)
+    public void Write(string text, TextAppearance look = TextAppearance.Plain, int depth = 0)
     {
         var from = 0;
         for (var match = Markup.Match(text); match.Success; match = match.NextMatch())
@@ -56,16 +56,16 @@ internal sealed partial class RstInline(string document, LineWriter writer)
             from = Trims("rtrim") ? text.Length - text.AsSpan(from).TrimStart(' ').Length : from;
             var (words, role) = (match.Groups["words"].Value, match.Groups["role"].Value);
             var own =
-                match.Groups["bold"].Success ? Look.Bold
-                : role is "sup" or "superscript" ? Look.Raised
-                : Strikes(role) ? Look.Struck
-                : Look.Plain;
+                match.Groups["bold"].Success ? TextAppearance.Bold
+                : role is "sup" or "superscript" ? TextAppearance.Raised
+                : Strikes(role) ? TextAppearance.Struck
+                : TextAppearance.Plain;
             if (definition is not null)
-                Substitute(definition.Groups["kind"].Value, Extraction.Folded(definition.Groups["words"].Value), look, depth);
+                Substitute(definition.Groups["kind"].Value, ExtractedLineCollector.Folded(definition.Groups["words"].Value), look, depth);
             else if (match.Groups["name"].Success)
                 WriteLines(match.Value, look);
             else if (role is "math")
-                writer.Insert("formula", Formula.OfTex(words), look);
+                writer.Insert("formula", FormulaTextReader.OfTex(words), look);
             else
                 WriteLines(match.Groups["link"].Success ? words.TrimEnd(' ') : words, look | own);
         }
@@ -76,11 +76,11 @@ internal sealed partial class RstInline(string document, LineWriter writer)
     private static string Character(string code)
     {
         var parts = CharacterCode.Match(code).Groups;
-        var value = parts["hex"].Success ? Convert.ToInt32(parts["hex"].Value, 16) : Numerals.Whole(parts["decimal"].Value);
+        var value = parts["hex"].Success ? Convert.ToInt32(parts["hex"].Value, 16) : ClauseNumerals.Whole(parts["decimal"].Value);
         return value is { } sign && Rune.IsValid(sign) ? new Rune(sign).ToString() : code;
     }
 
-    private void Substitute(string kind, string words, Look look, int depth)
+    private void Substitute(string kind, string words, TextAppearance look, int depth)
     {
         if (kind is "replace")
             Write(words, look, depth + 1);
@@ -90,13 +90,13 @@ internal sealed partial class RstInline(string document, LineWriter writer)
             writer.Ornament(kind is "image" ? "picture" : "field", look);
     }
 
-    private void WriteLines(string text, Look look)
+    private void WriteLines(string text, TextAppearance look)
     {
         foreach (var (index, line) in text.Split('\n').Index())
         {
             if (index > 0)
             {
-                writer.End(Gap.Wrap);
+                writer.End(LineBreakKind.Wrap);
                 writer.LineNumber++;
             }
             writer.Write(line, look);

@@ -3,7 +3,7 @@ using Apparat.Documents.Structure;
 namespace Apparat.Documents.Formats;
 
 /// <summary>Rich Text as it prints with all tracked changes accepted.</summary>
-internal sealed class RtfFormat(RtfInput input, Extraction into)
+internal sealed class RtfFormat(RtfTokenizer input, ExtractedLineCollector into)
 {
     private const int TwipsPerLetter = 110;
     private const double TwipsPerInch = 1440;
@@ -12,22 +12,22 @@ internal sealed class RtfFormat(RtfInput input, Extraction into)
     private const int Overhead = 1000;
 
     // Groups that are no part of the text. So is any group that begins with \* and is not known here.
-    private static readonly HashSet<string> Skipped = Prose.Set(
+    private static readonly HashSet<string> Skipped = ProseHeuristics.Set(
         "colortbl info header headerl headerr headerf footer footerl footerr footerf annotation "
             + "revtbl nonshppict nonesttables shprslt sp xe tc pn NeXTGraphic mmathPict mfPr mrPr mctrlPr margPr moMathParaPr"
     );
-    private static readonly HashSet<string> Known = Prose.Set(
+    private static readonly HashSet<string> Known = ProseHeuristics.Set(
         "footnote fldinst shpinst shppict listtext pntext listtable listoverridetable do moMath moMathPara"
     );
 
     // The parts of an equation that a line of text cannot show.
-    private static readonly HashSet<string> Structures = Prose.Set(
+    private static readonly HashSet<string> Structures = ProseHeuristics.Set(
         "msSup msSub msSubSup msPre mrad mnary md mfunc mm meqArr mlimLow mlimUpp"
     );
 
     private readonly LineWriter writer = new(into);
     private readonly WordFields fields = new();
-    private readonly RtfLists lists = new();
+    private readonly RtfListNumbering lists = new();
     private readonly Stack<RtfGroup> outer = [];
     private readonly Dictionary<int, int> styleLevels = [];
     private readonly HashSet<int> contentsStyles = [];
@@ -40,12 +40,12 @@ internal sealed class RtfFormat(RtfInput input, Extraction into)
     // The instruction of the open field, until its result turns up.
     private string instruction = "";
 
-    private Look Look =>
-        group.IsDeleted ? Look.Struck
-        : contentsStyles.Contains(group.Style) && group.Text is null ? Look.Hidden
+    private TextAppearance Look =>
+        group.IsDeleted ? TextAppearance.Struck
+        : contentsStyles.Contains(group.Style) && group.Text is null ? TextAppearance.Hidden
         : group.Look;
 
-    public static void Read(byte[] bytes, Extraction into) => new RtfFormat(new(bytes, into), into).Read();
+    public static void Read(byte[] bytes, ExtractedLineCollector into) => new RtfFormat(new(bytes, into), into).Read();
 
     private void Read()
     {
@@ -55,7 +55,7 @@ internal sealed class RtfFormat(RtfInput input, Extraction into)
             input.Font = group.Font;
             var token = input.Next();
             if (token.Word is "{")
-                outer.Push(outer.Count < Extraction.MostDepth ? group : throw into.TooDeep());
+                outer.Push(outer.Count < ExtractedLineCollector.MostDepth ? group : throw into.TooDeep());
             else if (token.Word is "}")
                 Close();
             else if (group.IsSkipped || Skipped.Contains(token.Word) || (before is "*" && !Known.Contains(token.Word)))
@@ -78,7 +78,7 @@ internal sealed class RtfFormat(RtfInput input, Extraction into)
         {
             case "u":
                 if (number is 0x2028)
-                    End(Gap.LineBreak);
+                    End(LineBreakKind.LineBreak);
                 else
                     Write(char.IsSurrogate((char)(number ?? ' ')) ? "" : $"{(char)(number ?? ' ')}");
                 input.Substitutes = group.Substitutes;
@@ -101,10 +101,10 @@ internal sealed class RtfFormat(RtfInput input, Extraction into)
                 writer.Ornament(word is "object" ? "embedded object" : "picture", Look);
                 break;
             case "par" or "sect" or "nestcell":
-                End(Gap.Paragraph);
+                End(LineBreakKind.Paragraph);
                 break;
             case "line" or "page" or "column":
-                End(Gap.LineBreak);
+                End(LineBreakKind.LineBreak);
                 break;
             case "intbl" or "trowd" when cellBounds.Count == 0 && group.Text is null:
                 cellBounds.Add(writer.EndCell());
@@ -140,8 +140,8 @@ internal sealed class RtfFormat(RtfInput input, Extraction into)
             writer.Write(text, Look);
             instruction = text.Length > 0 ? "" : instruction;
         }
-        else if (group.Destination is not "pict" && (Look & Look.Unprinted) == Look.Plain)
-            group.Text.Append(group.Text.Length < Extraction.MostLetters ? text : throw into.TooLong());
+        else if (group.Destination is not "pict" && (Look & TextAppearance.Unprinted) == TextAppearance.Plain)
+            group.Text.Append(group.Text.Length < ExtractedLineCollector.MostLetters ? text : throw into.TooLong());
     }
 
     private void NameStyle(string name)
@@ -154,7 +154,7 @@ internal sealed class RtfFormat(RtfInput input, Extraction into)
             styleLevels[group.Style] = level - '0' + 1;
     }
 
-    private void End(Gap gap)
+    private void End(LineBreakKind gap)
     {
         if (group.Text is not null || group.IsDeleted)
         {
@@ -166,19 +166,19 @@ internal sealed class RtfFormat(RtfInput input, Extraction into)
         // A list is counted on where the file spells out its numbers, since it may do so only here and there.
         if (
             !isInParagraph
-            && (writer.HasWords || gap == Gap.Paragraph)
+            && (writer.HasWords || gap == LineBreakKind.Paragraph)
             && lists.Next(group.List, group.ListLevel) is var counted
             && label.Length == 0
         )
-            label = Extraction.Folded(counted);
-        isInParagraph = gap != Gap.Paragraph && (isInParagraph || writer.HasWords);
-        writer.Label(label is "o" || (label.Length > 0 && !label.Any(char.IsAsciiLetterOrDigit)) ? Line.Bullet : label);
+            label = ExtractedLineCollector.Folded(counted);
+        isInParagraph = gap != LineBreakKind.Paragraph && (isInParagraph || writer.HasWords);
+        writer.Label(label is "o" || (label.Length > 0 && !label.Any(char.IsAsciiLetterOrDigit)) ? ExtractedLine.Bullet : label);
         writer.End(gap);
         label = "";
-        if (gap != Gap.Paragraph)
+        if (gap != LineBreakKind.Paragraph)
             return;
         foreach (var paragraph in textBoxes.SelectMany(into.Split))
-            into.Add(new(paragraph, new(writer.LineNumber), Gap.Paragraph));
+            into.Add(new(paragraph, new(writer.LineNumber), LineBreakKind.Paragraph));
         textBoxes.Clear();
         writer.LineNumber++;
     }
@@ -188,7 +188,7 @@ internal sealed class RtfFormat(RtfInput input, Extraction into)
         into.CountUnpacked(Overhead);
         if (!endsRow)
         {
-            End(Gap.Paragraph);
+            End(LineBreakKind.Paragraph);
             cellBounds.Add(writer.EndCell());
             return;
         }
@@ -200,7 +200,7 @@ internal sealed class RtfFormat(RtfInput input, Extraction into)
     private void Close()
     {
         if (outer.Count == 1)
-            End(Gap.Paragraph);
+            End(LineBreakKind.Paragraph);
         var closed = group;
         group = outer.Pop();
         if (closed.IsField && !group.IsField && group.Text is null)
@@ -217,7 +217,7 @@ internal sealed class RtfFormat(RtfInput input, Extraction into)
                 Write(text);
                 break;
             case "listtext" or "pntext":
-                label = Extraction.Folded(text);
+                label = ExtractedLineCollector.Folded(text);
                 break;
             case "footnote":
                 writer.Note(() => writer.Write(text));

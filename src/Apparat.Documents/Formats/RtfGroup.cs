@@ -12,7 +12,7 @@ internal record struct RtfGroup
     public bool IsField { get; init; }
     public int Substitutes { get; init; }
 
-    public Look Look { get; init; }
+    public TextAppearance Look { get; init; }
     public bool IsDeleted { get; init; }
 
     /// <summary>Null for the document's default font.</summary>
@@ -34,14 +34,14 @@ internal record struct RtfGroup
         {
             "field" => this with { IsField = true },
             "uc" => this with { Substitutes = Math.Max(0, number ?? 1) },
-            "plain" => this with { Look = Look.Plain, IsDeleted = false, Font = null },
+            "plain" => this with { Look = TextAppearance.Plain, IsDeleted = false, Font = null },
             "f" => this with { Font = number },
-            "b" => this with { Look = Look.With(Look.Bold, number != 0) },
-            "strike" or "striked" => this with { Look = Look.With(Look.Struck, number != 0) },
-            "v" => this with { Look = Look.With(Look.Hidden, number != 0) },
-            "super" => this with { Look = Look.With(Look.Raised, number != 0) },
-            "up" => this with { Look = Look.With(Look.Raised, number is null or >= 6) },
-            "sub" or "nosupersub" => this with { Look = Look & ~Look.Raised },
+            "b" => this with { Look = Look.With(TextAppearance.Bold, number != 0) },
+            "strike" or "striked" => this with { Look = Look.With(TextAppearance.Struck, number != 0) },
+            "v" => this with { Look = Look.With(TextAppearance.Hidden, number != 0) },
+            "super" => this with { Look = Look.With(TextAppearance.Raised, number != 0) },
+            "up" => this with { Look = Look.With(TextAppearance.Raised, number is null or >= 6) },
+            "sub" or "nosupersub" => this with { Look = Look & ~TextAppearance.Raised },
             "deleted" => this with { IsDeleted = number != 0 },
             "pard" => this with { Style = 0, OutlineLevel = null, List = 0, ListLevel = 0, Left = 0, FirstLine = 0 },
             "ls" => this with { List = number ?? 0 },

@@ -9,28 +9,28 @@ internal sealed class TexFormat
     private const int MostNamed = 8;
     private const int TitleDepth = -2;
 
-    private readonly Extraction into;
-    private readonly TexInput input;
+    private readonly ExtractedLineCollector into;
+    private readonly TexTokenStream input;
     private readonly TexMacros macros;
-    private readonly TexConditions conditions;
-    private readonly TexLists lists;
-    private readonly TexWriter writer;
+    private readonly TexConditionals conditions;
+    private readonly TexListNumbering lists;
+    private readonly TexLineWriter writer;
     private readonly Dictionary<string, string> references;
     private readonly List<string> unknown = [];
     private string lastNumber = "";
     private int? documentLine;
     private bool hasEnded;
 
-    private TexFormat(string text, Extraction into, Dictionary<string, string> references)
+    private TexFormat(string text, ExtractedLineCollector into, Dictionary<string, string> references)
     {
         (this.into, this.references, input) = (into, references, new(text, into));
         (macros, writer) = (new(input, () => conditions!.Doubt, TellOfDoubt), new(input, into));
         (lists, conditions) = (new(input, macros), new(input, macros));
-        Printed(input.Tokens(TexPrelude.Source));
+        Printed(input.Tokens(TexBuiltInMacros.Source));
         writer.IsPrinting = !text.Contains(@"\documentclass");
     }
 
-    public static void Read(string text, Extraction into)
+    public static void Read(string text, ExtractedLineCollector into)
     {
         var numbers = new Dictionary<string, string>();
         // As in LaTeX, a first pass finds the numbers that references point to.
@@ -143,19 +143,19 @@ internal sealed class TexFormat
             if (isShown == false)
                 return;
             writer.End();
-            TextFormat.Read(text, into, line);
+            PlainTextFormat.Read(text, into, line);
             return;
         }
         writer.End();
         writer.Write("{");
         var isList = lists.Begin(name);
         if (name is "document")
-            (writer.IsPrinting, writer.Look, documentLine) = (true, Look.Plain, input.Line);
+            (writer.IsPrinting, writer.Look, documentLine) = (true, TextAppearance.Plain, input.Line);
         else if (!isList && macros.Has(@"\" + name) && name is not "comment")
             input.PutBack([@"\" + name]);
         else if (!isList && isShown is null)
             NameAsUnknown($@"\begin{{{name}}}");
-        if (lists.Depth > Extraction.MostDepth)
+        if (lists.Depth > ExtractedLineCollector.MostDepth)
             throw into.TooDeep();
     }
 
@@ -164,7 +164,7 @@ internal sealed class TexFormat
         writer.End();
         hasEnded |= name is "document";
         input.PutBack(!lists.End(name) && macros.Has(@"\end" + name) ? [@"\end" + name, "}"] : ["}"]);
-        writer.Lines.Indent = lists.Depth * Line.IndentStep;
+        writer.Lines.Indent = lists.Depth * ExtractedLine.IndentStep;
     }
 
     private void Step(string counter)
@@ -189,7 +189,7 @@ internal sealed class TexFormat
             return;
         // "\section{Article I}" is cited by the number in its words.
         var label =
-            number.Length == 0 || Label.Read(title) is { Word.Length: > 0 } ? ""
+            number.Length == 0 || NumberingLabel.Read(title) is { Word.Length: > 0 } ? ""
             : char.IsLetterOrDigit(number[^1]) ? number + "."
             : number;
         writer.Lines.HeadingLevel = Math.Clamp(depth - TitleDepth + 1, 1, 9);
@@ -216,14 +216,14 @@ internal sealed class TexFormat
         var label = Printed(own ?? input.Tokens(lists.Next()));
         if (!writer.IsPrinting)
             return;
-        var isTerm = own is not null && label.Length > 1 && Label.After(label).Length > 0;
-        writer.Lines.Indent = Math.Max(0, lists.Depth - 1) * Line.IndentStep;
-        writer.Lines.Label(isTerm ? Line.Bullet : label);
-        writer.Lines.IsCounted = own is null && label != Line.Bullet;
-        writer.Lines.Indent += Line.IndentStep;
+        var isTerm = own is not null && label.Length > 1 && NumberingLabel.After(label).Length > 0;
+        writer.Lines.Indent = Math.Max(0, lists.Depth - 1) * ExtractedLine.IndentStep;
+        writer.Lines.Label(isTerm ? ExtractedLine.Bullet : label);
+        writer.Lines.IsCounted = own is null && label != ExtractedLine.Bullet;
+        writer.Lines.Indent += ExtractedLine.IndentStep;
         if (isTerm)
-            writer.Lines.Write(label + "\t", writer.Look | Look.Bold);
-        else if (label != Line.Bullet)
+            writer.Lines.Write(label + "\t", writer.Look | TextAppearance.Bold);
+        else if (label != ExtractedLine.Bullet)
             lastNumber = label.TrimEnd('.');
     }
 }

@@ -4,7 +4,7 @@ namespace Apparat.Documents.Formats;
 /// <param name="input">The tokens.</param>
 /// <param name="doubt">The condition that the present text depends on, if it is one that is not followed.</param>
 /// <param name="tellOfDoubt">Is given that condition whenever something is used that was defined under it.</param>
-internal sealed class TexMacros(TexInput input, Func<string?> doubt, Action<string> tellOfDoubt)
+internal sealed class TexMacros(TexTokenStream input, Func<string?> doubt, Action<string> tellOfDoubt)
 {
     /// <summary>With the name of an environment, the switch that says whether it prints.</summary>
     public const string Shown = @"\@shown";
@@ -82,7 +82,7 @@ internal sealed class TexMacros(TexInput input, Func<string?> doubt, Action<stri
                 input.Skip("*");
                 var name = input.Name().TrimStart('\\');
                 var macro = new Macro(
-                    Math.Min(9, Numerals.Whole(string.Concat(input.Option() ?? [])) ?? 0),
+                    Math.Min(9, ClauseNumerals.Whole(string.Concat(input.Option() ?? [])) ?? 0),
                     input.Option(),
                     input.Argument()
                 );
@@ -104,7 +104,7 @@ internal sealed class TexMacros(TexInput input, Func<string?> doubt, Action<stri
                 Set(alias, macros.GetValueOrDefault(original) ?? new(0, Default: null, original.Length > 0 ? [original] : []));
                 return true;
             case @"\@ignore":
-                var arguments = Math.Min(9, Numerals.Whole(input.Name()) ?? 0);
+                var arguments = Math.Min(9, ClauseNumerals.Whole(input.Name()) ?? 0);
                 foreach (var ignored in input.Argument().Where(token => token[0] == '\\'))
                     macros[ignored] = arguments == 0 ? new(0, Default: null, []) : new(arguments + 1, [], []);
                 return true;
@@ -157,7 +157,7 @@ internal sealed class TexMacros(TexInput input, Func<string?> doubt, Action<stri
                     @"\Roman" => "I",
                     _ => "1",
                 };
-                input.PutBack([Numerals.Write(this[input.Name()], Numerals.StyleOf(first))]);
+                input.PutBack([ClauseNumerals.Write(this[input.Name()], ClauseNumerals.StyleOf(first))]);
                 return true;
             default:
                 return false;

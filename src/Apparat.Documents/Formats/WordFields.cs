@@ -18,7 +18,7 @@ internal sealed partial class WordFields
     private static readonly NumeralStyle[] List = [NumeralStyle.Decimal, NumeralStyle.LowerLetter, NumeralStyle.LowerRoman];
 
     // Marks for indexes and tables of contents, settings, links, and what only says where or when something is printed.
-    private static readonly HashSet<string> Wordless = Prose.Set(
+    private static readonly HashSet<string> Wordless = ProseHeuristics.Set(
         "XE TC TA RD SET ASK PRIVATE ADVANCE HYPERLINK FORMCHECKBOX SHAPE TOC TOA INDEX PAGE PAGEREF NUMPAGES NOTEREF DATE TIME"
     );
 
@@ -32,7 +32,7 @@ internal sealed partial class WordFields
     private static partial Regex Fraction { get; }
 
     /// <summary>Writes what a field prints in a paragraph with an outline level from 0, or names it as not read.</summary>
-    public void Write(string instruction, int? outlineLevel, LineWriter writer, Look look)
+    public void Write(string instruction, int? outlineLevel, LineWriter writer, TextAppearance look)
     {
         var words = instruction.Split([' ', '"'], StringSplitOptions.RemoveEmptyEntries);
         var kind = words.FirstOrDefault()?.ToUpperInvariant();
@@ -53,10 +53,10 @@ internal sealed partial class WordFields
     private string Next(string kind, string[] words, int? outlineLevel)
     {
         string? Switch(string name) => words.SkipWhile(word => word != name).ElementAtOrDefault(1);
-        var depth = Math.Clamp(kind is "LISTNUM" ? Numerals.Whole(Switch(@"\l")) - 1 ?? 0 : outlineLevel ?? BodyText, 0, BodyText);
+        var depth = Math.Clamp(kind is "LISTNUM" ? ClauseNumerals.Whole(Switch(@"\l")) - 1 ?? 0 : outlineLevel ?? BodyText, 0, BodyText);
         if (!counters.TryGetValue(kind, out var counts))
             counters[kind] = counts = new int[BodyText + 1];
-        counts[depth] = Numerals.Whole(Switch(@"\s")) ?? counts[depth] + 1;
+        counts[depth] = ClauseNumerals.Whole(Switch(@"\s")) ?? counts[depth] + 1;
         counts.AsSpan(depth + 1).Clear();
         if (kind is "AUTONUMLGL" || words.Contains("LegalDefault"))
             return string.Join('.', counts.Where(count => count > 0)) + ". ";
@@ -69,6 +69,6 @@ internal sealed partial class WordFields
             _ when depth < BodyText && (kind is "AUTONUMOUT" || words.Contains("OutlineDefault")) => Outline[depth % Outline.Length],
             _ => kind is "LISTNUM" ? List[depth % List.Length] : NumeralStyle.Decimal,
         };
-        return Numerals.Write(counts[depth], style) + (kind is "LISTNUM" ? ") " : ". ");
+        return ClauseNumerals.Write(counts[depth], style) + (kind is "LISTNUM" ? ") " : ". ");
     }
 }

@@ -4,7 +4,7 @@ using System.Text;
 namespace Apparat.Documents.Formats;
 
 /// <summary>A .docx file as it prints with all tracked changes accepted, without headers, footers and comments.</summary>
-internal sealed class WordFormat(Extraction into, Dictionary<string, OfficeElement> styles, WordNumbering numbering)
+internal sealed class WordFormat(ExtractedLineCollector into, Dictionary<string, OfficeXmlElement> styles, WordNumbering numbering)
 {
     private const int TwipsPerLetter = 110;
     private const double UnitsPerInch = 914_400;
@@ -12,19 +12,19 @@ internal sealed class WordFormat(Extraction into, Dictionary<string, OfficeEleme
     private const int MostStyleAncestors = 20;
 
     private readonly LineWriter writer = new(into) { LineNumber = 0 };
-    private readonly Queue<OfficeElement> textBoxes = [];
+    private readonly Queue<OfficeXmlElement> textBoxes = [];
     private readonly WordFields fields = new();
     private readonly StringBuilder instruction = new();
     private int fieldsInInstruction;
     private int? outlineLevel;
 
-    public static void Read(ZipArchive zip, Extraction into)
+    public static void Read(ZipArchive zip, ExtractedLineCollector into)
     {
         // Word on the web writes document2.xml, and some programs write backslashes.
-        OfficeElement Part(string name) =>
-            OfficeElement.Load(
+        OfficeXmlElement Part(string name) =>
+            OfficeXmlElement.Load(
                 zip.Entries.FirstOrDefault(entry =>
-                    PageFurniture
+                    HeaderFooterFinder
                         .WithoutDigits(entry.FullName)
                         .Replace('\\', '/')
                         .Equals($"word/{name}.xml", StringComparison.OrdinalIgnoreCase)
@@ -40,22 +40,22 @@ internal sealed class WordFormat(Extraction into, Dictionary<string, OfficeEleme
         format.WriteBlocks(Part("endnotes"));
     }
 
-    private static OfficeElement? First(IEnumerable<OfficeElement?> properties, string name) =>
+    private static OfficeXmlElement? First(IEnumerable<OfficeXmlElement?> properties, string name) =>
         properties.Select(p => p?[name]).FirstOrDefault(p => p is not null);
 
-    private static bool HasText(OfficeElement element) =>
+    private static bool HasText(OfficeXmlElement element) =>
         element.Name is not "del" && (element is { Name: "t", Text.Length: > 0 } || element.Children.Any(HasText));
 
     // A drawing floats beside the text unless it is inline. In the older markup its style says so.
-    private static bool IsInLine(OfficeElement drawing) =>
+    private static bool IsInLine(OfficeXmlElement drawing) =>
         drawing.Name is "AlternateContent"
             ? drawing["Choice"]?.Children is [var chosen, ..] && IsInLine(chosen)
             : drawing["anchor"] is null
                 && !drawing.Children.Any(shape => shape.Attribute("style")?.Contains("absolute", StringComparison.Ordinal) == true);
 
-    private List<OfficeElement> Lineage(string? styleId)
+    private List<OfficeXmlElement> Lineage(string? styleId)
     {
-        var lineage = new List<OfficeElement>();
+        var lineage = new List<OfficeXmlElement>();
         for (
             ;
             lineage.Count < MostStyleAncestors && styleId is not null && styles.TryGetValue(styleId, out var style);
@@ -65,10 +65,10 @@ internal sealed class WordFormat(Extraction into, Dictionary<string, OfficeEleme
         return lineage;
     }
 
-    private void WriteBlocks(OfficeElement parent)
+    private void WriteBlocks(OfficeXmlElement parent)
     {
         // The words of a paragraph whose end was deleted become the start of the next.
-        var joined = new List<OfficeElement>();
+        var joined = new List<OfficeXmlElement>();
         foreach (var block in parent.Children)
         {
             into.Cancel.ThrowIfCancellationRequested();
@@ -103,7 +103,7 @@ internal sealed class WordFormat(Extraction into, Dictionary<string, OfficeEleme
             WriteParagraph(own: null, joined);
     }
 
-    private void WriteParagraph(OfficeElement? own, List<OfficeElement> parts)
+    private void WriteParagraph(OfficeXmlElement? own, List<OfficeXmlElement> parts)
     {
         writer.LineNumber++;
         var styleId = own?["pStyle"]?.Value;
@@ -111,12 +111,12 @@ internal sealed class WordFormat(Extraction into, Dictionary<string, OfficeEleme
         var styleName = lineage.FirstOrDefault()?["name"]?.Value?.ToLowerInvariant() ?? "";
         if (styleName.StartsWith("toc ", StringComparison.Ordinal))
             return;
-        List<OfficeElement?> properties = [own, .. lineage.Select(style => style["pPr"])];
+        List<OfficeXmlElement?> properties = [own, .. lineage.Select(style => style["pPr"])];
         var lists = properties.ConvertAll(p => p?["numPr"]);
         var number = numbering.Next(First(lists, "numId")?.Value, First(lists, "ilvl")?.Number(), styleId);
         var margins = own?["ind"] ?? number?.Properties?["ind"] ?? First(properties, "ind");
         var left = (margins?.Number("left") ?? margins?.Number("start")) - (number is { Label: "" } ? 0 : margins?.Number("hanging") ?? 0);
-        writer.Indent = left / TwipsPerLetter ?? number?.Depth * Line.IndentStep ?? 0;
+        writer.Indent = left / TwipsPerLetter ?? number?.Depth * ExtractedLine.IndentStep ?? 0;
         outlineLevel = First(properties, "outlineLvl")?.Number();
         writer.HeadingLevel =
             outlineLevel is >= 0 and < 9 and var level ? level + 2
@@ -132,7 +132,7 @@ internal sealed class WordFormat(Extraction into, Dictionary<string, OfficeEleme
         boxes.ForEach(WriteBlocks);
     }
 
-    private void WriteRuns(OfficeElement parent, List<OfficeElement> paragraphStyles)
+    private void WriteRuns(OfficeXmlElement parent, List<OfficeXmlElement> paragraphStyles)
     {
         foreach (var part in parent.Children)
         {
@@ -143,9 +143,9 @@ internal sealed class WordFormat(Extraction into, Dictionary<string, OfficeEleme
             else if (part.Name is "txbxContent")
                 textBoxes.Enqueue(part);
             else if (part.Name is "fldSimple" && !HasText(part))
-                fields.Write(part.Attribute("instr") ?? "", outlineLevel, writer, Look.Plain);
+                fields.Write(part.Attribute("instr") ?? "", outlineLevel, writer, TextAppearance.Plain);
             else if (part.Name is "oMath")
-                writer.Insert("formula", HasText(part) ? Formula.Of(part) : "", Look.Plain);
+                writer.Insert("formula", HasText(part) ? FormulaTextReader.Of(part) : "", TextAppearance.Plain);
             else if (part.Name is "pic" && part["spPr"]?["xfrm"]?["ext"] is { } size)
                 into.AddPicture(size.Number("cx") / UnitsPerInch, size.Number("cy") / UnitsPerInch);
             else if (part.Name is "bookmarkStart")
@@ -155,20 +155,20 @@ internal sealed class WordFormat(Extraction into, Dictionary<string, OfficeEleme
         }
     }
 
-    private void WriteRun(OfficeElement run, List<OfficeElement> paragraphStyles)
+    private void WriteRun(OfficeXmlElement run, List<OfficeXmlElement> paragraphStyles)
     {
-        List<OfficeElement?> properties =
+        List<OfficeXmlElement?> properties =
         [
             run["rPr"],
             .. Lineage(run["rPr"]?["rStyle"]?.Value).Concat(paragraphStyles).Select(style => style["rPr"]),
         ];
         bool Is(string name) => First(properties, name)?.IsOn == true;
-        var look = Look
-            .Plain.With(Look.Bold, Is("b"))
-            .With(Look.Struck, Is("strike") || Is("dstrike"))
-            .With(Look.Hidden, Is("vanish"))
+        var look = TextAppearance
+            .Plain.With(TextAppearance.Bold, Is("b"))
+            .With(TextAppearance.Struck, Is("strike") || Is("dstrike"))
+            .With(TextAppearance.Hidden, Is("vanish"))
             .With(
-                Look.Raised,
+                TextAppearance.Raised,
                 First(properties, "vertAlign")?.Value is "superscript" || First(properties, "position")?.Number() >= RaisedHalfPoints
             );
         foreach (var part in run.Children)
@@ -201,7 +201,7 @@ internal sealed class WordFormat(Extraction into, Dictionary<string, OfficeEleme
                     fields.Write(instruction.Replace("FORMDROPDOWN", "").ToString(), outlineLevel, writer, look);
                     instruction.Clear();
                     break;
-                case not null when (look & Look.Unprinted) != Look.Plain:
+                case not null when (look & TextAppearance.Unprinted) != TextAppearance.Plain:
                     break;
                 case "tab" or "ptab":
                     writer.Write("\t");
@@ -210,7 +210,7 @@ internal sealed class WordFormat(Extraction into, Dictionary<string, OfficeEleme
                     writer.Write("-", look);
                     break;
                 case "br" or "cr":
-                    writer.End(Gap.LineBreak);
+                    writer.End(LineBreakKind.LineBreak);
                     break;
                 case "sym":
                     writer.Ornament("symbol", look);

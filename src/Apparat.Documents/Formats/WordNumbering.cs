@@ -1,20 +1,20 @@
 namespace Apparat.Documents.Formats;
 
 /// <summary>Counts the automatic numbers of a Word file, which stores only how to make them (ECMA-376, part 1, 17.9).</summary>
-internal sealed class WordNumbering(OfficeElement part, Dictionary<string, OfficeElement> styles)
+internal sealed class WordNumbering(OfficeXmlElement part, Dictionary<string, OfficeXmlElement> styles)
 {
     private const int Levels = 9;
     private const int LongestPattern = 100;
 
-    private readonly Dictionary<string, OfficeElement> lists = part.Index("num", "numId");
-    private readonly Dictionary<string, OfficeElement> definitions = part.Index("abstractNum", "abstractNumId");
+    private readonly Dictionary<string, OfficeXmlElement> lists = part.Index("num", "numId");
+    private readonly Dictionary<string, OfficeXmlElement> definitions = part.Index("abstractNum", "abstractNumId");
 
     // Lists with one definition count on from each other, unless one of them restarts a level when it is first used.
-    private readonly Dictionary<OfficeElement, int?[]> counters = [];
-    private readonly HashSet<OfficeElement> usedOverrides = [];
+    private readonly Dictionary<OfficeXmlElement, int?[]> counters = [];
+    private readonly HashSet<OfficeXmlElement> usedOverrides = [];
 
     /// <summary>The next label of a list, with the paragraph properties of its level; null where the paragraph is not numbered.</summary>
-    public (string Label, int Depth, OfficeElement? Properties)? Next(string? listId, int? givenDepth, string? styleId)
+    public (string Label, int Depth, OfficeXmlElement? Properties)? Next(string? listId, int? givenDepth, string? styleId)
     {
         if (!lists.TryGetValue(listId ?? "", out var list) || DefinitionOf(list) is not { } definition)
             return null;
@@ -42,18 +42,18 @@ internal sealed class WordNumbering(OfficeElement part, Dictionary<string, Offic
         return (Label(levels, counts, depth), depth, level["pPr"]);
     }
 
-    private static string Label(OfficeElement?[] levels, int?[] counts, int depth)
+    private static string Label(OfficeXmlElement?[] levels, int?[] counts, int depth)
     {
         var label = levels[depth]?["lvlText"]?.Value?.Trim() ?? "";
         if (label.Length is 0 or > LongestPattern)
             return "";
         if (levels[depth]?["numFmt"]?.Value is "bullet")
-            return Line.Bullet;
+            return ExtractedLine.Bullet;
         var allDecimal = levels[depth]?["isLgl"]?.IsOn == true;
         for (var i = 0; i <= depth; i++)
         {
             var format = levels[i]?["numFmt"]?.Value;
-            var numeral = format is "none" ? "" : Numerals.Write(counts[i] ?? 0, allDecimal ? NumeralStyle.Decimal : StyleOf(format));
+            var numeral = format is "none" ? "" : ClauseNumerals.Write(counts[i] ?? 0, allDecimal ? NumeralStyle.Decimal : StyleOf(format));
             label = label.Replace("%" + (char)('1' + i), format is "decimalZero" ? numeral.PadLeft(2, '0') : numeral);
         }
         return label;
@@ -70,10 +70,10 @@ internal sealed class WordNumbering(OfficeElement part, Dictionary<string, Offic
             _ => NumeralStyle.Decimal,
         };
 
-    private static OfficeElement? At(OfficeElement parent, string child, int depth) =>
+    private static OfficeXmlElement? At(OfficeXmlElement parent, string child, int depth) =>
         parent.All(child).Take(Levels).FirstOrDefault(l => l.Number("ilvl") == depth);
 
-    private OfficeElement? DefinitionOf(OfficeElement list)
+    private OfficeXmlElement? DefinitionOf(OfficeXmlElement list)
     {
         var own = definitions.GetValueOrDefault(list["abstractNumId"]?.Value ?? "");
         var style = styles.GetValueOrDefault(own?["numStyleLink"]?.Value ?? "");

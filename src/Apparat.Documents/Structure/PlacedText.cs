@@ -3,12 +3,12 @@ using Apparat.Documents.Formats;
 namespace Apparat.Documents.Structure;
 
 /// <summary>A paragraph or a part of one, which knows the line that each of its letters came from.</summary>
-internal sealed class PlacedText(string text, List<Line> lines, List<int> lineStarts, int offset = 0)
+internal sealed class PlacedText(string text, List<ExtractedLine> lines, List<int> lineStarts, int offset = 0)
 {
     public string Text => text;
 
     /// <summary>The first line of the whole paragraph, which has its indent and type.</summary>
-    public Line Format => lines[0];
+    public ExtractedLine Format => lines[0];
 
     public DocumentPlace Place => lines[lineStarts.BinarySearch(offset) is var at && at < 0 ? ~at - 1 : at].Place;
 

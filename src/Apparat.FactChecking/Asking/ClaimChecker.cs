@@ -23,10 +23,10 @@ internal sealed class ClaimChecker(FactFinder finder, ClaimLanguage language, Le
 
     private Answer Ask(string line, SentenceReader reader)
     {
-        var question = Question.Of(line);
+        var question = QuestionAsStatement.Of(line);
         var read = question.AsksWho
             ? Who(question.Statement, reader)
-            : [.. Sentences.Of(question.Statement).Select(reader.Read).Select(Caution.Alone)];
+            : [.. EssaySentenceSplitter.Of(question.Statement).Select(reader.Read).Select(ErrorCertaintyThreshold.Alone)];
         var named = WithNames(line, read);
         var answer = _search.Ask(named, language.Read(named), finder.Record);
         answer = answer with
@@ -52,7 +52,10 @@ internal sealed class ClaimChecker(FactFinder finder, ClaimLanguage language, Le
         return answer.Verdict is null or Verdict.NotInTheRecord
             ? answer with
             {
-                Nearest = finder.Nearest([.. read.SelectMany(s => s.Tokens).DefaultIfEmpty().OfType<Token>(), .. finder.Lexer.Read(line)]),
+                Nearest = finder.Nearest([
+                    .. read.SelectMany(s => s.Tokens).DefaultIfEmpty().OfType<SentenceToken>(),
+                    .. finder.Lexer.Read(line),
+                ]),
             }
             : answer;
     }
@@ -124,12 +127,12 @@ internal sealed class ClaimChecker(FactFinder finder, ClaimLanguage language, Le
             .Any(wording =>
                 People(wording).SequenceEqual(People(line))
                 && English
-                    .Scanner.Words(line)
+                    .WordScanner.Words(line)
                     .Where(s => s is "until" or "from" or "by" or "only" or "who" or "why" or "how" or "when" or "what")
-                    .All(English.Scanner.Words(wording).Contains)
+                    .All(English.WordScanner.Words(wording).Contains)
             );
 
-    private IEnumerable<Name> People(string text) =>
+    private IEnumerable<NamedEntity> People(string text) =>
         finder.Lexer.Read(language.Named(text)).Where(t => t.IsPerson).Select(t => t.Name!).Distinct();
 
     /// <summary>What a sentence in ordinary words asserts, already looked up.</summary>

@@ -18,7 +18,7 @@ internal sealed class ClaimSearch(ImmutableArray<JudgedClaim> claims, Func<strin
     private const double NearlyAll = 0.8;
     private const int Shown = 3;
 
-    private static readonly HashSet<string> Light = Scanner.Set(
+    private static readonly HashSet<string> Light = WordScanner.Set(
         "a about an and are as at be been but by came come did do does for from had has have he her him his how in is it its of on one only or over she so that the "
             + "their them then there these they this to until up was were what when which who why will with would"
     );
@@ -81,5 +81,5 @@ internal sealed class ClaimSearch(ImmutableArray<JudgedClaim> claims, Func<strin
     private HashSet<string> Words(string text) => Stems(named(text));
 
     private static HashSet<string> Stems(string text) =>
-        [.. Scanner.Words(text).SelectMany(w => w.Split('\'')).Where(w => !Light.Contains(w)).Select(Stemmer.Stem)];
+        [.. WordScanner.Words(text).SelectMany(w => w.Split('\'')).Where(w => !Light.Contains(w)).Select(Stemmer.Stem)];
 }

@@ -5,7 +5,7 @@ using Apparat.Model;
 namespace Apparat.FactChecking.Comparing;
 
 /// <summary>A sentence with what was found for each of its clauses.</summary>
-internal sealed record CheckedSentence(Context Context, List<(TextClause Clause, List<Finding> Findings)> Clauses)
+internal sealed record CheckedSentence(ClauseContext Context, List<(TextClause Clause, List<ClauseFinding> Findings)> Clauses)
 {
     private const double LeastToDecide = 0.42;
     private const double LeastToTick = 0.5;
@@ -16,16 +16,21 @@ internal sealed record CheckedSentence(Context Context, List<(TextClause Clause,
     /// <summary>It seemed wrong, though perhaps not surely enough to say so.</summary>
     public bool SeemedWrong { get; private init; }
 
-    public List<Token> Tokens => Context.Tokens;
+    public List<SentenceToken> Tokens => Context.Tokens;
 
-    public IEnumerable<Finding> Findings => Clauses.SelectMany(c => c.Findings);
+    public IEnumerable<ClauseFinding> Findings => Clauses.SelectMany(c => c.Findings);
 
     /// <summary>The words for which no fact vouches.</summary>
-    public List<Token> Unchecked =>
+    public List<SentenceToken> Unchecked =>
         [
             .. Clauses.SelectMany(c =>
                 c.Clause.Tokens.Where(t =>
-                    t is { IsContent: true, Name: not { Kind: Name.Background }, Time: not ({ IsOrder: true } or { IsMeeting: true }) }
+                    t
+                        is {
+                            IsContent: true,
+                            Name: not { Kind: NamedEntity.Background },
+                            Time: not ({ IsOrder: true } or { IsMeeting: true })
+                        }
                     && !t.IsIn(WordClasses.Light)
                     && !c.Findings.Exists(f => f.Bears && f.Covers(t))
                 )
@@ -59,7 +64,7 @@ internal sealed record CheckedSentence(Context Context, List<(TextClause Clause,
                 && (
                     f.IsLookedUp
                     || f.IsExact
-                    || !c.Findings.Exists(fact => fact.Bears && fact.Similarity >= Math.Min(f.Similarity, Finding.CloseSimilarity))
+                    || !c.Findings.Exists(fact => fact.Bears && fact.Similarity >= Math.Min(f.Similarity, ClauseFinding.CloseSimilarity))
                 )
             )
         );
@@ -94,7 +99,11 @@ internal sealed record CheckedSentence(Context Context, List<(TextClause Clause,
     private bool HasDecidingFact => Findings.Any(f => f is { Bears: true, Similarity: >= LeastToDecide });
 
     private bool IsInDoubt =>
-        Has(Truth.Fails) || IsAmbiguous || SeemedWrong || DatesSomethingUnknown || Findings.Any(f => f.ErrorChance >= Finding.DoubtfulFrom);
+        Has(Truth.Fails)
+        || IsAmbiguous
+        || SeemedWrong
+        || DatesSomethingUnknown
+        || Findings.Any(f => f.ErrorChance >= ClauseFinding.DoubtfulFrom);
 
     // Each clause with a verb has a fact, and only minor words are left over.
     private bool IsCheckedThroughout =>
@@ -114,7 +123,7 @@ internal sealed record CheckedSentence(Context Context, List<(TextClause Clause,
     {
         get
         {
-            var closest = Clauses.Select(c => c.Findings.Where(f => f.Bears).MaxBy(f => f.Similarity)).OfType<Finding>().ToList();
+            var closest = Clauses.Select(c => c.Findings.Where(f => f.Bears).MaxBy(f => f.Similarity)).OfType<ClauseFinding>().ToList();
             var days = closest.Select(f => f.When?.From).OfType<DateOnly>().ToList();
             return MakesAClaim
                 && closest.TrueForAll(f => f.Similarity >= LeastToTick)
@@ -142,8 +151,8 @@ internal sealed record CheckedSentence(Context Context, List<(TextClause Clause,
         !Tokens.Exists(t => t.Lower is "then" or "later" or "afterwards" or "next") || daysOfFacts.SequenceEqual(daysOfFacts.Order());
 
     // Words that are slight elsewhere: "picked him", "expelled from the party", "the leader of the Greens".
-    private static bool IsThePoint(Token token, TextClause clause) =>
-        token is { IsPerson: true, IsPossessive: false, Role: Role.Object } or { Name: not null, Preposition: "from" }
+    private static bool IsThePoint(SentenceToken token, TextClause clause) =>
+        token is { IsPerson: true, IsPossessive: false, Role: GrammaticalRole.Object } or { Name: not null, Preposition: "from" }
         || (token.Lower == "leader" && clause.Beside(token, 1) is { Preposition: "of", Name.IsOffice: false });
 
     // A heading or a search term asks why, or has neither verb nor date.
@@ -151,15 +160,15 @@ internal sealed record CheckedSentence(Context Context, List<(TextClause Clause,
         Tokens is not [{ Lower: "why" or "how" }, ..] && Tokens.Exists(t => t.IsVerb || t.Kind is TokenKind.Time);
 
     // "Anna, Bert and Hanna all left" and "only in 1917" claim no more than their names and figures do.
-    private bool IsSweeping(Token token, int at) =>
+    private bool IsSweeping(SentenceToken token, int at) =>
         token.IsIn(WordClasses.Sweeping)
         && !(token.Lower is "all" && Tokens.ElementAtOrDefault(at - 1) is { IsPerson: true })
         && Tokens.ElementAtOrDefault(at + 1)?.Kind is not (TokenKind.Time or TokenKind.Number);
 
     // A denial without a date holds for all time.
-    private static bool Vouches(RecordedFact row, Token sweeping) =>
+    private static bool Vouches(RecordedFact row, SentenceToken sweeping) =>
         English
-            .Scanner.Words(row.Text)
+            .WordScanner.Words(row.Text)
             .Any(word => word == sweeping.Lower || (sweeping.Lower is "never" && row.When is null && word is "no" or "not"));
 
     // "That was in 1921", where it is not known what "that" is.
@@ -167,26 +176,26 @@ internal sealed record CheckedSentence(Context Context, List<(TextClause Clause,
         Tokens is [{ Lower: "that" or "this" or "it", Name: null }, { IsFinite: true }, { Time: not null }, ..];
 
     // That Anna was Chair in 1920 does not show that she became it then.
-    private static bool IsChangeOfState(TextClause clause, List<Finding> findings) =>
+    private static bool IsChangeOfState(TextClause clause, List<ClauseFinding> findings) =>
         clause.Tokens.Exists(t => t is { IsFinite: true, IsNeutral: false } && t.Means("become", "quit", "remove"))
         && findings.FindAll(f => f.Bears) is [_, ..] bearing
         && bearing.TrueForAll(f => f.Core.All(t => t.Name is not null));
 
     // One fact has the doer, and another the deed.
-    private static bool IsPatchwork(TextClause clause, List<Finding> findings) =>
-        clause.With(Role.Doer) is [var doer]
+    private static bool IsPatchwork(TextClause clause, List<ClauseFinding> findings) =>
+        clause.With(GrammaticalRole.Doer) is [var doer]
         && clause.Tokens.Find(t => t is { IsFinite: true, IsContent: true, IsNeutral: false }) is { } verb
         && findings.FindAll(f => f.Bears && f.Covers(verb)) is [_, ..] ofVerb
         && !ofVerb.Exists(f => f.Covers(doer));
 
     // "Out of", "still" without a date, and an order that the dates of the likest fact do not bear out.
-    private static bool IsOpenPoint(Token token, TextClause clause, List<Finding> findings) =>
+    private static bool IsOpenPoint(SentenceToken token, TextClause clause, List<ClauseFinding> findings) =>
         token.Time is { IsOrder: true }
             ? findings.Where(f => f is { Bears: true, When: not null }).MaxBy(f => f.Similarity)?.Covers(token) == false
             : token.Lower == "out" || (token.Lower == "still" && !clause.Times.Any());
 
     // A name that a fact has in another place, or a word that only describes a checked place or thing: "in wintry Paris".
-    private bool IsMinor(Token open)
+    private bool IsMinor(SentenceToken open)
     {
         var borne = Findings.Where(f => f.Bears).SelectMany(f => f.Core.Concat(f.Also));
         return open.Name is not null

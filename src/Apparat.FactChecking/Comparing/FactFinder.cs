@@ -17,39 +17,39 @@ internal sealed class FactFinder
     private readonly Scenario _scenario;
     private readonly ClaimLanguage _language;
 
-    private readonly OfficeRecord _offices;
+    private readonly OfficeHolderLookup _offices;
     private readonly SideComparer _sides;
 
-    public FactFinder(Scenario scenario, DatedRecord record, ClaimLanguage language, Textbook textbook)
+    public FactFinder(Scenario scenario, DatedRecord record, ClaimLanguage language, EssayReferenceFacts textbook)
     {
         (Record, Textbook, Period) = (record, textbook, new(scenario.Calendar.From, scenario.Calendar.Until));
         (_scenario, _language) = (scenario, language);
-        var glossary = new Glossary(record, language, textbook);
+        var glossary = new NamedEntityIndex(record, language, textbook);
         (Lexer, People, _offices) = (new(glossary), glossary.People, new(record, Period));
         Holder = People.FirstOrDefault(p => scenario.Question is { } question && p.Title == scenario[question.Holder].Name);
-        Index = new(new Statements(record, language, textbook, Lexer).All());
+        Index = new(new RecordStatementBuilder(record, language, textbook, Lexer).All());
         _sides = new(Index);
         Lexer.LearnSpellings();
     }
 
     public DatedRecord Record { get; }
 
-    public Textbook Textbook { get; }
+    public EssayReferenceFacts Textbook { get; }
 
     /// <summary>The years of the case.</summary>
     public Stretch Period { get; }
 
     public Lexer Lexer { get; }
 
-    public IReadOnlyList<Name> People { get; }
+    public IReadOnlyList<NamedEntity> People { get; }
 
     /// <summary>The person whom the case is about.</summary>
-    public Name? Holder { get; }
+    public NamedEntity? Holder { get; }
 
     public StatementIndex Index { get; }
 
     /// <summary>Says how likely a suspicion is a real error. Training sets another.</summary>
-    public Network Judge { get; set; } = Network.Shipped;
+    public ErrorNeuralNetwork Judge { get; set; } = ErrorNeuralNetwork.Shipped;
 
     /// <summary>The true or the false wordings as they are written, for training.</summary>
     public IEnumerable<string> Wordings(bool areTrue) => Textbook.Wordings.SelectMany(row => areTrue ? row.Says : row.Denies);
@@ -69,9 +69,9 @@ internal sealed class FactFinder
     }
 
     /// <summary>What the record bears out in a clause, and what it may speak against.</summary>
-    public List<Finding> Compare(TextClause clause, Context context)
+    public List<ClauseFinding> Compare(TextClause clause, ClauseContext context)
     {
-        var matches = Match.Of(new(clause, context, Index));
+        var matches = StatementMatch.Of(new(clause, context, Index));
         var lookedUp = clause
             .Tokens.Where(t => t.Name is { Offices.Length: > 0 })
             .SelectMany(t => new OfficeComparer(clause, t, _offices).Compare())
@@ -83,13 +83,13 @@ internal sealed class FactFinder
             .Select(f => f.Truth == Truth.Fails && (IsOfSomebodyLater(f) || IsDatedSoElsewhere(f)) ? f with { Truth = Truth.Unknown } : f)
             .ToList();
         // Where the tables of offices have a doubt or an objection, no wording overrules them about the same words.
-        bool IsSettled(IEnumerable<Token> core) => lookedUp.Exists(f => f.Truth != Truth.Holds && core.All(f.Core.Contains));
+        bool IsSettled(IEnumerable<SentenceToken> core) => lookedUp.Exists(f => f.Truth != Truth.Holds && core.All(f.Core.Contains));
         var found = lookedUp
-            .Concat(matches.Select(match => match.Agreement()).OfType<Finding>().Where(f => !IsSettled(f.Core)))
+            .Concat(matches.Select(match => match.Agreement()).OfType<ClauseFinding>().Where(f => !IsSettled(f.Core)))
             .Select(f => Behind(clause, Lasting(clause, f)))
             .ToList();
         var agreeing = found.FindAll(f => f.Truth is Truth.Holds or Truth.Disputed);
-        var suspicions = matches.SelectMany(Suspicion.Of).Where(s => !IsSettled(s.Core) && !s.IsExplainedBy(agreeing)).ToList();
+        var suspicions = matches.SelectMany(SuspectedError.Of).Where(s => !IsSettled(s.Core) && !s.IsExplainedBy(agreeing)).ToList();
         var objections = found
             .Where(f => f.Truth is Truth.Fails or Truth.Unknown)
             .Where(f => !agreeing.Exists(other => Explains(other, f) || IsRespectively(clause, other, f) || IsOneOfThem(other, f)));
@@ -99,12 +99,15 @@ internal sealed class FactFinder
         var likeliest = judged.Where(f =>
             f.IsFaint || !judged.Exists(other => other.ErrorChance > f.ErrorChance && f.Core.All(other.Covers))
         );
-        var faults = objections.Concat(likeliest).Where(f => !IsQuotation(f)).Select(f => Caution.InSentence(f, context.Tokens));
+        var faults = objections
+            .Concat(likeliest)
+            .Where(f => !IsQuotation(f))
+            .Select(f => ErrorCertaintyThreshold.InSentence(f, context.Tokens));
         return [.. agreeing.Concat(faults).Select(f => f.OnCheckedRows())];
     }
 
     /// <summary>The rows that share most with a sentence, rare words counting more; if it names people, only rows that name one of them.</summary>
-    public ImmutableArray<RecordedFact> Nearest(IReadOnlyList<Token> tokens)
+    public ImmutableArray<RecordedFact> Nearest(IReadOnlyList<SentenceToken> tokens)
     {
         var asked = tokens.Where(t => t.IsContent && t.Keys.Length > 0).DistinctBy(t => t.Keys[0]).ToList();
         var seats = Record
@@ -133,50 +136,50 @@ internal sealed class FactFinder
     }
 
     // Long after a man's death, "he" is somebody whom the record does not know.
-    private bool IsOfSomebodyLater(Finding finding) =>
+    private bool IsOfSomebodyLater(ClauseFinding finding) =>
         finding.Differs?.Time?.Days?.First.From is { } day
         && finding.Core.Any(t => t.IsReference && Record.Lives.Any(l => l.Person == t.Name?.Person && l.Died?.AddYears(LongAfter) < day));
 
     // A row's note says where books differ.
-    private bool IsDatedSoElsewhere(Finding finding) =>
+    private bool IsDatedSoElsewhere(ClauseFinding finding) =>
         finding.Differs?.Time is { IsOrder: false, Days: { } said }
         && finding
             .Rows.SelectMany(row => Lexer.Shared(row.Grounds.Note))
             .Any(t => t.Time?.Days is { } noted && noted.Word == said.Word && noted.First.Meets(said.First));
 
     // What somebody else said need not be true.
-    private static bool IsQuotation(Finding fault) =>
+    private static bool IsQuotation(ClauseFinding fault) =>
         fault.Core.Any(t => t.IsQuoted)
         && fault.Core.Append(fault.Differs).All(t => t is null or { IsQuoted: true } or { IsReference: true });
 
     // People are expelled twice, and have two posts.
-    private static bool Explains(Finding right, Finding wrong) =>
-        right.Similarity >= Finding.CloseSimilarity && wrong.Core.Append(wrong.Differs).OfType<Token>().All(right.Covers);
+    private static bool Explains(ClauseFinding right, ClauseFinding wrong) =>
+        right.Similarity >= ClauseFinding.CloseSimilarity && wrong.Core.Append(wrong.Differs).OfType<SentenceToken>().All(right.Covers);
 
     // If it is true of some of "them", the others may just not be meant.
-    private static bool IsOneOfThem(Finding right, Finding wrong) =>
+    private static bool IsOneOfThem(ClauseFinding right, ClauseFinding wrong) =>
         right.Bears
         && wrong.Differs is null
         && right.Core.Any(t => t.IsOneOfSeveral)
         && wrong.Core.Any(t => t.IsOneOfSeveral && !right.Covers(t));
 
     // "Anna and Bert led Paris and Rome" does not say that each led both.
-    private static bool IsRespectively(TextClause clause, Finding right, Finding wrong) =>
+    private static bool IsRespectively(TextClause clause, ClauseFinding right, ClauseFinding wrong) =>
         right.Bears
-        && (clause.With(Role.Doer).Count > 1 || clause.Link == "who")
+        && (clause.With(GrammaticalRole.Doer).Count > 1 || clause.Link == "who")
         && clause.Tokens.Count(t => t.Name is { Offices: [_, ..] }) > 1
         && wrong.Core.Any(t => t.IsPerson && right.Core.Contains(t));
 
     // "For five years": it cannot have lasted longer than the record says.
-    private static Finding Lasting(TextClause clause, Finding finding)
+    private static ClauseFinding Lasting(TextClause clause, ClauseFinding finding)
     {
         if (
-            finding is not { Bears: true, Similarity: >= Finding.CloseSimilarity, Rows: [{ When: { } days }] }
+            finding is not { Bears: true, Similarity: >= ClauseFinding.CloseSimilarity, Rows: [{ When: { } days }] }
             || days.Until == DateOnly.MaxValue
             || clause.Tokens.Find(t => t.Kind == TokenKind.Number && clause.Beside(t, 1)?.Lower == "years") is not { } count
         )
             return finding;
-        var years = TimeFit.Years(days);
+        var years = TimeComparer.Years(days);
         var isDuration =
             clause.Beside(count, -1)?.Lower is "lasted" or "spent"
             || (clause.Before(count) == "for" && finding.Core.Any(t => t.Name is { Offices: [_, ..] }));
@@ -186,7 +189,7 @@ internal sealed class FactFinder
             : finding;
     }
 
-    private Finding Judged(Suspicion suspicion, List<Finding> rivals, List<Suspicion> others)
+    private ClauseFinding Judged(SuspectedError suspicion, List<ClauseFinding> rivals, List<SuspectedError> others)
     {
         var signs = suspicion.Signs(rivals, others);
         var chance = suspicion.IsPlain(rivals) ? 1 : Judge.Probability(signs);
@@ -201,9 +204,9 @@ internal sealed class FactFinder
     }
 
     // Books say that the leader removed a rival where a body took the decision.
-    private Finding Behind(TextClause clause, Finding finding) =>
+    private ClauseFinding Behind(TextClause clause, ClauseFinding finding) =>
         finding.Bears
-        && clause.With(Role.Doer) is [var doer]
+        && clause.With(GrammaticalRole.Doer) is [var doer]
         && doer.Name == Holder
         && !finding.Covers(doer)
         && finding.Core.Any(t => t.IsVerb && t.Means("remove", "exile", "execute", "appoint"))

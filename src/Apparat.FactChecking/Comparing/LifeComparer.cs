@@ -6,18 +6,18 @@ namespace Apparat.FactChecking.Comparing;
 /// <summary>Compares a clause with what follows from people's lives: their age, their death, and the end of their career.</summary>
 internal sealed class LifeComparer(TextClause clause, DatedRecord record)
 {
-    public IEnumerable<Finding> Compare() =>
+    public IEnumerable<ClauseFinding> Compare() =>
         clause
-            .With(Role.Doer)
+            .With(GrammaticalRole.Doer)
             .SelectMany(doer => new[] { Age(doer), Posthumous(doer) })
-            .OfType<Finding>()
+            .OfType<ClauseFinding>()
             .Concat(Fall())
             .Concat(Killings());
 
-    private Life? LifeOf(Token person) => record.Lives.FirstOrDefault(l => l.Person == person.Name!.Person);
+    private Life? LifeOf(SentenceToken person) => record.Lives.FirstOrDefault(l => l.Person == person.Name!.Person);
 
     // "Died aged 53", "was 53 when he died".
-    private Finding? Age(Token person)
+    private ClauseFinding? Age(SentenceToken person)
     {
         if (clause.Tokens.Find(t => IsAge(t, person)) is not { } age || LifeOf(person) is not { Born: { } born } life)
             return null;
@@ -26,11 +26,11 @@ internal sealed class LifeComparer(TextClause clause, DatedRecord record)
             : clause.Times.FirstOrDefault(t => t.Time is { IsGuess: false, Days.Word: DaysWord.In })?.Time!.Days!.First.From;
         if (then is not { } day)
             return null;
-        var found = new Finding(Truth.Holds, [new(Stretch.Of(born), $"{person.Name!.Title} was born", life.Grounds)], [person, age]);
-        return Math.Abs(TimeFit.Years(new(born, day)) - age.Number) < 2 ? found : found with { Truth = Truth.Fails, Differs = age };
+        var found = new ClauseFinding(Truth.Holds, [new(Stretch.Of(born), $"{person.Name!.Title} was born", life.Grounds)], [person, age]);
+        return Math.Abs(TimeComparer.Years(new(born, day)) - age.Number) < 2 ? found : found with { Truth = Truth.Fails, Differs = age };
     }
 
-    private bool IsAge(Token number, Token person)
+    private bool IsAge(SentenceToken number, SentenceToken person)
     {
         if (number is not { Kind: TokenKind.Number, Number: >= 15 and < 100 } || clause.Beside(number, -1) is not { } before)
             return false;
@@ -39,7 +39,7 @@ internal sealed class LifeComparer(TextClause clause, DatedRecord record)
     }
 
     // Nobody acts after their death.
-    private Finding? Posthumous(Token person)
+    private ClauseFinding? Posthumous(SentenceToken person)
     {
         if (person.IsReference || clause.Times.ToList() is not [{ Time: { IsOrder: false, IsGuess: false, Days.Word: DaysWord.In } } time])
             return null;
@@ -54,7 +54,7 @@ internal sealed class LifeComparer(TextClause clause, DatedRecord record)
     }
 
     // "Had Anna shot in 1920" says when she died.
-    private IEnumerable<Finding> Killings()
+    private IEnumerable<ClauseFinding> Killings()
     {
         var victims = clause.Tokens.FindAll(t => t is { IsPerson: true, IsReference: false, IsPossessive: false, Opener.Lower: "had" });
         if (victims is [] || clause.Beside(victims[^1], 1) is not { } verb || !verb.Means("kill", "execute", "murder"))
@@ -66,17 +66,17 @@ internal sealed class LifeComparer(TextClause clause, DatedRecord record)
             return [];
         return from victim in victims
             let life = LifeOf(victim)
-            where life?.Died is { } died && !TimeFit.Widened(days.First, TimeSaid.UsualSlack).Meets(Stretch.Of(died))
+            where life?.Died is { } died && !TimeComparer.Widened(days.First, TimePhrase.UsualSlack).Meets(Stretch.Of(died))
             let death = new RecordedFact(Stretch.Of(life.Died!.Value), $"{victim.Name!.Title} died", life.Grounds)
-            select new Finding(Truth.Fails, [death], [victim, verb]) { Differs = time };
+            select new ClauseFinding(Truth.Fails, [death], [victim, verb]) { Differs = time };
     }
 
     // "Was ousted in 1964" does not say from what, so any post that ended then for good bears it out.
-    private IEnumerable<Finding> Fall()
+    private IEnumerable<ClauseFinding> Fall()
     {
         if (
             clause.Tokens.FindAll(t => t.IsContent)
-                is not [{ IsPerson: true, Role: Role.Object } person, var verb, { Time.Days: { Word: DaysWord.In } days } time]
+                is not [{ IsPerson: true, Role: GrammaticalRole.Object } person, var verb, { Time.Days: { Word: DaysWord.In } days } time]
             || !verb.Means("remove")
         )
             return [];
@@ -84,6 +84,6 @@ internal sealed class LifeComparer(TextClause clause, DatedRecord record)
             where held.Person == person.Name!.Person && held.Until is { } end && days.First.Meets(Stretch.Of(end))
             let tenancy = new Tenancy(record, held.Person, held.Office)
             where held == tenancy.Rows[^1] && !(LifeOf(person)?.Died <= held.Until)
-            select new Finding(Truth.Holds, tenancy.All, [person, verb]) { Also = [time] };
+            select new ClauseFinding(Truth.Holds, tenancy.All, [person, verb]) { Also = [time] };
     }
 }

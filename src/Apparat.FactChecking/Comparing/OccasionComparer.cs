@@ -9,7 +9,7 @@ internal sealed class OccasionComparer(TextClause clause, StatementIndex index)
 {
     private const double LongestMeeting = 0.2;
 
-    public IEnumerable<Finding> Compare()
+    public IEnumerable<ClauseFinding> Compare()
     {
         var times = clause
             .Times.Where(t => t.Time is { IsOrder: false, IsMeeting: false, IsGuess: false, Days.Word: DaysWord.In })
@@ -17,16 +17,16 @@ internal sealed class OccasionComparer(TextClause clause, StatementIndex index)
         return from name in clause.Tokens
             where name is { Name: not null, IsReference: false, IsPossessive: false } && !IsAnother(name)
             let occasion = index.OccasionOf(name)
-            where occasion is not null && !times.Exists(time => TimeFit.Of(time.Time!, occasion.When!.Value) != Truth.Fails)
+            where occasion is not null && !times.Exists(time => TimeComparer.Of(time.Time!, occasion.When!.Value) != Truth.Fails)
             from time in times.Take(1)
             where !occasion.Mentions(time.Time!) && IsDatedBy(name, time, occasion.When!.Value)
-            select new Finding(Truth.Fails, occasion.Rows, [name]) { Differs = time };
+            select new ClauseFinding(Truth.Fails, occasion.Rows, [name]) { Differs = time };
     }
 
-    private static bool IsMaking(Token verb) => verb.Means("begin", "create") || (verb.Means("write") && !verb.Means("publish"));
+    private static bool IsMaking(SentenceToken verb) => verb.Means("begin", "create") || (verb.Means("write") && !verb.Means("publish"));
 
     // "The congress expelled Anna in 1927", but not "confirmed her defeat in 1926" or "set a target in 1932".
-    private bool IsOnlyDeed(Token? verb, Token time) =>
+    private bool IsOnlyDeed(SentenceToken? verb, SentenceToken time) =>
         verb is { IsFinite: true }
         && time == clause.Tokens[^1]
         && (verb.Means("remove", "ban", "appoint", "defeat", "begin", "accept") || verb.Lower is "condemned")
@@ -34,17 +34,17 @@ internal sealed class OccasionComparer(TextClause clause, StatementIndex index)
         && clause.Tokens.Count(t => t.IsVerb) == 1;
 
     // "In 1925 Anna lost at the congress", but not "In 1925 Anna regretted her speech at the congress".
-    private bool IsDateOfAll(Token time) =>
+    private bool IsDateOfAll(SentenceToken time) =>
         clause.Tokens.Find(t => t.IsContent) == time
         && clause.Tokens.FindAll(t => t is { Kind: TokenKind.Word, IsNeutral: false }) is [{ IsFinite: true }];
 
     // "The Tenth Congress of Soviets".
-    private bool IsAnother(Token name) => clause.Beside(name, 1) is { Preposition: "of", Time: null };
+    private bool IsAnother(SentenceToken name) => clause.Beside(name, 1) is { Preposition: "of", Time: null };
 
     // Anything can be recalled later, but nothing acts before it exists, and a meeting acts only while it sits.
-    private bool IsDatedBy(Token name, Token time, Stretch days)
+    private bool IsDatedBy(SentenceToken name, SentenceToken time, Stretch days)
     {
-        var isMeeting = TimeFit.Years(days) < LongestMeeting && name.Name!.Kind != "text";
+        var isMeeting = TimeComparer.Years(days) < LongestMeeting && name.Name!.Kind != "text";
         var before = clause
             .Tokens.Take(clause.Tokens.IndexOf(name))
             .LastOrDefault(t => t is { IsContent: true, Time: not { IsMeeting: true } });

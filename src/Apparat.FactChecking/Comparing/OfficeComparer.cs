@@ -4,22 +4,22 @@ using Apparat.Model;
 namespace Apparat.FactChecking.Comparing;
 
 /// <summary>Finds who held, took or left the office that a clause names, and looks that up.</summary>
-internal sealed class OfficeComparer(TextClause clause, Token office, OfficeRecord record)
+internal sealed class OfficeComparer(TextClause clause, SentenceToken office, OfficeHolderLookup record)
 {
-    private readonly List<Token> _core = [office];
+    private readonly List<SentenceToken> _core = [office];
 
-    private List<Token> Tokens => clause.Tokens;
+    private List<SentenceToken> Tokens => clause.Tokens;
 
     private bool IsBody => office.Name!.Kind == "body";
 
     /// <summary>One finding for each person.</summary>
     /// <remarks>"To remove" and "removing" may be mere plans, and "it" may be anything, so they are not called wrong.</remarks>
-    public IEnumerable<Finding> Compare() =>
+    public IEnumerable<ClauseFinding> Compare() =>
         IsAnotherOffice()
             ? []
             : Find().Where(f => f.Truth == Truth.Holds || !(f.Core.Any(IsPlan) || (office.Lower == "it" && f.Differs is null)));
 
-    private bool IsPlan(Token verb) =>
+    private bool IsPlan(SentenceToken verb) =>
         verb is { IsVerb: true, IsFinite: false, Lower: not "been" }
         && !verb.Means("succeed")
         && !WordClasses.Be.Contains(clause.Before(verb));
@@ -32,35 +32,39 @@ internal sealed class OfficeComparer(TextClause clause, Token office, OfficeReco
             return true;
         if (next is { IsUnknownName: true, Preposition: "of" })
             return true;
-        if (!office.Name!.IsOffice || IsBody || next is not { Name: { Person: null, Kind: not (Name.Background or "body" or "") } other })
+        if (
+            !office.Name!.IsOffice
+            || IsBody
+            || next is not { Name: { Person: null, Kind: not (NamedEntity.Background or "body" or "") } other }
+        )
             return false;
         return clause.Before(next) == "of" || (other.Kind == "place" && clause.Before(next) is "in" or "for");
     }
 
-    private IEnumerable<Finding> Find()
+    private IEnumerable<ClauseFinding> Find()
     {
         var (verb, isLed) = Verb();
         if (Tokens.Take(Tokens.IndexOf(verb ?? office)).Any(t => t.IsHedge))
             return [];
-        var (doers, objects) = (clause.With(Role.Doer), clause.With(Role.Object));
+        var (doers, objects) = (clause.With(GrammaticalRole.Doer), clause.With(GrammaticalRole.Object));
         var owners = verb is { IsVerb: false }
-            ? clause.With(Role.Owner).FindAll(o => clause.Beside(o, o.IsPossessive ? 1 : -1) == verb)
+            ? clause.With(GrammaticalRole.Owner).FindAll(o => clause.Beside(o, o.IsPossessive ? 1 : -1) == verb)
             : [];
         var isOffice = office.Name!.IsOffice || isLed;
         if (verb is null)
-            return isOffice && !IsBody ? Judge(Described(), Relation.Held, dated: false) : [];
+            return isOffice && !IsBody ? Judge(Described(), OfficeRelation.Held, dated: false) : [];
         _core.Add(verb);
-        if (verb.Means("become") && clause.With(Role.Other).FindAll(t => t.Opener?.Lower == "from") is [_] earlier)
+        if (verb.Means("become") && clause.With(GrammaticalRole.Other).FindAll(t => t.Opener?.Lower == "from") is [_] earlier)
             return Succession(doers, earlier);
         // "Sent Anna to replace Bert".
         if (verb is { IsFinite: false, IsVerb: true } && verb.Means("succeed") && clause.Beside(verb, -1) is { IsPerson: true } heir)
             return Succession([heir], [.. objects.Where(t => t != heir)]);
         if (verb.Means("succeed"))
-            return Succession(doers, objects.Count > 0 ? objects : clause.With(Role.Other));
+            return Succession(doers, objects.Count > 0 ? objects : clause.With(GrammaticalRole.Other));
         if (verb.Means("remove", "quit"))
         {
             var leavesSeat = isOffice || verb.Means("lose", "give up") || (clause.Before(office) == "from" && office.Name.Kind != "place");
-            return leavesSeat ? Judge(verb.IsVerb ? WhoLeaves(verb, doers, objects) : owners, Relation.Left) : [];
+            return leavesSeat ? Judge(verb.IsVerb ? WhoLeaves(verb, doers, objects) : owners, OfficeRelation.Left) : [];
         }
         if (verb.Means("appoint", "become") && (isOffice || verb.Keys[0] == Thesaurus.Key("take over")))
         {
@@ -71,26 +75,26 @@ internal sealed class OfficeComparer(TextClause clause, Token office, OfficeReco
                 : [];
             return people.Count == 0 && verb.Means("appoint")
                 ? Choice(verb)
-                : Judge(people, verb.Lower == "elected" && IsBody ? Relation.Elected : Relation.Took);
+                : Judge(people, verb.Lower == "elected" && IsBody ? OfficeRelation.Elected : OfficeRelation.Took);
         }
         if (verb.Means("include") && IsBody)
-            return Judge(Tokens.FindAll(t => t.IsPerson && !t.IsPossessive), Relation.Held);
+            return Judge(Tokens.FindAll(t => t.IsPerson && !t.IsPossessive), OfficeRelation.Held);
         if (verb.Means("lead") && verb.IsVerb)
             return IsBody
                 ? []
-                : Judge(doers, Relation.Led).Where(f => f is { Truth: Truth.Holds, IsOutOfPeriod: false } || !verb.Means("sway"));
+                : Judge(doers, OfficeRelation.Led).Where(f => f is { Truth: Truth.Holds, IsOutOfPeriod: false } || !verb.Means("sway"));
         var isSeat =
             !IsBody
             || office.Lower.Contains("member", StringComparison.Ordinal)
             || _core.Exists(t => t.Means("post"))
             || clause.Before(office) is "in" or "on" or "to" or "and" or ",";
         return isOffice && isSeat && (verb.IsIn(WordClasses.Auxiliaries) || verb.Means("hold") || (verb.Lower == "worked" && IsBody))
-            ? Judge(doers, office.Name.IsOffice ? Relation.Held : Relation.Led)
+            ? Judge(doers, office.Name.IsOffice ? OfficeRelation.Held : OfficeRelation.Led)
             : [];
     }
 
     // One is removed by another, but quits by oneself.
-    private List<Token> WhoLeaves(Token verb, List<Token> doers, List<Token> objects)
+    private List<SentenceToken> WhoLeaves(SentenceToken verb, List<SentenceToken> doers, List<SentenceToken> objects)
     {
         if (verb.Means("remove") || clause.IsPassive)
             return objects;
@@ -98,14 +102,16 @@ internal sealed class OfficeComparer(TextClause clause, Token office, OfficeReco
     }
 
     // The nearest verb before the office, if only words like "his post as" stand between; in "the Board was led by Anna", the one after.
-    private (Token? Verb, bool IsLed) Verb()
+    private (SentenceToken? Verb, bool IsLed) Verb()
     {
         var isLed = false;
         for (
             var next = clause.Beside(office, 1);
             next is not null
                 && !IsBody
-                && (next.Name?.Kind == Name.Background || next.Lower == "first" || (next is { IsVerb: false } && next.Means("lead")));
+                && (
+                    next.Name?.Kind == NamedEntity.Background || next.Lower == "first" || (next is { IsVerb: false } && next.Means("lead"))
+                );
             next = clause.Beside(next, 1)
         )
         {
@@ -136,7 +142,7 @@ internal sealed class OfficeComparer(TextClause clause, Token office, OfficeReco
             else if (token.Kind is TokenKind.Word or TokenKind.Number && !token.Means("not", "praise of") && !token.IsIn(WordClasses.Light))
                 break;
             else if (
-                token.Name is { Person: null, Offices: [], Kind: not Name.Background }
+                token.Name is { Person: null, Offices: [], Kind: not NamedEntity.Background }
                 || token.Lower is "with" or "against" or "than" or "under"
                 || (token.Lower == "by" && clause.Beside(token, 1) == office)
             )
@@ -146,7 +152,7 @@ internal sealed class OfficeComparer(TextClause clause, Token office, OfficeReco
     }
 
     // "His post as Chair", "as Chair, Anna ...", "Chair Anna".
-    private List<Token> Described()
+    private List<SentenceToken> Described()
     {
         var first = _core.MinBy(Tokens.IndexOf)!;
         if (clause.Beside(first, -1) is { IsPerson: true, IsPossessive: true } owner && first.Means("post"))
@@ -158,17 +164,17 @@ internal sealed class OfficeComparer(TextClause clause, Token office, OfficeReco
             : [];
     }
 
-    private IEnumerable<Finding> Judge(List<Token> people, Relation relation, bool dated = true)
+    private IEnumerable<ClauseFinding> Judge(List<SentenceToken> people, OfficeRelation relation, bool dated = true)
     {
         if (people.Count == 0 && dated && Described() is [_, ..] described)
-            (people, relation, dated) = (described, Relation.Held, false);
+            (people, relation, dated) = (described, OfficeRelation.Held, false);
         var denial = dated ? Tokens.Take(Tokens.IndexOf(office)).FirstOrDefault(t => t.Means("not")) : null;
         var times = dated ? clause.Times.Where(IsOwn).ToList() : [];
         foreach (var person in people)
         {
             var who = person.Name!.Person!.Value;
             var judged = times
-                .Select(t => (Token: (Token?)t, Found: record.Judge(who, office.Name!, relation, t.Time, denial is not null)))
+                .Select(t => (Token: (SentenceToken?)t, Found: record.Judge(who, office.Name!, relation, t.Time, denial is not null)))
                 .ToList();
             if (judged.Count == 0 || judged.TrueForAll(j => j.Token!.Time!.IsOrder && j.Found.Truth == Truth.Unknown))
                 judged = [(null, Ranked(who, relation) ?? record.Judge(who, office.Name!, relation, null, denial is not null))];
@@ -185,12 +191,12 @@ internal sealed class OfficeComparer(TextClause clause, Token office, OfficeReco
             yield return new(
                 found.Truth == Truth.Fails && time is null && MayBeAfterRecord ? Truth.Unknown : found.Truth,
                 [.. holds ? found.For : found.Against.Concat(found.For).Distinct()],
-                [.. _core, person, .. denial is null ? (Token[])[] : [denial]]
+                [.. _core, person, .. denial is null ? (SentenceToken[])[] : [denial]]
             )
             {
                 Also =
                 [
-                    .. judged.Where(j => j.Found.Truth == Truth.Holds).Select(j => j.Token).OfType<Token>(),
+                    .. judged.Where(j => j.Found.Truth == Truth.Holds).Select(j => j.Token).OfType<SentenceToken>(),
                     .. Tokens.Where(t => record.Chooses(t, office.Name!)),
                 ],
                 Differs = holds ? null : time,
@@ -202,7 +208,7 @@ internal sealed class OfficeComparer(TextClause clause, Token office, OfficeReco
         }
     }
 
-    private bool IsOfSomeTime(Token? denial, Judgement found) =>
+    private bool IsOfSomeTime(SentenceToken? denial, Judgement found) =>
         denial is { Lower: not "never" }
         && (Tokens.Exists(t => t.Lower is "yet" or "longer") || !record.SpansPeriod(found.Against.AddRange(found.For)));
 
@@ -210,7 +216,7 @@ internal sealed class OfficeComparer(TextClause clause, Token office, OfficeReco
     private bool MayBeAfterRecord => Tokens.Exists(t => t.Lower == "later") && !record.IsKnownAfterPeriod(office.Name!);
 
     // In "Anna was Chair during the strike of 1920" the year is that of the strike, and so it is after another verb.
-    private bool IsOwn(Token time)
+    private bool IsOwn(SentenceToken time)
     {
         var (at, end) = (Tokens.IndexOf(time), Tokens.IndexOf(office));
         return time.Time!.IsOrder
@@ -221,33 +227,33 @@ internal sealed class OfficeComparer(TextClause clause, Token office, OfficeReco
     }
 
     // "The first Chair", "Chair before Anna".
-    private Judgement? Ranked(PersonId who, Relation relation) =>
-        relation is Relation.Left || IsBody ? null
+    private Judgement? Ranked(PersonId who, OfficeRelation relation) =>
+        relation is OfficeRelation.Left || IsBody ? null
         : _core.Exists(t => t.Lower == "first") ? record.First(who, office.Name!)
         : clause.Beyond is var (word, other) ? record.InTurn(who, office.Name!, word, other)
         : null;
 
-    private IEnumerable<Finding> Succession(List<Token> heirs, List<Token> earlier)
+    private IEnumerable<ClauseFinding> Succession(List<SentenceToken> heirs, List<SentenceToken> earlier)
     {
         if (heirs.Count == 0)
-            return office.Name!.IsOffice ? Judge(earlier, Relation.Left) : [];
+            return office.Name!.IsOffice ? Judge(earlier, OfficeRelation.Left) : [];
         if (heirs is not [var heir] || earlier is not [var before] || IsBody || Tokens.Exists(t => t.Means("not")))
             return [];
         var order = record.Succeeded(heir.Name!.Person!.Value, before.Name!.Person!.Value, office.Name!);
         _core.Add(before);
         return order.Truth switch
         {
-            Truth.Holds => Judge([heir], Relation.Took),
+            Truth.Holds => Judge([heir], OfficeRelation.Took),
             Truth.Fails => [new(Truth.Fails, order.Against, [.. _core, heir])],
             _ => [],
         };
     }
 
-    private IEnumerable<Finding> Choice(Token verb) =>
+    private IEnumerable<ClauseFinding> Choice(SentenceToken verb) =>
         from chooser in Tokens
         where
             record.Chooses(chooser, office.Name!)
             && !Tokens.Exists(t => t.Means("not"))
             && Tokens.IndexOf(chooser) < Tokens.IndexOf(verb) != clause.IsPassive
-        select new Finding(Truth.Holds, record.Choice(chooser, office.Name!), [.. _core, chooser]);
+        select new ClauseFinding(Truth.Holds, record.Choice(chooser, office.Name!), [.. _core, chooser]);
 }

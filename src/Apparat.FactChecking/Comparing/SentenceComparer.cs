@@ -5,17 +5,17 @@ using Apparat.Model;
 namespace Apparat.FactChecking.Comparing;
 
 /// <summary>Compares the clauses of one sentence with the record, after giving each the times that it takes from the others.</summary>
-internal sealed class SentenceComparer(FactFinder finder, Context context)
+internal sealed class SentenceComparer(FactFinder finder, ClauseContext context)
 {
     // What a meeting decides is often done some weeks before or after it.
     private const int MeetingSlack = 45;
     private const int Year = 365;
 
-    private static readonly HashSet<string> Units = English.Scanner.Set("year years month months week weeks day days");
-    private static readonly HashSet<string> Soon = English.Scanner.Set("right just shortly soon immediately");
+    private static readonly HashSet<string> Units = English.WordScanner.Set("year years month months week weeks day days");
+    private static readonly HashSet<string> Soon = English.WordScanner.Set("right just shortly soon immediately");
 
     private readonly List<TextClause> _clauses = ClauseSplitter.Of(context.Tokens);
-    private readonly Dictionary<TextClause, List<Finding>> _findings = [];
+    private readonly Dictionary<TextClause, List<ClauseFinding>> _findings = [];
 
     public CheckedSentence Compare()
     {
@@ -31,9 +31,9 @@ internal sealed class SentenceComparer(FactFinder finder, Context context)
         return new(context, _clauses.ConvertAll(clause => (clause, _findings[clause])));
     }
 
-    private List<Finding> Find(TextClause clause) => finder.Compare(clause, context);
+    private List<ClauseFinding> Find(TextClause clause) => finder.Compare(clause, context);
 
-    private static Token Implied(string words, Stretch days) =>
+    private static SentenceToken Implied(string words, Stretch days) =>
         new(words, TokenKind.Time) { Time = new(new(DaysWord.In, days)) { IsMeeting = true } };
 
     // "At the tenth congress" is a date.
@@ -43,7 +43,10 @@ internal sealed class SentenceComparer(FactFinder finder, Context context)
             t.Name?.When is not null && (clause.Before(t) is "at" or "during" or "in" || clause.Subject.Contains(t))
         );
         if (at >= 0)
-            clause.Tokens.Insert(at, Implied(clause.Tokens[at].Text, TimeFit.Widened(clause.Tokens[at].Name!.When!.Value, MeetingSlack)));
+            clause.Tokens.Insert(
+                at,
+                Implied(clause.Tokens[at].Text, TimeComparer.Widened(clause.Tokens[at].Name!.When!.Value, MeetingSlack))
+            );
     }
 
     // "In 1929 he was put on a ship and sent abroad": the date is also that of the second verb.
@@ -107,7 +110,7 @@ internal sealed class SentenceComparer(FactFinder finder, Context context)
             Place(main, $"{clause.Link} {clause.Text}", word, then, isSoon: clause.Tokens.Exists(t => t.Lower == "just"));
     }
 
-    private static Stretch? When(List<Finding> findings)
+    private static Stretch? When(List<ClauseFinding> findings)
     {
         var dated = findings.FindAll(f => f is { Bears: true, When: not null });
         var likest = dated.Where(f => f.Similarity >= 0.9 * dated.Max(d => d.Similarity)).Select(f => f.When!.Value).ToList();
@@ -139,7 +142,7 @@ internal sealed class SentenceComparer(FactFinder finder, Context context)
         var days = word switch
         {
             DaysWord.In => new Days(word, then),
-            _ when TimeFit.Years(then) < 1 && (Distance(clause) ?? (isSoon ? 0 : null)) is { } years => new(
+            _ when TimeComparer.Years(then) < 1 && (Distance(clause) ?? (isSoon ? 0 : null)) is { } years => new(
                 DaysWord.In,
                 Away(then, word, years)
             ),

@@ -10,8 +10,8 @@ internal sealed class SentenceReader(FactFinder finder)
     /// <summary>More tokens than this are a list or a table, and would take long to compare.</summary>
     private const int MostTokens = 200;
 
-    private readonly Discourse _discourse = new(finder.Holder, finder.Index.Knows);
-    private Context? _previous;
+    private readonly CoreferenceResolver _discourse = new(finder.Holder, finder.Index.Knows);
+    private ClauseContext? _previous;
 
     public CheckedSentence Read(string sentence)
     {
@@ -32,7 +32,7 @@ internal sealed class SentenceReader(FactFinder finder)
     {
         var tokens = finder.Lexer.Read(sentence, mend: true);
         // Each reading changes its tokens.
-        List<Token> Resolved(List<Name>? guess = null) => _discourse.Resolve(tokens.ConvertAll(t => t.Copy()), guess);
+        List<SentenceToken> Resolved(List<NamedEntity>? guess = null) => _discourse.Resolve(tokens.ConvertAll(t => t.Copy()), guess);
         if (tokens.Count > MostTokens)
             return new(new(tokens, _previous), []);
         var likeliest = Compare(Resolved());
@@ -49,7 +49,7 @@ internal sealed class SentenceReader(FactFinder finder)
             Fit(r) == Truth.Holds
             && faults.TrueForAll(fault => Mends(r, fault))
             && !r.Unchecked.Exists(t =>
-                t is { IsReference: true, Role: Role.Doer or Role.Object, IsCarried: false }
+                t is { IsReference: true, Role: GrammaticalRole.Doer or GrammaticalRole.Object, IsCarried: false }
                 && r.Clauses.Exists(c => c.Findings.Exists(f => !f.IsFaint) && c.Clause.Tokens.Contains(t))
             )
         );
@@ -66,7 +66,7 @@ internal sealed class SentenceReader(FactFinder finder)
     }
 
     // The fact that would correct it is about the person whom the sentence before named last, and this one does not name the other.
-    private bool IsOfLastNamed(Finding fault, List<Token> sentence) =>
+    private bool IsOfLastNamed(ClauseFinding fault, List<SentenceToken> sentence) =>
         _previous?.Tokens.FindLast(t => t is { IsPerson: true, IsReference: false, IsPossessive: false })?.Name is { } last
         && fault.Core.Append(fault.Differs).Where(t => t is { IsReference: true, IsPerson: true }).ToList() is [_, ..] pronouns
         && !sentence.Exists(named => named.Name == pronouns[0]!.Name)
@@ -76,7 +76,7 @@ internal sealed class SentenceReader(FactFinder finder)
         );
 
     // Another reading mends an error only if a fact then vouches for most of the words that showed it.
-    private static bool Mends(CheckedSentence other, Finding fault)
+    private static bool Mends(CheckedSentence other, ClauseFinding fault)
     {
         var open = other.Unchecked.ConvertAll(t => t.Text);
         var words = fault.Core.Where(t => !t.IsPerson && !t.IsNeutral).ToList();
@@ -86,7 +86,7 @@ internal sealed class SentenceReader(FactFinder finder)
     // The record cannot say whether it is true of somebody whom it does not know.
     private static bool IsOfOutsider(CheckedSentence read) => read.Tokens.Exists(t => t is { IsReference: true, Name.IsOutsider: true });
 
-    private static bool IsOfPronoun(Finding finding) =>
+    private static bool IsOfPronoun(ClauseFinding finding) =>
         !finding.IsFaint && finding.Core.Append(finding.Differs).Any(t => t is { IsReference: true, IsPerson: true });
 
     // What the record makes of the statements about a pronoun; null if it has nothing on them.
@@ -96,6 +96,6 @@ internal sealed class SentenceReader(FactFinder finder)
         return truths.Count == 0 ? null : Array.Find([Truth.Fails, Truth.Holds, Truth.Disputed, Truth.Unknown], truths.Contains);
     }
 
-    private CheckedSentence Compare(List<Token> tokens) =>
+    private CheckedSentence Compare(List<SentenceToken> tokens) =>
         new SentenceComparer(finder, new(tokens, _previous) { Topic = _discourse.Topic }).Compare();
 }

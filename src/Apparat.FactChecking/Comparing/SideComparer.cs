@@ -6,37 +6,38 @@ using Apparat.Model;
 namespace Apparat.FactChecking.Comparing;
 
 /// <summary>
-/// Knows who was never on a side. A false wording such as "Anna belonged to the Greens" rules out that <see cref="Stance"/> in all
+/// Knows who was never on a side. A false wording such as "Anna belonged to the Greens" rules out that <see cref="StatedAllegiance"/> in all
 /// other words too. Only the plainest verbs count: one who did not lead a group may still have been in it.
 /// </summary>
 internal sealed class SideComparer(StatementIndex index)
 {
-    private static readonly HashSet<string> PlainVerbs = English.Scanner.Set("belonged supported opposed wrote");
+    private static readonly HashSet<string> PlainVerbs = English.WordScanner.Set("belonged supported opposed wrote");
 
-    private readonly ConcurrentDictionary<string, List<(Stance Stance, Statement By)>> _ruledOut = [];
+    private readonly ConcurrentDictionary<string, List<(StatedAllegiance Stance, RecordStatement By)>> _ruledOut = [];
 
-    public IEnumerable<Finding> Compare(TextClause clause)
+    public IEnumerable<ClauseFinding> Compare(TextClause clause)
     {
         var faults = (
-            from stance in Stance.In(clause)
+            from stance in StatedAllegiance.In(clause)
             // "His book" is too slight a sign of who is meant.
             where stance.Party is not { IsReference: true, IsPossessive: true }
             from never in RuledOut(stance.Thing).Where(r => r.Stance.IsSameAs(stance)).Take(1)
-            select new Finding(Truth.Fails, never.By.Rows, [stance.Party, stance.Thing, .. stance.Links]) { Differs = stance.Party }
+            select new ClauseFinding(Truth.Fails, never.By.Rows, [stance.Party, stance.Thing, .. stance.Links]) { Differs = stance.Party }
         ).ToList();
         // Who "they" are is uncertain, so it must be wrong of them all.
         var isWrongOfAll = clause.Tokens.TrueForAll(t => !t.IsOneOfSeveral || faults.Exists(f => f.Differs == t));
         return faults.Select(f => isWrongOfAll && f.Differs!.IsOneOfSeveral ? f with { Differs = null } : f);
     }
 
-    private List<(Stance Stance, Statement By)> RuledOut(Token thing) => _ruledOut.GetOrAdd(thing.Key, _ => Find(thing));
+    private List<(StatedAllegiance Stance, RecordStatement By)> RuledOut(SentenceToken thing) =>
+        _ruledOut.GetOrAdd(thing.Key, _ => Find(thing));
 
-    private List<(Stance, Statement)> Find(Token thing) =>
+    private List<(StatedAllegiance, RecordStatement)> Find(SentenceToken thing) =>
         [
             .. from statement in index.With(thing)
             from wording in statement.Wordings
             where !wording.IsTrue && wording.BareWords is [_, var verb, var last] && verb.IsIn(PlainVerbs) && last.Key == thing.Key
-            from stance in Stance.In(wording.Clause)
+            from stance in StatedAllegiance.In(wording.Clause)
             select (stance, statement),
         ];
 }

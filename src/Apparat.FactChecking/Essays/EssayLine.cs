@@ -14,7 +14,7 @@ internal sealed record EssayLine(int Paragraph, CheckedSentence Read, MarkedSent
 
     /// <summary>It has a full stop, and no bullet.</summary>
     public bool IsProse =>
-        Sentences.WithoutLabel(Marked.Text) == Marked.Text && Marked.Text.TrimEnd('"', '\'', '”', '’', ')').EndsWith('.');
+        EssaySentenceSplitter.WithoutLabel(Marked.Text) == Marked.Text && Marked.Text.TrimEnd('"', '\'', '”', '’', ')').EndsWith('.');
 
     /// <summary>The years of its dates; of a span, the last.</summary>
     public IEnumerable<int> Years =>
@@ -25,7 +25,7 @@ internal sealed record EssayLine(int Paragraph, CheckedSentence Read, MarkedSent
     // The writer may know a fact that the record lacks.
     public bool IsEvidence => Marked.Mark != SentenceMark.Contradicted && HasFigure;
 
-    private string Stems => field ??= StemsOf(Sentences.WithoutLabel(Marked.Text));
+    private string Stems => field ??= StemsOf(EssaySentenceSplitter.WithoutLabel(Marked.Text));
 
     /// <summary>A title states a dispute on purpose, and earns a tick only for a figure that the writer gave.</summary>
     public EssayLine AsTitle(bool isTask) =>
@@ -48,5 +48,5 @@ internal sealed record EssayLine(int Paragraph, CheckedSentence Read, MarkedSent
     /// <summary>Phrases, parted by commas, as <see cref="Says"/> takes them.</summary>
     public static string[] Phrases(string list) => Array.ConvertAll(list.Split(','), StemsOf);
 
-    private static string StemsOf(string text) => $" {string.Join(' ', English.Scanner.Words(text).Select(Token.Stem))} ";
+    private static string StemsOf(string text) => $" {string.Join(' ', English.WordScanner.Words(text).Select(SentenceToken.Stem))} ";
 }

@@ -17,43 +17,47 @@ internal static class EssayMarker
 
     public static MarkedEssay Mark(
         FactFinder finder,
-        Myths myths,
+        MythDetector myths,
         Scenario scenario,
         IReadOnlyList<string> paragraphs,
         CancellationToken cancel
     )
     {
-        var (reader, datelines) = (new SentenceReader(finder), new Datelines(finder.Lexer));
+        var (reader, datelines) = (new SentenceReader(finder), new DateHeadingTracker(finder.Lexer));
         var sentences = paragraphs
-            .Select(paragraph => Sentences.Of(paragraph).ToList())
+            .Select(paragraph => EssaySentenceSplitter.Of(paragraph).ToList())
             .SelectMany((texts, number) => texts.Select(text => (Paragraph: number, Text: text, Neighbours: texts.Count - 1)))
             .ToList();
         var read = sentences.ConvertAll(sentence =>
         {
             cancel.ThrowIfCancellationRequested();
-            return myths.In(reader.Read(datelines.Dated(Sentences.WithoutLabel(sentence.Text), sentence.Neighbours)));
+            return myths.In(reader.Read(datelines.Dated(EssaySentenceSplitter.WithoutLabel(sentence.Text), sentence.Neighbours)));
         });
         // A text whose dates all lie in the years of the case, or before, means those years.
         if (read.Max(s => s.Context.Time?.From) <= finder.Period.Until)
             read = read.ConvertAll(s => s.WithinPeriod());
         var lines = sentences
             .Zip(
-                Caution.InText(read),
+                ErrorCertaintyThreshold.InText(read),
                 (s, found) =>
-                    new EssayLine(s.Paragraph, found, WrongTitle.WithOwnPost(MarkedSentence.Of(s.Text, found), found, finder.Record))
+                    new EssayLine(
+                        s.Paragraph,
+                        found,
+                        WrongOfficeCorrector.WithOwnPost(MarkedSentence.Of(s.Text, found), found, finder.Record)
+                    )
             )
             .ToList();
 
         var title = CountTitleLines(lines);
         lines = [.. lines.Select((line, at) => at < title ? line.AsTitle(line.Says(Tasks)) : line)];
-        var argued = new ArguedCauses(lines, finder);
+        var argued = new ArguedCauseFinder(lines, finder);
         ImmutableArray<WeighedCause> causes =
         [
             .. finder.Textbook.Causes.Select(cause => argued.Weigh(cause, scenario.Cards.FirstOrDefault(c => c.IsCalled(cause.Name)))),
         ];
         return new(
             [.. lines.GroupBy(l => l.Paragraph, (_, same) => same.Select(l => l.Marked).ToImmutableArray())],
-            new NextSteps(new(lines), causes, [.. Defeat.All(scenario, finder.Record)], finder).All()
+            new EssayAdviceWriter(new(lines), causes, [.. DefeatOfRivals.All(scenario, finder.Record)], finder).All()
         )
         {
             Causes = [.. causes.OrderBy(cause => cause.Card is { } card ? scenario.Cards.IndexOf(card) : int.MaxValue)],

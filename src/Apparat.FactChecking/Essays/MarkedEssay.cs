@@ -7,7 +7,7 @@ namespace Apparat.FactChecking.Essays;
 /// <summary>An essay, marked sentence by sentence.</summary>
 /// <param name="Paragraphs">Its sentences.</param>
 /// <param name="NextSteps">At most three things to do next.</param>
-[Experimental(Unsettled.Id)]
+[Experimental(ExperimentalApi.Id)]
 public sealed record MarkedEssay(ImmutableArray<ImmutableArray<MarkedSentence>> Paragraphs, ImmutableArray<string> NextSteps)
 {
     /// <summary>What to know of how the file and the reply were read.</summary>

@@ -8,7 +8,7 @@ using Apparat.Model;
 namespace Apparat.FactChecking.Essays;
 
 /// <summary>The verdict on a sentence of an essay.</summary>
-[Experimental(Unsettled.Id)]
+[Experimental(ExperimentalApi.Id)]
 public enum SentenceMark
 {
     /// <summary>The record says otherwise.</summary>
@@ -32,7 +32,7 @@ public enum SentenceMark
 /// <param name="Mark">The verdict.</param>
 /// <param name="Facts">What bears it out, what is right instead, or who holds what.</param>
 /// <param name="Notes">What differs, and what was not checked.</param>
-[Experimental(Unsettled.Id)]
+[Experimental(ExperimentalApi.Id)]
 public sealed record MarkedSentence(string Text, SentenceMark Mark, ImmutableArray<RecordedFact> Facts, ImmutableArray<string> Notes)
 {
     private const int MostFacts = 4;
@@ -76,7 +76,9 @@ public sealed record MarkedSentence(string Text, SentenceMark Mark, ImmutableArr
             mark = SentenceMark.Unknown;
         var doubts =
             mark == SentenceMark.Unknown
-                ? read.Findings.Where(f => f is { Truth: Truth.Unknown, IsFaint: false, Similarity: >= Finding.CloseSimilarity }).ToList()
+                ? read
+                    .Findings.Where(f => f is { Truth: Truth.Unknown, IsFaint: false, Similarity: >= ClauseFinding.CloseSimilarity })
+                    .ToList()
                 : [];
         var shown = mark switch
         {
@@ -90,7 +92,7 @@ public sealed record MarkedSentence(string Text, SentenceMark Mark, ImmutableArr
             ],
             _ when text.EndsWith('?') => [],
             SentenceMark.Supported => Fewest(read.Findings.Where(f => f.Bears)),
-            _ => Fewest(read.Findings.Where(f => f is { Bears: true, Similarity: >= Finding.CloseSimilarity }).Concat(doubts)),
+            _ => Fewest(read.Findings.Where(f => f is { Bears: true, Similarity: >= ClauseFinding.CloseSimilarity }).Concat(doubts)),
         };
         return new(text, mark, [.. shown.SelectMany(f => f.Rows.Take(MostFacts)).Distinct()], [.. NotesOn(mark, read, shown)])
         {
@@ -121,9 +123,9 @@ public sealed record MarkedSentence(string Text, SentenceMark Mark, ImmutableArr
     }
 
     // Several rows often say the same. A finding is shown only if it accounts for a word that those before it do not.
-    private static List<Finding> Fewest(IEnumerable<Finding> findings)
+    private static List<ClauseFinding> Fewest(IEnumerable<ClauseFinding> findings)
     {
-        var shown = new List<Finding>();
+        var shown = new List<ClauseFinding>();
         foreach (
             var finding in findings
                 .OrderBy(f => f.Truth)
@@ -137,10 +139,10 @@ public sealed record MarkedSentence(string Text, SentenceMark Mark, ImmutableArr
         return shown;
     }
 
-    private static IEnumerable<string> NotesOn(SentenceMark mark, CheckedSentence read, List<Finding> shown)
+    private static IEnumerable<string> NotesOn(SentenceMark mark, CheckedSentence read, List<ClauseFinding> shown)
     {
-        static string Quoted(IEnumerable<Token> tokens) => Writing.List(tokens.Select(t => $"\"{t.Text}\"").Distinct());
-        if (mark == SentenceMark.Contradicted && shown.Select(f => f.Differs).OfType<Token>().ToList() is [_, ..] wrong)
+        static string Quoted(IEnumerable<SentenceToken> tokens) => Writing.List(tokens.Select(t => $"\"{t.Text}\"").Distinct());
+        if (mark == SentenceMark.Contradicted && shown.Select(f => f.Differs).OfType<SentenceToken>().ToList() is [_, ..] wrong)
             yield return $"Look again at {Quoted(wrong)}.";
         if (read.IsAmbiguous)
             yield return "Please check who is meant, and write the name: it would be wrong of the person named before.";

@@ -19,7 +19,12 @@ internal enum CauseUse
 /// <param name="Use">What the essay does with it.</param>
 /// <param name="Sentences">Where it is argued, counted from 1.</param>
 /// <param name="Views">What historians hold.</param>
-internal sealed record WeighedCause(Cause Cause, CauseUse Use, ImmutableArray<int> Sentences, ImmutableArray<RecordedFact> Views)
+internal sealed record WeighedCause(
+    StandardExplanation Cause,
+    CauseUse Use,
+    ImmutableArray<int> Sentences,
+    ImmutableArray<RecordedFact> Views
+)
 {
     public string Name => Cause.Name;
 

@@ -15,9 +15,9 @@ internal sealed class ClauseWords
     private readonly double[]?[] _likeness;
     private readonly double[] _best;
 
-    public ClauseWords(TextClause clause, Context context, StatementIndex index)
+    public ClauseWords(TextClause clause, ClauseContext context, StatementIndex index)
     {
-        (Clause, Context, Index, Words) = (clause, context, index, Wording.WordsOf(clause.Tokens));
+        (Clause, Context, Index, Words) = (clause, context, index, StatementWording.WordsOf(clause.Tokens));
         Weights = Array.ConvertAll(Words, word => index.Weight(word) * (word is { IsReference: true, IsPossessive: true } ? OfOwner : 1));
         Sorts = Array.ConvertAll(Words, word => word.Sort);
         (_likeness, _best) = (new double[index.TermCount][], new double[index.TermCount]);
@@ -29,7 +29,7 @@ internal sealed class ClauseWords
                 _best[term.Id] = Math.Max(_best[term.Id], likeness);
             }
         }
-        foreach (var term in context.Names.Select(index.TermOf).OfType<Term>())
+        foreach (var term in context.Names.Select(index.TermOf).OfType<IndexedTerm>())
             _best[term.Id] = Math.Max(_best[term.Id], OfContext);
         // "None went without blame" denies nothing.
         var denial = clause.Tokens.FindAll(t => t.IsDenial) is not [{ Lower: "none" or "nobody" }, { Lower: "without" }]
@@ -38,33 +38,33 @@ internal sealed class ClauseWords
         // "Was not expelled until 1927" says that it happened then.
         Delay = clause.Times.Any(t => t.Time!.Days!.Word == Model.DaysWord.Until) ? denial : null;
         Denial = Delay is null ? denial : null;
-        HasDoer = Array.Exists(Words, t => t.Role == Role.Doer);
+        HasDoer = Array.Exists(Words, t => t.Role == GrammaticalRole.Doer);
     }
 
     public TextClause Clause { get; }
 
-    public Context Context { get; }
+    public ClauseContext Context { get; }
 
     public StatementIndex Index { get; }
 
-    public Token[] Words { get; }
+    public SentenceToken[] Words { get; }
 
     public double[] Weights { get; }
 
     public string?[] Sorts { get; }
 
-    public Token? Denial { get; }
+    public SentenceToken? Denial { get; }
 
     /// <summary>The "not" of "not until".</summary>
-    public Token? Delay { get; }
+    public SentenceToken? Delay { get; }
 
     public bool HasDoer { get; }
 
     /// <summary>How like a term each word of the clause is, from 0 to 1; empty if none is like it.</summary>
-    public double[] SimilarityTo(Term term) => _likeness[term.Id] ?? [];
+    public double[] SimilarityTo(IndexedTerm term) => _likeness[term.Id] ?? [];
 
-    /// <summary>A quick guess at how like a wording the clause is, by which the few are chosen that get an <see cref="Alignment"/>.</summary>
-    public double Glance(Wording wording)
+    /// <summary>A quick guess at how like a wording the clause is, by which the few are chosen that get an <see cref="WordAlignment"/>.</summary>
+    public double Glance(StatementWording wording)
     {
         double whole = 0,
             shared = 0;

@@ -14,10 +14,10 @@ internal sealed class StatementIndex
     private const double OfUnknownWord = 3.5;
     private const double OfLightWord = 1.2;
 
-    private readonly Dictionary<string, Term> _terms = [];
-    private readonly List<Statement> _statements;
+    private readonly Dictionary<string, IndexedTerm> _terms = [];
+    private readonly List<RecordStatement> _statements;
 
-    public StatementIndex(List<Statement> statements)
+    public StatementIndex(List<RecordStatement> statements)
     {
         _statements = statements;
         foreach (var (number, statement) in statements.Index())
@@ -32,26 +32,26 @@ internal sealed class StatementIndex
 
     public int TermCount => _terms.Count;
 
-    public double Weight(Token word) =>
+    public double Weight(SentenceToken word) =>
         _terms.TryGetValue(word.Key, out var term) ? term.Weight
         : word.IsNeutral ? OfLightWord
         : OfUnknownWord;
 
-    public Term? TermOf(Token word) => _terms.GetValueOrDefault(word.Key);
+    public IndexedTerm? TermOf(SentenceToken word) => _terms.GetValueOrDefault(word.Key);
 
-    public bool Knows(Token word) => _terms.ContainsKey(word.Key);
+    public bool Knows(SentenceToken word) => _terms.ContainsKey(word.Key);
 
     /// <summary>The dated statement that has a name alone as a wording, and so says when that thing was.</summary>
-    public Statement? OccasionOf(Token name) =>
+    public RecordStatement? OccasionOf(SentenceToken name) =>
         name.IsPerson ? null : With(name).FirstOrDefault(s => s.When is not null && s.Wordings.Any(w => w.IsJust(name)));
 
     /// <summary>The statements that have a word in some wording.</summary>
-    public IEnumerable<Statement> With(Token word) => TermOf(word)?.Uses.Select(use => use.Statement) ?? [];
+    public IEnumerable<RecordStatement> With(SentenceToken word) => TermOf(word)?.Uses.Select(use => use.Statement) ?? [];
 
-    public List<Statement> Near(IEnumerable<Token> words)
+    public List<RecordStatement> Near(IEnumerable<SentenceToken> words)
     {
         var (scores, ofWord) = (new double[_statements.Count], new double[_statements.Count]);
-        var (found, best) = (new List<Statement>(), 0.0);
+        var (found, best) = (new List<RecordStatement>(), 0.0);
         foreach (var word in words.DistinctBy(t => t.Key))
         {
             Array.Clear(ofWord);
@@ -72,7 +72,7 @@ internal sealed class StatementIndex
                 }
             }
         }
-        var nearest = new Ranking<Statement>(MostFound);
+        var nearest = new TopScoredItems<RecordStatement>(MostFound);
         foreach (var statement in CollectionsMarshal.AsSpan(found))
         {
             if (scores[statement.Number] >= best / 3)
@@ -81,7 +81,7 @@ internal sealed class StatementIndex
         return nearest.ToList();
     }
 
-    private void Add(Statement statement, int number)
+    private void Add(RecordStatement statement, int number)
     {
         statement.Number = number;
         var each = 1.0 / statement.Wordings.Count(w => w.IsTrue);

@@ -4,7 +4,7 @@ using Apparat.FactChecking.Reading;
 namespace Apparat.FactChecking.Matching;
 
 /// <summary>Which terms a word can stand for: by its root, by the thesaurus, and by how the wordings use it.</summary>
-internal sealed class Synonyms(Dictionary<string, Term> terms)
+internal sealed class Synonyms(Dictionary<string, IndexedTerm> terms)
 {
     private const double OfSameRoot = 0.8;
     private const double OfSameMeaning = 0.7;
@@ -19,20 +19,22 @@ internal sealed class Synonyms(Dictionary<string, Term> terms)
         .. "opinion,praise of,report,try,hearsay,sway,ordinal,belittle,father,official,happen".Split(',').Select(Thesaurus.Key),
     ];
 
-    private readonly ILookup<string, Term> _byMeaning = terms
+    private readonly ILookup<string, IndexedTerm> _byMeaning = terms
         .Values.SelectMany(term => term.Sample.Keys, (term, key) => (term, key))
         .ToLookup(p => p.key, p => p.term);
-    private readonly ILookup<string, Term> _byRoot = terms.Values.Where(t => HasRoot(t.Sample)).ToLookup(t => t.Sample.Key[..ShortestRoot]);
-    private readonly List<Term> _largeNumbers = [.. terms.Values.Where(t => t.Sample.Number >= 1000)];
-    private readonly ConcurrentDictionary<Term, (Term, double)[]> _found = [];
+    private readonly ILookup<string, IndexedTerm> _byRoot = terms
+        .Values.Where(t => HasRoot(t.Sample))
+        .ToLookup(t => t.Sample.Key[..ShortestRoot]);
+    private readonly List<IndexedTerm> _largeNumbers = [.. terms.Values.Where(t => t.Sample.Number >= 1000)];
+    private readonly ConcurrentDictionary<IndexedTerm, (IndexedTerm, double)[]> _found = [];
 
     /// <summary>The terms, the word's own among them, each with a likeness from 0 to 1.</summary>
-    public (Term Term, double Similarity)[] Of(Token word) =>
+    public (IndexedTerm Term, double Similarity)[] Of(SentenceToken word) =>
         terms.GetValueOrDefault(word.Key) is { } own && own.Sample.Kind == word.Kind && own.Sample.Keys.SequenceEqual(word.Keys)
             ? _found.GetOrAdd(own, _ => Best(word))
             : Best(word);
 
-    private (Term, double)[] Best(Token word) =>
+    private (IndexedTerm, double)[] Best(SentenceToken word) =>
         [
             .. Find(word)
                 .Where(p => p.Similarity == 1 || !Thesaurus.AreOpposite(word.Keys, p.Term.Sample.Keys))
@@ -40,13 +42,16 @@ internal sealed class Synonyms(Dictionary<string, Term> terms)
                 .DistinctBy(p => p.Term),
         ];
 
-    private static bool HasRoot(Token word) => word.Kind == TokenKind.Word && word.Key.Length >= ShortestRoot;
+    private static bool HasRoot(SentenceToken word) => word.Kind == TokenKind.Word && word.Key.Length >= ShortestRoot;
 
-    private IEnumerable<(Term Term, double Similarity)> Find(Token word)
+    private IEnumerable<(IndexedTerm Term, double Similarity)> Find(SentenceToken word)
     {
         var own = terms.GetValueOrDefault(word.Key);
         // Large numbers may be rounded by a tenth.
-        var same = _largeNumbers.Where(t => Math.Abs(t.Sample.Number - word.Number) <= t.Sample.Number / 10).Append(own).OfType<Term>();
+        var same = _largeNumbers
+            .Where(t => Math.Abs(t.Sample.Number - word.Number) <= t.Sample.Number / 10)
+            .Append(own)
+            .OfType<IndexedTerm>();
         var ofRoot = (HasRoot(word) ? _byRoot[word.Key[..ShortestRoot]] : []).Where(t =>
             word.Key.AsSpan().CommonPrefixLength(t.Sample.Key) >= Math.Min(word.Key.Length, t.Sample.Key.Length) - 1
         );
@@ -58,11 +63,11 @@ internal sealed class Synonyms(Dictionary<string, Term> terms)
     }
 
     // Two words mean much the same if several statements are worded with the one or the other, but not with both.
-    private List<(Term, double)> StandIns(Term own)
+    private List<(IndexedTerm, double)> StandIns(IndexedTerm own)
     {
         // By the number of a term: its count, and the last statement in which it was seen, and seen beside this one.
-        var (apart, seenIn, besideIn) = (new int[terms.Count], new Statement[terms.Count], new Statement[terms.Count]);
-        var others = new List<Term>();
+        var (apart, seenIn, besideIn) = (new int[terms.Count], new RecordStatement[terms.Count], new RecordStatement[terms.Count]);
+        var others = new List<IndexedTerm>();
         foreach (var statement in own.Uses.Where(use => use.Share > 0).Select(use => use.Statement))
         {
             foreach (var wording in statement.Wordings)
@@ -83,7 +88,7 @@ internal sealed class Synonyms(Dictionary<string, Term> terms)
                 }
             }
         }
-        var standIns = new List<(Term, double)>();
+        var standIns = new List<(IndexedTerm, double)>();
         foreach (var other in others)
         {
             var cosine = (apart[other.Id] - 1) / Math.Sqrt(other.Uses.Count * own.Uses.Count);

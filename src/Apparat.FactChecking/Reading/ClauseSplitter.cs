@@ -8,11 +8,11 @@ internal sealed class ClauseSplitter
     private readonly List<TextClause> _clauses = [];
 
     // Words that wait for their verb: "In 1927, Anna, who ...".
-    private readonly List<Token> _waiting = [];
+    private readonly List<SentenceToken> _waiting = [];
     private TextClause? _main;
     private TextClause? _last;
 
-    public static List<TextClause> Of(List<Token> tokens)
+    public static List<TextClause> Of(List<SentenceToken> tokens)
     {
         var splitter = new ClauseSplitter();
         var pieces = Pieces(tokens);
@@ -22,7 +22,7 @@ internal sealed class ClauseSplitter
             && rest.Find(t => t.IsContent) is { Name: not null, IsPossessive: false } subject
         )
         {
-            splitter.Finish(new([subject.Carried(), Token.Was(), .. opening], "") { IsAside = true });
+            splitter.Finish(new([subject.Carried(), SentenceToken.Was(), .. opening], "") { IsAside = true });
             pieces.RemoveAt(0);
         }
         foreach (var (at, piece) in pieces.Index())
@@ -32,15 +32,16 @@ internal sealed class ClauseSplitter
         return splitter._clauses;
     }
 
-    private static bool IsMark(Token token) => token.Lower is "," or ";" or ":" or "(" or ")" or "—" or "–" or "." or "?" or "!";
+    private static bool IsMark(SentenceToken token) => token.Lower is "," or ";" or ":" or "(" or ")" or "—" or "–" or "." or "?" or "!";
 
-    private static bool HasVerb(List<Token> tokens) => tokens.Exists(t => t.IsFinite);
+    private static bool HasVerb(List<SentenceToken> tokens) => tokens.Exists(t => t.IsFinite);
 
-    private static bool IsSubject(Token token) => token is { IsPerson: true, IsPossessive: false, Lower: not ("him" or "them" or "her") };
+    private static bool IsSubject(SentenceToken token) =>
+        token is { IsPerson: true, IsPossessive: false, Lower: not ("him" or "them" or "her") };
 
-    private static List<(string Link, List<Token> Tokens)> Pieces(List<Token> tokens)
+    private static List<(string Link, List<SentenceToken> Tokens)> Pieces(List<SentenceToken> tokens)
     {
-        List<(string Link, List<Token> Tokens)> pieces = [("", [])];
+        List<(string Link, List<SentenceToken> Tokens)> pieces = [("", [])];
         foreach (var (at, token) in tokens.Index())
         {
             var (link, piece) = pieces[^1];
@@ -70,7 +71,7 @@ internal sealed class ClauseSplitter
     }
 
     // Whether a word or mark ends the piece before it and links it to the next.
-    private static bool IsLink(List<Token> tokens, int at, List<Token> piece, bool isReported)
+    private static bool IsLink(List<SentenceToken> tokens, int at, List<SentenceToken> piece, bool isReported)
     {
         var token = tokens[at];
         if (IsMark(token))
@@ -86,22 +87,22 @@ internal sealed class ClauseSplitter
     }
 
     // What somebody believes stays with them, and "after that" opens nothing.
-    private static bool OpensThatClause(List<Token> tokens, int at, List<Token> piece) =>
+    private static bool OpensThatClause(List<SentenceToken> tokens, int at, List<SentenceToken> piece) =>
         piece is [.., var before]
         && !before.IsIn(Prepositions)
         && !piece.Exists(t => t.IsVerb && t.Means("believe"))
         && tokens.Skip(at + 1).Any(t => t.IsFinite);
 
     // "As Anna said" opens a clause, and "as chair" does not.
-    private static bool OpensAsClause(List<Token> tokens, int at) =>
+    private static bool OpensAsClause(List<SentenceToken> tokens, int at) =>
         tokens.ElementAtOrDefault(at + 1) is { } next && IsSubject(next) && VerbFollows(tokens, at + 1);
 
     // "Was then", "not yet", "Anna once", "by then".
-    private static bool MakesAdverb(Token before) =>
+    private static bool MakesAdverb(SentenceToken before) =>
         before.IsVerb || before.IsDenial || before.Name is not null || before.IsIn(Prepositions);
 
     // "When Anna died Bert took over" has no comma.
-    private static bool BeginsClause(List<Token> tokens, int at, string link, List<Token> piece)
+    private static bool BeginsClause(List<SentenceToken> tokens, int at, string link, List<SentenceToken> piece)
     {
         if (
             piece is not [.., var before]
@@ -122,12 +123,12 @@ internal sealed class ClauseSplitter
         return IsSubject(tokens[at]) && !belongsToWordBefore && VerbFollows(tokens, at) && isPieceComplete;
     }
 
-    private static bool VerbFollows(List<Token> tokens, int at) =>
+    private static bool VerbFollows(List<SentenceToken> tokens, int at) =>
         tokens.Skip(at).FirstOrDefault(t => !(t.IsPerson || t.Lower is "and" or "," || t.IsIn(Fillers))) is { IsFinite: true } verb
         && tokens[tokens.IndexOf(verb) - 1].Lower is not ("and" or ",");
 
     // The comma or "and" of "Anna, Bert and Carl", but not of "beat Anna, and Bert left".
-    private static bool IsInList(List<Token> tokens, int at, List<Token> piece)
+    private static bool IsInList(List<SentenceToken> tokens, int at, List<SentenceToken> piece)
     {
         if (tokens[at].Lower is not ("," or "and" or "or") || piece.LastOrDefault(t => t.Lower != ",") is not { IsPerson: true })
             return false;
@@ -146,7 +147,7 @@ internal sealed class ClauseSplitter
             ) && rest.Find(t => t.IsPerson)?.Lower is not ("he" or "his");
     }
 
-    private void Add(string link, List<Token> piece, List<Token> previous)
+    private void Add(string link, List<SentenceToken> piece, List<SentenceToken> previous)
     {
         // "..., but after the vote ..." begins anew.
         var isFresh = link is [_, .., '!'];
@@ -176,7 +177,7 @@ internal sealed class ClauseSplitter
         else if (link is "," or "(" or ":" && named.Count > 0 && IsDescription(piece, named))
             Aside(link, named, piece);
         else if (link == "," && named.Count == 0 && IsOrigin(piece) && Noun(previous) is [_, ..] noun)
-            Aside(link, noun, [Token.Was(), .. piece]);
+            Aside(link, noun, [SentenceToken.Was(), .. piece]);
         else if (Subordinators.Contains(link))
         {
             var clause = new TextClause([.. opensWithVerb ? Carry(_main?.Subject ?? _waiting.Where(IsSubject)) : [], .. piece], link)
@@ -247,16 +248,16 @@ internal sealed class ClauseSplitter
     }
 
     // "Anna was the one who ...", "Anna is the historian who ...".
-    private static bool IsCleft(List<Token> before, string link) =>
+    private static bool IsCleft(List<SentenceToken> before, string link) =>
         before.Exists(t => t.Lower is "one" or "ones" or "two" or "man" or "men" or "person" || t.Means("alone"))
         || (link == "who" && before is [.., { IsVerb: true } verb, { Lower: "the" or "a" }, { Kind: TokenKind.Word }] && verb.IsIn(Be));
 
     // "Anna, the chair, ..." and "the plan, launched in 1928, ...".
-    private bool IsDescription(List<Token> piece, List<Token> named) =>
+    private bool IsDescription(List<SentenceToken> piece, List<SentenceToken> named) =>
         HasVerb(piece) ? DescribesByParticiple(piece, named[0]) : DescribesByNoun(piece, named[0]);
 
     // "The plan, launched in 1928", "Anna, backed by Bert".
-    private static bool DescribesByParticiple(List<Token> piece, Token described)
+    private static bool DescribesByParticiple(List<SentenceToken> piece, SentenceToken described)
     {
         if (piece is not [{ IsFinite: true, Kind: TokenKind.Word } verb, var next, ..])
             return false;
@@ -266,7 +267,7 @@ internal sealed class ClauseSplitter
     }
 
     // "Anna, the chair", "Anna, Bert's deputy", "Anna, as chair".
-    private bool DescribesByNoun(List<Token> piece, Token described)
+    private bool DescribesByNoun(List<SentenceToken> piece, SentenceToken described)
     {
         if (!described.IsPerson || IsInDescription(described))
             return false;
@@ -278,20 +279,20 @@ internal sealed class ClauseSplitter
     }
 
     // In "Anna, the deputy to Bert, chair of the union, ..." the chair may be either.
-    private bool IsInDescription(Token person) =>
+    private bool IsInDescription(SentenceToken person) =>
         _last is { IsAside: true, Link: "," } && _last.Tokens.Contains(person) && !person.IsCarried;
 
     // "The ban on clubs, first adopted in 1921".
-    private static bool IsOrigin(List<Token> piece) =>
+    private static bool IsOrigin(List<SentenceToken> piece) =>
         piece.FindAll(t => t.IsContent && t.Lower != "first") is [{ IsFinite: true } verb, { Time: not null }, ..]
         && verb.Means("begin", "create", "write");
 
     // "Bert, expelled in 1927": without an object such a verb is passive.
-    private static bool IsFate(Token verb, Token next) =>
+    private static bool IsFate(SentenceToken verb, SentenceToken next) =>
         verb.Means("remove", "exile", "kill", "arrest") && (next.Time is not null || next.IsIn(Prepositions));
 
     // The names with which a piece ends.
-    private static List<Token> Named(List<Token> piece)
+    private static List<SentenceToken> Named(List<SentenceToken> piece)
     {
         var last = piece.FindLastIndex(t => t.Time is null);
         return last < 0 || piece[last].Name is null ? []
@@ -299,14 +300,14 @@ internal sealed class ClauseSplitter
             : [.. piece.Take(last + 1).Reverse().TakeWhile(t => IsSubject(t) || t.Lower is "and" or ",").Where(t => t.IsPerson).Reverse()];
     }
 
-    private static List<Token> Noun(List<Token> piece) =>
+    private static List<SentenceToken> Noun(List<SentenceToken> piece) =>
         piece is [.., { Kind: TokenKind.Word, IsVerb: false }, { Lower: "on" or "of" }, { Kind: TokenKind.Word, IsVerb: false }]
             ? piece[^3..]
             : [.. piece.TakeLast(2).Reverse().TakeWhile(t => t is { Kind: TokenKind.Word, IsVerb: false }).Reverse()];
 
-    private static IEnumerable<Token> Carry(IEnumerable<Token> subject) => subject.Select(t => t.Carried());
+    private static IEnumerable<SentenceToken> Carry(IEnumerable<SentenceToken> subject) => subject.Select(t => t.Carried());
 
-    private void Aside(string link, List<Token> named, List<Token> piece)
+    private void Aside(string link, List<SentenceToken> named, List<SentenceToken> piece)
     {
         var carried = Carry(named).ToList();
         if (link == "whose")
@@ -315,20 +316,20 @@ internal sealed class ClauseSplitter
         var verb = piece.FindIndex(t => t.IsVerb && t.IsContent);
         if (verb > 0 && piece.Count > verb + 2 && piece[verb + 1].Lower == "to" && piece[verb + 2].IsVerb)
             verb += 2;
-        List<Token> tokens =
+        List<SentenceToken> tokens =
             link != "whose" && IsSubject(piece[0]) && verb > 0 ? [.. piece[..(verb + 1)], .. carried, .. piece[(verb + 1)..]]
             : HasVerb(piece) ? [.. carried, .. piece]
-            : [.. carried, Token.Was(), .. piece];
+            : [.. carried, SentenceToken.Was(), .. piece];
         Finish(new(tokens, link) { IsAside = true });
     }
 
     // "Anna left in 1926 and Bert in 1929": the words of the clause before, with the new names and times.
-    private TextClause Repeated(List<Token> piece)
+    private TextClause Repeated(List<SentenceToken> piece)
     {
         var model = _last!.Tokens;
         var people = piece.TakeWhile(t => t.IsPerson || t.Lower is "and" or ",").ToList();
-        var replaced = _last.With(Role.Object) is [_, ..] objects ? objects : _last.With(Role.Doer);
-        bool Stays(Token t) =>
+        var replaced = _last.With(GrammaticalRole.Object) is [_, ..] objects ? objects : _last.With(GrammaticalRole.Doer);
+        bool Stays(SentenceToken t) =>
             t.Time is null
             && !(people.Count > 0 && replaced.Contains(t))
             && !(t.Name is { Person: null } && piece.Exists(p => p.Name is { Person: null }));

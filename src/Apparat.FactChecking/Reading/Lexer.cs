@@ -5,26 +5,26 @@ using static Apparat.FactChecking.Reading.WordClasses;
 namespace Apparat.FactChecking.Reading;
 
 /// <summary>Turns a sentence into names, times, numbers and words, and tells which words are verbs.</summary>
-internal sealed class Lexer(Glossary glossary)
+internal sealed class Lexer(NamedEntityIndex glossary)
 {
-    private static readonly HashSet<string> Quotes = Scanner.Set("\" “ ” ‘ * _");
-    private static readonly HashSet<string> Contracted = Scanner.Set("didnt wasnt werent hadnt couldnt wouldnt doesnt isnt");
-    private static readonly HashSet<string> Particles = Scanner.Set("out up off back down in forward");
+    private static readonly HashSet<string> Quotes = WordScanner.Set("\" “ ” ‘ * _");
+    private static readonly HashSet<string> Contracted = WordScanner.Set("didnt wasnt werent hadnt couldnt wouldnt doesnt isnt");
+    private static readonly HashSet<string> Particles = WordScanner.Set("out up off back down in forward");
     private static readonly HashSet<string> BeforeAdjective =
     [
         .. Determiners.Except(["that", "this"]),
-        .. Scanner.Set("his its their very more most of in on with"),
+        .. WordScanner.Set("his its their very more most of in on with"),
     ];
 
-    private static readonly HashSet<string> DenyWhatFollows = Scanner.Set("failed refused declined unable denied denies");
+    private static readonly HashSet<string> DenyWhatFollows = WordScanner.Set("failed refused declined unable denied denies");
 
     private static readonly Dictionary<string, string[]> IdiomFollowers = Idioms.ToDictionary(
         same => same.Key,
-        same => same.Select(idiom => Token.Stem(idiom[1])).ToArray()
+        same => same.Select(idiom => SentenceToken.Stem(idiom[1])).ToArray()
     );
 
     private static readonly HashSet<string> None = [];
-    private static readonly Token Start = new("", TokenKind.Small);
+    private static readonly SentenceToken Start = new("", TokenKind.Small);
 
     private readonly Dictionary<string, Word[]> _pieces = [];
     private readonly Dictionary<string, Word> _words = [];
@@ -33,7 +33,7 @@ internal sealed class Lexer(Glossary glossary)
     /// <summary>The tokens of a text.</summary>
     /// <param name="text">Any text.</param>
     /// <param name="mend">Whether it may have typing mistakes and footnotes.</param>
-    public List<Token> Read(string text, bool mend = false)
+    public List<SentenceToken> Read(string text, bool mend = false)
     {
         var tokens = Cut(mend ? Mended(text) : text);
         MarkVerbs(tokens);
@@ -41,16 +41,16 @@ internal sealed class Lexer(Glossary glossary)
     }
 
     /// <summary>The tokens without knowing which are verbs.</summary>
-    public List<Token> Cut(string text) => Shared(text).ConvertAll(token => token.Copy());
+    public List<SentenceToken> Cut(string text) => Shared(text).ConvertAll(token => token.Copy());
 
     /// <summary>
     /// The same, but they must not be changed. A record has thousands of wordings, so each word is looked up only once, and its uses
     /// share one token.
     /// </summary>
-    public List<Token> Shared(string text)
+    public List<SentenceToken> Shared(string text)
     {
         var (words, hasTime) = WordsIn(text);
-        var (tokens, isInBrackets) = (new List<Token>(words.Length), false);
+        var (tokens, isInBrackets) = (new List<SentenceToken>(words.Length), false);
         for (int at = 0, end; at < words.Length; at = end)
         {
             var word = words[at];
@@ -85,8 +85,8 @@ internal sealed class Lexer(Glossary glossary)
     private string Mended(string text) =>
         string.Join(
             ' ',
-            Scanner
-                .Tokens(Sentences.WithoutFootnotes(text).Replace("- ", " – ", StringComparison.Ordinal))
+            WordScanner
+                .Tokens(EssaySentenceSplitter.WithoutFootnotes(text).Replace("- ", " – ", StringComparison.Ordinal))
                 .Select(word => _words.ContainsKey(word) ? word : glossary.Mend(word))
         );
 
@@ -114,7 +114,7 @@ internal sealed class Lexer(Glossary glossary)
     {
         var bare = piece.Replace("[", "", StringComparison.Ordinal).Replace("]", "", StringComparison.Ordinal);
         var words = new List<Word>();
-        foreach (var text in Scanner.Tokens(bare))
+        foreach (var text in WordScanner.Tokens(bare))
         {
             foreach (var part in Quotes.Contains(text) ? [] : Expand(text))
                 words.Add(Known(part));
@@ -134,7 +134,7 @@ internal sealed class Lexer(Glossary glossary)
     private Word Look(string text)
     {
         var lower = text.ToLowerInvariant();
-        var word = new Word(text, lower, StemOf(lower), Glossary.Plain(lower));
+        var word = new Word(text, lower, StemOf(lower), NamedEntityIndex.Plain(lower));
         var alone = Next([word], 0, hasTime: false).Item1;
         var opensAnything =
             alone.Kind == TokenKind.Number
@@ -146,7 +146,7 @@ internal sealed class Lexer(Glossary glossary)
             Alone = alone,
             Followers = opensAnything ? null : FollowersOf(word),
             NameFollowers = glossary.NameFollowers(word.Plain),
-            IsOfTime = TimeReader.IsOfTime(lower),
+            IsOfTime = TimePhraseReader.IsOfTime(lower),
         };
     }
 
@@ -163,17 +163,17 @@ internal sealed class Lexer(Glossary glossary)
     private static string[] OtherFollowers(string word) =>
         word switch
         {
-            "a" => [Token.Stem("hundred"), "thousand", "million"],
+            "a" => [SentenceToken.Stem("hundred"), "thousand", "million"],
             "by" => ["the"],
-            "rather" => [Token.Stem("than")],
+            "rather" => [SentenceToken.Stem("than")],
             "instead" => ["of"],
-            "as" => [Token.Stem("opposed")],
+            "as" => [SentenceToken.Stem("opposed")],
             _ => [],
         };
 
     private static bool IsCounting(string word) => word is "first" or "second" or "last" || NumberWords.Denominator(word) > 2;
 
-    private static string StemOf(string lower) => Token.Stem(lower is [.., '\'', 's'] ? lower[..^2] : lower);
+    private static string StemOf(string lower) => SentenceToken.Stem(lower is [.., '\'', 's'] ? lower[..^2] : lower);
 
     private static string[] Expand(string word) =>
         ExpandDenial(word)
@@ -202,7 +202,7 @@ internal sealed class Lexer(Glossary glossary)
             _ => null,
         };
 
-    private (Token, int) Next(Word[] known, int at, bool hasTime)
+    private (SentenceToken, int) Next(Word[] known, int at, bool hasTime)
     {
         var (words, lower) = (new string[known.Length], new string[known.Length]);
         for (var i = 0; i < known.Length; i++)
@@ -219,13 +219,13 @@ internal sealed class Lexer(Glossary glossary)
         if (lower.AsSpan(at) is ["rather", "than", _, ..] or ["instead", "of", _, ..])
         {
             // In "A rather than B won", B must not become the subject.
-            return glossary.At(words, at + 2) is var (rejected, taken) && Token.Of("", rejected).IsPerson
+            return glossary.At(words, at + 2) is var (rejected, taken) && SentenceToken.Of("", rejected).IsPerson
                 ? (new("-", TokenKind.Small), at + 2 + taken)
                 : (new("although", TokenKind.Small), at + 2);
         }
         if (glossary.At(words, at) is var (name, length))
         {
-            var (token, last) = (Token.Of(Text(at + length), name), lower[at + length - 1]);
+            var (token, last) = (SentenceToken.Of(Text(at + length), name), lower[at + length - 1]);
             token.IsPossessive =
                 last.EndsWith("'s", StringComparison.Ordinal) || (token.IsPerson && last[^1] == 's' && name.Title[^1] != 's');
             return (token, at + length);
@@ -233,7 +233,7 @@ internal sealed class Lexer(Glossary glossary)
         // "In October" is no time if it begins a name, as in "in the October Revolution".
         if (
             hasTime
-            && TimeReader.At(lower, at) is var (time, after)
+            && TimePhraseReader.At(lower, at) is var (time, after)
             && !(time.Month is not null && glossary.At(words, after - 1) is not null)
         )
             return (new(Text(after), TokenKind.Time) { Time = time }, after);
@@ -243,7 +243,7 @@ internal sealed class Lexer(Glossary glossary)
         for (var end = Math.Min(words.Length, at + Thesaurus.LongestPhrase); end > at + 1 && Thesaurus.Followers(stem).Length > 0; end--)
         {
             var key = PhraseKey(known, at, end);
-            if (lower[end - 1] != "-" && Thesaurus.Has(key) && !(hasTime && TimeReader.At(lower, end - 1) is not null))
+            if (lower[end - 1] != "-" && Thesaurus.Has(key) && !(hasTime && TimePhraseReader.At(lower, end - 1) is not null))
                 return (new(Text(end), TokenKind.Word) { Keys = Thesaurus.Of(key) }, end);
         }
         return (known[at].Alone is { Kind: not (TokenKind.Name or TokenKind.Number) } alone ? alone : Single(known[at]), at + 1);
@@ -265,9 +265,12 @@ internal sealed class Lexer(Glossary glossary)
         return key;
     }
 
-    private static Token Single(Word word)
+    private static SentenceToken Single(Word word)
     {
-        var token = new Token(word.Text, KindOf(word.Lower)) { Keys = Denials.Contains(word.Lower) ? ["not"] : Thesaurus.Of(word.Stem) };
+        var token = new SentenceToken(word.Text, KindOf(word.Lower))
+        {
+            Keys = Denials.Contains(word.Lower) ? ["not"] : Thesaurus.Of(word.Stem),
+        };
         token.IsUnknownName = token.Kind == TokenKind.Word && char.IsUpper(token.Text[0]) && !token.Means("head of", "post");
         return token;
     }
@@ -315,7 +318,7 @@ internal sealed class Lexer(Glossary glossary)
         };
 
     // "Threw him out" is "threw out him".
-    private static void JoinParticles(List<Token> tokens)
+    private static void JoinParticles(List<SentenceToken> tokens)
     {
         for (var at = 0; at + 2 < tokens.Count; at++)
         {
@@ -334,7 +337,7 @@ internal sealed class Lexer(Glossary glossary)
         }
     }
 
-    public static void MarkVerbs(List<Token> tokens)
+    public static void MarkVerbs(List<SentenceToken> tokens)
     {
         for (var at = 0; at < tokens.Count; at++)
         {
@@ -367,7 +370,7 @@ internal sealed class Lexer(Glossary glossary)
     private sealed record Word(string Text, string Lower, string Stem, string Plain)
     {
         /// <summary>Its token, if it begins nothing longer; null only while it is looked up.</summary>
-        public Token? Alone { get; init; }
+        public SentenceToken? Alone { get; init; }
 
         /// <summary>The stems with which it can make one token; null if any may.</summary>
         public HashSet<string>? Followers { get; init; }

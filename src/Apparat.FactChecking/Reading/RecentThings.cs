@@ -24,29 +24,29 @@ internal sealed class RecentThings
     ).ToDictionary();
 
     // "The post" points back, but "the policy" may well be a new one.
-    private static readonly HashSet<string> KnownByArticle = English.Scanner.Set(
+    private static readonly HashSet<string> KnownByArticle = English.WordScanner.Set(
         "post job position role office title document text essay doctrine slogan"
     );
 
-    private readonly Queue<List<Name>> _sentences = [];
+    private readonly Queue<List<NamedEntity>> _sentences = [];
 
     /// <summary>What "it" means in "it said".</summary>
-    public Name? LastText => _sentences.SelectMany(names => names).LastOrDefault(name => name.Kind == "text");
+    public NamedEntity? LastText => _sentences.SelectMany(names => names).LastOrDefault(name => name.Kind == "text");
 
-    public void Remember(List<Token> sentence)
+    public void Remember(List<SentenceToken> sentence)
     {
-        _sentences.Enqueue([.. sentence.Select(t => t.Name).OfType<Name>().Where(name => name.Person is null)]);
+        _sentences.Enqueue([.. sentence.Select(t => t.Name).OfType<NamedEntity>().Where(name => name.Person is null)]);
         if (_sentences.Count > SentencesKept)
             _sentences.Dequeue();
     }
 
     /// <summary>What "it" means: the nearest thing in its own sentence, or else the first in the last two sentences.</summary>
-    public Name? It(List<Token> before) =>
+    public NamedEntity? It(List<SentenceToken> before) =>
         before.Select(t => t.Name).LastOrDefault(IsThing)
         ?? _sentences.TakeLast(2).Select(names => names.Find(IsThing)).LastOrDefault(IsThing);
 
     /// <summary>What "this post", "that famous essay" or "the document" means: the last thing of that kind.</summary>
-    public Name? Described(List<Token> tokens, int at, List<Token> before)
+    public NamedEntity? Described(List<SentenceToken> tokens, int at, List<SentenceToken> before)
     {
         if (
             !KindsOfNoun.TryGetValue(tokens[at].Lower, out var kinds)
@@ -62,7 +62,7 @@ internal sealed class RecentThings
         };
         if (!isPointedAt)
             return null;
-        var names = _sentences.SelectMany(sentence => sentence).Concat(before.Select(t => t.Name).OfType<Name>()).ToList();
+        var names = _sentences.SelectMany(sentence => sentence).Concat(before.Select(t => t.Name).OfType<NamedEntity>()).ToList();
         // "Anna led the union. The post ..." means that of its leader.
         return names.FindLast(name => kinds.Contains(name.Kind) && (name.Kind != "office" || name.IsOffice))
             ?? (
@@ -75,5 +75,6 @@ internal sealed class RecentThings
             );
     }
 
-    private static bool IsThing(Name? name) => name is { Person: null, When: null, Kind: not (Name.Background or "place" or "") };
+    private static bool IsThing(NamedEntity? name) =>
+        name is { Person: null, When: null, Kind: not (NamedEntity.Background or "place" or "") };
 }

@@ -4,9 +4,9 @@ using static Apparat.FactChecking.Reading.WordClasses;
 namespace Apparat.FactChecking.Reading;
 
 /// <summary>One statement of a sentence, with its subject even where the sentence does not repeat it.</summary>
-internal sealed class TextClause(List<Token> tokens, string link)
+internal sealed class TextClause(List<SentenceToken> tokens, string link)
 {
-    public List<Token> Tokens => tokens;
+    public List<SentenceToken> Tokens => tokens;
 
     /// <summary>The word that joins it to the rest, such as "and", "who" or "after"; empty if none does.</summary>
     public string Link => link;
@@ -24,15 +24,17 @@ internal sealed class TextClause(List<Token> tokens, string link)
 
     public bool IsPassive { get; private set; }
 
-    public IEnumerable<Token> Subject =>
+    public IEnumerable<SentenceToken> Subject =>
         tokens
             .Take(FirstVerb)
             .Where(
                 (t, i) =>
-                    t.IsPerson ? t.Role is Role.Doer or Role.Object : t.Name is not null && !(i > 0 && tokens[i - 1].IsIn(Prepositions))
+                    t.IsPerson
+                        ? t.Role is GrammaticalRole.Doer or GrammaticalRole.Object
+                        : t.Name is not null && !(i > 0 && tokens[i - 1].IsIn(Prepositions))
             );
 
-    public IEnumerable<Token> Times => tokens.Where(t => t.Time?.Days is not null);
+    public IEnumerable<SentenceToken> Times => tokens.Where(t => t.Time?.Days is not null);
 
     public string Text => string.Join(' ', tokens.Where(t => t.Time is not ({ IsOrder: true } or { IsMeeting: true })).Select(t => t.Text));
 
@@ -41,10 +43,10 @@ internal sealed class TextClause(List<Token> tokens, string link)
         : tokens.FindIndex(t => t.IsVerb) is >= 0 and var any ? any
         : tokens.Count;
 
-    public List<Token> With(Role role) => tokens.FindAll(t => t.IsPerson && t.Role == role);
+    public List<SentenceToken> With(GrammaticalRole role) => tokens.FindAll(t => t.IsPerson && t.Role == role);
 
     /// <summary>The nearest token with meaning before (-1) or after (1) a token.</summary>
-    public Token? Beside(Token token, int step)
+    public SentenceToken? Beside(SentenceToken token, int step)
     {
         for (var at = tokens.IndexOf(token) + step; at >= 0 && at < tokens.Count; at += step)
         {
@@ -55,7 +57,7 @@ internal sealed class TextClause(List<Token> tokens, string link)
     }
 
     /// <summary>The word before a token, without articles.</summary>
-    public string Before(Token token) => Before(tokens.IndexOf(token));
+    public string Before(SentenceToken token) => Before(tokens.IndexOf(token));
 
     /// <summary>Gives each person a role.</summary>
     /// <param name="afterPassive">It shares its subject with a passive: "was expelled and deported".</param>
@@ -87,23 +89,23 @@ internal sealed class TextClause(List<Token> tokens, string link)
     }
 
     // The word before a list of people gives them their role. Without such a word, their place beside the first verb does.
-    private Role RoleOf(int person, int startOfList, int firstVerb)
+    private GrammaticalRole RoleOf(int person, int startOfList, int firstVerb)
     {
         var opener = tokens[person].Opener;
-        var ofSubject = IsPassive ? Role.Object : Role.Doer;
+        var ofSubject = IsPassive ? GrammaticalRole.Object : GrammaticalRole.Doer;
         return opener?.Lower switch
         {
-            _ when tokens[person].IsPossessive => Role.Owner,
-            "like" or "unlike" or "than" => Role.None,
-            "of" => Role.Owner,
-            "alongside" when !IsPassive => Role.Doer,
-            "with" when !IsPassive && startOfList > 1 && tokens[startOfList - 2].Lower is "together" or "along" => Role.Doer,
-            "by" => Role.Doer,
-            not null when opener.IsIn(Prepositions) => Role.Other,
-            _ when person < firstVerb => HasNearerSubject(person, firstVerb) ? Role.None : ofSubject,
+            _ when tokens[person].IsPossessive => GrammaticalRole.Owner,
+            "like" or "unlike" or "than" => GrammaticalRole.None,
+            "of" => GrammaticalRole.Owner,
+            "alongside" when !IsPassive => GrammaticalRole.Doer,
+            "with" when !IsPassive && startOfList > 1 && tokens[startOfList - 2].Lower is "together" or "along" => GrammaticalRole.Doer,
+            "by" => GrammaticalRole.Doer,
+            not null when opener.IsIn(Prepositions) => GrammaticalRole.Other,
+            _ when person < firstVerb => HasNearerSubject(person, firstVerb) ? GrammaticalRole.None : ofSubject,
             // "It was Anna who", "the chair was Anna".
             not null when opener.IsIn(Auxiliaries) && !HasPersonBefore(firstVerb) => ofSubject,
-            _ => opener is { IsVerb: true } ? Role.Object : Role.Other,
+            _ => opener is { IsVerb: true } ? GrammaticalRole.Object : GrammaticalRole.Other,
         };
     }
 

@@ -9,7 +9,7 @@ internal static class Thesaurus
 
     private static readonly ConcurrentDictionary<string, string> Keys = new(StringComparer.Ordinal);
 
-    private static readonly string[] Lines = Embedded.Lines("thesaurus.txt");
+    private static readonly string[] Lines = EmbeddedTextFiles.Lines("thesaurus.txt");
 
     private static readonly Dictionary<string, HashSet<string>> Opposites = Lines
         .Select(line => line.Split(" <> "))
@@ -46,7 +46,7 @@ internal static class Thesaurus
     /// <summary>Every word of the file as it is spelt there.</summary>
     public static IEnumerable<string> Words => Entries.SelectMany(e => e.Text.Split(' '));
 
-    public static string Key(string meaning) => Keys.GetOrAdd(meaning, m => string.Join(' ', m.Split(' ').Select(Token.Stem)));
+    public static string Key(string meaning) => Keys.GetOrAdd(meaning, m => string.Join(' ', m.Split(' ').Select(SentenceToken.Stem)));
 
     public static bool AreOpposite(string[] one, string[] other)
     {

@@ -1,4 +1,4 @@
-using static Apparat.English.Scanner;
+using static Apparat.English.WordScanner;
 
 namespace Apparat.FactChecking.Reading;
 

@@ -14,10 +14,10 @@ internal enum ModelVerdict
 }
 
 /// <summary>A mark as the reply has it. Its row is 0 if it names none.</summary>
-internal sealed record MarkLine(int Sentence, ModelVerdict Verdict, string Words, int Row, string RowWords);
+internal sealed record ReplyMarkLine(int Sentence, ModelVerdict Verdict, string Words, int Row, string RowWords);
 
 /// <summary>A step as the reply has it. Its row is 0 if it names none.</summary>
-internal sealed record StepLine(int Sentence, int Row, string Advice);
+internal sealed record ReplyAdviceLine(int Sentence, int Row, string Advice);
 
 /// <summary>The lines of a reply that have a form of the request. Nothing here is compared with the essay yet.</summary>
 internal sealed class EssayReply
@@ -25,13 +25,13 @@ internal sealed class EssayReply
     private static readonly char[] Wrapping = [' ', '"', '\'', '`', '.', '[', ']'];
 
     private readonly List<string> _codes = [];
-    private readonly List<MarkLine> _marks = [];
-    private readonly List<StepLine> _steps = [];
+    private readonly List<ReplyMarkLine> _marks = [];
+    private readonly List<ReplyAdviceLine> _steps = [];
 
     /// <exception cref="ReplyException">It is empty or too long.</exception>
     public EssayReply(string reply)
     {
-        Lines = [.. ModelReply.Lines(reply).Select(line => line.Text)];
+        Lines = [.. ModelReplyCleaner.Lines(reply).Select(line => line.Text)];
         foreach (var line in Lines)
             Add(line.Trim('|').Split('|', StringSplitOptions.TrimEntries));
     }
@@ -42,9 +42,9 @@ internal sealed class EssayReply
     /// <summary>The codes of the requests that it claims to answer. A reply need not give one.</summary>
     public IReadOnlyList<string> Codes => _codes;
 
-    public IReadOnlyList<MarkLine> Marks => _marks;
+    public IReadOnlyList<ReplyMarkLine> Marks => _marks;
 
-    public IReadOnlyList<StepLine> Steps => _steps;
+    public IReadOnlyList<ReplyAdviceLine> Steps => _steps;
 
     /// <summary>How many lines begin like a mark or a step, and are neither.</summary>
     public int Unreadable { get; private set; }
@@ -55,7 +55,7 @@ internal sealed class EssayReply
 
     private bool EndsWithStep => Lines[^1].Contains(_steps[^1].Advice, StringComparison.Ordinal);
 
-    private static bool IsFinished(StepLine step) => step.Advice.TrimEnd('"', '\'', ')') is [.., '.' or '?' or '!'];
+    private static bool IsFinished(ReplyAdviceLine step) => step.Advice.TrimEnd('"', '\'', ')') is [.., '.' or '?' or '!'];
 
     private void Add(string[] fields)
     {

@@ -18,7 +18,7 @@ internal sealed class EssayRequest
 
     public EssayRequest(Scenario scenario, ImmutableArray<RecordRow> rows, IEnumerable<string> paragraphs)
     {
-        var sentences = paragraphs.Select(paragraph => Reading.Sentences.Of(paragraph).ToList()).ToList();
+        var sentences = paragraphs.Select(paragraph => Reading.EssaySentenceSplitter.Of(paragraph).ToList()).ToList();
         (Scenario, Rows, Sentences) = (scenario, rows, [.. sentences.SelectMany(paragraph => paragraph)]);
         var number = 0;
         Essay = string.Join('\n', sentences.Select(paragraph => string.Concat(paragraph.Select(text => Numbered(++number, text)))));

@@ -28,8 +28,8 @@ internal static class AuthorNames
     {
         var names = Of(list);
         return names is [.. var known, Others]
-            ? $"{string.Join(" and ", known.Select(TexText.Plain))} et al."
-            : string.Join(" and ", names.Select(TexText.Plain));
+            ? $"{string.Join(" and ", known.Select(TexToPlainText.Plain))} et al."
+            : string.Join(" and ", names.Select(TexToPlainText.Plain));
     }
 
     /// <summary>The surname with its particles: "van der Berg" of "Jan van der Berg", the whole of a body's name.</summary>
@@ -37,10 +37,12 @@ internal static class AuthorNames
     {
         var comma = Depths(name).Where(s => s.Sign == ',' && s.Depth == 0).Select(s => s.At).DefaultIfEmpty(-1).First();
         if (comma >= 0)
-            return TexText.Plain(name[..comma]);
+            return TexToPlainText.Plain(name[..comma]);
         string[] words = [.. Words(name)];
-        var particle = Array.FindIndex(words, w => char.IsLower(TexText.Plain(w).FirstOrDefault()));
-        return TexText.Plain(string.Join(' ', words[(particle >= 0 && particle < words.Length - 1 ? particle : words.Length - 1)..]));
+        var particle = Array.FindIndex(words, w => char.IsLower(TexToPlainText.Plain(w).FirstOrDefault()));
+        return TexToPlainText.Plain(
+            string.Join(' ', words[(particle >= 0 && particle < words.Length - 1 ? particle : words.Length - 1)..])
+        );
     }
 
     // Words with the braces in them whole.

@@ -11,7 +11,7 @@ internal static class ClauseBinder
     private const int MostClauses = 40_000;
     private const int MostSentences = 100;
 
-    public static ImmutableArray<Clause> Bind(Context context, Node? node)
+    public static ImmutableArray<Clause> Bind(BindingContext context, Node? node)
     {
         var entries = context.AtMost(context.Entries(node, "clauses"), MostClauses, "clauses", e => e.Key.Span);
         for (var i = 0; i < entries.Length; i++)
@@ -21,7 +21,7 @@ internal static class ClauseBinder
     }
 
     // A slash separates a clause from its sentences and tails (C2/2, C2/slate), commas and semicolons separate clauses.
-    private static void Declare(Context context, Node key, int index)
+    private static void Declare(BindingContext context, Node key, int index)
     {
         context.Names.Declare(typeof(ClauseId), key.Text, index);
         if (key.Text.Length == 0 || key.Text.IndexOfAny(['/', ',', ';']) >= 0 || key.Text.Any(char.IsWhiteSpace))
@@ -37,7 +37,7 @@ internal static class ClauseBinder
     }
 
     /// <summary>One clause, read with a grammar that knows the names it may use.</summary>
-    public static Clause One(Context context, Grammar grammar, ClauseId id, Node key, Node value)
+    public static Clause One(BindingContext context, Grammar grammar, ClauseId id, Node key, Node value)
     {
         var map = value.Kind == NodeKind.Map ? value : null;
         var rules = ImmutableArray.CreateBuilder<Rule>();
@@ -129,7 +129,7 @@ internal static class ClauseBinder
         };
     }
 
-    private static ClauseOrigin Origin(Context context, Node map) =>
+    private static ClauseOrigin Origin(BindingContext context, Node map) =>
         new()
         {
             Number = context.Text(map["number"], "The number in the document"),
@@ -142,24 +142,24 @@ internal static class ClauseBinder
         };
 
     // A clause may repeat what an organ declares, and must not contradict it.
-    private static string Declared(Context context, Grammar grammar, Declaration said, Node place)
+    private static string Declared(BindingContext context, Grammar grammar, Declaration said, Node place)
     {
         var organs = context.Names.Organs;
         if (!said.IsDeclared(organs))
         {
-            context.Diagnostics.Refuse(Refusal.Undeclared(organs[said.Organ.Index].Name, said.Field(organs)), place.Span);
+            context.Diagnostics.Refuse(IdiomRefusal.Undeclared(organs[said.Organ.Index].Name, said.Field(organs)), place.Span);
         }
         return grammar.ReadBack(said);
     }
 
-    private static void KnowShares(Context context, Node map, string what, FieldsShape shape, IReadOnlyCollection<Rule> rules)
+    private static void KnowShares(BindingContext context, Node map, string what, FieldsShape shape, IReadOnlyCollection<Rule> rules)
     {
         context.Know(map, what, shape);
         var ending = shape.Ending!;
         string[] tails = [.. rules.SelectMany(r => r.Tails).Select(t => $"{Charter.TailName(t)}{ending}").Distinct()];
         foreach (var (key, _) in rules.Count > 0 ? map.Entries : [])
         {
-            var plain = KeyNames.Plain(key.Text);
+            var plain = KeyAliases.Plain(key.Text);
             if (plain.EndsWith(ending, StringComparison.Ordinal) && !tails.Contains(plain, StringComparer.Ordinal))
                 context.Diagnostics.Error(
                     "APP305",
@@ -171,7 +171,7 @@ internal static class ClauseBinder
     }
 
     // Every provision has a share of its own, so that each can be struck or set by its name; a sentence's own long form stands over the clause's.
-    private static Rule Shared(Context context, ClauseId id, int number, Rule rule, Node? own, Node? clause, Grammar grammar)
+    private static Rule Shared(BindingContext context, ClauseId id, int number, Rule rule, Node? own, Node? clause, Grammar grammar)
     {
         var name = number == 0 ? id.Text : $"{id.Text}/{number + 1}";
         var otherwise = own?["otherwise"] ?? clause?["otherwise"];
@@ -194,7 +194,7 @@ internal static class ClauseBinder
         };
     }
 
-    private static Parameter Share(Context context, string name, string key, Node? own, Node? clause)
+    private static Parameter Share(BindingContext context, string name, string key, Node? own, Node? clause)
     {
         var map = own?[key] is not null ? own : clause;
         if (map?[key] is not { } node || context.Prior(node, $"\"{key}\"", 0, 1) is not { } prior)
@@ -207,7 +207,7 @@ internal static class ClauseBinder
         return Parameter.Share($"{name}.share", prior.Prior, source.Keys is [var first, ..] ? first : "declared");
     }
 
-    private static Reference? Otherwise(Context context, Node node, string text, Grammar grammar)
+    private static Reference? Otherwise(BindingContext context, Node node, string text, Grammar grammar)
     {
         var (words, _) = context.Citation(node, text);
         return context.Sentence(grammar, words, node) is Rule rule ? new Reference(words, rule) : null;

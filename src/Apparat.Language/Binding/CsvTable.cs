@@ -17,7 +17,7 @@ internal sealed class CsvTable
     public ImmutableArray<(int Line, string[] Cells)> Rows => _table.Rows;
 
     /// <summary>Reads a file named in the scenario; null, with a diagnostic, if it cannot be read or lacks a heading.</summary>
-    public static CsvTable? Read(Context context, Node? name, params string[] needed)
+    public static CsvTable? Read(BindingContext context, Node? name, params string[] needed)
     {
         if (context.Text(name, "A file name") is not { } file)
             return null;
@@ -53,11 +53,11 @@ internal sealed class CsvTable
         _table.Column(heading) is var i and >= 0 && cells[i].Length > 0 ? cells[i] : null;
 
     /// <summary>The first rows of the table; a diagnostic if it has more than can be held apart.</summary>
-    public ImmutableArray<(int Line, string[] Cells)> First(Context context, int most, string what) =>
+    public ImmutableArray<(int Line, string[] Cells)> First(BindingContext context, int most, string what) =>
         context.AtMost(Rows, most, what, r => new SourceSpan(File, r.Line, 1, 1));
 
     /// <summary>The citation of a row: its columns <c>source</c>, <c>known</c>, <c>coder</c> and <c>basis</c>, those it has.</summary>
-    public Citation Citation((int Line, string[] Cells) row, Context context)
+    public Citation Citation((int Line, string[] Cells) row, BindingContext context)
     {
         var basis = Cell(row, "basis", context);
         if (basis is not null && PlainText.Keyword(basis.Text) is not ("record" or "interpretation"))
@@ -76,7 +76,7 @@ internal sealed class CsvTable
     }
 
     /// <summary>A cell as a node, so that everything that reads scalars reads tables too; null if it is empty.</summary>
-    public Node? Cell((int Line, string[] Cells) row, string heading, Context context)
+    public Node? Cell((int Line, string[] Cells) row, string heading, BindingContext context)
     {
         var i = _table.Column(heading);
         if (i < 0 || row.Cells[i].Length == 0)

@@ -5,7 +5,7 @@ namespace Apparat.Language.Binding;
 /// <summary>Checks the sentences of each discussion among named people against one another.</summary>
 internal static class DiscussionChecks
 {
-    public static void Run(Context context, Scenario scenario, SourceSpan behaviour)
+    public static void Run(BindingContext context, Scenario scenario, SourceSpan behaviour)
     {
         foreach (var (what, repair) in Participation.ByForum(scenario).SelectMany(sentences => Faults(scenario, sentences)))
             context.Diagnostics.Error("APP660", behaviour, what, repair: repair);

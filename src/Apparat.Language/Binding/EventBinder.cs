@@ -7,7 +7,7 @@ namespace Apparat.Language.Binding;
 internal static class EventBinder
 {
     public static ImmutableArray<HistoricalEvent> Bind(
-        Context context,
+        BindingContext context,
         Node? node,
         ImmutableArray<(OrganId Organ, DateOnly Day, int Seats, Node Node)> sizes,
         ImmutableArray<Organ> organs
@@ -32,7 +32,7 @@ internal static class EventBinder
     }
 
     /// <summary>Reports events that cannot do what they say.</summary>
-    public static void Check(Context context, Scenario s)
+    public static void Check(BindingContext context, Scenario s)
     {
         foreach (var e in s.Events)
         {
@@ -65,7 +65,7 @@ internal static class EventBinder
     // Who knows of which is one bit a document.
     private const int MostDocuments = 32;
 
-    public static ImmutableArray<Document> Documents(Context context, Node? node)
+    public static ImmutableArray<Document> Documents(BindingContext context, Node? node)
     {
         var entries = context.AtMost(context.Entries(node, "documents"), MostDocuments, "documents", e => e.Key.Span);
         for (var i = 0; i < entries.Length; i++)
@@ -81,7 +81,13 @@ internal static class EventBinder
         return [.. entries.Select((e, i) => DocumentOf(context, new DocumentId(i), e.Key, e.Value))];
     }
 
-    private static void One(Context context, Grammar grammar, DateOnly day, Node item, ImmutableArray<HistoricalEvent>.Builder events)
+    private static void One(
+        BindingContext context,
+        Grammar grammar,
+        DateOnly day,
+        Node item,
+        ImmutableArray<HistoricalEvent>.Builder events
+    )
     {
         var map = item.Kind == NodeKind.Map ? item : null;
         context.Know(map, "An event", ScenarioShapes.Event);
@@ -114,7 +120,7 @@ internal static class EventBinder
         events.Add(Keep(context, new(context.Text(map?["name"], "A name") ?? words, day, known.Value, happening, citation, sentence.Span)));
     }
 
-    private static HistoricalEvent Keep(Context context, HistoricalEvent e)
+    private static HistoricalEvent Keep(BindingContext context, HistoricalEvent e)
     {
         context.Keep($"\"{e.Name}\"", e.Span, e.Source);
         context.Data[^1] = context.Data[^1] with { Day = e.Date, Kind = e.Kind };
@@ -133,7 +139,7 @@ internal static class EventBinder
         ];
     }
 
-    private static Document DocumentOf(Context context, DocumentId id, Node key, Node value)
+    private static Document DocumentOf(BindingContext context, DocumentId id, Node key, Node value)
     {
         var source = context.Keep(key.Text, key.Span, context.Cite(value, Citation.None));
         context.Know(value, "A document", ScenarioShapes.Document);

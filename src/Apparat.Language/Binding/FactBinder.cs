@@ -5,7 +5,7 @@ using Apparat.Numerics;
 namespace Apparat.Language.Binding;
 
 /// <summary>Reads the facts: each is an observation with the value that it really had.</summary>
-internal sealed class FactBinder(Context context, Scenario scenario)
+internal sealed class FactBinder(BindingContext context, Scenario scenario)
 {
     private const int MostFacts = 40;
 

@@ -15,7 +15,7 @@ internal static class LawBinder
     private const string SpecialResolution = "special resolution";
 
     /// <summary>Opens the law. This comes before the charter's own clauses, because the law defines words that they use.</summary>
-    public static Node? Open(Context context, Node? under)
+    public static Node? Open(BindingContext context, Node? under)
     {
         if (under is null || under.IsEmpty)
             return null;
@@ -69,7 +69,7 @@ internal static class LawBinder
 
     /// <summary>The clauses that an opened law adds to the charter's own, and what there is to say about the law.</summary>
     public static (ImmutableArray<Clause> Clauses, GoverningLaw? Law) Bind(
-        Context context,
+        BindingContext context,
         Node? law,
         Node? roles,
         ImmutableArray<Clause> own
@@ -99,7 +99,7 @@ internal static class LawBinder
     }
 
     // The organ that stands for a body of the law. The members of the law's Board are not its Members, whatever they are called.
-    private static OrganId? Playing(Context context, Node law, Names here, string role) =>
+    private static OrganId? Playing(BindingContext context, Node law, DeclaredNames here, string role) =>
         here.Find(typeof(OrganId), role) is >= 0 and var named ? new OrganId(named)
         : here.FirstOrgan(here.AsDeclared(role)) is { } organ
         && context.Entries(law["bodies"], "bodies").All(b => here.Find(typeof(OrganId), b.Key.Text) != organ.Index)
@@ -121,11 +121,11 @@ internal static class LawBinder
 
     // Clauses that speak of an organ the charter lacks can be read with the law's own names only.
     private static ImmutableArray<Clause> Taken(
-        Context context,
+        BindingContext context,
         GoverningLaw about,
         Node law,
         ImmutableArray<LawSection> sections,
-        Names here,
+        DeclaredNames here,
         ImmutableArray<Clause> own
     )
     {
@@ -138,14 +138,14 @@ internal static class LawBinder
         var lacking = LawsOwn(context, law, role => Playing(context, law, here, role) is null);
         foreach (var (id, key, value, _) in sections)
         {
-            var apart = new Context(context.Lexicon, new Diagnostics(), context.Open) { From = context.From };
+            var apart = new BindingContext(context.Lexicon, new Diagnostics(), context.Open) { From = context.From };
             foreach (var source in context.Sources)
                 apart.Sources[source.Key] = source.Value;
             var clause = ClauseBinder.One(apart, grammar, id, key, value);
             var sentences = context.List(value["means"] ?? value).Select(s => (s["means"] ?? s).Text);
             if (apart.Diagnostics.HasErrors || sentences.Any(s => lacking.FirstOrgan(s) is not null))
             {
-                var read = new Context(context.Lexicon, context.Diagnostics, context.Open) { From = context.From };
+                var read = new BindingContext(context.Lexicon, context.Diagnostics, context.Open) { From = context.From };
                 foreach (var source in context.Sources)
                     read.Sources[source.Key] = source.Value;
                 ClauseBinder.One(read, lawsOwn, clause.Id, key, value);
@@ -164,9 +164,9 @@ internal static class LawBinder
     }
 
     // The organs here, and the law's names for those of them that are meant.
-    private static Names Names(Context context, Node? map, Node law, ImmutableArray<Organ> organs)
+    private static DeclaredNames Names(BindingContext context, Node? map, Node law, ImmutableArray<Organ> organs)
     {
-        var names = new Names { Organs = organs };
+        var names = new DeclaredNames { Organs = organs };
         // A charter may use a name of the law for something else, such as an office called Director.
         var reserved = context
             .Entries(law["bodies"], "bodies")
@@ -195,9 +195,9 @@ internal static class LawBinder
         return names;
     }
 
-    private static Names LawsOwn(Context context, Node law, Func<string, bool> isWanted)
+    private static DeclaredNames LawsOwn(BindingContext context, Node law, Func<string, bool> isWanted)
     {
-        var names = new Names();
+        var names = new DeclaredNames();
         var index = 0;
         foreach (var (role, value) in context.Entries(law["bodies"], "bodies").Where(b => isWanted(b.Key.Text)))
         {
@@ -209,7 +209,7 @@ internal static class LawBinder
         return names;
     }
 
-    private static void ReadSources(Context context, Node place, string name, Func<string, byte[]?> open)
+    private static void ReadSources(BindingContext context, Node place, string name, Func<string, byte[]?> open)
     {
         if (open(name) is not { } bytes)
         {
@@ -224,7 +224,7 @@ internal static class LawBinder
         if (TextFile.Read(name, bytes, context.Diagnostics) is not { } text)
             return;
         context.Lines[name] = [.. text.Split('\n')];
-        foreach (var source in Bibliography.Read(name, text, context.Diagnostics))
+        foreach (var source in BibTexReader.Read(name, text, context.Diagnostics))
             context.Sources.TryAdd(source.Key, source);
     }
 }

@@ -12,7 +12,7 @@ internal sealed record LawSection(ClauseId Id, Node Number, Node Text, bool IsBy
     private const int MostSections = 500;
     private const string Below = "members below";
 
-    public static ImmutableArray<LawSection> AllOf(Context context, Node law, double members)
+    public static ImmutableArray<LawSection> AllOf(BindingContext context, Node law, double members)
     {
         var sections = context.AtMost(context.Entries(law["clauses"], "clauses"), MostSections, "clauses of a law", e => e.Key.Span);
         var exceptions = new List<(string Number, string To, int Below)>();

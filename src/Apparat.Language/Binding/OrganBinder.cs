@@ -12,7 +12,7 @@ internal static class OrganBinder
     private const string AtPleasure = "at pleasure";
 
     /// <summary>Declares all names first, so that organs may speak of one another in any order.</summary>
-    public static void Declare(Context context, Node? node)
+    public static void Declare(BindingContext context, Node? node)
     {
         var index = 0;
         var entries = Entries(context, node);
@@ -35,7 +35,7 @@ internal static class OrganBinder
 
     /// <summary>The organs, and the recorded sizes of those whose seats are given by date.</summary>
     public static (ImmutableArray<Organ> Organs, ImmutableArray<(OrganId Organ, DateOnly Day, int Seats, Node Node)> Sizes) Bind(
-        Context context,
+        BindingContext context,
         Node? node
     )
     {
@@ -44,16 +44,16 @@ internal static class OrganBinder
         var index = 0;
         foreach (var (key, value) in Entries(context, node))
             organs.Add(One(context, new OrganId(index++), key, value, sizes));
-        PartBinder.Join(context, organs, node?.Entries ?? []);
+        OrganPartBinder.Join(context, organs, node?.Entries ?? []);
         CheckInclusion(context, organs, node);
         return (organs.ToImmutable(), sizes.ToImmutable());
     }
 
-    private static ImmutableArray<(Node Key, Node Value)> Entries(Context context, Node? node) =>
+    private static ImmutableArray<(Node Key, Node Value)> Entries(BindingContext context, Node? node) =>
         context.AtMost(context.Entries(node, "bodies"), MostOrgans, "bodies and offices", e => e.Key.Span);
 
     private static Organ One(
-        Context context,
+        BindingContext context,
         OrganId id,
         Node key,
         Node value,
@@ -149,7 +149,7 @@ internal static class OrganBinder
     }
 
     // "member" is the older spelling of "each".
-    private static string? Member(Context context, OrganId id, Node value)
+    private static string? Member(BindingContext context, OrganId id, Node value)
     {
         var node = value["each"] ?? value["member"];
         if (context.Text(node, "The name of one member") is not { Length: > 0 } name)
@@ -165,7 +165,7 @@ internal static class OrganBinder
         return name;
     }
 
-    private static AttributeId? SplitBy(Context context, Node? node)
+    private static AttributeId? SplitBy(BindingContext context, Node? node)
     {
         if (context.Text(node, "The attribute that splits a body") is not { } name)
             return null;
@@ -176,7 +176,7 @@ internal static class OrganBinder
     }
 
     // "1.200" members were typed where a point stands between the thousands: nobody counts parts of people.
-    private static Parameter? HowMany(Context context, Node key, Node? node, Citation source)
+    private static Parameter? HowMany(BindingContext context, Node key, Node? node, Citation source)
     {
         var count = context.Parameter(node, $"{key.Text}.count", "members", $"how many {key.Text} there are", source, 0);
         if (count?.Prior is Fixed { Value: >= 1 and < 1000 and var members } && node!.Text.Split(' ')[0] is [.., '.', _, _, _])
@@ -189,13 +189,13 @@ internal static class OrganBinder
         return count;
     }
 
-    private static (int Least, int Most)? Range(Context context, Node? node)
+    private static (int Least, int Most)? Range(BindingContext context, Node? node)
     {
         if (node is not { Kind: NodeKind.Text } || node.Text.Split("..", StringSplitOptions.TrimEntries) is not [var from, var to])
             return null;
         if (
-            Spelling.TryWhole(from, out var least)
-            && Spelling.TryWhole(to, out var most)
+            QuantitySyntax.TryWhole(from, out var least)
+            && QuantitySyntax.TryWhole(to, out var most)
             && least > 0
             && least <= most
             && most <= MostSeats
@@ -210,7 +210,7 @@ internal static class OrganBinder
         return (MostSeats, MostSeats);
     }
 
-    private static int Seats(Context context, OrganId id, Node? node, ImmutableArray<(OrganId, DateOnly, int, Node)>.Builder sizes)
+    private static int Seats(BindingContext context, OrganId id, Node? node, ImmutableArray<(OrganId, DateOnly, int, Node)>.Builder sizes)
     {
         if (node is not { Kind: NodeKind.Map })
             // An unreadable number of seats leaves room for all holders, so that one mistake gives one message.
@@ -238,7 +238,7 @@ internal static class OrganBinder
         return first;
     }
 
-    private static Meetings Meetings(Context context, Node? node)
+    private static Meetings Meetings(BindingContext context, Node? node)
     {
         if (node is null)
             return Model.Meetings.Monthly;
@@ -264,8 +264,8 @@ internal static class OrganBinder
             ["half-yearly"] => 6,
             ["yearly"] => 12,
             ["never"] => 0,
-            ["every", var n, "months"] when Spelling.TryWhole(n, out var m) && m > 0 => m,
-            ["every", var n, "years"] when Spelling.TryWhole(n, out var y) && y > 0 => 12 * y,
+            ["every", var n, "months"] when QuantitySyntax.TryWhole(n, out var m) && m > 0 => m,
+            ["every", var n, "years"] when QuantitySyntax.TryWhole(n, out var y) && y > 0 => 12 * y,
             _ => -1,
         };
         if (months < 0)
@@ -278,7 +278,7 @@ internal static class OrganBinder
         return new([], Math.Max(0, months));
     }
 
-    private static Term TermOf(Context context, Node? node)
+    private static Term TermOf(BindingContext context, Node? node)
     {
         if (node is null || context.Text(node, "A term") is not { } text || text is AtPleasure or "for life")
             return Term.AtPleasure;
@@ -294,7 +294,7 @@ internal static class OrganBinder
         var words = text.Split(' ');
         if (
             words is [var n, var unit]
-            && Spelling.TryWhole(n, out var length)
+            && QuantitySyntax.TryWhole(n, out var length)
             && length > 0
             && unit is "month" or "months" or "year" or "years"
         )
@@ -309,7 +309,7 @@ internal static class OrganBinder
     }
 
     // A joint meeting of itself, or an office of an office of itself, would never end.
-    private static void CheckInclusion(Context context, ImmutableArray<Organ>.Builder organs, Node? node)
+    private static void CheckInclusion(BindingContext context, ImmutableArray<Organ>.Builder organs, Node? node)
     {
         for (var i = 0; i < organs.Count; i++)
         {

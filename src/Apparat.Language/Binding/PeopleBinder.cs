@@ -19,7 +19,7 @@ internal static class PeopleBinder
     /// <param name="people">What the scenario itself says.</param>
     /// <param name="table">The table; null if there is none.</param>
     /// <param name="traits">What is made of people's numbers: its names count, however a heading writes them.</param>
-    public static ImmutableArray<Person> Bind(Context context, Node? people, Node? table, Node? traits)
+    public static ImmutableArray<Person> Bind(BindingContext context, Node? people, Node? table, Node? traits)
     {
         var all = ImmutableArray.CreateBuilder<Person>();
         if (table is not null && CsvTable.Read(context, table, "person") is { } csv)
@@ -51,7 +51,7 @@ internal static class PeopleBinder
         select weight.Key.Text;
 
     /// <summary>What persons may share by name, and what it can be.</summary>
-    public static ImmutableArray<SharedAttribute> Attributes(Context context, Node? node)
+    public static ImmutableArray<SharedAttribute> Attributes(BindingContext context, Node? node)
     {
         var all = ImmutableArray.CreateBuilder<SharedAttribute>();
         foreach (var (key, value) in context.AtMost(context.Entries(node, "attributes"), 100, "attributes", e => e.Key.Span))
@@ -69,7 +69,7 @@ internal static class PeopleBinder
 
     /// <summary>Contenders, founders, cadres, ties, branches and traits.</summary>
     public static Cast BindCast(
-        Context context,
+        BindingContext context,
         Node root,
         Node? tables,
         ImmutableArray<Person> people,
@@ -149,7 +149,7 @@ internal static class PeopleBinder
         );
 
     private static void Row(
-        Context context,
+        BindingContext context,
         CsvTable csv,
         (int Line, string[] Cells) row,
         (string Heading, string Name)[] columns,
@@ -201,7 +201,7 @@ internal static class PeopleBinder
         );
     }
 
-    private static void Entry(Context context, Node key, Node value, ImmutableArray<Person>.Builder all, int inTable)
+    private static void Entry(BindingContext context, Node key, Node value, ImmutableArray<Person>.Builder all, int inTable)
     {
         var known = context.Named(typeof(PersonId), key.Text);
         if (known >= 0 && known < inTable)
@@ -225,7 +225,7 @@ internal static class PeopleBinder
             Labels = row.Labels.SetItems(told.Labels),
         };
 
-    private static Person Told(Context context, PersonId id, Node key, Node value)
+    private static Person Told(BindingContext context, PersonId id, Node key, Node value)
     {
         context.Know(value, "A person", ScenarioShapes.Person);
         var map = value.Kind == NodeKind.Map ? value : null;
@@ -259,7 +259,7 @@ internal static class PeopleBinder
     }
 
     // The value of an attribute people share; null if the scenario declares none of that name.
-    private static string? Label(Context context, string name, Node value)
+    private static string? Label(BindingContext context, string name, Node value)
     {
         if (
             context.Attributes.FirstOrDefault(a => a.Id.Name == name) is not { } attribute
@@ -271,7 +271,7 @@ internal static class PeopleBinder
         return text;
     }
 
-    private static PersonId? Declare(Context context, Node name, int index)
+    private static PersonId? Declare(BindingContext context, Node name, int index)
     {
         if (context.Names.Find(typeof(PersonId), name.Text) < 0 && context.Names.Declare(typeof(PersonId), name.Text, index))
             return new PersonId(index);
@@ -279,7 +279,7 @@ internal static class PeopleBinder
         return null;
     }
 
-    private static ImmutableArray<OrganId> Holds(Context context, Node cell) =>
+    private static ImmutableArray<OrganId> Holds(BindingContext context, Node cell) =>
         [
             .. cell
                 .Text.Split(';', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries)
@@ -302,7 +302,7 @@ internal static class PeopleBinder
     // Who is tied to whom is one bit a head, contender or founder, of a number of 32 bits.
     private const int MostHeads = 32;
 
-    private static ImmutableArray<PersonId> Heads(Context context, Node? node)
+    private static ImmutableArray<PersonId> Heads(BindingContext context, Node? node)
     {
         if (node is { Kind: NodeKind.Map })
         {
@@ -314,7 +314,7 @@ internal static class PeopleBinder
         return [.. named.Select(n => context.Person(n, "A contender")).OfType<PersonId>().Distinct()];
     }
 
-    private static IEnumerable<Tie> Ties(Context context, Node? node)
+    private static IEnumerable<Tie> Ties(BindingContext context, Node? node)
     {
         foreach (var tie in context.AtMost(context.List(node), MostTies, "loyalties", t => t.Span))
         {
@@ -329,7 +329,7 @@ internal static class PeopleBinder
         }
     }
 
-    private static IEnumerable<Tie> TableTies(Context context, Node? node)
+    private static IEnumerable<Tie> TableTies(BindingContext context, Node? node)
     {
         if (node is null || CsvTable.Read(context, node, "from", "to", "strength", "source") is not { } csv)
             yield break;
@@ -353,7 +353,7 @@ internal static class PeopleBinder
     }
 
     // Branches are named in a table, or only counted; what leans to whom is said once for all of them.
-    private static ImmutableArray<Branch> Branches(Context context, Node? node, Node? table, ImmutableArray<PersonId> heads)
+    private static ImmutableArray<Branch> Branches(BindingContext context, Node? node, Node? table, ImmutableArray<PersonId> heads)
     {
         context.Know(node, "\"branches\"", ScenarioShapes.Branches);
         var leanings = context
@@ -390,7 +390,7 @@ internal static class PeopleBinder
     }
 
     private static ImmutableArray<TraitFormula> Formulas(
-        Context context,
+        BindingContext context,
         Node? node,
         string group,
         ImmutableArray<(string Name, double Start)> issues

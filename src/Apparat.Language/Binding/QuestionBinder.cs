@@ -8,7 +8,7 @@ namespace Apparat.Language.Binding;
 internal static partial class QuestionBinder
 {
     /// <summary>The words of behaviour: those listed, or the standard ones if none are; <c>also</c> and <c>without</c> change the standard ones.</summary>
-    public static ImmutableArray<Word> Behaviour(Context context, Node? node)
+    public static ImmutableArray<Word> Behaviour(BindingContext context, Node? node)
     {
         Type[] families = [typeof(Motive), typeof(Criterion), typeof(Bond), typeof(AllianceRule), typeof(OpinionRule)];
         var grammar = context.Grammar(families);
@@ -41,7 +41,7 @@ internal static partial class QuestionBinder
             ];
     }
 
-    public static ImmutableArray<Outcome> Outcomes(Context context, Node? node)
+    public static ImmutableArray<Outcome> Outcomes(BindingContext context, Node? node)
     {
         var grammar = context.Grammar(typeof(Condition));
         var outcomes = ImmutableArray.CreateBuilder<Outcome>();
@@ -66,7 +66,7 @@ internal static partial class QuestionBinder
         return outcomes.ToImmutable();
     }
 
-    public static ImmutableArray<Measure> Measures(Context context, Node? node, ImmutableArray<Organ> organs)
+    public static ImmutableArray<Measure> Measures(BindingContext context, Node? node, ImmutableArray<Organ> organs)
     {
         var grammar = context.Grammar(typeof(Measure));
         var measures = ImmutableArray.CreateBuilder<Measure>();
@@ -78,7 +78,7 @@ internal static partial class QuestionBinder
         return measures.ToImmutable();
     }
 
-    public static Question? Question(Context context, Node? node, ImmutableArray<Outcome> outcomes)
+    public static Question? Question(BindingContext context, Node? node, ImmutableArray<Outcome> outcomes)
     {
         if (node is null)
             return null;
@@ -122,7 +122,7 @@ internal static partial class QuestionBinder
         };
     }
 
-    public static ImmutableArray<Factor> Factors(Context context, Node? node, AmendmentReader amendments)
+    public static ImmutableArray<Factor> Factors(BindingContext context, Node? node, AmendmentReader amendments)
     {
         var factors = ImmutableArray.CreateBuilder<Factor>();
         foreach (var (key, value) in context.AtMost(context.Entries(node, "factors"), Factor.Most, "factors", e => e.Key.Span))
@@ -173,13 +173,13 @@ internal static partial class QuestionBinder
         return factors.ToImmutable();
     }
 
-    private static (Word? Word, Citation Source) Read(Context context, Grammar grammar, Node node, string text)
+    private static (Word? Word, Citation Source) Read(BindingContext context, Grammar grammar, Node node, string text)
     {
         var (words, source) = context.Citation(node, text);
         return (context.Sentence(grammar, words, node), source);
     }
 
-    private static string? OutcomeName(Context context, Node? node, ImmutableArray<Outcome> outcomes)
+    private static string? OutcomeName(BindingContext context, Node? node, ImmutableArray<Outcome> outcomes)
     {
         if (context.Text(node, "An outcome") is not { } text)
             return null;

@@ -25,7 +25,7 @@ internal sealed record ChangeLeaning(PersonId Leader, Distribution Share) : Amen
     public override string Describe(Scenario scenario) => $"the starting leaning to {scenario[Leader].Name} is {Share}";
 
     /// <summary>Reads what follows "the starting leaning to": <c>Ada is 0.4</c>.</summary>
-    public static ChangeLeaning? Read(string text, Scenario scenario, ChangeTerms terms, Node? node)
+    public static ChangeLeaning? Read(string text, Scenario scenario, ChangeNameResolver terms, Node? node)
     {
         if (
             text.Split(" is ", 2) is not [var who, var value]

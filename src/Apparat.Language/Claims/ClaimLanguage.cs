@@ -12,7 +12,7 @@ public sealed class ClaimLanguage
     private readonly Lazy<Grammar> _grammar;
     private readonly ImmutableArray<(string Alias, string Name)> _aliases;
 
-    internal ClaimLanguage(Lexicon lexicon, Names names, ImmutableArray<(string Alias, string Name)> aliases)
+    internal ClaimLanguage(Lexicon lexicon, DeclaredNames names, ImmutableArray<(string Alias, string Name)> aliases)
     {
         _grammar = new(() => Grammar.For(lexicon, names, typeof(Assertion)));
         _aliases = [.. aliases.OrderByDescending(a => a.Alias.Length).ThenBy(a => a.Alias, StringComparer.Ordinal)];
@@ -59,7 +59,7 @@ public sealed class ClaimLanguage
     {
         var signs = text.ToCharArray();
         var denied = false;
-        var tokens = Token.Of(text);
+        var tokens = ScenarioToken.Of(text);
         for (var i = 0; i < tokens.Count; i++)
         {
             if (!Denials.Contains(tokens[i].Text, StringComparer.OrdinalIgnoreCase))

@@ -24,7 +24,7 @@ public sealed record ClaimsResult(
     IReadOnlyDictionary<string, ImmutableArray<string>> Lines
 )
 {
-    internal Textbook Textbook { get; init; } = new([], [], [], [], [], ImmutableDictionary<string, string>.Empty);
+    internal EssayReferenceFacts Textbook { get; init; } = new([], [], [], [], [], ImmutableDictionary<string, string>.Empty);
 
     /// <summary>Whether they can be used.</summary>
     public bool IsUsable => !Diagnostics.Any(d => d.Severity == Severity.Error);
@@ -48,7 +48,7 @@ public sealed class ClaimReader
         "source",
     ];
 
-    private readonly Context _context;
+    private readonly BindingContext _context;
     private readonly Scenario _scenario;
     private readonly List<Claim> _claims = [];
     private readonly HashSet<string> _ids = [];
@@ -56,7 +56,8 @@ public sealed class ClaimReader
 
     private readonly string? _ledger;
 
-    private ClaimReader(Context context, Scenario scenario, string? ledger) => (_context, _scenario, _ledger) = (context, scenario, ledger);
+    private ClaimReader(BindingContext context, Scenario scenario, string? ledger) =>
+        (_context, _scenario, _ledger) = (context, scenario, ledger);
 
     /// <summary>Reads the record, the claims and the accounts of a case.</summary>
     /// <param name="lexicon">The words assertions may use.</param>
@@ -80,7 +81,7 @@ public sealed class ClaimReader
         ArgumentNullException.ThrowIfNull(files);
         var diagnostics = new Diagnostics();
         var given = files.ToList();
-        var context = new Context(
+        var context = new BindingContext(
             lexicon,
             diagnostics,
             name => given.Find(f => f.Name == name) is { Bytes: { } bytes } ? bytes : open(name)
@@ -90,7 +91,9 @@ public sealed class ClaimReader
         var reader = new ClaimReader(context, scenario, ledger);
         var tables = new DatedRecordReader(context, scenario);
         var (record, language) = tables.Read(
-            root is null ? null : Lineage.Whole(new Context(lexicon, new Diagnostics(), open), root)["tables"]?["record"]
+            root is null
+                ? null
+                : ParentScenarioMerger.Whole(new BindingContext(lexicon, new Diagnostics(), open), root)["tables"]?["record"]
         );
         reader._language = language;
         foreach (var (name, bytes) in given)

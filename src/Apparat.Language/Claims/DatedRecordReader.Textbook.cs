@@ -10,7 +10,7 @@ internal sealed partial class DatedRecordReader
     private readonly List<NamedFact> _dated = [];
 
     /// <summary>Call it after <see cref="Read"/>, which collects the events, votes and kinds.</summary>
-    public Textbook ReadTextbook(DatedRecord record)
+    public EssayReferenceFacts ReadTextbook(DatedRecord record)
     {
         var facts = Rows(
             "facts",
@@ -30,7 +30,7 @@ internal sealed partial class DatedRecordReader
         var views = Rows(
             "views",
             (csv, row) =>
-                new View(
+                new DisputeSide(
                     Named(csv, row, "id"),
                     Named(csv, row, "historian"),
                     Text(csv, row, "cause"),
@@ -47,7 +47,7 @@ internal sealed partial class DatedRecordReader
             .. known.Select(same => same.Key),
             .. views.Select(v => v.Side),
             .. record.Acts.Select(a => a.Id),
-            .. record.Holdings.Select(h => Textbook.IdOf(h, record)),
+            .. record.Holdings.Select(h => EssayReferenceFacts.IdOf(h, record)),
         ];
         var wordings = Rows(
             "wordings",
@@ -64,7 +64,7 @@ internal sealed partial class DatedRecordReader
         var causes = Rows(
             "causes",
             (csv, row) =>
-                new Cause(
+                new StandardExplanation(
                     Named(csv, row, "id"),
                     Named(csv, row, "cause"),
                     Split(Named(csv, row, "cues")),

@@ -10,22 +10,22 @@ namespace Apparat.Language.Claims;
 /// Reads a dated record: the recorded seats of the scenario and, in the folder <c>record</c> beside it, <c>people</c>, <c>offices</c>,
 /// <c>posts</c>, <c>acts</c>, <c>events</c>, <c>votes</c>, <c>names</c> and <c>appointments</c> (CSV), those that are there.
 /// </summary>
-internal sealed partial class DatedRecordReader(Context context, Scenario scenario)
+internal sealed partial class DatedRecordReader(BindingContext context, Scenario scenario)
 {
     /// <summary>The most rows a table may have.</summary>
     private const int MostRows = 100_000;
 
-    private readonly Index _people = new();
-    private readonly Index _offices = new();
-    private readonly Index _others = new();
-    private readonly Index _acts = new();
-    private readonly Index _counts = new();
-    private readonly Index _votes = new();
-    private readonly Index _events = new();
+    private readonly NameIndex _people = new();
+    private readonly NameIndex _offices = new();
+    private readonly NameIndex _others = new();
+    private readonly NameIndex _acts = new();
+    private readonly NameIndex _counts = new();
+    private readonly NameIndex _votes = new();
+    private readonly NameIndex _events = new();
     private readonly List<(string Alias, string Name)> _aliases = [];
 
     // The people of the scenario, however a list writes them.
-    private readonly ILookup<string, string> _cast = scenario.Cast.People.Select(p => p.Name).ToLookup(PersonName.Key);
+    private readonly ILookup<string, string> _cast = scenario.Cast.People.Select(p => p.Name).ToLookup(PersonNameNormaliser.Key);
 
     /// <summary>The record, and the language to speak of it.</summary>
     public (DatedRecord Record, ClaimLanguage Language) Read(Node? seats)
@@ -80,7 +80,7 @@ internal sealed partial class DatedRecordReader(Context context, Scenario scenar
                 .Concat(_others.Names.Select(n => (n.ToLowerInvariant(), n)))
                 .Where(a => a.Item1 != a.Item2)
         );
-        var names = new Names();
+        var names = new DeclaredNames();
         void Declare<T>(IEnumerable<string> all, Func<int, int> at)
         {
             foreach (var (name, i) in all.Select((n, i) => (n, i)))
@@ -103,7 +103,7 @@ internal sealed partial class DatedRecordReader(Context context, Scenario scenar
                     names.Declare(kind, alias, index);
             }
         }
-        var more = Rows("names", (csv, row) => OtherNames.Read(context, record, csv, row), "name", "also");
+        var more = Rows("names", (csv, row) => RecordAliases.Read(context, record, csv, row), "name", "also");
         foreach (var name in more.Where(n => n.Kind.Length > 0))
             _kinds[name.Name] = name.Kind;
         var also = more.SelectMany(n => n.Also.Select(alias => (alias, n.Name))).ToList();
@@ -271,8 +271,8 @@ internal sealed partial class DatedRecordReader(Context context, Scenario scenar
         var parts = cell.Text.Split(["..", "/"], StringSplitOptions.TrimEntries);
         if (
             parts.Length <= 2
-            && DaysSpelling.Word(parts[0]) is { } first
-            && (parts is [_, var second] ? DaysSpelling.Word(second) : first) is { } last
+            && DateRangeSyntax.Word(parts[0]) is { } first
+            && (parts is [_, var second] ? DateRangeSyntax.Word(second) : first) is { } last
             && first.From <= last.Until
         )
             return new(first.From, last.Until);
@@ -330,7 +330,8 @@ internal sealed partial class DatedRecordReader(Context context, Scenario scenar
 
     private PersonId Person(string name) => new(_people.Of(AsCast(name)));
 
-    private string AsCast(string name) => _people.Find(name) < 0 && _cast[PersonName.Key(name)].ToList() is [var only] ? only : name;
+    private string AsCast(string name) =>
+        _people.Find(name) < 0 && _cast[PersonNameNormaliser.Key(name)].ToList() is [var only] ? only : name;
 
     private SubjectId Subject(string name, Node? cell = null)
     {
@@ -401,7 +402,7 @@ internal sealed partial class DatedRecordReader(Context context, Scenario scenar
     internal static string[] Split(string text) => text.Split(';', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
 
     // Names in the order of their first use.
-    private sealed class Index
+    private sealed class NameIndex
     {
         private readonly Dictionary<string, int> _places = [];
 

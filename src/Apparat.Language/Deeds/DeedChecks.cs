@@ -8,7 +8,7 @@ namespace Apparat.Language.Deeds;
 /// <summary>Refuses deeds that the rules offer in no run. What depends on who sits where by then is counted run by run instead.</summary>
 internal sealed class DeedChecks(Scenario scenario, Rule[] rules)
 {
-    public Refusal? Refuse(Intervention deed)
+    public DeedRefusal? Refuse(Intervention deed)
     {
         PersonId[] people = [.. new[] { deed.Person, deed.Other, deed.Against }.Where(p => !p.IsNone)];
         if (deed.Kind is not (Appoints or VotesToElect) && people.Distinct().Count() < people.Length)
@@ -31,13 +31,16 @@ internal sealed class DeedChecks(Scenario scenario, Rule[] rules)
         };
     }
 
-    private Refusal? OnlyContenders(PersonId[] people, string why) =>
+    private DeedRefusal? OnlyContenders(PersonId[] people, string why) =>
         people
             .Where(p => !p.IsNone && !scenario.Cast.Contenders.Contains(p))
-            .Select(p => new Refusal($"{scenario[p].Name} is not a contender, and in the model {why}.", Names(scenario.Cast.Contenders)))
+            .Select(p => new DeedRefusal(
+                $"{scenario[p].Name} is not a contender, and in the model {why}.",
+                Names(scenario.Cast.Contenders)
+            ))
             .FirstOrDefault();
 
-    private Refusal? Vote(Intervention deed)
+    private DeedRefusal? Vote(Intervention deed)
     {
         var voting = scenario.Charter.Organs.Where(o => !o.IsOffice && !o.Counted && o.Count is null).Select(o => o.Id).ToList();
         return deed.Body is { } body && !voting.Contains(body)
@@ -45,7 +48,7 @@ internal sealed class DeedChecks(Scenario scenario, Rule[] rules)
             : null;
     }
 
-    private Refusal? Election(OrganId body)
+    private DeedRefusal? Election(OrganId body)
     {
         var elected = FilledBy(e => e is ChoiceByVote);
         return elected.Contains(body)
@@ -53,12 +56,12 @@ internal sealed class DeedChecks(Scenario scenario, Rule[] rules)
             : new($"The rules hold no election to {Name(body)}.", elected.Count > 0 ? Names(elected) : "supports, opposes");
     }
 
-    private Refusal? Matter(Topic topic) =>
+    private DeedRefusal? Matter(Topic topic) =>
         rules.SelectMany(r => r.AllEffects(scenario.Charter.Organs)).Any(s => s.Effect is MotionRight right && topic.Overlaps(right.Topic))
             ? null
             : new($"The rules offer no motion to {topic.InWords(scenario, yes: true)}.", "votes yes, votes no, abstains");
 
-    private Refusal? Motion(Intervention deed)
+    private DeedRefusal? Motion(Intervention deed)
     {
         var powers = rules.ToLookup(r => MotionVerb.Of(r, scenario.Charter.Organs));
         var verbs = powers.Select(p => p.Key).OfType<string>().ToList();
@@ -72,7 +75,7 @@ internal sealed class DeedChecks(Scenario scenario, Rule[] rules)
             : null;
     }
 
-    private Refusal? Appointment(Intervention deed)
+    private DeedRefusal? Appointment(Intervention deed)
     {
         var rights = (
             from rule in rules.OfType<SelectionRule>()
@@ -100,7 +103,7 @@ internal sealed class DeedChecks(Scenario scenario, Rule[] rules)
         );
     }
 
-    private Refusal? Placing(Intervention deed)
+    private DeedRefusal? Placing(Intervention deed)
     {
         if (!scenario.Cast.Heads.Contains(deed.Person))
             return new($"{scenario[deed.Person].Name} has no supporters in the model.", Names(scenario.Cast.Heads));

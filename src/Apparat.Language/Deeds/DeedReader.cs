@@ -5,7 +5,7 @@ using Apparat.Model.Deeds;
 namespace Apparat.Language.Deeds;
 
 /// <summary>Why a deed is refused, what is possible instead, and what was probably meant.</summary>
-internal sealed record Refusal(string Cause, string Possible, string? Repair = null);
+internal sealed record DeedRefusal(string Cause, string Possible, string? Repair = null);
 
 /// <summary>Reads a sentence as a deed.</summary>
 internal sealed class DeedReader(Scenario scenario)
@@ -18,12 +18,12 @@ internal sealed class DeedReader(Scenario scenario)
     /// <summary>The deed, or why it is refused; neither if the sentence has no form of a deed.</summary>
     /// <param name="sentence">The sentence.</param>
     /// <param name="drafted">Rules that earlier changes have added to those of the scenario.</param>
-    public (Intervention? Deed, Refusal? Refusal) Read(string sentence, IEnumerable<Rule> drafted)
+    public (Intervention? Deed, DeedRefusal? Refusal) Read(string sentence, IEnumerable<Rule> drafted)
     {
         var (text, from, until) = PeriodText.Split(sentence.TrimEnd('.'));
         var words = text.Split(' ');
-        Refusal? first = null;
-        foreach (var form in DeedForm.All)
+        DeedRefusal? first = null;
+        foreach (var form in DeedPattern.All)
         {
             foreach (var names in form.Match(words))
             {
@@ -42,23 +42,23 @@ internal sealed class DeedReader(Scenario scenario)
 
     private Intervention Deed(InterventionKind kind, Dictionary<string, string> names, DateOnly? from, DateOnly? until)
     {
-        var (calendar, person) = (scenario.Calendar, Person(names[DeedForm.Subject]));
-        var verb = names.GetValueOrDefault(DeedForm.Verb)?.ToLowerInvariant();
+        var (calendar, person) = (scenario.Calendar, Person(names[DeedPattern.Subject]));
+        var verb = names.GetValueOrDefault(DeedPattern.Verb)?.ToLowerInvariant();
         return new(kind, person, from > calendar.From ? from.Value : calendar.From, until < calendar.Until ? until.Value : calendar.Until)
         {
-            Other = Person(names.GetValueOrDefault(DeedForm.Other)),
-            Against = Person(names.GetValueOrDefault(DeedForm.Third)),
-            Body = Organ(names.GetValueOrDefault(DeedForm.Body)),
-            Maker = person.IsNone ? Organ(names[DeedForm.Subject]) : null,
+            Other = Person(names.GetValueOrDefault(DeedPattern.Other)),
+            Against = Person(names.GetValueOrDefault(DeedPattern.Third)),
+            Body = Organ(names.GetValueOrDefault(DeedPattern.Body)),
+            Maker = person.IsNone ? Organ(names[DeedPattern.Subject]) : null,
             Verb = verb is "dismiss" or "recall" ? MotionVerb.Remove : verb,
-            Position = Position(names.GetValueOrDefault(DeedForm.Position)) ?? 0,
+            Position = Position(names.GetValueOrDefault(DeedPattern.Position)) ?? 0,
         };
     }
 
     private Topic TopicOf(Dictionary<string, string> names) =>
-        new(Issue(names.GetValueOrDefault(DeedForm.Issue)), Document(names.GetValueOrDefault(DeedForm.Document)));
+        new(Issue(names.GetValueOrDefault(DeedPattern.Issue)), Document(names.GetValueOrDefault(DeedPattern.Document)));
 
-    private Refusal? OutOfTime(Intervention deed, bool backwards) =>
+    private DeedRefusal? OutOfTime(Intervention deed, bool backwards) =>
         deed.From <= deed.Until
             ? null
             : new(
@@ -66,16 +66,16 @@ internal sealed class DeedReader(Scenario scenario)
                 Invariant($"days from {scenario.Calendar.From:yyyy-MM-dd} until {scenario.Calendar.Until:yyyy-MM-dd}")
             );
 
-    private Refusal? Unknown(InterventionKind kind, string place, string name)
+    private DeedRefusal? Unknown(InterventionKind kind, string place, string name)
     {
-        if (place == DeedForm.Position)
+        if (place == DeedPattern.Position)
             return Position(name) is null ? new($"\"{name}\" is no position.", "a number from -1 to 1, such as 0.5") : null;
-        if (place == DeedForm.Issue)
+        if (place == DeedPattern.Issue)
             return Issue(name) is null ? NotFound("issue", name, IssueNames) : null;
-        if (place == DeedForm.Document)
+        if (place == DeedPattern.Document)
             return Document(name) is null ? NotFound("document", name, [.. scenario.Documents.Select(d => d.Name)]) : null;
-        var mayBeBody = place == DeedForm.Body || (place == DeedForm.Subject && kind == InterventionKind.Appoints);
-        if (place == DeedForm.Verb || (mayBeBody && Organ(name) is not null) || (place != DeedForm.Body && !Person(name).IsNone))
+        var mayBeBody = place == DeedPattern.Body || (place == DeedPattern.Subject && kind == InterventionKind.Appoints);
+        if (place == DeedPattern.Verb || (mayBeBody && Organ(name) is not null) || (place != DeedPattern.Body && !Person(name).IsNone))
             return null;
         if (name.Count(char.IsAsciiDigit) >= 4)
             return new($"Apparat cannot read the time in \"{name}\".", $"at the end of the sentence: {Times}");
@@ -85,7 +85,7 @@ internal sealed class DeedReader(Scenario scenario)
         return NotFound(mayBeBody ? "body" : "person", name, known);
     }
 
-    private static Refusal NotFound(string kind, string name, List<string> known) =>
+    private static DeedRefusal NotFound(string kind, string name, List<string> known) =>
         new(
             $"No {kind} is called \"{name}\".",
             known.Count == 0

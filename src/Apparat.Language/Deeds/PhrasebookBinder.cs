@@ -22,15 +22,18 @@ internal static class PhrasebookBinder
     public static FieldsShape Shape { get; } =
         new(
             "what-ifs in everyday words",
-            ("questions", new NamesShape("what-ifs, by their usual wording", Question)),
+            ("questions", new NamedEntriesShape("what-ifs, by their usual wording", Question)),
             (
                 "missing",
-                new NamesShape("what the model leaves out, by the answer", new ListShape("words that ask for it", new TextShape("a word")))
+                new NamedEntriesShape(
+                    "what the model leaves out, by the answer",
+                    new ListShape("words that ask for it", new TextShape("a word"))
+                )
             ),
             ("ignore", new ListShape("words that add nothing, such as first names", new TextShape("a word")))
         );
 
-    public static Phrasebook Bind(Context context, Node? node, Scenario scenario)
+    public static Phrasebook Bind(BindingContext context, Node? node, Scenario scenario)
     {
         if (node is null)
             return new();

@@ -60,7 +60,7 @@ public sealed class NumberTable
 
     /// <summary>Whether a column has any number at all, and is not one of names or remarks.</summary>
     public bool HasNumbers(int column) =>
-        _text?.Rows.Any(r => NumberText.IsNumber(r.Cells[column]) || CellValue.YesOrNo(r.Cells[column]) is not null) ?? true;
+        _text?.Rows.Any(r => NumberText.IsNumber(r.Cells[column]) || CellValueParser.YesOrNo(r.Cells[column]) is not null) ?? true;
 
     /// <summary>The numbers of a column; null, with a diagnostic about the first cell that is none.</summary>
     public double[]? Numbers(int column, Diagnostics diagnostics)
@@ -73,7 +73,7 @@ public sealed class NumberTable
         {
             if (_text.Number(row, column, diagnostics) is not { } cell)
                 return null;
-            if ((CellValue.Number(cell) ?? CellValue.YesOrNo(cell)) is not { } number)
+            if ((CellValueParser.Number(cell) ?? CellValueParser.YesOrNo(cell)) is not { } number)
             {
                 var found = cell.Length == 0 ? "an empty cell" : $"\"{cell}\"";
                 diagnostics.Error(

@@ -8,7 +8,7 @@ namespace Apparat.Language.Files;
 internal static partial class NumberText
 {
     /// <summary>What the sign before the last digits of a number is.</summary>
-    public enum Sign
+    public enum SeparatorKind
     {
         /// <summary>The number has none, or is no number.</summary>
         None,
@@ -44,26 +44,26 @@ internal static partial class NumberText
     public static bool IsNumber(string text) => Whole().IsMatch(Typed(text).Trim());
 
     /// <summary>Which sign a number shows to stand before its decimals.</summary>
-    public static Sign Shows(string text)
+    public static SeparatorKind Shows(string text)
     {
         text = Typed(text).Trim();
         if (!Whole().IsMatch(text))
-            return Sign.None;
+            return SeparatorKind.None;
         var (comma, point) = (text.LastIndexOf(','), text.LastIndexOf('.'));
         if (comma < 0 && point < 0)
-            return Sign.None;
+            return SeparatorKind.None;
         if (comma >= 0 && point >= 0)
-            return comma > point ? Sign.Comma : Sign.Point;
+            return comma > point ? SeparatorKind.Comma : SeparatorKind.Point;
         var (sign, last) = comma >= 0 ? (',', comma) : ('.', point);
         // Thousands may repeat, the sign of decimals does not.
         if (text.Count(c => c == sign) > 1)
-            return sign == ',' ? Sign.Point : Sign.Comma;
+            return sign == ',' ? SeparatorKind.Point : SeparatorKind.Comma;
         var before = text[..last].TrimStart('-', '+');
         var after = text[(last + 1)..].TakeWhile(char.IsAsciiDigit).Count();
         var isOpen = after == 3 && before.Length is >= 1 and <= 3 && before[0] != '0';
-        return sign == ',' ? (isOpen ? Sign.OpenComma : Sign.Comma)
-            : isOpen ? Sign.OpenPoint
-            : Sign.Point;
+        return sign == ',' ? (isOpen ? SeparatorKind.OpenComma : SeparatorKind.Comma)
+            : isOpen ? SeparatorKind.OpenPoint
+            : SeparatorKind.Point;
     }
 
     /// <summary>A number as the rest of the program reads it: a point before the decimals, nothing between the thousands.</summary>

@@ -14,7 +14,7 @@ public sealed class TableText
     private static readonly char[] Separators = [',', ';', '\t', '|'];
 
     private readonly Dictionary<string, int> _places = [];
-    private readonly ImmutableArray<ValueFormat> _formats;
+    private readonly ImmutableArray<DateNumberFormatDetector> _formats;
 
     private TableText(
         string file,
@@ -36,7 +36,7 @@ public sealed class TableText
         [
             .. headings.Select(
                 (heading, i) =>
-                    new ValueFormat(
+                    new DateNumberFormatDetector(
                         $"the column {heading}",
                         said,
                         () => Rows.Select(r => (r.Cells[i], r.Line)),
@@ -160,7 +160,7 @@ public sealed class TableText
         return start + 1;
     }
 
-    internal ValueFormat Format(int column) => _formats[column];
+    internal DateNumberFormatDetector Format(int column) => _formats[column];
 
     private static TableText? Rest(string file, string text, char separator, int headingLine, Diagnostics diagnostics)
     {

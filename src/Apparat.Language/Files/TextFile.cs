@@ -75,7 +75,7 @@ public static class TextFile
             var before = bytes[..Math.Clamp(e.Index, 0, bytes.Length)];
             var line = before.Count((byte)'\n') + 1;
             var column = before.Length - (before.LastIndexOf((byte)'\n') + 1) + 1;
-            if (encoding is UTF8Encoding && WesternText.Read(bytes) is var (text, origin))
+            if (encoding is UTF8Encoding && LegacyEncodingDecoder.Read(bytes) is var (text, origin))
             {
                 var told =
                     $"This file is not in UTF-8. Apparat reads it as Western European text from {origin}. Line {line} then says \"{Shown(text, line)}\".";

@@ -71,7 +71,7 @@ public static partial class GameNotation
         };
         var winning = diagnostics.HasErrors
             ? null
-            : WinningRule.Read(rule, players.ToImmutable(), known, ImmutableDictionary<string, Winning>.Empty, told);
+            : WinningRuleParser.Read(rule, players.ToImmutable(), known, ImmutableDictionary<string, Winning>.Empty, told);
         foreach (var d in told.All)
             diagnostics.Error(
                 d.Code,

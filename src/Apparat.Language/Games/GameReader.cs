@@ -49,12 +49,12 @@ public sealed partial class GameReader
     private static GameResult Read(string name, byte[] bytes, Func<string, byte[]?> open, string? wins)
     {
         var diagnostics = new Diagnostics();
-        var context = new Context(Lexicon.Of(Enumerable.Empty<WordEntry>()), diagnostics, open);
+        var context = new BindingContext(Lexicon.Of(Enumerable.Empty<WordEntry>()), diagnostics, open);
         var game = TableText.IsNamed(name) ? Table(context, name, bytes, wins) : Yaml(context, name, bytes, wins);
         return new(diagnostics.HasErrors ? null : game, [.. diagnostics.All], context.Lines);
     }
 
-    private static VotingGame? Yaml(Context context, string name, byte[] bytes, string? wins)
+    private static VotingGame? Yaml(BindingContext context, string name, byte[] bytes, string? wins)
     {
         var yaml = YamlText.Read(name, bytes, context.Diagnostics, "Write who plays and who wins. See: apparat power --help");
         context.Lines[name] = yaml.Lines;
@@ -70,7 +70,7 @@ public sealed partial class GameReader
             return null;
         }
         context.Know(root, "A game", Keys);
-        var entries = new PlayerEntries(context, Rules(root, wins));
+        var entries = new PlayerDeclarations(context, Rules(root, wins));
         if (root["table"] is { } table)
             entries.ReadTable(table);
         entries.Add(context.Entries(root["players"], "Players"));
@@ -85,10 +85,10 @@ public sealed partial class GameReader
     }
 
     // A table says what else there is to say in comments above its headings: "# wins: votes >= 62".
-    private static VotingGame? Table(Context context, string name, byte[] bytes, string? wins)
+    private static VotingGame? Table(BindingContext context, string name, byte[] bytes, string? wins)
     {
         var head = Head(name, TextFile.Read(name, bytes, new Diagnostics()) ?? "");
-        var entries = new PlayerEntries(context, Rules(head, wins));
+        var entries = new PlayerDeclarations(context, Rules(head, wins));
         entries.ReadTable(
             new()
             {
@@ -136,7 +136,14 @@ public sealed partial class GameReader
     private static string Rules(Node root, string? wins) =>
         string.Join('\n', [wins ?? root["wins"]?.Text ?? "", .. root["rules"]?.Entries.Select(r => r.Value.Text) ?? []]);
 
-    private static VotingGame? Finish(Context context, PlayerEntries entries, Node root, string? given, Node? wins, SourceSpan top)
+    private static VotingGame? Finish(
+        BindingContext context,
+        PlayerDeclarations entries,
+        Node root,
+        string? given,
+        Node? wins,
+        SourceSpan top
+    )
     {
         var players = entries.Players.ToImmutableArray();
         var attributes = entries.Attributes();
@@ -167,7 +174,7 @@ public sealed partial class GameReader
                 );
             else if (
                 context.Text(value, "A rule") is not null
-                && WinningRule.Read(value, players, attributes, rules, context.Diagnostics) is { } rule
+                && WinningRuleParser.Read(value, players, attributes, rules, context.Diagnostics) is { } rule
             )
                 rules[key.Text] = rule;
         }
@@ -184,7 +191,10 @@ public sealed partial class GameReader
                 );
             return null;
         }
-        if (context.Diagnostics.HasErrors || WinningRule.Read(wins, players, attributes, rules, context.Diagnostics) is not { } winning)
+        if (
+            context.Diagnostics.HasErrors
+            || WinningRuleParser.Read(wins, players, attributes, rules, context.Diagnostics) is not { } winning
+        )
             return null;
         return new()
         {
@@ -199,7 +209,7 @@ public sealed partial class GameReader
         };
     }
 
-    private static ImmutableArray<Faction> Factions(Context context, PlayerEntries entries, Node? node)
+    private static ImmutableArray<Faction> Factions(BindingContext context, PlayerDeclarations entries, Node? node)
     {
         var of = new Dictionary<int, string>(entries.FactionOf);
         foreach (var (key, value) in node is { Kind: NodeKind.Map } map ? map.Entries : [])

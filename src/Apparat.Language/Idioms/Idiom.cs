@@ -11,33 +11,33 @@ internal abstract class Idiom
     /// <summary>All idioms, in the order in which they are taken out of a sentence.</summary>
     public static ImmutableArray<Idiom> All { get; } =
     [
-        new PhraseIdiom(),
-        new TimeInPassing(),
-        new GeneralMeeting(),
+        new SetPhraseIdiom(),
+        new TimePhraseIdiom(),
+        new GeneralMeetingIdiom(),
         new OfficerIdiom(),
-        new SeveralHolders(),
-        new VoteOfBody(),
-        new UnnamedBody(),
+        new SeveralHoldersIdiom(),
+        new VoteOfBodyIdiom(),
+        new UnnamedBodyIdiom(),
     ];
 
     /// <summary>The text in other words, once for everything it may mean; nothing if the idiom is not in it.</summary>
     /// <param name="text">A text that no sentence fits, without its full stop.</param>
     /// <param name="names">The names of the charter.</param>
     /// <param name="reach">How far the text could be read.</param>
-    public abstract IEnumerable<string> InOtherWords(string text, Names names, Reach reach);
+    public abstract IEnumerable<string> InOtherWords(string text, DeclaredNames names, ParseProgress reach);
 
     /// <summary>Why the text cannot stand although its other words can be read; null if it can.</summary>
-    public virtual Refusal? Refuse(string text, IReadOnlyCollection<Word> meanings, Names names) => null;
+    public virtual IdiomRefusal? Refuse(string text, IReadOnlyCollection<Word> meanings, DeclaredNames names) => null;
 }
 
 /// <summary>Why a sentence that is understood cannot stand, and what to write.</summary>
-internal sealed record Refusal(string Message, string Expected, string Repair)
+internal sealed record IdiomRefusal(string Message, string Expected, string Repair)
 {
     /// <summary>Whether the sentence can stand after all among the other clauses, which are known only once all are read; null if it never can.</summary>
     public Func<Scenario, bool>? StandsIn { get; init; }
 
     /// <summary>A clause may repeat what the organs declare, and this one says something else.</summary>
-    public static Refusal Undeclared(string organ, string fields) =>
+    public static IdiomRefusal Undeclared(string organ, string fields) =>
         new(
             "This differs from what you wrote under \"bodies\".",
             $"{organ}: {{{fields}}}",

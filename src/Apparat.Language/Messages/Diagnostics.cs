@@ -40,7 +40,7 @@ public sealed class Diagnostics
     internal bool AreClosed => _errors > Most;
 
     /// <summary>Sentences that can stand only if another clause allows it, to be judged once all are read.</summary>
-    internal List<(Refusal Refusal, SourceSpan Span)> Undecided { get; } = [];
+    internal List<(IdiomRefusal Refusal, SourceSpan Span)> Undecided { get; } = [];
 
     /// <summary>Whether something of a kind is open in a file for the first time: what settles it once settles it everywhere.</summary>
     internal bool IsFirst(string file, string kind) => _open.Add((file, kind));
@@ -62,7 +62,7 @@ public sealed class Diagnostics
     }
 
     /// <summary>A sentence that is understood cannot stand.</summary>
-    internal void Refuse(Refusal refusal, SourceSpan span) => Error("APP330", span, refusal.Message, refusal.Expected, refusal.Repair);
+    internal void Refuse(IdiomRefusal refusal, SourceSpan span) => Error("APP330", span, refusal.Message, refusal.Expected, refusal.Repair);
 
     /// <summary>Probably not meant.</summary>
     public void Warning(string code, SourceSpan span, string message, string? expected = null, string? repair = null) =>

@@ -27,7 +27,7 @@ public sealed class ObservedTable
 
     private readonly TableText _table;
     private readonly Model.Calendar _calendar;
-    private readonly TargetReader _reader;
+    private readonly ForecastTargetReader _reader;
     private readonly Diagnostics _diagnostics;
     private readonly List<ForecastTarget> _targets = [];
     private readonly Dictionary<(string, DateOnly), int> _lines = [];
@@ -114,17 +114,17 @@ public sealed class ObservedTable
 
     private double? Value(ForecastTarget target, Row row, int column, bool isGuess)
     {
-        if (CellValue.IsMissing(row.Cells[column]))
+        if (CellValueParser.IsMissing(row.Cells[column]))
             return null;
         if (target.Observation is FirstHolding first)
             return Moment(first, row, column);
         if (_table.Number(row, column, _diagnostics) is not { } text)
             return null;
-        var (number, part) = (CellValue.Number(text), CellValue.PartOfWhole(text));
+        var (number, part) = (CellValueParser.Number(text), CellValueParser.PartOfWhole(text));
         var (value, expected) = target.Kind switch
         {
-            TargetKind.YesOrNo when isGuess => (CellValue.YesOrNo(text) ?? number, "yes, no or a probability such as 30%"),
-            TargetKind.YesOrNo => (number is 0 or 1 ? number : CellValue.YesOrNo(text), "yes or no"),
+            TargetKind.YesOrNo when isGuess => (CellValueParser.YesOrNo(text) ?? number, "yes, no or a probability such as 30%"),
+            TargetKind.YesOrNo => (number is 0 or 1 ? number : CellValueParser.YesOrNo(text), "yes or no"),
             TargetKind.Share => (number ?? (double?)part?.Part / part?.Whole, "a share, such as 0.31, 31% or 4 of 13"),
             _ => (text.EndsWith('%') ? null : number ?? part?.Part, "a number, such as 4"),
         };

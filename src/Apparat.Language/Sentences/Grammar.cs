@@ -27,13 +27,13 @@ internal sealed class Grammar
     private static readonly string[] Prepositions = ["by", "from", "with", "until", "for", "in"];
 
     // The templates of a lexicon are the same whatever names a scenario declares.
-    private static readonly ConditionalWeakTable<Lexicon, TemplatesOf> Templates = [];
+    private static readonly ConditionalWeakTable<Lexicon, TemplateCache> Templates = [];
 
-    private readonly ImmutableArray<Sentence> _heads;
-    private readonly Dictionary<Type, ImmutableArray<Sentence>> _byType;
+    private readonly ImmutableArray<ParsedTemplate> _heads;
+    private readonly Dictionary<Type, ImmutableArray<ParsedTemplate>> _byType;
     private readonly Dictionary<Type, ImmutableArray<Type>> _takes;
-    private readonly Slots _slots;
-    private readonly Names _names;
+    private readonly SlotValueSyntax _slots;
+    private readonly DeclaredNames _names;
 
     // Idioms are those of by-laws: nothing else is read in other words.
     private readonly bool _isOfRules;
@@ -42,24 +42,25 @@ internal sealed class Grammar
     private readonly Lazy<Grammar>? _inEnglish;
 
     private Grammar(
-        ImmutableArray<Sentence> heads,
-        Dictionary<Type, ImmutableArray<Sentence>> byType,
+        ImmutableArray<ParsedTemplate> heads,
+        Dictionary<Type, ImmutableArray<ParsedTemplate>> byType,
         Dictionary<Type, ImmutableArray<Type>> takes,
-        Slots slots,
-        Names names,
+        SlotValueSyntax slots,
+        DeclaredNames names,
         bool isOfRules,
         Lazy<Grammar>? inEnglish
     ) => (_heads, _byType, _takes, _slots, _names, _isOfRules, _inEnglish) = (heads, byType, takes, slots, names, isOfRules, inEnglish);
 
     /// <summary>A grammar for the words of some families.</summary>
-    public static Grammar For(Lexicon lexicon, Names names, params Type[] families) => For(lexicon, names, families, english: false);
+    public static Grammar For(Lexicon lexicon, DeclaredNames names, params Type[] families) =>
+        For(lexicon, names, families, english: false);
 
-    private static Grammar For(Lexicon lexicon, Names names, Type[] families, bool english)
+    private static Grammar For(Lexicon lexicon, DeclaredNames names, Type[] families, bool english)
     {
         var (byType, takes) = Templates.GetValue(lexicon, l => new(l)).Of(english);
         var heads = byType.Where(e => Array.Exists(families, f => f.IsAssignableFrom(e.Key))).SelectMany(e => e.Value);
         var rules = new Lazy<Grammar>(() => For(lexicon, names, RuleFamilies));
-        var slots = new Slots(names, (text, start) => (rules.Value.Read(text[start..], null, 0) as Rule, text.Length));
+        var slots = new SlotValueSyntax(names, (text, start) => (rules.Value.Read(text[start..], null, 0) as Rule, text.Length));
         var isOfRules = RuleFamilies.All(families.Contains);
         return new(
             [.. heads],
@@ -73,7 +74,7 @@ internal sealed class Grammar
     }
 
     // Of the sentences of a word the first is canonical.
-    private static (Dictionary<Type, ImmutableArray<Sentence>> ByType, Dictionary<Type, ImmutableArray<Type>> Takes) Taken(
+    private static (Dictionary<Type, ImmutableArray<ParsedTemplate>> ByType, Dictionary<Type, ImmutableArray<Type>> Takes) Taken(
         Lexicon lexicon,
         bool english
     )
@@ -84,8 +85,8 @@ internal sealed class Grammar
             entries.ToDictionary(
                 g => g.Key,
                 g =>
-                    g.Select(Sentence.Of)
-                        .Concat(g.Where(e => english && Sentence.IsWorded(e)).Select(Sentence.InEnglish))
+                    g.Select(ParsedTemplate.Of)
+                        .Concat(g.Where(e => english && ParsedTemplate.IsWorded(e)).Select(ParsedTemplate.InEnglish))
                         .ToImmutableArray()
             ),
             entries.ToDictionary(
@@ -100,30 +101,30 @@ internal sealed class Grammar
     }
 
     /// <summary>Every way to read a text; a good grammar has at most one.</summary>
-    public IReadOnlyList<Word> Readings(string text, Reach? reach = null)
+    public IReadOnlyList<Word> Readings(string text, ParseProgress? reach = null)
     {
-        reach ??= new Reach();
+        reach ??= new ParseProgress();
         var readings = Sentences(text, reach);
         return readings.Count > 0 || _inEnglish is null ? readings : _inEnglish.Value.Readings(text, reach);
     }
 
-    private IReadOnlyList<Word> Sentences(string text, Reach reach)
+    private IReadOnlyList<Word> Sentences(string text, ParseProgress reach)
     {
-        var tokens = Token.Of(text);
+        var tokens = ScenarioToken.Of(text);
         if (tokens.Count > MostTokens)
             return [];
         if (tokens.Count > 0 && tokens[^1].Text.EndsWith('.'))
             tokens[^1] = tokens[^1] with { Text = tokens[^1].Text.TrimEnd('.') };
         // Few templates have all their fixed words in the text. The others matter only for saying how far a faulty text could be read.
         var words = tokens.Select(t => t.Text).ToHashSet(StringComparer.OrdinalIgnoreCase);
-        var found = Sentences(_heads.Where(h => h.CanBeMadeOf(words)), text, tokens, new Reach());
+        var found = Sentences(_heads.Where(h => h.CanBeMadeOf(words)), text, tokens, new ParseProgress());
         if (found.Count == 0)
             return Sentences(_heads, text, tokens, reach);
         reach.Expect(tokens.Count, ".", null);
         return found;
     }
 
-    private IReadOnlyList<Word> Sentences(IEnumerable<Sentence> heads, string text, List<Token> tokens, Reach reach)
+    private IReadOnlyList<Word> Sentences(IEnumerable<ParsedTemplate> heads, string text, List<ScenarioToken> tokens, ParseProgress reach)
     {
         var found = new Dictionary<string, Word>();
         foreach (var head in heads)
@@ -159,17 +160,23 @@ internal sealed class Grammar
     {
         if (diagnostics is { AreClosed: true })
             return null;
-        var reach = new Reach();
+        var reach = new ParseProgress();
         // "Admit members" is the sentence on the Members a scenario declares, if there is one, before it is English for another.
         IReadOnlyCollection<Word> readings = Sentences(text, reach);
-        if (readings.Count == 0 && _isOfRules && Quotes.Hide(text) is var hidden && hidden != text && Read(hidden, null, 0) is { } masked)
-            readings = Sentences(Quotes.Restore(Write(masked), text), reach);
+        if (
+            readings.Count == 0
+            && _isOfRules
+            && QuotedTextMasker.Hide(text) is var hidden
+            && hidden != text
+            && Read(hidden, null, 0) is { } masked
+        )
+            readings = Sentences(QuotedTextMasker.Restore(Write(masked), text), reach);
         if (readings.Count == 0 && _isOfRules && _names.AsDeclared(text) is var declared && declared != text)
-            readings = Sentences(declared, new Reach());
+            readings = Sentences(declared, new ParseProgress());
         if (readings.Count == 0)
             readings = Readings(text, reach);
-        Refusal? refusal = null;
-        if (readings.Count == 0 && _isOfRules && Token.Of(text).Count <= MostTokens)
+        IdiomRefusal? refusal = null;
+        if (readings.Count == 0 && _isOfRules && ScenarioToken.Of(text).Count <= MostTokens)
         {
             (text, readings, reach) = InCapitals(text, reach);
             if (readings.Count == 0)
@@ -200,7 +207,7 @@ internal sealed class Grammar
             );
             return null;
         }
-        if (Token.Of(text).Count > MostTokens)
+        if (ScenarioToken.Of(text).Count > MostTokens)
             diagnostics.Error(
                 "APP304",
                 Place(node, offset, 1),
@@ -213,9 +220,9 @@ internal sealed class Grammar
     }
 
     // By-laws write "the directors" for the Directors a scenario declares.
-    private (string Text, IReadOnlyCollection<Word> Readings, Reach Reach) InCapitals(string text, Reach reach)
+    private (string Text, IReadOnlyCollection<Word> Readings, ParseProgress Reach) InCapitals(string text, ParseProgress reach)
     {
-        var (declared, further) = (_names.AsDeclared(text), new Reach());
+        var (declared, further) = (_names.AsDeclared(text), new ParseProgress());
         if (declared == text)
             return (text, [], reach);
         var readings = Readings(declared, further);
@@ -223,11 +230,11 @@ internal sealed class Grammar
     }
 
     // Every way to read a text once idioms are taken out of it, each at most once.
-    private IReadOnlyCollection<Word> InOtherWords(string text, Reach reach, ReadOnlySpan<Idiom> idioms, ref Refusal? refusal)
+    private IReadOnlyCollection<Word> InOtherWords(string text, ParseProgress reach, ReadOnlySpan<Idiom> idioms, ref IdiomRefusal? refusal)
     {
         for (var i = 0; i < idioms.Length; i++)
         {
-            var ways = idioms[i].InOtherWords(text, _names, reach).Select(w => (Text: w, Reach: new Reach())).ToList();
+            var ways = idioms[i].InOtherWords(text, _names, reach).Select(w => (Text: w, Reach: new ParseProgress())).ToList();
             var readings = ways.SelectMany(w => Readings(w.Text, w.Reach)).ToList();
             // Other idioms are looked for only where none of the ways can be read as it is.
             if (readings.Count == 0)
@@ -279,16 +286,16 @@ internal sealed class Grammar
     }
 
     // The first sentence in which everything the word says has its slot.
-    private Sentence SentenceOf(Word word)
+    private ParsedTemplate SentenceOf(Word word)
     {
         var all = _byType[word.GetType()];
         return all.FirstOrDefault(s =>
                 s.Parameters.All(p => s.Has(p.Name!) || IsDefault(word, p.Name!))
-                && s.Pieces.OfType<Slot>().All(x => Property(word, x.Name) is not null)
+                && s.Pieces.OfType<SlotPiece>().All(x => Property(word, x.Name) is not null)
             ) ?? all[0];
     }
 
-    private string Write(ImmutableArray<Piece> pieces, Word word, bool english)
+    private string Write(ImmutableArray<TemplatePiece> pieces, Word word, bool english)
     {
         var text = new System.Text.StringBuilder();
         var must = word is Rule { Duty: true };
@@ -296,26 +303,26 @@ internal sealed class Grammar
         return text.ToString();
     }
 
-    private void Write(System.Text.StringBuilder text, ImmutableArray<Piece> pieces, Word word, bool english, ref bool must)
+    private void Write(System.Text.StringBuilder text, ImmutableArray<TemplatePiece> pieces, Word word, bool english, ref bool must)
     {
         void Add(string part) => text.Append(text.Length == 0 || part == "," ? "" : " ").Append(part);
         for (var i = 0; i < pieces.Length; i++)
         {
             switch (pieces[i])
             {
-                case Literal { Agrees: true } verb:
+                case LiteralPiece { Agrees: true } verb:
                     if (must && !english)
                         Add("must");
                     Add((must && !english) || Number(pieces, i, word) ? verb.Spellings[0].Many : verb.Spellings[0].One);
                     must = false;
                     break;
-                case Literal words:
+                case LiteralPiece words:
                     Add(english && must && words.Spellings[0].One is "shall" or "may" ? "must" : words.Spellings[0].One);
                     break;
-                case Slot slot:
+                case SlotPiece slot:
                     Add(_slots.Write(Property(word, slot.Name), slot.As, english, r => Write(r)));
                     break;
-                case Optional { Pieces: var inner } when inner.OfType<Slot>().Any(s => !IsDefault(word, s.Name)):
+                case OptionalPiece { Pieces: var inner } when inner.OfType<SlotPiece>().Any(s => !IsDefault(word, s.Name)):
                     Write(text, inner, word, english, ref must);
                     break;
             }
@@ -323,9 +330,9 @@ internal sealed class Grammar
     }
 
     // A word agrees with the slot before it or, at the start of a sentence, with the one after it.
-    private bool Number(ImmutableArray<Piece> pieces, int at, Word word)
+    private bool Number(ImmutableArray<TemplatePiece> pieces, int at, Word word)
     {
-        var slots = pieces.Take(at).Reverse().Concat(pieces.Skip(at + 1)).OfType<Slot>();
+        var slots = pieces.Take(at).Reverse().Concat(pieces.Skip(at + 1)).OfType<SlotPiece>();
         return slots
                 .Select(s => (Value: Property(word, s.Name), s.As, Beside: at > 0 && ReferenceEquals(s, pieces[at - 1])))
                 .Where(s => s.Beside || s.Value is not int)
@@ -349,9 +356,9 @@ internal sealed class Grammar
         return Equals(Property(word, slot), Property((Word)constructor.Invoke([.. without]), slot));
     }
 
-    private void Report(string text, Diagnostics diagnostics, int offset, Node? node, Reach reach)
+    private void Report(string text, Diagnostics diagnostics, int offset, Node? node, ParseProgress reach)
     {
-        var tokens = Token.Of(text);
+        var tokens = ScenarioToken.Of(text);
         var at = Math.Clamp(reach.Token, 0, tokens.Count);
         var slotTypes = reach.Expected.Where(e => e.IsSlot).ToList();
         // "The" is silent before a name: what is not known there is the name.
@@ -405,7 +412,7 @@ internal sealed class Grammar
             + (words.Count <= many ? "" : " or another word (for all, type: apparat words)");
     }
 
-    private static string? NearestName(List<Token> tokens, int at, IEnumerable<string> names) =>
+    private static string? NearestName(List<ScenarioToken> tokens, int at, IEnumerable<string> names) =>
         Enumerable
             .Range(2, 3)
             .Where(n => at + n <= tokens.Count)
@@ -414,15 +421,15 @@ internal sealed class Grammar
 
     private static SourceSpan Place(Node? node, int start, int length) => node?.Part(start, length) ?? SourceSpan.Nowhere;
 
-    private IEnumerable<(int End, Said Said)> Match(
-        Sentence sentence,
-        ImmutableArray<Piece> pieces,
+    private IEnumerable<(int End, FilledSlots Said)> Match(
+        ParsedTemplate sentence,
+        ImmutableArray<TemplatePiece> pieces,
         int piece,
         string text,
-        List<Token> tokens,
+        List<ScenarioToken> tokens,
         int at,
-        Said said,
-        Reach reach
+        FilledSlots said,
+        ParseProgress reach
     )
     {
         if (piece == pieces.Length)
@@ -432,7 +439,7 @@ internal sealed class Grammar
         }
         switch (pieces[piece])
         {
-            case Literal words:
+            case LiteralPiece words:
                 reach.Expect(at, words.Spellings[0].One, null);
                 var (end, must) =
                     at < tokens.Count && words.Is(tokens[at].Text, startsSentence: at == 0) ? (at + 1, false)
@@ -445,9 +452,9 @@ internal sealed class Grammar
                 foreach (var m in Match(sentence, pieces, piece + 1, text, tokens, end, must ? said with { Must = true } : said, reach))
                     yield return m;
                 break;
-            case Slot slot:
+            case SlotPiece slot:
                 var type = sentence.TypeOf(slot.Name);
-                reach.Expect(at < tokens.Count && IsThe(tokens[at]) ? at + 1 : at, Slots.Expects(type), type);
+                reach.Expect(at < tokens.Count && IsThe(tokens[at]) ? at + 1 : at, SlotValueSyntax.Expects(type), type);
                 var (value, next) = _slots.Read(type, text, tokens, at, reach);
                 if (value is not null)
                 {
@@ -466,7 +473,7 @@ internal sealed class Grammar
                         yield return m;
                 }
                 break;
-            case Optional { Pieces: var inner }:
+            case OptionalPiece { Pieces: var inner }:
                 var with = false;
                 foreach (var m in Match(sentence, inner, 0, text, tokens, at, said, reach))
                 {
@@ -485,20 +492,20 @@ internal sealed class Grammar
         }
     }
 
-    private static bool IsThe(Token token) => token.Text is "the" or "The";
+    private static bool IsThe(ScenarioToken token) => token.Text is "the" or "The";
 
     // "On petition of 10% of Members, ...": tails before the head, each closed by a comma.
     private IEnumerable<(int End, ImmutableList<Tail> Tails)> LeadingTails(
         Type head,
         string text,
-        List<Token> tokens,
+        List<ScenarioToken> tokens,
         int at,
         ImmutableList<Tail> tails,
-        Reach reach
+        ParseProgress reach
     )
     {
         yield return (at, tails);
-        var own = new Reach();
+        var own = new ParseProgress();
         foreach (var (end, tail) in OneTail(head, text, tokens, at, tails, own))
         {
             own.Expect(end, ",", null);
@@ -513,10 +520,10 @@ internal sealed class Grammar
     private IEnumerable<(int End, ImmutableList<Tail> Tails)> MatchTails(
         Type head,
         string text,
-        List<Token> tokens,
+        List<ScenarioToken> tokens,
         int at,
         ImmutableList<Tail> tails,
-        Reach reach
+        ParseProgress reach
     )
     {
         yield return (at, tails);
@@ -533,10 +540,10 @@ internal sealed class Grammar
     private IEnumerable<(int End, Tail Tail)> OneTail(
         Type head,
         string text,
-        List<Token> tokens,
+        List<ScenarioToken> tokens,
         int at,
         ImmutableList<Tail> before,
-        Reach reach
+        ParseProgress reach
     )
     {
         foreach (var type in _takes[head])
@@ -549,7 +556,7 @@ internal sealed class Grammar
                 if (endsAnyRule && at == 0)
                     continue;
                 // What could follow every rule is worth mentioning in an error only once it has begun.
-                var own = endsAnyRule ? new Reach() : reach;
+                var own = endsAnyRule ? new ParseProgress() : reach;
                 foreach (var (end, said) in Match(sentence, sentence.Pieces, 0, text, tokens, at, sentence.Unsaid, own))
                     yield return (end, (Tail)Make(sentence, said));
                 if (endsAnyRule)
@@ -558,7 +565,7 @@ internal sealed class Grammar
         }
     }
 
-    private static Word Make(Sentence sentence, Said said)
+    private static Word Make(ParsedTemplate sentence, FilledSlots said)
     {
         var parameters = sentence.Parameters;
         var arguments = new object?[parameters.Length];
@@ -574,16 +581,18 @@ internal sealed class Grammar
         return parameter.DefaultValue is { } given && type.IsEnum ? Enum.ToObject(type, given) : parameter.DefaultValue;
     }
 
-    private sealed class TemplatesOf(Lexicon lexicon)
+    private sealed class TemplateCache(Lexicon lexicon)
     {
-        private readonly Lazy<(Dictionary<Type, ImmutableArray<Sentence>>, Dictionary<Type, ImmutableArray<Type>>)> _canonical = new(() =>
-            Taken(lexicon, english: false)
+        private readonly Lazy<(Dictionary<Type, ImmutableArray<ParsedTemplate>>, Dictionary<Type, ImmutableArray<Type>>)> _canonical = new(
+            () =>
+                Taken(lexicon, english: false)
         );
-        private readonly Lazy<(Dictionary<Type, ImmutableArray<Sentence>>, Dictionary<Type, ImmutableArray<Type>>)> _english = new(() =>
-            Taken(lexicon, english: true)
+        private readonly Lazy<(Dictionary<Type, ImmutableArray<ParsedTemplate>>, Dictionary<Type, ImmutableArray<Type>>)> _english = new(
+            () =>
+                Taken(lexicon, english: true)
         );
 
-        public (Dictionary<Type, ImmutableArray<Sentence>> ByType, Dictionary<Type, ImmutableArray<Type>> Takes) Of(bool english) =>
+        public (Dictionary<Type, ImmutableArray<ParsedTemplate>> ByType, Dictionary<Type, ImmutableArray<Type>> Takes) Of(bool english) =>
             english ? _english.Value : _canonical.Value;
     }
 }

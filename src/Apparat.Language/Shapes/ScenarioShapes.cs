@@ -6,7 +6,7 @@ namespace Apparat.Language.Shapes;
 /// <summary>The shape of a scenario file, key by key.</summary>
 internal static class ScenarioShapes
 {
-    private static readonly (string, Shape)[] Cited =
+    private static readonly (string, ValueShape)[] Cited =
     [
         ("source", new ListShape("where it comes from: keys of sources.bib, or declared", new TextShape("a key"))),
         ("known", new DateShape("the first day on which people could have known it")),
@@ -53,13 +53,13 @@ internal static class ScenarioShapes
                     "seats",
                     new EitherShape(
                         "the number of seats, a range, or a number for each day on which it changed",
-                        new WholeShape("a number"),
+                        new WholeNumberShape("a number"),
                         new TextShape("the fewest and the most, such as 3..9", @"^\d+ *\.\. *\d+$"),
-                        new NamesShape("sizes by day", new WholeShape("a number"), @"^\d{4}-\d{2}-\d{2}$")
+                        new NamedEntriesShape("sizes by day", new WholeNumberShape("a number"), @"^\d{4}-\d{2}-\d{2}$")
                     )
                 ),
-                ("least", new WholeShape("the smallest number of seats its rules allow")),
-                ("most", new WholeShape("the largest number of seats it can ever have")),
+                ("least", new WholeNumberShape("the smallest number of seats its rules allow")),
+                ("most", new WholeNumberShape("the largest number of seats it can ever have")),
                 ("each", new TextShape("what one member is called, such as Director")),
                 ("member", new TextShape("older name of each")),
                 ("also called", new ListShape("its other names in the document", new TextShape("a name"))),
@@ -110,8 +110,8 @@ internal static class ScenarioShapes
                 ("holds", Organs.As("the seats this person holds on the first day")),
                 ("born", new DateShape("day of birth")),
                 ("joined", new DateShape("day of joining")),
-                ("branch", new WholeShape("the branch this person comes from, counted from 0")),
-                ("attributes", new NamesShape("numbers known about this person, and what they share with others", Number)),
+                ("branch", new WholeNumberShape("the branch this person comes from, counted from 0")),
+                ("attributes", new NamedEntriesShape("numbers known about this person, and what they share with others", Number)),
                 ("note", new TextShape("anything")),
                 .. Cited,
             ]
@@ -123,17 +123,17 @@ internal static class ScenarioShapes
     public static FieldsShape Cadres { get; } =
         new(
             "a group of people without names",
-            [("number", new WholeShape("how many")), ("called", new TextShape("what one of them is called")), .. Cited]
+            [("number", new WholeNumberShape("how many")), ("called", new TextShape("what one of them is called")), .. Cited]
         );
 
     public static FieldsShape Branches { get; } =
         new(
             "the membership by branches",
             [
-                ("number", new WholeShape("how many branches")),
+                ("number", new WholeNumberShape("how many branches")),
                 ("called", new TextShape("what one branch is called")),
                 ("members", Number.As("members of a branch")),
-                ("leanings", new NamesShape("which part of the members supports which faction leader", Number)),
+                ("leanings", new NamedEntriesShape("which part of the members supports which faction leader", Number)),
                 ("loyalties", Number.As("how strong the loyalties of ordinary people are at the start")),
                 .. Cited,
             ]
@@ -155,7 +155,7 @@ internal static class ScenarioShapes
             "a formula for one quality",
             [
                 ("base", Number.As("its value without attributes, drawn for each person separately")),
-                ("plus", new NamesShape("what each unit of an attribute adds", Number)),
+                ("plus", new NamedEntriesShape("what each unit of an attribute adds", Number)),
                 ("low", Number.As("the least value")),
                 ("high", Number.As("the greatest value")),
                 .. Cited,
@@ -165,8 +165,8 @@ internal static class ScenarioShapes
     public static FieldsShape Traits { get; } =
         new(
             "qualities by group",
-            ("faction leaders", new NamesShape("formulas for contenders and founders", TraitOrNumber)),
-            ("other eligible people", new NamesShape("formulas for all others", TraitOrNumber))
+            ("faction leaders", new NamedEntriesShape("formulas for contenders and founders", TraitOrNumber)),
+            ("other eligible people", new NamedEntriesShape("formulas for all others", TraitOrNumber))
         );
 
     private static EitherShape TraitOrNumber => new("prestige, competence, capacity or an issue", new NumberShape("its value"), Trait);
@@ -175,7 +175,7 @@ internal static class ScenarioShapes
         new(
             "a document that harms the people it names",
             [
-                ("harms", new NamesShape("whose reputation it lowers, and by how much", Number)),
+                ("harms", new NamedEntriesShape("whose reputation it lowers, and by how much", Number)),
                 ("asks to remove", new TextShape("the office whose holder it asks to remove")),
                 ("against holder", Number.As("extra harm to that holder")),
                 ("audiences", Organs.As("who may hear it, from the smallest body to the largest")),
@@ -258,7 +258,7 @@ internal static class ScenarioShapes
             ("main outcome", new TextShape("the outcome that the answer is about")),
             ("fall", new TextShape("the outcome that says a rival has fallen")),
             ("branch", new DateShape("the day from which the second comparison removes the powers")),
-            ("rivals", new NamesShape("rivals in the groups that textbooks use", new ListShape("who", new TextShape("a person")))),
+            ("rivals", new NamedEntriesShape("rivals in the groups that textbooks use", new ListShape("who", new TextShape("a person")))),
             ("scope", new ListShape("limits of the question that reports must mention", new TextShape("a sentence")))
         )
         {
@@ -309,7 +309,7 @@ internal static class ScenarioShapes
         new(
             "what a class needs beside the cards",
             ("background", new TextShape("what really happened, in a few sentences")),
-            ("terms", new NamesShape("names and words that need explaining", new TextShape("what it means"))),
+            ("terms", new NamedEntriesShape("names and words that need explaining", new TextShape("what it means"))),
             ("what if", new ListShape("what-if questions to start from", new TextShape("a question"))),
             ("look up", new ListShape("searches and statements to try on the record", new TextShape("a few words"))),
             ("aftermath", new ListShape("what followed, and who suffered from it", CardFact)),
@@ -338,7 +338,10 @@ internal static class ScenarioShapes
         new(
             "a file of default clauses, and which bodies here have another name there",
             ("law", new TextShape("the short name of a shipped law, or a file of default clauses in the same folder")),
-            ("as", new NamesShape("the names of bodies in the law, each with its name here", new TextShape("an organ of this scenario")))
+            (
+                "as",
+                new NamedEntriesShape("the names of bodies in the law, each with its name here", new TextShape("an organ of this scenario"))
+            )
         );
 
     public static FieldsShape Checks { get; } =
@@ -347,16 +350,25 @@ internal static class ScenarioShapes
             ("board", new TextShape("the main governing body")),
             ("members", new TextShape("the voting members")),
             ("chair", new TextShape("the highest office")),
-            ("sure", new NamesShape("the answers on the page of rules that Apparat is sure of", new TextShape("an answer"))),
-            ("roughly sure", new NamesShape("the answers of which only a figure or a second body is unsure", new TextShape("an answer"))),
+            ("sure", new NamedEntriesShape("the answers on the page of rules that Apparat is sure of", new TextShape("an answer"))),
+            (
+                "roughly sure",
+                new NamedEntriesShape("the answers of which only a figure or a second body is unsure", new TextShape("an answer"))
+            ),
             (
                 "confirmed",
-                new NamesShape("the answers, clauses and weak points that a person has checked", new TextShape("an answer, yes or no"))
+                new NamedEntriesShape(
+                    "the answers, clauses and weak points that a person has checked",
+                    new TextShape("an answer, yes or no")
+                )
             ),
-            ("may mean", new NamesShape("less likely readings, by their clause", new ListShape("readings", new TextShape("a sentence")))),
+            (
+                "may mean",
+                new NamedEntriesShape("less likely readings, by their clause", new ListShape("readings", new TextShape("a sentence")))
+            ),
             (
                 "loopholes",
-                new NamesShape(
+                new NamedEntriesShape(
                     "the clauses that may open a loophole, by its kind",
                     new ListShape("clauses", new TextShape("the id of a clause"))
                 )
@@ -381,11 +393,11 @@ internal static class ScenarioShapes
             ("left out", new TextShape("what this file does not cover")),
             ("special resolution", new TextShape("the majority that this term means")),
             ("binding", new ListShape("the clauses that apply whatever the rules say", new TextShape("the number of a clause"))),
-            ("exceptions", new NamesShape("the clauses that replace another where there are few members", LawException)),
-            ("bodies", new NamesShape("the bodies and offices it is about", LawOrgan)),
+            ("exceptions", new NamedEntriesShape("the clauses that replace another where there are few members", LawException)),
+            ("bodies", new NamedEntriesShape("the bodies and offices it is about", LawOrgan)),
             (
                 "clauses",
-                new NamesShape(
+                new NamedEntriesShape(
                     "its clauses",
                     new EitherShape("a clause", new SentenceShape("a sentence", [.. Grammar.RuleFamilies]), Clause),
                     @"^[^/,;\s]+$"
@@ -416,7 +428,7 @@ internal static class ScenarioShapes
         new(
             "a scenario: the rules, the people, what happens to them, and the question",
             ("scenario", new TextShape("its title")),
-            (Lineage.Key, new TextShape("a scenario in the same folder that supplies everything this file leaves out")),
+            (ParentScenarioMerger.Key, new TextShape("a scenario in the same folder that supplies everything this file leaves out")),
             ("about", new TextShape("what it is about, in a sentence")),
             ("from", new DateShape("the first day")),
             ("until", new DateShape("the last day")),
@@ -431,20 +443,20 @@ internal static class ScenarioShapes
             ("tables", Tables),
             (
                 "attributes",
-                new NamesShape(
+                new NamedEntriesShape(
                     "what persons may share by name, such as an employer, with what it can be",
                     new ListShape("what it can be; empty for anything", new TextShape("a value"))
                 )
             ),
-            ("bodies", new NamesShape("the bodies and offices", Organ)),
+            ("bodies", new NamedEntriesShape("the bodies and offices", Organ)),
             (
                 "issues",
-                new NamesShape(
+                new NamedEntriesShape(
                     "at most three political issues, with the common position on the first day",
                     new EitherShape("an issue", new NumberShape("a number, a range or a distribution"), Issue)
                 )
             ),
-            ("people", new NamesShape("people with names", Person)),
+            ("people", new NamedEntriesShape("people with names", Person)),
             (
                 "contenders",
                 new EitherShape(
@@ -465,14 +477,14 @@ internal static class ScenarioShapes
                 "founders",
                 new EitherShape("faction leaders who do not compete", new ListShape("their names", new TextShape("a person")), Heads)
             ),
-            ("other eligible people", new EitherShape("people without names who can be chosen", new WholeShape("how many"), Cadres)),
+            ("other eligible people", new EitherShape("people without names who can be chosen", new WholeNumberShape("how many"), Cadres)),
             ("branches", Branches),
             ("loyalties", new ListShape("loyalties from before the first day", Tie)),
             ("traits", Traits),
-            ("documents", new NamesShape("papers", Document)),
+            ("documents", new NamedEntriesShape("papers", Document)),
             (
                 "clauses",
-                new NamesShape(
+                new NamedEntriesShape(
                     "the rules, by the numbers of the document",
                     new EitherShape(
                         "a clause",
@@ -488,7 +500,7 @@ internal static class ScenarioShapes
             ),
             (
                 "events",
-                new NamesShape(
+                new NamedEntriesShape(
                     "what happens, by day",
                     new EitherShape(
                         "an event",
@@ -510,10 +522,10 @@ internal static class ScenarioShapes
                     new FieldsShape("the standard sentences, changed", ("also", Behaviour), ("without", Behaviour))
                 )
             ),
-            ("priors", new NamesShape("your own assumed range for any parameter, by name", Number)),
+            ("priors", new NamedEntriesShape("your own assumed range for any parameter, by name", Number)),
             (
                 "outcomes",
-                new NamesShape(
+                new NamedEntriesShape(
                     "what to count, for each person X",
                     new SentenceShape("when it is true of X", typeof(Condition)),
                     @"^[a-z][a-z0-9_]*\(X\)$"
@@ -521,11 +533,14 @@ internal static class ScenarioShapes
             ),
             ("measures", new ListShape("numbers that every run records", new SentenceShape("a sentence", typeof(Measure)))),
             ("question", Question),
-            ("factors", new NamesShape("a cause that could explain the outcome", Factor)),
-            ("cards", new NamesShape("causes grouped under the names that textbooks use", Card)),
+            ("factors", new NamedEntriesShape("a cause that could explain the outcome", Factor)),
+            ("cards", new NamedEntriesShape("causes grouped under the names that textbooks use", Card)),
             (
                 "stages",
-                new NamesShape("rivals in the stages of the textbooks, for the cards", new ListShape("who", new TextShape("a contender")))
+                new NamedEntriesShape(
+                    "rivals in the stages of the textbooks, for the cards",
+                    new ListShape("who", new TextShape("a contender"))
+                )
             ),
             ("phrasebook", Deeds.PhrasebookBinder.Shape),
             ("deeds", new ListShape("decisions of single people that are given", new TextShape("who does what, and when"))),
@@ -533,7 +548,7 @@ internal static class ScenarioShapes
             ("record", Record),
             (
                 "facts",
-                new NamesShape(
+                new NamedEntriesShape(
                     "observations with the values they really had, to fit the model and to check it",
                     new EitherShape(
                         "the value",
@@ -547,6 +562,6 @@ internal static class ScenarioShapes
         )
         {
             Required = ["scenario", "from", "until", "bodies"],
-            Instead = Lineage.Key,
+            Instead = ParentScenarioMerger.Key,
         };
 }

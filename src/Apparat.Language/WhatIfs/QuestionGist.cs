@@ -5,11 +5,11 @@ namespace Apparat.WhatIfs;
 /// <summary>A supposition without its grammar: the stems of the words that carry meaning, and how often it is negated.</summary>
 internal sealed record QuestionGist(string[] Stems, int Negations)
 {
-    private static readonly HashSet<string> Negating = Scanner.Set(
+    private static readonly HashSet<string> Negating = WordScanner.Set(
         "not no never without nobody hadnt didnt wasnt werent hasnt havent doesnt dont isnt arent couldnt cant cannot wouldnt refused refuses"
     );
 
-    private static readonly HashSet<string> Fillers = Scanner.Set(
+    private static readonly HashSet<string> Fillers = WordScanner.Set(
         "what if had has have having was were is are be been being did does do could can got get gets gotten the a an his her their its "
             + "there of to as at on in into for from with and up just actually really simply ever still even only all both any able "
             + "allowed decided so then much very bit like please um would wouldve"
@@ -41,7 +41,7 @@ internal sealed record QuestionGist(string[] Stems, int Negations)
         return new([.. words.Where(w => !Fillers.Contains(w) && !Negating.Contains(w)).Select(Stem)], words.Count(Negating.Contains));
     }
 
-    public static string[] WordsOf(string text) => [.. Scanner.Words(text).Select(word => word.Replace("'", ""))];
+    public static string[] WordsOf(string text) => [.. WordScanner.Words(text).Select(word => word.Replace("'", ""))];
 
     private static string Stem(string word) => word is "dead" or "death" ? "die" : Stemmer.Stem(word);
 }

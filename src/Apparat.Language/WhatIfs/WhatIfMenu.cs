@@ -8,7 +8,7 @@ internal sealed record WhatIfEntry(string Group, string Question)
     /// <summary>Further words by which it is found.</summary>
     public string Hints { get; init; } = "";
 
-    /// <summary>Null if the question is left to <see cref="CommonQuestions"/>.</summary>
+    /// <summary>Null if the question is left to <see cref="CommonWhatIfs"/>.</summary>
     public WhatIfReading? Reading { get; init; }
 }
 

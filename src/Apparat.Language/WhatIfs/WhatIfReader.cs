@@ -3,7 +3,7 @@ using Apparat.Language.Files;
 
 namespace Apparat.WhatIfs;
 
-/// <summary>Finds the entry of the <see cref="WhatIfMenu"/>, or the wording of <see cref="CommonQuestions"/>, that a what-if fits.</summary>
+/// <summary>Finds the entry of the <see cref="WhatIfMenu"/>, or the wording of <see cref="CommonWhatIfs"/>, that a what-if fits.</summary>
 internal sealed class WhatIfReader(Scenario scenario, Lexicon lexicon)
 {
     private const int MostLetters = 400;
@@ -36,7 +36,7 @@ internal sealed class WhatIfReader(Scenario scenario, Lexicon lexicon)
             .OrderByDescending(p => p.Stems.Length)
             .ToList();
         var supposed = Supposition.Of(clause, word => QuestionGist.Of(word).Stems is [var stem] && people.Exists(p => p.Stems[0] == stem));
-        var meanings = new CommonQuestions(scenario, supposed).All.ToList();
+        var meanings = new CommonWhatIfs(scenario, supposed).All.ToList();
         gist = Corrected(
             QuestionGist.Of(supposed.Words),
             [.. meanings.SelectMany(m => m.Pattern.Stems), .. people.SelectMany(p => p.Stems)]

@@ -47,7 +47,7 @@ public sealed class Node
     public bool InFlow { get; init; }
 
     /// <summary>How days and numbers are written around it: in its column, or in its file.</summary>
-    internal ValueFormat Format
+    internal DateNumberFormatDetector Format
     {
         get => field ?? File.Format;
         init;
@@ -66,7 +66,7 @@ public sealed class Node
     public SourceSpan Span => Kind == NodeKind.Text ? Part(0, Text.Length) : new(File.Path, Line, Column, 1);
 
     /// <summary>The value of a key, under either name if it has two; null if there is none.</summary>
-    public Node? this[string key] => Value(key) ?? (KeyNames.Other(key) is { } other ? Value(other) : null);
+    public Node? this[string key] => Value(key) ?? (KeyAliases.Other(key) is { } other ? Value(other) : null);
 
     private Node? Value(string key) => Entries.FirstOrDefault(e => e.Key.Text == key).Value;
 

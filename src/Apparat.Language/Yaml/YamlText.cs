@@ -34,7 +34,7 @@ public sealed class YamlText
     public ImmutableArray<string> Lines => [.. _lines];
 
     /// <summary>How days and numbers are written in it.</summary>
-    internal ValueFormat Format { get; }
+    internal DateNumberFormatDetector Format { get; }
 
     /// <summary>Reads bytes; says what is wrong with them in <paramref name="diagnostics"/>.</summary>
     public static YamlText Read(string path, ReadOnlySpan<byte> bytes, Diagnostics diagnostics) =>

@@ -3,7 +3,7 @@ using System.Text.Json.Nodes;
 namespace Apparat.LanguageModels.Servers;
 
 /// <summary>LM Studio may drop a part of what does not fit. So the model must be loaded already, with a context that is long enough.</summary>
-internal sealed class LmStudioClient(ModelServer server, string model) : OpenAiStyleClient(server, model)
+internal sealed class LmStudioClient(ModelServerConnection server, string model) : OpenAiStyleClient(server, model)
 {
     private const int LeastReplyTokens = 4096;
 
@@ -13,15 +13,15 @@ internal sealed class LmStudioClient(ModelServer server, string model) : OpenAiS
         var catalogue = ServerJson.Read(await Server.Fetch("../api/v1/models", body: null, cancel), ServerJson.Default.Catalogue);
         var contexts =
             from listed in catalogue.Models
-                ?? throw Failures.SetUp("Apparat needs LM Studio 0.4 or later. Update it, or check its address.")
+                ?? throw ModelFailureWording.SetUp("Apparat needs LM Studio 0.4 or later. Update it, or check its address.")
             from instance in listed.LoadedInstances ?? []
             where instance.Id == Model || listed.Key == Model
             select instance.Config?.ContextLength;
-        var needed = Tokens.Generously(text) + LeastReplyTokens;
+        var needed = TokenEstimator.Generously(text) + LeastReplyTokens;
         var advice = $"Load it in LM Studio with a context length of at least {needed:N0}.";
         return contexts.Min() switch
         {
-            null => throw Failures.SetUp($"{Model} is not loaded. {advice}"),
+            null => throw ModelFailureWording.SetUp($"{Model} is not loaded. {advice}"),
             var context when context < needed => throw new LanguageModelException(
                 ModelFailure.RequestTooLong,
                 $"The request is too long for {Model} with its context of {context:N0} tokens. {advice}"
@@ -30,9 +30,9 @@ internal sealed class LmStudioClient(ModelServer server, string model) : OpenAiS
         };
     }
 
-    internal sealed record Catalogue(Listed[]? Models);
+    internal sealed record Catalogue(ListedModel[]? Models);
 
-    internal sealed record Listed(string? Key, Instance[]? LoadedInstances);
+    internal sealed record ListedModel(string? Key, Instance[]? LoadedInstances);
 
     internal sealed record Instance(string? Id, Configuration? Config);
 

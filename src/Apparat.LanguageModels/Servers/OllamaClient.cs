@@ -5,7 +5,7 @@ using Microsoft.Extensions.AI;
 namespace Apparat.LanguageModels.Servers;
 
 /// <summary>Speaks Ollama's own protocol, the only one in which Ollama can be told to refuse a long request and not to shorten it.</summary>
-internal sealed class OllamaClient(ModelServer server, string model) : StreamingClient(server, model)
+internal sealed class OllamaClient(ModelServerConnection server, string model) : StreamingClient(server, model)
 {
     // A model's thoughts count as well.
     private const int MostReplyTokens = 16_384;
@@ -28,9 +28,9 @@ internal sealed class OllamaClient(ModelServer server, string model) : Streaming
         if (!string.IsNullOrEmpty(description.RemoteHost))
             throw IsRemote();
         var longest = LongestContext(description) ?? int.MaxValue;
-        if (Tokens.AtLeast(text) > longest)
-            throw Failures.RequestTooLong();
-        var wanted = (((Tokens.Generously(text) + MostReplyTokens) / ContextStep) + 1) * ContextStep;
+        if (TokenEstimator.AtLeast(text) > longest)
+            throw ModelFailureWording.RequestTooLong();
+        var wanted = (((TokenEstimator.Generously(text) + MostReplyTokens) / ContextStep) + 1) * ContextStep;
         return new()
         {
             ["truncate"] = false,
@@ -43,7 +43,7 @@ internal sealed class OllamaClient(ModelServer server, string model) : Streaming
     {
         var line = ServerJson.Read(json, ServerJson.Default.ChatLine);
         return line.Error is { } error
-            ? throw Failures.OfServer(status: null, ServerError.MessageIn(error))
+            ? throw ModelFailureWording.OfServer(status: null, ServerErrorParser.MessageIn(error))
             : Update(line.Message?.Content, line.Message?.Thinking, line.DoneReason, line.PromptEvalCount);
     }
 
@@ -51,9 +51,11 @@ internal sealed class OllamaClient(ModelServer server, string model) : Streaming
     {
         var release = await Server.Look("api/version", cancel) is ['{', ..] json ? ServerJson.Read(json, ServerJson.Default.Release) : null;
         if (!Version.TryParse(release?.Version?.Split('-', '+')[0], out var version))
-            throw Failures.SetUp("This server does not answer as Ollama does. Check the address in OLLAMA_HOST.");
+            throw ModelFailureWording.SetUp("This server does not answer as Ollama does. Check the address in OLLAMA_HOST.");
         if (version < FirstThatRefuses)
-            throw Failures.SetUp($"Ollama {version} shortens long requests in silence. Update it to {FirstThatRefuses} or later.");
+            throw ModelFailureWording.SetUp(
+                $"Ollama {version} shortens long requests in silence. Update it to {FirstThatRefuses} or later."
+            );
     }
 
     private static int? LongestContext(Description description) =>
@@ -64,7 +66,7 @@ internal sealed class OllamaClient(ModelServer server, string model) : Streaming
             : null;
 
     private LanguageModelException IsRemote() =>
-        Failures.SetUp(
+        ModelFailureWording.SetUp(
             $"Ollama would pass the request for {Model} on to another computer, so it was not sent. Choose a model that Ollama runs itself."
         );
 

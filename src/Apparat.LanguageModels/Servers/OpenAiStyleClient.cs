@@ -5,7 +5,7 @@ using Microsoft.Extensions.AI;
 namespace Apparat.LanguageModels.Servers;
 
 /// <summary>Speaks OpenAI's chat completions, as most servers do. It passes on endings and errors that OpenAI itself does not have.</summary>
-internal class OpenAiStyleClient(ModelServer server, string model) : StreamingClient(server, model)
+internal class OpenAiStyleClient(ModelServerConnection server, string model) : StreamingClient(server, model)
 {
     protected override string ChatPath => "chat/completions";
 
@@ -20,7 +20,7 @@ internal class OpenAiStyleClient(ModelServer server, string model) : StreamingCl
     {
         var chunk = ServerJson.Read(json, ServerJson.Default.Chunk);
         if (chunk.Error is { } error)
-            throw Failures.OfServer(status: null, ServerError.MessageIn(error));
+            throw ModelFailureWording.OfServer(status: null, ServerErrorParser.MessageIn(error));
         // A proxy may hide Ollama's greeting, but passes this on.
         if (chunk.SystemFingerprint == "fp_ollama")
             throw IsOllama();
@@ -33,7 +33,7 @@ internal class OpenAiStyleClient(ModelServer server, string model) : StreamingCl
     }
 
     private LanguageModelException IsOllama() =>
-        Failures.SetUp(
+        ModelFailureWording.SetUp(
             $"This server is Ollama, which shortens long requests in silence when it is called this way. Use ollama/{Model}, and put its address into OLLAMA_HOST."
         );
 

@@ -16,5 +16,6 @@ namespace Apparat.LanguageModels.Servers;
 [JsonSerializable(typeof(LmStudioClient.Catalogue))]
 internal sealed partial class ServerJson : JsonSerializerContext
 {
-    public static T Read<T>(string json, JsonTypeInfo<T> type) => JsonSerializer.Deserialize(json, type) ?? throw Failures.NotUnderstood();
+    public static T Read<T>(string json, JsonTypeInfo<T> type) =>
+        JsonSerializer.Deserialize(json, type) ?? throw ModelFailureWording.NotUnderstood();
 }

@@ -8,11 +8,11 @@ namespace Apparat.LanguageModels.Servers;
 /// A client for a server that streams its reply as one JSON object a line. It sends text alone, and no options such as a temperature,
 /// which reasoning models refuse.
 /// </summary>
-internal abstract class StreamingClient(ModelServer server, string model) : IChatClient
+internal abstract class StreamingClient(ModelServerConnection server, string model) : IChatClient
 {
     private const string EventPrefix = "data:";
 
-    protected ModelServer Server => server;
+    protected ModelServerConnection Server => server;
 
     protected string Model => model;
 
@@ -39,7 +39,7 @@ internal abstract class StreamingClient(ModelServer server, string model) : ICha
             yield return Read(json);
         }
         if (!hasJson)
-            throw Failures.NotUnderstood();
+            throw ModelFailureWording.NotUnderstood();
     }
 
     public Task<ChatResponse> GetResponseAsync(

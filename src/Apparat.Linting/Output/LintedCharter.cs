@@ -104,7 +104,7 @@ public sealed record LintedCharter(string File, string Name, LintResult Result)
     public string Cost =>
         Result.Cost.Size is not { } size
             ? "nobody inside chooses who sits where"
-            : $"to control every body, a group must first get {CircleFinding.Seats(Result.Cost)} ({string.Join("; or ", Result.Cost.Sets.Take(3).Select(Named))})";
+            : $"to control every body, a group must first get {LoopFindingBuilder.Seats(Result.Cost)} ({string.Join("; or ", Result.Cost.Sets.Take(3).Select(Named))})";
 
     private static string Named(ImmutableArray<(SeatClass Class, int Seats)> set) =>
         string.Join(

@@ -224,7 +224,7 @@ public static class SarifFindings
         foreach (var name in cure.Strike)
         {
             var e = finding.Evidence.FirstOrDefault(x => x.Name == name);
-            if (e?.Clause?.Text != name || ClauseLines.Of(e.Place, charter.Lines) is not { } lines)
+            if (e?.Clause?.Text != name || ClauseLineFinder.Of(e.Place, charter.Lines) is not { } lines)
                 return null;
             changes.Add(
                 new JsonObject

@@ -3,7 +3,7 @@ using System.Collections.Immutable;
 namespace Apparat.Linting.Reviews;
 
 /// <summary>What a motion does to some words.</summary>
-internal enum Fate
+internal enum WordChangeKind
 {
     Kept,
     Struck,
@@ -11,18 +11,18 @@ internal enum Fate
 }
 
 /// <summary>Some words of a clause, with the spaces around them.</summary>
-internal sealed record AmendedWords(string Text, Fate Fate);
+internal sealed record AmendedWords(string Text, WordChangeKind Fate);
 
 /// <summary>A clause with the words that a motion strikes out and inserts.</summary>
 internal sealed record AmendedClause(string Citation, ImmutableArray<AmendedWords> Words)
 {
     /// <summary>The clause as it stands; empty for a new one.</summary>
-    public string Before => Without(Fate.Inserted);
+    public string Before => Without(WordChangeKind.Inserted);
 
     /// <summary>The clause as it would read; empty if all of it is struck out.</summary>
-    public string After => Without(Fate.Struck);
+    public string After => Without(WordChangeKind.Struck);
 
-    private string Without(Fate fate) => string.Concat(Words.Where(w => w.Fate != fate).Select(w => w.Text)).Trim();
+    private string Without(WordChangeKind fate) => string.Concat(Words.Where(w => w.Fate != fate).Select(w => w.Text)).Trim();
 }
 
 /// <summary>A set of rules with its own numbers, such as a constitution or the by-laws that follow it.</summary>
@@ -30,7 +30,7 @@ internal sealed record AmendedClause(string Citation, ImmutableArray<AmendedWord
 /// <param name="Name">What it calls itself: "Bylaws".</param>
 /// <param name="NewClause">What a clause on a new subject would be: "a new clause at the end".</param>
 /// <param name="Doubt">Why a motion cannot safely name it and its clauses; empty if it can.</param>
-internal sealed record Instrument(int Index, string Name, string NewClause, string Doubt);
+internal sealed record GoverningDocument(int Index, string Name, string NewClause, string Doubt);
 
 /// <summary>Where a sentence stands in its document, for a motion to name.</summary>
 /// <param name="Instrument">The rules that it is part of.</param>
@@ -39,7 +39,14 @@ internal sealed record Instrument(int Index, string Name, string NewClause, stri
 /// <param name="Clause">The id of the first sentence of its paragraph, or of the paragraph that opens its list.</param>
 /// <param name="Label">The number before it if it begins an item of a list: "(a)". Otherwise empty.</param>
 /// <param name="NewClause">What a new clause on the same subject would be: "a new paragraph at the end of Article IV".</param>
-internal sealed record ClausePlace(Instrument Instrument, string Citation, string Heading, string Clause, string Label, string NewClause)
+internal sealed record ClausePlace(
+    GoverningDocument Instrument,
+    string Citation,
+    string Heading,
+    string Clause,
+    string Label,
+    string NewClause
+)
 {
     /// <summary>All headings above it but the title.</summary>
     public ImmutableArray<string> Subjects { get; init; } = [];
@@ -52,12 +59,12 @@ internal sealed record ClausePlace(Instrument Instrument, string Citation, strin
 }
 
 /// <summary>One thing to do in order to pass a motion, with the clauses that ask for it.</summary>
-internal sealed record VoteStep(string Text, ImmutableArray<string> Quotes)
+internal sealed record AdoptionStep(string Text, ImmutableArray<string> Quotes)
 {
     /// <summary>Whether it is the last line, which only lists further clauses to read.</summary>
     public bool IsReading { get; init; }
 
     /// <summary>A line for each step.</summary>
-    public static IEnumerable<string> Numbered(ImmutableArray<VoteStep> steps) =>
+    public static IEnumerable<string> Numbered(ImmutableArray<AdoptionStep> steps) =>
         steps.Select((step, at) => step.IsReading || steps.Length == 1 ? step.Text : $"{at + 1}. {step.Text}");
 }

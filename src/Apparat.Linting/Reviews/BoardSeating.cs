@@ -8,7 +8,7 @@ namespace Apparat.Linting.Reviews;
 /// <param name="Shares">The seats of each filler, the most first; empty if they cannot be counted.</param>
 /// <param name="Words">The same as <c>--confirm seats=…</c> takes it.</param>
 /// <param name="Certainty">As on the page of rules.</param>
-[Experimental(Unsettled.Id)]
+[Experimental(ExperimentalApi.Id)]
 public sealed record BoardSeating(string Body, string Text, ImmutableArray<SeatShare> Shares, string Words, string Certainty)
 {
     /// <summary>More seats than this are not drawn as dots.</summary>
@@ -35,7 +35,7 @@ public sealed record BoardSeating(string Body, string Text, ImmutableArray<SeatS
 /// <param name="Filler">Its name, or "?" for the seats that nothing accounts for.</param>
 /// <param name="Seats">How many they are at most.</param>
 /// <param name="IsInside">Whether it is one of those who govern.</param>
-[Experimental(Unsettled.Id)]
+[Experimental(ExperimentalApi.Id)]
 public sealed record SeatShare(string Filler, int Seats, bool IsInside)
 {
     internal const string Unknown = "?";

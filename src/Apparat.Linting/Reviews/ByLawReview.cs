@@ -26,7 +26,7 @@ public sealed record ByLawReview(
     public string Opening { get; init; } = "";
 
     /// <summary>Who fills the seats of the governing body; null if that is not known.</summary>
-    [Experimental(Unsettled.Id)]
+    [Experimental(ExperimentalApi.Id)]
     public BoardSeating? Seats { get; init; }
 
     /// <summary>Whether a language model has read the document.</summary>
@@ -71,7 +71,7 @@ public sealed record ByLawReview(
     internal List<WeakPoint> WithMotions => [.. WeakPoints.Where(point => point.Motion is not null).OrderBy(point => point.Motion!.Turn)];
 
     /// <summary>The steps to pass those motions, each set once. A document has one set for all.</summary>
-    internal IEnumerable<ImmutableArray<VoteStep>> WaysToPass =>
+    internal IEnumerable<ImmutableArray<AdoptionStep>> WaysToPass =>
         WithMotions.Select(point => point.Motion!.Steps).DistinctBy(steps => string.Concat(steps.Select(step => step.Text)));
 
     /// <summary>What to say where there is no point to show.</summary>
@@ -242,21 +242,21 @@ public sealed record DraftMotion(
 
     /// <summary>The clauses to show in place of the wording, where it strikes out words. A motion that only adds words is clear as it is.</summary>
     internal ImmutableArray<AmendedClause> Redline =>
-        Clauses.Any(clause => clause.Words.Any(words => words.Fate == Fate.Struck)) ? Clauses : [];
+        Clauses.Any(clause => clause.Words.Any(words => words.Fate == WordChangeKind.Struck)) ? Clauses : [];
 
     /// <summary>The words that introduce the <see cref="Redline"/>.</summary>
     internal string Preamble =>
         $"{Wording.Split(" be amended")[0]} be amended as follows, by deleting the words that are struck through and inserting those that are underlined:";
 
     /// <summary>What it takes to pass, step by step.</summary>
-    internal ImmutableArray<VoteStep> Steps
+    internal ImmutableArray<AdoptionStep> Steps
     {
         get => field.IsDefault ? [new($"{Needs} {Blockers}".TrimEnd(), [])] : field;
         init;
     }
 
     /// <summary>When to move it. A new quorum or way to amend would bind the motions after it.</summary>
-    internal MotionTurn Turn { get; init; }
+    internal MotionOrder Turn { get; init; }
 
     /// <summary>Everything there is to say about the vote, as one paragraph.</summary>
     public string Prospects => string.Join(' ', new[] { Needs, Blockers, SideEffects }.Where(t => t.Length > 0));
@@ -278,13 +278,13 @@ public sealed record DraftMotion(
             The rules as written have this weak point: {against.Title}. Nobody is said to have made use of it.
 
             NOTES FOR THE PROPOSER
-            {string.Join('\n', [against.Story, .. VoteStep.Numbered(Steps), SideEffects, ByLawReview.NoLegalAdvice])}
+            {string.Join('\n', [against.Story, .. AdoptionStep.Numbered(Steps), SideEffects, ByLawReview.NoLegalAdvice])}
 
             """;
 }
 
 /// <summary>The order in which motions are put.</summary>
-internal enum MotionTurn
+internal enum MotionOrder
 {
     Any,
 

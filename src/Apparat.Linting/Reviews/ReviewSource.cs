@@ -35,13 +35,13 @@ public sealed record ReviewSource(ImmutableArray<CitedSentence> Sentences)
     internal ImmutableDictionary<string, (double Probability, double Pooled, double Gravity)> Loopholes { get; init; } = [];
 
     /// <summary>What proofreading found; empty if only the scenario is at hand.</summary>
-    internal ImmutableArray<Takeovers.Slip> Slips { get; init; } = [];
+    internal ImmutableArray<Takeovers.DraftingSlip> Slips { get; init; } = [];
 
     /// <summary>Where each sentence that is a rule stands, by its id; empty if only the scenario is at hand.</summary>
     internal ImmutableDictionary<string, ClausePlace> Places { get; init; } = ImmutableDictionary<string, ClausePlace>.Empty;
 
     /// <summary>Works out the steps by which the document can be amended; null if only the scenario is at hand.</summary>
-    internal Func<CancellationToken, ImmutableArray<VoteStep>>? StepsToAmend { get; init; }
+    internal Func<CancellationToken, ImmutableArray<AdoptionStep>>? StepsToAmend { get; init; }
 
     /// <summary>What a scenario itself keeps of its document.</summary>
     public static ReviewSource Of(Charter charter)

@@ -35,7 +35,7 @@ public sealed class AdjournedQuorumFalls : LintRule
                     charter.Said(first.Name is null ? [name] : [first.Name, name]),
                     InTheRoom(charter.Meeting(norm.Body, Majority.Simple))
                 )
-                .By(charter, () => Absentees.Returning(charter, first.Name, name, norm.Body));
+                .By(charter, () => AbsenteeStories.Returning(charter, first.Name, name, norm.Body));
         }
     }
 

@@ -36,14 +36,14 @@ public sealed class AdmitsItsOwnElectors : LintRule
                         [by, members],
                         charter.Said([name, .. elects.Select(e => e.Provision)])
                     )
-                    .By(charter, () => Joiners.Of(charter, norm.Members, friends: true));
+                    .By(charter, () => NewMemberStory.Of(charter, norm.Members, friends: true));
             else if (chosen.Include(norm.By) && chosen.Between(norm.By) is [var elected, .. var between])
                 yield return Found(
                         $"{charter.Through(between.Add(norm.By))}{charter.Name(elected)} can decide who joins {members}, and so who elects {charter.Name(elected)}",
                         [charter.Name(elected), .. between.Select(charter.Name), by, members],
                         charter.Said([.. chosen.ProvisionsTo(norm.By), name])
                     )
-                    .By(charter, () => Joiners.Of(charter, norm.Members, friends: true));
+                    .By(charter, () => NewMemberStory.Of(charter, norm.Members, friends: true));
         }
     }
 }

@@ -24,7 +24,7 @@ public sealed class ClosedCircle : LintRule
         {
             var among = charter.Ordinary.Where(e => e.From != e.To && group.Contains(e.From) && group.Contains(e.To)).ToList();
             var names = group.Select(n => charter.Graph.Nodes[n].Name).ToImmutableArray();
-            yield return CircleFinding.Of(
+            yield return LoopFindingBuilder.Of(
                 this,
                 charter,
                 group,

@@ -33,14 +33,14 @@ public sealed class CountsOwnVotes : LintRule
                         [teller, body],
                         [charter.Said(name)]
                     )
-                    .By(charter, () => Teller.Of(charter, name, norm));
+                    .By(charter, () => VoteTellerStory.Of(charter, name, norm));
             else if (chosen.Count > 0)
                 yield return Found(
                         $"{body} can choose who counts the votes in elections to {body}: {teller}",
                         [teller, body],
                         charter.Said([name, .. chosen.Select(e => e.Provision)])
                     )
-                    .By(charter, () => Teller.Of(charter, name, norm));
+                    .By(charter, () => VoteTellerStory.Of(charter, name, norm));
         }
     }
 }

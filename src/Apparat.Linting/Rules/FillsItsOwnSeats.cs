@@ -25,7 +25,7 @@ public sealed class FillsItsOwnSeats : LintRule
             // One voter among many in a joint meeting does not fill their own seat.
             var own = charter.Ordinary.Where(e => e.From == node.Index && e.To == node.Index && e.Part > 0.5).ToList();
             if (!charter.Graph.CirclesOf(own, 1).IsEmpty)
-                yield return CircleFinding.Of(
+                yield return LoopFindingBuilder.Of(
                     this,
                     charter,
                     ImmutableSortedSet.Create(node.Index),

@@ -57,7 +57,7 @@ public sealed class FloodableRoll : LintRule
                     charter.Said(elects.Select(e => e.Name))
                 );
                 if (alone)
-                    finding = finding.By(charter, () => Joiners.Of(charter, members.Id));
+                    finding = finding.By(charter, () => NewMemberStory.Of(charter, members.Id));
                 // Where somebody admits them, that is the door to watch.
                 yield return admitted.Contains(members.Id) ? finding with { Severity = Severity.Note } : finding;
             }

@@ -32,7 +32,7 @@ public sealed class NoAffiliationCap : LintRule
                 continue;
             // Where organs hold the votes, or millions have them, no employer's people decide; nor where everybody has to agree.
             if (
-                OneAffiliation.People(charter, electors, rule.By(electors).Majority).AtMeans is null or > MemberMeeting.LargestGroup
+                AffiliationBlocStory.People(charter, electors, rule.By(electors).Majority).AtMeans is null or > MemberMeeting.LargestGroup
                 || rule.By(electors).Majority.IsUnanimous
             )
                 continue;
@@ -46,7 +46,7 @@ public sealed class NoAffiliationCap : LintRule
                         [charter.Name(body)],
                         [charter.Said(name)]
                     )
-                    .By(charter, () => OneAffiliation.Of(charter, electors, rule.By(electors).Majority));
+                    .By(charter, () => AffiliationBlocStory.Of(charter, electors, rule.By(electors).Majority));
         }
     }
 }

@@ -4,7 +4,7 @@ using Apparat.Takeovers;
 namespace Apparat.Linting.Rules;
 
 /// <summary>A rule that reports one kind of slip in the words of a document. A scenario alone has none.</summary>
-internal abstract class ProofRule(SlipKind kind) : LintRule
+internal abstract class ProofreadingRule(DraftingSlipKind kind) : LintRule
 {
     public override LintCategory Category => LintCategory.Proofreading;
 
@@ -14,14 +14,14 @@ internal abstract class ProofRule(SlipKind kind) : LintRule
         charter.Slips.Where(slip => slip.Kind == kind).Select(slip => Found(slip.Message, [], slip.Quotes));
 }
 
-internal sealed class DeadReference() : ProofRule(SlipKind.DeadReference)
+internal sealed class DeadReference() : ProofreadingRule(DraftingSlipKind.DeadReference)
 {
     public override string Id => "PRF001";
 
     public override string Title => "a reference names a clause that does not exist";
 }
 
-internal sealed class BrokenNumbering() : ProofRule(SlipKind.Numbering)
+internal sealed class BrokenNumbering() : ProofreadingRule(DraftingSlipKind.Numbering)
 {
     public override string Id => "PRF002";
 
@@ -30,28 +30,28 @@ internal sealed class BrokenNumbering() : ProofRule(SlipKind.Numbering)
     public override Severity Severity => Severity.Note;
 }
 
-internal sealed class WordsAgainstFigures() : ProofRule(SlipKind.WordsAndFigures)
+internal sealed class WordsAgainstFigures() : ProofreadingRule(DraftingSlipKind.WordsAndFigures)
 {
     public override string Id => "PRF003";
 
     public override string Title => "words and figures disagree";
 }
 
-internal sealed class TwoSizes() : ProofRule(SlipKind.TwoSizes)
+internal sealed class TwoSizes() : ProofreadingRule(DraftingSlipKind.TwoSizes)
 {
     public override string Id => "PRF004";
 
     public override string Title => "one body has two different sizes";
 }
 
-internal sealed class ClashingDeadlines() : ProofRule(SlipKind.Deadlines)
+internal sealed class ClashingDeadlines() : ProofreadingRule(DraftingSlipKind.Deadlines)
 {
     public override string Id => "PRF005";
 
     public override string Title => "two deadlines cannot both be met";
 }
 
-internal sealed class NoWayToAmend() : ProofRule(SlipKind.NoAmendment)
+internal sealed class NoWayToAmend() : ProofreadingRule(DraftingSlipKind.NoAmendment)
 {
     public override string Id => "PRF006";
 
@@ -60,14 +60,14 @@ internal sealed class NoWayToAmend() : ProofRule(SlipKind.NoAmendment)
     public override Severity Severity => Severity.Note;
 }
 
-internal sealed class VetoOnAmendments() : ProofRule(SlipKind.AmendmentVeto)
+internal sealed class VetoOnAmendments() : ProofreadingRule(DraftingSlipKind.AmendmentVeto)
 {
     public override string Id => "PRF007";
 
     public override string Title => "one body can block every amendment";
 }
 
-internal sealed class RivalDeciders() : ProofRule(SlipKind.RivalDeciders)
+internal sealed class RivalDeciders() : ProofreadingRule(DraftingSlipKind.RivalDeciders)
 {
     public override string Id => "PRF008";
     public override string Title => "two clauses disagree on who decides";

@@ -49,7 +49,7 @@ public sealed class QuorumBreakable : LintRule
                     [body],
                     [charter.Said(name)]
                 )
-                .By(charter, () => Absentees.Stopping(charter, name, norm));
+                .By(charter, () => AbsenteeStories.Stopping(charter, name, norm));
             // No more than a majority of the whole is the usual rule: what makes it breakable is who stays at home anyway.
             yield return 2 * (needed - 1) <= size ? finding with { Severity = Severity.Note } : finding;
         }

@@ -26,5 +26,5 @@ public sealed class UnlimitedProxies : LintRule
                 [charter.Name(proxies.Norm.Body)],
                 [charter.Said(proxies.Name)]
             )
-            .By(charter, () => ProxyHolder.Of(charter, proxies.Name, proxies.Norm.Body));
+            .By(charter, () => ProxyHolderStory.Of(charter, proxies.Name, proxies.Norm.Body));
 }

@@ -100,12 +100,12 @@ public sealed class Tenancy
                 _record
                     .Holdings.Where(h => h.Office == _office && h.Person != _person)
                     .OrderBy(h => h.From)
-                    .Select(h => new Absence(Why.Another, h.Days, Told(h)))
+                    .Select(h => new Absence(AbsenceReason.Another, h.Days, Told(h)))
             );
         if (Office.Created is { } created && created > DateOnly.MinValue)
             all.Add(
                 new(
-                    Why.Impossible,
+                    AbsenceReason.Impossible,
                     new(DateOnly.MinValue, created.AddDays(-1)),
                     new(Stretch.Of(created), $"{Office.Name} came into being", Office.Grounds)
                 )
@@ -114,15 +114,25 @@ public sealed class Tenancy
         {
             if (life.Born is { } born && born > DateOnly.MinValue)
                 all.Add(
-                    new(Why.Impossible, new(DateOnly.MinValue, born.AddDays(-1)), new(Stretch.Of(born), $"{name} was born", life.Grounds))
+                    new(
+                        AbsenceReason.Impossible,
+                        new(DateOnly.MinValue, born.AddDays(-1)),
+                        new(Stretch.Of(born), $"{name} was born", life.Grounds)
+                    )
                 );
             if (life.Died is { } died && died < DateOnly.MaxValue)
-                all.Add(new(Why.Impossible, new(died.AddDays(1), DateOnly.MaxValue), new(Stretch.Of(died), $"{name} died", life.Grounds)));
+                all.Add(
+                    new(
+                        AbsenceReason.Impossible,
+                        new(died.AddDays(1), DateOnly.MaxValue),
+                        new(Stretch.Of(died), $"{name} died", life.Grounds)
+                    )
+                );
         }
         if (Office.Covered is { } covered)
             all.Add(
                 new(
-                    Why.Complete,
+                    AbsenceReason.Complete,
                     covered,
                     new(covered, $"every holder of {Office.Name} is recorded, and {name} is not among them", Office.Grounds)
                 )
@@ -135,27 +145,32 @@ public sealed class Tenancy
     private ImmutableArray<RecordedFact> Reasons(IEnumerable<Absence> shown, Stretch stretch)
     {
         var there = shown.Where(s => s.Days.Meets(stretch)).ToImmutableArray();
-        ImmutableArray<Absence> Only(Why why) => [.. there.Where(s => s.Why == why)];
-        foreach (var why in (Why[])[Why.Another, Why.Impossible])
+        ImmutableArray<Absence> Only(AbsenceReason why) => [.. there.Where(s => s.Why == why)];
+        foreach (var why in (AbsenceReason[])[AbsenceReason.Another, AbsenceReason.Impossible])
         {
             if (Joined(Only(why).Select(s => s.Days)).Any(s => s.Contains(stretch)))
                 return [.. Only(why).Select(s => s.Fact)];
         }
-        return [.. Only(Why.Another).Select(s => s.Fact).Concat(Rows.IsEmpty ? Only(Why.Complete).Select(s => s.Fact) : Beside(stretch))];
+        return
+        [
+            .. Only(AbsenceReason.Another)
+                .Select(s => s.Fact)
+                .Concat(Rows.IsEmpty ? Only(AbsenceReason.Complete).Select(s => s.Fact) : Beside(stretch)),
+        ];
     }
 
     // The person's last holding before a stretch and their first after it.
     private IEnumerable<RecordedFact> Beside(Stretch stretch) =>
         Rows.Where(h => h.Days.Until < stretch.From).TakeLast(1).Concat(Rows.Where(h => h.From > stretch.Until).Take(1)).Select(Told);
 
-    private enum Why
+    private enum AbsenceReason
     {
         Another,
         Impossible,
         Complete,
     }
 
-    private sealed record Absence(Why Why, Stretch Days, RecordedFact Fact);
+    private sealed record Absence(AbsenceReason Why, Stretch Days, RecordedFact Fact);
 
     // Told with the day of leaving, as histories give it.
     private RecordedFact Told(Holding h) =>

@@ -2,7 +2,7 @@ using Apparat.Model.Effects;
 
 namespace Apparat.Model;
 
-// The hooks of version 0.1. Each answers from the effects of the word; HookAdapter reads those that a word overrides.
+// The hooks of version 0.1. Each answers from the effects of the word; LegacyHookAdapter reads those that a word overrides.
 public abstract partial record Limit
 {
     /// <summary>Whether it can keep somebody who holds no seat anywhere from taking one; it is not asked about them otherwise.</summary>

@@ -3,11 +3,11 @@ using Apparat.Model.Effects;
 
 namespace Apparat.Model;
 
-// The hooks of version 0.1. Each answers from the effects of the word; HookAdapter reads those that a word overrides.
+// The hooks of version 0.1. Each answers from the effects of the word; LegacyHookAdapter reads those that a word overrides.
 public abstract partial record Power
 {
     /// <summary>True if it is used by motions that are put to the vote, and does not work by itself.</summary>
-    public bool OffersMotions => Effect<MotionRight>()?.Propose is not null || HookAdapter.IsOverridden(Offer);
+    public bool OffersMotions => Effect<MotionRight>()?.Propose is not null || LegacyHookAdapter.IsOverridden(Offer);
 
     /// <summary>What may be put forward this month.</summary>
     public virtual void Offer(Situation now, MoveList moves) => Effect<MotionRight>()?.Propose?.Invoke(now, moves);

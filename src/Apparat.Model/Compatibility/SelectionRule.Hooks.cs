@@ -3,7 +3,7 @@ using Apparat.Numerics;
 
 namespace Apparat.Model;
 
-// The hooks of version 0.1. Each answers from the effects of the word; HookAdapter reads those that a word overrides.
+// The hooks of version 0.1. Each answers from the effects of the word; LegacyHookAdapter reads those that a word overrides.
 public abstract partial record SelectionRule
 {
     /// <summary>The head's own choice for a seat that no tail named anyone for; nobody leaves it empty.</summary>

@@ -3,7 +3,7 @@ using Apparat.Numerics;
 
 namespace Apparat.Model;
 
-// The hooks of version 0.1. Each answers from the effects of the word; HookAdapter reads those that a word overrides.
+// The hooks of version 0.1. Each answers from the effects of the word; LegacyHookAdapter reads those that a word overrides.
 public abstract partial record Tail
 {
     /// <summary>The holds this tail adds to those of its head.</summary>

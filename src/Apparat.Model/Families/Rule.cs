@@ -29,11 +29,11 @@ public abstract record Rule : Provision
     /// <summary>Its effects among the bodies of a charter, then those of its qualifiers. This is what the engine reads.</summary>
     public IEnumerable<Stated<IEffect>> AllEffects(IReadOnlyList<Organ> organs)
     {
-        foreach (var effect in HookAdapter.Complete(Effects(), this, this, organs))
+        foreach (var effect in LegacyHookAdapter.Complete(Effects(), this, this, organs))
             yield return new(effect, this);
         foreach (var tail in Tails)
         {
-            foreach (var effect in HookAdapter.Complete(tail.EffectsOn(this), tail, this, organs))
+            foreach (var effect in LegacyHookAdapter.Complete(tail.EffectsOn(this), tail, this, organs))
                 yield return new(effect, tail);
         }
     }

@@ -25,7 +25,7 @@ public sealed class Course(Scenario scenario)
     /// <summary>Later than every time step.</summary>
     public const int Never = int.MaxValue;
 
-    private readonly Dictionary<OrganId, Roster> _rosters = [];
+    private readonly Dictionary<OrganId, SeatSpellRecorder> _rosters = [];
     private readonly List<HostileVote> _votes = [];
 
     /// <summary>The scenario.</summary>
@@ -110,7 +110,7 @@ public sealed class Course(Scenario scenario)
 
     private List<SeatSpell> Spells(OrganId body) => _rosters.TryGetValue(body, out var roster) ? roster.Spells : [];
 
-    private sealed class Roster
+    private sealed class SeatSpellRecorder
     {
         private readonly Dictionary<PersonId, int> _openSpell = [];
         private readonly HashSet<PersonId> _present = [];

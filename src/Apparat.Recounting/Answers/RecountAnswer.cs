@@ -6,10 +6,10 @@ using Apparat.Reporting;
 namespace Apparat.Recounting.Answers;
 
 /// <summary>Recorded votes, counted again without the new members.</summary>
-[Experimental(Unsettled.Id)]
+[Experimental(ExperimentalApi.Id)]
 public sealed class RecountAnswer
 {
-    internal RecountAnswer(Recounted recounted, Contest? contest) =>
+    internal RecountAnswer(RecountResults recounted, OfficeHolderVotes? contest) =>
         (Recounted, Contest, Report) = (recounted, contest, RecountReport.Of(recounted, contest));
 
     /// <summary>The answer in words, with all its tables.</summary>
@@ -21,9 +21,9 @@ public sealed class RecountAnswer
     /// <summary>Each vote that was held.</summary>
     public IReadOnlyList<VoteRecount> Votes => field ??= [.. Recounted.Votes.Select(VoteRecount.Of)];
 
-    internal Recounted Recounted { get; }
+    internal RecountResults Recounted { get; }
 
-    internal Contest? Contest { get; }
+    internal OfficeHolderVotes? Contest { get; }
 
     /// <summary>Writes every figure, piece by piece, as <c>apparat recount --json</c> does.</summary>
     public void WriteJson(Action<string> write)
@@ -37,10 +37,10 @@ public sealed class RecountAnswer
     public string ToHtml(bool inFull = false) => (new RecountPage(Recounted, Contest).With(Report) with { IsInFull = inFull }).Document;
 
     /// <summary>The list of members as it was read, in which to fill in who appointed them.</summary>
-    public string MembersToCsv() => RecountFiles.Members(Recounted.Record);
+    public string MembersToCsv() => RecountCsv.Members(Recounted.Record);
 
     /// <summary>A table of members by votes: 1 for, 0 against, NA no side, 9 no seat.</summary>
-    public string MatrixToCsv() => RecountFiles.Matrix(Recounted.Record);
+    public string MatrixToCsv() => RecountCsv.Matrix(Recounted.Record);
 }
 
 /// <summary>One vote of a recount.</summary>
@@ -50,7 +50,7 @@ public sealed class RecountAnswer
 /// <param name="Verdict">Whether it took the new members.</param>
 /// <param name="Old">The sides of the old members.</param>
 /// <param name="New">The sides of the new members.</param>
-[Experimental(Unsettled.Id)]
+[Experimental(ExperimentalApi.Id)]
 public sealed record VoteRecount(string Title, DateOnly? Date, string Body, RecountVerdict Verdict, Headcount Old, Headcount New)
 {
     internal static VoteRecount Of(RecountedVote counted)

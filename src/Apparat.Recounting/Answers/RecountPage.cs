@@ -9,7 +9,7 @@ using Apparat.Reporting.Renderers;
 namespace Apparat.Recounting.Answers;
 
 /// <summary>A recount on one page: the verdict, its pictures, and the tables closed below.</summary>
-internal sealed class RecountPage(Recounted recount, Contest? contest)
+internal sealed class RecountPage(RecountResults recount, OfficeHolderVotes? contest)
 {
     private const int MostLineUps = 6;
 
@@ -36,36 +36,36 @@ internal sealed class RecountPage(Recounted recount, Contest? contest)
             [.. parts.OfType<PagePart>()]
         )
         {
-            AdviceIn = RecountAdvice.In,
+            AdviceIn = RecountOptionHints.In,
         };
     }
 
     private static Html Fact(string line) =>
-        RecountAdvice.Omit(line) is var fact && fact != line
+        RecountOptionHints.Omit(line) is var fact && fact != line
             ? Html.In("li", Html.Verbatim(fact), Html.In("span.on-screen", Html.Verbatim(line[fact.Length..])))
             : Html.In("li", Html.Verbatim(line));
 
-    private static PagePart?[] OfAContest(Contest contest) =>
+    private static PagePart?[] OfAContest(OfficeHolderVotes contest) =>
         [
-            new("votes", new ContestWording(contest).OnMajorities, "", new VotesPicture(contest).Figure),
+            new("votes", new OfficeHolderWording(contest).OnMajorities, "", new HolderVotesPicture(contest).Figure),
             contest.Seats is { } seats
-                ? new("seats", ContestWording.OnSeats(seats), "", SeatsPicture.Of(seats, contest.SeatsBefore))
+                ? new("seats", OfficeHolderWording.OnSeats(seats), "", LostSeatsPicture.Of(seats, contest.SeatsBefore))
                 : null,
         ];
 
-    private static Stand StandOf(Stance stance) =>
+    private static LineUpPosition StandOf(MemberStance stance) =>
         stance.Side switch
         {
-            Side.For => Stand.With,
-            Side.Against => Stand.Against,
-            _ => Stand.Neither,
+            Side.For => LineUpPosition.With,
+            Side.Against => LineUpPosition.Against,
+            _ => LineUpPosition.Neither,
         };
 
-    private static string Means(Stand stand) =>
+    private static string Means(LineUpPosition stand) =>
         stand switch
         {
-            Stand.With => "for",
-            Stand.Against => "against",
+            LineUpPosition.With => "for",
+            LineUpPosition.Against => "against",
             _ => "no side",
         };
 
@@ -80,15 +80,15 @@ internal sealed class RecountPage(Recounted recount, Contest? contest)
                     "contested",
                     $"They decided {Figures.Count(contested.Count(v => v.NewDecided))} of {Writing.Count(contested.Count, "contested vote")}",
                     "",
-                    ContestedPicture.Of(contested)
+                    ContestedVotesPicture.Of(contested)
                 ),
             Closest(),
             recount.Seats is { } seats
                 ? new(
                     "seats",
-                    ContestWording.OnSeats(seats),
-                    ContestWording.SeatsLost(seats, "the office-holder"),
-                    SeatsPicture.Of(seats, recount.SeatsBefore)
+                    OfficeHolderWording.OnSeats(seats),
+                    OfficeHolderWording.SeatsLost(seats, "the office-holder"),
+                    LostSeatsPicture.Of(seats, recount.SeatsBefore)
                 )
                 : null,
             WhoFollows(),
@@ -118,10 +118,10 @@ internal sealed class RecountPage(Recounted recount, Contest? contest)
                 )
             : decided.Count > 0 ? ($"The {(decided.Count == 1 ? "vote" : "votes")} that they decided", decided)
             : ("The closest votes", [.. recount.Shown.OrderBy(v => v.All.BreakEven?.Most ?? int.MaxValue).Take(MostLineUps)]);
-        var lineUp = new LineUp(_ => StandOf, Means, _kinds);
+        var lineUp = new VoteLineUpPicture(_ => StandOf, Means, _kinds);
         var bodies = Html.Each(
             votes.GroupBy(v => v.Vote.Roster.Body),
-            body => lineUp.Body(recount.Record.Rosters.Length > 1 ? body.Key : null, LineUp.Size(body), body.Select(Row))
+            body => lineUp.Body(recount.Record.Rosters.Length > 1 ? body.Key : null, VoteLineUpPicture.Size(body), body.Select(Row))
         );
         return new("line-ups", heading, "", lineUp.Figure(votes, $"one of the {_kinds.New}", bodies));
 
@@ -131,13 +131,13 @@ internal sealed class RecountPage(Recounted recount, Contest? contest)
 
     private PagePart? WhoFollows()
     {
-        var wording = new FollowingWording(recount);
+        var wording = new AppointeeLoyaltyWording(recount);
         return wording.HasAppointees
                 ? new(
                     "following",
                     wording.Verdict.Length > 0 ? wording.Verdict.TrimEnd('.') : "Who sides with the office-holder",
                     wording.Counts,
-                    FollowingPicture.Of(recount.Following!)
+                    AppointeeLoyaltyPicture.Of(recount.Following!)
                 )
             : wording.HasNewAndOld ? new("following", "Who sides with the office-holder", wording.NewAndOld, $"")
             : null;
@@ -146,13 +146,13 @@ internal sealed class RecountPage(Recounted recount, Contest? contest)
     private List<string> Unanswered()
     {
         List<string> questions = [];
-        if (!new FollowingWording(recount).HasAppointees)
+        if (!new AppointeeLoyaltyWording(recount).HasAppointees)
             questions.Add(
                 "Do appointees follow their appointer? That takes who appointed each member, and the appointer's side: their own ballot, or the columns holder and holder_side."
             );
         if (recount.Seats is null)
             questions.Add(
-                $"Who kept a seat? That takes the appointer's side, and the dates of elections or reappointments in a file {TableFolder.Renewals}."
+                $"Who kept a seat? That takes the appointer's side, and the dates of elections or reappointments in a file {RecountFileLoader.Renewals}."
             );
         return questions;
     }

@@ -6,7 +6,7 @@ namespace Apparat.Recounting.Believing;
 /// <summary>A motion without the powers: the chance that it fails, and the 90% interval of its yes votes.</summary>
 internal sealed record VoteForecast(double Fails, int Low, int High);
 
-internal sealed record WithoutPowers(VoteForecast Weighted, VoteForecast Unweighted);
+internal sealed record ForecastWithoutPowers(VoteForecast Weighted, VoteForecast Unweighted);
 
 /// <summary>A vote that the table is about.</summary>
 internal sealed record BeliefVote(string Title, DateOnly Date, int Needed, bool IsCounted);
@@ -24,7 +24,7 @@ internal sealed record BeliefVersion(
     bool HasPowers,
     double Fit,
     int EffectiveRuns,
-    ImmutableArray<ImmutableArray<WithoutPowers>> Without
+    ImmutableArray<ImmutableArray<ForecastWithoutPowers>> Without
 )
 {
     [JsonIgnore]
@@ -34,7 +34,7 @@ internal sealed record BeliefVersion(
 }
 
 /// <summary>Whether the powers of an office decided a vote, under all beliefs that fit the record.</summary>
-[Experimental(Unsettled.Id)]
+[Experimental(ExperimentalApi.Id)]
 public enum BeliefVerdict
 {
     /// <summary>Without them, the motion fails with a chance above 90%.</summary>

@@ -15,7 +15,7 @@ internal enum VoteResult
 }
 
 /// <summary>How many of a group stand on each side. A member with several votes counts as that many.</summary>
-[Experimental(Unsettled.Id)]
+[Experimental(ExperimentalApi.Id)]
 public readonly record struct Headcount(int For, int Against, int Abstain = 0, int Absent = 0, int Unknown = 0)
 {
     internal int Members => For + Against + Abstain + Absent + Unknown;
@@ -35,7 +35,7 @@ public readonly record struct Headcount(int For, int Against, int Abstain = 0, i
             _ => Unknown,
         };
 
-    internal static Headcount Of(IEnumerable<Stance> stances) =>
+    internal static Headcount Of(IEnumerable<MemberStance> stances) =>
         stances.Aggregate(default(Headcount), (count, s) => count.Plus(s.Side, s.Weight));
 
     internal Headcount Plus(Side side, int more = 1) =>

@@ -4,7 +4,7 @@ using Apparat.Recounting.Evidence;
 namespace Apparat.Recounting.Counting;
 
 /// <summary>What a recount shows. It concerns seats, and never says why anybody voted as they did.</summary>
-[Experimental(Unsettled.Id)]
+[Experimental(ExperimentalApi.Id)]
 public enum RecountVerdict
 {
     /// <summary>The old members alone give the same result, even with all who had left against them.</summary>
@@ -38,13 +38,13 @@ internal sealed class RecountedVote
     private readonly (int All, int Second) _votesThatLeft;
     private RecountVerdict? _verdict;
 
-    public RecountedVote(Vote vote, Newcomers newcomers)
-        : this(vote, newcomers, Tally.Of(vote)) { }
+    public RecountedVote(Vote vote, NewMemberCriterion newcomers)
+        : this(vote, newcomers, SubgroupTally.Of(vote)) { }
 
-    private RecountedVote(Vote vote, Newcomers newcomers, Tally everybody, Bounds? all = null)
+    private RecountedVote(Vote vote, NewMemberCriterion newcomers, SubgroupTally everybody, VoteCountBounds? all = null)
     {
         (Vote, Newcomers, Everybody) = (vote, newcomers, everybody);
-        var added = default(Tally);
+        var added = default(SubgroupTally);
         foreach (var stance in vote.Stances)
         {
             if (IsNew(stance))
@@ -52,16 +52,16 @@ internal sealed class RecountedVote
         }
         var (old, left) = (everybody.Without(added), newcomers.HadLeft(vote));
         (Old, New, HadLeft, _votesThatLeft) = (old.Heads, added.Heads, left.Count, VotesOf(left));
-        All = all ?? Bounds.Of(everybody, everybody, vote);
-        WithoutNew = added == default ? All : Bounds.Of(old, everybody, vote);
+        All = all ?? VoteCountBounds.Of(everybody, everybody, vote);
+        WithoutNew = added == default ? All : VoteCountBounds.Of(old, everybody, vote);
         DisagreesWithRecord = vote.RecordedAsCarried is { } recorded && All.Carries == !recorded;
     }
 
     public Vote Vote { get; }
 
-    public Newcomers Newcomers { get; }
+    public NewMemberCriterion Newcomers { get; }
 
-    public Tally Everybody { get; }
+    public SubgroupTally Everybody { get; }
 
     public Headcount Old { get; }
 
@@ -69,15 +69,15 @@ internal sealed class RecountedVote
 
     public int HadLeft { get; }
 
-    public Bounds All { get; }
+    public VoteCountBounds All { get; }
 
-    public Bounds WithoutNew { get; }
+    public VoteCountBounds WithoutNew { get; }
 
     /// <summary>The side that won. Where that is open, the motion's.</summary>
     public Side Winner => All.Carries == false ? Side.Against : Side.For;
 
     /// <summary>The old members, with all who had left voting against the winner.</summary>
-    public Bounds WorstCase => WithoutNew.Plus(Winner.Opposite(), _votesThatLeft);
+    public VoteCountBounds WorstCase => WithoutNew.Plus(Winner.Opposite(), _votesThatLeft);
 
     /// <summary>Whether there were votes on both sides.</summary>
     public bool IsContested => Everybody.Heads.IsSplit;
@@ -113,7 +113,7 @@ internal sealed class RecountedVote
     /// <summary>The fewest who must change sides, as a share of the winner's new members; null if those are too few.</summary>
     public double? BreakEvenShare => All.BreakEven is var (least, _) && least <= New[Winner] ? (double)least / New[Winner] : null;
 
-    public bool IsNew(Stance stance) => Newcomers.Include(stance.Seat, Vote);
+    public bool IsNew(MemberStance stance) => Newcomers.Include(stance.Seat, Vote);
 
     /// <summary>The votes that some people have by their latest seats, in all and for the rule's second condition.</summary>
     public (int All, int Second) VotesOf(IReadOnlyCollection<Member> members)
@@ -128,7 +128,7 @@ internal sealed class RecountedVote
         int Sum(IEnumerable<Membership> some) => (int)Math.Min(int.MaxValue / 2, Math.Round(some.Sum(seat => seat.Weight) * Vote.Scale));
     }
 
-    public RecountedVote With(Newcomers others) => new(Vote, others, Everybody, All);
+    public RecountedVote With(NewMemberCriterion others) => new(Vote, others, Everybody, All);
 
     public RecountedVote WithoutPresumptions() => Vote.HasPresumptions ? new(Vote.WithoutPresumptions(), Newcomers) : this;
 }

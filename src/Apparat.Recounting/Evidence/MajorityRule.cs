@@ -43,7 +43,7 @@ internal sealed partial record MajorityRule(Quantity Least, MajorityBase Of = Ma
     }
 
     /// <summary>Whether the group of this condition is the one that the list of members names.</summary>
-    public bool IsOf(string group) => Group == Meaningful(Token.Of(PlainText.Keyword(group)));
+    public bool IsOf(string group) => Group == Meaningful(ScenarioToken.Of(PlainText.Keyword(group)));
 
     /// <summary>Whether a seat counts for the second condition too.</summary>
     public bool CountsTwice(Membership seat) => Also is { Group: var group } && (group.Length == 0 || group == seat.Group);
@@ -60,7 +60,7 @@ internal sealed partial record MajorityRule(Quantity Least, MajorityBase Of = Ma
 
     public override string ToString()
     {
-        var least = Least == Quantity.Majority ? "more than half" : Spelling.Of(Least);
+        var least = Least == Quantity.Majority ? "more than half" : QuantitySyntax.Of(Least);
         var condition = Of switch
         {
             _ when !Least.IsShare => $"{least} of the votes",
@@ -74,7 +74,7 @@ internal sealed partial record MajorityRule(Quantity Least, MajorityBase Of = Ma
     private static MajorityRule? Condition(string said)
     {
         var atLeast = said.StartsWith("at least ", StringComparison.Ordinal);
-        var words = Token.Of(
+        var words = ScenarioToken.Of(
             said switch
             {
                 "simple" or "simple majority" => "half",
@@ -83,7 +83,7 @@ internal sealed partial record MajorityRule(Quantity Least, MajorityBase Of = Ma
                 _ => said,
             }
         );
-        if (Spelling.ReadQuantity(words, atLeast ? 2 : 0) is not ({ Number: > 0 } least, var end))
+        if (QuantitySyntax.ReadQuantity(words, atLeast ? 2 : 0) is not ({ Number: > 0 } least, var end))
             return null;
         if (2 * least.Number == least.OutOf && !atLeast)
             least = Quantity.Majority;
@@ -98,6 +98,6 @@ internal sealed partial record MajorityRule(Quantity Least, MajorityBase Of = Ma
         };
     }
 
-    private static string Meaningful(IEnumerable<Token> words) =>
+    private static string Meaningful(IEnumerable<ScenarioToken> words) =>
         string.Join(' ', words.Select(w => w.Text).Where(w => w is not ("majority" or "of" or "the" or "those")));
 }

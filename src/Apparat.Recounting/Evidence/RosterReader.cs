@@ -6,36 +6,39 @@ namespace Apparat.Recounting.Evidence;
 /// <summary>Reads who sat when, from members.csv, a scenario's record or the ballots, and finds the people and bodies that other tables name.</summary>
 internal sealed class RosterReader
 {
-    private readonly TableFolder _folder;
+    private readonly RecountFileLoader _folder;
     private readonly string _origin;
-    private readonly Names _bodies;
-    private readonly Names _groups;
+    private readonly NameSpellingMatcher _bodies;
+    private readonly NameSpellingMatcher _groups;
     private readonly HashSet<Member> _withListedGroup = [];
     private readonly Dictionary<Member, (string Day, string Group)> _lastGroups = [];
 
     public RosterReader(
-        TableFolder folder,
+        RecountFileLoader folder,
         Scenario? scenario,
         IEnumerable<DatedBallot> ballots,
         IReadOnlyDictionary<string, string> appointedBy
     )
     {
-        (_folder, _origin) = (folder, folder.NameOf(TableFolder.Members));
+        (_folder, _origin) = (folder, folder.NameOf(RecountFileLoader.Members));
         List<(string Body, Membership Seat)> seats;
-        if (folder.HasColumns(TableFolder.Members, "name", "from") || folder.HasColumns(TableFolder.Members, "name", "to"))
+        if (folder.HasColumns(RecountFileLoader.Members, "name", "from") || folder.HasColumns(RecountFileLoader.Members, "name", "to"))
             (People, seats) = FromTable();
-        else if (scenario is not null && !folder.Has(TableFolder.Members))
+        else if (scenario is not null && !folder.Has(RecountFileLoader.Members))
             (_origin, (People, seats)) = ("the scenario's record", From(scenario));
         else
         {
-            (_origin, IsFromBallots, (People, seats)) = (folder.NameOf(TableFolder.Ballots), true, BallotSeats.Of(ballots));
+            (_origin, IsFromBallots, (People, seats)) = (folder.NameOf(RecountFileLoader.Ballots), true, SeatsFromBallots.Of(ballots));
             AddDetails(seats);
         }
         seats = seats.ConvertAll(s =>
             (s.Body, s.Seat with { AppointedBy = appointedBy.GetValueOrDefault(s.Seat.Member.Name, s.Seat.AppointedBy) })
         );
         _bodies = new(seats.Select(s => s.Body));
-        (var appointers, _groups) = (new Names(seats.Select(s => s.Seat.AppointedBy)), new Names(seats.Select(s => s.Seat.Group)));
+        (var appointers, _groups) = (
+            new NameSpellingMatcher(seats.Select(s => s.Seat.AppointedBy)),
+            new NameSpellingMatcher(seats.Select(s => s.Seat.Group))
+        );
         Rosters =
         [
             .. from seat in seats
@@ -46,7 +49,7 @@ internal sealed class RosterReader
             } by _bodies.Spelt(seat.Body) into body
             select new Roster(body.Key, body),
         ];
-        foreach (var row in folder.Rows(TableFolder.Unable, ["name", "from"], "why"))
+        foreach (var row in folder.Rows(RecountFileLoader.Unable, ["name", "from"], "why"))
         {
             if (MemberIn(row) is { } member && row.Days("from") is (var day, _) && day < member.UnableFrom)
                 member.UnableFrom = day;
@@ -55,7 +58,7 @@ internal sealed class RosterReader
 
     public ImmutableArray<Roster> Rosters { get; }
 
-    public Names People { get; }
+    public NameSpellingMatcher People { get; }
 
     public bool IsFromBallots { get; }
 
@@ -97,7 +100,7 @@ internal sealed class RosterReader
     }
 
     // A scenario's record gives the day of leaving, which is the first day without the seat.
-    private static (Names, List<(string, Membership)>) From(Scenario scenario)
+    private static (NameSpellingMatcher, List<(string, Membership)>) From(Scenario scenario)
     {
         var tenures = (
             from body in scenario.Record.Covers
@@ -110,7 +113,7 @@ internal sealed class RosterReader
                 tenure.Until
             )
         ).ToList();
-        var people = new Names(tenures.Select(t => t.Name));
+        var people = new NameSpellingMatcher(tenures.Select(t => t.Name));
         return (
             people,
             [.. tenures.Select(t => (t.Body, new Membership(people.Find(t.Name)!, t.From, t.Until?.AddDays(-1) ?? DateOnly.MaxValue)))]
@@ -136,10 +139,10 @@ internal sealed class RosterReader
         yield return terms[^1].Seat;
     }
 
-    private (Names, List<(string, Membership)>) FromTable()
+    private (NameSpellingMatcher, List<(string, Membership)>) FromTable()
     {
-        var rows = _folder.Rows(TableFolder.Members, ["name", "from", "to"], [.. Membership.Details, "body"]).ToList();
-        var (people, bodies) = (new Names(rows.Select(r => r["name"])), new Names(rows.Select(r => r["body"])));
+        var rows = _folder.Rows(RecountFileLoader.Members, ["name", "from", "to"], [.. Membership.Details, "body"]).ToList();
+        var (people, bodies) = (new NameSpellingMatcher(rows.Select(r => r["name"])), new NameSpellingMatcher(rows.Select(r => r["body"])));
         var terms = new List<Term>();
         foreach (var row in rows)
         {
@@ -164,14 +167,14 @@ internal sealed class RosterReader
     private void AddDetails(List<(string Body, Membership Seat)> seats)
     {
         var rows = new Dictionary<Member, TableRow>();
-        var listed = _folder.Rows(TableFolder.Members, ["name"], Membership.Details).ToList();
+        var listed = _folder.Rows(RecountFileLoader.Members, ["name"], Membership.Details).ToList();
         // A list that has everybody who voted may have others too. In a shorter one, a stranger is a misspelt name.
         if (
             !People.All.Except(listed.Select(row => People.Spelt(row["name"]))).Any()
             && listed.RemoveAll(row => People.Find(row["name"]) is null) is > 0 and var others
         )
             _folder.Notices.Add(
-                $"Left out: {English.Writing.Count(others, "name")} in {_folder.NameOf(TableFolder.Members)} without any ballot."
+                $"Left out: {English.Writing.Count(others, "name")} in {_folder.NameOf(RecountFileLoader.Members)} without any ballot."
             );
         foreach (var row in listed)
         {
@@ -191,5 +194,5 @@ internal sealed class RosterReader
         }
     }
 
-    private sealed record Term(TableRow Row, Membership Seat, Period Start, Period End);
+    private sealed record Term(TableRow Row, Membership Seat, DayRange Start, DayRange End);
 }

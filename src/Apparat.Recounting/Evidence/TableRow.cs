@@ -7,16 +7,16 @@ using Apparat.Language.Files;
 namespace Apparat.Recounting.Evidence;
 
 /// <summary>What the rows of one table share.</summary>
-internal sealed record OpenTable(TableText Text, FrozenDictionary<string, int> Columns, Diagnostics Diagnostics)
+internal sealed record TableRowContext(TableText Text, FrozenDictionary<string, int> Columns, Diagnostics Diagnostics)
 {
     /// <summary>A vote's date stands in each of its rows, and is read once.</summary>
-    public Dictionary<(string Column, string Text), Period?> Days { get; } = [];
+    public Dictionary<(string Column, string Text), DayRange?> Days { get; } = [];
 
     public bool HasPeriods => Days.Values.Any(days => days?.First != days?.Last);
 }
 
 /// <summary>A day, or all the days of a month or a year.</summary>
-internal readonly record struct Period(DateOnly First, DateOnly Last);
+internal readonly record struct DayRange(DateOnly First, DateOnly Last);
 
 internal enum YesOrNo
 {
@@ -25,7 +25,7 @@ internal enum YesOrNo
 }
 
 /// <summary>A row with its cells by heading. A cell that cannot be read gives null and an error at its place.</summary>
-internal sealed class TableRow(OpenTable table, (int Line, string[] Cells) row)
+internal sealed class TableRow(TableRowContext table, (int Line, string[] Cells) row)
 {
     private const int LastYear = 2200;
     private const int LongestBlank = 5;
@@ -49,7 +49,7 @@ internal sealed class TableRow(OpenTable table, (int Line, string[] Cells) row)
     public bool Has(string column) => Place(column) >= 0;
 
     public bool Lacks(string column) =>
-        this[column] is var text && (text.Length == 0 || (text.Length <= LongestBlank && CellValue.IsMissing(text)));
+        this[column] is var text && (text.Length == 0 || (text.Length <= LongestBlank && CellValueParser.IsMissing(text)));
 
     public string? Needed(string column)
     {
@@ -61,7 +61,7 @@ internal sealed class TableRow(OpenTable table, (int Line, string[] Cells) row)
 
     public DateOnly? Day(string column) => Needed(column) is null ? null : table.Text.Day(row, Place(column), table.Diagnostics);
 
-    public Period? Days(string column)
+    public DayRange? Days(string column)
     {
         if (Needed(column) is not { } text)
             return null;

@@ -9,14 +9,14 @@ internal enum Side
     Unknown,
 }
 
-internal static class Sides
+internal static class SideExtensions
 {
     /// <summary>Of for and against, the other.</summary>
     public static Side Opposite(this Side side) => side == Side.For ? Side.Against : Side.For;
 }
 
 /// <summary>What a member's side rests on, the best evidence first.</summary>
-internal enum Basis
+internal enum SideEvidenceKind
 {
     Ballot,
     Signature,
@@ -35,10 +35,17 @@ internal enum VoteStatus
 }
 
 /// <summary>Where one sitting member stood in one vote.</summary>
-internal readonly record struct Stance(Membership Seat, Side Side, Basis Basis, string Source = "", string Note = "", int Weight = 1)
+internal readonly record struct MemberStance(
+    Membership Seat,
+    Side Side,
+    SideEvidenceKind Basis,
+    string Source = "",
+    string Note = "",
+    int Weight = 1
+)
 {
     /// <summary>Whether they are known to have been for or against.</summary>
-    public bool IsCast => Side is Side.For or Side.Against && Basis != Basis.Presumed;
+    public bool IsCast => Side is Side.For or Side.Against && Basis != SideEvidenceKind.Presumed;
 }
 
 /// <summary>The totals of a meeting, as far as they are recorded.</summary>
@@ -46,9 +53,9 @@ internal readonly record struct Stance(Membership Seat, Side Side, Basis Basis, 
 /// <param name="Against">Votes against.</param>
 /// <param name="Abstain">Abstentions.</param>
 /// <param name="JoinedBy">Who voted too, without being in the roster. The totals are then only upper limits for the roster.</param>
-internal sealed record Totals(int? For = null, int? Against = null, int? Abstain = null, string JoinedBy = "")
+internal sealed record RecordedVoteTotals(int? For = null, int? Against = null, int? Abstain = null, string JoinedBy = "")
 {
-    public static Totals None { get; } = new();
+    public static RecordedVoteTotals None { get; } = new();
 
     public bool AreExact => JoinedBy.Length == 0;
 
@@ -108,13 +115,13 @@ internal sealed record Vote(string Title, DateOnly Date, Roster Roster, Majority
 
     public VoteStatus Status { get; init; }
 
-    public Totals Totals { get; init; } = Totals.None;
+    public RecordedVoteTotals Totals { get; init; } = RecordedVoteTotals.None;
 
     /// <summary>The side of sitting members who have no row.</summary>
     public Side Presumed { get; init; } = Side.Unknown;
 
     /// <summary>Every sitting member, by name.</summary>
-    public ImmutableArray<Stance> Stances { get; init; } = [];
+    public ImmutableArray<MemberStance> Stances { get; init; } = [];
 
     /// <summary>Whom the office-holder faced in it.</summary>
     public ImmutableArray<string> Rivals { get; init; } = [];
@@ -123,7 +130,7 @@ internal sealed record Vote(string Title, DateOnly Date, Roster Roster, Majority
 
     public string Note { get; init; } = "";
 
-    public bool HasPresumptions => Stances.Any(s => s.Basis == Basis.Presumed);
+    public bool HasPresumptions => Stances.Any(s => s.Basis == SideEvidenceKind.Presumed);
 
     public Side SideOf(Member member) => Stances.Where(s => s.Seat.Member == member).Select(s => s.Side).FirstOrDefault(Side.Unknown);
 
@@ -132,7 +139,12 @@ internal sealed record Vote(string Title, DateOnly Date, Roster Roster, Majority
     public Vote WithoutPresumptions() =>
         this with
         {
-            Stances = [.. Stances.Select(s => s.Basis == Basis.Presumed ? new(s.Seat, Side.Unknown, Basis.Unknown, Weight: s.Weight) : s)],
+            Stances =
+            [
+                .. Stances.Select(s =>
+                    s.Basis == SideEvidenceKind.Presumed ? new(s.Seat, Side.Unknown, SideEvidenceKind.Unknown, Weight: s.Weight) : s
+                ),
+            ],
         };
 }
 
@@ -142,7 +154,7 @@ internal sealed record Vote(string Title, DateOnly Date, Roster Roster, Majority
 /// <param name="Expelled">Who had been expelled since the election before.</param>
 /// <param name="Source">Where the list of those elected comes from.</param>
 /// <param name="IsChecked">Whether the roster was compared with it.</param>
-internal sealed record Renewal(DateOnly Date, Roster Roster, ImmutableArray<Member> Expelled, string Source, bool IsChecked);
+internal sealed record WholeBodyElection(DateOnly Date, Roster Roster, ImmutableArray<Member> Expelled, string Source, bool IsChecked);
 
 /// <summary>All that a recount reads.</summary>
 /// <param name="Votes">By date, then by body and title.</param>
@@ -160,7 +172,7 @@ internal sealed record VotingRecord(ImmutableArray<Vote> Votes, ImmutableArray<R
     public bool HasSeatsFromBallots { get; init; }
 
     /// <summary>By date.</summary>
-    public ImmutableArray<Renewal> Renewals { get; init; } = [];
+    public ImmutableArray<WholeBodyElection> Renewals { get; init; } = [];
 
     /// <summary>The same tables for the time before the office-holder, to compare with.</summary>
     public VotingRecord? Before { get; init; }
@@ -178,7 +190,7 @@ internal sealed record VotingRecord(ImmutableArray<Vote> Votes, ImmutableArray<R
     public IEnumerable<string> Groups => Listed(Memberships.Concat(SeatsInVotes).Select(m => m.Group));
 
     public Member? Find(string name) =>
-        new Names(Memberships.Select(m => m.Member.Name)).Find(name) is { } found
+        new NameSpellingMatcher(Memberships.Select(m => m.Member.Name)).Find(name) is { } found
             ? Memberships.First(m => m.Member.Name == found.Name).Member
             : null;
 

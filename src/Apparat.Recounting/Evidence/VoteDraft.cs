@@ -7,7 +7,7 @@ internal sealed class VoteDraft(TableRow first, Vote vote, DateOnly lastDay, int
 {
     private const int MostVotes = 1_000_000_000;
 
-    private readonly Dictionary<Member, (int Line, Stance Stance)> _named = new(usualSize);
+    private readonly Dictionary<Member, (int Line, MemberStance Stance)> _named = new(usualSize);
     private Dictionary<Member, decimal>? _weights;
 
     public TableRow Row => first;
@@ -25,7 +25,7 @@ internal sealed class VoteDraft(TableRow first, Vote vote, DateOnly lastDay, int
     /// <summary>The weights that ballots give, instead of those of the seats.</summary>
     public IEnumerable<decimal> Weights => _weights?.Values ?? Enumerable.Empty<decimal>();
 
-    public void Add(TableRow row, Member member, Side side, Basis basis, string source, string? group)
+    public void Add(TableRow row, Member member, Side side, SideEvidenceKind basis, string source, string? group)
     {
         if (row.Weight() is { } weight)
             (_weights ??= [])[member] = weight;
@@ -70,7 +70,7 @@ internal sealed class VoteDraft(TableRow first, Vote vote, DateOnly lastDay, int
             );
             return Vote;
         }
-        var basis = Vote.Presumed == Side.Unknown ? Basis.Unknown : Basis.Presumed;
+        var basis = Vote.Presumed == Side.Unknown ? SideEvidenceKind.Unknown : SideEvidenceKind.Presumed;
         var (yes, no, abstain, joinedBy) = Vote.Totals;
         var complete = Vote with
         {

@@ -16,10 +16,10 @@ internal sealed class VoteReader
     private const int MostAlike = 10;
     private const int FinestWeight = 10_000;
 
-    private readonly TableFolder _folder;
+    private readonly RecountFileLoader _folder;
     private readonly RosterReader _rosters;
-    private readonly VoteDetails _details;
-    private readonly VoteChoices _choices;
+    private readonly VoteDetailsReader _details;
+    private readonly VoteReadingOptions _choices;
     private readonly Side _presumed;
     private readonly bool _isDated;
     private readonly Dictionary<string, string> _keys = [];
@@ -28,17 +28,22 @@ internal sealed class VoteReader
     private readonly Dictionary<(string Title, DateOnly Day, Roster Body), VoteDraft> _votes = [];
     private VoteDraft? _latest;
 
-    private VoteReader(TableFolder folder, Scenario? scenario, VoteChoices choices)
+    private VoteReader(RecountFileLoader folder, Scenario? scenario, VoteReadingOptions choices)
     {
         (_folder, _choices) = (folder, choices);
         _isDated =
             scenario is not null
-            || folder.Has(TableFolder.Votes)
-            || folder.HasColumns(TableFolder.Ballots, "date")
-            || folder.HasColumns(TableFolder.Members, "from");
-        if (_isDated && folder.HasConvertedBallots && !folder.Has(TableFolder.Votes) && !folder.HasColumns(TableFolder.Ballots, "date"))
+            || folder.Has(RecountFileLoader.Votes)
+            || folder.HasColumns(RecountFileLoader.Ballots, "date")
+            || folder.HasColumns(RecountFileLoader.Members, "from");
+        if (
+            _isDated
+            && folder.HasConvertedBallots
+            && !folder.Has(RecountFileLoader.Votes)
+            && !folder.HasColumns(RecountFileLoader.Ballots, "date")
+        )
             throw new VoteChoiceException(
-                $"The votes have no dates, but {folder.NameOf(TableFolder.Members)} has. Name their column with --column date=HEADING, or delete from and to."
+                $"The votes have no dates, but {folder.NameOf(RecountFileLoader.Members)} has. Name their column with --column date=HEADING, or delete from and to."
             );
         _rosters = new(folder, scenario, DatedBallots(), choices.Appointers);
         _details = new(folder, _rosters, choices);
@@ -50,14 +55,14 @@ internal sealed class VoteReader
 
     private IEnumerable<TableRow> VoteRows =>
         _folder.Rows(
-            TableFolder.Votes,
+            RecountFileLoader.Votes,
             ["vote", "date"],
-            ["body", "roster_on", "presumed", "for", "against", "abstain", "joined_by", "status", "rival", .. VoteDetails.Columns]
+            ["body", "roster_on", "presumed", "for", "against", "abstain", "joined_by", "status", "rival", .. VoteDetailsReader.Columns]
         );
 
     /// <summary>Null if the tables have errors. It stops at the first table that has any, since they would cause more in the next.</summary>
     /// <exception cref="VoteChoiceException">A choice does not fit the tables.</exception>
-    public static VotingRecord? Read(TableFolder folder, Scenario? scenario, VoteChoices choices)
+    public static VotingRecord? Read(RecountFileLoader folder, Scenario? scenario, VoteReadingOptions choices)
     {
         var reader = new VoteReader(folder, scenario, choices);
         if (!reader.HasErrors)
@@ -90,18 +95,18 @@ internal sealed class VoteReader
 
     private string KeyIn(TableRow row) => _keys.TryGetValue(row["vote"], out var key) ? key : _keys[row["vote"]] = KeyOf(row["vote"]);
 
-    private Period? DaysIn(TableRow row) => _isDated ? row.Days("date") : new(Vote.Undated, Vote.Undated);
+    private DayRange? DaysIn(TableRow row) => _isDated ? row.Days("date") : new(Vote.Undated, Vote.Undated);
 
     private IEnumerable<TableRow> BallotRows(bool givesSeats)
     {
-        List<string> optional = ["date", "body", "basis", "weight", .. VoteDetails.Columns];
+        List<string> optional = ["date", "body", "basis", "weight", .. VoteDetailsReader.Columns];
         if (givesSeats)
             optional.AddRange("appointed_by", "group");
         // Beside a ballot it may say who was in the majority. A converted table has it only as a rule.
         if (!_folder.HasConvertedBallots)
             optional.Remove("majority");
         return _folder.Rows(
-            TableFolder.Ballots,
+            RecountFileLoader.Ballots,
             _isDated && !VoteRows.Any() ? ["vote", "date", "name", "side"] : ["vote", "name", "side"],
             [.. optional]
         );
@@ -145,12 +150,12 @@ internal sealed class VoteReader
     private void ReadBallots()
     {
         var rows = BallotRows(_rosters.IsFromBallots);
-        var hasDetails = rows.FirstOrDefault() is { } first && Array.Exists(VoteDetails.Columns, first.Has);
+        var hasDetails = rows.FirstOrDefault() is { } first && Array.Exists(VoteDetailsReader.Columns, first.Has);
         var (draft, above) = (default(VoteDraft), default(TableRow));
         foreach (var row in rows)
         {
             var side = SideIn(row);
-            var basis = row.Word<Basis>("basis") ?? Basis.Ballot;
+            var basis = row.Word<SideEvidenceKind>("basis") ?? SideEvidenceKind.Ballot;
             // Most rows belong to the vote of the row above.
             if (
                 side is not null
@@ -165,7 +170,7 @@ internal sealed class VoteReader
                 row,
                 member,
                 side.Value,
-                side == Side.Unknown ? Basis.Unknown : basis,
+                side == Side.Unknown ? SideEvidenceKind.Unknown : basis,
                 _folder.SourceIn(row),
                 _rosters.GroupIn(row, member)
             );
@@ -215,7 +220,12 @@ internal sealed class VoteReader
             if (namesakes is null)
             {
                 var titles = _namesakes.Values.Select(v => v[0].Vote.Title);
-                row.Unknown("vote", $"The vote \"{TitleIn(row)}\" has no date.", titles, $"Give its date here or in {TableFolder.Votes}.");
+                row.Unknown(
+                    "vote",
+                    $"The vote \"{TitleIn(row)}\" has no date.",
+                    titles,
+                    $"Give its date here or in {RecountFileLoader.Votes}."
+                );
                 return null;
             }
             if (InItsBody(namesakes, row) is [var only])
@@ -243,10 +253,10 @@ internal sealed class VoteReader
     private List<VoteDraft> InItsBody(List<VoteDraft> namesakes, TableRow row) =>
         namesakes.Count > 1 && _rosters.Find(row["body"]) is { } roster ? namesakes.FindAll(d => d.Vote.Roster == roster) : namesakes;
 
-    private IEnumerable<Renewal> ReadRenewals()
+    private IEnumerable<WholeBodyElection> ReadRenewals()
     {
         var elections = new HashSet<(Roster, DateOnly)>();
-        foreach (var row in _folder.Rows(TableFolder.Renewals, ["date", "checked"], "body", "expelled"))
+        foreach (var row in _folder.Rows(RecountFileLoader.Renewals, ["date", "checked"], "body", "expelled"))
         {
             var expelled = row.List("expelled").Select(name => _rosters.Named(name, row, "expelled")).OfType<Member>();
             if (row.Day("date") is not { } date || _rosters.RosterIn(row) is not { } roster)
@@ -276,7 +286,7 @@ internal sealed class VoteReader
             );
         var votes = new List<Vote>();
         var (unlisted, scale) = (0L, Scale());
-        var officers = new Officers(_rosters, _choices, _votes.Values.Any(d => d.Vote.Holder.Length > 0));
+        var officers = new ChairAndHolderFinder(_rosters, _choices, _votes.Values.Any(d => d.Vote.Holder.Length > 0));
         foreach (var (draft, sitting) in Sittings())
         {
             var named = draft.Named.Count;
@@ -290,7 +300,7 @@ internal sealed class VoteReader
             .OrderBy(v => v.Date)
             .ThenBy(v => v.Roster.Body, StringComparer.Ordinal)
             .ThenBy(v => v.Title, StringComparer.OrdinalIgnoreCase);
-        ImmutableArray<Renewal> renewals = [.. ReadRenewals().OrderBy(r => r.Date)];
+        ImmutableArray<WholeBodyElection> renewals = [.. ReadRenewals().OrderBy(r => r.Date)];
         return HasErrors
             ? null
             : new([.. ordered], _rosters.Rosters, [.. _folder.Notices, .. Assumptions(votes, unlisted, scale)])
@@ -305,7 +315,7 @@ internal sealed class VoteReader
         var alike = _rosters.People.Alike.Where(pair =>
             (_rosters.IsFromBallots || _folder.HasConvertedBallots)
             && !votes.Exists(v =>
-                v.Stances.Count(s => s.Basis == Basis.Ballot && (s.Seat.Member == pair.Short || s.Seat.Member == pair.Long)) > 1
+                v.Stances.Count(s => s.Basis == SideEvidenceKind.Ballot && (s.Seat.Member == pair.Short || s.Seat.Member == pair.Long)) > 1
             )
         );
         if (string.Join("; ", alike.Take(MostAlike).Select(pair => $"\"{pair.Short.Name}\" and \"{pair.Long.Name}\"")) is [_, ..] pairs)
@@ -315,7 +325,7 @@ internal sealed class VoteReader
         else if (_rosters.IsFromBallots)
             yield return "No list gives the members' dates, so each seat runs from a first ballot to a last.";
         if (unlisted > 0 && _presumed == Side.Unknown)
-            yield return $"Sitting members without a row in {TableFolder.Ballots} count as unknown ({Figures.Count(unlisted)} in all votes). If they were absent, add --presume absent.";
+            yield return $"Sitting members without a row in {RecountFileLoader.Ballots} count as unknown ({Figures.Count(unlisted)} in all votes). If they were absent, add --presume absent.";
         else if (unlisted > 0 && _choices.Presumed is null)
             yield return $"Sitting members without a ballot count as absent ({Figures.Count(unlisted)} in all votes). If that is not known, add --presume unknown.";
         if (_rosters.IsFromBallots && votes.Where(v => v.Rule.Of == MajorityBase.Members).Min(v => (int?)v.Stances.Length) is { } fewest)
@@ -348,7 +358,7 @@ internal sealed class VoteReader
 
     private VotingRecord? Refuse(string message, string repair)
     {
-        _folder.Diagnostics.Error("APP886", new(_folder.NameOf(TableFolder.Ballots), 1, 1, 1), message, repair: repair);
+        _folder.Diagnostics.Error("APP886", new(_folder.NameOf(RecountFileLoader.Ballots), 1, 1, 1), message, repair: repair);
         return null;
     }
 }

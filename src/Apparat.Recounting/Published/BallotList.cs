@@ -10,20 +10,20 @@ namespace Apparat.Recounting.Published;
 /// <param name="layout">How they stand there, in words.</param>
 /// <param name="count">The number of rows.</param>
 /// <param name="lineOf">The line of each.</param>
-internal sealed class BallotList(Sheet sheet, string layout, int count, Func<int, int> lineOf)
+internal sealed class BallotList(RawSheet sheet, string layout, int count, Func<int, int> lineOf)
 {
-    public Sheet Sheet => sheet;
+    public RawSheet Sheet => sheet;
 
     public int Count => count;
 
     /// <summary>All that the user can choose from.</summary>
-    public List<Column> Columns { get; init; } = [];
+    public List<BallotColumn> Columns { get; init; } = [];
 
-    /// <summary>By <see cref="Roles"/>.</summary>
-    public Dictionary<string, Column> Taken { get; } = [];
+    /// <summary>By <see cref="BallotColumnRoles"/>.</summary>
+    public Dictionary<string, BallotColumn> Taken { get; } = [];
 
     /// <summary>Columns that have no role of their own, but went into one.</summary>
-    public HashSet<Column> Used { get; } = [];
+    public HashSet<BallotColumn> Used { get; } = [];
 
     /// <summary>How it was understood, a sentence or two at a time.</summary>
     public List<string> Reading { get; } = [$"{sheet.Said} has {layout}."];
@@ -49,7 +49,7 @@ internal sealed class BallotList(Sheet sheet, string layout, int count, Func<int
     /// <summary>What the user must settle before anything is counted.</summary>
     public (string Message, string Repair)? Question { get; set; }
 
-    public IEnumerable<Column> Unused => Columns.Except(Taken.Values.SelectMany(c => c.Parts.Append(c))).Except(Used);
+    public IEnumerable<BallotColumn> Unused => Columns.Except(Taken.Values.SelectMany(c => c.Parts.Append(c))).Except(Used);
 
     public string[] Headings => VoteOf is null && HasHeadings ? sheet.Rows[^(count + 1)].Cells : [];
 
@@ -65,9 +65,9 @@ internal sealed class BallotList(Sheet sheet, string layout, int count, Func<int
     }
 
     /// <summary>By its heading. "Name + State" makes one column of two.</summary>
-    public Column? Find(string heading) =>
+    public BallotColumn? Find(string heading) =>
         Columns.Find(c => c.Heading == heading)
-        ?? Columns.Find(c => c.Key == Roles.KeyOf(heading))
+        ?? Columns.Find(c => c.Key == BallotColumnRoles.KeyOf(heading))
         ?? (
             heading.Split('+', 2, StringSplitOptions.TrimEntries) is [var a, var b] && (Find(a), Find(b)) is ({ } first, { } rest)
                 ? Join(" ", [first, .. rest.Parts.DefaultIfEmpty(rest)])
@@ -75,7 +75,7 @@ internal sealed class BallotList(Sheet sheet, string layout, int count, Func<int
         );
 
     /// <summary>One column with the filled cells of several.</summary>
-    public Column Join(string between, params Column[] parts)
+    public BallotColumn Join(string between, params BallotColumn[] parts)
     {
         // A long list repeats its cells, and keeps one copy of each.
         var known = new HashSet<string>();
@@ -91,27 +91,27 @@ internal sealed class BallotList(Sheet sheet, string layout, int count, Func<int
     }
 
     /// <summary>Takes each side for a figure that the member wanted, such as an interest rate.</summary>
-    public void CompareWith(Column decision)
+    public void CompareWith(BallotColumn decision)
     {
-        var wanted = Taken[Roles.Note] = Taken[Roles.Side];
-        Taken[Roles.Side] = new(
+        var wanted = Taken[BallotColumnRoles.Note] = Taken[BallotColumnRoles.Side];
+        Taken[BallotColumnRoles.Side] = new(
             "",
             count,
             i =>
-                Grid.AreSame(wanted[i], decision[i]) ? "for"
-                : Grid.Figure(wanted[i]) is null && wanted[i].Any(char.IsDigit) ? wanted[i]
-                : CellValue.IsMissing(wanted[i]) || VoteWords.SideOf(wanted[i]) is Side.Absent or Side.Abstain ? wanted[i]
+                BallotGrid.AreSame(wanted[i], decision[i]) ? "for"
+                : BallotGrid.Figure(wanted[i]) is null && wanted[i].Any(char.IsDigit) ? wanted[i]
+                : CellValueParser.IsMissing(wanted[i]) || VoteWords.SideOf(wanted[i]) is Side.Absent or Side.Abstain ? wanted[i]
                 : "against"
         );
-        Taken.TryAdd(Roles.Vote, new("", count, i => $"{decision.Heading} {decision[i]}"));
-        Taken[Roles.Result] = new("", count, _ => "carried");
+        Taken.TryAdd(BallotColumnRoles.Vote, new("", count, i => $"{decision.Heading} {decision[i]}"));
+        Taken[BallotColumnRoles.Result] = new("", count, _ => "carried");
         Used.Add(decision);
         Reading.Add($"Each cell is what a member wanted. It counts as for if it equals \"{decision.Heading}\", and else as against.");
     }
 
     /// <summary>Gives a role to what is worked out from some columns.</summary>
-    public void Derive(string role, Func<int, string> cell, params Column[] from) => Taken[role] = Derived(cell, from);
+    public void Derive(string role, Func<int, string> cell, params BallotColumn[] from) => Taken[role] = Derived(cell, from);
 
-    private Column Derived(Func<int, string> cell, Column[] from) =>
+    private BallotColumn Derived(Func<int, string> cell, BallotColumn[] from) =>
         new(string.Join(" + ", from.Select(c => c.Heading)), count, cell) { Parts = from };
 }

@@ -10,14 +10,14 @@ internal sealed class GridLayout
     private const int MostListed = 25;
     private const int MostDoubted = 3;
 
-    private readonly Grid _grid;
-    private readonly Sheet _sheet;
+    private readonly BallotGrid _grid;
+    private readonly RawSheet _sheet;
     private readonly List<int> _shifted;
     private readonly List<(int Row, int Column)> _cells;
     private readonly List<(string Heading, int At)> _beside;
     private readonly List<(string Heading, int At)> _across;
 
-    public GridLayout(Grid grid)
+    public GridLayout(BallotGrid grid)
     {
         (_grid, _sheet, _shifted) = (grid, grid.Sheet, grid.FindShiftedRows());
         _cells =
@@ -42,7 +42,7 @@ internal sealed class GridLayout
                 row != grid.HeadingRow
                 && !grid.IsAmongBallots(row)
                 && grid.Columns.Count(column => _sheet[row, column].Length > 0)
-                    > (grid.LabelOf(row).Length > 0 && Roles.IsKnown(grid.LabelOf(row)) ? 0 : 1)
+                    > (grid.LabelOf(row).Length > 0 && BallotColumnRoles.IsKnown(grid.LabelOf(row)) ? 0 : 1)
             select (grid.LabelOf(row) is { Length: > 0 } label ? label : Invariant($"row {_sheet.Rows[row].Line}"), row),
         ];
     }
@@ -53,22 +53,22 @@ internal sealed class GridLayout
     private IEnumerable<string> Names => _grid.Columns.Select(column => _sheet[_grid.HeadingRow, column]);
 
     /// <summary>Null if nothing shows whether its rows are votes or members.</summary>
-    public BallotList? List(VoteChoices choices)
+    public BallotList? List(VoteReadingOptions choices)
     {
         if (HasVotesInRows(choices) is not { } inRows)
             return null;
         var count = _cells.Count;
-        var beside = _beside.ConvertAll(b => new Column(
+        var beside = _beside.ConvertAll(b => new BallotColumn(
             b.Heading,
             count,
             i => _sheet[_cells[i].Row, b.At],
-            inRows ? Subject.Votes : Subject.Members
+            inRows ? ColumnSubject.Votes : ColumnSubject.Members
         ));
-        var across = _across.Select(a => new Column(
+        var across = _across.Select(a => new BallotColumn(
             a.Heading,
             count,
             i => _sheet[a.At, _cells[i].Column],
-            inRows ? Subject.Members : Subject.Votes
+            inRows ? ColumnSubject.Members : ColumnSubject.Votes
         ));
         var below = Enumerable.Range(0, _sheet.Rows.Count).Skip(_grid.HeadingRow + 1);
         var empty = _sheet
@@ -80,19 +80,23 @@ internal sealed class GridLayout
             _grid.Columns.Count <= MostListed && inRows ? $": {Writing.List(Names)}" : $", from \"{Names.First()}\" to \"{Names.Last()}\"";
         var list = new BallotList(_sheet, $"{layout}{listed}", count, i => _sheet.Rows[_cells[i].Row].Line)
         {
-            Columns = [.. beside, .. across, .. empty.Select(heading => new Column(heading, count, _ => ""))],
+            Columns = [.. beside, .. across, .. empty.Select(heading => new BallotColumn(heading, count, _ => ""))],
             Lines = below.Except(_shifted).Except(_across.Select(a => a.At)).Select(row => _sheet.Rows[row].Line),
             VoteOf = i => inRows ? _cells[i].Row : _cells[i].Column,
             Taken =
             {
-                [inRows ? Roles.Name : Roles.Vote] = new("", count, i => _sheet[_grid.HeadingRow, _cells[i].Column]),
-                [Roles.Side] = new("", count, i => _sheet[_cells[i].Row, _cells[i].Column]),
+                [inRows ? BallotColumnRoles.Name : BallotColumnRoles.Vote] = new(
+                    "",
+                    count,
+                    i => _sheet[_grid.HeadingRow, _cells[i].Column]
+                ),
+                [BallotColumnRoles.Side] = new("", count, i => _sheet[_cells[i].Row, _cells[i].Column]),
             },
         };
         if (!inRows && AreDated(Names) && !_across.Exists(a => IsDateRow(a.At)))
         {
-            var days = Names.Distinct().ToDictionary(name => name, Dates.In);
-            list.Taken[Roles.Date] = new("", count, i => days[_sheet[_grid.HeadingRow, _cells[i].Column]]);
+            var days = Names.Distinct().ToDictionary(name => name, DateNormaliser.In);
+            list.Taken[BallotColumnRoles.Date] = new("", count, i => days[_sheet[_grid.HeadingRow, _cells[i].Column]]);
         }
         list.Report("Left out", "row", "whose cells are shifted to the right", _shifted.Select(row => _sheet.Rows[row].Line));
         if (_grid.Decision is { } at)
@@ -135,14 +139,15 @@ internal sealed class GridLayout
             let heading = _sheet[_grid.HeadingRow, column]
             where
                 3 * block.Count() <= blocks.Max(other => other.Count())
-                || heading.Split(' ', '_').Any(word => Roles.IsHeadingOf(Roles.Result, word))
+                || heading.Split(' ', '_').Any(word => BallotColumnRoles.IsHeadingOf(BallotColumnRoles.Result, word))
             select heading;
     }
 
     private static bool IsOfTheWhole(string label) =>
-        RowWords.In(label) is var words
+        NonPersonRowWords.In(label) is var words
         && (
-            RowWords.OnlyCount(words) || words.Any(word => word is "position" or "recommendation" || Roles.IsHeadingOf(Roles.Result, word))
+            NonPersonRowWords.OnlyCount(words)
+            || words.Any(word => word is "position" or "recommendation" || BallotColumnRoles.IsHeadingOf(BallotColumnRoles.Result, word))
         );
 
     private bool HasOtherHeadings(int row) =>
@@ -151,7 +156,7 @@ internal sealed class GridLayout
         && (cells.Intersect(Names).Any() || (_grid.LabelOf(row) is [_, ..] label && label == _grid.LabelOf(_grid.HeadingRow)))
         && !cells.SequenceEqual(Names);
 
-    private static bool AreDated(IEnumerable<string> cells) => Most(cells, cell => Dates.In(cell).Length > 0);
+    private static bool AreDated(IEnumerable<string> cells) => Most(cells, cell => DateNormaliser.In(cell).Length > 0);
 
     private static bool Most(IEnumerable<string> cells, Func<string, bool> passes) =>
         cells.Where(cell => cell.Length > 0).Take(200).Sum(cell => passes(cell) ? 1 : -1) > 0;
@@ -159,49 +164,52 @@ internal sealed class GridLayout
     private bool IsDateRow(int row) =>
         Most(
             _grid.Columns.Select(column => _sheet[row, column]),
-            Roles.IsHeadingOf(Roles.Date, _grid.LabelOf(row)) ? Dates.IsDate : Dates.IsDay
+            BallotColumnRoles.IsHeadingOf(BallotColumnRoles.Date, _grid.LabelOf(row)) ? DateNormaliser.IsDate : DateNormaliser.IsDay
         );
 
     private IEnumerable<string> Cells(int column) => _grid.Rows.Select(row => _sheet[row, column]);
 
     // The user's word comes first, then dates, then the headings beside the ballots, and last the figures in the titles of votes.
-    private bool? HasVotesInRows(VoteChoices choices)
+    private bool? HasVotesInRows(VoteReadingOptions choices)
     {
         bool IsChosen(string role) =>
             _beside.Exists(b =>
-                Roles.KeyOf(b.Heading) == Roles.KeyOf(choices.Columns.GetValueOrDefault(role, "?").Split('+')[0])
-                && Roles.KeyOf(b.Heading).Length > 0
+                BallotColumnRoles.KeyOf(b.Heading) == BallotColumnRoles.KeyOf(choices.Columns.GetValueOrDefault(role, "?").Split('+')[0])
+                && BallotColumnRoles.KeyOf(b.Heading).Length > 0
             );
-        bool Has(params string[] roles) => _beside.Exists(b => Array.Exists(roles, role => Roles.IsHeadingOf(role, b.Heading)));
+        bool Has(params string[] roles) => _beside.Exists(b => Array.Exists(roles, role => BallotColumnRoles.IsHeadingOf(role, b.Heading)));
         bool HasFigures(IEnumerable<string> cells) => Most(cells, cell => cell.Any(char.IsAsciiDigit));
 
-        if (IsChosen(Roles.Name) != IsChosen(Roles.Vote))
-            return IsChosen(Roles.Vote);
+        if (IsChosen(BallotColumnRoles.Name) != IsChosen(BallotColumnRoles.Vote))
+            return IsChosen(BallotColumnRoles.Vote);
         if (
             _grid.Decision is not null
             || _beside.Exists(b =>
-                ColumnRoles.MayBeTheDate(b.Heading)
-                && Most(Cells(b.At), Roles.IsHeadingOf(Roles.Date, b.Heading) ? Dates.IsDate : Dates.IsDay)
+                ColumnRoleAssigner.MayBeTheDate(b.Heading)
+                && Most(
+                    Cells(b.At),
+                    BallotColumnRoles.IsHeadingOf(BallotColumnRoles.Date, b.Heading) ? DateNormaliser.IsDate : DateNormaliser.IsDay
+                )
             )
         )
             return true;
         if (
             AreDated(Names)
-            || _across.Exists(a => ColumnRoles.MayBeTheDate(a.Heading) && IsDateRow(a.At))
-            || Has(Roles.Name, Roles.LastName, Roles.Group, Roles.MemberId)
+            || _across.Exists(a => ColumnRoleAssigner.MayBeTheDate(a.Heading) && IsDateRow(a.At))
+            || Has(BallotColumnRoles.Name, BallotColumnRoles.LastName, BallotColumnRoles.Group, BallotColumnRoles.MemberId)
         )
             return false;
         if (
             _beside.Exists(b =>
-                Roles.IsHeadingOf(Roles.Vote, b.Heading)
-                && Roles.KeyOf(b.Heading) is not ("id" or "title" or "titel" or "vote" or "division")
+                BallotColumnRoles.IsHeadingOf(BallotColumnRoles.Vote, b.Heading)
+                && BallotColumnRoles.KeyOf(b.Heading) is not ("id" or "title" or "titel" or "vote" or "division")
             )
         )
             return true;
         if (_beside.Count == 0)
-            return choices.Columns.ContainsKey(Roles.Vote) ? true : null;
+            return choices.Columns.ContainsKey(BallotColumnRoles.Vote) ? true : null;
         if (HasFigures(Names))
             return HasFigures(Cells(_beside[0].At)) ? null : false;
-        return Has(Roles.Vote, Roles.Result) || HasFigures(Cells(_beside[0].At)) ? true : null;
+        return Has(BallotColumnRoles.Vote, BallotColumnRoles.Result) || HasFigures(Cells(_beside[0].At)) ? true : null;
     }
 }

@@ -5,7 +5,7 @@ using Apparat.Recounting.Tables;
 namespace Apparat.Recounting.Published;
 
 /// <summary>Recognises a table with a row for each ballot, and its column of sides.</summary>
-internal sealed class ListLayout(Sheet sheet, VoteChoices choices, SideWords words)
+internal sealed class ListLayout(RawSheet sheet, VoteReadingOptions choices, SideWords words)
 {
     private const int MostCodes = 12;
     private const int LongestCode = 3;
@@ -14,34 +14,37 @@ internal sealed class ListLayout(Sheet sheet, VoteChoices choices, SideWords wor
     public BallotList Table => field ??= Read();
 
     /// <summary>Whether each member has several rows. Its figures and codes are then no grid, unless the user names the votes.</summary>
-    public bool RepeatsMembers => Who is { Sample: var names } && 2 * names.Distinct().Count() < names.Count && Chosen(Roles.Vote) is null;
+    public bool RepeatsMembers =>
+        Who is { Sample: var names } && 2 * names.Distinct().Count() < names.Count && Chosen(BallotColumnRoles.Vote) is null;
 
-    private Column? Who =>
-        Chosen(Roles.Name)
-        ?? new[] { Roles.Name, Roles.LastName, Roles.MemberId }.SelectMany(role => Roles.Candidates(role, Table.Columns)).FirstOrDefault();
+    private BallotColumn? Who =>
+        Chosen(BallotColumnRoles.Name)
+        ?? new[] { BallotColumnRoles.Name, BallotColumnRoles.LastName, BallotColumnRoles.MemberId }
+            .SelectMany(role => BallotColumnRoles.Candidates(role, Table.Columns))
+            .FirstOrDefault();
 
     /// <summary>Null unless a column names members, and one has sides.</summary>
     public BallotList? Find()
     {
         var who = Who;
         var withSides = Table.Columns.FindAll(c => c.IsMostly(words.IsSide));
-        var usual = Roles.Candidates(Roles.Side, Table.Columns).ToList();
+        var usual = BallotColumnRoles.Candidates(BallotColumnRoles.Side, Table.Columns).ToList();
         var others = withSides.FindAll(c =>
-            !Roles.IsKnown(c.Heading)
+            !BallotColumnRoles.IsKnown(c.Heading)
             || words.IsSide(c.Heading)
             || (withSides.Count == 1 && c.Sample.Exists(cell => VoteWords.IsCarried(cell) is null))
         );
         // A yes or no under "Decision" is more often the result than a side.
         var side =
-            Chosen(Roles.Side)
-            ?? usual.Find(c => withSides.Contains(c) && !Roles.IsHeadingOf(Roles.Result, c.Heading))
+            Chosen(BallotColumnRoles.Side)
+            ?? usual.Find(c => withSides.Contains(c) && !BallotColumnRoles.IsHeadingOf(BallotColumnRoles.Result, c.Heading))
             ?? usual.Find(c => withSides.Contains(c) || (who is not null && HasCodes(c)));
         // A grid has several columns of sides, and names each member or mover only now and then.
         var isGrid = others.Count > 1 && (side is null || others.Count > MostCodes || who?.Sample.Distinct().Count() == who?.Sample.Count);
-        if (Chosen(Roles.Side) is null && isGrid)
+        if (Chosen(BallotColumnRoles.Side) is null && isGrid)
             return null;
         if ((side ?? (others is [var only] ? only : null)) is { } found)
-            Table.Taken[Roles.Side] = found;
+            Table.Taken[BallotColumnRoles.Side] = found;
         else if (who is null || !HasMarks(who))
             return null;
         // Codes under "position" or "value" may be anything.
@@ -52,22 +55,23 @@ internal sealed class ListLayout(Sheet sheet, VoteChoices choices, SideWords wor
         return Table;
     }
 
-    private static bool HasCodes(Column column) =>
-        column.Sample.Distinct().Count() <= MostCodes && column.IsMostly(cell => Column.IsCode(cell, LongestCode));
+    private static bool HasCodes(BallotColumn column) =>
+        column.Sample.Distinct().Count() <= MostCodes && column.IsMostly(cell => BallotColumn.IsCode(cell, LongestCode));
 
-    private Column? Chosen(string role) => choices.Columns.GetValueOrDefault(role) is { Length: > 0 } heading ? Table.Find(heading) : null;
+    private BallotColumn? Chosen(string role) =>
+        choices.Columns.GetValueOrDefault(role) is { Length: > 0 } heading ? Table.Find(heading) : null;
 
     private BallotList Read()
     {
-        var headings = sheet.HeadingRow(h => Roles.IsKnown(h) || choices.Columns.ContainsValue(h));
+        var headings = sheet.HeadingRow(h => BallotColumnRoles.IsKnown(h) || choices.Columns.ContainsValue(h));
         var (columns, cells, isHeaded) = (sheet.ColumnsBelow(headings), sheet.Rows[headings].Cells, true);
         // That row is a ballot if it has a side above a column of sides, or a code that comes again below it.
-        var ballot = columns.Exists(c => Roles.IsHeadingOf(Roles.Name, c.Heading) && !c.Sample.Contains(c.Heading))
+        var ballot = columns.Exists(c => BallotColumnRoles.IsHeadingOf(BallotColumnRoles.Name, c.Heading) && !c.Sample.Contains(c.Heading))
             ? null
             : columns.Find(c =>
                 words.IsSide(c.Heading)
                     ? c.IsMostly(words.IsSide)
-                    : !cells.Any(Roles.IsKnown) && HasCodes(c) && c.Sample.Contains(c.Heading)
+                    : !cells.Any(BallotColumnRoles.IsKnown) && HasCodes(c) && c.Sample.Contains(c.Heading)
             );
         if (ballot is not null && Array.IndexOf(cells, ballot.Heading) is >= 0 and var at)
         {
@@ -89,7 +93,7 @@ internal sealed class ListLayout(Sheet sheet, VoteChoices choices, SideWords wor
     }
 
     // A column for each side, with a 1 or an x in one of them.
-    private bool HasMarks(Column who)
+    private bool HasMarks(BallotColumn who)
     {
         var marked = Table.Columns.FindAll(c =>
             words.IsSide(c.Heading) && (c.Sample.Count == 0 || c.IsMostly(cell => IsMark(cell) is not null))
@@ -98,7 +102,7 @@ internal sealed class ListLayout(Sheet sheet, VoteChoices choices, SideWords wor
             return false;
         // A row without a name has totals. Any other odd cell is asked about, as an unknown side.
         Table.Derive(
-            Roles.Side,
+            BallotColumnRoles.Side,
             row =>
                 who[row].Length == 0
                     ? ""
@@ -112,8 +116,8 @@ internal sealed class ListLayout(Sheet sheet, VoteChoices choices, SideWords wor
 
         static bool? IsMark(string cell) =>
             cell is "x" or "X" ? true
-            : CellValue.YesOrNo(Column.Code(cell)) is { } said ? said == 1
-            : CellValue.IsMissing(cell) ? false
+            : CellValueParser.YesOrNo(BallotColumn.Code(cell)) is { } said ? said == 1
+            : CellValueParser.IsMissing(cell) ? false
             : null;
     }
 }

@@ -11,7 +11,7 @@ namespace Apparat.Recounting.Published;
 internal sealed record SideWord(string Text, bool IsKnown, Side? Side);
 
 /// <summary>The meaning of each cell of sides: the user's, or else the usual one.</summary>
-internal sealed class SideWords(VoteChoices choices)
+internal sealed class SideWords(VoteReadingOptions choices)
 {
     private readonly Dictionary<string, SideWord> _known = [];
 
@@ -19,7 +19,7 @@ internal sealed class SideWords(VoteChoices choices)
     public bool IsSide(string cell) => cell.Length is > 0 and < 40 && Of(cell).Side is not null and not Side.Unknown;
 
     /// <summary>All words of a column, the commonest first.</summary>
-    public List<SideWord> In(Column sides)
+    public List<SideWord> In(BallotColumn sides)
     {
         var words = sides
             .Values()
@@ -35,19 +35,19 @@ internal sealed class SideWords(VoteChoices choices)
     }
 
     /// <summary>Takes 1 as for and 0 as against, if there is no other code, and "NA" shows that 0 is not for the absent.</summary>
-    public bool TakeOnesAndZeros(Column sides)
+    public bool TakeOnesAndZeros(BallotColumn sides)
     {
-        var cells = sides.Values().Keys.Where(cell => cell.Length > 0).ToLookup(CellValue.IsMissing);
-        if (!choices.Sides.IsEmpty || !cells.Contains(true) || !cells[false].Select(Column.Code).ToHashSet().SetEquals(["0", "1"]))
+        var cells = sides.Values().Keys.Where(cell => cell.Length > 0).ToLookup(CellValueParser.IsMissing);
+        if (!choices.Sides.IsEmpty || !cells.Contains(true) || !cells[false].Select(BallotColumn.Code).ToHashSet().SetEquals(["0", "1"]))
             return false;
         foreach (var cell in cells[false])
-            _known[cell] = new(cell, true, Column.Code(cell) == "1" ? Side.For : Side.Against);
+            _known[cell] = new(cell, true, BallotColumn.Code(cell) == "1" ? Side.For : Side.Against);
         return true;
     }
 
     public SideWord Of(string cell) =>
         _known.TryGetValue(cell, out var word) ? word
-        : choices.Sides.TryGetValue(cell, out var side) || choices.Sides.TryGetValue(Column.Code(cell), out side)
+        : choices.Sides.TryGetValue(cell, out var side) || choices.Sides.TryGetValue(BallotColumn.Code(cell), out side)
             ? _known[cell] = new(cell, true, side)
         : (cell == "?" ? Side.Unknown : VoteWords.SideOf(cell)) is { } usual ? _known[cell] = new(cell, true, usual)
         : _known[cell] = new(cell, IsNoBallot(cell), null);
@@ -56,6 +56,6 @@ internal sealed class SideWords(VoteChoices choices)
 
     private static bool IsNoBallot(string cell) =>
         IsDash(cell)
-        || (CellValue.IsMissing(cell) && !CellError.Is(cell))
+        || (CellValueParser.IsMissing(cell) && !CellError.Is(cell))
         || PlainText.Keyword(cell) is "vacant" or "not a member" or "not in office";
 }

@@ -16,7 +16,7 @@ internal sealed class RecountJson(Utf8JsonWriter json, ArrayBufferWriter<byte> b
 {
     private const int Piece = 1 << 15;
 
-    public static void Print(Recounted recount, Contest? contest, IEnumerable<string> answer, Action<string> print)
+    public static void Print(RecountResults recount, OfficeHolderVotes? contest, IEnumerable<string> answer, Action<string> print)
     {
         var bytes = new ArrayBufferWriter<byte>();
         using var json = new Utf8JsonWriter(
@@ -32,15 +32,18 @@ internal sealed class RecountJson(Utf8JsonWriter json, ArrayBufferWriter<byte> b
         print("\n");
     }
 
-    private void Write(Recounted recount, Contest? contest, IEnumerable<string> answer)
+    private void Write(RecountResults recount, OfficeHolderVotes? contest, IEnumerable<string> answer)
     {
         json.WriteStartObject();
         json.WriteString("schema", "apparat/recount/1");
         // The same ballots give the same answer in any layout. What the account says is among the notices.
         Texts("answer", answer.Where(line => line != recount.Record.Account));
         Texts("notices", recount.Record.Notices);
-        json.WriteString("since", recount.Newcomers is CameAfter after && after.Day != Vote.Undated ? DateText.Iso(after.Day) : null);
-        json.WriteString("by", recount.Newcomers is AppointedBy by ? string.Join("; ", by.Appointers.Concat(by.Groups)) : null);
+        json.WriteString(
+            "since",
+            recount.Newcomers is CameAfterCriterion after && after.Day != Vote.Undated ? DateText.Iso(after.Day) : null
+        );
+        json.WriteString("by", recount.Newcomers is AppointedByCriterion by ? string.Join("; ", by.Appointers.Concat(by.Groups)) : null);
         WriteTotals(recount);
         Write(recount.Following);
         Objects("appointers", recount.Appointers, Write);
@@ -55,18 +58,18 @@ internal sealed class RecountJson(Utf8JsonWriter json, ArrayBufferWriter<byte> b
         Texts("withdrawn", recount.Record.Votes.Where(v => v.Status == VoteStatus.Withdrawn).Select(v => v.Title));
         if (contest is not null)
         {
-            Objects("contrasts", ContestTables.Contrasts(contest), Write);
+            Objects("contrasts", OfficeHolderTables.Contrasts(contest), Write);
             Objects("needed_allies", contest.Votes.Where(contest.NeededAllies), v => Write(v.Vote));
         }
         else if (recount.Seats is not null)
-            Objects("contrasts", ContestTables.Contrasts(recount.Seats, recount.SeatsBefore), Write);
+            Objects("contrasts", OfficeHolderTables.Contrasts(recount.Seats, recount.SeatsBefore), Write);
         if ((contest?.Seats ?? recount.Seats, contest?.SeatsBefore ?? recount.SeatsBefore) is ({ } seats, { } before))
             Write("lost_seat_change", JsonRenderer.Of(Frequency.Difference(seats.Difference, before.Difference)));
         json.WriteEndObject();
         Flush();
     }
 
-    private void WriteTotals(Recounted recount)
+    private void WriteTotals(RecountResults recount)
     {
         var summary = new RecountSummary(recount);
         json.WriteStartObject("totals");
@@ -83,7 +86,7 @@ internal sealed class RecountJson(Utf8JsonWriter json, ArrayBufferWriter<byte> b
         json.WriteEndObject();
     }
 
-    private void Write(Following? following)
+    private void Write(AppointeeLoyalty? following)
     {
         if (following is null)
         {
@@ -104,7 +107,7 @@ internal sealed class RecountJson(Utf8JsonWriter json, ArrayBufferWriter<byte> b
         json.WriteEndObject();
     }
 
-    private void Write(string name, Siding ballots, ClusteredGap? gap)
+    private void Write(string name, HolderSupportComparison ballots, ShareGapEstimate? gap)
     {
         json.WriteStartObject(name);
         json.WriteNumber("votes", ballots.Votes);
@@ -116,7 +119,7 @@ internal sealed class RecountJson(Utf8JsonWriter json, ArrayBufferWriter<byte> b
         json.WriteEndObject();
     }
 
-    private void Points(string name, ClusteredGap? gap)
+    private void Points(string name, ShareGapEstimate? gap)
     {
         if (gap is null)
         {
@@ -145,7 +148,7 @@ internal sealed class RecountJson(Utf8JsonWriter json, ArrayBufferWriter<byte> b
             node.WriteTo(json);
     }
 
-    private void Write(Contrast contrast)
+    private void Write(FrequencyContrast contrast)
     {
         json.WriteString("id", contrast.Id);
         json.WriteBoolean("checked", contrast.First.IsChecked && contrast.Second.IsChecked);
@@ -154,7 +157,7 @@ internal sealed class RecountJson(Utf8JsonWriter json, ArrayBufferWriter<byte> b
         Write("difference", JsonRenderer.Of(contrast.Difference));
     }
 
-    private void Write(AppointerCount count)
+    private void Write(DecisiveVotesByAppointer count)
     {
         json.WriteString("appointed_by", count.Appointer);
         json.WriteNumber("votes", count.Votes);
@@ -165,13 +168,13 @@ internal sealed class RecountJson(Utf8JsonWriter json, ArrayBufferWriter<byte> b
         WriteDecided(count);
     }
 
-    private void WriteGroup(AppointerCount count)
+    private void WriteGroup(DecisiveVotesByAppointer count)
     {
         json.WriteString("group", count.Appointer);
         WriteDecided(count);
     }
 
-    private void WriteDecided(AppointerCount count)
+    private void WriteDecided(DecisiveVotesByAppointer count)
     {
         json.WriteNumber("sat", count.Sat);
         json.WriteNumber("contested", count.Contested);
@@ -181,7 +184,7 @@ internal sealed class RecountJson(Utf8JsonWriter json, ArrayBufferWriter<byte> b
         json.WriteNumber("nobody_to_compare", count.NobodyToCompare);
     }
 
-    private void Write(CutOff cutOff, RecountVerdict verdict, int votes)
+    private void Write(RecountAtCutOff cutOff, RecountVerdict verdict, int votes)
     {
         json.WriteString("since", DateText.Iso(cutOff.Day));
         json.WriteString("body", cutOff.Body);
@@ -259,7 +262,7 @@ internal sealed class RecountJson(Utf8JsonWriter json, ArrayBufferWriter<byte> b
         json.WriteEndObject();
     }
 
-    private void Write(string name, Bounds bounds)
+    private void Write(string name, VoteCountBounds bounds)
     {
         json.WriteStartObject(name);
         json.WriteString("result", Result(bounds));

@@ -8,14 +8,14 @@ using static Apparat.Recounting.Reports.RecountWording;
 namespace Apparat.Recounting.Reports;
 
 /// <summary>The answer for any body, in words: a verdict in two sentences, then its reasons.</summary>
-internal sealed class RecountSummary(Recounted recount, RecountAdvice? advice = null)
+internal sealed class RecountSummary(RecountResults recount, RecountOptionHints? advice = null)
 {
     private const int MostNamed = 12;
 
     private readonly ILookup<RecountVerdict, RecountedVote> _votes = recount.WithNew.ToLookup(v => v.Verdict);
     private readonly (string New, string Old) _kinds = Kinds(recount.Newcomers);
-    private readonly RecountAdvice _advice = advice ?? RecountAdvice.ByOptions;
-    private readonly FollowingWording _following = new(recount);
+    private readonly RecountOptionHints _advice = advice ?? RecountOptionHints.ByOptions;
+    private readonly AppointeeLoyaltyWording _following = new(recount);
 
     public string Question => $"Did the {_kinds.New} decide the votes?";
 
@@ -38,7 +38,7 @@ internal sealed class RecountSummary(Recounted recount, RecountAdvice? advice = 
         {
             if (recount.Votes.Select(v => v.Vote.UnclearResult).OfType<string>().ToList() is [_, ..] unclear)
                 yield return $"What was the result? In {Votes(unclear.Count)} the record says neither carried nor lost, so there is no verdict: "
-                    + $"{TableAccount.Some(unclear.Distinct().Select(TableAccount.Quote))}. {_advice.OnResult}";
+                    + $"{TableOmissions.Some(unclear.Distinct().Select(TableOmissions.Quote))}. {_advice.OnResult}";
             if (recount.Votes.Where(v => v.DisagreesWithRecord).ToList() is not [var first, ..] doubted)
                 yield break;
             var (all, vote) = (first.Everybody.Heads, first.Vote);
@@ -74,7 +74,7 @@ internal sealed class RecountSummary(Recounted recount, RecountAdvice? advice = 
 
     // Nobody said who is new, and no list says when they came.
     private bool IsUnasked =>
-        recount is { Newcomers: CameAfter { IsAssumed: true }, Record.HasSeatsFromBallots: true, Appointers.IsEmpty: true };
+        recount is { Newcomers: CameAfterCriterion { IsAssumed: true }, Record.HasSeatsFromBallots: true, Appointers.IsEmpty: true };
 
     private string Named
     {
@@ -101,7 +101,7 @@ internal sealed class RecountSummary(Recounted recount, RecountAdvice? advice = 
             if (Sat == 0 || IsUnasked)
                 return $"Apparat needs to know whom you are asking about. It read {Votes(recount.Votes.Length)}"
                     + (
-                        recount.Newcomers is CameAfter { IsAssumed: true }
+                        recount.Newcomers is CameAfterCriterion { IsAssumed: true }
                             ? $" ({Figures.Count(recount.Votes.Count(v => v.IsContested))} contested)."
                             : $", but no {who} sat in {(recount.Votes.Length == 1 ? "it" : "them")}."
                     );
@@ -160,9 +160,9 @@ internal sealed class RecountSummary(Recounted recount, RecountAdvice? advice = 
                 .Select(p => p.Says.Replace("{0}", Votes(p.Count), StringComparison.Ordinal))
                 .Prepend(Named)
                 .ToList();
-            if (recount.Newcomers is CameAfter && recount.Appointers.MaxBy(a => a.Decided) is { Decided: > 0 } most)
+            if (recount.Newcomers is CameAfterCriterion && recount.Appointers.MaxBy(a => a.Decided) is { Decided: > 0 } most)
                 sentences.Add($"Those appointed by {most.Appointer} decided {Votes(most.Decided)}, and nobody else's decided more.");
-            if (recount.WithNew.Any(v => v.Vote.Stances.Any(s => s is { Basis: Basis.Presumed, Side: not Side.Absent })))
+            if (recount.WithNew.Any(v => v.Vote.Stances.Any(s => s is { Basis: SideEvidenceKind.Presumed, Side: not Side.Absent })))
                 sentences.Add("Some sides are only presumed.");
             return string.Join(' ', sentences);
         }

@@ -9,7 +9,7 @@ namespace Apparat.Recounting.Reports;
 /// <summary>The tables of a recount. Each is left out where it would be empty.</summary>
 internal static class RecountTables
 {
-    public static IEnumerable<Block> Votes(Recounted recount)
+    public static IEnumerable<Block> Votes(RecountResults recount)
     {
         foreach (var body in recount.Shown.GroupBy(v => v.Vote.Roster.Body))
             yield return Table(
@@ -35,7 +35,7 @@ internal static class RecountTables
         ]);
     }
 
-    public static IEnumerable<Block> WithoutPresumptions(Recounted recount)
+    public static IEnumerable<Block> WithoutPresumptions(RecountResults recount)
     {
         if (recount.Shown.Where(v => v.Vote.HasPresumptions).Select(v => v.WithoutPresumptions()).ToList() is [_, ..] votes)
             yield return Table(
@@ -54,7 +54,7 @@ internal static class RecountTables
             );
     }
 
-    public static IEnumerable<Block> CutOffs(Recounted recount)
+    public static IEnumerable<Block> CutOffs(RecountResults recount)
     {
         var verdicts = recount.OtherCutOffs.SelectMany(c => c.Votes).Select(v => v.Verdict).Distinct().Order().ToList();
         foreach (var body in recount.OtherCutOffs.GroupBy(c => c.Body))
@@ -68,11 +68,11 @@ internal static class RecountTables
 
     /// <param name="counts">Of appointers or of groups.</param>
     /// <param name="heading">That of their names.</param>
-    public static IEnumerable<Block> Deciders(ImmutableArray<AppointerCount> counts, string heading)
+    public static IEnumerable<Block> Deciders(ImmutableArray<DecisiveVotesByAppointer> counts, string heading)
     {
         if (counts.IsEmpty)
             yield break;
-        (string Heading, Func<AppointerCount, int> Count, bool IsRare)[] all =
+        (string Heading, Func<DecisiveVotesByAppointer, int> Count, bool IsRare)[] all =
         [
             ("sat in", c => c.Sat, false),
             ("contested", c => c.Contested, false),
@@ -94,7 +94,7 @@ internal static class RecountTables
     }
 
     /// <summary>Some votes in everyday words.</summary>
-    public static IEnumerable<Block> Plain(IEnumerable<RecountedVote> votes, Newcomers newcomers)
+    public static IEnumerable<Block> Plain(IEnumerable<RecountedVote> votes, NewMemberCriterion newcomers)
     {
         var (added, old) = Kinds(newcomers);
         foreach (var body in votes.GroupBy(v => v.Vote.Roster.Body))
@@ -132,9 +132,9 @@ internal static class RecountTables
     public static string Title(Vote vote) =>
         $"{(vote.IsDated ? $"{DateText.Iso(vote.Date)} " : "")}{Label(vote)}{(vote.Status == VoteStatus.Sides ? "*" : "")}{(vote.Rule == MajorityRule.Simple ? "" : $" (needs {vote.Rule})")}";
 
-    private static string HasAndNeeds(Bounds b) => $"{Range(b.Worst.For, b.Best.For)}/{Range(b.Needed.AtWorst, b.Needed.AtBest)}";
+    private static string HasAndNeeds(VoteCountBounds b) => $"{Range(b.Worst.For, b.Best.For)}/{Range(b.Needed.AtWorst, b.Needed.AtBest)}";
 
-    private static string Recorded(Totals totals) =>
+    private static string Recorded(RecordedVoteTotals totals) =>
         totals is { For: null, Against: null }
             ? ""
             : string.Join(':', new[] { totals.For, totals.Against }.Select(n => n is { } known ? Figures.Count(known) : "?"));

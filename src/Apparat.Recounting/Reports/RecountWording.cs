@@ -28,22 +28,23 @@ internal static class RecountWording
         };
 
     /// <summary>What follows "members": "added after 3 April 1922".</summary>
-    public static string Of(Newcomers newcomers) =>
+    public static string Of(NewMemberCriterion newcomers) =>
         newcomers switch
         {
-            AppointedBy { Groups: [] } by => $"appointed by {Writing.List(by.Appointers, "or")}",
-            AppointedBy { Appointers: [] } by => $"in the group {Writing.List(by.Groups, "or")}",
-            AppointedBy by => $"appointed by {Writing.List(by.Appointers, "or")}, or in the group {Writing.List(by.Groups, "or")},",
-            CameAfter after when after.Day != Vote.Undated => $"added after {DateText.Said(after.Day)}",
+            AppointedByCriterion { Groups: [] } by => $"appointed by {Writing.List(by.Appointers, "or")}",
+            AppointedByCriterion { Appointers: [] } by => $"in the group {Writing.List(by.Groups, "or")}",
+            AppointedByCriterion by =>
+                $"appointed by {Writing.List(by.Appointers, "or")}, or in the group {Writing.List(by.Groups, "or")},",
+            CameAfterCriterion after when after.Day != Vote.Undated => $"added after {DateText.Said(after.Day)}",
             _ => "added later",
         };
 
     /// <summary>What to call the members in question, and the rest.</summary>
-    public static (string New, string Old) Kinds(Newcomers newcomers) =>
+    public static (string New, string Old) Kinds(NewMemberCriterion newcomers) =>
         newcomers switch
         {
-            AppointedBy { Groups: [] } => ("appointees", "other members"),
-            AppointedBy => ("group's members", "other members"),
+            AppointedByCriterion { Groups: [] } => ("appointees", "other members"),
+            AppointedByCriterion => ("group's members", "other members"),
             _ => ("new members", "old members"),
         };
 
@@ -66,7 +67,7 @@ internal static class RecountWording
 
     public static string Of(Headcount count) => $"{count.For}:{count.Against}{(count.Unknown > 0 ? $"+{count.Unknown}?" : "")}";
 
-    public static string Result(Bounds bounds) =>
+    public static string Result(VoteCountBounds bounds) =>
         bounds.AtWorst == bounds.AtBest ? Word(bounds.AtBest)
         : bounds.Carries is null ? "open"
         : "lost or tied";

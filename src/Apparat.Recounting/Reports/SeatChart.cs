@@ -20,10 +20,10 @@ internal sealed record SeatChart(SeatPlan Plan) : Chart
 
     public static SeatChart Of(SeatPlan plan) => new(plan) { Title = plan.Title, Alt = plan.Says };
 
-    internal override void Draw(Picture picture)
+    internal override void Draw(SvgCanvas picture)
     {
         var half = (picture.Width - Gutter) / 2.0;
-        var heading = new Lettering(picture.IsNarrow ? 11 : 13, Bold: true);
+        var heading = new TextStyle(picture.IsNarrow ? 11 : 13, Bold: true);
         picture.Footnote(Plan.Says, new(14));
         var top = picture.Height + 10;
         List<string>[] headings = [heading.Wrap(Plan.OldHeading, half), heading.Wrap(Plan.NewHeading, half)];
@@ -43,7 +43,7 @@ internal sealed record SeatChart(SeatPlan Plan) : Chart
         picture.Footnote(Plan.Key, new(11));
     }
 
-    private static ImmutableArray<Cell> Row(NamedSeat seat, string member, Bench bench) =>
+    private static ImmutableArray<Cell> Row(NamedSeat seat, string member, SeatPlanSide bench) =>
         [
             seat.Name,
             member,
@@ -65,7 +65,7 @@ internal sealed record SeatChart(SeatPlan Plan) : Chart
             (_, true) => (new(Fill: "#E4E1DA"), Colours.Black),
         };
 
-    private static string Shortened(string name, Lettering type, double width)
+    private static string Shortened(string name, TextStyle type, double width)
     {
         if (type.WidthOf(name) <= width)
             return name;
@@ -74,11 +74,11 @@ internal sealed record SeatChart(SeatPlan Plan) : Chart
     }
 
     // Gives the height that it took. All boxes have one size, so that areas compare as the numbers do.
-    private double Draw(Picture picture, string side, NamedSeat[] seats, Point corner, double width)
+    private double Draw(SvgCanvas picture, string side, NamedSeat[] seats, Point corner, double width)
     {
         if (seats.Length == 0)
             return 0;
-        var name = new Lettering(11, Anchor: Anchor.Middle);
+        var name = new TextStyle(11, Anchor: Anchor.Middle);
         var widest = name.Widest(Plan.Benches.SelectMany(b => b.Old.Concat(b.New)).Select(s => s.Name));
         var perRow = Math.Clamp((int)(width / (widest + 4)), picture.IsNarrow ? 2 : 3, picture.IsNarrow ? 2 : 4);
         var boxWidth = width / perRow;
@@ -87,7 +87,7 @@ internal sealed record SeatChart(SeatPlan Plan) : Chart
             corner.X,
             corner.Y + 15,
             $"{side}: {seats.Length}{(drawn < seats.Length ? $" ({drawn} shown)" : "")}",
-            new Lettering(Bold: true)
+            new TextStyle(Bold: true)
         );
         foreach (var (i, seat) in seats.Take(drawn).Index())
         {

@@ -8,10 +8,18 @@ namespace Apparat.Recounting.Reports;
 internal sealed record NamedSeat(string Name, bool IsPresumed = false, string Basis = "", string Note = "", string Source = "");
 
 /// <summary>The old and the new members on one side.</summary>
-internal sealed record Bench(string Label, NamedSeat[] Old, NamedSeat[] New);
+internal sealed record SeatPlanSide(string Label, NamedSeat[] Old, NamedSeat[] New);
 
 /// <summary>The picture of one vote, without layout. Reports and the web site both draw it.</summary>
-internal sealed record SeatPlan(string Title, string Says, string OldHeading, string NewHeading, Bench[] Benches, string Key, string Note)
+internal sealed record SeatPlan(
+    string Title,
+    string Says,
+    string OldHeading,
+    string NewHeading,
+    SeatPlanSide[] Benches,
+    string Key,
+    string Note
+)
 {
     public const string HadLeft = "Had left";
 
@@ -21,7 +29,7 @@ internal sealed record SeatPlan(string Title, string Says, string OldHeading, st
         var benches = vote
             .Stances.GroupBy(s => s.Side)
             .OrderBy(side => side.Key)
-            .Select(side => new Bench(side.Key.ToString(), Seats(side.Where(s => !v.IsNew(s))), Seats(side.Where(v.IsNew))));
+            .Select(side => new SeatPlanSide(side.Key.ToString(), Seats(side.Where(s => !v.IsNew(s))), Seats(side.Where(v.IsNew))));
         NamedSeat[] left =
         [
             .. v.Newcomers.HadLeft(vote).Select(m => m.Name).Order(StringComparer.Ordinal).Select(name => new NamedSeat(name)),
@@ -34,11 +42,11 @@ internal sealed record SeatPlan(string Title, string Says, string OldHeading, st
         return new(
             $"{RecountWording.Label(vote)}{(place.Length > 0 ? $" ({place})" : "")}",
             string.Join(' ', whose.Concat(RecountWording.Sentences(v))),
-            v.Newcomers is CameAfter after && vote.IsDated
+            v.Newcomers is CameAfterCriterion after && vote.IsDated
                 ? $"Old members: sat{RecountWording.In(vote.Roster.Body)} by {DateText.Said(after.Day)}"
                 : "Old members: all the others",
-            v.Newcomers is CameAfter ? "New members: added later" : $"New members: {RecountWording.Of(v.Newcomers)}",
-            [.. benches, .. left.Length > 0 ? [new Bench(HadLeft, left, [])] : Array.Empty<Bench>()],
+            v.Newcomers is CameAfterCriterion ? "New members: added later" : $"New members: {RecountWording.Of(v.Newcomers)}",
+            [.. benches, .. left.Length > 0 ? [new SeatPlanSide(HadLeft, left, [])] : Array.Empty<SeatPlanSide>()],
             vote.HasPresumptions
                 ? "Each box is one member. Dark box: a source shows their side. Pale box: their side is only presumed."
                 : "Each box is one member.",
@@ -46,10 +54,16 @@ internal sealed record SeatPlan(string Title, string Says, string OldHeading, st
         );
     }
 
-    private static NamedSeat[] Seats(IEnumerable<Stance> stances) =>
+    private static NamedSeat[] Seats(IEnumerable<MemberStance> stances) =>
         [
             .. stances
-                .Select(s => new NamedSeat(s.Seat.Member.Name, s.Basis == Basis.Presumed, RecountWording.Word(s.Basis), s.Note, s.Source))
+                .Select(s => new NamedSeat(
+                    s.Seat.Member.Name,
+                    s.Basis == SideEvidenceKind.Presumed,
+                    RecountWording.Word(s.Basis),
+                    s.Note,
+                    s.Source
+                ))
                 .OrderBy(s => s.IsPresumed),
         ];
 }

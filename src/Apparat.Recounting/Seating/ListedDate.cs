@@ -6,7 +6,7 @@ namespace Apparat.Recounting.Seating;
 /// <summary>A date as exactly as a list gives it: a day, a month or a year.</summary>
 /// <param name="First">The first day that it can mean.</param>
 /// <param name="Last">The last such day.</param>
-[Experimental(Unsettled.Id)]
+[Experimental(ExperimentalApi.Id)]
 public sealed record ListedDate(DateOnly First, DateOnly Last)
 {
     /// <summary>Whether the very day is known.</summary>

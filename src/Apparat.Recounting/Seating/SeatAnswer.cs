@@ -4,7 +4,7 @@ using Apparat.Model;
 namespace Apparat.Recounting.Seating;
 
 /// <summary>Who owes a seat to whom, for each body of a list.</summary>
-[Experimental(Unsettled.Id)]
+[Experimental(ExperimentalApi.Id)]
 public sealed class SeatAnswer
 {
     internal SeatAnswer(AppointmentList list, SeatOptions options, DateOnly on, Quantity share, IReadOnlyList<BodySeats> bodies) =>
@@ -17,10 +17,10 @@ public sealed class SeatAnswer
     public IReadOnlyList<BodySeats> Bodies { get; }
 
     /// <summary>The answer in a few sentences.</summary>
-    public IReadOnlyList<string> Verdict => [.. SeatVerdict.Of(this)];
+    public IReadOnlyList<string> Verdict => [.. SeatVerdictWording.Of(this)];
 
     /// <summary>Which day, rows and columns were used, and what was left out and why.</summary>
-    public IReadOnlyList<string> Reading => [.. ListAccount.Brief(this), .. ListAccount.Details(this)];
+    public IReadOnlyList<string> Reading => [.. ListReadingNotes.Brief(this), .. ListReadingNotes.Details(this)];
 
     internal AppointmentList List { get; }
 
@@ -31,7 +31,7 @@ public sealed class SeatAnswer
     /// <summary>What the command prints.</summary>
     /// <param name="width">The letters in a line.</param>
     /// <param name="inFull">Whether long lists are printed to their end.</param>
-    public string ToText(int width = 100, bool inFull = false) => new SeatText(this, width, inFull).Write();
+    public string ToText(int width = 100, bool inFull = false) => new SeatTerminalText(this, width, inFull).Write();
 
     /// <summary>One page with the pictures, without scripts.</summary>
     public string ToHtml() => new SeatPage(this).Document;

@@ -4,7 +4,7 @@ namespace Apparat.Recounting.Seating;
 
 /// <summary>What a list of members does not say. These are the options of <c>apparat seats</c>.</summary>
 /// <param name="Today">Dates up to this day can be facts. Later ones are plans.</param>
-[Experimental(Unsettled.Id)]
+[Experimental(ExperimentalApi.Id)]
 public sealed record SeatOptions(DateOnly Today)
 {
     /// <summary>The day to count; by default today.</summary>

@@ -3,12 +3,12 @@ using Apparat.Recounting.Published;
 namespace Apparat.Recounting.Tables;
 
 /// <summary>Finds the rows of headings in a sheet, and so its lists: one, or several side by side or below each other.</summary>
-internal sealed class BlockFinder(Sheet sheet, Func<string, string?> roleOf)
+internal sealed class BlockFinder(RawSheet sheet, Func<string, string?> roleOf)
 {
     private const int LongestHeading = 120;
     private const int NoHeadings = -1;
 
-    public Sheet Sheet => sheet;
+    public RawSheet Sheet => sheet;
 
     /// <summary>The lines above the first headings.</summary>
     public int LinesAbove { get; private set; }
@@ -44,7 +44,7 @@ internal sealed class BlockFinder(Sheet sheet, Func<string, string?> roleOf)
     // "Member" and "Present" are headings, but also what many rows say.
     private int FirstHeadings()
     {
-        var top = Between(0, Math.Min(sheet.Rows.Count, Sheet.RowsAboveHeadings))
+        var top = Between(0, Math.Min(sheet.Rows.Count, RawSheet.RowsAboveHeadings))
             .DistinctBy(row => string.Join('\n', Filled(row)))
             .ToList();
         var times = top.SelectMany(row => sheet.Rows[row].Cells.Index()).CountBy(cell => cell).ToDictionary();
@@ -72,10 +72,10 @@ internal sealed class BlockFinder(Sheet sheet, Func<string, string?> roleOf)
             if (cells.Exists(cell => IsOfNames(cell.Item) && (times[cell] == 1 || cell.Index == cells[0].Index)))
                 return false;
             var recurs = cells.Exists(cell => times[cell] > 1);
-            if (row + 1 == sheet.Rows.Count || !RowWords.IsLikeAFullName(sheet[row + 1, 0]))
+            if (row + 1 == sheet.Rows.Count || !NonPersonRowWords.IsLikeAFullName(sheet[row + 1, 0]))
                 return recurs;
             // Above full names, a single word is their heading, and another full name is one of them.
-            if (RowWords.IsLikeAFullName(sheet[row, 0]))
+            if (NonPersonRowWords.IsLikeAFullName(sheet[row, 0]))
                 return recurs || (known[row] < 2 && cells.Count == 2) || (row > 0 && Filled(row - 1).Count() == cells.Count);
             return recurs && row > 0 && Filled(row - 1).Count() >= cells.Count;
         }
@@ -109,7 +109,8 @@ internal sealed class BlockFinder(Sheet sheet, Func<string, string?> roleOf)
 
     private bool FollowsAGap(int row) => row == 0 || sheet.Rows[row].Line > sheet.Rows[row - 1].Line + 1;
 
-    private bool IsTitle(int row) => row >= 0 && Filled(row).ToList() is [var text] && (FollowsAGap(row) || RowWords.IsGroup(text));
+    private bool IsTitle(int row) =>
+        row >= 0 && Filled(row).ToList() is [var text] && (FollowsAGap(row) || NonPersonRowWords.IsGroup(text));
 
     private IEnumerable<TableBlock> Below(int headingRow, int end, bool isOneOfSeveral)
     {
@@ -122,10 +123,14 @@ internal sealed class BlockFinder(Sheet sheet, Func<string, string?> roleOf)
         if (ColumnsOfNames(headings, rows) is [_, _, ..] groups)
         {
             foreach (var at in groups)
-                yield return new(sheet, [ColumnAt(at, "Name") with { Role = Roles.Name }], rows.FindAll(row => sheet[row, at].Length > 0))
+                yield return new(
+                    sheet,
+                    [ColumnAt(at, "Name") with { Role = BallotColumnRoles.Name }],
+                    rows.FindAll(row => sheet[row, at].Length > 0)
+                )
                 {
                     Title = headings[at],
-                    Label = Column.Letters(at),
+                    Label = BallotColumn.Letters(at),
                 };
             yield break;
         }
@@ -141,7 +146,7 @@ internal sealed class BlockFinder(Sheet sheet, Func<string, string?> roleOf)
             yield return new(sheet, columns, rows.FindAll(row => places.Exists(at => sheet[row, at].Length > 0)))
             {
                 Title = starts.Count > 1 ? TitleBeside(headingRow, places) : title,
-                Label = starts.Count > 1 ? Column.Letters(from) : "",
+                Label = starts.Count > 1 ? BallotColumn.Letters(from) : "",
                 OverlongLines = headingRow == NoHeadings ? [] : Overlong(rows, sheet.Rows[headingRow].Cells.Length),
             };
         }
@@ -151,15 +156,15 @@ internal sealed class BlockFinder(Sheet sheet, Func<string, string?> roleOf)
     private List<int> ColumnsOfNames(List<string> headings, List<int> rows)
     {
         var filled = Between(0, sheet.Width).Where(at => sheet[rows[0], at].Length > 0).ToList();
-        if (!headings.Exists(RowWords.IsGroup) || headings.Exists(IsOfNames) || !filled.TrueForAll(at => IsOfAGroup(headings[at])))
+        if (!headings.Exists(NonPersonRowWords.IsGroup) || headings.Exists(IsOfNames) || !filled.TrueForAll(at => IsOfAGroup(headings[at])))
             return [];
         var names = filled.SelectMany(at => rows.Select(row => sheet[row, at]).TakeWhile(cell => cell.Length > 0)).Distinct().ToList();
         var areAllCells = names.Count == rows.Sum(row => Filled(row).Count());
-        return areAllCells && 4 * names.Count(RowWords.IsLikeAFullName) > 3 * names.Count ? filled : [];
+        return areAllCells && 4 * names.Count(NonPersonRowWords.IsLikeAFullName) > 3 * names.Count ? filled : [];
     }
 
     private bool IsOfAGroup(string heading) =>
-        RowWords.IsGroup(heading) || RoleOf(heading) is not null || RowWords.In(heading) is ["in" or "on", ..];
+        NonPersonRowWords.IsGroup(heading) || RoleOf(heading) is not null || NonPersonRowWords.In(heading) is ["in" or "on", ..];
 
     // Past an empty column, labels such as "Absent" stand once each before their figures.
     private List<int> SumsAside(List<int> places, List<string> headings, List<int> rows)
@@ -169,19 +174,19 @@ internal sealed class BlockFinder(Sheet sheet, Func<string, string?> roleOf)
         var said = rows.Select(row => sheet[row, labels])
             .Prepend(headings[labels])
             .Where(cell => cell.Length > 0)
-            .Take(Sheet.RowsAboveHeadings)
+            .Take(RawSheet.RowsAboveHeadings)
             .ToList();
-        var countsThings = 2 * said.Distinct().Count(cell => RowWords.OnlyCount(RowWords.In(cell))) > said.Count;
+        var countsThings = 2 * said.Distinct().Count(cell => NonPersonRowWords.OnlyCount(NonPersonRowWords.In(cell))) > said.Count;
         var isShortBox =
             2 * said.Count < rows.Count
             && headings[figures].Length == 0
             && said.Distinct().Count() == said.Count
-            && !said.Skip(1).Any(RowWords.IsLikeAFullName);
+            && !said.Skip(1).Any(NonPersonRowWords.IsLikeAFullName);
         return (countsThings || isShortBox) && RoleOf(headings[figures]) is null ? [labels, figures] : [];
     }
 
-    private TableColumn ColumnAt(int at, string heading) =>
-        new(at, Column.Named(heading, at), RoleOf(Column.Named(heading, at)), sheet.Look.HiddenColumns.Contains(at));
+    private PeopleColumn ColumnAt(int at, string heading) =>
+        new(at, BallotColumn.Named(heading, at), RoleOf(BallotColumn.Named(heading, at)), sheet.Look.HiddenColumns.Contains(at));
 
     private HashSet<int> Overlong(List<int> rows, int width) =>
         [
@@ -194,7 +199,7 @@ internal sealed class BlockFinder(Sheet sheet, Func<string, string?> roleOf)
     {
         var above = headingRow > 0 && Filled(headingRow - 1).Count() > 1 ? places.Select(at => sheet[headingRow - 1, at]) : [];
         var own = sheet[headingRow, places[0]];
-        return above.FirstOrDefault(cell => cell.Length > 0) ?? (RowWords.IsGroup(own) ? own : "");
+        return above.FirstOrDefault(cell => cell.Length > 0) ?? (NonPersonRowWords.IsGroup(own) ? own : "");
     }
 
     // "Attendance" may span "In person" and "By proxy". The second row then names nobody.
@@ -219,7 +224,7 @@ internal sealed class BlockFinder(Sheet sheet, Func<string, string?> roleOf)
     private List<int> StartsSideBySide(List<string> headings, List<int> rows)
     {
         var keys = headings.ConvertAll(heading =>
-            Roles.KeyOf(heading is [.. var stem, '.' or '_' or ' ', >= '1' and <= '9'] ? stem : heading)
+            BallotColumnRoles.KeyOf(heading is [.. var stem, '.' or '_' or ' ', >= '1' and <= '9'] ? stem : heading)
         );
         foreach (var same in keys.Index().GroupBy(key => key.Item, key => key.Index).Where(same => same.Count() > 1))
         {
@@ -235,7 +240,7 @@ internal sealed class BlockFinder(Sheet sheet, Func<string, string?> roleOf)
                 return [0, .. names.Zip(names.Skip(1), (before, at) => at - SameBefore(before, at))];
         }
         // Or they have other words for the same two things.
-        var named = Between(0, headings.Count - 1).Where(at => RoleOf(headings[at]) == Roles.Name).ToList();
+        var named = Between(0, headings.Count - 1).Where(at => RoleOf(headings[at]) == BallotColumnRoles.Name).ToList();
         var areAlike = named.Select(at => RoleOf(headings[at + 1])).Distinct().ToList() is [{ } next] && !TableBlock.IsOfNames(next);
         return areAlike && named.TrueForAll(HasNames) ? [0, .. named.Skip(1)] : [0];
 

@@ -3,7 +3,7 @@ using Apparat.Recounting.Published;
 namespace Apparat.Recounting.Tables;
 
 /// <summary>A column of a list of people, with what its heading or the user says that it is for.</summary>
-internal sealed record TableColumn(int Index, string Heading, string? Role, bool IsHidden);
+internal sealed record PeopleColumn(int Index, string Heading, string? Role, bool IsHidden);
 
 /// <summary>A row of a list, and where it stands.</summary>
 internal sealed class PersonRow(TableBlock block, int line, string[] cells)
@@ -35,16 +35,18 @@ internal sealed class PersonRow(TableBlock block, int line, string[] cells)
     /// <summary>Its name, or else the first thing that it says.</summary>
     public string Label => Name.Length > 0 ? Name : Array.Find(cells, cell => cell.Length > 0) ?? "";
 
-    public string this[TableColumn? column] => column is null ? "" : cells[column.Index];
+    public string this[PeopleColumn? column] => column is null ? "" : cells[column.Index];
 
     /// <summary>Whether its own part of the file has a column.</summary>
-    public bool Has(TableColumn? column) => column is not null && block.Places.ContainsKey(column.Index);
+    public bool Has(PeopleColumn? column) => column is not null && block.Places.ContainsKey(column.Index);
 
     /// <summary>Such as "B7".</summary>
-    public string AddressOf(TableColumn column) =>
-        block.Sheet.IsTurned ? $"in column {Column.Letters(line - 1)}" : Invariant($"{Column.Letters(block.Places[column.Index])}{line}");
+    public string AddressOf(PeopleColumn column) =>
+        block.Sheet.IsTurned
+            ? $"in column {BallotColumn.Letters(line - 1)}"
+            : Invariant($"{BallotColumn.Letters(block.Places[column.Index])}{line}");
 
     /// <summary>The line in which a cell begins. Rows that share a merged cell have the same.</summary>
-    public int FirstLineOf(TableColumn? column) =>
+    public int FirstLineOf(PeopleColumn? column) =>
         Has(column) ? block.Sheet.Look.MergedFrom.GetValueOrDefault((line, block.Places[column!.Index]), line) : line;
 }

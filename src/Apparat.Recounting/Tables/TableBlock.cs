@@ -4,13 +4,13 @@ using Apparat.Recounting.Published;
 namespace Apparat.Recounting.Tables;
 
 /// <summary>A rectangle of a sheet below one row of headings. Its columns have their places in the sheet.</summary>
-internal sealed class TableBlock(Sheet sheet, List<TableColumn> columns, List<int> rows)
+internal sealed class TableBlock(RawSheet sheet, List<PeopleColumn> columns, List<int> rows)
 {
     private const int RowsSampled = 200;
 
-    public Sheet Sheet => sheet;
+    public RawSheet Sheet => sheet;
 
-    public List<TableColumn> Columns => columns;
+    public List<PeopleColumn> Columns => columns;
 
     /// <summary>What stands above its headings, if the sheet has several blocks.</summary>
     public string Title { get; init; } = "";
@@ -25,11 +25,12 @@ internal sealed class TableBlock(Sheet sheet, List<TableColumn> columns, List<in
     public Dictionary<int, int> Places { get; } = [];
 
     /// <summary>The places of the columns that together give a name.</summary>
-    public List<int> Names => field ??= [.. FindNames().OfType<TableColumn>().Select(column => column.Index)];
+    public List<int> Names => field ??= [.. FindNames().OfType<PeopleColumn>().Select(column => column.Index)];
 
     public IEnumerable<string> People => rows.Select(NameIn).Where(name => name.Length > 0);
 
-    public static bool IsOfNames(string? role) => role is Roles.Name or Roles.FirstName or Roles.LastName;
+    public static bool IsOfNames(string? role) =>
+        role is BallotColumnRoles.Name or BallotColumnRoles.FirstName or BallotColumnRoles.LastName;
 
     /// <summary>Whether cells are mostly words that differ from each other.</summary>
     public static bool AreLikeNames(IEnumerable<string> cells)
@@ -39,12 +40,12 @@ internal sealed class TableBlock(Sheet sheet, List<TableColumn> columns, List<in
     }
 
     /// <summary>Finds its columns among those of the whole table, by heading or else by role, and adds the others.</summary>
-    public void AlignWith(List<TableColumn> all)
+    public void AlignWith(List<PeopleColumn> all)
     {
-        var (byKey, byRole) = (all.ToLookup(column => Roles.KeyOf(column.Heading)), all.ToLookup(column => column.Role));
-        foreach (var own in columns.OrderByDescending(column => byKey.Contains(Roles.KeyOf(column.Heading))))
+        var (byKey, byRole) = (all.ToLookup(column => BallotColumnRoles.KeyOf(column.Heading)), all.ToLookup(column => column.Role));
+        foreach (var own in columns.OrderByDescending(column => byKey.Contains(BallotColumnRoles.KeyOf(column.Heading))))
         {
-            var alike = byKey[Roles.KeyOf(own.Heading)].Concat(own.Role is null ? [] : byRole[own.Role]);
+            var alike = byKey[BallotColumnRoles.KeyOf(own.Heading)].Concat(own.Role is null ? [] : byRole[own.Role]);
             var index = alike.FirstOrDefault(column => !Places.ContainsKey(column.Index))?.Index ?? all.Count;
             if (index == all.Count)
                 all.Add(own with { Index = index });
@@ -63,22 +64,25 @@ internal sealed class TableBlock(Sheet sheet, List<TableColumn> columns, List<in
             isInOrder && sheet.Rows[row].Cells.Length == width ? sheet.Rows[row].Cells : Array.ConvertAll(places, at => sheet[row, at]);
     }
 
-    private static bool IsWord(string cell) => cell.Count(char.IsLetter) > 1 && CellValue.YesOrNo(cell) is null;
+    private static bool IsWord(string cell) => cell.Count(char.IsLetter) > 1 && CellValueParser.YesOrNo(cell) is null;
 
     private string NameIn(int row) =>
         (Names is [var only] ? sheet[row, only] : string.Join(' ', Names.Select(at => sheet[row, at])).Trim()).Replace('\n', ' ');
 
-    private IEnumerable<string> Sample(TableColumn column) => rows.Take(RowsSampled).Select(row => sheet[row, column.Index]);
+    private IEnumerable<string> Sample(PeopleColumn column) => rows.Take(RowsSampled).Select(row => sheet[row, column.Index]);
 
     // A title above the names may read like another heading.
-    private bool IsFirstWithFullNames(TableColumn column) =>
-        column == columns[0] && 2 * Sample(column).Count(RowWords.IsLikeAFullName) > Sample(column).Count();
+    private bool IsFirstWithFullNames(PeopleColumn column) =>
+        column == columns[0] && 2 * Sample(column).Count(NonPersonRowWords.IsLikeAFullName) > Sample(column).Count();
 
     // Under "Member" may stand a number or a yes. Beside one half of a name, "Name" is the other half unless it has both.
-    private TableColumn?[] FindNames()
+    private PeopleColumn?[] FindNames()
     {
-        var (first, last) = (columns.Find(c => c.Role == Roles.FirstName), columns.Find(c => c.Role == Roles.LastName));
-        var whole = columns.Where(c => c.Role == Roles.Name).MaxBy(c => (AreLikeNames(Sample(c)), Sample(c).Any(IsWord)));
+        var (first, last) = (
+            columns.Find(c => c.Role == BallotColumnRoles.FirstName),
+            columns.Find(c => c.Role == BallotColumnRoles.LastName)
+        );
+        var whole = columns.Where(c => c.Role == BallotColumnRoles.Name).MaxBy(c => (AreLikeNames(Sample(c)), Sample(c).Any(IsWord)));
         if (first is not null && last is not null)
             return [first, last];
         if ((first ?? last) is not { } half)

@@ -3,22 +3,22 @@ using Apparat.Recounting.Evidence;
 namespace Apparat.Recounting.Tables;
 
 /// <summary>One way to settle a question about a table: an option with its value, or on a page a button with its label.</summary>
-internal sealed record TableAnswer(string Option, string Value, string Label = "")
+internal sealed record TableQuestionChoice(string Option, string Value, string Label = "")
 {
-    public static TableAnswer NoColumn(string role, string label) => new(TableChoices.Column, $"{role}=", label);
+    public static TableQuestionChoice NoColumn(string role, string label) => new(TableReadingOptions.Column, $"{role}=", label);
 
     /// <summary>On a line of its own. Where the value does not show what it means, the label follows as a shell's comment.</summary>
     public string AsOption() =>
-        VoteChoices.Typed(Option, Value)
+        VoteReadingOptions.Typed(Option, Value)
         + (Value.EndsWith(Label, StringComparison.OrdinalIgnoreCase) ? "" : $"   # {Label.Replace('\n', ' ')}");
 }
 
 /// <summary>A table cannot be counted as it stands. With answers this is a question, and without any a refusal.</summary>
-internal sealed class TableException(string message, params TableAnswer[] answers) : Exception(message)
+internal sealed class TableException(string message, params TableQuestionChoice[] answers) : Exception(message)
 {
     private const int MostNamed = 8;
 
-    public TableAnswer[] Answers => answers;
+    public TableQuestionChoice[] Answers => answers;
 
     /// <summary>For a terminal.</summary>
     public string WithOptions =>
@@ -29,9 +29,9 @@ internal sealed class TableException(string message, params TableAnswer[] answer
     {
         var them = rows.Count > 1 ? "these rows" : "this row";
         return new(
-            $"{rows[0].Block.Sheet.Said}: {TableAccount.Name(rows, MostNamed)} {doubt}. Should Apparat count {them}?",
-            new(TableChoices.LeaveOut, TableChoices.Spell(rows), $"Leave out {them}"),
-            new(TableChoices.Keep, TableChoices.Spell(rows), $"Count {them}")
+            $"{rows[0].Block.Sheet.Said}: {TableOmissions.Name(rows, MostNamed)} {doubt}. Should Apparat count {them}?",
+            new(TableReadingOptions.LeaveOut, TableReadingOptions.Spell(rows), $"Leave out {them}"),
+            new(TableReadingOptions.Keep, TableReadingOptions.Spell(rows), $"Count {them}")
         );
     }
 }

@@ -41,7 +41,15 @@ public static class CardPage
 
         public string Page(ImmutableArray<string> colophon)
         {
-            Add(Markup.Opening(Table.Scenario.Question!.Text, Table.Judgement.Concat(t.Lead()), "page.css", "cards.css", "sheets.css"));
+            Add(
+                HtmlFragments.Opening(
+                    Table.Scenario.Question!.Text,
+                    Table.Judgement.Concat(t.Lead()),
+                    "page.css",
+                    "cards.css",
+                    "sheets.css"
+                )
+            );
             Deck();
             Add("<nav aria-label=\"Contents\"><ol>\n");
             foreach (var (id, name) in Contents())
@@ -50,11 +58,11 @@ public static class CardPage
             Each();
             Pairs();
             Sheets("plan", "the essay plan", [EssayPlan.Of(Table.Scenario, Table.Judgement)]);
-            Sheets("lesson", "the lesson", new LessonSheets(Table.Scenario, Table.Judgement, claims, on => Table[on]?[0]).Both);
+            Sheets("lesson", "the lesson", new LessonHandouts(Table.Scenario, Table.Judgement, claims, on => Table[on]?[0]).Both);
             Facts();
             Doubts();
             OfComparisons();
-            Add($"{Markup.Footer(colophon)}<script>\n{Resource.Text("cards.js")}</script>\n</body>\n</html>\n");
+            Add($"{HtmlFragments.Footer(colophon)}<script>\n{EmbeddedResourceReader.Text("cards.js")}</script>\n</body>\n</html>\n");
             return _page.ToString();
         }
 
@@ -63,7 +71,7 @@ public static class CardPage
                 ("each", "Card by card and rival by rival"),
                 ("pairs", "Two cards compared"),
                 ("plan", "The essay plan"),
-                ("lesson", LessonSheets.Title),
+                ("lesson", LessonHandouts.Title),
                 ("facts", "The facts with their sources"),
                 ("doubts", "Doubts"),
                 .. Table.Passports.IsEmpty ? Array.Empty<(string, string)>() : [("passports", "What exactly was compared")],
@@ -194,9 +202,9 @@ public static class CardPage
             }
         }
 
-        private void Sheets(string id, string name, ImmutableArray<Sheet> sheets) =>
+        private void Sheets(string id, string name, ImmutableArray<Handout> sheets) =>
             Add(
-                $"<section id=\"{id}\">\n{string.Concat(sheets.Select(SheetHtml.Of))}<p class=\"buttons\"><a class=\"button\" href=\"#{id}\" data-print>Print only {name}</a></p>\n</section>\n"
+                $"<section id=\"{id}\">\n{string.Concat(sheets.Select(HandoutHtml.Of))}<p class=\"buttons\"><a class=\"button\" href=\"#{id}\" data-print>Print only {name}</a></p>\n</section>\n"
             );
 
         private void Facts()
@@ -221,7 +229,7 @@ public static class CardPage
                     ClaimPhrases.When(fact.When),
                     fact.Text,
                     speaks,
-                    new Citing(Table.Scenario, inFull: true).SourcesOf(fact),
+                    new FactCitationWording(Table.Scenario, inFull: true).SourcesOf(fact),
                     fact.Confidence
                 );
         }
@@ -238,7 +246,7 @@ public static class CardPage
                     CalloutKind.Prior => "What the model simulates",
                     _ => "Caution",
                 };
-                Add(Markup.Aside(callout, name));
+                Add(HtmlFragments.Aside(callout, name));
             }
             Add("</section>\n");
         }
@@ -276,7 +284,14 @@ public static class CardPage
         }
 
         private void Put(Table table) =>
-            Add(Markup.Table(table, ++_tables, "", (cell, column) => column.IsNumber && cell.Value is { } e ? Number(e) : E(cell.Text)));
+            Add(
+                HtmlFragments.Table(
+                    table,
+                    ++_tables,
+                    "",
+                    (cell, column) => column.IsNumber && cell.Value is { } e ? Number(e) : E(cell.Text)
+                )
+            );
 
         private void Add(string html) => _page.Append(html);
     }
@@ -292,5 +307,5 @@ public static class CardPage
 
     private static string N(int value) => value.ToString(CultureInfo.InvariantCulture);
 
-    private static string E(string text) => Markup.Text(text);
+    private static string E(string text) => HtmlFragments.Text(text);
 }

@@ -5,7 +5,7 @@ namespace Apparat.Reporting.Cards;
 /// <summary>The plan of an essay on the scenario's question: the answer and dated evidence for each cause, never the essay.</summary>
 internal static class EssayPlan
 {
-    public static Sheet Of(Scenario scenario, ImmutableArray<string> opening) =>
+    public static Handout Of(Scenario scenario, ImmutableArray<string> opening) =>
         new(
             "Essay plan",
             scenario.Question!.Text,
@@ -27,12 +27,12 @@ internal static class EssayPlan
             ]
         );
 
-    public static SheetPart[] TheAnswer(ImmutableArray<string> opening) =>
+    public static HandoutPart[] TheAnswer(ImmutableArray<string> opening) =>
         opening is [var verdict, .. var reasons]
             ? [new("An answer from the evidence") { Lines = [new(verdict, string.Join(' ', reasons))] }]
             : [];
 
-    private static SheetPart Point(Card card, Citing citing) =>
+    private static HandoutPart Point(Card card, FactCitationWording citing) =>
         new(card.Name)
         {
             Lines = [new("The argument:", $"{card.Worked} {card.Link}".Trim())],

@@ -41,7 +41,7 @@ public sealed record Attribution(ImmutableArray<Part> Families, ImmutableArray<P
             [.. Families.Concat(Parts).DistinctBy(p => (p.Name, p.Kind)).Select(p => Cell.Row(p.Name, Word(p.Kind), p.Value))]
         );
 
-    internal override void Draw(Picture picture) => IntervalsDrawing.Draw(this, picture);
+    internal override void Draw(SvgCanvas picture) => IntervalsDrawing.Draw(this, picture);
 
     /// <summary>The name of a family in lower case.</summary>
     internal static string Word(PartKind kind) => kind.ToString().ToLowerInvariant();

@@ -31,5 +31,5 @@ public sealed record CharterMap(ImmutableArray<MapOrgan> Organs, ImmutableArray<
             [.. Arrows.Select(a => Cell.Row(a.From, a.Does, a.To, a.By, a.OfOffice ? "yes" : "", a.InCircle ? "yes" : ""))]
         );
 
-    internal override void Draw(Picture picture) => new MapDrawing(this, picture).Draw();
+    internal override void Draw(SvgCanvas picture) => new MapDrawing(this, picture).Draw();
 }

@@ -11,5 +11,5 @@ public sealed record IntervalDots(ImmutableArray<(string Label, Estimate Value, 
     public override Table Data =>
         new(Title, [new("version"), new("% of runs (95% interval)", IsNumber: true)], [.. Rows.Select(r => Cell.Row(r.Label, r.Value))]);
 
-    internal override void Draw(Picture picture) => IntervalsDrawing.Draw(this, picture);
+    internal override void Draw(SvgCanvas picture) => IntervalsDrawing.Draw(this, picture);
 }

@@ -45,7 +45,7 @@ public sealed record LinesOverTime(ImmutableArray<Line> Lines, ImmutableArray<Ma
         return i > 0 && i == Lines[0].Points.Length - 1 && month == Figures.Month(Lines[0].Points[i - 1].Day) ? "the end" : month;
     }
 
-    internal override void Draw(Picture picture) => LinesDrawing.Draw(this, picture);
+    internal override void Draw(SvgCanvas picture) => LinesDrawing.Draw(this, picture);
 
     /// <summary>Every so-manieth index and the last: tables behind charts need not be as fine as the picture.</summary>
     internal static IEnumerable<int> Thinned(int count, int apart) =>

@@ -19,5 +19,5 @@ public sealed record Matrix(
             [.. Rows.Select(r => Cell.Row([new Cell(r.Label), .. r.Values.Select(v => (Cell)v)]))]
         );
 
-    internal override void Draw(Picture picture) => MatrixDrawing.Draw(this, picture);
+    internal override void Draw(SvgCanvas picture) => MatrixDrawing.Draw(this, picture);
 }

@@ -42,5 +42,5 @@ public sealed record PartsOverTime(ImmutableArray<string> Names, ImmutableArray<
             ]
         );
 
-    internal override void Draw(Picture picture) => new PartsDrawing(this, picture).Draw();
+    internal override void Draw(SvgCanvas picture) => new StackedSharesDrawing(this, picture).Draw();
 }

@@ -81,12 +81,12 @@ public sealed record Chronicle(
     public static Chronicle Of(Trace trace, string world = "as it was", bool everything = false)
     {
         ArgumentNullException.ThrowIfNull(trace);
-        var phrases = new Phrases(trace);
+        var phrases = new TraceEntryWording(trace);
         return new(
             trace.Scenario.Name,
             world,
             Start(trace, phrases),
-            everything ? [.. trace.Entries.Select(phrases.Line)] : new Digest(trace, phrases).Lines(),
+            everything ? [.. trace.Entries.Select(phrases.Line)] : new ChronicleShortener(trace, phrases).Lines(),
             End(trace),
             trace
         );
@@ -97,10 +97,12 @@ public sealed record Chronicle(
         this with
         {
             IsOnePage = true,
-            Entries = new Highlights(Trace.Scenario).Of(new Digest(Trace, new(Trace)) { Alliances = alliances, IsBrief = true }.Lines()),
+            Entries = new HighlightPicker(Trace.Scenario).Of(
+                new ChronicleShortener(Trace, new(Trace)) { Alliances = alliances, IsBrief = true }.Lines()
+            ),
         };
 
-    private static ImmutableArray<string> Start(Trace trace, Phrases phrases)
+    private static ImmutableArray<string> Start(Trace trace, TraceEntryWording phrases)
     {
         var scenario = trace.Scenario;
         var lines = ImmutableArray.CreateBuilder<string>();

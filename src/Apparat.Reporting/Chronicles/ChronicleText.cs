@@ -28,8 +28,11 @@ public static class ChronicleText
         var outcomes = chronicle
             .Outcomes.Where(o => !o.People.IsEmpty || (scenario.Question?.Headline ?? o.Outcome) == o.Outcome)
             .Select(o => Said(scenario, o.Outcome, o.People));
-        List($"How it ends, on {Phrases.Date(scenario.Calendar.Until)}", outcomes.Append(chronicle.LastHolders()).OfType<string>());
-        List($"How it begins, on {Phrases.Date(scenario.Calendar.From)}", chronicle.Lead);
+        List(
+            $"How it ends, on {TraceEntryWording.Date(scenario.Calendar.Until)}",
+            outcomes.Append(chronicle.LastHolders()).OfType<string>()
+        );
+        List($"How it begins, on {TraceEntryWording.Date(scenario.Calendar.From)}", chronicle.Lead);
         foreach (var line in chronicle.Entries)
             text.Append(line.When).Append(". ").Append(line.Text).Append('\n');
         text.Append('\n');

@@ -17,10 +17,10 @@ public sealed class VoteExplanation
     // Below this chance of the vote that was cast, the text says that the draw had a part in it.
     private const double Likely = 0.75;
 
-    private readonly Phrases _phrases;
+    private readonly TraceEntryWording _phrases;
     private readonly WeighedVote _weighed;
 
-    internal VoteExplanation(Phrases phrases, TraceEntry vote, WeighedVote weighed) =>
+    internal VoteExplanation(TraceEntryWording phrases, TraceEntry vote, WeighedVote weighed) =>
         (_phrases, _weighed, Motion) = (phrases, weighed, phrases.Line(vote));
 
     /// <summary>The motion and its result.</summary>
@@ -41,7 +41,7 @@ public sealed class VoteExplanation
     public static ImmutableArray<VoteExplanation> Of(Trace trace, PersonId voter)
     {
         ArgumentNullException.ThrowIfNull(trace);
-        var phrases = new Phrases(trace);
+        var phrases = new TraceEntryWording(trace);
         return
         [
             .. from vote in trace.Entries

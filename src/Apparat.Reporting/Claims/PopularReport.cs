@@ -21,7 +21,7 @@ public static class PopularReport
             [
                 $"{Figures.Count(answer.Accounts.Length)} popular interpretations, each tested twice: on the facts it claims, and as a model. In the full model, it happens {Figures.InHundredNamed(answer.Model)}.",
             ],
-            [new("popular", "Facts and models", [.. Blocks(ledger, answer)]), .. Cautions.Of(Caution.AllFor(answer))],
+            [new("popular", "Facts and models", [.. Blocks(ledger, answer)]), .. CautionsSection.Of(Caution.AllFor(answer))],
             [$"Seed {answer.Seed}. {colophon}"]
         );
     }

@@ -103,5 +103,5 @@ public abstract record Chart : Block
     public abstract Table Data { get; }
 
     /// <summary>Draws it, and sets the height of the picture.</summary>
-    internal abstract void Draw(Picture picture);
+    internal abstract void Draw(SvgCanvas picture);
 }

@@ -35,11 +35,11 @@ public sealed class ChartPress : IDisposable
     {
         ArgumentNullException.ThrowIfNull(chart);
         ArgumentException.ThrowIfNullOrEmpty(id);
-        var picture = new Picture(width);
+        var picture = new SvgCanvas(width);
         chart.Draw(picture);
-        var height = Picture.Number(Math.Ceiling(picture.Height));
+        var height = SvgCanvas.Number(Math.Ceiling(picture.Height));
         var own = standsAlone ? $" width=\"{width}\" height=\"{height}\" color=\"{Colours.Black}\"" : "";
-        return $"<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {width} {height}\"{own} role=\"img\" aria-label=\"{Markup.Escape(chart.Alt)}\" id=\"{Markup.Escape(id)}-chart\">\n"
-            + $"<title>{Markup.Escape(chart.Title)}</title>\n{picture}\n</svg>\n";
+        return $"<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {width} {height}\"{own} role=\"img\" aria-label=\"{HtmlFragments.Escape(chart.Alt)}\" id=\"{HtmlFragments.Escape(id)}-chart\">\n"
+            + $"<title>{HtmlFragments.Escape(chart.Title)}</title>\n{picture}\n</svg>\n";
     }
 }

@@ -7,7 +7,7 @@ internal static class IntervalsDrawing
 {
     private sealed record Row(string Label, Estimate Value, bool Strong, string Colour);
 
-    public static void Draw(IntervalDots chart, Picture picture) =>
+    public static void Draw(IntervalDots chart, SvgCanvas picture) =>
         Rows(
             picture,
             [.. chart.Rows.Select(r => new Row(r.Label, r.Value, r.Strong, Colours.Blue))],
@@ -17,7 +17,7 @@ internal static class IntervalsDrawing
         );
 
     /// <summary>One bar of the families above the rows. Chance has no row: it would press all others together.</summary>
-    public static void Draw(Attribution chart, Picture picture)
+    public static void Draw(Attribution chart, SvgCanvas picture)
     {
         Bar(picture, [.. chart.Families.Where(f => f.Value.Value > 0)]);
         // Families too small for a name in the bar, and those that worked against the outcome, are named only here.
@@ -32,13 +32,13 @@ internal static class IntervalsDrawing
         );
     }
 
-    private static void Bar(Picture picture, List<Part> families)
+    private static void Bar(SvgCanvas picture, List<Part> families)
     {
         var x = 0.0;
         foreach (var family in families)
         {
             var wide = picture.Width * family.Value.Value / families.Sum(f => f.Value.Value);
-            var name = new Lettering(picture.IsNarrow ? 11 : 13, Bold: true, Colour: Colours.Of(family.Kind).Text);
+            var name = new TextStyle(picture.IsNarrow ? 11 : 13, Bold: true, Colour: Colours.Of(family.Kind).Text);
             var (number, text) = (name with { Size = name.Size - 1, Bold = false }, Figures.Hundredths(family.Value));
             picture.Rectangle(x, 4, wide, 40, new(Colours.Paper, 2, Colours.Of(family.Kind).Area));
             if (name.WidthOf(family.Name) + 14 < wide)
@@ -52,11 +52,11 @@ internal static class IntervalsDrawing
         }
     }
 
-    private static void Rows(Picture picture, List<Row> rows, double low, double high, double top)
+    private static void Rows(SvgCanvas picture, List<Row> rows, double low, double high, double top)
     {
         var (width, narrow) = (picture.Width, picture.IsNarrow);
-        var number = narrow ? new Lettering(Anchor: Anchor.End, Halo: Colours.Paper) : new Lettering();
-        var label = narrow ? new Lettering(Halo: Colours.Paper) : new Lettering(13, Anchor: Anchor.End);
+        var number = narrow ? new TextStyle(Anchor: Anchor.End, Halo: Colours.Paper) : new TextStyle();
+        var label = narrow ? new TextStyle(Halo: Colours.Paper) : new TextStyle(13, Anchor: Anchor.End);
         var numbers = 12 + number.Widest(rows.Select(r => Figures.Hundredths(r.Value)));
         var left = narrow ? 4 : Math.Min(width * 0.42, 14 + (label with { Bold = true }).Widest(rows.Select(r => r.Label)));
         var scale = new PercentScale(low, high, left, width - (narrow ? 14 : numbers));

@@ -3,10 +3,10 @@ namespace Apparat.Reporting.Drawing;
 /// <summary>Values through time with their bands, and dated events as thin lines across. On a phone, events are numbered and named below.</summary>
 internal static class LinesDrawing
 {
-    private static readonly Lettering Name = new(13, Bold: true);
-    private static readonly Lettering Event = new(11, Halo: Colours.Paper);
+    private static readonly TextStyle Name = new(13, Bold: true);
+    private static readonly TextStyle Event = new(11, Halo: Colours.Paper);
 
-    public static void Draw(LinesOverTime chart, Picture picture)
+    public static void Draw(LinesOverTime chart, SvgCanvas picture)
     {
         var narrow = picture.IsNarrow;
         var right = picture.Width - (narrow ? 8 : 18 + Name.Widest(chart.Lines.Select(l => l.Name)));
@@ -65,7 +65,7 @@ internal static class LinesDrawing
     }
 
     // Each name goes into the first lane where it covers no other. Gives the places where the lines of the events start.
-    private static List<Point> NameEvents(LinesOverTime chart, Picture picture, TimeScale x, double top)
+    private static List<Point> NameEvents(LinesOverTime chart, SvgCanvas picture, TimeScale x, double top)
     {
         var (laneEnds, starts) = (new double[chart.Marks.Length], new List<Point>());
         foreach (var (i, mark) in chart.Marks.Index())

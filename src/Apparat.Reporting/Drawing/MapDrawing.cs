@@ -4,12 +4,12 @@ namespace Apparat.Reporting.Drawing;
 /// Who fills whose seats. Elections go up, tier by tier. What the office does with its powers bends back down at the right, so that a
 /// selection loop looks like one.
 /// </summary>
-internal sealed class MapDrawing(CharterMap map, Picture picture)
+internal sealed class MapDrawing(CharterMap map, SvgCanvas picture)
 {
     private readonly Dictionary<string, Box> _boxes = [];
     private readonly Arrow[] _powers = [.. map.Arrows.Where(a => a.OfOffice && a.From != a.To)];
-    private readonly Lettering _name = new(picture.IsNarrow ? 11 : 13, Bold: true, Anchor.Middle);
-    private readonly Lettering _note = new(picture.IsNarrow ? 9 : 11, Anchor: Anchor.Middle);
+    private readonly TextStyle _name = new(picture.IsNarrow ? 11 : 13, Bold: true, Anchor.Middle);
+    private readonly TextStyle _note = new(picture.IsNarrow ? 9 : 11, Anchor: Anchor.Middle);
     private int _footnotes;
 
     private sealed record Box(MapOrgan Body, List<string> Name, List<string> Note, double Wide, double Tall, double X = 0, double Y = 0)
@@ -163,7 +163,7 @@ internal sealed class MapDrawing(CharterMap map, Picture picture)
 
     private void Label(double x, double y, string text, string colour, Anchor anchor = Anchor.Start)
     {
-        var type = new Lettering(picture.IsNarrow ? 10 : 12, Bold: true, anchor, colour, Colours.Paper);
+        var type = new TextStyle(picture.IsNarrow ? 10 : 12, Bold: true, anchor, colour, Colours.Paper);
         var room = anchor == Anchor.Start ? picture.Width - x - 2 : 15 * type.Size;
         if (room < 52 && text.Length > 2)
             picture.Text(picture.Width - 2, y, type.Wrap(text, 60), type with { Anchor = Anchor.End });

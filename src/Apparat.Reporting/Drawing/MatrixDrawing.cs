@@ -3,9 +3,9 @@ namespace Apparat.Reporting.Drawing;
 /// <summary>Probabilities by row and column: the likelier, the darker the cell.</summary>
 internal static class MatrixDrawing
 {
-    public static void Draw(Matrix chart, Picture picture)
+    public static void Draw(Matrix chart, SvgCanvas picture)
     {
-        var name = new Lettering(picture.IsNarrow ? 11 : 13, Bold: true, Anchor.End);
+        var name = new TextStyle(picture.IsNarrow ? 11 : 13, Bold: true, Anchor.End);
         var heading = name with { Anchor = Anchor.Middle };
         var left = Math.Min(picture.Width * 0.34, 14 + name.Widest(chart.Rows.Select(r => r.Label)));
         var (wide, tall) = ((picture.Width - left) / chart.Columns.Length, picture.IsNarrow ? 44.0 : 36);

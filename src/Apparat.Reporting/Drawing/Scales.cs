@@ -22,7 +22,7 @@ internal sealed record PercentScale(double Low, double High, double From, double
     {
         var step = Steps.FirstOrDefault(s => (High - Low) / s <= most, Math.Ceiling((High - Low) / most));
         for (var k = (int)Math.Ceiling((Low / step) - 1e-9); k * step <= High + 1e-9; k++)
-            yield return (Picture.Number(k * step), this[k * step / 100]);
+            yield return (SvgCanvas.Number(k * step), this[k * step / 100]);
     }
 }
 
@@ -33,9 +33,9 @@ internal sealed record TimeScale(DateOnly First, DateOnly Last, double From, dou
         From + ((To - From) * (day.DayNumber - First.DayNumber) / Math.Max(1, Last.DayNumber - First.DayNumber));
 
     /// <summary>Draws the axis: years, or months where it is short, thinned out where their names would touch.</summary>
-    public void Draw(Picture picture, double y)
+    public void Draw(SvgCanvas picture, double y)
     {
-        var (line, type) = (new Paint(Colours.Ink, Opacity: 0.5), new Lettering(Anchor: Anchor.Middle));
+        var (line, type) = (new Paint(Colours.Ink, Opacity: 0.5), new TextStyle(Anchor: Anchor.Middle));
         var months = new List<DateOnly>();
         for (var day = First.Day == 1 ? First : First.AddDays(1 - First.Day).AddMonths(1); day <= Last; day = day.AddMonths(1))
             months.Add(day);

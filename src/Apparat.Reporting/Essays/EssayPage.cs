@@ -10,7 +10,7 @@ internal static class EssayPage
 {
     public static string Render(string title, MarkedEssay essay, Scenario scenario)
     {
-        var (citing, number) = (new Citing(scenario, inFull: true), 0);
+        var (citing, number) = (new FactCitationWording(scenario, inFull: true), 0);
         var steps = Html.In("ol", Html.Each(essay.NextSteps, step => Html.Of($"<li>{step}</li>\n")));
         var body = Html.Of(
             $"""
@@ -24,10 +24,10 @@ internal static class EssayPage
             <footer><p class="basis">This is no grade. A mark can be a misreading, so compare it with the fact below it.</p></footer>
             """
         );
-        return $"{Markup.Head(title, "review.css", "marked-essay.css")}{body}\n</main>\n</body>\n</html>\n";
+        return $"{HtmlFragments.Head(title, "review.css", "marked-essay.css")}{body}\n</main>\n</body>\n</html>\n";
     }
 
-    private static Html Paragraph((MarkedSentence Sentence, string Label)[] sentences, Citing citing) =>
+    private static Html Paragraph((MarkedSentence Sentence, string Label)[] sentences, FactCitationWording citing) =>
         Html.Of(
             $"{Html.In("p.written", Html.Each(sentences, one => Sentence(one.Sentence, one.Label)))}{Html.Each(sentences.Where(one => one.Label.Length > 0), one => Note(one.Sentence, one.Label, citing))}"
         );
@@ -37,7 +37,7 @@ internal static class EssayPage
             ? Html.Of($"{Html.Verbatim(sentence.Text)} ")
             : Html.Of($"<span class=\"{MarkedEssay.Word(sentence.Mark)}\"><sup>{label}</sup>{Html.Verbatim(sentence.Text)}</span> ");
 
-    private static Html Note(MarkedSentence sentence, string label, Citing citing) =>
+    private static Html Note(MarkedSentence sentence, string label, FactCitationWording citing) =>
         Html.In(
             $"aside.{MarkedEssay.Word(sentence.Mark)}",
             Html.Of($"<p><b>{label}</b> {sentence.Explanation}</p>\n"),

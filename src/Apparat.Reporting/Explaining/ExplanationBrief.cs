@@ -15,7 +15,7 @@ public static class ExplanationBrief
     {
         ArgumentNullException.ThrowIfNull(answer);
         ArgumentNullException.ThrowIfNull(frame);
-        var wording = new AnswerWording(answer, frame);
+        var wording = new ExplanationWording(answer, frame);
         return new(answer.Question, [.. frame.Recount?.Lead ?? [], .. LeadSentences.Of(wording)], [EndingsSection.Of(wording)], closing);
     }
 }

@@ -31,7 +31,7 @@ public static class ExplanationReport
                 .. frame.Beliefs is { } beliefs ? Headed(beliefs, "beliefs") : [],
                 .. frame.Claims is { } ledger ? (Section[])[ClaimsSection.Of(ledger, frame.Companions?.Popular)] : [],
                 .. VotesSection.Of(scenario, frame) is { } votes ? (Section[])[votes] : [],
-                .. frame.Named.Length > 0 ? (Section[])[FurtherSection.Of(scenario, frame)] : [],
+                .. frame.Named.Length > 0 ? (Section[])[FurtherCommandsSection.Of(scenario, frame)] : [],
                 SourcesSection.Of(scenario),
             ],
             runs.Colophon
@@ -40,7 +40,7 @@ public static class ExplanationReport
     /// <summary>All that rests on runs. It can be saved with a scenario.</summary>
     internal static Report OfTheRuns(Explanation answer, Frame frame)
     {
-        var wording = new AnswerWording(answer, frame);
+        var wording = new ExplanationWording(answer, frame);
         return new Report(
             answer.Question,
             [.. LeadSentences.Of(wording)],
@@ -54,14 +54,14 @@ public static class ExplanationReport
                     ? (Section[])[DecidedReport.Section(decided, turning.Acts, turning.MovesSearched, frame.Provisions)]
                 : frame.Companions is { IsComplete: true } ? [DecidedReport.LeftOut]
                 : [],
-                WindowsSection.Of(wording),
+                TimeWindowsSection.Of(wording),
                 .. FitSection.Of(answer),
                 OfficeOrManSection.Of(wording),
-                SharesSection.Of(wording),
+                FactorSharesSection.Of(wording),
                 RivalsSection.Of(wording),
                 NecessitySection.Of(wording),
                 WhetherAndWhoSection.Of(wording),
-                WorldsSection.Of(wording),
+                ReplacementsSection.Of(wording),
                 .. frame.Companions is { Accounts: { } accounts }
                     ? (Section[])[AccountsReport.Section(accounts).WithClauses(frame.Companions.ProvisionsOfAccounts)]
                     : [],
@@ -75,9 +75,9 @@ public static class ExplanationReport
 
     /// <summary>The model's answer in one paragraph, sentence by sentence.</summary>
     public static IEnumerable<string> Opening(Explanation answer) =>
-        LeadSentences.Opening(new AnswerWording(answer, new Frame("", "", [])));
+        LeadSentences.Opening(new ExplanationWording(answer, new Frame("", "", [])));
 
-    private static Section OfComparisons(AnswerWording t)
+    private static Section OfComparisons(ExplanationWording t)
     {
         var section = Passports.Section([.. t.Answer.Windows.SelectMany(w => w.Passports)]);
         return t.Answer.Passports.IsEmpty

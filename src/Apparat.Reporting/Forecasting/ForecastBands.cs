@@ -10,7 +10,7 @@ internal sealed record ForecastBands(ImmutableArray<Prediction> Points) : Chart
 {
     public override Table Data => ForecastReport.Rows(Title, Points, withMeasure: false);
 
-    internal override void Draw(Picture picture)
+    internal override void Draw(SvgCanvas picture)
     {
         var values = Points.SelectMany(p => new[] { p.Band.Low, p.Band.High, p.Target.Observed ?? 0, 0 }).ToList();
         var isShare = Points[0].Target.Kind == TargetKind.Share;

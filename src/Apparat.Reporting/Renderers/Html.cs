@@ -21,7 +21,7 @@ internal sealed class Html(int literalLength, int formattedCount)
     }
 
     /// <summary>Text whose quotation marks stay straight, such as a command.</summary>
-    public static Html Verbatim(string text) => Trusted(Markup.Escape(text));
+    public static Html Verbatim(string text) => Trusted(HtmlFragments.Escape(text));
 
     /// <summary>An element, named as in a style sheet: <c>figure.votes</c>.</summary>
     public static Html In(string element, params Html?[] content) =>
@@ -37,7 +37,7 @@ internal sealed class Html(int literalLength, int formattedCount)
 
     public void AppendFormatted(Html? markup) => _markup.Append(markup?._markup);
 
-    public void AppendFormatted(string? text) => _markup.Append(Markup.Text(text ?? ""));
+    public void AppendFormatted(string? text) => _markup.Append(HtmlFragments.Text(text ?? ""));
 
     public void AppendFormatted(double number) => _markup.Append(number.ToString("0.##", CultureInfo.InvariantCulture));
 

@@ -38,7 +38,7 @@ public static partial class HtmlRenderer
 
         public string Page(Report report)
         {
-            var page = new StringBuilder(Markup.Opening(report.Title, report.Lead, "page.css"));
+            var page = new StringBuilder(HtmlFragments.Opening(report.Title, report.Lead, "page.css"));
             page.Append("<nav aria-label=\"Contents\"><details><summary>Contents</summary>\n<ol>\n");
             foreach (var section in report.Sections)
                 page.Append("<li><a href=\"#").Append(E(section.Id)).Append("\">").Append(E(section.Heading)).Append("</a></li>\n");
@@ -50,7 +50,7 @@ public static partial class HtmlRenderer
                     page.Append(Render(block));
                 page.Append("</section>\n");
             }
-            return page.Append(Markup.Footer(report.Colophon)).Append("</body>\n</html>\n").ToString();
+            return page.Append(HtmlFragments.Footer(report.Colophon)).Append("</body>\n</html>\n").ToString();
         }
 
         public string Render(Block block) =>
@@ -58,7 +58,7 @@ public static partial class HtmlRenderer
             {
                 Paragraph p => $"<p>{E(p.Text)}</p>\n",
                 Items items => $"<ul>\n{string.Concat(items.Texts.Select(t => $"<li>{E(t)}</li>\n"))}</ul>\n",
-                Callout c => Markup.Aside(c, Name(c.Kind)),
+                Callout c => HtmlFragments.Aside(c, Name(c.Kind)),
                 Folded f =>
                     $"<details{(f.Printed ? " class=\"printed\"" : "")}><summary>{E(f.Summary)}</summary>\n{string.Concat(f.Blocks.Select(Render))}</details>\n",
                 Table t => Render(t),
@@ -77,7 +77,7 @@ public static partial class HtmlRenderer
                 + $"<details class=\"numbers\"><summary>As a table</summary>\n{Render(chart.Data with { Caption = "" }, chart.Title)}</details>\n</figure>\n";
         }
 
-        private string Render(Table table, string name = "") => Markup.Table(table, ++_tables, name, (cell, _) => Number(cell));
+        private string Render(Table table, string name = "") => HtmlFragments.Table(table, ++_tables, name, (cell, _) => Number(cell));
 
         // A date is not broken at its hyphens.
         [GeneratedRegex(@"\b[0-9]{4}-[0-9]{2}(?:-[0-9]{2})?\b", RegexOptions.CultureInvariant, matchTimeoutMilliseconds: 1000)]
@@ -101,5 +101,5 @@ public static partial class HtmlRenderer
             _ => "Caution",
         };
 
-    private static string E(string text) => Markup.Text(text);
+    private static string E(string text) => HtmlFragments.Text(text);
 }

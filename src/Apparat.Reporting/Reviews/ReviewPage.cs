@@ -42,7 +42,7 @@ public static class ReviewPage
             <meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'"/>
             <title>{E(title)}</title>
             <style>
-            {Resource.Text("review.css")}</style>
+            {EmbeddedResourceReader.Text("review.css")}</style>
             </head>
             <body>
             <main>
@@ -128,5 +128,5 @@ public static class ReviewPage
     private static string Quotes(IEnumerable<QuotedClause> clauses) =>
         string.Concat(clauses.Select(c => $"<blockquote><cite>{E(c.Citation)}</cite> {E(c.Shown)}</blockquote>"));
 
-    private static string E(string text) => Markup.Escape(text);
+    private static string E(string text) => HtmlFragments.Escape(text);
 }

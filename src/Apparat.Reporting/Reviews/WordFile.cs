@@ -36,7 +36,7 @@ internal sealed class WordFile
         NewPage,
     }
 
-    public void Add(Style style, string text) => _body.Append(Paragraph(style, [new(text, Fate.Kept)]));
+    public void Add(Style style, string text) => _body.Append(Paragraph(style, [new(text, WordChangeKind.Kept)]));
 
     public void Add(Style style, IEnumerable<AmendedWords> words) => _body.Append(Paragraph(style, words));
 
@@ -58,7 +58,7 @@ internal sealed class WordFile
             ("_rels/.rels", Relationship("officeDocument", "word/document.xml")),
             ("word/_rels/document.xml.rels", Relationship("styles", "styles.xml")),
             ("word/document.xml", $"""<w:document xmlns:w="{Main}"><w:body>{_body}{Page}</w:body></w:document>"""),
-            ("word/styles.xml", Resource.Text("word-styles.xml")),
+            ("word/styles.xml", EmbeddedResourceReader.Text("word-styles.xml")),
         ];
         using var bytes = new MemoryStream();
         using (var zip = new ZipArchive(bytes, ZipArchiveMode.Create))
@@ -84,10 +84,10 @@ internal sealed class WordFile
     {
         var look = words.Fate switch
         {
-            Fate.Struck => "<w:rPr><w:strike/></w:rPr>",
-            Fate.Inserted => """<w:rPr><w:b/><w:u w:val="single"/></w:rPr>""",
+            WordChangeKind.Struck => "<w:rPr><w:strike/></w:rPr>",
+            WordChangeKind.Inserted => """<w:rPr><w:b/><w:u w:val="single"/></w:rPr>""",
             _ => "",
         };
-        return $"""<w:r>{look}<w:t xml:space="preserve">{Markup.Escape(words.Text)}</w:t></w:r>""";
+        return $"""<w:r>{look}<w:t xml:space="preserve">{HtmlFragments.Escape(words.Text)}</w:t></w:r>""";
     }
 }

@@ -27,7 +27,7 @@ public static class SubstitutionReport
                     ? ImmutableArray<Section>.Empty
                     : [new("elsewhere", $"{answer.Man} in another office", [.. Elsewhere(answer)])],
                 .. answer.Passports.IsEmpty ? ImmutableArray<Section>.Empty : [Passports.Section(answer.Passports)],
-                .. Cautions.Of(answer.Cautions),
+                .. CautionsSection.Of(answer.Cautions),
             ],
             [
                 $"To repeat this: {frame.Command}",

@@ -39,7 +39,7 @@ public static class DecidedReport
                         ),
                         Passports.Section([.. answer.Moves.Select(m => m.Passport)]),
                     ],
-                .. Cautions.Of(answer.Cautions),
+                .. CautionsSection.Of(answer.Cautions),
             ],
             [
                 $"To repeat this: {frame.Command}",

@@ -32,7 +32,7 @@ internal static class RemedySearch
         CancellationToken cancel = default
     )
     {
-        var charter = new Amended(scenario, cancel);
+        var charter = new UnamendedBaseline(scenario, cancel);
         var wanted = charter
             .Result.Findings.Where(f =>
                 finding is null
@@ -78,17 +78,23 @@ internal static class RemedySearch
             ];
 
     // A cure after which one seat still gives control is the last resort.
-    private static AmendAnswer Against(Amended charter, Finding finding, AmendGoal goal, int most)
+    private static AmendAnswer Against(UnamendedBaseline charter, Finding finding, AmendGoal goal, int most)
     {
         var answer = Against(charter, finding, goal, most, charter.LeavesControlWithOneSeat);
         return answer.Remedies.IsEmpty ? Against(charter, finding, goal, most, _ => false) : answer;
     }
 
-    private static AmendAnswer Against(Amended charter, Finding finding, AmendGoal goal, int most, Func<Amendment, bool> isLeftOut)
+    private static AmendAnswer Against(
+        UnamendedBaseline charter,
+        Finding finding,
+        AmendGoal goal,
+        int most,
+        Func<Amendment, bool> isLeftOut
+    )
     {
-        var draft = new Draft(charter.Scenario, charter.Context, finding);
+        var draft = new RemedyContext(charter.Scenario, charter.Context, finding);
         var candidates = charter
-            .Readable(Reform.All.SelectMany(r => r.For(draft)).Distinct())
+            .Readable(RemedyProposer.All.SelectMany(r => r.For(draft)).Distinct())
             .RemoveAll(c => charter.MakesControlEasier(c.Change) || isLeftOut(c.Change));
         var (found, tried) = Smallest(
             candidates.Length,
@@ -121,7 +127,7 @@ internal static class RemedySearch
     }
 
     /// <summary>True if a charter has no finding of the rule about any of the same organs but such as the goal allows.</summary>
-    internal static bool Cures(Scenario amended, Finding finding, AmendGoal goal, LintContexts contexts)
+    internal static bool Cures(Scenario amended, Finding finding, AmendGoal goal, LintContextFactory contexts)
     {
         var sketch = contexts.Sketch(amended, goal.Measures);
         return Same(finding.Rule.Check(sketch), finding).All(goal.Allows);
@@ -217,7 +223,7 @@ internal static class RemedySearch
 
     private static Scenario Applied(Scenario scenario, IEnumerable<Amendment> changes) => changes.Aggregate(scenario, (s, c) => c.Apply(s));
 
-    private static Remedy Remedied(Amended charter, Finding finding, ImmutableArray<string> texts)
+    private static Remedy Remedied(UnamendedBaseline charter, Finding finding, ImmutableArray<string> texts)
     {
         ImmutableArray<Amendment> changes = [.. charter.Readable(texts).Select(c => c.Change)];
         var amended = Applied(charter.Scenario, changes);
@@ -250,15 +256,15 @@ internal static class RemedySearch
     }
 
     // A charter that amendments are tried on, with what they are all held against.
-    private sealed class Amended
+    private sealed class UnamendedBaseline
     {
         private readonly AmendmentReader _reader;
 
-        public Amended(Scenario scenario, CancellationToken cancel)
+        public UnamendedBaseline(Scenario scenario, CancellationToken cancel)
         {
             (Scenario, Cancel) = (scenario, cancel);
-            Contexts = new LintContexts(scenario);
-            _reader = new AmendmentReader(scenario, WordsInUse.Of(scenario), new Diagnostics());
+            Contexts = new LintContextFactory(scenario);
+            _reader = new AmendmentReader(scenario, ActiveLexicon.Of(scenario), new Diagnostics());
             Context = ContextOf(scenario);
             Result = CharterLinter.Lint(Context);
             Measures = Result.Measures;
@@ -269,7 +275,7 @@ internal static class RemedySearch
 
         public CancellationToken Cancel { get; }
 
-        public LintContexts Contexts { get; }
+        public LintContextFactory Contexts { get; }
 
         public LintContext Context { get; }
 

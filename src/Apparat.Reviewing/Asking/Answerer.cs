@@ -13,30 +13,35 @@ internal sealed class Answerer(ScenarioDraft draft, CancellationToken cancel)
 
     public RuleIndex Rules { get; } = new(draft.Source, draft.Page, cancel);
 
-    private Completion Completion => field ??= new(draft, Rules);
+    private InquiryCompleter Completion => field ??= new(draft, Rules);
 
     public RuleAnswer Answer(Inquiry inquiry)
     {
         if (inquiry.Stems is [])
-            return Presented(Accounting.Check(PlainAnswers.To(Completion.Of(inquiry), Rules), Completion.Of(inquiry), Rules), inquiry);
+            return Presented(
+                CountVerdictChecker.Check(HeuristicAnswers.To(Completion.Of(inquiry), Rules), Completion.Of(inquiry), Rules),
+                inquiry
+            );
         var (model, sentences) = (AskModel.Shipped, Sentences(inquiry));
-        inquiry = inquiry.With(Ranks.Of(sentences.Select(choice => choice.Value), model.Ranking.Probabilities(sentences), Rules));
+        inquiry = inquiry.With(
+            SentenceRelevance.Of(sentences.Select(choice => choice.Value), model.Ranking.Probabilities(sentences), Rules)
+        );
         var proposals = Propose(inquiry);
         return Conclude(inquiry, proposals, model.Choosing.Probabilities(proposals));
     }
 
     /// <summary>What the first model chooses from.</summary>
-    public List<Choice<RuleSentence?>> Sentences(Inquiry inquiry) => new RelevanceFeatures(Completion.Of(inquiry), Rules).Choices();
+    public List<ModelCandidate<RuleSentence?>> Sentences(Inquiry inquiry) => new RelevanceFeatures(Completion.Of(inquiry), Rules).Choices();
 
     /// <summary>What the second one chooses from, once the question has its ranks.</summary>
-    public List<Choice<RuleAnswer>> Propose(Inquiry inquiry) => new Proposals(Completion.Of(inquiry), Rules).Choices();
+    public List<ModelCandidate<RuleAnswer>> Propose(Inquiry inquiry) => new AnswerCandidates(Completion.Of(inquiry), Rules).Choices();
 
     /// <summary>The answer that the user gets, once the second model has weighed the proposals.</summary>
-    public RuleAnswer Conclude(Inquiry inquiry, List<Choice<RuleAnswer>> proposals, double[] probabilities)
+    public RuleAnswer Conclude(Inquiry inquiry, List<ModelCandidate<RuleAnswer>> proposals, double[] probabilities)
     {
         var asked = Completion.Of(inquiry);
         return Presented(
-            MeetingAnswers.To(asked, Rules) ?? Accounting.Check(Proposals.Conclude(proposals, probabilities), asked, Rules),
+            MeetingAnswers.To(asked, Rules) ?? CountVerdictChecker.Check(AnswerCandidates.Conclude(proposals, probabilities), asked, Rules),
             inquiry
         );
     }

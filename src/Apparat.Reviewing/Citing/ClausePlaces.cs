@@ -11,29 +11,29 @@ namespace Apparat.Reviewing.Citing;
 internal sealed partial class ClausePlaces
 {
     private readonly string _title;
-    private readonly HashSet<Division> _earlier;
+    private readonly HashSet<NumberedDivision> _earlier;
     private readonly HashSet<string> _restarting;
-    private readonly Dictionary<Division, Division> _rehung = [];
-    private readonly Dictionary<Division, Division> _lastOfList = [];
-    private readonly HashSet<Division> _items = [];
-    private readonly Dictionary<Division, ImportedSentence> _firstOf = [];
-    private readonly ILookup<string, Division> _byLabel;
-    private readonly ILookup<string, Division> _byCitation;
+    private readonly Dictionary<NumberedDivision, NumberedDivision> _rehung = [];
+    private readonly Dictionary<NumberedDivision, NumberedDivision> _lastOfList = [];
+    private readonly HashSet<NumberedDivision> _items = [];
+    private readonly Dictionary<NumberedDivision, ImportedSentence> _firstOf = [];
+    private readonly ILookup<string, NumberedDivision> _byLabel;
+    private readonly ILookup<string, NumberedDivision> _byCitation;
     private readonly ILookup<string, string> _aboveHeading;
 
-    private ClausePlaces(List<ImportedSentence> sentences, HashSet<Division> earlier, string title)
+    private ClausePlaces(List<ImportedSentence> sentences, HashSet<NumberedDivision> earlier, string title)
     {
         (_earlier, _title) = (earlier, title);
         // The "H." of an address is no clause, if no other has a letter.
         var lettered = sentences
             .Select(s => s.Clause.Division?.Path.Last())
-            .OfType<Division>()
+            .OfType<NumberedDivision>()
             .Where(d => d is { Word: "", Numeral: [>= 'A' and <= 'Z'] })
             .Distinct()
             .ToList();
         _earlier.UnionWith(lettered is [{ Value: > 2 }] ? lettered : []);
         var divisions = sentences.SelectMany(s => Own(s.Clause.Division)?.Path.Reverse() ?? []).Distinct().ToList();
-        foreach (var list in Proof.ListsOf(divisions))
+        foreach (var list in ProofreadDocument.ListsOf(divisions))
         {
             // Under another heading the numbers may start again.
             for (var at = list.Count - 1; at >= 0; at--)
@@ -57,14 +57,14 @@ internal sealed partial class ClausePlaces
     }
 
     // The last line of a cover page may run into the first heading: "ALDER CLUB 1 - GENERAL".
-    [GeneratedRegex(@"^.+(?<!\b(part|article|section|chapter|rule)) (?=\d{1,2} [-–—] \p{L})", Proof.Words, Timeout.Infinite)]
+    [GeneratedRegex(@"^.+(?<!\b(part|article|section|chapter|rule)) (?=\d{1,2} [-–—] \p{L})", ProofreadDocument.Words, Timeout.Infinite)]
     private static partial Regex BeforeNumber { get; }
 
     public static ImmutableDictionary<string, ClausePlace> Of(ImportedDocument document)
     {
         var places = ImmutableDictionary.CreateBuilder<string, ClausePlace>();
-        var earlier = new HashSet<Division>();
-        foreach (var (instrument, sentences) in Instruments.In(document))
+        var earlier = new HashSet<NumberedDivision>();
+        foreach (var (instrument, sentences) in InstrumentSplitter.In(document))
         {
             var own = new ClausePlaces(sentences, [.. earlier], document.Document.Title);
             ImportedSentence? previous = null;
@@ -86,10 +86,10 @@ internal sealed partial class ClausePlaces
         return places.ToImmutable();
     }
 
-    private ClausePlace Of(ImportedSentence sentence, Instrument instrument, string clause, string label)
+    private ClausePlace Of(ImportedSentence sentence, GoverningDocument instrument, string clause, string label)
     {
         var division = Own(sentence.Clause.Division);
-        var heading = division?.Path.FirstOrDefault(Proof.IsCitable)?.Heading ?? "";
+        var heading = division?.Path.FirstOrDefault(ProofreadDocument.IsCitable)?.Heading ?? "";
         return new(
             instrument,
             Cite(sentence, division),
@@ -111,14 +111,14 @@ internal sealed partial class ClausePlaces
         : own.Label;
 
     // The innermost part whose whole number the document prints. Within it, a motion finds its place by words.
-    private Division? Own(Division? division) =>
+    private NumberedDivision? Own(NumberedDivision? division) =>
         Rehung(division)
             ?.Path.FirstOrDefault(part =>
                 part.Path.TakeWhile(outer => outer is not { IsDotted: true, IsPrinted: true }).All(outer => outer.IsPrinted)
             );
 
     // The outline may hang the by-laws under the last article of the constitution, or a part "VI" under the list item before it.
-    private Division? Rehung(Division? division)
+    private NumberedDivision? Rehung(NumberedDivision? division)
     {
         if (division is null || _earlier.Contains(division))
             return null;
@@ -129,25 +129,25 @@ internal sealed partial class ClausePlaces
     }
 
     // "Section 1" alone will not do if there are several. A heading or its first words then tell it from the others.
-    private string Cite(ImportedSentence sentence, Division? division)
+    private string Cite(ImportedSentence sentence, NumberedDivision? division)
     {
         if (division is null)
-            return Proof.Cite(sentence, division) + Under(sentence);
+            return ProofreadDocument.Cite(sentence, division) + Under(sentence);
         var citation = division.Citation;
         var outermost = division.Path.Last();
         var rivals = (outermost.Word.Length > 0 ? _byLabel[outermost.Label] : _byCitation[outermost.Citation]).ToList();
         var isRepeated = _byCitation[division.Citation].Count() > 1;
         if (!isRepeated && ((rivals.Count == 1 && StandsAlone(outermost)) || division.Path.Any(d => d.IsDotted)))
-            return WithoutCover(Proof.Cite(sentence, division), sentence);
+            return WithoutCover(ProofreadDocument.Cite(sentence, division), sentence);
         if (rivals.Count > 1 && HeadingOf(outermost) is { } heading && rivals.Count(rival => HeadingOf(rival) == heading) == 1)
             return heading == division.Heading ? $"{citation} ({heading})" : $"{citation} under “{heading}”";
         return division.Heading.Length > 0 && _byCitation[division.Citation].Count(d => d.Heading == division.Heading) == 1
             ? $"{citation} ({division.Heading})"
-            : $"{citation} (which begins “{Prose.Opening(_firstOf[division].Text)}”)";
+            : $"{citation} (which begins “{QuantityWording.Opening(_firstOf[division].Text)}”)";
     }
 
     // Where the sections start again in each part, "Section 4" is the only one by chance. An item "(2)" is always one of something.
-    private bool StandsAlone(Division outermost) =>
+    private bool StandsAlone(NumberedDivision outermost) =>
         outermost.Word.Length > 0 ? !_restarting.Contains(outermost.Word) : outermost.Mark == '.';
 
     // Directors and officers may each have a section "Removal".
@@ -160,7 +160,7 @@ internal sealed partial class ClausePlaces
             : citation;
 
     // Sections are known by the heading above them, and other parts by their own.
-    private string? HeadingOf(Division outermost)
+    private string? HeadingOf(NumberedDivision outermost)
     {
         var first = _firstOf[outermost].Clause;
         var above = first
@@ -174,12 +174,12 @@ internal sealed partial class ClausePlaces
 
     // A new clause goes at the end of its list, so that no other number changes. An article takes it in as a paragraph.
     // It never joins a list that completes a sentence, or the parts of one section.
-    private string NewClause(ImportedSentence sentence, Division? division, Instrument instrument)
+    private string NewClause(ImportedSentence sentence, NumberedDivision? division, GoverningDocument instrument)
     {
         var path = division?.Path.SkipWhile(_items.Contains).ToList() ?? [];
         var section =
             path.FindLast(d => d is { IsDotted: true, Value: > 0 })
-            ?? path.Find(Proof.IsCitable)
+            ?? path.Find(ProofreadDocument.IsCitable)
             ?? path.Find(d => d.Heading.Length > 0)
             ?? path.LastOrDefault();
         if (
@@ -190,7 +190,10 @@ internal sealed partial class ClausePlaces
                 or { Parent: null, IsDotted: false, Heading: [_, ..] }
         )
             return $"a new paragraph at the end of {Cite(sentence, section)}";
-        if (section is { Mark: '.' } && (Proof.IsCitable(section) || sentence.Number.StartsWith(section.Numeral, StringComparison.Ordinal)))
+        if (
+            section is { Mark: '.' }
+            && (ProofreadDocument.IsCitable(section) || sentence.Number.StartsWith(section.Numeral, StringComparison.Ordinal))
+        )
         {
             var kind = section.Word.Length > 1 ? section.Word : "clause";
             var last = _lastOfList[section];

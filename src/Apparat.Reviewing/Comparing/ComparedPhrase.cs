@@ -46,14 +46,14 @@ internal sealed class PhraseReader(params ImportedDocument[] documents)
     // "More than half" is a little larger than "half".
     private const double JustOver = 0.001;
 
-    private static readonly HashSet<string> Entitlements = Scanner.Set("power right authority");
+    private static readonly HashSet<string> Entitlements = WordScanner.Set("power right authority");
     private static readonly string[] CommonActors = ["member", "director", "officer", "president", "chair", "secretary", "treasurer"];
 
     private readonly ILookup<string, string[]> _names = documents
         .SelectMany(document => document.Reading.Bodies)
         .SelectMany(body => body.Also.Add(body.Name).Add(body.Each ?? body.Name))
         .Concat(CommonActors)
-        .Select(name => Scanner.Tokens(name.ToLowerInvariant()).Select(Inflection.Singular).ToArray())
+        .Select(name => WordScanner.Tokens(name.ToLowerInvariant()).Select(Inflection.Singular).ToArray())
         .Where(name => name.Length > 0)
         .OrderByDescending(name => name.Length)
         .ToLookup(name => name[0]);
@@ -61,10 +61,10 @@ internal sealed class PhraseReader(params ImportedDocument[] documents)
     public ComparedPhrase[] Read(string text)
     {
         var places = new List<Range>();
-        for (var start = 0; start < text.Length; start = Scanner.End(text, start))
+        for (var start = 0; start < text.Length; start = WordScanner.End(text, start))
         {
             if (!char.IsWhiteSpace(text[start]))
-                places.Add(start..Scanner.End(text, start));
+                places.Add(start..WordScanner.End(text, start));
         }
         var words = places.Select(place => text[place].ToLowerInvariant()).ToArray();
         var (tokens, phrases) = (ParsedText.Of(text).Tokens.ToLookup(token => token.Start), new List<ComparedPhrase>());
@@ -81,9 +81,9 @@ internal sealed class PhraseReader(params ImportedDocument[] documents)
         return [.. phrases];
     }
 
-    private static Found Single(string word) => new(char.IsPunctuation(word[0]) ? PhraseKind.Mark : PhraseKind.Word, 1, word);
+    private static PhraseMatch Single(string word) => new(char.IsPunctuation(word[0]) ? PhraseKind.Mark : PhraseKind.Word, 1, word);
 
-    private Found? Actor(ReadOnlySpan<string> words)
+    private PhraseMatch? Actor(ReadOnlySpan<string> words)
     {
         if (words is ["vice" or "deputy", _, ..] && (words[1] == "-" ? 2 : 1) is var skip && skip < words.Length)
             return Actor(words[skip..]) is { } head ? new(PhraseKind.Actor, skip + head.Length, $"{words[0]} {head.Meaning}") : null;
@@ -95,7 +95,7 @@ internal sealed class PhraseReader(params ImportedDocument[] documents)
         return null;
     }
 
-    private static Found? Force(ReadOnlySpan<string> words) =>
+    private static PhraseMatch? Force(ReadOnlySpan<string> words) =>
         words switch
         {
             ["may" or "can" or "shall" or "must" or "will" or "does" or "do", "not" or "never", ..] => new(
@@ -116,7 +116,7 @@ internal sealed class PhraseReader(params ImportedDocument[] documents)
         };
 
     // The figure of a token that is so many words long.
-    private static Found? Figure(Token? token, ReadOnlySpan<string> words, int length) =>
+    private static PhraseMatch? Figure(Token? token, ReadOnlySpan<string> words, int length) =>
         token switch
         {
             { Symbol: Token.Length, Period.Kind: not (DayKind.Plain or DayKind.Months) } => new(
@@ -124,7 +124,10 @@ internal sealed class PhraseReader(params ImportedDocument[] documents)
                 length,
                 $"{token.Period}"
             ),
-            { Symbol: Token.Length } => Period(length, token.Value * (token.Unit == Numbers.Month ? Numbers.Year / 12.0 : token.Unit)),
+            { Symbol: Token.Length } => Period(
+                length,
+                token.Value * (token.Unit == NumberTokenReader.Month ? NumberTokenReader.Year / 12.0 : token.Unit)
+            ),
             { Symbol: Token.Number } when words[length..] is ["hour" or "hours", ..] => Period(length + 1, token.Value / 24.0),
             { Symbol: Token.Number } => new(PhraseKind.Number, length, $"{token.Value}", token.Value),
             { Symbol: "all" } => Share(length, new(1, 1)),
@@ -134,10 +137,10 @@ internal sealed class PhraseReader(params ImportedDocument[] documents)
             _ => null,
         };
 
-    private static Found Period(int length, double days) =>
+    private static PhraseMatch Period(int length, double days) =>
         new(PhraseKind.Period, length, FormattableString.Invariant($"{days:F3} days"), days);
 
-    private static Found Share(int length, Quantity share) =>
+    private static PhraseMatch Share(int length, Quantity share) =>
         new(
             PhraseKind.Share,
             length,
@@ -146,5 +149,5 @@ internal sealed class PhraseReader(params ImportedDocument[] documents)
         );
 
     /// <summary>A phrase at the start of some words. Its length counts words and marks.</summary>
-    private sealed record Found(PhraseKind Kind, int Length, string Meaning, double? Size = null);
+    private sealed record PhraseMatch(PhraseKind Kind, int Length, string Meaning, double? Size = null);
 }

@@ -10,15 +10,15 @@ internal sealed class EditWording(string before, string after)
     private const int LongestSubject = 12;
     private const int LongestAction = 16;
 
-    private static readonly HashSet<string> Negations = Scanner.Set("not no never neither nor without");
-    private static readonly HashSet<string> Conditions = Scanner.Set("if unless provided except excluding only subject until when");
-    private static readonly HashSet<string> Fillers = Scanner.Set("a an the and or of by");
-    private static readonly HashSet<string> Quantifiers = Scanner.Set("any each every all");
-    private static readonly HashSet<string> MakeUp = Scanner.Set("consist consists composed comprise comprises comprised");
-    private static readonly HashSet<string> References = Scanner.Set("article section clause rule paragraph subsection chapter §");
+    private static readonly HashSet<string> Negations = WordScanner.Set("not no never neither nor without");
+    private static readonly HashSet<string> Conditions = WordScanner.Set("if unless provided except excluding only subject until when");
+    private static readonly HashSet<string> Fillers = WordScanner.Set("a an the and or of by");
+    private static readonly HashSet<string> Quantifiers = WordScanner.Set("any each every all");
+    private static readonly HashSet<string> MakeUp = WordScanner.Set("consist consists composed comprise comprises comprised");
+    private static readonly HashSet<string> References = WordScanner.Set("article section clause rule paragraph subsection chapter §");
 
     /// <summary>Whether an edit could change a rule: it is more than a few words that name no figure, actor or condition.</summary>
-    public static bool IsMaterial(Edit edit) =>
+    public static bool IsMaterial(PhraseEdit edit) =>
         edit.Struck.Concat(edit.Inserted).ToList() is var all
         && (
             all.Count(IsContent) > 2 * FewWords
@@ -75,7 +75,7 @@ internal sealed class EditWording(string before, string after)
                 : [];
     }
 
-    public IEnumerable<string> Say(Edit edit)
+    public IEnumerable<string> Say(PhraseEdit edit)
     {
         var (old, now) = (Quote(before, edit.Struck), Quote(after, edit.Inserted));
         if (!edit.Struck.Any(p => p.Kind != PhraseKind.Mark))
@@ -117,7 +117,7 @@ internal sealed class EditWording(string before, string after)
     // A quorum of five may become a tenth.
     private static PhraseKind Family(ComparedPhrase phrase) => phrase.Kind == PhraseKind.Share ? PhraseKind.Number : phrase.Kind;
 
-    private string Replaced(ComparedPhrase old, ComparedPhrase now, Edit edit, string words)
+    private string Replaced(ComparedPhrase old, ComparedPhrase now, PhraseEdit edit, string words)
     {
         var direction = old.Kind == now.Kind && now.Size - old.Size is { } difference ? difference.CompareTo(0) : 0;
         var lead = edit.Inserted.Offset > 0 ? edit.Inserted.Array![edit.Inserted.Offset - 1].Meaning : "";

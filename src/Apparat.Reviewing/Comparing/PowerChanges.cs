@@ -87,7 +87,7 @@ internal sealed class PowerChanges(RoleNames names)
         fact is { Question.Kind: AnswerKind.Seats, Certainty: Certainty.PleaseCheck, Answer.Passages: [var passage, ..] }
         && !fact
             .Answer.Value.Text.Split('-', StringSplitOptions.RemoveEmptyEntries)
-            .All(seats => passage.Tokens.Any(token => token.Symbol == Token.Number && token.Value == Answers.Whole(seats)));
+            .All(seats => passage.Tokens.Any(token => token.Symbol == Token.Number && token.Value == AnswerParser.Whole(seats)));
 
     // A passage is quoted with its lead-in or its items, and a change of those is a change of it.
     private static bool RestsOn(PageFact fact, ImportedSentence? sentence) =>
@@ -120,7 +120,7 @@ internal sealed class PowerChanges(RoleNames names)
 
     private List<string> Holders(RuleQuestion question, PageAnswer answer) =>
         answer.Value.IsSilent || answer.Value.Text is "no" or "automatic" ? []
-        : question.Kind == AnswerKind.Who ? [.. Answers.RolesIn(answer.Value).Select(role => _wording.Name(role, answer))]
+        : question.Kind == AnswerKind.Who ? [.. AnswerParser.RolesIn(answer.Value).Select(role => _wording.Name(role, answer))]
         : question is BoardRemoves or BoardAmends ? [Board]
         : [Members];
 
@@ -128,11 +128,13 @@ internal sealed class PowerChanges(RoleNames names)
 
     // A number cannot be compared with a share.
     private static int Direction(string old, string now) =>
-        (Size(old), Size(now)) is ({ } from, { } to) && Answers.Whole(old) is null == Answers.Whole(now) is null ? to.CompareTo(from) : 0;
+        (Size(old), Size(now)) is ({ } from, { } to) && AnswerParser.Whole(old) is null == AnswerParser.Whole(now) is null
+            ? to.CompareTo(from)
+            : 0;
 
     private static double? Size(string answer) =>
         answer == "majority" ? Math.BitIncrement(0.5)
-        : answer != "any" && Answer.QuantityIn(answer) is { } quantity ? (double)quantity.Number / Math.Max(1, quantity.OutOf)
+        : answer != "any" && CanonicalAnswer.QuantityIn(answer) is { } quantity ? (double)quantity.Number / Math.Max(1, quantity.OutOf)
         : null;
 
     private string? PowerOf(RuleQuestion id) =>

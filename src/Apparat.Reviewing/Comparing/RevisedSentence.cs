@@ -17,7 +17,7 @@ internal sealed class RevisedSentence
     private readonly string _newText;
     private readonly ComparedPhrase[] _oldPhrases;
     private readonly ComparedPhrase[] _newPhrases;
-    private readonly List<Edit> _edits;
+    private readonly List<PhraseEdit> _edits;
 
     private RevisedSentence(ImportedSentence? before, ImportedSentence? after, PhraseReader reader)
     {
@@ -26,7 +26,7 @@ internal sealed class RevisedSentence
         var withLeadIn = before is not null && after is not null && Same(before.Text, after.Text);
         (_oldText, _newText) = (TextOf(before), TextOf(after));
         (_oldPhrases, _newPhrases) = (reader.Read(_oldText), reader.Read(_newText));
-        _edits = Edit.Between(_oldPhrases, _newPhrases);
+        _edits = PhraseEdit.Between(_oldPhrases, _newPhrases);
 
         string TextOf(ImportedSentence? s) => withLeadIn ? $"{s!.Sentence.LeadIn?.Text} {s.Text}".TrimStart() : s?.Text ?? "";
     }
@@ -88,8 +88,8 @@ internal sealed class RevisedSentence
                 : hasRule || IsOnPower(Before) || IsOnPower(After) ? Bearing.OnPower
                 : Bearing.Other,
             Statements(),
-            Edit.Marked(_oldText, _edits.Select(edit => edit.Struck)),
-            Edit.Marked(_newText, _edits.Select(edit => edit.Inserted))
+            PhraseEdit.Marked(_oldText, _edits.Select(edit => edit.Struck)),
+            PhraseEdit.Marked(_newText, _edits.Select(edit => edit.Inserted))
         );
     }
 

@@ -26,7 +26,7 @@ public sealed record DraftSentence(ImportedSentence Source, SentenceStatus Statu
     public string? Problem { get; init; }
 
     /// <summary>What its clause in the scenario means.</summary>
-    [Experimental(Unsettled.Id)]
+    [Experimental(ExperimentalApi.Id)]
     public ImmutableArray<string> Rules { get; init; } = [];
 
     /// <summary>Whether Apparat's own reading stands, perhaps with more that the user chose.</summary>

@@ -41,13 +41,13 @@ internal sealed class Drafter
 
     public static ScenarioDraft Draft(ImportedDocument document, ImportChoices choices, CancellationToken cancel)
     {
-        (document, choices) = (EarlierImport.KeepIds(document, choices), EarlierImport.Follow(choices, document));
-        var reader = new PageReader(document, choices.Answers, cancel);
+        (document, choices) = (ReimportMatcher.KeepIds(document, choices), ReimportMatcher.Follow(choices, document));
+        var reader = new RulesPageBuilder(document, choices.Answers, cancel);
         var page = PageBodies.AsRead(document, reader.Read(cancel), reader.Passages);
         var drafter = new Drafter(document, choices, page);
         var scenario = drafter.ReadUsable(cancel);
         var names = PageBodies.NamesIn(drafter.bodies.ConvertAll(body => body.Source), page.Names);
-        var agreement = new SentenceRules(scenario, names, drafter.sentences, reader);
+        var agreement = new DraftSentenceUpdater(scenario, names, drafter.sentences, reader);
         page = agreement.Reach(page);
         // A rule that falls apart may take an answer of the page with it.
         if (drafter.SplitChangedRules())
@@ -55,7 +55,7 @@ internal sealed class Drafter
         page = page with { Seats = reader.SeatsOf(page) };
         scenario = drafter.InDocument(agreement.HasChanged ? drafter.ReadUsable(cancel) : scenario) with
         {
-            Checks = PageChecks.Of(page, names, drafter.sentences.Values, agreement).WithSeats(choices),
+            Checks = ReadingChecksBuilder.Of(page, names, drafter.sentences.Values, agreement).WithSeats(choices),
         };
         return new(document, choices, [.. drafter.bodies], [.. drafter.sentences.Values], drafter.law, scenario)
         {
@@ -72,10 +72,10 @@ internal sealed class Drafter
             Law = ImportChoices.NoLaw,
             Answers = new() { Names = names },
         };
-        var page = new PageReader(document, unaided.Answers, CancellationToken.None).Read(CancellationToken.None);
+        var page = new RulesPageBuilder(document, unaided.Answers, CancellationToken.None).Read(CancellationToken.None);
         var drafter = new Drafter(document, unaided, page);
         var scenario = drafter.ReadUsable(CancellationToken.None);
-        var writer = new SentenceWriter(WordsInUse.Lexicon, scenario);
+        var writer = new SentenceWriter(ActiveLexicon.Lexicon, scenario);
         var claims = new ScenarioToPage(scenario.Charter, PageBodies.NamesIn(drafter.bodies.ConvertAll(body => body.Source), page.Names));
         return
         [
@@ -92,8 +92,8 @@ internal sealed class Drafter
             cancel.ThrowIfCancellationRequested();
             SplitChangedRules();
             // Four sentences in five have no rule. Leaving them out here makes a changed choice quick.
-            var text = DraftText.Write(document, choices, bodies, sentences.Values.Where(s => !s.Rules.IsEmpty), law, checks: null);
-            var read = new ScenarioReader(WordsInUse.Lexicon).ReadText(text.ToString(), ScenarioReader.MainFile, choices.Open);
+            var text = DraftYamlWriter.Write(document, choices, bodies, sentences.Values.Where(s => !s.Rules.IsEmpty), law, checks: null);
+            var read = new ScenarioReader(ActiveLexicon.Lexicon).ReadText(text.ToString(), ScenarioReader.MainFile, choices.Open);
             if (read.IsUsable)
                 return read.Scenario!;
             var errors = read.Diagnostics.Where(d => d.Severity == Severity.Error).ToList();

@@ -14,7 +14,7 @@ internal static class HandEdits
     )
     {
         var (before, after) = (Parts(written), Parts(edited));
-        var drafted = sentences.ToDictionary(s => DraftText.ClausesPath + s.Id);
+        var drafted = sentences.ToDictionary(s => DraftYamlWriter.ClausesPath + s.Id);
         var lines = edited.File.Lines;
         var notKept = ImmutableArray.CreateBuilder<string>();
         foreach (var path in before.Keys.Union(after.Keys))

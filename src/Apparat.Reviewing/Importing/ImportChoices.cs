@@ -40,7 +40,7 @@ public sealed record ImportChoices(DateOnly From)
     public bool HasEditedLaw => Edits.ContainsKey("under");
 
     /// <summary>Whether the user wrote a body by hand, so that neither the document nor <see cref="Sizes"/> changes it.</summary>
-    public bool HasEditedBody(string name) => Edits.ContainsKey(DraftText.BodiesPath + name);
+    public bool HasEditedBody(string name) => Edits.ContainsKey(DraftYamlWriter.BodiesPath + name);
 
     /// <summary>These choices and one more: what a sentence means, or nothing to set it aside.</summary>
     public ImportChoices With(string key, params ImmutableArray<string> readings) =>

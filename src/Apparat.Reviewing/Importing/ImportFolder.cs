@@ -48,12 +48,12 @@ public sealed class ImportFolder
     }
 
     /// <summary>The name that the folder of a document gets, unless the user gives one.</summary>
-    [Experimental(Unsettled.Id)]
+    [Experimental(ExperimentalApi.Id)]
     public static string NameFor(string document) =>
         Path.GetFileNameWithoutExtension(document) + (Path.HasExtension(document) ? "" : "-scenario");
 
     /// <summary>The folder of that name, here or beside the document, if the document was imported into it.</summary>
-    [Experimental(Unsettled.Id)]
+    [Experimental(ExperimentalApi.Id)]
     public static ImportFolder? FindFor(string document) =>
         new[] { "", Path.GetDirectoryName(document)! }
             .Select(parent => new ImportFolder(Path.Combine(parent, NameFor(document))))
@@ -67,21 +67,21 @@ public sealed class ImportFolder
     public string? DocumentName => record?.Document;
 
     /// <summary>The full paths of the files that were imported. Older records have only a name, which is looked for here and one folder up.</summary>
-    [Experimental(Unsettled.Id)]
+    [Experimental(ExperimentalApi.Id)]
     public string[] DocumentPaths =>
         record is null ? []
         : record.Files is { } files ? [.. files.Select(file => FullPath(file.Path))]
         : [.. new[] { record.Document, $"../{record.Document}" }.Select(FullPath).Where(File.Exists).Take(1)];
 
     /// <summary>Whether some files are those that were imported, to the last byte.</summary>
-    [Experimental(Unsettled.Id)]
+    [Experimental(ExperimentalApi.Id)]
     public bool WasImportedFrom(IEnumerable<string> paths) =>
         record?.Files?.Select(file => file.Sha256).SequenceEqual(paths.Select(DigestOf)) == true;
 
     /// <summary>Whether an older record, which cannot compare bytes, differs from a document only in headings and numbers.</summary>
-    [Experimental(Unsettled.Id)]
+    [Experimental(ExperimentalApi.Id)]
     public bool WasOnlyReadDifferently(ImportedDocument document) =>
-        record is { Files: null } && EarlierImport.FormerIds(Sentences, document) is not null;
+        record is { Files: null } && ReimportMatcher.FormerIds(Sentences, document) is not null;
 
     /// <summary>The sentences of that document.</summary>
     public ImmutableArray<SentenceVersion> Sentences => record?.Sentences ?? [];
@@ -93,7 +93,7 @@ public sealed class ImportFolder
         return record is not null
             && (
                 4 * Sentences.IntersectBy(document.Sentences.Select(s => s.Key), s => s.Key).Count() >= Sentences.Length
-                || EarlierImport.HasSameWords(Sentences, document)
+                || ReimportMatcher.HasSameWords(Sentences, document)
             );
     }
 
@@ -129,16 +129,20 @@ public sealed class ImportFolder
     public string? Save(ScenarioDraft draft) => Save(draft, files: null);
 
     /// <summary>What to record of some files as they are now.</summary>
-    [Experimental(Unsettled.Id)]
+    [Experimental(ExperimentalApi.Id)]
     public ImportedFile[] Describe(IEnumerable<string> paths) =>
         [.. paths.Select(path => new ImportedFile(Path.GetRelativePath(folder, path).Replace('\\', '/'), DigestOf(path)))];
 
     /// <summary>Writes a draft, and records the files that it was read from.</summary>
-    [Experimental(Unsettled.Id)]
+    [Experimental(ExperimentalApi.Id)]
     public string? Save(ScenarioDraft draft, ImportedFile[]? files)
     {
         ArgumentNullException.ThrowIfNull(draft);
-        var (yaml, diagnostics) = new ScenarioFormatter(WordsInUse.Lexicon).Format(draft.Yaml, ScenarioReader.MainFile, draft.Choices.Open);
+        var (yaml, diagnostics) = new ScenarioFormatter(ActiveLexicon.Lexicon).Format(
+            draft.Yaml,
+            ScenarioReader.MainFile,
+            draft.Choices.Open
+        );
         if (diagnostics.Any(d => d.Severity == Severity.Error))
             throw Unreadable(diagnostics.Where(d => d.Severity == Severity.Error));
         Directory.CreateDirectory(folder);
@@ -177,7 +181,7 @@ public sealed class ImportFolder
     private string FullPath(string path) => Path.GetFullPath(Path.Combine(folder, path));
 
     /// <summary>Whether somebody has changed its scenario by hand.</summary>
-    [Experimental(Unsettled.Id)]
+    [Experimental(ExperimentalApi.Id)]
     public bool IsEdited() =>
         File.Exists(ScenarioPath)
         && !File.ReadAllText(ScenarioPath).ReplaceLineEndings("\n").Split('\n').SequenceEqual(record?.Written ?? []);
@@ -205,7 +209,7 @@ internal sealed record ImportRecord(
 );
 
 /// <summary>A file that was imported, with its path from the folder of the import.</summary>
-[Experimental(Unsettled.Id)]
+[Experimental(ExperimentalApi.Id)]
 public sealed record ImportedFile(string Path, string Sha256);
 
 [JsonSourceGenerationOptions(

@@ -25,14 +25,14 @@ public sealed record ImportedDocument(
     private const int KeyLength = 16;
     private const double Likely = 0.9;
 
-    private readonly ConcurrentDictionary<string, PageReading> _questions = new();
+    private readonly ConcurrentDictionary<string, LearnedReading> _questions = new();
     private readonly ConcurrentDictionary<string, ImmutableArray<StatedRule>> _stated = new();
 
     /// <summary>What proofreading finds in it.</summary>
-    internal ImmutableArray<Takeovers.Slip> Slips => Proofreader.Of(this);
+    internal ImmutableArray<Takeovers.DraftingSlip> Slips => Proofreader.Of(this);
 
     /// <summary>The learned reader's answers, with the names that it finds or with given ones. Each set of names is read once.</summary>
-    internal PageReading ReadQuestions(RoleNames? names, CancellationToken cancel) =>
+    internal LearnedReading ReadQuestions(RoleNames? names, CancellationToken cancel) =>
         _questions.GetOrAdd($"{names}", _ => QuestionReader.Read(Sources, Reading, names, cancel));
 
     /// <summary>
@@ -45,7 +45,7 @@ public sealed record ImportedDocument(
             ReadQuestions(null, cancel).Answers is [{ Question: HasMembers, Best.Answer.Text: SavedAnswer.Yes }, .. var others]
             && (
                 others.Any(other => other.Best is { Sentence: not null, Probability: >= Likely })
-                || Sentences.Any(s => s.Clause.Headings.Any(heading => Reviewing.Topic.Amending.IsIn(heading)))
+                || Sentences.Any(s => s.Clause.Headings.Any(heading => Reviewing.ByLawTopic.Amending.IsIn(heading)))
             )
         )
         || Sentences.Any(s => SetsFigure(s.Tokens));
@@ -57,13 +57,13 @@ public sealed record ImportedDocument(
 
     /// <summary>What the sentence reader found, with the names that the user has confirmed. It is worked out once.</summary>
     internal ImmutableArray<StatedRule> StatedRules(ImmutableDictionary<string, string> names) =>
-        _stated.GetOrAdd(string.Join('\n', Roles.Named.Select(names.GetValueOrDefault)), _ => Drafter.StatedRules(this, names));
+        _stated.GetOrAdd(string.Join('\n', AnswerRoles.Named.Select(names.GetValueOrDefault)), _ => Drafter.StatedRules(this, names));
 
     /// <summary>The sentences that are rules, as the readers take them.</summary>
     internal List<SourceSentence> Sources => SourcesOf([.. Sentences.Where(s => !s.Clause.IsNote).Select(s => (s.Clause, s.Sentence))]);
 
     /// <summary>Where a sentence stands. Formats for code know only lines, so in a PDF the page stands for the line.</summary>
-    [Experimental(Unsettled.Id)]
+    [Experimental(ExperimentalApi.Id)]
     public Model.SourceSpan PlaceOf(ImportedSentence sentence) =>
         new(
             sentence.Clause.FileName is [_, ..] file ? file : Document.FileName,

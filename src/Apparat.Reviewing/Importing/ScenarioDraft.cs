@@ -34,15 +34,15 @@ public sealed record ScenarioDraft(
     /// <summary>The rules on one page. The scenario agrees with it.</summary>
     internal RulesPage Page
     {
-        get => field ??= new PageReader(Source, Choices.Answers, CancellationToken.None).Read(CancellationToken.None);
+        get => field ??= new RulesPageBuilder(Source, Choices.Answers, CancellationToken.None).Read(CancellationToken.None);
         init;
     }
 
     /// <summary>The scenario as a file. It is written each time this is asked for.</summary>
-    public string Yaml => DraftText.Write(Source, Choices, Bodies, Sentences, Law, Scenario.Checks).ToString();
+    public string Yaml => DraftYamlWriter.Write(Source, Choices, Bodies, Sentences, Law, Scenario.Checks).ToString();
 
     /// <summary>The same as <c>apparat fmt</c> lays it out, which is how it is saved.</summary>
-    public string FormattedYaml => new ScenarioFormatter(WordsInUse.Lexicon).Format(Yaml, ScenarioReader.MainFile, Choices.Open).Text;
+    public string FormattedYaml => new ScenarioFormatter(ActiveLexicon.Lexicon).Format(Yaml, ScenarioReader.MainFile, Choices.Open).Text;
 
     /// <summary>Why the law was proposed, or the question which one applies; empty if the user chose it.</summary>
     public string LawReason =>
@@ -56,7 +56,7 @@ public sealed record ScenarioDraft(
         {
             LawReason = LawReason,
             Sheet = PageWording.SheetOf(Page),
-            Seating = WhoFillsTheSeats.Of(Page),
+            Seating = BoardSeatingBuilder.Of(Page),
             ModelPoints = Page.Rulebook.Reading?.Points.Select(TopPoints.Of).ToImmutableArray(),
             Answering = Page
                 .Facts.SelectMany(fact => fact.Answer.Passages, (fact, passage) => (Fact: fact.Id, Sentence: passage.Id))
@@ -64,11 +64,11 @@ public sealed record ScenarioDraft(
             Chances = Page.Facts.ToImmutableDictionary(fact => fact.Id, fact => fact.Chances),
             Loopholes = Page.Loopholes.ToImmutableDictionary(
                 one => one.Kind.Id(),
-                one => (one.Read.Probability, PageLoopholes.Pool(Page, one), one.Read.Gravity)
+                one => (one.Read.Probability, LoopholeQuestionPicker.Pool(Page, one), one.Read.Gravity)
             ),
             Slips = Source.Slips,
             Places = ClausePlaces.Of(Source),
-            IsAdopterPlain = Adopter.IsPlain(Page),
+            IsAdopterPlain = SoleAdopterChecker.IsPlain(Page),
             StepsToAmend = cancel => AmendingSteps.Of(this, cancel),
         };
 

@@ -8,7 +8,7 @@ namespace Apparat.Reviewing.Law;
 /// <param name="Place">Where. This counts only in the same sentence.</param>
 /// <param name="Statute">What settles the place from any sentence about the organisation.</param>
 /// <param name="Unless">What shows in that same sentence that it is something else.</param>
-internal sealed record LegalForm(string Law, Pattern Form, Pattern Place, Pattern Statute, Pattern Unless)
+internal sealed record LegalForm(string Law, TokenPattern Form, TokenPattern Place, TokenPattern Statute, TokenPattern Unless)
 {
     private static readonly LegalForm[] All =
     [
@@ -60,14 +60,14 @@ internal sealed record LegalForm(string Law, Pattern Form, Pattern Place, Patter
         ),
     ];
 
-    private static readonly Pattern Unincorporated = AnyOf("is an unincorporated | are an unincorporated | as an unincorporated");
-    private static readonly Pattern Incorporated = AnyOf("corporation | incorporated | limited by | societies act");
-    private static readonly Pattern RulesOfOrder = AnyOf("robert s rules | roberts rules");
-    private static readonly Pattern Adopting = AnyOf(
+    private static readonly TokenPattern Unincorporated = AnyOf("is an unincorporated | are an unincorporated | as an unincorporated");
+    private static readonly TokenPattern Incorporated = AnyOf("corporation | incorporated | limited by | societies act");
+    private static readonly TokenPattern RulesOfOrder = AnyOf("robert s rules | roberts rules");
+    private static readonly TokenPattern Adopting = AnyOf(
         "govern | governs | governed | follow | follows | followed | accordance | accord | according | authority | apply | "
             + "under | adopts"
     );
-    private static readonly Pattern Loosely = AnyOf(
+    private static readonly TokenPattern Loosely = AnyOf(
         "need not | not follow | not be governed | not governed | not govern | not apply | not bound | guide | guideline | " + "guidelines"
     );
 
@@ -91,7 +91,7 @@ internal sealed record LegalForm(string Law, Pattern Form, Pattern Place, Patter
         Spell(sentence) is var words && RulesOfOrder.IsIn(words) && Adopting.IsIn(words) && !Loosely.IsIn(words);
 
     // An address in a state says nothing of where a corporation was formed.
-    private static Pattern InState(string state) =>
+    private static TokenPattern InState(string state) =>
         AnyOf(
             $"a {state} | {state} law | laws of {state} | law of {state} | of the state of {state} | {state} nonprofit | {state} non"
                 + $" profit | incorporated in {state} | incorporated in the state of {state} | organized in {state} | organized in the "

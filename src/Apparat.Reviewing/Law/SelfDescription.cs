@@ -5,29 +5,29 @@ namespace Apparat.Reviewing.Law;
 /// <param name="Words">Its words about the organisation.</param>
 internal sealed record SelfDescription(string Sentence, Token[] Words)
 {
-    private static readonly Pattern Being = AnyOf(
+    private static readonly TokenPattern Being = AnyOf(
         "is | are | shall be | will be | has been | was | means | operates as | bears | has | shall operate as"
     );
-    private static readonly Pattern Titles = AnyOf(
+    private static readonly TokenPattern Titles = AnyOf(
         "a | an | company | private company | articles | constitution | rules | statutes | bylaws | by laws | these bylaws | "
             + "these by laws"
     );
-    private static readonly Pattern Doing = AnyOf("shall | may | must | will | can | should | to");
-    private static readonly Pattern Naming = AnyOf("name | act | registered office");
+    private static readonly TokenPattern Doing = AnyOf("shall | may | must | will | can | should | to");
+    private static readonly TokenPattern Naming = AnyOf("name | act | registered office");
 
-    private static readonly Pattern Defining = AnyOf(
+    private static readonly TokenPattern Defining = AnyOf(
         "a | an | hereby | duly | organized | organised | incorporated | formed | registered | established | constituted | "
             + "chartered | governed by | subject to | named | called | known as | the name | the bylaws of | the by laws of"
     );
 
-    private static readonly Pattern Others = AnyOf(
+    private static readonly TokenPattern Others = AnyOf(
         "if | unless | until | when | where | any | each | every | no | that | who | member | members | sponsor | parent | host"
             + " | landlord | partner | affiliate | subsidiary | agent | successor | predecessor | recipient | applicant | assets | "
             + "declarant | developer"
     );
 
     // After these words, a sentence speaks of somebody else, of another time, or of aims.
-    private static readonly Pattern Leaving = AnyOf(
+    private static readonly TokenPattern Leaving = AnyOf(
         "chapter of | branch of | section of | project of | program of | programme of | part of | member of | committee of | "
             + "group of | division of | unit of | affiliate | affiliated | subsidiary | sponsored | hosted | supported | funded | "
             + "owned | founded by | named after | successor | formerly | previously | whose | serving | serves | supporting | "
@@ -52,7 +52,7 @@ internal sealed record SelfDescription(string Sentence, Token[] Words)
     }
 
     /// <summary>A pattern for whole words, as <see cref="Spell"/> gives them.</summary>
-    public static Pattern AnyOf(string notation) => new("law/words", "", notation);
+    public static TokenPattern AnyOf(string notation) => new("law/words", "", notation);
 
     /// <summary>Its words in small letters, with "e.V." spelt out. In capitals those would be somebody's initials.</summary>
     public static Token[] Spell(ParsedText text)

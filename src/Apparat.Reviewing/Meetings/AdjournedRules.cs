@@ -26,7 +26,7 @@ internal sealed class AdjournedRules(RuleIndex rules, RuleSearch search)
     {
         var own = rules
             .Requirements.Where(figure =>
-                figure.Purpose == Purpose.Quorum && IsOnAdjourning(figure) && !FirstQuorum.Figures.Any(figure.IsReadingOf)
+                figure.Purpose == CountPurpose.Quorum && IsOnAdjourning(figure) && !FirstQuorum.Figures.Any(figure.IsReadingOf)
             )
             .MinBy(figure => !figure.IsSecondQuorum);
         if (own is null)
@@ -50,7 +50,7 @@ internal sealed class AdjournedRules(RuleIndex rules, RuleSearch search)
         if (first.Tests is not [{ Plus: 0, RoundsDown: false, OrNumber: null, Amount: var amount } test])
             return null;
         var part = amount.IsShare
-            ? Answer.Reduced(amount.Number, amount.OutOf * divisor) with
+            ? CanonicalAnswer.Reduced(amount.Number, amount.OutOf * divisor) with
             {
                 MoreThan = amount.MoreThan,
             }

@@ -35,7 +35,7 @@ internal static class CalendarFile
         var hour = HourIn(form.Time ?? "");
         var title = hour is null && form.Time is [_, ..] time ? $"{meeting.Name}, {time}" : meeting.Name;
         events.Add(new(Id(""), day, title, meeting.Title, form.Place) { Time = hour });
-        return CalendarText.Write("Meeting", $"{meeting.Name}: {meeting.Title}", events, utcNow);
+        return CalendarFileWriter.Write("Meeting", $"{meeting.Name}: {meeting.Title}", events, utcNow);
 
         string Id(string rule) => ImportedDocument.Digest($"{meeting.Title} {meeting.Name} {day.DayNumber} {rule}");
     }

@@ -96,7 +96,7 @@ internal sealed class DeadlineSearch(RuleIndex rules, RuleSearch search)
     // A proxy that is only a way to attend does not count: "in person or by proxy".
     private static bool IsOnProxyForms(RuleSentence sentence) =>
         sentence
-            .Stems.Where((stem, at) => stem == Stemming.Stem("proxy") && (at == 0 || sentence.Stems[at - 1] is not ("by" or "or")))
+            .Stems.Where((stem, at) => stem == StemTokenizer.Stem("proxy") && (at == 0 || sentence.Stems[at - 1] is not ("by" or "or")))
             .Any();
 
     private static bool IsForSendingBallots(StatedPeriod period) =>

@@ -57,7 +57,7 @@ internal sealed class DecisionList
 
     public MeetingKind Kind { get; }
 
-    public UnplacedFigures Unplaced => field ??= new(this, _search);
+    public UncitedFigureChecker Unplaced => field ??= new(this, _search);
 
     public MeetingRule Quorum => Find(QuorumId)!;
 
@@ -88,7 +88,7 @@ internal sealed class DecisionList
         new(
             majority,
             QuorumFor(majority),
-            For(InquiryKind.Notice, Matters.Grave.Contains(majority.Matter) ? majority.Matter : null),
+            For(InquiryKind.Notice, DecisionSubjects.Grave.Contains(majority.Matter) ? majority.Matter : null),
             IsRead(majority.Id) ? ConsentOf(majority) : _search.FindConsent(majority)
         );
 
@@ -112,7 +112,10 @@ internal sealed class DecisionList
                 when Forum == Forum.Members && Rules.Decisions(MeetingKind.Adjourned).Quorum is { IsGiven: true } second => second,
             (InquiryKind.Signatures, null) => Find(RequestId)!,
             (InquiryKind.Notice, _) => (matter is not null || isHandedIn ? FindOwnNotice(asked) : null) ?? Find(NoticeId)!,
-            _ => _search.FindCounts(asked) is var counts && counts is [] && kind == InquiryKind.Vote && Matters.Routine.Contains(matter)
+            _ => _search.FindCounts(asked) is var counts
+            && counts is []
+            && kind == InquiryKind.Vote
+            && DecisionSubjects.Routine.Contains(matter)
                 ? Find(OrdinaryId)!
                 : With(counts, asked),
         };
@@ -123,20 +126,20 @@ internal sealed class DecisionList
     {
         var part = asked.Purpose switch
         {
-            Purpose.Vote => RulePart.Majority,
-            Purpose.Quorum => RulePart.Quorum,
-            Purpose.Request => RulePart.Request,
+            CountPurpose.Vote => RulePart.Majority,
+            CountPurpose.Quorum => RulePart.Quorum,
+            CountPurpose.Request => RulePart.Request,
             _ => RulePart.Deadline,
         };
         var listed = this[part]
             .Where(rule => figures.Take(1).Any(figure => rule.Figures.Any(figure.IsReadingOf)))
             .MinBy(rule => rule.Id != asked.Matter?.Name);
         // What was confirmed for one grave matter says nothing of another.
-        return listed is { IsGiven: true } && (listed.Id == asked.Matter?.Name || !Matters.Grave.Contains(listed.Matter))
+        return listed is { IsGiven: true } && (listed.Id == asked.Matter?.Name || !DecisionSubjects.Grave.Contains(listed.Matter))
             ? listed
             : _search.Fill(
                 new(
-                    listed is { Id: not OrdinaryId } && !Matters.Grave.Contains(asked.Matter)
+                    listed is { Id: not OrdinaryId } && !DecisionSubjects.Grave.Contains(asked.Matter)
                         ? listed.Id
                         : asked.Matter?.Name ?? listed?.Id ?? "",
                     "",
@@ -185,7 +188,7 @@ internal sealed class DecisionList
 
     // Such a correction is a better reading of a general sentence, and no rule for one kind of meeting.
     private bool IsStatedForAllMeetings(RuleRow row, ImmutableArray<RuleSentence> sources) =>
-        row.HasFigure && !sources.IsEmpty && CitedFigures.Doubt(row).Length == 0 && !sources.Any(Unplaced.IsForThisCase);
+        row.HasFigure && !sources.IsEmpty && CitedFigureChecker.Doubt(row).Length == 0 && !sources.Any(Unplaced.IsForThisCase);
 
     // What a person confirms without naming a meeting is meant for the annual one too, so no model's row replaces it there.
     // Nor does the ordinary majority of any meeting replace what a person gave one decision.
@@ -207,7 +210,7 @@ internal sealed class DecisionList
     private bool HoldsHere(RuleRow general) => Kind != MeetingKind.Adjourned || general.Part != RulePart.Deadline;
 
     // A model that has read the whole body has given each of these its own row, or found that it is none.
-    private static bool IsGuessBeside(ModelReading reading, MeetingRule rule) =>
+    private static bool IsGuessBeside(ParsedModelRulebook reading, MeetingRule rule) =>
         rule switch
         {
             { Id: NoticeId or QuorumId or RequestId or OrdinaryId } => false,
@@ -247,7 +250,7 @@ internal sealed class DecisionList
             .Select(term => term.Role)
             .OfType<string>()
             .ToList()
-            is [Roles.Board];
+            is [AnswerRoles.Board];
 
     // The deadline that the user gave for a matter holds, unless the question is about its second one.
     private MeetingRule? FindOwnNotice(Inquiry asked)

@@ -45,7 +45,7 @@ internal sealed record MeetingRule(string Id, string Title, RulePart Part)
     public ImmutableArray<StatedFigure> Figures { get; init; } = [];
 
     /// <summary>What its clauses also say, and no count looks at.</summary>
-    public ImmutableArray<Proviso> Unread { get; init; } = [];
+    public ImmutableArray<CountProviso> Unread { get; init; } = [];
 
     /// <summary>Who gave it, if anybody did.</summary>
     public Certainty Certainty { get; init; }
@@ -87,12 +87,12 @@ internal sealed record MeetingRule(string Id, string Title, RulePart Part)
             : Figures.OfType<StatedPeriod>();
 
     /// <summary>What it counts people for; null for a deadline.</summary>
-    public Purpose? Purpose =>
+    public CountPurpose? Purpose =>
         Part switch
         {
-            RulePart.Quorum => Asking.Purpose.Quorum,
-            RulePart.Majority => Asking.Purpose.Vote,
-            RulePart.Request => Asking.Purpose.Request,
+            RulePart.Quorum => Asking.CountPurpose.Quorum,
+            RulePart.Majority => Asking.CountPurpose.Vote,
+            RulePart.Request => Asking.CountPurpose.Request,
             _ => null,
         };
 

@@ -63,11 +63,11 @@ internal sealed class RuleSearch(RuleIndex rules, Forum forum, Subject? occasion
         var own =
             !isSecond && asked.FactOn(rules.Page, purpose) is { } fact
                 ? rules.RequirementsOf(fact, purpose)
-                : OfOneSentence(Rank(read.Where(r => purpose != Purpose.Vote || IsFor(asked.Matter, r)), asked));
+                : OfOneSentence(Rank(read.Where(r => purpose != CountPurpose.Vote || IsFor(asked.Matter, r)), asked));
         // The page says who expels, but not by what majority.
         if (
             asked is { Matter: Subject.Expel, Kind: InquiryKind.Vote }
-            && rules.Page[ExpelledBy].Answer.Value.Names(forum == Forum.Board ? Roles.Board : Roles.Members)
+            && rules.Page[ExpelledBy].Answer.Value.Names(forum == Forum.Board ? AnswerRoles.Board : AnswerRoles.Members)
             && OfOneSentence(read.Where(r => r.ForumScore * Side > -1 && rules.Answering(ExpelledBy).Contains(r.Source))) is [_, ..] stated
         )
             return stated;
@@ -87,7 +87,7 @@ internal sealed class RuleSearch(RuleIndex rules, Forum forum, Subject? occasion
             )
         )
             return [.. RankPeriods(asked, fact)];
-        if (rules.Of(answer).ToList() is not [var source, ..] sources || Answers.Whole(answer.Value.Text) is not { } days)
+        if (rules.Of(answer).ToList() is not [var source, ..] sources || AnswerParser.Whole(answer.Value.Text) is not { } days)
             return [];
         var kind = answer.KindOfDays switch
         {
@@ -128,7 +128,7 @@ internal sealed class RuleSearch(RuleIndex rules, Forum forum, Subject? occasion
     // The only figure of a sentence is not both its majority and its quorum.
     private bool IsOnlyFigureOf(MeetingRule majority, StatedCount quorum) =>
         majority.Figures.Any(quorum.IsReadingOf)
-        && !rules.Requirements.Any(vote => vote.Source == quorum.Source && vote.Purpose == Purpose.Vote);
+        && !rules.Requirements.Any(vote => vote.Source == quorum.Source && vote.Purpose == CountPurpose.Vote);
 
     private bool IsQuorumFor(Subject? matter, StatedCount quorum)
     {
@@ -164,7 +164,7 @@ internal sealed class RuleSearch(RuleIndex rules, Forum forum, Subject? occasion
             where
                 counts.Exists(own =>
                     own.Source == other.Source
-                    && (own.Purpose == other.Purpose || (own.Purpose == Purpose.Quorum && other.Amount is { IsShare: false }))
+                    && (own.Purpose == other.Purpose || (own.Purpose == CountPurpose.Quorum && other.Amount is { IsShare: false }))
                 )
             where other.Count is not null && !counts.Exists(own => own.IsReadingOf(other) || own.AsAnswer == other.AsAnswer)
             select $"its other figure, {other.Count!.InWords}";
@@ -185,15 +185,15 @@ internal sealed class RuleSearch(RuleIndex rules, Forum forum, Subject? occasion
             Unread =
             [
                 .. figures
-                    .SelectMany(figure => Proviso.Beside(figure.Source, figure, rules))
-                    .Concat(remarks.Select(words => new Proviso(words, CanSave: false, CanSink: false)))
+                    .SelectMany(figure => CountProviso.Beside(figure.Source, figure, rules))
+                    .Concat(remarks.Select(words => new CountProviso(words, CanSave: false, CanSink: false)))
                     .DistinctBy(proviso => proviso.Words),
             ],
             Certainty = isFromThePage ? fact!.Certainty : Certainty.PleaseCheck,
         };
     }
 
-    private IEnumerable<StatedCount> Quorums => rules.Requirements.Where(r => r is { Purpose: Purpose.Quorum, IsSecondQuorum: false });
+    private IEnumerable<StatedCount> Quorums => rules.Requirements.Where(r => r is { Purpose: CountPurpose.Quorum, IsSecondQuorum: false });
 
     // The learned reader knows which sentences are on notice. The points tell the kinds of meeting apart, which it does badly.
     private IEnumerable<StatedPeriod> RankPeriods(Inquiry asked, PageFact? fact)
@@ -249,7 +249,7 @@ internal sealed class RuleSearch(RuleIndex rules, Forum forum, Subject? occasion
             where
                 about >= Clearly
                 && IsForThisBody(r)
-                && Matters.Grave.Append(Subject.Adjourn).All(matter => r.Source.About(matter) < Clearly)
+                && DecisionSubjects.Grave.Append(Subject.Adjourn).All(matter => r.Source.About(matter) < Clearly)
             where general.Figures.All(usual => usual.Source.About(occasion) < about && usual.AsAnswer != r.AsAnswer)
             orderby about descending
             select r
@@ -271,7 +271,7 @@ internal sealed class RuleSearch(RuleIndex rules, Forum forum, Subject? occasion
         var others =
             from r in rules.Requirements
             where
-                r is { Purpose: Purpose.Vote, Amount: { IsShare: true } share }
+                r is { Purpose: CountPurpose.Vote, Amount: { IsShare: true } share }
                 && (2L * share.Number > share.OutOf || (share.MoreThan && r.Of == MajorityBase.Members))
             where r.Cues.Contains(Cue.UseVote) || r.Source.Subjects.Contains(Subject.Vote)
             where
@@ -340,11 +340,11 @@ internal sealed class RuleSearch(RuleIndex rules, Forum forum, Subject? occasion
         var about = sentence.AboutMatter(matter);
         if (matter == Subject.Expel && sentence.AboutMatter(Subject.Remove) >= about)
             return false;
-        return about >= Clearly || (Matters.Grave.Contains(matter) && about >= AboutOtherGraveMatter(matter, sentence));
+        return about >= Clearly || (DecisionSubjects.Grave.Contains(matter) && about >= AboutOtherGraveMatter(matter, sentence));
     }
 
     private static double AboutOtherGraveMatter(Subject matter, RuleSentence sentence) =>
-        Matters.Grave.Where(other => other != matter).Max(other => sentence.AboutMatter(other));
+        DecisionSubjects.Grave.Where(other => other != matter).Max(other => sentence.AboutMatter(other));
 
     /// <summary>Without a clause of its own it has two readings, since a general majority may be meant for motions only.</summary>
     public MeetingRule FindElection(MeetingRule ordinary)
@@ -359,7 +359,7 @@ internal sealed class RuleSearch(RuleIndex rules, Forum forum, Subject? occasion
         if (most is not null && own.Sources.IsEmpty)
             own = Fill(
                 own,
-                Array.FindAll(rules.Requirements, r => r.Source == most && r is { Purpose: Purpose.Vote, Amount.IsShare: true })
+                Array.FindAll(rules.Requirements, r => r.Source == most && r is { Purpose: CountPurpose.Vote, Amount.IsShare: true })
             );
         var rule =
             most is not null
@@ -367,7 +367,7 @@ internal sealed class RuleSearch(RuleIndex rules, Forum forum, Subject? occasion
                 {
                     Readings = own.Readings.Add(new()),
                     Sources = [.. own.Sources.Union([most])],
-                    Unread = [.. own.Unread.UnionBy(Proviso.Beside(most, null, rules), proviso => proviso.Words)],
+                    Unread = [.. own.Unread.UnionBy(CountProviso.Beside(most, null, rules), proviso => proviso.Words)],
                 }
             : own.Sources.IsEmpty ? ordinary with { Id = own.Id, Title = own.Title, Readings = ordinary.Readings.Add(new()) }
             : own;

@@ -17,7 +17,7 @@ internal sealed class VoteCounter(DecisionList book, MeetingForm form)
         CountQuorum(rule, BeforeTheVote) is var count && count.Minutes.Length > 0
             ? count with
             {
-                Minutes = count.Minutes + Minutes.Mark(null, rule, count.Verdict),
+                Minutes = count.Minutes + VoteMinutesWriter.Mark(null, rule, count.Verdict),
             }
             : count;
 
@@ -48,7 +48,7 @@ internal sealed class VoteCounter(DecisionList book, MeetingForm form)
         var ways = decision
             .Readings.Where(reading => isElection || !reading.Tests.IsEmpty)
             .DefaultIfEmpty(RuleSearch.PlainMajority)
-            .Select(reading => new Way(reading, Break(reading.Decide(_tally))))
+            .Select(reading => new CountedReading(reading, Break(reading.Decide(_tally))))
             .ToList();
         var (results, first) = (ways.Select(way => SayResult(way.Result)).Distinct().ToList(), ways[0].Result);
         var (verdict, text) = (quorum.Verdict, results) switch
@@ -80,8 +80,8 @@ internal sealed class VoteCounter(DecisionList book, MeetingForm form)
             : view with
             {
                 Minutes =
-                    new Minutes(form, book.Forum).Write(verdict, decision, ways[0].Reading, first, quorum.Minutes)
-                    + Minutes.Mark(decision, quorumRule, quorum.Verdict),
+                    new VoteMinutesWriter(form, book.Forum).Write(verdict, decision, ways[0].Reading, first, quorum.Minutes)
+                    + VoteMinutesWriter.Mark(decision, quorumRule, quorum.Verdict),
             };
     }
 
@@ -105,9 +105,12 @@ internal sealed class VoteCounter(DecisionList book, MeetingForm form)
 
     public CountView CountSignatures(MeetingRule request)
     {
-        List<Way> ways =
+        List<CountedReading> ways =
         [
-            .. request.Readings.Select(reading => new Way(reading, MeetingCount.Of(new() { Majority = reading.Tests }, BeforeTheVote))),
+            .. request.Readings.Select(reading => new CountedReading(
+                reading,
+                MeetingCount.Of(new() { Majority = reading.Tests }, BeforeTheVote)
+            )),
         ];
         var needed = ways.ConvertAll(way => way.Result.Majority.Max(test => test.Needed));
         var figures = $"It takes {SayAll(needed)}, and you have {Figure(_tally.Signed!.Value)}.";
@@ -139,9 +142,11 @@ internal sealed class VoteCounter(DecisionList book, MeetingForm form)
             return rule.IsConfirmed
                 ? new(CountVerdict.Quorate, "No quorum is needed.", [])
                 : new(CountVerdict.Open, "Point to the clause on the quorum, or type the rule.", []);
-        List<Way> ways =
+        List<CountedReading> ways =
         [
-            .. rule.Readings.SelectMany(WaysOnProxies).Select(reading => new Way(reading, MeetingCount.OfQuorum(reading.Tests, tally))),
+            .. rule
+                .Readings.SelectMany(WaysOnProxies)
+                .Select(reading => new CountedReading(reading, MeetingCount.OfQuorum(reading.Tests, tally))),
         ];
         var tests = ways.SelectMany(way => way.Result.Quorum).ToList();
         var (needed, had) = (SayAll(tests.Select(test => test.Needed)), SayAll(tests.Select(test => test.Had)));
@@ -151,7 +156,7 @@ internal sealed class VoteCounter(DecisionList book, MeetingForm form)
         {
             [CountVerdict.Quorate] => (
                 CountVerdict.Quorate,
-                $"There is a quorum{(rule.Unread.Contains(Proviso.CertainPeople) ? ", if those whom the clause names are there" : "")}. {figures}"
+                $"There is a quorum{(rule.Unread.Contains(CountProviso.CertainPeople) ? ", if those whom the clause names are there" : "")}. {figures}"
             ),
             [CountVerdict.NoQuorum] => (
                 CountVerdict.NoQuorum,
@@ -184,7 +189,7 @@ internal sealed class VoteCounter(DecisionList book, MeetingForm form)
             }
             : result;
 
-    private string SayIf(Way way) => $"With {RuleWords.Of(way.Reading, book.Forum)}: {SayResult(way.Result)}.";
+    private string SayIf(CountedReading way) => $"With {RuleWords.Of(way.Reading, book.Forum)}: {SayResult(way.Result)}.";
 
     private string SayResult(CountResult result)
     {
@@ -201,7 +206,7 @@ internal sealed class VoteCounter(DecisionList book, MeetingForm form)
         };
     }
 
-    private string SayMargin(List<Way> ways)
+    private string SayMargin(List<CountedReading> ways)
     {
         if (ways.TrueForAll(way => way.Reading.IsRejection))
             return $" It takes {SayAll(ways.Select(way => way.Result.Majority[0].Needed))} votes against to reject it.";
@@ -239,7 +244,7 @@ internal sealed class VoteCounter(DecisionList book, MeetingForm form)
             _ => _tally.Candidates.IsEmpty ? "Give the votes for and against." : "Give the number of valid ballots.",
         };
 
-    private static IEnumerable<string> SumsOf(List<Way> ways, Func<Way, ImmutableArray<CountedTest>> tests) =>
+    private static IEnumerable<string> SumsOf(List<CountedReading> ways, Func<CountedReading, ImmutableArray<CountedTest>> tests) =>
         ways.Select(way => string.Join(' ', tests(way).Select(test => test.Sum)).Trim())
             .Where(sum => sum.Length > 0)
             .Distinct()
@@ -250,5 +255,5 @@ internal sealed class VoteCounter(DecisionList book, MeetingForm form)
 
     private static decimal? MostNeeded(IEnumerable<decimal?> numbers) => numbers.Contains(null) ? null : numbers.Max();
 
-    private sealed record Way(CountReading Reading, CountResult Result);
+    private sealed record CountedReading(CountReading Reading, CountResult Result);
 }

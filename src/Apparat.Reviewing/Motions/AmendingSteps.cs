@@ -13,11 +13,11 @@ internal static class AmendingSteps
 {
     private const string NoClause = "Apparat found no clause that says who can amend these rules. Check the document and your law.";
 
-    public static ImmutableArray<VoteStep> Of(ScenarioDraft draft, CancellationToken cancel)
+    public static ImmutableArray<AdoptionStep> Of(ScenarioDraft draft, CancellationToken cancel)
     {
         var (page, sizes) = (draft.Page, draft.Choices.Sizes);
         var members = draft.Bodies.Select(b => b.Source).FirstOrDefault(b => b.Kind == BodyKind.Membership && sizes.ContainsKey(b.Name));
-        var stated = page[BoardSize] is { Certainty: not Certainty.PleaseCheck } size ? Answers.Whole(size.Answer.Value.Text) : null;
+        var stated = page[BoardSize] is { Certainty: not Certainty.PleaseCheck } size ? AnswerParser.Whole(size.Answer.Value.Text) : null;
         var seats = sizes.TryGetValue(page.Names.Board, out var given) ? given : stated;
         var procedure = Procedure.ToAmend(new(draft.Source, page, cancel), members is null ? null : sizes[members.Name], seats);
         var none = draft.Scenario.Unread.IsEmpty ? NoClause : "What it takes to pass may stand in the part that was not read.";
@@ -25,9 +25,9 @@ internal static class AmendingSteps
             ? [new(procedure.Question ?? none, [])]
             :
             [
-                .. procedure.Steps.Select(step => new VoteStep(step.Text, [.. step.Clauses.Select(clause => clause.Quote)])
+                .. procedure.Steps.Select(step => new AdoptionStep(step.Text, [.. step.Clauses.Select(clause => clause.Quote)])
                 {
-                    IsReading = step.Due == Due.Reading,
+                    IsReading = step.Due == StepTiming.Reading,
                 }),
             ];
     }

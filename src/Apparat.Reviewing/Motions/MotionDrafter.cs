@@ -15,15 +15,15 @@ internal sealed class MotionDrafter(ReviewContext rules)
     private const int MostMotions = 3;
     private const string Binds = "once it is in force, the votes after it must meet it too.";
 
-    private readonly List<ToldConcern> _before = Storyteller.Tell(rules, rules.Findings);
-    private readonly AmendmentReader _reader = new(rules.Scenario, WordsInUse.Of(rules.Scenario), new Diagnostics());
+    private readonly List<ConcernWithEvidence> _before = ConcernBuilder.Tell(rules, rules.Findings);
+    private readonly AmendmentReader _reader = new(rules.Scenario, ActiveLexicon.Of(rules.Scenario), new Diagnostics());
     private readonly List<string> _amended = [];
 
-    private Manuscript Text => field ??= new(rules.Source);
+    private AmendableDocument Text => field ??= new(rules.Source);
 
-    private OwnWords Names => field ??= new(Text, rules.Charter.Charter.Organs);
+    private DocumentTermTranslator Names => field ??= new(Text, rules.Charter.Charter.Organs);
 
-    private ImmutableArray<VoteStep> Steps =>
+    private ImmutableArray<AdoptionStep> Steps =>
         field.IsDefault ? field = rules.Source.StepsToAmend?.Invoke(rules.Charter.Cancel) ?? [] : field;
 
     public ByLawReview AddTo(ByLawReview review)
@@ -55,7 +55,7 @@ internal sealed class MotionDrafter(ReviewContext rules)
             .Select(r => Motion(told, Wording(_reader.Read(r.Changes[0])!), r.Changes));
     }
 
-    private ToldConcern? Told(WeakPoint point) => _before.Find(t => t.Key == point.Key && !t.IsQuestion);
+    private ConcernWithEvidence? Told(WeakPoint point) => _before.Find(t => t.Key == point.Key && !t.IsQuestion);
 
     private WeakPoint WithMotion(WeakPoint point)
     {
@@ -65,7 +65,7 @@ internal sealed class MotionDrafter(ReviewContext rules)
         return point with { Motion = motion, WhyNoMotion = obstacle };
     }
 
-    private (DraftMotion? Motion, string Obstacle) InTheDocument(ToldConcern told)
+    private (DraftMotion? Motion, string Obstacle) InTheDocument(ConcernWithEvidence told)
     {
         if (told.Concern.Fix is not { } fix)
             return (null, "Apparat has no wording for this fix.");
@@ -78,20 +78,20 @@ internal sealed class MotionDrafter(ReviewContext rules)
         _amended.Add(edits.Instrument);
         var motion = Motion(told, edits.Motion(), changes) with { Clauses = edits.Clauses() };
         var (turn, advice) =
-            fix.Changes.Any(c => c.Rule is Amends) ? (MotionTurn.Last, $"Move this one last: {Binds}")
-            : fix.Changes.Any(c => c.Rule is Quorum) ? (MotionTurn.Late, $"Move this one late: {Binds}")
-            : (MotionTurn.Any, "");
+            fix.Changes.Any(c => c.Rule is Amends) ? (MotionOrder.Last, $"Move this one last: {Binds}")
+            : fix.Changes.Any(c => c.Rule is Quorum) ? (MotionOrder.Late, $"Move this one late: {Binds}")
+            : (MotionOrder.Any, "");
         return (motion with { Turn = turn, SideEffects = $"{advice} {motion.SideEffects}".Trim() }, "");
     }
 
-    private ImmutableArray<string> Changes(ToldConcern told, Proposal fix)
+    private ImmutableArray<string> Changes(ConcernWithEvidence told, ProposedFix fix)
     {
-        var draft = new Draft(rules.Scenario, rules.Charter, told.Findings[0]);
+        var draft = new RemedyContext(rules.Scenario, rules.Charter, told.Findings[0]);
         return [.. fix.Changes.Select(c => c.Replaces is { } old ? draft.Redraft(Charter.SentenceOf(old), c.Rule) : draft.Insert(c.Rule))];
     }
 
     // A scenario has what a clause means, but not all its words.
-    private string Wording(Concern concern, Proposal fix)
+    private string Wording(Concern concern, ProposedFix fix)
     {
         // A sentence is struck out only if all of it was read as this one rule. Otherwise the motion would drop what else it says.
         if (
@@ -100,7 +100,7 @@ internal sealed class MotionDrafter(ReviewContext rules)
             && !rules.IsConditional(replaced)
             && rules.Document.SentencesOf(clause).ToList() is [{ LeadIn: "", Describes: [] } sentence]
         )
-            return $"That in {rules.Cite(replaced)} the sentence “{Prose.Opening(sentence.Text)}” be replaced by: “{Writing.Capital(fix.Words)}”";
+            return $"That in {rules.Cite(replaced)} the sentence “{QuantityWording.Opening(sentence.Text)}” be replaced by: “{Writing.Capital(fix.Words)}”";
         var fillsGap = concern.Lacks is not null && fix.Changes.All(c => c.Replaces is null);
         var place =
             !fillsGap
@@ -114,7 +114,7 @@ internal sealed class MotionDrafter(ReviewContext rules)
 
     private string Wording(Amendment change)
     {
-        var writer = new SentenceWriter(WordsInUse.Of(rules.Scenario), rules.Scenario);
+        var writer = new SentenceWriter(ActiveLexicon.Of(rules.Scenario), rules.Scenario);
         return change switch
         {
             InsertClause insert => $"That the following be added as a new clause: “{writer.ReadBack(insert.Rule)}”",
@@ -125,17 +125,17 @@ internal sealed class MotionDrafter(ReviewContext rules)
         };
     }
 
-    private DraftMotion Motion(ToldConcern told, string wording, ImmutableArray<string> texts)
+    private DraftMotion Motion(ConcernWithEvidence told, string wording, ImmutableArray<string> texts)
     {
         rules.Charter.Cancel.ThrowIfCancellationRequested();
         var changes = texts.Select(t => _reader.Read(t)!).ToList();
         var amended = new ReviewContext(changes.Aggregate(rules.Scenario, (s, c) => c.Apply(s)), rules.Source, rules.Charter.Cancel);
-        var effects = string.Join(' ', SideEffects(told, Storyteller.Tell(amended, amended.Findings)));
-        var motion = new DraftMotion(wording, texts, CanPass: null, string.Join(' ', VoteStep.Numbered(Steps)), "", effects);
-        return Steps.IsEmpty ? new ScenarioVote(rules).AddTo(motion, changes, told.Concern.Body) : motion with { Steps = Steps };
+        var effects = string.Join(' ', SideEffects(told, ConcernBuilder.Tell(amended, amended.Findings)));
+        var motion = new DraftMotion(wording, texts, CanPass: null, string.Join(' ', AdoptionStep.Numbered(Steps)), "", effects);
+        return Steps.IsEmpty ? new ScenarioAmendingSteps(rules).AddTo(motion, changes, told.Concern.Body) : motion with { Steps = Steps };
     }
 
-    private IEnumerable<string> SideEffects(ToldConcern told, List<ToldConcern> after) =>
+    private IEnumerable<string> SideEffects(ConcernWithEvidence told, List<ConcernWithEvidence> after) =>
         from left in after
         where left.IsWeakPoint && (left.Key == told.Key || !_before.Exists(t => !t.Concern.IsCommon && t.Overlaps(left)))
         select left.Key == told.Key

@@ -28,26 +28,34 @@ internal static partial class NoticeTitle
         "society",
     ];
 
-    [GeneratedRegex($@"\b(articles of (the )?(association|incorporation)|rules|{Instruments.Names})\b", Proof.Words, Timeout.Infinite)]
+    [GeneratedRegex(
+        $@"\b(articles of (the )?(association|incorporation)|rules|{InstrumentSplitter.Names})\b",
+        ProofreadDocument.Words,
+        Timeout.Infinite
+    )]
     private static partial Regex Paper { get; }
 
     // Names and small words, without a date, a remark or markup.
     [GeneratedRegex(
-        $@"^{Word}(,? ({Word}|(?i:of|the|for|and|at|in|&|-|–|{Instruments.Names}))){{1,14}}\.?$",
+        $@"^{Word}(,? ({Word}|(?i:of|the|for|and|at|in|&|-|–|{InstrumentSplitter.Names}))){{1,14}}\.?$",
         RegexOptions.ExplicitCapture,
         Timeout.Infinite
     )]
     private static partial Regex Tidy { get; }
 
     [GeneratedRegex(
-        $@"(\b(name|title) (of (the|this) [^.]{{1,160}}? )?(is|(shall|will) be)|\b(is|be) (called|named|known as|constituted as)|under the name|(?<!\d )\b(?i:{Instruments.Names}) (?i:of|for)):? [""“'‘]?([Tt]he )*[""“'‘]?{Name}(?<!['’])(?=$|[""”'’,;]|\.( |$)| \(| here| which| trading)"
+        $@"(\b(name|title) (of (the|this) [^.]{{1,160}}? )?(is|(shall|will) be)|\b(is|be) (called|named|known as|constituted as)|under the name|(?<!\d )\b(?i:{InstrumentSplitter.Names}) (?i:of|for)):? [""“'‘]?([Tt]he )*[""“'‘]?{Name}(?<!['’])(?=$|[""”'’,;]|\.( |$)| \(| here| which| trading)"
             + $@"|^(?>(The )?)(?!{Word} (is|\()){Name}( \(.*\))? is an? \w",
         RegexOptions.ExplicitCapture,
         Timeout.Infinite
     )]
     private static partial Regex NameClause { get; }
 
-    [GeneratedRegex(@"(?<! the) (association|club|co-?operative|foundation|inc|league|society|union)\.?$", Proof.Words, Timeout.Infinite)]
+    [GeneratedRegex(
+        @"(?<! the) (association|club|co-?operative|foundation|inc|league|society|union)\.?$",
+        ProofreadDocument.Words,
+        Timeout.Infinite
+    )]
     private static partial Regex Organisation { get; }
 
     /// <summary>The first title or heading that is fit for that. Otherwise the name comes from its clause, or is left blank.</summary>
@@ -86,7 +94,8 @@ internal static partial class NoticeTitle
         return fit is null ? $"{papers} of {Blank}"
             : !Paper.IsMatch(fit) ? $"{fit}: {papers}"
             : amended.Any(name =>
-                name == "rules" || Instruments.Letters(fit).Contains(Instruments.Letters(name), StringComparison.OrdinalIgnoreCase)
+                name == "rules"
+                || InstrumentSplitter.Letters(fit).Contains(InstrumentSplitter.Letters(name), StringComparison.OrdinalIgnoreCase)
             )
                 ? fit
             : Paper.Replace(fit, papers, 1);

@@ -16,7 +16,7 @@ internal sealed partial class Redrafter
         if (rule is SelectionRule && !Clears(rule, own))
             return false;
         // A second hurdle beside one that is already high contradicts nothing. To count one from fewer people, its words must go.
-        if (!Entrenchment.IsBare(before))
+        if (!EntrenchmentStories.IsBare(before))
         {
             return after.Base > before.Base ? Appended()
                 : before.Numerator * after.Denominator > after.Numerator * before.Denominator ? RefuseToLower(own[0])
@@ -27,7 +27,7 @@ internal sealed partial class Redrafter
             || own.Exists(s => text.Says(s, MotionPhrase.ByOthers) && !text.Says(s, MotionPhrase.ByPost));
         var related = Related(rule, own);
         var majorities = related
-            .SelectMany(s => OldWords.BareMajority.Matches(s.Text).Select(match => (Sentence: s, Match: match)))
+            .SelectMany(s => StrikeOutPatterns.BareMajority.Matches(s.Text).Select(match => (Sentence: s, Match: match)))
             .ToList();
         if (
             after.Numerator * 3 != after.Denominator * 2
@@ -36,24 +36,28 @@ internal sealed partial class Redrafter
             return false;
         var needsReason = rule.TailOf<Cause>() is not null;
         var denials = (needsReason ? own : [])
-            .SelectMany(s => OldWords.WithoutCause.Matches(s.Text).Select(match => (Sentence: s, Match: match)))
+            .SelectMany(s => StrikeOutPatterns.WithoutCause.Matches(s.Text).Select(match => (Sentence: s, Match: match)))
             .ToList();
         // Words that also govern another body's power must stay.
         if (isShared && majorities.Count + denials.Count > 0)
             return false;
         denials.ForEach(d => _edits.Replace(d.Sentence, d.Match.Index, d.Match.Length, "for a stated reason"));
         if (majorities.Count == 0)
-            return text.ClauseOf(own[0]).TrueForAll(s => s.LeadIn.Length == 0 && !OldWords.BareMajority.IsMatch(s.Text)) && Appended();
+            return text.ClauseOf(own[0]).TrueForAll(s => s.LeadIn.Length == 0 && !StrikeOutPatterns.BareMajority.IsMatch(s.Text))
+                && Appended();
         if (majorities is not [var (sentence, found)] || !own.Contains(sentence))
             return false;
         // A sentence that does not name amendments may set the majority for every vote.
         if (rule is Amends && !text.Says(sentence, MotionPhrase.ChangeOfRules))
             return Appended();
         if (
-            text.ClauseOf(sentence).SkipWhile(s => s != sentence).Skip(1).FirstOrDefault(s => OldWords.BareMajority.IsMatch(s.Text)) is
+            text.ClauseOf(sentence)
+                .SkipWhile(s => s != sentence)
+                .Skip(1)
+                .FirstOrDefault(s => StrikeOutPatterns.BareMajority.IsMatch(s.Text)) is
             { } second
         )
-            return Refuse($"The clause asks for a majority a second time, which would stay: “{Prose.Opening(second.Text)}”");
+            return Refuse($"The clause asks for a majority a second time, which would stay: “{QuantityWording.Opening(second.Text)}”");
         if (rule is Amends && text.Says(sentence, MotionPhrase.OtherBusiness))
             return Refuse(
                 $"The majority in {text.Refer(sentence)} may be for other business too, which the usual fix would also make harder."
@@ -64,14 +68,14 @@ internal sealed partial class Redrafter
             is [_, ..] more
         )
             _edits.Append(sentence, more);
-        var raised = Proposal.With(rule, new Threshold(Threshold.Kind.TwoThirds, old.TailOf<Threshold>()?.Base ?? default));
+        var raised = ProposedFix.With(rule, new Threshold(Threshold.Kind.TwoThirds, old.TailOf<Threshold>()?.Base ?? default));
         Fix = Fix with { Changes = Fix.Changes.Replace((provision, rule), (provision, raised)) };
         return true;
 
         bool Appended()
         {
             var words = AsRestraint.Replace("An amendment ", names.Say("An amendment of these rules "), StringComparison.Ordinal);
-            _edits.Append(own[0], $"{words} {Savings.ForAddedMajority}");
+            _edits.Append(own[0], $"{words} {PrecedenceWording.ForAddedMajority}");
             return true;
         }
     }
@@ -90,9 +94,9 @@ internal sealed partial class Redrafter
     private List<CitedSentence> Related(Rule rule, List<CitedSentence> own)
     {
         var topic =
-            rule is Amends ? Topic.Amending
-            : rule is Dismisses or Expels or Recalls ? Topic.Removal
-            : Topic.Election;
+            rule is Amends ? ByLawTopic.Amending
+            : rule is Dismisses or Expels or Recalls ? ByLawTopic.Removal
+            : ByLawTopic.Election;
         var near = text.Around(own[0]).Union(text.Sentences.Where(s => rule is Amends && Has($"{s.Heading} {s.Text}", "amendment")));
         var ofOthers = rules.Charter.Rules.Where(r => r.Rule.Decider is not null).ToLookup(r => r.Clause.Id.Text, r => r.Rule.Decider);
         var others = near.Where(s => topic.IsIn(s.Heading, s.Text) && (!ofOthers.Contains(s.Id) || ofOthers[s.Id].Contains(rule.Decider)));

@@ -12,13 +12,19 @@ namespace Apparat.Reviewing.Motions;
 /// Turns the fix for one concern into changes of the document's own words. It changes as few words as it can, and gives up where it cannot
 /// tell which words must go: no motion is better than one that leaves a contradiction or drops a safeguard.
 /// </summary>
-internal sealed partial class Redrafter(ReviewContext rules, Manuscript text, OwnWords names, Concern concern, Proposal fix)
+internal sealed partial class Redrafter(
+    ReviewContext rules,
+    AmendableDocument text,
+    DocumentTermTranslator names,
+    Concern concern,
+    ProposedFix fix
+)
 {
-    private readonly Edits _edits = new(text);
-    private readonly DocumentParts _parts = new(text, rules[concern.Body].Name, rules.AreMembers(concern.Body));
+    private readonly MotionEdits _edits = new(text);
+    private readonly InsertionPlaceFinder _parts = new(text, rules[concern.Body].Name, rules.AreMembers(concern.Body));
     private readonly string _words = Writing.Capital(names.Say(fix.Words));
 
-    private static readonly Pattern KindOfOfficial = new(
+    private static readonly TokenPattern KindOfOfficial = new(
         "motion/kind-of-official",
         "remove the custodian trustees",
         "remove|dismiss !elected|other|individual|fellow|sitting|serving|trustee|director|officer kind=.. trustee|director|officer"
@@ -35,7 +41,7 @@ internal sealed partial class Redrafter(ReviewContext rules, Manuscript text, Ow
     private string AsRestraint => MayOnly.Replace(_words, "Any power of the ${who} to ${deed} may be used only ");
 
     /// <summary>The fix as the new words state it. Where only a share is replaced, it stays a share of the same people.</summary>
-    public Proposal Fix
+    public ProposedFix Fix
     {
         get => field ?? fix;
         private set;
@@ -51,7 +57,7 @@ internal sealed partial class Redrafter(ReviewContext rules, Manuscript text, Ow
     }
 
     /// <summary>The changes; null if the fix cannot safely be put into this document's words.</summary>
-    public Edits? Draft()
+    public MotionEdits? Draft()
     {
         var replacing = fix.Changes.Where(c => c.Replaces is { } old && rules.Clause(old).DefaultOf is null).ToList();
         var isDone =
@@ -90,7 +96,9 @@ internal sealed partial class Redrafter(ReviewContext rules, Manuscript text, Ow
     private bool CanBePassed()
     {
         if (text.OnTranslation is { } note)
-            return Withhold($"A motion must change the binding text, and this may be a translation: “{Prose.Opening(note.Text)}”");
+            return Withhold(
+                $"A motion must change the binding text, and this may be a translation: “{QuantityWording.Opening(note.Text)}”"
+            );
         var touched = _edits.Touched.ToList();
         if (touched.Find(s => !text.Amendable.Contains(s)) is { } other)
             return Refuse($"It would change {text.Refer(other)}, and the clause on amendments that Apparat found is not for that part.");
@@ -99,22 +107,23 @@ internal sealed partial class Redrafter(ReviewContext rules, Manuscript text, Ow
         if (instrument.Doubt.Length > 0)
             return Withhold(instrument.Doubt);
         if (touched.Find(s => text.PlaceOf(s).IsLoose || !text.HasOnePlace(s)) is { } lost)
-            return Withhold($"Apparat is not sure how the document cites the words “{Prose.Opening(lost.Text)}”");
+            return Withhold($"Apparat is not sure how the document cites the words “{QuantityWording.Opening(lost.Text)}”");
         return rules.Source.IsAdopterPlain
             || Withhold("More than one body has a say in amendments, and Apparat cannot tell which of them adopts a motion.");
     }
 
     private bool Withhold(string reason) => Refuse($"{reason} The rule to draft is: “{_words}”");
 
-    private bool Clears(Rule rule, List<CitedSentence> amended) => IsClear(Contradictions.Clear(rule, text, _edits, amended, fix.Words));
+    private bool Clears(Rule rule, List<CitedSentence> amended) =>
+        IsClear(ContradictionRemover.Clear(rule, text, _edits, amended, fix.Words));
 
     private bool IsOnlyQuorum(Quorum quorum, List<CitedSentence> own) =>
-        IsClear(Contradictions.OnQuorum(text, rules.AreMembers(quorum.Body), own));
+        IsClear(ContradictionRemover.OnQuorum(text, rules.AreMembers(quorum.Body), own));
 
     private bool IsClear(CitedSentence? left) =>
         left is null
         || Refuse(
-            $"The usual fix might contradict {text.Refer(left)}: “{Prose.Opening(left.Text)}” A motion must say what becomes of those words, and provide: “{_words}”"
+            $"The usual fix might contradict {text.Refer(left)}: “{QuantityWording.Opening(left.Text)}” A motion must say what becomes of those words, and provide: “{_words}”"
         );
 
     private List<CitedSentence> SentencesOf(string provision) => [.. rules.Document.SentencesOf(rules.Clause(provision)).Where(text.Has)];
@@ -168,16 +177,18 @@ internal sealed partial class Redrafter(ReviewContext rules, Manuscript text, Ow
             : _words;
     }
 
-    private Savings Savings => field ??= new(text);
+    private PrecedenceWording Savings => field ??= new(text);
 
     private string WithSavings(string words, IEnumerable<Rule> stated, List<CitedSentence> struck) =>
         string.Join(' ', stated.SelectMany(rule => Savings.For(rule, struck)).Distinct().Prepend(words).Where(part => part.Length > 0));
 
     private bool MaySet(Quorum quorum, List<CitedSentence> own)
     {
-        if (rules.Document.Unread(Topic.Quorum, quorum.Body).Find(s => text.Has(s) && text.Says(s, MotionPhrase.SetsQuorum)) is { } set)
+        if (
+            rules.Document.Unread(ByLawTopic.Quorum, quorum.Body).Find(s => text.Has(s) && text.Says(s, MotionPhrase.SetsQuorum)) is { } set
+        )
             return Refuse(
-                $"{Writing.Capital(text.Refer(set))} must be read first, since it may bear on this quorum: “{Prose.Opening(set.Text)}”"
+                $"{Writing.Capital(text.Refer(set))} must be read first, since it may bear on this quorum: “{QuantityWording.Opening(set.Text)}”"
             );
         if (!IsOnlyQuorum(quorum, []))
             return false;
@@ -205,13 +216,13 @@ internal sealed partial class Redrafter(ReviewContext rules, Manuscript text, Ow
         {
             _ when rules.Charter.Conflicts.Any(conflict => conflict.Provision == provision) => AsTheLawSays(provision, own),
             (Dismisses, _) when own.Find(RemovesOthers) is { } other => Refuse(
-                $"{Writing.Capital(text.Refer(other))} may be about other people: “{Prose.Opening(other.Text)}”"
+                $"{Writing.Capital(text.Refer(other))} may be about other people: “{QuantityWording.Opening(other.Text)}”"
             ),
             (_, AdjournedQuorum) when text.Sentences.Find(s => text.Says(s, MotionPhrase.ThirdMeeting)) is { } third => Refuse(
                 $"{Writing.Capital(text.Refer(third))} has a rule for a third meeting. Set a floor for the second and the third together."
             ),
             (Quorum, Quorum) when own.Exists(text.IsOnLaterMeeting) => false,
-            (Quorum, Quorum) when Contradictions.CountsFromQuorum(text, own) is { } vote => Refuse(
+            (Quorum, Quorum) when ContradictionRemover.CountsFromQuorum(text, own) is { } vote => Refuse(
                 $"The vote in {text.Refer(vote)} is counted from the quorum, and would change with it."
             ),
             (Quorum, Quorum after) when !IsOnlyQuorum(after, own) => false,
@@ -243,7 +254,7 @@ internal sealed partial class Redrafter(ReviewContext rules, Manuscript text, Ow
     // Only the body changes, so that the right to appeal stays.
     private bool Redirect(List<CitedSentence> own, HearsAppeals before, HearsAppeals after)
     {
-        if (fix.Changes.Length > 1 || own is not [var sentence] || OldWords.AppealTo.Matches(sentence.Text) is not [var found])
+        if (fix.Changes.Length > 1 || own is not [var sentence] || StrikeOutPatterns.AppealTo.Matches(sentence.Text) is not [var found])
             return false;
         var body = found.Groups["body"];
         if (!Has(body.Value, rules[before.Body].Name))
@@ -300,7 +311,7 @@ internal sealed partial class Redrafter(ReviewContext rules, Manuscript text, Ow
             .Charter.Rules.Where(r => r.Clause.Id == rules.Clause(provision).Id && r.Name != provision)
             .Select(r => r.Rule)
             .ToList();
-        return !others.Exists(rule => rule is BindingLaw.Overridden)
+        return !others.Exists(rule => rule is BindingLawApplier.Overridden)
             && !rules.IsConditional(provision)
             && Reword(
                 own,
@@ -310,7 +321,7 @@ internal sealed partial class Redrafter(ReviewContext rules, Manuscript text, Ow
 
     private bool Reword(List<CitedSentence> own, string words)
     {
-        if (own is not [{ LeadIn: "", Describes: [] } sentence] || !OldWords.OneRule.IsMatch(sentence.Text))
+        if (own is not [{ LeadIn: "", Describes: [] } sentence] || !StrikeOutPatterns.OneRule.IsMatch(sentence.Text))
             return false;
         _edits.Replace(sentence, words);
         return true;
@@ -370,7 +381,7 @@ internal sealed partial class Redrafter(ReviewContext rules, Manuscript text, Ow
         if (lasting.Count == 0)
             return Restrict(own);
         // Neither the ordinary term nor that of a new officer competes with one that the sentence itself sets.
-        if (own.Exists(s => OldWords.RestOfTheTerm.IsMatch(s.Text)))
+        if (own.Exists(s => StrikeOutPatterns.RestOfTheTerm.IsMatch(s.Text)))
             lasting.RemoveAll(s => !own.Contains(s) && (!text.Says(s, MotionPhrase.Vacancy) || IsForOfficers(s)));
         // The term may also be that of somebody else's appointee.
         if (own.Exists(s => s.Text.AsSpan().Count("ed by ") > 1))
@@ -378,7 +389,7 @@ internal sealed partial class Redrafter(ReviewContext rules, Manuscript text, Ow
         if (
             lasting is not [var sentence]
             || !near.Contains(sentence)
-            || OldWords.RestOfTheTerm.Match(sentence.Text) is not { Success: true } term
+            || StrikeOutPatterns.RestOfTheTerm.Match(sentence.Text) is not { Success: true } term
         )
             return false;
         var meeting = names.Say(

@@ -10,7 +10,7 @@ using Apparat.Reviewing.Replies;
 namespace Apparat.Reviewing.Page;
 
 /// <summary>A file of answers that cannot be used, with the place and what to do.</summary>
-[Experimental(Unsettled.Id)]
+[Experimental(ExperimentalApi.Id)]
 public sealed class AnswersException(string message) : Exception(message);
 
 /// <summary>Reads and writes <see cref="SavedAnswers"/> as YAML for people.</summary>
@@ -55,8 +55,8 @@ internal static class AnswersFile
         var root = Parse(file, bytes);
         if (root[FormatKey] is { Text: not ("1" or Format) } format)
             Refuse(format, $"This file has format {format.Text}, and this version of Apparat reads 1 and {Format}. Install a newer one.");
-        var isOld = root[RulesKey] is null && root[FirstFormat.RulesKey] is not null;
-        var rulesKey = isOld ? FirstFormat.RulesKey : RulesKey;
+        var isOld = root[RulesKey] is null && root[AnswersFormatUpgrader.RulesKey] is not null;
+        var rulesKey = isOld ? AnswersFormatUpgrader.RulesKey : RulesKey;
         string[] sections = [FormatKey, TitleKey, NamesKey, AnswersKey, VerdictsKey, rulesKey, ReadingKey, SuggestedKey, VersionsKey];
         if (EntriesOf(root).FirstOrDefault(entry => !sections.Contains(entry.Key.Text)).Key is { } odd)
             Refuse(
@@ -76,14 +76,14 @@ internal static class AnswersFile
             Text = text!,
             Root = root,
         };
-        return isOld ? FirstFormat.Upgrade(saved) : saved;
+        return isOld ? AnswersFormatUpgrader.Upgrade(saved) : saved;
 
         static void Refuse(Node place, string problem) => throw new AnswersException($"{place.File.Path}:{place.Line}: {problem}");
 
-        static SavedReading ReadingIn(Node section, Node? versions)
+        static SavedModelRulebook ReadingIn(Node section, Node? versions)
         {
             var (lines, marks) = (section[LinesKey], versions?[section[VersionKey]?.Text ?? ""]);
-            if (lines is not { Kind: NodeKind.List } || marks is null || lines.Items.Count() > SavedReading.MostLines)
+            if (lines is not { Kind: NodeKind.List } || marks is null || lines.Items.Count() > SavedModelRulebook.MostLines)
                 Refuse(
                     section,
                     $"\"{ReadingKey}\" needs its \"{LinesKey}\" and its \"{VersionKey}\" as they were saved. Delete it, and take the reply again."
@@ -97,7 +97,7 @@ internal static class AnswersFile
 
         static SavedAnswer? Row(Node key, SavedAnswer entry)
         {
-            if (key.Text == SeatRow.Key && SeatWords.Read(entry.Answer, name => new(Roles.Outside, name)) is null)
+            if (key.Text == SeatRow.Key && SeatWords.Read(entry.Answer, name => new(AnswerRoles.Outside, name)) is null)
                 Refuse(key, $"\"{entry.Answer}\" does not say who fills the seats. Write it as in {SeatWords.Example}.");
             else if (key.Text != SeatRow.Key && RuleKey.Parse(key.Text) is { } known && RuleWords.Read(known, entry.Answer) is null)
                 Refuse(
@@ -127,10 +127,10 @@ internal static class AnswersFile
     public static string Write(SavedAnswers file, SavedAnswers before, SavedAnswers after)
     {
         var root = CommentedYaml.Of(file.Root is null ? "" : file.Text, file.Root);
-        if (file.Root?[FirstFormat.RulesKey] is not null)
-            FirstFormat.Rewrite(root, file, [.. FieldsOf(null).Select(entry => entry.Key)]);
+        if (file.Root?[AnswersFormatUpgrader.RulesKey] is not null)
+            AnswersFormatUpgrader.Rewrite(root, file, [.. FieldsOf(null).Select(entry => entry.Key)]);
         if (after.Title != before.Title)
-            root.Set(TitleKey, after.Title is { } title ? [DraftText.Quoted(title)] : []);
+            root.Set(TitleKey, after.Title is { } title ? [DraftYamlWriter.Quoted(title)] : []);
         ChangeNames(root, before.Names.GetValueOrDefault, after.Names.GetValueOrDefault);
         Change(root, AnswersKey, before.Confirmed, after.Confirmed);
         Change(root, VerdictsKey, before.Verdicts, after.Verdicts);
@@ -166,7 +166,7 @@ internal static class AnswersFile
     {
         if (parent?[NamesKey] is not { IsEmpty: false } node)
             return null;
-        if (Array.ConvertAll(Roles.Named, role => node[role]?.Text.Trim()) is [[_, ..] board, var members, var chair])
+        if (Array.ConvertAll(AnswerRoles.Named, role => node[role]?.Text.Trim()) is [[_, ..] board, var members, var chair])
             return new(board, members is [_, ..] ? members : "Members", chair is [_, ..] ? chair : "Chair");
         refuse(node, $"\"{NamesKey}\" needs the document's name for the board, as in \"board: Management Committee\".");
         return null;
@@ -186,8 +186,8 @@ internal static class AnswersFile
         {
             if (RuleQuestion.Find(key.Text) is not { } question)
                 refuse(key, $"There is no question \"{key.Text}\". \"apparat rules DOCUMENT --questionnaire\" lists them.");
-            else if (Answer.Parse(question, entry.Answer) is not { } answer)
-                refuse(key, $"\"{entry.Answer}\" is no answer for {key.Text}. Write {Answers.FormOf(question)}.");
+            else if (CanonicalAnswer.Parse(question, entry.Answer) is not { } answer)
+                refuse(key, $"\"{entry.Answer}\" is no answer for {key.Text}. Write {AnswerParser.FormOf(question)}.");
             else if (!answer.IsSilent && entry.Quotes.IsEmpty)
                 refuse(key, $"The answer for {key.Text} needs a \"quote\": the document's words that give it.");
             else
@@ -198,7 +198,7 @@ internal static class AnswersFile
 
     private static ImmutableDictionary<string, string> ConfirmedNamesIn(Node? section, Action<Node, string> refuse)
     {
-        var names = Roles
+        var names = AnswerRoles
             .Named.Where(role => section?[role]?.Text.Trim() is [_, ..])
             .ToImmutableDictionary(role => role, role => section![role]!.Text.Trim());
         if (names.IsEmpty && section is { IsEmpty: false } && (section.Kind != NodeKind.Map || EntriesOf(section).Any()))
@@ -233,17 +233,17 @@ internal static class AnswersFile
     private static IEnumerable<(Node Key, Node Value)> EntriesOf(Node? map) =>
         map?.Entries.Where(e => e.Key.Text is not ("note" or "notes")) ?? [];
 
-    private static void Put(CommentedYaml section, SavedReading reading)
+    private static void Put(CommentedYaml section, SavedModelRulebook reading)
     {
-        section.Set(ModelKey, reading.Model.Length > 0 ? [DraftText.Quoted(reading.Model)] : []);
+        section.Set(ModelKey, reading.Model.Length > 0 ? [DraftYamlWriter.Quoted(reading.Model)] : []);
         section.Set(VersionKey, Marks([VersionOf(reading.Sentences)!]));
-        section.Set(LinesKey, ["", .. reading.Lines.Select(line => $"- {DraftText.Quoted(line)}")]);
+        section.Set(LinesKey, ["", .. reading.Lines.Select(line => $"- {DraftYamlWriter.Quoted(line)}")]);
     }
 
     private static void ChangeNames(CommentedYaml parent, Func<string, string?> before, Func<string, string?> after)
     {
-        foreach (var role in Roles.Named.Where(role => before(role) != after(role)))
-            parent.Open(NamesKey).Set(role, after(role) is { } name ? [DraftText.Scalar(name)] : []);
+        foreach (var role in AnswerRoles.Named.Where(role => before(role) != after(role)))
+            parent.Open(NamesKey).Set(role, after(role) is { } name ? [DraftYamlWriter.Scalar(name)] : []);
         parent.RemoveIfEmpty(NamesKey);
     }
 
@@ -274,12 +274,12 @@ internal static class AnswersFile
     // The lines of each value; none for a key that is left out.
     private static (string Key, string[] Value)[] FieldsOf(SavedAnswer? entry)
     {
-        var quotes = entry?.Quotes.Select(DraftText.Quoted).ToArray() ?? [];
+        var quotes = entry?.Quotes.Select(DraftYamlWriter.Quoted).ToArray() ?? [];
         return
         [
-            ("answer", entry is null ? [] : [DraftText.Scalar(entry.Answer, inList: false)]),
+            ("answer", entry is null ? [] : [DraftYamlWriter.Scalar(entry.Answer, inList: false)]),
             ("quote", quotes.Length > 1 ? ["", .. quotes.Select(quote => $"- {quote}")] : quotes),
-            (AskedKey, entry?.Asked is { } asked ? [DraftText.Scalar(asked, inList: false)] : []),
+            (AskedKey, entry?.Asked is { } asked ? [DraftYamlWriter.Scalar(asked, inList: false)] : []),
             (SeenKey, Marks(entry?.Seen)),
             (VersionKey, Marks(VersionOf(entry?.Sentences) is { } version ? [version] : null)),
         ];

@@ -163,12 +163,12 @@ internal sealed class CommentedYaml(string key, int line = 0)
             { Kind: NodeKind.List } => ["", .. node.Items.SelectMany(item => Under("-", ValueOf(item), ""))],
             { IsEmpty: true, Quoted: false } => [""],
             _ when node.Text.Trim().Contains('\n') => ["|", .. node.Text.Trim().Split('\n')],
-            _ => [node.Quoted ? DraftText.Quoted(node.Text) : DraftText.Scalar(node.Text.Trim(), inList: false)],
+            _ => [node.Quoted ? DraftYamlWriter.Quoted(node.Text) : DraftYamlWriter.Scalar(node.Text.Trim(), inList: false)],
         };
 
     private static IEnumerable<string> Under(string head, IReadOnlyList<string> value, string comment) =>
         value.Skip(1).Select(text => text.Length > 0 ? Indent + text : "").Prepend($"{head} {value[0]}".TrimEnd() + comment);
 
     private IEnumerable<string> Lines() =>
-        [.. Comments, .. Under($"{DraftText.Scalar(Key)}:", [.. _value, .. _entries.SelectMany(entry => entry.Lines())], _beside)];
+        [.. Comments, .. Under($"{DraftYamlWriter.Scalar(Key)}:", [.. _value, .. _entries.SelectMany(entry => entry.Lines())], _beside)];
 }

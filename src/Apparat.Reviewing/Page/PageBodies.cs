@@ -26,7 +26,7 @@ internal static class PageBodies
             return [.. bodies];
 
         var parts = bodies.FindAll(body => body.PartOf == board.Name);
-        var (least, most) = Answers.SeatsIn(page[BoardSize].Answer.Value);
+        var (least, most) = AnswerParser.SeatsIn(page[BoardSize].Answer.Value);
         if (parts.Sum(part => part.LeastSeats) is var seats && (seats < least || seats > most))
             bodies.RemoveAll(parts.Contains);
         var agreed = board with
@@ -46,13 +46,13 @@ internal static class PageBodies
     }
 
     /// <summary>The page with the sentence reader's seats and term, where the learned reader is not sure of its own.</summary>
-    public static RulesPage AsRead(ImportedDocument document, RulesPage page, Passages passages)
+    public static RulesPage AsRead(ImportedDocument document, RulesPage page, PassageIndex passages)
     {
         if (Find(document.Reading.Bodies, page.Names.Board) is not { } board)
             return page;
         var seats = board.LeastSeats == board.MostSeats ? $"{board.LeastSeats}" : $"{board.LeastSeats}-{board.MostSeats}";
         var months = board.Term?.Split(' ') is [var count, var unit]
-            ? Answers.Whole(count)
+            ? AnswerParser.Whole(count)
                 * (
                     unit[0] == 'y' ? 12
                     : unit[0] == 'm' ? 1
@@ -67,12 +67,12 @@ internal static class PageBodies
         foreach (var (fact, text) in new[] { (page[BoardSize], seats), (page[BoardTerm], $"{months}") })
         {
             if (
-                fact.Origin == Origin.Guess
-                && Answer.Parse(fact.Question, text) is { } read
+                fact.Origin == AnswerOrigin.Guess
+                && CanonicalAnswer.Parse(fact.Question, text) is { } read
                 && read != fact.Answer.Value
                 && fact.Passages.Intersect(described).Concat(described).FirstOrDefault() is { } passage
             )
-                page = page.With(RuleResolver.Weigh(fact, new(new(read, [passage]), Origin.Frame)));
+                page = page.With(RuleResolver.Weigh(fact, new(new(read, [passage]), AnswerOrigin.Frame)));
         }
         return page;
     }
@@ -87,18 +87,20 @@ internal static class PageBodies
         );
 
     private static Body? Find(IReadOnlyList<Body> bodies, string name) =>
-        bodies.FirstOrDefault(body => body.Name == name) ?? bodies.FirstOrDefault(body => ClauseDetails.IsCalled(body, name));
+        bodies.FirstOrDefault(body => body.Name == name) ?? bodies.FirstOrDefault(body => ClauseDetailReader.IsCalled(body, name));
 
     private static bool GivesMembersAPart(RulesPage page) =>
         page[HasMembers].Answer.Value.Text == "yes"
-        || page.Facts.Any(f => f.Answer.Value.Names(Roles.Members) || (f.Question.IsAbout(Roles.Members) && !f.Answer.Value.IsSilent));
+        || page.Facts.Any(f =>
+            f.Answer.Value.Names(AnswerRoles.Members) || (f.Question.IsAbout(AnswerRoles.Members) && !f.Answer.Value.IsSilent)
+        );
 
     // "Until the next general meeting" is a year, and says more.
-    private static string? TermOf(Body board, Answer term) =>
-        Answers.Whole(term.Text) switch
+    private static string? TermOf(Body board, CanonicalAnswer term) =>
+        AnswerParser.Whole(term.Text) switch
         {
             12 when board.Term?.StartsWith("until", StringComparison.Ordinal) == true => board.Term,
-            > 0 and var months => Prose.Months(months),
+            > 0 and var months => QuantityWording.Months(months),
             _ => null,
         };
 }

@@ -13,7 +13,7 @@ internal sealed class PageToScenario(ScenarioToPage claims)
     // The largest denominator that a scenario can write.
     private const int LargestBody = 10_000;
 
-    private static readonly Pattern TheOthers = new(
+    private static readonly TokenPattern TheOthers = new(
         "detail/the-others",
         "all the other directors",
         "other|remaining|excluding|excluded|except|recused|recusing|abstain|abstaining | not counting"
@@ -32,8 +32,8 @@ internal sealed class PageToScenario(ScenarioToPage claims)
         };
 
     // A scenario has outsiders as an officer or a committee.
-    private static bool NamesRole(Answer answer, string role) =>
-        answer.Names(role) || (role is Roles.Officer or Roles.Committee && answer.Names("outside"));
+    private static bool NamesRole(CanonicalAnswer answer, string role) =>
+        answer.Names(role) || (role is AnswerRoles.Officer or AnswerRoles.Committee && answer.Names("outside"));
 
     // A rule may have the whole amount or one part of it: either figure of "10% or 20 members", or the two of "the board plus two".
     private bool HasAmount(RuleQuestion question, PageAnswer answer, string claimed)
@@ -43,8 +43,9 @@ internal sealed class PageToScenario(ScenarioToPage claims)
         if (claimed == answer.Value.Text || claimed == new RequiredCount(AmountOf(question, answer)).Spelling.Text)
             return true;
         if (count.OrNumber is { } number)
-            return Answers.Whole(claimed) == number || Answer.QuantityIn(claimed) == count.Amount;
-        return Answers.Whole(claimed) is { } heads && (heads == Math.Abs(count.Plus) || heads + 1 == Answers.Whole(answer.Value.Text));
+            return AnswerParser.Whole(claimed) == number || CanonicalAnswer.QuantityIn(claimed) == count.Amount;
+        return AnswerParser.Whole(claimed) is { } heads
+            && (heads == Math.Abs(count.Plus) || heads + 1 == AnswerParser.Whole(answer.Value.Text));
     }
 
     /// <summary>The rule that an answer states; null if it is silence, or if the scenario lacks the words or the bodies for it.</summary>
@@ -86,7 +87,7 @@ internal sealed class PageToScenario(ScenarioToPage claims)
     public Rule WithDetails(Rule rule, RuleQuestion id, PageAnswer answer)
     {
         if (id is NoticeDays or AmendmentNotice)
-            return With(rule, Answers.Whole(answer.Value.Text) is > 0 and var days ? new Notice(days) : null);
+            return With(rule, AnswerParser.Whole(answer.Value.Text) is > 0 and var days ? new Notice(days) : null);
         if (id == AmendmentConsent)
             return With(rule, ActorOf(answer) is { } body && body != rule.Decider && body != claims.Members ? new Consent(body) : null);
         if (rule is Quorum quorum && id.Kind == AnswerKind.Amount && AmountOf(id, answer) is var least)
@@ -125,7 +126,7 @@ internal sealed class PageToScenario(ScenarioToPage claims)
         where TTail : Tail =>
         rule.TailOf<TTail>() == tail ? rule
         : tail is null ? rule with { Tails = rule.Tails.RemoveAll(old => old is TTail) }
-        : Proposal.With(rule, tail);
+        : ProposedFix.With(rule, tail);
 
     // A scenario has no "plus one", so there it takes the share that the head count is at its size.
     private Threshold? ThresholdOf(RuleQuestion id, PageAnswer answer)
@@ -142,25 +143,25 @@ internal sealed class PageToScenario(ScenarioToPage claims)
         var share =
             count.At(size).IsShare || size > LargestBody
                 ? count.Amount
-                : Answer.QuantityIn($"{Math.Min(size, count.Needed(size))}/{size}")!.Value;
+                : CanonicalAnswer.QuantityIn($"{Math.Min(size, count.Needed(size))}/{size}")!.Value;
         return share.MoreThan ? new(Base: of, Above: new(share.Number, share.OutOf)) : new(Base: of, Least: new(share.Number, share.OutOf));
     }
 
     private Rule Choice(OrganId by, OrganId body) => claims.Charter[by].Voters == 1 ? new Appoints(by, [body]) : new Elects(by, [body]);
 
     private OrganId? ActorOf(PageAnswer answer) =>
-        Answers.RolesIn(answer.Value).FirstOrDefault() switch
+        AnswerParser.RolesIn(answer.Value).FirstOrDefault() switch
         {
-            Roles.Members => claims.Members,
-            Roles.Board => claims.Board,
-            Roles.Chair => claims.Chair,
+            AnswerRoles.Members => claims.Members,
+            AnswerRoles.Board => claims.Board,
+            AnswerRoles.Chair => claims.Chair,
             var role => ScenarioToPage.Named(claims.Charter, answer.Named.GetValueOrDefault(role ?? "")),
         };
 
     private Quantity AmountOf(RuleQuestion id, PageAnswer answer) => answer.Count!.At(SizeOf(id));
 
     private int SizeOf(RuleQuestion id) =>
-        (id.IsAbout(Roles.Board) ? claims.Board : claims.Members) is { } body
+        (id.IsAbout(AnswerRoles.Board) ? claims.Board : claims.Members) is { } body
             ? claims.Charter.SeatsOf(body).Sum(part => claims.Charter[part].Voters)
             : 0;
 }

@@ -39,8 +39,8 @@ internal sealed class PageWording(RoleNames names)
     public static string QuestionOn(string role) =>
         role switch
         {
-            Roles.Board => "What is the main governing body called?",
-            Roles.Members => "What are the voting members, or their meeting, called?",
+            AnswerRoles.Board => "What is the main governing body called?",
+            AnswerRoles.Members => "What are the voting members, or their meeting, called?",
             _ => "What is the highest officer called?",
         };
 
@@ -80,7 +80,7 @@ internal sealed class PageWording(RoleNames names)
                 .Text.Split("the ")
                 .Select(
                     (part, index) =>
-                        index > 0 && Array.Find(Roles.Named, role => part.StartsWith(role, StringComparison.Ordinal)) is { } role
+                        index > 0 && Array.Find(AnswerRoles.Named, role => part.StartsWith(role, StringComparison.Ordinal)) is { } role
                             ? Organ.WithArticle(names.Of(role))["the ".Length..] + part[role.Length..]
                             : part
                 )
@@ -100,7 +100,7 @@ internal sealed class PageWording(RoleNames names)
                 $"the seats on {Board} are filled like this: {SeatWords.Of(seats, names)}",
             (BoardChosenBy, _) => $"the seats on {Board} are filled by {Who(answer)}",
             (BoardTerm, "indefinite") => $"a term on {Board} has no fixed end",
-            (BoardTerm, var months) => $"a term on {Board} lasts {Prose.Months(Answers.Whole(months)!.Value)}",
+            (BoardTerm, var months) => $"a term on {Board} lasts {QuantityWording.Months(AnswerParser.Whole(months)!.Value)}",
             (BoardTermLimit, var yes) => $"the number of terms on {Board} is {(yes == "yes" ? "" : "not ")}limited",
             (NominatedBy, _) => $"candidates for {Board} can be put forward by {Who(answer)}",
             (ChairChosenBy, _) => $"{Chair} is chosen by {Who(answer)}",
@@ -120,7 +120,7 @@ internal sealed class PageWording(RoleNames names)
             (MembersProxies, var yes) => $"members may {(yes == "yes" ? "" : "not ")}vote by proxy",
             (MembersAmend, _) => $"{Members} can adopt a change to these rules{Vote(answer)}",
             (BoardAmends, _) => $"without a vote of the members, {Board} can change these rules{Vote(answer)}",
-            (ChairSucceededBy, Roles.Deputy) => $"if {Chair} leaves office, {Who(answer)} takes over",
+            (ChairSucceededBy, AnswerRoles.Deputy) => $"if {Chair} leaves office, {Who(answer)} takes over",
             (ChairSucceededBy, _) => $"if {Chair} leaves office, the succession falls to {Who(answer)}",
             (ChairRemovedBy, _) => $"{Chair} can be removed by {Who(answer)}",
             (AmendmentProposedBy, _) => $"a change can be proposed by {Who(answer)}",
@@ -163,18 +163,18 @@ internal sealed class PageWording(RoleNames names)
 
     // An answer does not tell whether several bodies decide together or each alone.
     private string Who(PageAnswer answer) =>
-        Answers.RolesIn(answer.Value).Select(role => Name(role, answer)).ToList() is var all && all.Count > 1
+        AnswerParser.RolesIn(answer.Value).Select(role => Name(role, answer)).ToList() is var all && all.Count > 1
             ? $"{Writing.List(all)} (see the clause for the part of each)"
             : all[0];
 
     public string Name(string role, PageAnswer answer) =>
         role switch
         {
-            _ when Roles.Named.Contains(role) => Organ.WithArticle(names.Of(role)),
+            _ when AnswerRoles.Named.Contains(role) => Organ.WithArticle(names.Of(role)),
             _ when answer.Named.TryGetValue(role, out var name) => Organ.WithArticle(name),
-            Roles.Officer => "another officer",
-            Roles.Committee => "another body of the organisation",
-            Roles.Deputy => "the deputy",
+            AnswerRoles.Officer => "another officer",
+            AnswerRoles.Committee => "another body of the organisation",
+            AnswerRoles.Deputy => "the deputy",
             _ => "somebody outside the organisation",
         };
 
@@ -196,10 +196,10 @@ internal sealed class PageWording(RoleNames names)
     private static string Notice(PageAnswer answer) =>
         answer.Row is { } row
             ? $"notice of {row.Words}"
-            : $"notice of at least {Writing.Count(Answers.Whole(answer.Value.Text)!.Value, $"{answer.KindOfDays} day".TrimStart())}";
+            : $"notice of at least {Writing.Count(AnswerParser.Whole(answer.Value.Text)!.Value, $"{answer.KindOfDays} day".TrimStart())}";
 
-    private static string Seats(Answer answer) =>
-        Answers.SeatsIn(answer) switch
+    private static string Seats(CanonicalAnswer answer) =>
+        AnswerParser.SeatsIn(answer) switch
         {
             ({ } least, null) => $"at least {least}",
             (null, { } most) => $"at most {most}",

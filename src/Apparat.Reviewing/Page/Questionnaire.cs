@@ -37,7 +37,7 @@ internal static class Questionnaire
 
             """
         + string.Concat(
-            RuleQuestion.All.Select(q => $"  # {q.Text}\n  # Write {Answers.FormOf(q)}.\n  {q.Id}:\n    answer:\n    quote: \"\"\n")
+            RuleQuestion.All.Select(q => $"  # {q.Text}\n  # Write {AnswerParser.FormOf(q)}.\n  {q.Id}:\n    answer:\n    quote: \"\"\n")
         );
 
     /// <summary>Adds a filled-in form to the saved answers, in place of an earlier one. Whatever it says of itself, nothing in it counts as confirmed.</summary>
@@ -55,21 +55,25 @@ internal static class Questionnaire
             throw new AnswersException(
                 $"{file} has no section \"{AnswersFile.AnswersKey}\". To see the form: apparat rules DOCUMENT --questionnaire"
             );
-        var (passages, refused) = (new Passages(document), ImmutableArray.CreateBuilder<string>());
+        var (passages, refused) = (new PassageIndex(document), ImmutableArray.CreateBuilder<string>());
         var names = AnswersFile.NamesIn(root, Refuse);
-        if (names is not null && !PageReader.IsIn(document, names.Board))
+        if (names is not null && !RulesPageBuilder.IsIn(document, names.Board))
         {
             Refuse(root[AnswersFile.NamesKey]!, $"The document does not name “{names.Board}”.");
             names = null;
         }
         var answers = AnswersFile.AnswersIn(section, Refuse);
-        var reader = new PageReader(document, saved, CancellationToken.None);
+        var reader = new RulesPageBuilder(document, saved, CancellationToken.None);
         foreach (var (id, answer) in answers)
         {
             var places = answer.Quotes.Select(quote => passages.Find(quote).FirstOrDefault()).ToList();
             ImmutableArray<Passage> quoted = [.. places.Where(place => !place.IsDefault).SelectMany(place => place).Distinct()];
             var question = RuleQuestion.Find(id)!.Value;
-            var figures = QuotedFigures.Against(question, Answers.Of(question, answer.Answer), [.. quoted.SelectMany(p => p.Tokens)]);
+            var figures = QuotedFigureChecker.Against(
+                question,
+                AnswerParser.Of(question, answer.Answer),
+                [.. quoted.SelectMany(p => p.Tokens)]
+            );
             answers = answers.Remove(id);
             if (places.Exists(place => place.IsDefault))
                 Refuse(section[id]!, $"The quotation for {id} is not in the document, or is too short to be found.");

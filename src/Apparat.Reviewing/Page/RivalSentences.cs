@@ -8,8 +8,8 @@ namespace Apparat.Reviewing.Page;
 /// <summary>Finds the sentences that bear on a saved answer besides its own, so that the answer hides nothing that was added later.</summary>
 internal sealed class RivalSentences(
     ImportedDocument document,
-    PageReading reading,
-    Passages passages,
+    LearnedReading reading,
+    PassageIndex passages,
     IReadOnlyList<PageFact> unaided,
     SavedAnswers all
 )
@@ -21,7 +21,7 @@ internal sealed class RivalSentences(
 
     /// <summary>A mark of all sentences together.</summary>
     public string MarkOfDocument =>
-        field ??= Passages.MarkOf(ImportedDocument.Digest(string.Concat(document.Sentences.Select(s => s.Key))));
+        field ??= PassageIndex.MarkOf(ImportedDocument.Digest(string.Concat(document.Sentences.Select(s => s.Key))));
 
     /// <summary>The first sentence on the question that was not there when the answer was given, as far as the file can tell.</summary>
     public Passage? New(string id, SavedAnswer saved, ImmutableArray<Passage> own)
@@ -56,7 +56,7 @@ internal sealed class RivalSentences(
             .ToHashSet();
         var names = document
             .Reading.Bodies.Select(body => body.Name)
-            .Concat(Roles.Named.Select(reading.Names.Of))
+            .Concat(AnswerRoles.Named.Select(reading.Names.Of))
             .Select(Inflection.Singular)
             .ToList();
         return passages
@@ -76,8 +76,8 @@ internal sealed class RivalSentences(
             rival.Probability >= Plain
             || (
                 RuleQuestion.Find(id) is { } question
-                && PageChecks.IsWeak(question, other)
-                && !PageChecks.IsWeak(question, Answers.Of(question, saved.Answer))
+                && ReadingChecksBuilder.IsWeak(question, other)
+                && !ReadingChecksBuilder.IsWeak(question, AnswerParser.Of(question, saved.Answer))
             )
         );
 
@@ -97,7 +97,7 @@ internal sealed class RivalSentences(
         var kinds = stated.Where(rule => question is null && own.Contains(passages[rule.Sentence])).Select(rule => rule.Kind).ToList();
         var loopholes = question is null
             ? LoopholeStories.Behind(id)
-            : PageLoopholes.Facts.Where(f => f.Value == question).Select(f => f.Key);
+            : LoopholeQuestionPicker.Facts.Where(f => f.Value == question).Select(f => f.Key);
         return
         [
             .. from read in reading.Answers
@@ -112,7 +112,7 @@ internal sealed class RivalSentences(
             .. from rule in stated
             let claim = rule.Claims.FirstOrDefault(claim => claim.Question == question).Answer
             where claim is not null || kinds.Contains(rule.Kind)
-            select new Rival(passages[rule.Sentence], claim is null ? null : Answer.Parse(question!.Value, claim), Likely),
+            select new Rival(passages[rule.Sentence], claim is null ? null : CanonicalAnswer.Parse(question!.Value, claim), Likely),
             .. from loophole in reading.Loopholes
             where loophole.Probability >= least && loopholes.Contains(loophole.Kind)
             from index in loophole.Sentences
@@ -121,5 +121,5 @@ internal sealed class RivalSentences(
         ];
     }
 
-    private sealed record Rival(Passage Passage, Answer? Answer, double Probability);
+    private sealed record Rival(Passage Passage, CanonicalAnswer? Answer, double Probability);
 }

@@ -1,7 +1,7 @@
 namespace Apparat.Reviewing.Page;
 
 /// <summary>Where an answer comes from. Of two answers to one question, the one that stands later here wins.</summary>
-internal enum Origin
+internal enum AnswerOrigin
 {
     /// <summary>The learned reader, where it is in doubt.</summary>
     Guess,
@@ -29,45 +29,46 @@ internal enum Origin
 }
 
 /// <summary>An answer that one of the readers, or the user, offers.</summary>
-internal sealed record Candidate(PageAnswer Answer, Origin Origin, Certainty Certainty = Certainty.PleaseCheck);
+internal sealed record OfferedAnswer(PageAnswer Answer, AnswerOrigin Origin, Certainty Certainty = Certainty.PleaseCheck);
 
-/// <summary>The only place that chooses between answers. It goes by their <see cref="Origin"/>, and keeps the loser as a rival.</summary>
+/// <summary>The only place that chooses between answers. It goes by their <see cref="AnswerOrigin"/>, and keeps the loser as a rival.</summary>
 internal static class RuleResolver
 {
     private const double Likely = 0.8;
     private const double FarFetched = 0.05;
 
     /// <summary>The rank of an answer of the learned reader.</summary>
-    public static Origin Rank(PageAnswer learned, bool isSure) => isSure || learned.Probability >= Likely ? Origin.Learned : Origin.Guess;
+    public static AnswerOrigin Rank(PageAnswer learned, bool isSure) =>
+        isSure || learned.Probability >= Likely ? AnswerOrigin.Learned : AnswerOrigin.Guess;
 
     /// <summary>The line of the page once another answer is offered for it.</summary>
-    public static PageFact Weigh(PageFact held, Candidate? offered) =>
+    public static PageFact Weigh(PageFact held, OfferedAnswer? offered) =>
         offered is null ? held
-        : offered.Origin is Origin.Frame or Origin.Outright ? WeighFrame(held, offered)
+        : offered.Origin is AnswerOrigin.Frame or AnswerOrigin.Outright ? WeighFrame(held, offered)
         : offered.Origin >= held.Origin ? Replace(held, offered)
         : held;
 
     /// <summary>The line without the answers that the user has denied. That does not say what is true, so the next one is to be checked.</summary>
-    public static PageFact Strike(PageFact held, Func<PageAnswer, bool> isDenied, Origin origin)
+    public static PageFact Strike(PageFact held, Func<PageAnswer, bool> isDenied, AnswerOrigin origin)
     {
-        var rest = held.Others.Prepend(held.Answer).Append(new(Answer.Silent, []));
+        var rest = held.Others.Prepend(held.Answer).Append(new(CanonicalAnswer.Silent, []));
         var next = rest.FirstOrDefault(other => !isDenied(other)) ?? held.Answer;
-        return held.Origin >= Origin.Chosen ? held : Replace(held, new(next, origin));
+        return held.Origin >= AnswerOrigin.Chosen ? held : Replace(held, new(next, origin));
     }
 
     /// <summary>A language model outranks the built-in reader. Where that reader was sure of something else, the page says so.</summary>
     public static PageFact WeighModel(PageFact unaided, PageAnswer read)
     {
-        var hasOtherGist = Answers.Gist(unaided.Question, read.Value) != Answers.Gist(unaided.Question, unaided.Answer.Value);
+        var hasOtherGist = AnswerParser.Gist(unaided.Question, read.Value) != AnswerParser.Gist(unaided.Question, unaided.Answer.Value);
         var hasOtherFigure = unaided.Question.Kind != AnswerKind.Who && read.Value != unaided.Answer.Value;
         var isDisputed = (unaided.IsRoughlySure && hasOtherGist) || (unaided.Certainty == Certainty.Sure && hasOtherFigure);
-        return Replace(unaided, new(read, Origin.Model, Certainty.ReadByModel)) with { Dispute = isDisputed ? unaided.Answer : null };
+        return Replace(unaided, new(read, AnswerOrigin.Model, Certainty.ReadByModel)) with { Dispute = isDisputed ? unaided.Answer : null };
     }
 
-    private static PageFact WeighFrame(PageFact held, Candidate offered)
+    private static PageFact WeighFrame(PageFact held, OfferedAnswer offered)
     {
         var read = offered.Answer;
-        if (held.Origin > Origin.Learned || (held.Certainty == Certainty.Sure && offered.Origin == Origin.Frame))
+        if (held.Origin > AnswerOrigin.Learned || (held.Certainty == Certainty.Sure && offered.Origin == AnswerOrigin.Frame))
             return held;
         // Where the learned reader has a rule of its own and finds that of the frames far-fetched, it is mostly right.
         if (
@@ -75,13 +76,13 @@ internal static class RuleResolver
             && !held.Answer.Value.IsSilent
             && !held.Others.Any(other => other.Value == read.Value && other.Probability >= FarFetched)
         )
-            held = held with { Origin = Origin.Learned };
-        var hasSameGist = Answers.Gist(held.Question, read.Value) == Answers.Gist(held.Question, held.Answer.Value);
-        var sharesARole = Answers.RolesIn(read.Value).Any(held.Answer.Value.Names);
+            held = held with { Origin = AnswerOrigin.Learned };
+        var hasSameGist = AnswerParser.Gist(held.Question, read.Value) == AnswerParser.Gist(held.Question, held.Answer.Value);
+        var sharesARole = AnswerParser.RolesIn(read.Value).Any(held.Answer.Value.Names);
         // A power without a figure adds nothing to the same power with one.
         var isEmpty = read.Value.Text == "yes";
         if (offered.Origin > held.Origin && !(isEmpty && hasSameGist))
-            return Replace(held, offered with { Origin = Origin.Frame }) with { IsRoughlySure = held.IsRoughlySure && hasSameGist };
+            return Replace(held, offered with { Origin = AnswerOrigin.Frame }) with { IsRoughlySure = held.IsRoughlySure && hasSameGist };
         return held with
         {
             IsRoughlySure = held.IsRoughlySure && (hasSameGist || sharesARole),
@@ -89,11 +90,11 @@ internal static class RuleResolver
         };
     }
 
-    private static PageFact Replace(PageFact held, Candidate winner) =>
+    private static PageFact Replace(PageFact held, OfferedAnswer winner) =>
         new(held.Question, winner.Answer, winner.Certainty)
         {
             Origin = winner.Origin,
             Others = [.. held.Others.Prepend(held.Answer).Where(other => other.Value != winner.Answer.Value)],
-            Passages = Passages.FirstApart(winner.Answer.Passages.Concat(held.Passages)),
+            Passages = PassageIndex.FirstApart(winner.Answer.Passages.Concat(held.Passages)),
         };
 }

@@ -26,10 +26,10 @@ internal sealed record RulesPage(string Title, RoleNames Names, Certainty NamesC
     /// <summary>Who elects and who amends.</summary>
     public static readonly RuleQuestion[] Basics = [BoardChosenBy, MembersAmend, BoardAmends];
 
-    /// <summary>The names that each of <see cref="Roles.Named"/> may have, the present one first.</summary>
+    /// <summary>The names that each of <see cref="AnswerRoles.Named"/> may have, the present one first.</summary>
     public required ImmutableDictionary<string, ImmutableArray<string>> NameChoices { get; init; }
 
-    /// <summary>Those of <see cref="Roles.Named"/> whose names the user has not confirmed.</summary>
+    /// <summary>Those of <see cref="AnswerRoles.Named"/> whose names the user has not confirmed.</summary>
     public required ImmutableArray<string> OpenRoles { get; init; }
 
     /// <summary>Who fills the seats of the board; null if nothing is known of that.</summary>
@@ -41,7 +41,7 @@ internal sealed record RulesPage(string Title, RoleNames Names, Certainty NamesC
     /// <summary>The rules that were given. Those that the page asks for are its answers.</summary>
     public required Rulebook Rulebook { get; init; }
 
-    /// <summary>One for each of <see cref="ByLaws.Questions.Loopholes.All"/>, in that order.</summary>
+    /// <summary>One for each of <see cref="ByLaws.Questions.LoopholeScorer.All"/>, in that order.</summary>
     public required ImmutableArray<PageLoophole> Loopholes { get; init; }
 
     /// <summary>The saved answers that no longer hold, a sentence each.</summary>
@@ -75,7 +75,7 @@ internal sealed record PageFact(RuleQuestion Question, PageAnswer Answer, Certai
     /// <summary>Up to three clauses to read in order to check it: those of the answer, then the likeliest others.</summary>
     public ImmutableArray<Passage> Passages { get; init; } = [];
 
-    /// <summary>Whether at least its <see cref="Answers.Gist"/> is sure: the power, if not its majority.</summary>
+    /// <summary>Whether at least its <see cref="AnswerParser.Gist"/> is sure: the power, if not its majority.</summary>
     public bool IsRoughlySure
     {
         get => field || Certainty != Certainty.PleaseCheck;
@@ -90,7 +90,7 @@ internal sealed record PageFact(RuleQuestion Question, PageAnswer Answer, Certai
     /// <summary>The chance that the gist of its answer is right, and that all of it is.</summary>
     public (double Roughly, double Exactly) Chances =>
         (
-            ChanceThat(other => Answers.Gist(Question, other) == Answers.Gist(Question, Answer.Value)),
+            ChanceThat(other => AnswerParser.Gist(Question, other) == AnswerParser.Gist(Question, Answer.Value)),
             // A vote without a figure takes a majority about as often as not.
             Question.Kind == AnswerKind.Vote
             && Answer.Value.Text is "majority" or "yes"
@@ -99,14 +99,14 @@ internal sealed record PageFact(RuleQuestion Question, PageAnswer Answer, Certai
         );
 
     /// <summary>The chance that the true answer is of some sort. One that another reader has put first gets at least even odds.</summary>
-    public double ChanceThat(Func<Answer, bool> holds)
+    public double ChanceThat(Func<CanonicalAnswer, bool> holds)
     {
-        var isSettled = Origin >= Origin.Chosen || (IsCorrected && Answer.Value.IsSilent);
+        var isSettled = Origin >= AnswerOrigin.Chosen || (IsCorrected && Answer.Value.IsSilent);
         if (isSettled)
             return holds(Answer.Value) ? 1 : 0;
-        if (Origin == Origin.Model)
+        if (Origin == AnswerOrigin.Model)
             return holds(Answer.Value) ? ChanceOfModel : 0;
-        var least = Origin is not (Origin.Guess or Origin.Learned) && holds(Answer.Value) ? 0.5 : 0;
+        var least = Origin is not (AnswerOrigin.Guess or AnswerOrigin.Learned) && holds(Answer.Value) ? 0.5 : 0;
         return Math.Clamp(Others.Prepend(Answer).Where(one => holds(one.Value)).Sum(one => one.Probability), least, 1);
     }
 
@@ -114,10 +114,10 @@ internal sealed record PageFact(RuleQuestion Question, PageAnswer Answer, Certai
     public PageAnswer? Dispute { get; init; }
 
     /// <summary>Where its answer comes from.</summary>
-    public Origin Origin { get; init; }
+    public AnswerOrigin Origin { get; init; }
 
     /// <summary>Whether it comes from a rare wording or from the user's yes or no, which know better than both readers.</summary>
-    public bool IsCorrected => Origin == Origin.Corrected;
+    public bool IsCorrected => Origin == AnswerOrigin.Corrected;
 
     /// <summary>What to show to somebody who checks it: the sentences of the choices, and against a silence also the closest others.</summary>
     public IEnumerable<Passage> ToRead => Choices.SelectMany(choice => choice.Passages).Union(Answer.Value.IsSilent ? Passages : []);
@@ -129,13 +129,13 @@ internal sealed record PageFact(RuleQuestion Question, PageAnswer Answer, Certai
                 .Take(2)
                 .Prepend(Dispute ?? Answer)
                 .Prepend(Answer)
-                .Append(new(ByLaws.Questions.Answer.Silent, []))
+                .Append(new(ByLaws.Questions.CanonicalAnswer.Silent, []))
                 .DistinctBy(a => a.Value),
         ];
 }
 
 /// <summary>An answer with the sentences that give it, the deciding one first. Silence has none.</summary>
-internal sealed record PageAnswer(Answer Value, ImmutableArray<Passage> Passages)
+internal sealed record PageAnswer(CanonicalAnswer Value, ImmutableArray<Passage> Passages)
 {
     /// <summary>The row that it stands for, if any.</summary>
     public RuleRow? Row { get; init; }

@@ -29,7 +29,7 @@ internal sealed record SavedAnswers
     public string? Title { get; init; }
 
     /// <summary>The rulebook of a language model; null if none has read the document.</summary>
-    public SavedReading? Reading { get; init; }
+    public SavedModelRulebook? Reading { get; init; }
 
     /// <summary>Who is who by a reply to the questionnaire; null if none said so.</summary>
     public RoleNames? SuggestedNames { get; init; }

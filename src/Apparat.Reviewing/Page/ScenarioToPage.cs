@@ -39,11 +39,11 @@ internal sealed class ScenarioToPage(Charter charter, RoleNames names)
     public string RoleOf(OrganId body) =>
         charter[body] switch
         {
-            { Count: not null } => Roles.Members,
+            { Count: not null } => AnswerRoles.Members,
             { Joins: [var only] } => RoleOf(only),
-            var organ when body == Board || (Board is not null && organ.PartOf == Board) => Roles.Board,
-            _ when body == Chair => Roles.Chair,
-            var organ => organ.Seats == 1 ? Roles.Officer : Roles.Committee,
+            var organ when body == Board || (Board is not null && organ.PartOf == Board) => AnswerRoles.Board,
+            _ when body == Chair => AnswerRoles.Chair,
+            var organ => organ.Seats == 1 ? AnswerRoles.Officer : AnswerRoles.Committee,
         };
 
     /// <summary>The bodies that a rule fills or removes from, where it may name several.</summary>
@@ -71,12 +71,12 @@ internal sealed class ScenarioToPage(Charter charter, RoleNames names)
             return null;
         return (rule is SelectionRule, RoleOf(target), RoleOf(actor)) switch
         {
-            (true, Roles.Board, var by) => new(BoardChosenBy, by),
-            (true, Roles.Chair, var by) => new(ChairChosenBy, by),
-            (false, Roles.Board, Roles.Members) => new(MembersRemove, VoteOf(rule)),
-            (false, Roles.Board, Roles.Board) => new(BoardRemoves, VoteOf(rule)),
-            (false, Roles.Chair, var by) => new(ChairRemovedBy, by),
-            (false, Roles.Members, var by) => new(ExpelledBy, by),
+            (true, AnswerRoles.Board, var by) => new(BoardChosenBy, by),
+            (true, AnswerRoles.Chair, var by) => new(ChairChosenBy, by),
+            (false, AnswerRoles.Board, AnswerRoles.Members) => new(MembersRemove, VoteOf(rule)),
+            (false, AnswerRoles.Board, AnswerRoles.Board) => new(BoardRemoves, VoteOf(rule)),
+            (false, AnswerRoles.Chair, var by) => new(ChairRemovedBy, by),
+            (false, AnswerRoles.Members, var by) => new(ExpelledBy, by),
             _ => null,
         };
     }
@@ -97,7 +97,7 @@ internal sealed class ScenarioToPage(Charter charter, RoleNames names)
     private static string VoteOf(Rule rule) =>
         rule.TailOf<Threshold>() is null ? "yes"
         : MajorityOf(rule) is var majority && 2 * majority.Numerator <= majority.Denominator ? "majority"
-        : Answer.Share(majority.Numerator, majority.Denominator).Text;
+        : CanonicalAnswer.Share(majority.Numerator, majority.Denominator).Text;
 
     private static string AmountOf(Quantity amount) => new RequiredCount(amount).Spelling.Text;
 
@@ -106,25 +106,25 @@ internal sealed class ScenarioToPage(Charter charter, RoleNames names)
     private RuleClaim? OfHead(Rule rule) =>
         rule switch
         {
-            FillsVacancies r when Is(r.Target, Roles.Board) => new(VacancyFilledBy, RoleOf(r.Body)),
+            FillsVacancies r when Is(r.Target, AnswerRoles.Board) => new(VacancyFilledBy, RoleOf(r.Body)),
             FillsVacancies r when r.Target == Chair => new(ChairSucceededBy, RoleOf(r.Body)),
-            Succeeds r when r.Office == Chair => new(ChairSucceededBy, Roles.Deputy),
-            SucceedsInVacancy r when r.Office == Chair => new(ChairSucceededBy, Roles.Deputy),
-            Nominates r when Is(r.Target, Roles.Board) => new(NominatedBy, RoleOf(r.Maker)),
-            NominateTogether r when Is(r.Target, Roles.Board) => new(NominatedBy, RoleOf(r.Together.Of)),
-            TermLimit r when Is(r.Organ, Roles.Board) => new(BoardTermLimit, "yes"),
-            Admits r when Is(r.Members, Roles.Members) => new(AdmittedBy, RoleOf(r.Body)),
+            Succeeds r when r.Office == Chair => new(ChairSucceededBy, AnswerRoles.Deputy),
+            SucceedsInVacancy r when r.Office == Chair => new(ChairSucceededBy, AnswerRoles.Deputy),
+            Nominates r when Is(r.Target, AnswerRoles.Board) => new(NominatedBy, RoleOf(r.Maker)),
+            NominateTogether r when Is(r.Target, AnswerRoles.Board) => new(NominatedBy, RoleOf(r.Together.Of)),
+            TermLimit r when Is(r.Organ, AnswerRoles.Board) => new(BoardTermLimit, "yes"),
+            Admits r when Is(r.Members, AnswerRoles.Members) => new(AdmittedBy, RoleOf(r.Body)),
             HearsAppeals r => new(AppealTo, RoleOf(r.Body)),
-            Quorum r when Is(r.Body, Roles.Members) => new(MembersQuorum, AmountOf(r.Least.Quantity)),
+            Quorum r when Is(r.Body, AnswerRoles.Members) => new(MembersQuorum, AmountOf(r.Least.Quantity)),
             Quorum r when r.Body == Board => new(BoardQuorum, AmountOf(r.Least.Quantity)),
-            Requisitions r when Is(r.Who.Of, Roles.Members) && Is(r.Meeting, Roles.Members) => new(
+            Requisitions r when Is(r.Who.Of, AnswerRoles.Members) && Is(r.Meeting, AnswerRoles.Members) => new(
                 MembersCallMeeting,
                 AmountOf(r.Who.Quantity)
             ),
-            Proxy r when Is(r.Members, Roles.Members) => new(MembersProxies, "yes"),
-            NoProxy r when Is(r.Members, Roles.Members) => new(MembersProxies, "no"),
-            Amends r when Is(r.Body, Roles.Members) => new(MembersAmend, VoteOf(r)),
-            Amends r when r.TailOf<Consent>() is { } consent && Is(consent.Body, Roles.Members) => new(MembersAmend, "yes"),
+            Proxy r when Is(r.Members, AnswerRoles.Members) => new(MembersProxies, "yes"),
+            NoProxy r when Is(r.Members, AnswerRoles.Members) => new(MembersProxies, "no"),
+            Amends r when Is(r.Body, AnswerRoles.Members) => new(MembersAmend, VoteOf(r)),
+            Amends r when r.TailOf<Consent>() is { } consent && Is(consent.Body, AnswerRoles.Members) => new(MembersAmend, "yes"),
             // No other answer lets somebody amend without the members, so the Secretary who "keeps a record of amendments" is caught here.
             Amends r => new(BoardAmends, r.Body == Board ? VoteOf(r) : RoleOf(r.Body)),
             ProposesAmendments r when (r.Together?.Of ?? r.Body) is { } body => new(AmendmentProposedBy, RoleOf(body)),
@@ -133,12 +133,12 @@ internal sealed class ScenarioToPage(Charter charter, RoleNames names)
 
     private IEnumerable<RuleClaim> OfTails(Rule rule)
     {
-        var days = rule.TailOf<Notice>() is { } notice ? Answer.Of(notice.Days).Text : null;
-        if (days is not null && rule is Convenes call && call.Targets.Any(body => Is(body, Roles.Members)))
+        var days = rule.TailOf<Notice>() is { } notice ? CanonicalAnswer.Of(notice.Days).Text : null;
+        if (days is not null && rule is Convenes call && call.Targets.Any(body => Is(body, AnswerRoles.Members)))
             yield return new(NoticeDays, days);
         if (days is not null && rule is Amends)
             yield return new(AmendmentNotice, days);
-        if (rule is Amends && rule.TailOf<Consent>() is { } consent && !Is(consent.Body, Roles.Members))
+        if (rule is Amends && rule.TailOf<Consent>() is { } consent && !Is(consent.Body, AnswerRoles.Members))
             yield return new(AmendmentConsent, RoleOf(consent.Body));
     }
 }

@@ -6,7 +6,7 @@ using Term = Apparat.ByLaws.Questions.Text.Term;
 namespace Apparat.Reviewing.Page;
 
 /// <summary>The built-in reader's draft of who fills the seats of the board. Where it cannot count a group, the review asks.</summary>
-internal sealed class SeatReader(ImportedDocument document, RoleNames names, Passages passages)
+internal sealed class SeatReader(ImportedDocument document, RoleNames names, PassageIndex passages)
 {
     private const int Reach = 9;
 
@@ -40,7 +40,7 @@ internal sealed class SeatReader(ImportedDocument document, RoleNames names, Pas
         // Several sentences often speak of the same seats. The one that counts most of them stands for all.
         var best = found.GroupBy(one => one.Group.By).Select(same => same.MaxBy(one => one.Group.Seats)).ToList();
         var groups = best.ConvertAll(one => one.Group);
-        var named = Answers.RolesIn(chosenBy.Value).Select(role => new Filler(role, NameOf(role, chosenBy))).ToList();
+        var named = AnswerParser.RolesIn(chosenBy.Value).Select(role => new SeatFillingRole(role, NameOf(role, chosenBy))).ToList();
         groups.AddRange(
             named.Where(by => !groups.Exists(group => group.By.Role == by.Role)).Select(by => new SeatGroup(by, SeatAmount.Some))
         );
@@ -57,25 +57,25 @@ internal sealed class SeatReader(ImportedDocument document, RoleNames names, Pas
     }
 
     /// <summary>Whom a person means by some words.</summary>
-    public Filler FillerOf(string words)
+    public SeatFillingRole FillerOf(string words)
     {
-        var role = Array.Find(Roles.Named, role => IsCalled(words, role) || IsCalled(words, names.Of(role)));
+        var role = Array.Find(AnswerRoles.Named, role => IsCalled(words, role) || IsCalled(words, names.Of(role)));
         // With a further word it is somebody else, as the Parish Committee is not the Committee.
         role ??= _reader.Read(ParsedText.Of(words).Tokens) switch
         {
             [{ Role: { } only }] => only,
-            [.., { IsOffice: true }] => Roles.Officer,
-            [.., { Role: Roles.Board or Roles.Committee }] => Roles.Committee,
-            _ => Roles.Outside,
+            [.., { IsOffice: true }] => AnswerRoles.Officer,
+            [.., { Role: AnswerRoles.Board or AnswerRoles.Committee }] => AnswerRoles.Committee,
+            _ => AnswerRoles.Outside,
         };
-        return new(role, Roles.Named.Contains(role, StringComparer.Ordinal) ? names.Of(role) : words);
+        return new(role, AnswerRoles.Named.Contains(role, StringComparer.Ordinal) ? names.Of(role) : words);
     }
 
     // A sentence by which those in office may fill seats, although it does not count them.
     private Passage? SignOfMore(PageAnswer chosenBy, PageLoophole appointing)
     {
-        var isKnown = Answers.RolesIn(chosenBy.Value).Any(role => new Filler(role, "").IsInsider);
-        return !isKnown && new AppointedSeats(_reader, document.Sentences).Find() is { } appointment
+        var isKnown = AnswerParser.RolesIn(chosenBy.Value).Any(role => new SeatFillingRole(role, "").IsInsider);
+        return !isKnown && new AppointedSeatFinder(_reader, document.Sentences).Find() is { } appointment
             ? passages.WithId(appointment.Id)
             : appointing.Passages.FirstOrDefault(sentence => appointing.Read.Probability >= Likely && GivesVotes(sentence.Tokens));
     }
@@ -85,25 +85,25 @@ internal sealed class SeatReader(ImportedDocument document, RoleNames names, Pas
     private static bool IsOnChoosing(Token[] words) => words.Any(word => Verbs.Contains(Stemmer.Stem(word.Symbol), StringComparer.Ordinal));
 
     private string NameOf(string role, PageAnswer answer) =>
-        Roles.Named.Contains(role, StringComparer.Ordinal)
+        AnswerRoles.Named.Contains(role, StringComparer.Ordinal)
             ? names.Of(role)
-            : answer.Named.GetValueOrDefault(role) ?? (role == Roles.Officer ? "holder of another office" : "other body");
+            : answer.Named.GetValueOrDefault(role) ?? (role == AnswerRoles.Officer ? "holder of another office" : "other body");
 
     private static bool IsCalled(string words, string name) => words.Equals(name, StringComparison.OrdinalIgnoreCase);
 
     private static string[] Stems(string words) => [.. words.Split(' ').Select(Stemmer.Stem)];
 
     // Elections are often counted by the year, so the members' number says little of all their seats.
-    private static bool HasTheRest(SeatGroup group, List<Filler> named) =>
+    private static bool HasTheRest(SeatGroup group, List<SeatFillingRole> named) =>
         named is [var only] && only.Role == group.By.Role
-            ? group.Amount == SeatAmount.Some || only.Role == Roles.Members
-            : group.By.Role == Roles.Members && named is not [_];
+            ? group.Amount == SeatAmount.Some || only.Role == AnswerRoles.Members
+            : group.By.Role == AnswerRoles.Members && named is not [_];
 
-    private Filler InsiderOf(Passage sentence)
+    private SeatFillingRole InsiderOf(Passage sentence)
     {
         var terms = _reader.Read(sentence.Tokens);
-        var isChair = Act.In(terms).Any(act => act.Topic == "elect" && terms.At(act.Actor) == Term.Chair);
-        return isChair ? new(Roles.Chair, names.Chair) : new(Roles.Board, names.Board);
+        var isChair = ActorTargetGuess.In(terms).Any(act => act.Topic == "elect" && terms.At(act.Actor) == Term.Chair);
+        return isChair ? new(AnswerRoles.Chair, names.Chair) : new(AnswerRoles.Board, names.Board);
     }
 
     private IEnumerable<SeatGroup> GroupsIn(Term[] terms)
@@ -113,7 +113,7 @@ internal sealed class SeatReader(ImportedDocument document, RoleNames names, Pas
         foreach (var verb in terms.PlacesOf(term => Verbs.Contains(term.Word, StringComparer.Ordinal)))
         {
             var (actor, people) = terms[verb].IsParticiple ? Passive(terms, verb) : Active(terms, verb);
-            if (actor is { Role: Roles.Members or Roles.Board or Roles.Chair } by && AreSeats(people, terms, verb))
+            if (actor is { Role: AnswerRoles.Members or AnswerRoles.Board or AnswerRoles.Chair } by && AreSeats(people, terms, verb))
                 yield return Count(new(by.Role, names.Of(by.Role)), people);
         }
     }
@@ -133,7 +133,7 @@ internal sealed class SeatReader(ImportedDocument document, RoleNames names, Pas
     // "The Chair shall appoint the other five trustees".
     private static (Term? Actor, Term[] People) Active(Term[] terms, int verb)
     {
-        var act = Act.In(terms.Within(0, verb + 1)).LastOrDefault(new Act("", -1, -1));
+        var act = ActorTargetGuess.In(terms.Within(0, verb + 1)).LastOrDefault(new ActorTargetGuess("", -1, -1));
         var before = terms.Within(verb - 4, verb);
         var isVerb = (before.Has("shall", "may", "to") && !before.Has("except", "not")) || act.Actor == verb - 1;
         var actor = act.Actor >= 0 ? terms[act.Actor] : terms.Within(verb - 1, verb).Cast<Term?>().FirstOrDefault();
@@ -156,10 +156,10 @@ internal sealed class SeatReader(ImportedDocument document, RoleNames names, Pas
 
     private static bool IsCoopting(Term verb) => verb.Topic == "fill";
 
-    private static SeatGroup Count(Filler by, Term[] people)
+    private static SeatGroup Count(SeatFillingRole by, Term[] people)
     {
         var beforeTheNoun = people.TakeWhile(term => term.Word is not (Term.Directors or Term.Board or Term.Members)).ToArray();
-        var numbers = Array.FindAll(beforeTheNoun, term => term is { Word: Term.Number, Value: > 0 and <= Answer.MostSeats });
+        var numbers = Array.FindAll(beforeTheNoun, term => term is { Word: Term.Number, Value: > 0 and <= CanonicalAnswer.MostSeats });
         if (numbers is [])
             return new(by, beforeTheNoun.Has(Others) ? SeatAmount.Rest : SeatAmount.Some);
         return new(by, beforeTheNoun.Has(Limits) ? SeatAmount.AtMost : SeatAmount.Exactly, numbers.Max(number => number.Value));

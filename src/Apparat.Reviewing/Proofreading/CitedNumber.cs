@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 namespace Apparat.Reviewing.Proofreading;
 
 /// <summary>Whose clause a reference names.</summary>
-internal enum Target
+internal enum ReferencedDocument
 {
     Unsaid,
     ThisDocument,
@@ -15,7 +15,7 @@ internal enum Target
 /// <param name="Word">The word of its outermost number, in small letters: "article".</param>
 /// <param name="Numerals">Its numbers, outermost first: IV, 3, a.</param>
 /// <param name="Target">Whose clause it is, by the words around it.</param>
-internal sealed partial record CitedNumber(string Text, string Word, string[] Numerals, Target Target)
+internal sealed partial record CitedNumber(string Text, string Word, string[] Numerals, ReferencedDocument Target)
 {
     private const string Unit =
         @"(?i:article|section|clause|rule|by-?law|bye-?law|regulation|paragraph|sub-?section|sub-?clause|sub-?rule)";
@@ -38,7 +38,7 @@ internal sealed partial record CitedNumber(string Text, string Word, string[] Nu
     )]
     private static partial Regex OwnAfter { get; }
 
-    [GeneratedRegex(@"^( \([^()]*\))?,? (of|in|under|from|et seq)\b", Proof.Words, Timeout.Infinite)]
+    [GeneratedRegex(@"^( \([^()]*\))?,? (of|in|under|from|et seq)\b", ProofreadDocument.Words, Timeout.Infinite)]
     private static partial Regex OtherAfter { get; }
 
     // "Civil Code Section 12" and "RCW section 4", but not "See Section 12".
@@ -63,20 +63,20 @@ internal sealed partial record CitedNumber(string Text, string Word, string[] Nu
     /// <summary>A text without its references.</summary>
     public static string Without(string text) => Chain.Replace(text, "");
 
-    private static Target TargetOf(Match match, string sentence, string leadIn)
+    private static ReferencedDocument TargetOf(Match match, string sentence, string leadIn)
     {
         var after = sentence[(match.Index + match.Length)..];
         if (OwnAfter.IsMatch(after))
-            return Target.ThisDocument;
+            return ReferencedDocument.ThisDocument;
         return
             OtherAfter.IsMatch(after)
             || NameBefore.IsMatch(sentence[..match.Index])
             || OtherDocument.IsMatch($"{leadIn} {Without(sentence)}")
-            ? Target.AnotherDocument
-            : Target.Unsaid;
+            ? ReferencedDocument.AnotherDocument
+            : ReferencedDocument.Unsaid;
     }
 
-    private static CitedNumber Of(Match match, Target target)
+    private static CitedNumber Of(Match match, ReferencedDocument target)
     {
         var steps = match
             .Groups["word"]

@@ -5,17 +5,17 @@ using Apparat.Reviewing.Page;
 namespace Apparat.Reviewing.Replies;
 
 /// <summary>The questions of the page, put to a model's rulebook.</summary>
-internal sealed class ReplyAnswers(ModelReading reading)
+internal sealed class ReplyAnswers(ParsedModelRulebook reading)
 {
     public const string Automatic = "automatic";
 
     private const int MonthsInAYear = 12;
 
-    private static readonly PageAnswer Silence = new(Answer.Silent, []);
+    private static readonly PageAnswer Silence = new(CanonicalAnswer.Silent, []);
 
-    private ReplyBlock? Board => reading.Body(Roles.Board);
+    private ReplyBlock? Board => reading.Body(AnswerRoles.Board);
 
-    private ReplyBlock? Members => reading.Body(Roles.Members);
+    private ReplyBlock? Members => reading.Body(AnswerRoles.Members);
 
     /// <summary>Null where the rulebook leaves the question to the built-in reader.</summary>
     public PageAnswer? To(RuleQuestion question) =>
@@ -27,7 +27,7 @@ internal sealed class ReplyAnswers(ModelReading reading)
             BoardTermLimit => OfRow(question, Board, "limit", row => YesUnless(row, "none")),
             MembersProxies => OfRow(question, Members, "proxies", row => YesUnless(row, "0")),
             BoardChosenBy => reading.Seats?.AsAnswer ?? Who(question, "elect"),
-            ChairChosenBy => WhoFills(question, reading.Body(Roles.Chair)) ?? Stated(Who(question, "elect-chair")),
+            ChairChosenBy => WhoFills(question, reading.Body(AnswerRoles.Chair)) ?? Stated(Who(question, "elect-chair")),
             NominatedBy => Who(question, "nominate"),
             VacancyFilledBy => Who(question, "vacancy"),
             AdmittedBy => Who(question, "admit"),
@@ -42,7 +42,7 @@ internal sealed class ReplyAnswers(ModelReading reading)
         };
 
     private static PageAnswer? Say(RuleQuestion question, string? text, ImmutableArray<Passage> sources) =>
-        text is not null && !sources.IsEmpty && Answer.Parse(question, text) is { } value ? new(value, sources) : null;
+        text is not null && !sources.IsEmpty && CanonicalAnswer.Parse(question, text) is { } value ? new(value, sources) : null;
 
     private static PageAnswer? Stated(PageAnswer? answer) => answer is { Value.IsSilent: false } ? answer : null;
 
@@ -52,8 +52,8 @@ internal sealed class ReplyAnswers(ModelReading reading)
     private static string? MonthsOf(ReplyRow row) =>
         ParsedText.Of(row.Value).Tokens.Where(token => token.Symbol is Token.Length or Token.Number).ToList() switch
         {
-            [{ Unit: Numbers.Year } years] => $"{years.Value * MonthsInAYear}",
-            [{ Unit: Numbers.Month } months] => $"{months.Value}",
+            [{ Unit: NumberTokenReader.Year } years] => $"{years.Value * MonthsInAYear}",
+            [{ Unit: NumberTokenReader.Month } months] => $"{months.Value}",
             _ => null,
         };
 
@@ -61,7 +61,7 @@ internal sealed class ReplyAnswers(ModelReading reading)
         reading.IsComplete && !blocks.Any(block => block is { IsDamaged: true }) ? Silence : null;
 
     private PageAnswer? WithoutMembers() =>
-        reading.IsComplete && !reading.Blocks.Exists(block => block.By.Contains(Roles.Members, StringComparer.Ordinal))
+        reading.IsComplete && !reading.Blocks.Exists(block => block.By.Contains(AnswerRoles.Members, StringComparer.Ordinal))
             ? Say(HasMembers, SavedAnswer.No, Board?.Grounds ?? [])
             : null;
 
@@ -71,8 +71,9 @@ internal sealed class ReplyAnswers(ModelReading reading)
             return SilentIn([block]);
         var answer = Say(question, spell(row), row.Sources);
         var isOtherFigure =
-            answer is not null && QuotedFigures.Against(question, answer.Value, [.. row.Sources.SelectMany(s => s.Tokens)]) is [_, ..];
-        return isOtherFigure ? answer! with { Caution = CitedFigures.OtherFigure } : answer;
+            answer is not null
+            && QuotedFigureChecker.Against(question, answer.Value, [.. row.Sources.SelectMany(s => s.Tokens)]) is [_, ..];
+        return isOtherFigure ? answer! with { Caution = CitedFigureChecker.OtherFigure } : answer;
     }
 
     // The page has the rule of the annual meeting where there is none for all meetings.
@@ -89,10 +90,10 @@ internal sealed class ReplyAnswers(ModelReading reading)
     private PageAnswer? Power(RuleKey key)
     {
         var ways = reading.Ways(key.Id);
-        if (ways.Find(way => way.By.Contains(ModelReading.IdOf(key.Body), StringComparer.Ordinal)) is not { } own)
+        if (ways.Find(way => way.By.Contains(ParsedModelRulebook.IdOf(key.Body), StringComparer.Ordinal)) is not { } own)
             return SilentIn(ways);
         // A board whose vote the members must follow has no such power by itself.
-        if (key.Body == Forum.Board && own["needs"].Any(needs => needs.Ids.Contains(Roles.Members, StringComparer.Ordinal)))
+        if (key.Body == Forum.Board && own["needs"].Any(needs => needs.Ids.Contains(AnswerRoles.Members, StringComparer.Ordinal)))
             return SilentIn(ways);
         var answer = RowFor(key) switch
         {
@@ -124,12 +125,12 @@ internal sealed class ReplyAnswers(ModelReading reading)
     private PageAnswer? Name(RuleQuestion question, List<string> ids, ImmutableArray<Passage> sources)
     {
         var bodies = ids.Except([Automatic], StringComparer.Ordinal)
-            .Select(id => new Filler(reading.RoleOf(id), reading.NameOf(id)))
+            .Select(id => new SeatFillingRole(reading.RoleOf(id), reading.NameOf(id)))
             .ToList();
         return Say(question, string.Join('+', bodies.Select(body => body.Role)), sources) is { } answer
             ? answer with
             {
-                Named = Filler.NamesOf(bodies),
+                Named = SeatFillingRole.NamesOf(bodies),
             }
             : null;
     }
@@ -137,7 +138,9 @@ internal sealed class ReplyAnswers(ModelReading reading)
     private PageAnswer? Consent(RuleQuestion question)
     {
         var ways = reading.Ways("amend");
-        var needs = ways.SelectMany(way => way["needs"]).Where(row => !row.Ids.Contains(Roles.Members, StringComparer.Ordinal)).ToList();
+        var needs = ways.SelectMany(way => way["needs"])
+            .Where(row => !row.Ids.Contains(AnswerRoles.Members, StringComparer.Ordinal))
+            .ToList();
         return needs is []
             ? SilentIn(ways)
             : Name(question, [.. needs.SelectMany(row => row.Ids)], [.. needs.SelectMany(row => row.Sources)]);

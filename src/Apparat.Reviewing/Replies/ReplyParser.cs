@@ -21,15 +21,15 @@ internal sealed partial class ReplyParser
         StringComparer.OrdinalIgnoreCase
     );
 
-    private readonly SavedReading _saved;
-    private readonly Passages _passages;
+    private readonly SavedModelRulebook _saved;
+    private readonly PassageIndex _passages;
     private readonly ILookup<string, int> _now;
     private readonly ILookup<string, int> _then;
 
     // Null after a heading that could not be read: its rows must not join the block before it.
     private ReplyBlock? _open;
 
-    public ReplyParser(SavedReading saved, Passages passages)
+    public ReplyParser(SavedModelRulebook saved, PassageIndex passages)
     {
         (_saved, _passages, _now, _then) = (saved, passages, PlacesOf(passages.Marks), PlacesOf(saved.Sentences));
         foreach (var line in saved.Lines)
@@ -99,8 +99,8 @@ internal sealed partial class ReplyParser
             .. (
                 from citation in Citation.Matches(line)
                 from span in Numbers.Matches(citation.Value)
-                let first = Answers.Whole(span.Groups["first"].Value)!.Value
-                let last = Answers.Whole(span.Groups["last"].Value) ?? first
+                let first = AnswerParser.Whole(span.Groups["first"].Value)!.Value
+                let last = AnswerParser.Whole(span.Groups["last"].Value) ?? first
                 from number in Enumerable.Range(first, Math.Clamp(last - first + 1, 1, MostCited))
                 select number
             )

@@ -7,7 +7,7 @@ using Apparat.Reviewing.Page;
 namespace Apparat.Reviewing.Replies;
 
 /// <summary>Turns the blocks of a model's rulebook into the rows by which the members and the board count.</summary>
-internal sealed class ReplyRules(ModelReading reading)
+internal sealed class ReplyRules(ParsedModelRulebook reading)
 {
     private const string NoMajority = "The document gives no majority for this, so Apparat takes the usual rule.";
 
@@ -22,7 +22,7 @@ internal sealed class ReplyRules(ModelReading reading)
         LeaveOutUnasked(reading.Body(forum), general);
         var ordinary = general.FindAll(row => row.Key.Id == DecisionList.OrdinaryId);
         var decisions = reading.Blocks.FindAll(block => block.Kind == BlockKind.Decision);
-        var own = decisions.Where(block => block.By.Contains(ModelReading.IdOf(forum), StringComparer.Ordinal));
+        var own = decisions.Where(block => block.By.Contains(ParsedModelRulebook.IdOf(forum), StringComparer.Ordinal));
         return
         [
             .. general,
@@ -51,7 +51,7 @@ internal sealed class ReplyRules(ModelReading reading)
     private IEnumerable<RuleRow> RequestFor(Forum forum) =>
         reading
             .Ways(forum == Forum.Board ? "call-board" : "call")
-            .Where(block => forum == Forum.Board || block.By is [] || block.By.Contains(Roles.Members, StringComparer.Ordinal))
+            .Where(block => forum == Forum.Board || block.By is [] || block.By.Contains(AnswerRoles.Members, StringComparer.Ordinal))
             .SelectMany(block => Rule(new(forum, DecisionList.RequestId), RulePart.Request, block, "request"));
 
     // A further way of the same body is a decision of its own, and an exception to the first.
@@ -126,7 +126,7 @@ internal sealed class ReplyRules(ModelReading reading)
         });
         var refusals = needed.Select(needs => new RowException(AskForRefusal(needs), needs.Sources) { Outcome = CountVerdict.Lost });
         var meetings = block["meetings"]
-            .Where(count => Answers.Whole(count.Value) > 1)
+            .Where(count => AnswerParser.Whole(count.Value) > 1)
             .Select(count => new RowCondition($"It must pass at {count.Value} meetings", count.Sources));
         var notes = block["note"].Select(note => new RowCondition(Writing.Capital(note.Value.TrimEnd('.')), note.Sources));
         return row with { Conditions = [.. consents, .. meetings, .. notes], Exceptions = [.. row.Exceptions, .. refusals] };
@@ -135,7 +135,7 @@ internal sealed class ReplyRules(ModelReading reading)
     private string NameIn(ReplyRow needs) => Writing.List(needs.Ids.Select(id => Organ.WithArticle(reading.NameOf(id))), "or");
 
     private string AskForRefusal(ReplyRow needs) =>
-        VoteIn(needs, new(needs.Ids[0] == Roles.Members ? Forum.Members : Forum.Board, DecisionList.OrdinaryId)) is { } vote
+        VoteIn(needs, new(needs.Ids[0] == AnswerRoles.Members ? Forum.Members : Forum.Board, DecisionList.OrdinaryId)) is { } vote
             ? $"Was the consent of {NameIn(needs)} refused? It takes {vote.Words}."
             : $"Was the consent of {NameIn(needs)} refused?";
 
@@ -146,7 +146,7 @@ internal sealed class ReplyRules(ModelReading reading)
     // The vote of a body that must agree to the decision of another.
     private IEnumerable<RuleRow> ConsentTo(Forum forum, ReplyBlock block) =>
         from needs in block["needs"]
-        where needs.Ids.Contains(ModelReading.IdOf(forum), StringComparer.Ordinal)
+        where needs.Ids.Contains(ParsedModelRulebook.IdOf(forum), StringComparer.Ordinal)
         let row = VoteIn(needs, new(forum, DecisionList.ConsentTo(block.Id)))
         where row is not null
         select row with
@@ -256,6 +256,6 @@ internal sealed class ReplyRules(ModelReading reading)
         if (line.Sources.IsEmpty || (RuleWords.Read(key, part, words) ?? RuleWords.Read(key, part, $"{words} of unstated")) is not { } row)
             return null;
         row = row with { Sources = line.Sources, Certainty = Certainty.ReadByModel };
-        return row with { Caution = CitedFigures.Doubt(row) };
+        return row with { Caution = CitedFigureChecker.Doubt(row) };
     }
 }

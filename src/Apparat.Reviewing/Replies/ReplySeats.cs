@@ -6,9 +6,9 @@ namespace Apparat.Reviewing.Replies;
 internal static class ReplySeats
 {
     /// <summary>Null if it has no such row, or one that cannot be read.</summary>
-    public static SeatRow? Of(ModelReading reading)
+    public static SeatRow? Of(ParsedModelRulebook reading)
     {
-        if (reading.Body(Roles.Board) is not { } board || board["filled"].ToList() is not [_, ..] rows)
+        if (reading.Body(AnswerRoles.Board) is not { } board || board["filled"].ToList() is not [_, ..] rows)
             return null;
         var groups = rows.ConvertAll(row => row.Sources.IsEmpty ? null : SeatWords.Read(row.Value, FillerOf));
         foreach (var (row, _) in rows.Zip(groups).Where(pair => pair.Second is null))
@@ -20,7 +20,7 @@ internal static class ReplySeats
                 Sources = [.. rows.SelectMany(row => row.Sources).Distinct()],
             };
 
-        Filler FillerOf(string words)
+        SeatFillingRole FillerOf(string words)
         {
             var id = words.Split(' ')[0].ToLowerInvariant();
             return new(reading.RoleOf(id), reading.NameOf(id));

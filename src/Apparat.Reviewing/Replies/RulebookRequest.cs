@@ -7,7 +7,7 @@ namespace Apparat.Reviewing.Replies;
 internal static class RulebookRequest
 {
     /// <summary>Stands in the request and in the reply, so that no reply is taken for another document or version.</summary>
-    public static string CodeOf(ImmutableArray<string> marks) => Passages.MarkOf(ImportedDocument.Digest(string.Concat(marks)));
+    public static string CodeOf(ImmutableArray<string> marks) => PassageIndex.MarkOf(ImportedDocument.Digest(string.Concat(marks)));
 
     public static string For(ImportedDocument document) => Fill(document, string.Join('\n', Number(document)).Trim());
 
@@ -21,7 +21,7 @@ internal static class RulebookRequest
         // The document comes last, so that nothing in it is taken for a blank.
         return form.ReadToEnd()
             .ReplaceLineEndings("\n")
-            .Replace("{code}", CodeOf(new Passages(document).Marks), StringComparison.Ordinal)
+            .Replace("{code}", CodeOf(new PassageIndex(document).Marks), StringComparison.Ordinal)
             .Replace("{sentences}", sentences, StringComparison.Ordinal);
     }
 

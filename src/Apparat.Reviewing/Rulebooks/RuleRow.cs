@@ -106,12 +106,12 @@ internal sealed record RuleRow(RuleKey Key, RulePart Part)
         };
 
     // The short answer is a label for JSON and for the findings. It has no room for a base, a "plus one" or a number of votes.
-    private Answer Spell(RuleQuestion question)
+    private CanonicalAnswer Spell(RuleQuestion question)
     {
         if (!HasFigure)
-            return Answer.Silent;
+            return CanonicalAnswer.Silent;
         if (Times is [var time, ..])
-            return Answer.Of(time.Least.NominalDays);
+            return CanonicalAnswer.Of(time.Least.NominalDays);
         return
             Counts.FirstOrDefault() is { } count && (question.Kind != AnswerKind.Vote || count is { Amount.IsShare: true, OrNumber: null })
             ? count.Spelling

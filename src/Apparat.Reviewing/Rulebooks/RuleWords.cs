@@ -22,7 +22,7 @@ internal static partial class RuleWords
     [
         .. "against dissent oppose opposition object unless except if including excluding whom which disinterested independent calling petitioner signatory"
             .Split(' ')
-            .Select(Stemming.Stem),
+            .Select(StemTokenizer.Stem),
     ];
 
     [GeneratedRegex(
@@ -192,7 +192,7 @@ internal static partial class RuleWords
     private static CountTest? ReadTest(string words, RulePart part)
     {
         var (tokens, stems) = (ParsedText.Of(words).Tokens, ParsedText.Of(words).Stems);
-        bool Has(params string[] any) => any.Select(Stemming.Stem).Any(stems.Contains);
+        bool Has(params string[] any) => any.Select(StemTokenizer.Stem).Any(stems.Contains);
         if (
             part == RulePart.Majority
             && tokens is [{ Symbol: "atmost" }, { Symbol: Token.Number } most, ..]

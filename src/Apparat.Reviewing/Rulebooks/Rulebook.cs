@@ -8,10 +8,10 @@ namespace Apparat.Reviewing.Rulebooks;
 /// The rules that a person has confirmed or a language model has read, as far as they hold for this version of a document. The page,
 /// the scenario, the answers and the meeting all take a rule from here, and from the built-in reader only if it has no row.
 /// </summary>
-internal sealed class Rulebook(ImmutableArray<RuleRow> confirmed, ModelReading? reading)
+internal sealed class Rulebook(ImmutableArray<RuleRow> confirmed, ParsedModelRulebook? reading)
 {
     /// <summary>Null unless a model has read the document.</summary>
-    public ModelReading? Reading => reading;
+    public ParsedModelRulebook? Reading => reading;
 
     /// <summary>The confirmed row with a key.</summary>
     public RuleRow? this[RuleKey? key] => confirmed.FirstOrDefault(row => row.Key == key);

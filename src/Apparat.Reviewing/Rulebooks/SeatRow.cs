@@ -3,17 +3,17 @@ using Apparat.Reviewing.Page;
 namespace Apparat.Reviewing.Rulebooks;
 
 /// <summary>Who fills some seats: a role of the page, and its name in the document.</summary>
-internal sealed record Filler(string Role, string Name)
+internal sealed record SeatFillingRole(string Role, string Name)
 {
     /// <summary>Those who sit because they hold another office.</summary>
-    public static Filler ByOffice { get; } = new("ex officio", "ex officio");
+    public static SeatFillingRole ByOffice { get; } = new("ex officio", "ex officio");
 
     /// <summary>Whether it is one of those who govern.</summary>
-    public bool IsInsider => Role is Roles.Board or Roles.Chair or Roles.Officer;
+    public bool IsInsider => Role is AnswerRoles.Board or AnswerRoles.Chair or AnswerRoles.Officer;
 
     /// <summary>The names of the roles that have none on the page.</summary>
-    public static ImmutableDictionary<string, string> NamesOf(IEnumerable<Filler> all) =>
-        all.Where(one => !Roles.Named.Contains(one.Role, StringComparer.Ordinal))
+    public static ImmutableDictionary<string, string> NamesOf(IEnumerable<SeatFillingRole> all) =>
+        all.Where(one => !AnswerRoles.Named.Contains(one.Role, StringComparer.Ordinal))
             .DistinctBy(one => one.Role)
             .ToImmutableDictionary(one => one.Role, one => one.Name);
 }
@@ -32,10 +32,10 @@ internal enum SeatAmount
 }
 
 /// <summary>The voting seats that one body fills. Its number counts only if it is exact or a limit.</summary>
-internal sealed record SeatGroup(Filler By, SeatAmount Amount, int Seats = 0)
+internal sealed record SeatGroup(SeatFillingRole By, SeatAmount Amount, int Seats = 0)
 {
     /// <summary>Who must confirm its choice, if anybody.</summary>
-    public Filler? Consent { get; init; }
+    public SeatFillingRole? Consent { get; init; }
 }
 
 /// <summary>Who fills the seats of the board.</summary>
@@ -51,10 +51,10 @@ internal sealed record SeatRow(ImmutableArray<SeatGroup> Groups, Certainty Certa
 
     /// <summary>As a line of the page; null if the page has no answer for it.</summary>
     public PageAnswer? AsAnswer =>
-        Groups.Select(group => group.By).Where(by => by != Filler.ByOffice).ToList() is [_, ..] fillers && !Sources.IsEmpty
-            ? new(Answers.Of(BoardChosenBy, string.Join('+', fillers.Select(by => by.Role))), Sources)
+        Groups.Select(group => group.By).Where(by => by != SeatFillingRole.ByOffice).ToList() is [_, ..] fillers && !Sources.IsEmpty
+            ? new(AnswerParser.Of(BoardChosenBy, string.Join('+', fillers.Select(by => by.Role))), Sources)
             {
-                Named = Filler.NamesOf(fillers),
+                Named = SeatFillingRole.NamesOf(fillers),
                 Seats = this,
             }
             : null;

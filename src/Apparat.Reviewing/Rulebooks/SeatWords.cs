@@ -26,11 +26,11 @@ internal static partial class SeatWords
     public static string Of(SeatRow row, RoleNames names) => string.Join("; ", row.Groups.Select(group => Of(group, names)));
 
     /// <summary>"the Chair".</summary>
-    public static string NameOf(Filler filler, RoleNames names) =>
-        Organ.WithArticle(Roles.Named.Contains(filler.Role, StringComparer.Ordinal) ? names.Of(filler.Role) : filler.Name);
+    public static string NameOf(SeatFillingRole filler, RoleNames names) =>
+        Organ.WithArticle(AnswerRoles.Named.Contains(filler.Role, StringComparer.Ordinal) ? names.Of(filler.Role) : filler.Name);
 
     /// <summary>Null if the words are no groups of seats.</summary>
-    public static List<SeatGroup>? Read(string words, Func<string, Filler> fillerOf)
+    public static List<SeatGroup>? Read(string words, Func<string, SeatFillingRole> fillerOf)
     {
         if (words.Length > MostLetters)
             return null;
@@ -48,15 +48,15 @@ internal static partial class SeatWords
             SeatAmount.Rest => "the rest",
             _ => "some",
         };
-        var by = group.By == Filler.ByOffice ? group.By.Name : $"by {NameOf(group.By, names)}";
+        var by = group.By == SeatFillingRole.ByOffice ? group.By.Name : $"by {NameOf(group.By, names)}";
         return $"{amount} {by}{(group.Consent is { } consent ? $", confirmed by {NameOf(consent, names)}" : "")}";
     }
 
-    private static SeatGroup? ReadGroup(string words, Func<string, Filler> fillerOf)
+    private static SeatGroup? ReadGroup(string words, Func<string, SeatFillingRole> fillerOf)
     {
         if (Group.Match(words) is not { Success: true, Groups: var parts } || ReadAmount(parts["amount"].Value) is not var (amount, seats))
             return null;
-        return new(parts["by"].Success ? fillerOf(parts["by"].Value) : Filler.ByOffice, amount, seats)
+        return new(parts["by"].Success ? fillerOf(parts["by"].Value) : SeatFillingRole.ByOffice, amount, seats)
         {
             Consent = parts["consent"].Success ? fillerOf(parts["consent"].Value) : null,
         };
@@ -71,7 +71,7 @@ internal static partial class SeatWords
         var isOpen = Says("least", "more") || words.EndsWith('-');
         return numbers switch
         {
-            [.., > Answer.MostSeats or < 1] => null,
+            [.., > CanonicalAnswer.MostSeats or < 1] => null,
             [var most] when isLimit => (SeatAmount.AtMost, most),
             [_] when isOpen => (SeatAmount.Rest, 0),
             [var seats] => (SeatAmount.Exactly, seats),

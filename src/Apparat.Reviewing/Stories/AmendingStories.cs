@@ -18,13 +18,13 @@ internal static class AmendingStories
         var the = rules.The(body);
         var it = Inflection.IsPlural(rules[body].Name) ? "them" : "it";
         var voters = rules.Members;
-        var isThin = FewestVotes(norm.Majority, Quorums.Of(rules, body)) < rules.Charter.VotesFor(body, norm.Majority).Needed;
+        var isThin = FewestVotes(norm.Majority, QuorumStories.Of(rules, body)) < rules.Charter.VotesFor(body, norm.Majority).Needed;
         var seats = rules.Seats(body, name);
 
         var fewest = isThin && seats is not null ? FewestVotes(norm.Majority, rules.Sure.Quorum(body)) : null;
-        if (voters is null && !isThin && !Entrenchment.IsBare(norm.Majority))
+        if (voters is null && !isThin && !EntrenchmentStories.IsBare(norm.Majority))
             return Concern.Common(body, $"{the} can change these rules on its own");
-        var severity = voters is not null && Entrenchment.IsBare(norm.Majority) ? Severity.Error : Severity.Warning;
+        var severity = voters is not null && EntrenchmentStories.IsBare(norm.Majority) ? Severity.Error : Severity.Warning;
         var winners = rules.Winners(body, name);
         var ifFewCome = fewest is null ? "" : $" If only a quorum is present, {fewest} votes are enough.";
         var isTooLargeForABoard = rules.Charter.SizeOf(body) > MostSeats && !rules.Doubts.IsConfirmed(BoardAmends);
@@ -46,16 +46,16 @@ internal static class AmendingStories
             Advice = voters is null
                 ? "Count the majority from all members, present or not, and require notice."
                 : $"Let a change take effect only after approval by {rules.The(voters.Value)}.",
-            DependsOn = Topic.Amending,
+            DependsOn = ByLawTopic.Amending,
             Counts = [body],
             Fix = voters is { } members
                 ? new(
                     $"An amendment adopted by {the} takes effect only after approval by {rules.The(members)}, {Approval(rules, members)}.",
-                    (name, Proposal.With(rule, new Consent(members)))
+                    (name, ProposedFix.With(rule, new Consent(members)))
                 )
                 : new(
                     $"An amendment also requires the votes of two thirds of all members of {the}.",
-                    (name, Proposal.With(rule, new Threshold(Threshold.Kind.TwoThirds, Threshold.Of.OfAllMembers)))
+                    (name, ProposedFix.With(rule, new Threshold(Threshold.Kind.TwoThirds, Threshold.Of.OfAllMembers)))
                 ),
         };
     }
@@ -72,11 +72,11 @@ internal static class AmendingStories
     private static string SayWhatRestrains(ReviewContext rules, string provision)
     {
         var clause = rules.Clause(provision);
-        if (rules.Document.Beside(clause, Topic.Veto) is [var veto, ..])
+        if (rules.Document.Beside(clause, ByLawTopic.Veto) is [var veto, ..])
             return $", unless that is vetoed ({DocumentIndex.Cite(veto)})";
         var (limitsChanges, defersToLaw) = (
-            new Topic([TopicPhrase.Limits, TopicPhrase.Change]),
-            new Topic([TopicPhrase.Conflict, TopicPhrase.HigherPapers])
+            new ByLawTopic([TopicPhrase.Limits, TopicPhrase.Change]),
+            new ByLawTopic([TopicPhrase.Conflict, TopicPhrase.HigherPapers])
         );
         if (rules.IsDocument && rules.Document.Beside(clause, limitsChanges).FirstOrDefault(s => !defersToLaw.IsIn(s.Text)) is { } limit)
             return $", as far as {DocumentIndex.Cite(limit)} allows";
@@ -90,11 +90,11 @@ internal static class AmendingStories
         // For a board this is part of the story above; and a binding law overrides what the by-laws ask for.
         if (
             !rules.AreMembers(body)
-            || !Entrenchment.IsBare(norm.Majority)
+            || !EntrenchmentStories.IsBare(norm.Majority)
             || rules.Charter.Norms<AmendmentNorm>().Any(a => rules.IsBinding(a.Name))
         )
             return null;
-        var raised = Proposal.With(rule, new Threshold(Threshold.Kind.TwoThirds, rule.TailOf<Threshold>()?.Base ?? default));
+        var raised = ProposedFix.With(rule, new Threshold(Threshold.Kind.TwoThirds, rule.TailOf<Threshold>()?.Base ?? default));
         // The page does not ask what it takes to win an election.
         var (when, firstVote, change) = rules.IsDocument
             ? ("", "vote to amend these rules", "change the rules for elections")
@@ -113,18 +113,18 @@ internal static class AmendingStories
             ],
             Effect = SayEffectOfBareMajority(rules, name, body),
             Causes = [name],
-            RestsOn = QuotedFor.Figure,
+            RestsOn = QuotationPurpose.Figure,
             // A clause without a figure leaves it to the ordinary majority, unless the document has a higher one for changes.
-            ShownBy = HasHigherMajority(rules, name) ? new([TopicPhrase.Half, TopicPhrase.Change]) : Topic.AnyChange,
+            ShownBy = HasHigherMajority(rules, name) ? new([TopicPhrase.Half, TopicPhrase.Change]) : ByLawTopic.AnyChange,
             // Two thirds of another body may have to propose it first.
             Unless =
             [
                 .. rules
-                    .Document.Beside(rules.Clause(name), Topic.HigherHurdle)
+                    .Document.Beside(rules.Clause(name), ByLawTopic.HigherHurdle)
                     .Intersect(
                         rules
-                            .Document.Beside(rules.Clause(name), Topic.Amending)
-                            .Union(rules.Document.SentencesOf(rules.Clause(name)).Where(s => Topic.AnyChange.IsIn(s)))
+                            .Document.Beside(rules.Clause(name), ByLawTopic.Amending)
+                            .Union(rules.Document.SentencesOf(rules.Clause(name)).Where(s => ByLawTopic.AnyChange.IsIn(s)))
                     ),
             ],
             Needs =
@@ -134,16 +134,16 @@ internal static class AmendingStories
             Question = "Is that one vote all that it takes?",
             Gravity = Concern.OfCommon,
             Advice = "Require two thirds of the votes.",
-            Lacks = rules.Clause(name).DefaultOf is null ? null : Topic.Amending,
-            DependsOn = Topic.Amending,
+            Lacks = rules.Clause(name).DefaultOf is null ? null : ByLawTopic.Amending,
+            DependsOn = ByLawTopic.Amending,
             Counts = [body],
-            Fix = new($"An amendment by {rules.The(body)} requires {Prose.InMotion(raised.By(body).Majority)}.", (name, raised)),
+            Fix = new($"An amendment by {rules.The(body)} requires {QuantityWording.InMotion(raised.By(body).Majority)}.", (name, raised)),
         };
     }
 
     private static string SayEffectOfBareMajority(ReviewContext rules, string provision, OrganId members)
     {
-        var unstated = rules.IsDocument && !Topic.Half.IsIn(rules.WordsOf(provision)) ? "The rules ask for no higher majority. " : "";
+        var unstated = rules.IsDocument && !ByLawTopic.Half.IsIn(rules.WordsOf(provision)) ? "The rules ask for no higher majority. " : "";
         var votes = rules.Seats(members, provision) is null ? "" : $"It takes {rules.Winners(members, provision)}. ";
         var consent = rules.Source.Sentences.FirstOrDefault(s => rules.Source.Answering[AmendmentConsent.Id].Contains(s.Id));
         var approval = consent is null ? "" : $" It may need the approval in {DocumentIndex.Cite(consent)}.";
@@ -170,24 +170,24 @@ internal static class AmendingStories
             Advice = "Leave dissolution to the members, and make it the hardest decision of all.",
             Counts = [norm.By],
             Fix = voters is { } members
-                ? new($"Dissolution requires the approval of {rules.The(members)}.", (name, Proposal.With(rule, new Consent(members))))
-                : new("Dissolution must be resolved at two successive meetings.", (name, Proposal.With(rule, new Successive(2)))),
+                ? new($"Dissolution requires the approval of {rules.The(members)}.", (name, ProposedFix.With(rule, new Consent(members))))
+                : new("Dissolution must be resolved at two successive meetings.", (name, ProposedFix.With(rule, new Successive(2)))),
         };
     }
 
     /// <summary>Whether a majority is surely one of those who take part. "Two thirds of the members" may mean all of them.</summary>
     public static bool IsOfTurnout(ReviewContext rules, string provision, OrganId body) =>
-        (rules.Rule(provision).By(body).Majority.Base == MajorityBase.Present || Topic.VotesCast.IsIn(rules.WordsOf(provision)))
-        && !Topic.OwnQuorum.IsIn(rules.WordsOf(provision))
-        && rules.Document.Beside(rules.Clause(provision), Topic.Turnout).IsEmpty;
+        (rules.Rule(provision).By(body).Majority.Base == MajorityBase.Present || ByLawTopic.VotesCast.IsIn(rules.WordsOf(provision)))
+        && !ByLawTopic.OwnQuorum.IsIn(rules.WordsOf(provision))
+        && rules.Document.Beside(rules.Clause(provision), ByLawTopic.Turnout).IsEmpty;
 
     private static bool HasHigherMajority(ReviewContext rules, string provision) =>
-        !rules.Document.Beside(rules.Clause(provision), Topic.HigherHurdle).IsEmpty
+        !rules.Document.Beside(rules.Clause(provision), ByLawTopic.HigherHurdle).IsEmpty
         || !rules.Document.On(new([TopicPhrase.AnyChange, TopicPhrase.SecondHurdle])).IsEmpty;
 
     private static bool MayNeedTheBoard(ReviewContext rules, string provision, OrganId body) =>
         rules
-            .Document.Beside(rules.Clause(provision), Topic.Limits)
+            .Document.Beside(rules.Clause(provision), ByLawTopic.Limits)
             .Select(s => s.Text)
             .Append(rules.Clause(provision).Says ?? "")
             .Select(ParsedText.Of)
@@ -196,7 +196,7 @@ internal static class AmendingStories
 
     /// <summary>The step to tell where a document narrows the power to amend, since a story cannot say which changes are open.</summary>
     public static string? Limits(ReviewContext rules, string provision) =>
-        rules.IsDocument && rules.Document.Beside(rules.Clause(provision), Topic.Limits) is [_, ..] limits
+        rules.IsDocument && rules.Document.Beside(rules.Clause(provision), ByLawTopic.Limits) is [_, ..] limits
             ? $"How far they can go depends on the exact words of {DocumentIndex.Cite(limits)}."
             : null;
 

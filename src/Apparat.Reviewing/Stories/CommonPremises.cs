@@ -13,7 +13,7 @@ internal static class CommonPremises
             body,
             new(
                 BoardTerm,
-                rules.Term(body) is { } term ? $"Is the term {Prose.Months(term)}?" : "Can they stay without standing again?",
+                rules.Term(body) is { } term ? $"Is the term {QuantityWording.Months(term)}?" : "Can they stay without standing again?",
                 IsExact: true
             )
         );

@@ -266,9 +266,11 @@ internal static class LoopholeStories
 
     /// <summary>The loopholes that a weak point or a question of the review is about.</summary>
     public static IEnumerable<Loophole> Behind(string key) =>
-        Loopholes.All.Where(kind => KeyOf(kind) == key).ToList() is [_] own
+        LoopholeScorer.All.Where(kind => KeyOf(kind) == key).ToList() is [_] own
             ? own
-            : Loopholes.All.Where(kind => Stories[kind].AlsoToldAs?.Any(start => key.StartsWith(start, StringComparison.Ordinal)) == true);
+            : LoopholeScorer.All.Where(kind =>
+                Stories[kind].AlsoToldAs?.Any(start => key.StartsWith(start, StringComparison.Ordinal)) == true
+            );
 
     /// <summary>The same for all weak points that a reader would take for one.</summary>
     public static string FamilyOf(string key) =>
@@ -308,7 +310,7 @@ internal static class LoopholeStories
             // It fails no check, but it is worth a committee's time.
             Gravity = kind == Loophole.Interpreting ? Concern.OfCommon / 2 : null,
             Steps = [rules.Step(story.Step, board, rules.Members ?? board)],
-            Sentences = [.. sentences.Take(Quotations.Most)],
+            Sentences = [.. sentences.Take(QuotationPicker.Most)],
             Question = story.Question,
             Advice = story.Advice,
         };
@@ -319,14 +321,14 @@ internal static class LoopholeStories
     /// <param name="rules">The rules under review.</param>
     /// <param name="board">Their main governing body.</param>
     /// <param name="told">The other concerns. A loophole that one of them tells is left out, but after a yes only if that one is stated.</param>
-    public static IEnumerable<(string Rule, Concern Concern)> Of(ReviewContext rules, OrganId board, List<ToldConcern> told)
+    public static IEnumerable<(string Rule, Concern Concern)> Of(ReviewContext rules, OrganId board, List<ConcernWithEvidence> told)
     {
         var others = told.Where(other => !other.Concern.IsCommon && !IsAnotherMatter(other, board))
             .Select(other => (other.Key, other.IsQuestion))
-            .Concat(rules.Findings.Where(f => f.Rule is ProofRule).Select(f => (Key: f.Rule.Id, IsQuestion: false)))
+            .Concat(rules.Findings.Where(f => f.Rule is ProofreadingRule).Select(f => (Key: f.Rule.Id, IsQuestion: false)))
             .SelectMany(other => Behind(other.Key), (other, kind) => (Kind: kind, other.IsQuestion))
             .ToLookup(other => other.Kind, other => other.IsQuestion);
-        return from kind in Loopholes.All
+        return from kind in LoopholeScorer.All
             where !others[kind].Any(isQuestion => !isQuestion || !rules.Doubts.IsConfirmed(KeyOf(kind)))
             let sentences = SentencesOf(rules, kind)
                 .Union(kind == Loophole.Appointing ? Appointments(rules, board).Concat(SharedChoice(rules)) : [])
@@ -339,7 +341,7 @@ internal static class LoopholeStories
         rules.Charter.Rules.Any(read => read.Clause.Id.Text == sentence.Id && read.Rule.Decider == body);
 
     // The quorum of the board says nothing of that of the members, nor a minority's veto on newcomers of what the board may do.
-    private static bool IsAnotherMatter(ToldConcern other, OrganId board) =>
+    private static bool IsAnotherMatter(ConcernWithEvidence other, OrganId board) =>
         other.Key == "CAP008:minority" || (other.Key.StartsWith("MTG002", StringComparison.Ordinal) && other.Concern.Body == board);
 
     // The sentences that were read as seats which the chair fills, or which the board fills beside those that others fill.
@@ -348,12 +350,13 @@ internal static class LoopholeStories
         where rules.Doubts.IsChair(power.Holder) || (power.Holder == board && rules.Elections(board).Any(other => other.Holder != board))
         where rules.Rule(power.Provision) is not FillsVacancies
         from sentence in rules.Document.SentencesOf(rules.Clause(power.Provision)).Take(1)
-        where !Topic.Helpers.IsIn(sentence.Text)
+        where !ByLawTopic.Helpers.IsIn(sentence.Text)
         select sentence;
 
     // The page says that the members fill only some of the seats.
     private static IEnumerable<CitedSentence> SharedChoice(ReviewContext rules) =>
-        rules.Doubts.Answer(BoardChosenBy)?.Split('+') is [Roles.Members, Roles.Board or Roles.Chair or Roles.Officer, ..]
+        rules.Doubts.Answer(BoardChosenBy)?.Split('+')
+            is [AnswerRoles.Members, AnswerRoles.Board or AnswerRoles.Chair or AnswerRoles.Officer, ..]
             ? rules.Doubts.SentencesFor(BoardChosenBy)
             : [];
 

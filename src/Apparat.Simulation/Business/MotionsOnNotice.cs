@@ -9,17 +9,17 @@ namespace Apparat.Simulation.Business;
 internal sealed class MotionsOnNotice(
     CompiledScenario compiled,
     Clock clock,
-    Journal journal,
-    Compliance compliance,
+    RunJournal journal,
+    ProvisionCompliance compliance,
     Population population,
-    Sittings sittings,
-    Floor floor,
-    Convocation convocation,
-    Menu menu
+    MeetingSchedule sittings,
+    MotionVoteRunner floor,
+    MeetingConvener convocation,
+    MotionMenu menu
 )
 {
     private const int Most = 64;
-    private readonly Item[] _items = new Item[Most];
+    private readonly PendingMotion[] _items = new PendingMotion[Most];
     private int _count;
 
     public void Reset() => _count = 0;
@@ -52,8 +52,8 @@ internal sealed class MotionsOnNotice(
         if (_count == Most)
             return;
         var earliest = compiled.Scenario.Calendar.AfterDays(new Turn(clock.Turn), days).Index;
-        _items[_count++] = new Item(move, power, compiled.ContentKey(move), earliest, called);
-        journal.Note(Noted.PutDown, compiled.ContentKey(move), (ulong)earliest);
+        _items[_count++] = new PendingMotion(move, power, compiled.ContentKey(move), earliest, called);
+        journal.Note(FingerprintEventKind.PutDown, compiled.ContentKey(move), (ulong)earliest);
     }
 
     /// <summary>Whether a motion is put down already.</summary>
@@ -96,12 +96,12 @@ internal sealed class MotionsOnNotice(
     }
 
     // Its mover could move it today.
-    private bool HasObject(in Item item, out Move move, out PowerEffects? power)
+    private bool HasObject(in PendingMotion item, out Move move, out PowerEffects? power)
     {
         menu.Open(item.Move.Sponsor);
         menu.Ask(item.Power, item.Move.Clause, item.Move.Rule);
         return menu.Find(item.Content, out move, out power);
     }
 
-    private readonly record struct Item(Move Move, PowerEffects Power, ulong Content, int Earliest, bool Called);
+    private readonly record struct PendingMotion(Move Move, PowerEffects Power, ulong Content, int Earliest, bool Called);
 }

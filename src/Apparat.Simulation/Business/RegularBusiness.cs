@@ -9,13 +9,13 @@ namespace Apparat.Simulation.Business;
 internal sealed class RegularBusiness(
     CompiledScenario compiled,
     Clock clock,
-    Compliance compliance,
-    Rulebook rulebook,
-    Sittings sittings,
-    Agenda agenda,
-    Menu menu,
+    ProvisionCompliance compliance,
+    RulesInForce rulebook,
+    MeetingSchedule sittings,
+    MoverSelector agenda,
+    MotionMenu menu,
     MotionsOnNotice motionsOnNotice,
-    Renewals renewals,
+    EndOfTermElections renewals,
     Situation scene
 )
 {

@@ -10,14 +10,14 @@ namespace Apparat.Simulation.Business;
 internal sealed class WrittenDecisions(
     CompiledScenario compiled,
     Clock clock,
-    Draws draws,
-    Compliance compliance,
-    Rulebook rulebook,
-    Sittings sittings,
-    Floor floor,
-    Agenda agenda,
-    Menu menu,
-    Petitions petitions,
+    RandomDraws draws,
+    ProvisionCompliance compliance,
+    RulesInForce rulebook,
+    MeetingSchedule sittings,
+    MotionVoteRunner floor,
+    MoverSelector agenda,
+    MotionMenu menu,
+    PetitionCollector petitions,
     Situation scene
 )
 {

@@ -16,27 +16,27 @@ namespace Apparat.Simulation.Changes;
 /// <summary>What heads do month by month without a motion.</summary>
 internal sealed class HeadRoutine(
     CompiledScenario compiled,
-    DeedBook deeds,
-    Founders founders,
+    DeedTracker deeds,
+    FounderAuthority founders,
     Clock clock,
-    Draws draws,
-    Journal journal,
-    Compliance compliance,
-    Rulebook rulebook,
+    RandomDraws draws,
+    RunJournal journal,
+    ProvisionCompliance compliance,
+    RulesInForce rulebook,
     Population population,
-    Seats seats,
-    Officers officers,
+    SeatTable seats,
+    ActingOfficerResolver officers,
     LoyaltyTable loyalties,
-    Sittings sittings,
-    Membership membership,
-    Newcomers newcomers,
-    Rolls rolls,
-    Papers papers,
-    Hearsay hearsay,
-    Struggle struggle,
-    TieBook tieBook,
-    Tenures tenures,
-    Floor floor,
+    MeetingSchedule sittings,
+    BranchMembership membership,
+    NewMemberCohorts newcomers,
+    OrdinaryMemberCounts rolls,
+    DocumentStates papers,
+    PartlyKnownDocuments hearsay,
+    ConflictMemory struggle,
+    TieEditor tieBook,
+    TenureHazards tenures,
+    MotionVoteRunner floor,
     Situation scene
 ) : Routine
 {
@@ -176,7 +176,7 @@ internal sealed class HeadRoutine(
             given?.Applied();
             compliance.Use(Provision);
             struggle.Recants(h) = true;
-            journal.Note(Noted.Recanted, compiled.PersonKey[person], 0);
+            journal.Note(FingerprintEventKind.Recanted, compiled.PersonKey[person], 0);
         }
     }
 
@@ -247,6 +247,6 @@ internal sealed class HeadRoutine(
             return;
         var joining = Part * rate * rolls.Size(members.Index);
         newcomers.Join(members.Index, joining);
-        journal.Note(Noted.Joined, compiled.Organs[members.Index].Key, BitConverter.DoubleToUInt64Bits(joining));
+        journal.Note(FingerprintEventKind.Joined, compiled.Organs[members.Index].Key, BitConverter.DoubleToUInt64Bits(joining));
     }
 }

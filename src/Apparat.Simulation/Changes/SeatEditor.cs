@@ -11,13 +11,13 @@ namespace Apparat.Simulation.Changes;
 internal sealed class SeatEditor(
     CompiledScenario compiled,
     Clock clock,
-    Journal journal,
-    Compliance compliance,
-    Seats seats,
-    Dependences dependences,
-    TieBook tieBook,
-    Tenures tenures,
-    Service service,
+    RunJournal journal,
+    ProvisionCompliance compliance,
+    SeatTable seats,
+    PersonDependenceCache dependences,
+    TieEditor tieBook,
+    TenureHazards tenures,
+    ServiceHistory service,
     Situation scene
 )
 {
@@ -48,7 +48,7 @@ internal sealed class SeatEditor(
         }
         Take(p, flat);
         Appointer[flat] = journal.Hand;
-        journal.Note(Noted.Seated, compiled.PersonKey[p], compiled.SeatKey[flat]);
+        journal.Note(FingerprintEventKind.Seated, compiled.PersonKey[p], compiled.SeatKey[flat]);
         if (journal.Trace is not null)
             Tell(TraceKind.Placed, p, flat);
         LeaveOtherParts(p, seat.Organ.Index);
@@ -65,7 +65,7 @@ internal sealed class SeatEditor(
     public void Install(PersonId person, int organ, int predecessor = -1, int depth = 0)
     {
         // Pools can lead in a circle.
-        if (seats.Sits(person.Index, organ) || depth == Seats.MostAPerson)
+        if (seats.Sits(person.Index, organ) || depth == SeatTable.MostAPerson)
             return;
         if (compiled.Organs[organ].OfficeOf is { } body)
             Install(person, body.Index, seats.HolderOf(organ), depth + 1);
@@ -92,7 +92,7 @@ internal sealed class SeatEditor(
         {
             Take(person, seat);
             Appointer[seat] = -1;
-            journal.Note(Noted.Seated, compiled.PersonKey[person], compiled.SeatKey[seat]);
+            journal.Note(FingerprintEventKind.Seated, compiled.PersonKey[person], compiled.SeatKey[seat]);
         }
     }
 
@@ -116,7 +116,7 @@ internal sealed class SeatEditor(
         tenures.End(seat);
         service.Leaves(person, compiled.SeatOrgan[seat]);
         Touched(person);
-        journal.Note(Noted.Vacated, compiled.PersonKey[person], compiled.SeatKey[seat]);
+        journal.Note(FingerprintEventKind.Vacated, compiled.PersonKey[person], compiled.SeatKey[seat]);
         if (journal.Trace is not null)
             Tell(TraceKind.Left, person, seat);
         LeavePosts(person, compiled.SeatOrgan[seat]);
@@ -157,7 +157,7 @@ internal sealed class SeatEditor(
 
     private void Take(int person, int seat)
     {
-        if (seats.Of(person).Length == Seats.MostAPerson)
+        if (seats.Of(person).Length == SeatTable.MostAPerson)
             Empty(seats.Of(person)[0]);
         seats.Take(person, seat, clock.Turn);
         tenures.Begin(seat, endless: IsHead(person) && !compiled.Organs[compiled.SeatOrgan[seat]].HeadsLeave);

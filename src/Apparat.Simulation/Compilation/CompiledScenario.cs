@@ -13,15 +13,15 @@ internal sealed partial class CompiledScenario
         Scenario = scenario;
         Organs = [.. scenario.Charter.Organs];
         OrgansByKey = [.. Organs.OrderBy(o => o.Key).Select(o => o.Id.Index)];
-        ElectionOrder = Precedence.Of(Organs, OrgansByKey, Scenario.Rules.SelectMany(r => r.Effects()).OfType<SuccessionNorm>());
+        ElectionOrder = ElectionOrderSorter.Of(Organs, OrgansByKey, Scenario.Rules.SelectMany(r => r.Effects()).OfType<SuccessionNorm>());
         Parameters = new ParameterTable(scenario);
         LayOutPersons();
         LayOutSeats();
         LayOutTime();
         LayOutRules();
-        Traits = new TraitTable(scenario, Parameters);
+        Traits = new TraitSampler(scenario, Parameters);
         Question = QuestionOf();
-        Record = new CompiledRecord(scenario);
+        Record = new CompiledSeatRecord(scenario);
         TurnoverSlot =
         [
             .. Organs.Select(o =>
@@ -40,9 +40,9 @@ internal sealed partial class CompiledScenario
     /// <summary>Organs in order of key, so that the order of the file never reaches chance.</summary>
     public int[] OrgansByKey { get; }
     public ParameterTable Parameters { get; }
-    public TraitTable Traits { get; }
+    public TraitSampler Traits { get; }
     public (int DecisiveBody, int Prize) Question { get; }
-    public CompiledRecord Record { get; }
+    public CompiledSeatRecord Record { get; }
     public int[] TurnoverSlot { get; }
 
     /// <summary>For each organ, the number of its ordinary members; -1 where members are persons or delegates.</summary>

@@ -14,22 +14,22 @@ namespace Apparat.Simulation.Elections;
 /// <summary>What happens to those who sit when a term ends: they are confirmed one by one, or a new list leaves some of them out.</summary>
 internal sealed class Reelection(
     CompiledScenario compiled,
-    DeedBook deeds,
-    SharedLists sharedLists,
+    DeedTracker deeds,
+    AllianceSlateShares sharedLists,
     Clock clock,
-    Draws draws,
-    Compliance compliance,
-    Seats seats,
-    Officers officers,
+    RandomDraws draws,
+    ProvisionCompliance compliance,
+    SeatTable seats,
+    ActingOfficerResolver officers,
     LoyaltyTable loyalties,
-    TieBook tieBook,
-    Rotation rotation,
-    Service service,
+    TieEditor tieBook,
+    StaggeredTermRotation rotation,
+    ServiceHistory service,
     SeatEditor seatEditor,
-    Floor floor,
-    Agenda agenda,
+    MotionVoteRunner floor,
+    MoverSelector agenda,
     RunEligibility eligibility,
-    Electorates electorates
+    ElectorateBuilder electorates
 )
 {
     private static readonly Purpose Opening = Purpose.Of("opening");

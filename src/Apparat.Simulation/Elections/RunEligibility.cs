@@ -8,7 +8,7 @@ using Apparat.Simulation.State;
 namespace Apparat.Simulation.Elections;
 
 /// <summary>Who may take and keep a seat in a run, where each rule is followed as often as its share says.</summary>
-internal sealed class RunEligibility(CompiledScenario compiled, Compliance compliance, Seats seats, Situation scene)
+internal sealed class RunEligibility(CompiledScenario compiled, ProvisionCompliance compliance, SeatTable seats, Situation scene)
     : SeatEligibility(compiled.Scenario.Charter)
 {
     private readonly (Qualification Limit, int Provision)[][] _limits = compiled.LimitsBy<Qualification>(q => q.Organs);

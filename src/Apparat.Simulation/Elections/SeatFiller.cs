@@ -13,28 +13,28 @@ namespace Apparat.Simulation.Elections;
 /// <summary>Fills seats: by a head, by electors, by branches, by lot, by seniority. Those seated become loyal to those who seated them.</summary>
 internal sealed class SeatFiller(
     CompiledScenario compiled,
-    DeedBook deeds,
+    DeedTracker deeds,
     Clock clock,
-    Draws draws,
-    Journal journal,
-    Compliance compliance,
+    RandomDraws draws,
+    RunJournal journal,
+    ProvisionCompliance compliance,
     Population population,
-    Seats seats,
-    Officers officers,
+    SeatTable seats,
+    ActingOfficerResolver officers,
     LoyaltyTable loyalties,
-    Sittings sittings,
-    TieBook tieBook,
-    Caretakers caretakers,
+    MeetingSchedule sittings,
+    TieEditor tieBook,
+    InterimSeats caretakers,
     SeatEditor seatEditor,
-    Confirmations confirmations,
-    Candidates candidates,
-    Preferences preferences,
-    Electorates electorates,
-    Delegations delegations,
-    SharedLists sharedLists,
-    Poll poll,
-    JointElection jointElection,
-    Favourites favourites,
+    ConfirmationVotes confirmations,
+    CandidateFinder candidates,
+    CandidateScorer preferences,
+    ElectorateBuilder electorates,
+    DelegateSelector delegations,
+    AllianceSlateShares sharedLists,
+    SingleSeatPoll poll,
+    MultiSeatElection jointElection,
+    NominationDeeds favourites,
     Situation scene
 ) : Ballot
 {
@@ -42,8 +42,8 @@ internal sealed class SeatFiller(
     private readonly Seat[] _open = new Seat[Math.Max(1, compiled.Seats)];
     private readonly Seat[] _other = new Seat[Math.Max(1, compiled.Seats)];
     private readonly Seat[] _empty = new Seat[Math.Max(1, compiled.Seats)];
-    private readonly double[] _utility = new double[Candidates.Most];
-    private readonly double[] _luck = new double[Candidates.Most];
+    private readonly double[] _utility = new double[CandidateFinder.Most];
+    private readonly double[] _luck = new double[CandidateFinder.Most];
     private int _openCount;
     private int _creditHead = -1;
     private double _credit;
@@ -284,8 +284,8 @@ internal sealed class SeatFiller(
             return false;
         _rule = rule.Effects;
         journal.Means = rule.Clause;
-        for (var from = 0; from < seats.In(organ); from += PaperPoll.MostSeats)
-            jointElection.Reelect(new OrganId(organ), from, Math.Min(seats.In(organ), from + PaperPoll.MostSeats), rule, count, this);
+        for (var from = 0; from < seats.In(organ); from += MultiSeatPoll.MostSeats)
+            jointElection.Reelect(new OrganId(organ), from, Math.Min(seats.In(organ), from + MultiSeatPoll.MostSeats), rule, count, this);
         journal.Means = default;
         _rule = null;
         return true;
@@ -351,7 +351,7 @@ internal sealed class SeatFiller(
         return _captured;
     }
 
-    private PersonId Polled(Voters electors, Seat seat, Majority? majority, OrganId? by)
+    private PersonId Polled(VoterTable electors, Seat seat, Majority? majority, OrganId? by)
     {
         candidates.Find(seat, _rule);
         favourites.Nominate((_rule as SelectionEffects)?.Electors, seat.Organ);

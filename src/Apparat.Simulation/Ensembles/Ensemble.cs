@@ -102,7 +102,7 @@ public sealed class Ensemble
     public static ImmutableArray<Column> ColumnsOf(Scenario world) => RunRecorder.Columns(new CompiledScenario(world), Watched.All);
 
     /// <summary>Those of them that hold what a run drew for its faction leaders.</summary>
-    public static IEnumerable<Column> LeaderColumnsOf(Scenario world) => new LeaderColumns(new CompiledScenario(world)).Columns();
+    public static IEnumerable<Column> LeaderColumnsOf(Scenario world) => new LeaderDrawColumns(new CompiledScenario(world)).Columns();
 
     /// <summary>Whether there is such a column.</summary>
     public bool Has(string column) => _index.ContainsKey(column);

@@ -16,7 +16,7 @@ internal sealed class RunRecorder : IRunObserver
     private const double Grain = 1 << 20;
     private readonly CompiledScenario _c;
     private readonly bool _draws;
-    private readonly LeaderColumns _leaders;
+    private readonly LeaderDrawColumns _leaders;
     private readonly ObservedColumns? _observed;
     private readonly double[][] _values;
     private readonly Fingerprint[] _fingerprints;
@@ -108,7 +108,7 @@ internal sealed class RunRecorder : IRunObserver
                 watched.Draws,
                 new(ColumnName.Of(parameter), ColumnType.Real, parameter.Unit, prior.Low, prior.High, parameter.Meaning, parameter.Source)
             );
-        foreach (var column in new LeaderColumns(c).Columns())
+        foreach (var column in new LeaderDrawColumns(c).Columns())
             Add(watched.Draws, column);
         return columns.ToImmutable();
 

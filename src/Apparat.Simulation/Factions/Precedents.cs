@@ -6,7 +6,7 @@ using Apparat.Simulation.State;
 namespace Apparat.Simulation.Factions;
 
 /// <summary>What earlier decisions mean for the next: a decided question rests, and a ban on factions stands.</summary>
-internal sealed class Precedents(CompiledScenario compiled, Draws draws, Compliance compliance, Situation scene)
+internal sealed class Precedents(CompiledScenario compiled, RandomDraws draws, ProvisionCompliance compliance, Situation scene)
 {
     /// <summary>How far from a policy a view must be to be worth a fight: an eighth of the range.</summary>
     public const double WorthAFight = 0.25;

@@ -7,9 +7,9 @@ namespace Apparat.Simulation.History;
 /// <summary>What is dated happens, by date.</summary>
 internal sealed class DatedEvents(
     CompiledScenario compiled,
-    Compliance compliance,
+    ProvisionCompliance compliance,
     Clock clock,
-    Journal journal,
+    RunJournal journal,
     WorldEdit editor,
     Situation scene
 )
@@ -20,7 +20,7 @@ internal sealed class DatedEvents(
         {
             if (turn != clock.Turn || LacksItsClause(happening.Happening))
                 continue;
-            journal.Note(Noted.Happened, key, 0);
+            journal.Note(FingerprintEventKind.Happened, key, 0);
             if (journal.Trace is not null)
                 journal.Tell(
                     new TraceEntry(new Turn(turn), TraceKind.Happened, PersonId.None, PersonId.None, default, default, NumberOf(happening))

@@ -24,7 +24,7 @@ internal sealed class SimulationState
     public SimulationState(CompiledScenario compiled)
     {
         Compiled = compiled;
-        Scene = new Scene(this);
+        Scene = new RunSituation(this);
         Clock = new(Compiled);
         Draws = new(Compiled);
         Journal = new(Clock, Revision);
@@ -52,8 +52,8 @@ internal sealed class SimulationState
         Dependences = new(Compiled, Draws, Compliance, Seats, DependenceTable);
         DryRun = new(Compiled, Draws, Compliance, Population, Seats, Officers, Loyalties, Newcomers, Rolls, Papers, Scene);
         Sanctions = new(Compiled, Draws, Compliance, Blocs, Founders, DryRun, Scene);
-        var stances = new Stances(Compiled, Population, Seats, Deeds, Scene);
-        var pacts = new Pacts(Compiled, Draws, Blocs, Deeds);
+        var stances = new VotingDeeds(Compiled, Population, Seats, Deeds, Scene);
+        var pacts = new AllianceDeeds(Compiled, Draws, Blocs, Deeds);
         Sides = new(Compiled, Loyalties, Draws, Population, Blocs, Sanctions, stances, Scene);
         Stakes = new(Compiled, Draws, Population, Blocs, DryRun, Sanctions, Sides, Scene);
         Gathering = new(Compiled, Revision, Clock, Draws, Compliance, Population, Seats, ElectorClasses, Rolls, NewVoters);
@@ -245,12 +245,12 @@ internal sealed class SimulationState
             NewVoters
         );
         Delegations = new(Compiled, Clock, Draws, Journal, Compliance, Seats, Loyalties, ElectorClasses, Membership, Hearsay);
-        var ballots = new GivenBallots(Compiled, Loyalties, Deeds, Gathering, Candidates, Electorates);
+        var ballots = new BallotDeeds(Compiled, Loyalties, Deeds, Gathering, Candidates, Electorates);
         Poll = new(Compiled, Clock, Draws, Candidates, Preferences, Electorates, ballots);
         PaperPoll = new(Compiled, Clock, Draws, Candidates, Preferences, Electorates, ballots);
         JointElection = new(Compiled, Compliance, Population, Seats, SeatEditor, Eligibility, Candidates, PaperPoll);
         Confirmations = new(Compiled, Compliance, Rulebook, Sittings, Tally);
-        var favourites = new Favourites(Compiled, Officers, Loyalties, Deeds, Candidates, Scene);
+        var favourites = new NominationDeeds(Compiled, Officers, Loyalties, Deeds, Candidates, Scene);
         SeatFiller = new(
             Compiled,
             Deeds,
@@ -362,107 +362,107 @@ internal sealed class SimulationState
     public CompiledScenario Compiled { get; }
     public Situation Scene { get; }
 
-    public Revision Revision { get; } = new();
+    public ChangeCounters Revision { get; } = new();
     public Clock Clock { get; }
-    public Draws Draws { get; }
-    public Journal Journal { get; }
-    public Compliance Compliance { get; }
-    public Rulebook Rulebook { get; }
+    public RandomDraws Draws { get; }
+    public RunJournal Journal { get; }
+    public ProvisionCompliance Compliance { get; }
+    public RulesInForce Rulebook { get; }
     public Population Population { get; }
-    public Seats Seats { get; }
-    public Officers Officers { get; }
+    public SeatTable Seats { get; }
+    public ActingOfficerResolver Officers { get; }
     public LoyaltyTable Loyalties { get; }
-    public Sittings Sittings { get; }
-    public Blocs Blocs { get; }
+    public MeetingSchedule Sittings { get; }
+    public AllianceState Blocs { get; }
     public ElectorClasses ElectorClasses { get; }
 
-    public Membership Membership { get; }
-    public Newcomers Newcomers { get; }
-    public Proxies Proxies { get; }
-    public Rolls Rolls { get; }
+    public BranchMembership Membership { get; }
+    public NewMemberCohorts Newcomers { get; }
+    public ProxyVotes Proxies { get; }
+    public OrdinaryMemberCounts Rolls { get; }
 
-    public Papers Papers { get; }
-    public Hearsay Hearsay { get; }
-    public Postscripts Postscripts { get; }
-    public CommonKnowledge CommonKnowledge { get; }
+    public DocumentStates Papers { get; }
+    public PartlyKnownDocuments Hearsay { get; }
+    public PostscriptAppender Postscripts { get; }
+    public ElectorKnowledge CommonKnowledge { get; }
 
-    public DependenceTable DependenceTable { get; }
-    public Dependences Dependences { get; }
-    public Struggle Struggle { get; }
+    public OrganDependenceTable DependenceTable { get; }
+    public PersonDependenceCache Dependences { get; }
+    public ConflictMemory Struggle { get; }
     public Precedents Precedents { get; }
-    public Founders Founders { get; }
-    public SharedLists SharedLists { get; }
-    public Opinions Opinions { get; }
-    public TieBook TieBook { get; }
-    public Followings Followings { get; }
-    public Contest Contest { get; }
-    public Exposure Exposure { get; }
+    public FounderAuthority Founders { get; }
+    public AllianceSlateShares SharedLists { get; }
+    public OpinionDynamics Opinions { get; }
+    public TieEditor TieBook { get; }
+    public FollowingHistory Followings { get; }
+    public RunAllianceView Contest { get; }
+    public OustingRiskEstimator Exposure { get; }
 
-    public Tenures Tenures { get; }
-    public Rotation Rotation { get; }
-    public Service Service { get; }
+    public TenureHazards Tenures { get; }
+    public StaggeredTermRotation Rotation { get; }
+    public ServiceHistory Service { get; }
     public Suspensions Suspensions { get; }
-    public Caretakers Caretakers { get; }
+    public InterimSeats Caretakers { get; }
     public PersonalTerms PersonalTerms { get; }
-    public Retirements Retirements { get; }
+    public AgeLimitRetirements Retirements { get; }
     public NaturalTurnover NaturalTurnover { get; }
 
     public SeatEditor SeatEditor { get; }
-    public BodySizes BodySizes { get; }
-    public Editor Editor { get; }
-    public DryRun DryRun { get; }
+    public BodyResizer BodySizes { get; }
+    public RunEditor Editor { get; }
+    public MotionDryRun DryRun { get; }
     public HeadRoutine HeadRoutine { get; }
 
-    public Sides Sides { get; }
-    public Sanctions Sanctions { get; }
-    public Stakes Stakes { get; }
-    public Gathering Gathering { get; }
+    public LeaderSides Sides { get; }
+    public OffenceLedger Sanctions { get; }
+    public MotionStakes Stakes { get; }
+    public AssembledVoters Gathering { get; }
     public CastingVotes CastingVotes { get; }
-    public Divisions Divisions { get; }
-    public Onlooker Onlooker { get; }
+    public VoteResponsibility Divisions { get; }
+    public SingleVoterEvaluator Onlooker { get; }
     public ClauseLeanings ClauseLeanings { get; }
-    public MatterQuorums MatterQuorums { get; }
+    public MatterQuorumChecker MatterQuorums { get; }
     public Recusals Recusals { get; }
-    public Tally Tally { get; }
-    public Vetoes Vetoes { get; }
-    public Promises Promises { get; }
+    public MotionTally Tally { get; }
+    public VetoResolver Vetoes { get; }
+    public SeatPromises Promises { get; }
     public Referendums Referendums { get; }
-    public Floor Floor { get; }
+    public MotionVoteRunner Floor { get; }
 
-    public Convocation Convocation { get; }
-    public Attendance Attendance { get; }
-    public Agenda Agenda { get; }
+    public MeetingConvener Convocation { get; }
+    public MeetingQuorumChecker Attendance { get; }
+    public MoverSelector Agenda { get; }
     public MotionsOnNotice MotionsOnNotice { get; }
-    public Petitions Petitions { get; }
-    public DueBusiness DueBusiness { get; }
+    public PetitionCollector Petitions { get; }
+    public DueDocumentBusiness DueBusiness { get; }
     public RegularBusiness RegularBusiness { get; }
     public WrittenDecisions WrittenDecisions { get; }
-    public Motions Motions { get; }
+    public ContentiousBusiness Motions { get; }
 
     public RunEligibility Eligibility { get; }
-    public Candidates Candidates { get; }
-    public Preferences Preferences { get; }
-    public Electorates Electorates { get; }
-    public Delegations Delegations { get; }
-    public Poll Poll { get; }
-    public PaperPoll PaperPoll { get; }
-    public JointElection JointElection { get; }
-    public Confirmations Confirmations { get; }
+    public CandidateFinder Candidates { get; }
+    public CandidateScorer Preferences { get; }
+    public ElectorateBuilder Electorates { get; }
+    public DelegateSelector Delegations { get; }
+    public SingleSeatPoll Poll { get; }
+    public MultiSeatPoll PaperPoll { get; }
+    public MultiSeatElection JointElection { get; }
+    public ConfirmationVotes Confirmations { get; }
     public SeatFiller SeatFiller { get; }
-    public Vacancies Vacancies { get; }
+    public MidTermVacancies Vacancies { get; }
     public Reelection Reelection { get; }
-    public Renewals Renewals { get; }
+    public EndOfTermElections Renewals { get; }
 
-    public FirstTies FirstTies { get; }
-    public FirstDay FirstDay { get; }
+    public FirstDayLoyalties FirstTies { get; }
+    public FirstDaySetup FirstDay { get; }
     public DatedEvents DatedEvents { get; }
-    public RecordedSeats RecordedSeats { get; }
+    public RecordedSeatReplayer RecordedSeats { get; }
 
-    public DeedBook Deeds { get; }
-    public GivenMotions GivenMotions { get; }
-    public GivenPositions GivenPositions { get; }
+    public DeedTracker Deeds { get; }
+    public MotionDeeds GivenMotions { get; }
+    public PolicyPositionDeeds GivenPositions { get; }
 
-    public Placements Placements { get; }
+    public AppointmentDeeds Placements { get; }
 
     /// <summary>Everything that has happened until now, and the state to which it led.</summary>
     public Fingerprint Fingerprint
@@ -470,7 +470,7 @@ internal sealed class SimulationState
         get
         {
             var all = Journal.Events;
-            all.Add(StateOfPlay.Of(this));
+            all.Add(FinalStateFingerprint.Of(this));
             return all.Value;
         }
     }
@@ -536,10 +536,11 @@ internal sealed class SimulationState
     }
 
     /// <summary>Each mechanism that weighs motions has a menu of its own, since one may ask while another is choosing.</summary>
-    public Menu NewMenu() => new(Compiled, Clock, Draws, Compliance, Tally, Floor, Sittings, MatterQuorums, Scene);
+    public MotionMenu NewMenu() => new(Compiled, Clock, Draws, Compliance, Tally, Floor, Sittings, MatterQuorums, Scene);
 
     /// <summary>Only a run that is steered needs one.</summary>
-    public Outlook NewOutlook() => new(Compiled, Seats, Sittings, Deeds, Contest, Floor, Sides, Sanctions, GivenMotions, Placements, Scene);
+    public PlayerViewBuilder NewOutlook() =>
+        new(Compiled, Seats, Sittings, Deeds, Contest, Floor, Sides, Sanctions, GivenMotions, Placements, Scene);
 
-    private Voters NewVoters(int most) => new(Compiled, Population, Seats, Loyalties, Dependences, Stakes, Scene, most);
+    private VoterTable NewVoters(int most) => new(Compiled, Population, Seats, Loyalties, Dependences, Stakes, Scene, most);
 }

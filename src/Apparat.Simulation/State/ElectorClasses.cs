@@ -3,7 +3,7 @@ using Apparat.Simulation.Compilation;
 namespace Apparat.Simulation.State;
 
 /// <summary>The classes in which the electors of each body vote: a class for each head and one for nobody, first those sent by a leader, then the others.</summary>
-internal sealed class ElectorClasses(CompiledScenario compiled, Revision revision, Population population, LoyaltyTable loyalties)
+internal sealed class ElectorClasses(CompiledScenario compiled, ChangeCounters revision, Population population, LoyaltyTable loyalties)
 {
     private const double FreeFollowing = 0.5;
 

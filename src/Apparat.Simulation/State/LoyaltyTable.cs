@@ -7,7 +7,7 @@ using Apparat.Simulation.Compilation;
 namespace Apparat.Simulation.State;
 
 /// <summary>Who is loyal to which head, and who bears a grudge.</summary>
-internal sealed class LoyaltyTable(CompiledScenario compiled, Revision revision, Population population)
+internal sealed class LoyaltyTable(CompiledScenario compiled, ChangeCounters revision, Population population)
 {
     private const sbyte NotWorkedOut = -2;
 

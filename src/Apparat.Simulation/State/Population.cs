@@ -4,13 +4,13 @@ using Apparat.Simulation.Compilation;
 namespace Apparat.Simulation.State;
 
 /// <summary>The people of a run: their traits, positions and membership status.</summary>
-internal sealed class Population(CompiledScenario compiled, Revision revision, Draws draws)
+internal sealed class Population(CompiledScenario compiled, ChangeCounters revision, RandomDraws draws)
 {
     private readonly double[] _lots = new double[compiled.Cadres];
     private readonly Standing[] _standing = new Standing[compiled.Persons];
 
     // A row per person, a column per trait.
-    private readonly double[] _traits = new double[compiled.Persons * TraitTable.Count];
+    private readonly double[] _traits = new double[compiled.Persons * TraitSampler.Count];
 
     // Cadres for whom no trait is drawn begin every run alike, so their rows serve again unless a run has changed one.
     private bool _cadresServeAgain;
@@ -23,10 +23,11 @@ internal sealed class Population(CompiledScenario compiled, Revision revision, D
     /// <summary>A bit per head who is a member.</summary>
     public uint ActiveHeads { get; private set; }
 
-    public double TraitOf(int person, Trait trait) => _traits[(person * TraitTable.Count) + (int)trait];
+    public double TraitOf(int person, Trait trait) => _traits[(person * TraitSampler.Count) + (int)trait];
 
     /// <summary>Where a person stands on each issue.</summary>
-    public ReadOnlySpan<double> PositionsOf(int person) => _traits.AsSpan((person * TraitTable.Count) + (int)Trait.Issue1, compiled.Issues);
+    public ReadOnlySpan<double> PositionsOf(int person) =>
+        _traits.AsSpan((person * TraitSampler.Count) + (int)Trait.Issue1, compiled.Issues);
 
     public bool IsActive(int person) => _standing[person] == Model.Standing.Member;
 
@@ -39,7 +40,7 @@ internal sealed class Population(CompiledScenario compiled, Revision revision, D
 
     public void SetTrait(int person, Trait trait, double value)
     {
-        _traits[(person * TraitTable.Count) + (int)trait] = value;
+        _traits[(person * TraitSampler.Count) + (int)trait] = value;
         if (person >= compiled.People)
             _cadresServeAgain = false;
         revision.MindsChanged();
@@ -47,7 +48,7 @@ internal sealed class Population(CompiledScenario compiled, Revision revision, D
 
     public void ClearTraits(int first, int count)
     {
-        Array.Clear(_traits, first * TraitTable.Count, count * TraitTable.Count);
+        Array.Clear(_traits, first * TraitSampler.Count, count * TraitSampler.Count);
         revision.MindsChanged();
     }
 
@@ -72,7 +73,7 @@ internal sealed class Population(CompiledScenario compiled, Revision revision, D
         var people = compiled.Scenario.Cast.People;
         for (var p = 0; p < people.Length; p++)
         {
-            var own = _traits.AsSpan(p * TraitTable.Count, TraitTable.Count);
+            var own = _traits.AsSpan(p * TraitSampler.Count, TraitSampler.Count);
             compiled.Traits.DrawInto(
                 own,
                 p,
@@ -86,7 +87,7 @@ internal sealed class Population(CompiledScenario compiled, Revision revision, D
         if (_cadresServeAgain)
             return;
         _cadresServeAgain = !compiled.Traits.DrawsForCadres;
-        var cadres = _traits.AsSpan(compiled.People * TraitTable.Count, compiled.Cadres * TraitTable.Count);
+        var cadres = _traits.AsSpan(compiled.People * TraitSampler.Count, compiled.Cadres * TraitSampler.Count);
         compiled.Traits.DrawInto(cadres, compiled.PersonKey.AsSpan(compiled.People, compiled.Cadres), draws.Chance, _lots);
     }
 }

@@ -13,7 +13,7 @@ namespace Apparat.Simulation.Steering;
 public sealed class SteeredRun
 {
     private readonly TurnLoop _loop;
-    private readonly Outlook _outlook;
+    private readonly PlayerViewBuilder _outlook;
     private List<TraceEntry> _entries = [];
     private ulong _seed;
     private int _number;

@@ -39,7 +39,7 @@ public sealed class StoringRunner(IEnsembleRunner inner, EnsembleStore store, bo
         var total = plans.Sum(p => (long)p.Numbers.Length);
         if (missing.Length == 0 && plans is [.., var last])
             progress?.Report(new(total, total, last.WorldName, plans.Count, plans.Count));
-        var rest = progress is null ? null : new AfterStored(progress, total, plans.Count);
+        var rest = progress is null ? null : new ResumedProgress(progress, total, plans.Count);
         await using var played = inner.RunAll(missing, rest, cancel).GetAsyncEnumerator(cancel);
         for (var i = 0; i < plans.Count; i++)
         {
@@ -67,7 +67,7 @@ public sealed class StoringRunner(IEnsembleRunner inner, EnsembleStore store, bo
     }
 
     /// <summary>Counts the stored plans as finished from the start.</summary>
-    private sealed class AfterStored(IProgress<EnsembleProgress> whole, long runs, int plans) : IProgress<EnsembleProgress>
+    private sealed class ResumedProgress(IProgress<EnsembleProgress> whole, long runs, int plans) : IProgress<EnsembleProgress>
     {
         public void Report(EnsembleProgress value) =>
             whole.Report(new(runs - value.Total + value.Done, runs, value.World, plans - value.Of + value.Number, plans));

@@ -11,10 +11,10 @@ namespace Apparat.Simulation.Terms;
 internal sealed class NaturalTurnover(
     CompiledScenario compiled,
     Clock clock,
-    Draws draws,
-    Seats seats,
-    TieBook tieBook,
-    Tenures tenures,
+    RandomDraws draws,
+    SeatTable seats,
+    TieEditor tieBook,
+    TenureHazards tenures,
     SeatEditor seatEditor
 )
 {

@@ -8,16 +8,16 @@ namespace Apparat.Simulation.Terms;
 
 /// <summary>
 /// Terms that run from each member's own first day: a single term of fixed length, a drawn number of years, or the years from a drawn age
-/// at entry to the age limit. People with a date of birth reach that limit in <see cref="Retirements"/>.
+/// at entry to the age limit. People with a date of birth reach that limit in <see cref="AgeLimitRetirements"/>.
 /// </summary>
 internal sealed class PersonalTerms(
     CompiledScenario compiled,
     Clock clock,
-    Draws draws,
-    Journal journal,
-    Compliance compliance,
-    Rulebook rulebook,
-    Seats seats,
+    RandomDraws draws,
+    RunJournal journal,
+    ProvisionCompliance compliance,
+    RulesInForce rulebook,
+    SeatTable seats,
     SeatEditor seatEditor
 )
 {

@@ -66,14 +66,14 @@ public static class Histories
     /// <summary>The running fingerprint of a run after each turn: of everything that happened, and of the whole state.</summary>
     internal static ImmutableArray<Fingerprint> TurnFingerprints(Scenario world, ulong seed, int number)
     {
-        var turns = new StateAfterTurns();
+        var turns = new TurnFingerprinter();
         new TurnLoop(new CompiledScenario(world)).Play(seed, number, turns);
         return [.. turns.Fingerprints];
     }
 
     private static Trace Play(CompiledScenario compiled, TurnLoop loop, ulong seed, int number)
     {
-        var scribe = new Scribe(compiled.Scenario);
+        var scribe = new TraceRecorder(compiled.Scenario);
         var state = loop.State;
         loop.Play(seed, number, scribe);
         state.Journal.Trace = null;
@@ -125,7 +125,7 @@ public static class Histories
         return $"members {follows}{(number <= c.Heads.Length ? ", sent by their leaders" : "")}";
     }
 
-    private sealed class StateAfterTurns : IRunObserver
+    private sealed class TurnFingerprinter : IRunObserver
     {
         public List<Fingerprint> Fingerprints { get; } = [];
 
@@ -136,7 +136,7 @@ public static class Histories
         public void End(SimulationState state) { }
     }
 
-    private sealed class Scribe(Scenario scenario) : IRunObserver
+    private sealed class TraceRecorder(Scenario scenario) : IRunObserver
     {
         public List<TraceEntry> Entries { get; } = [];
         public List<TracedValue> Values { get; } = [];

@@ -9,7 +9,12 @@ namespace Apparat.Simulation.Votes;
 /// The holder of a casting vote breaks a tie, either with a second vote or with their only one. It makes no difference with an odd number
 /// of voters, or where more than a simple majority is needed.
 /// </summary>
-internal sealed class CastingVotes(CompiledScenario compiled, Compliance compliance, Officers officers, Gathering gathering)
+internal sealed class CastingVotes(
+    CompiledScenario compiled,
+    ProvisionCompliance compliance,
+    ActingOfficerResolver officers,
+    AssembledVoters gathering
+)
 {
     private readonly (CastingVoteNorm Norm, CompiledRule Rule)[][] _of = compiled.EffectsBy<CastingVoteNorm>(n => n.Body);
     private readonly double[] _others = new double[gathering.Voters.Most];

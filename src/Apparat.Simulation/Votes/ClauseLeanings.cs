@@ -6,7 +6,7 @@ using Apparat.Simulation.State;
 namespace Apparat.Simulation.Votes;
 
 /// <summary>What clauses themselves add to votes, as one more motive: each as far as its share goes.</summary>
-internal sealed record ClauseLeanings(CompiledScenario Compiled, Rulebook Rulebook, Compliance Compliance) : Motive
+internal sealed record ClauseLeanings(CompiledScenario Compiled, RulesInForce Rulebook, ProvisionCompliance Compliance) : Motive
 {
     /// <summary>Log-odds that everybody adds to the motion on the floor, while recorded motions are weighed.</summary>
     public double Deference { get; set; }

@@ -5,7 +5,7 @@ using Apparat.Simulation.State;
 namespace Apparat.Simulation.Votes;
 
 /// <summary>Keeps people from voting on their own case.</summary>
-internal sealed class Recusals(CompiledScenario compiled, Compliance compliance)
+internal sealed class Recusals(CompiledScenario compiled, ProvisionCompliance compliance)
 {
     private readonly (RecusalNorm Norm, CompiledRule Rule)[][] _in = compiled.EffectsBy<RecusalNorm>(n => n.Body);
 

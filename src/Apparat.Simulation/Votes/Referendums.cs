@@ -10,12 +10,12 @@ namespace Apparat.Simulation.Votes;
 internal sealed class Referendums(
     CompiledScenario compiled,
     Clock clock,
-    Journal journal,
-    Compliance compliance,
-    Rolls rolls,
-    Gathering gathering,
-    MatterQuorums matterQuorums,
-    Tally tally
+    RunJournal journal,
+    ProvisionCompliance compliance,
+    OrdinaryMemberCounts rolls,
+    AssembledVoters gathering,
+    MatterQuorumChecker matterQuorums,
+    MotionTally tally
 )
 {
     private static readonly Purpose Signing = Purpose.Of("signs for a referendum");
@@ -52,7 +52,7 @@ internal sealed class Referendums(
             var asked = move with { By = vote };
             tally.WeighUnhindered(asked, power);
             var stands = tally.CountVotes(asked, content, out var yes, out var no);
-            journal.Note(Noted.Voted, content, ((ulong)yes << 32) | (uint)no);
+            journal.Note(FingerprintEventKind.Voted, content, ((ulong)yes << 32) | (uint)no);
             journal.Tell(
                 new TraceEntry(
                     new Turn(clock.Turn),

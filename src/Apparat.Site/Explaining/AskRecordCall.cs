@@ -7,18 +7,18 @@ namespace Apparat.Site.Explaining;
 /// <summary>Check a statement or answer a question from the record, as <c>apparat claims --ask</c> does.</summary>
 internal sealed record AskRecordCall(string Scenario, string Line) : ScenarioCall(Scenario)
 {
-    public static Claims ClaimsOf(OpenScenario open) => open.Kept(o => Claims.Load(o.Folder!, o.Read!));
+    public static Claims ClaimsOf(LoadedScenario open) => open.Kept(o => Claims.Load(o.Folder!, o.Read!));
 
-    public override Reply Answer(OpenScenario open, Action<double> progress, CancellationToken cancel)
+    public override Reply Answer(LoadedScenario open, Action<double> progress, CancellationToken cancel)
     {
         var answer = ClaimsOf(open).Ask(Line);
-        var citing = new Citing(open.Scenario, inFull: true);
+        var citing = new FactCitationWording(open.Scenario, inFull: true);
         var groups = Groups(answer).Select(g => new FactGroup(g.Heading, [.. g.Facts.Select(citing.Of)])).Where(g => g.Facts.Length > 0);
         var says = answer switch
         {
             { IsOpenQuestion: true, Verdict: Verdict.Supported } => "The record says",
             { Verdict: null or Verdict.NotInTheRecord } => "Apparat cannot answer this from its record",
-            _ => Citing.Of(answer.Verdict.Value),
+            _ => FactCitationWording.Of(answer.Verdict.Value),
         };
         return new() { AskRecord = new($"{answer.Verdict ?? Verdict.NotInTheRecord}", says, [.. groups]) };
     }

@@ -13,12 +13,12 @@ internal sealed record EssayCall(string Scenario, string Name, byte[] Bytes) : C
     /// <summary>What a language model answered to <see cref="EssayView.Request"/>.</summary>
     public string? ReplyText { get; init; }
 
-    public Reply Answer(OpenScenario open, IDocumentPrograms? programs, CancellationToken cancel)
+    public Reply Answer(LoadedScenario open, IDocumentPrograms? programs, CancellationToken cancel)
     {
         var record = AskRecordCall.ClaimsOf(open);
-        var document = Reused(open, new(record, OpenScenario.FolderOf(Scenario), new(Name, Bytes), programs, progress: null, cancel));
+        var document = Reused(open, new(record, LoadedScenario.FolderOf(Scenario), new(Name, Bytes), programs, progress: null, cancel));
         var essay = WithReply(Essay.Of(document, file: null)).Mark(cancel);
-        var citing = new Citing(record.Scenario, inFull: true);
+        var citing = new FactCitationWording(record.Scenario, inFull: true);
         var number = 0;
         return new()
         {
@@ -50,9 +50,9 @@ internal sealed record EssayCall(string Scenario, string Name, byte[] Bytes) : C
     }
 
     // In a browser the built-in reader takes many seconds, which a pasted reply should not cost again.
-    private EssayDocument Reused(OpenScenario open, EssayDocument document)
+    private EssayDocument Reused(LoadedScenario open, EssayDocument document)
     {
-        var (recent, key) = (open.Kept(_ => new Recent<EssayDocument>(1)), $"{document.Request.Code} {Name}");
+        var (recent, key) = (open.Kept(_ => new RecentResultCache<EssayDocument>(1)), $"{document.Request.Code} {Name}");
         return recent.Find(key) ?? recent.Add(key, document);
     }
 

@@ -11,9 +11,9 @@ namespace Apparat.Site.Explaining;
 /// <summary>Everything that the pages show without simulating. It is answered when the site is built.</summary>
 internal sealed record ExplanationCall(string Scenario) : ScenarioCall(Scenario)
 {
-    public override Reply Answer(OpenScenario open, Action<double> progress, CancellationToken cancel)
+    public override Reply Answer(LoadedScenario open, Action<double> progress, CancellationToken cancel)
     {
-        var (scenario, experiments, claims) = (open.Scenario, Experiments.Of(open), AskRecordCall.ClaimsOf(open));
+        var (scenario, experiments, claims) = (open.Scenario, ExperimentRunner.Of(open), AskRecordCall.ClaimsOf(open));
         var results =
             experiments.Known.For(scenario, FitFile.Find(open.Folder!, scenario).Fit, cancel).GetAwaiter().GetResult()
             ?? throw new RefusedCallException(
@@ -21,20 +21,20 @@ internal sealed record ExplanationCall(string Scenario) : ScenarioCall(Scenario)
             );
         var answer = new CaseAnswer(open.Folder!, scenario, cancel);
         var report = answer.Report(results.AsKnown($"apparat explain {Scenario}"), answer.OfTheRecord(isAsFiled: true));
-        var lesson = new LessonSheets(
+        var lesson = new LessonHandouts(
             scenario,
             [.. answer.Opening, answer.OnTheModel(results)],
             Cards.ClaimsOf(scenario.Cards, claims.Ledger),
             on => results.Wins(results.Trials.Cards(on)).Share
         );
         var menu = WhatIf.Menu(scenario);
-        var citing = new Citing(scenario, inFull: true);
+        var citing = new FactCitationWording(scenario, inFull: true);
         var view = new ExplanationView(
             scenario.Question!.Text,
             report.Lead[0],
             answer.History.Faces.ToString(),
             answer.Page(results, report, isOnSite: true).Article.ToString(),
-            $"A run is one replay by the computer, from {Figures.Day(scenario.Calendar.From)} on, with assumed inputs. {new ModelWording(results).Winning}",
+            $"A run is one replay by the computer, from {Figures.Day(scenario.Calendar.From)} on, with assumed inputs. {new SimulationWording(results).Winning}",
             $"Who has a seat in {scenario.Charter[scenario.Question.Prize].NameInText} at the end (% of runs)",
             [.. scenario.Cards.Select(c => new CardView(c.Name, c.Worked, c.Played, Facts(c.Evidence), Facts(c.Counter)))],
             CardStudy.OneByOne(scenario.Cards.Length).ToDictionary(on => on, on => experiments.Try(new(Scenario, 0, CardsOn: on), cancel)),
@@ -43,8 +43,8 @@ internal sealed record ExplanationCall(string Scenario) : ScenarioCall(Scenario)
                 .Where(entry => entry.Result.Change is not null)
                 .ToDictionary(),
             TimeLine.Of(claims),
-            SheetHtml.Of(EssayPlan.Of(scenario, answer.Opening)).ToString(),
-            string.Concat(lesson.Both.Select(SheetHtml.Of)),
+            HandoutHtml.Of(EssayPlan.Of(scenario, answer.Opening)).ToString(),
+            string.Concat(lesson.Both.Select(HandoutHtml.Of)),
             [.. scenario.Lesson.Terms.Select(t => new Passage(t.Term, t.Meaning))],
             Facts(scenario.Lesson.Aftermath),
             [.. scenario.Lesson.ForTeachers]

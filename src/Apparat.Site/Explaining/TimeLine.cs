@@ -30,7 +30,7 @@ internal sealed record TimeLine(string Title, RecordMonth[] Months, int StartAt,
         var scenario = claims.Scenario;
         var (first, question) = (scenario.Calendar.From, scenario.Question!);
         var body = scenario.Charter[question.Prize].NameInText;
-        var citing = new Citing(scenario, inFull: true);
+        var citing = new FactCitationWording(scenario, inFull: true);
         var months = Enumerable
             .Range(0, MonthOf(scenario.Calendar.Until) + 1)
             .Select(first.AddMonths)
@@ -48,7 +48,7 @@ internal sealed record TimeLine(string Title, RecordMonth[] Months, int StartAt,
                             Reporting.Figures.Month(month.From),
                             ClaimPhrases.Of(month),
                             month.From.Year,
-                            $"In {body} at the end of the month: {AnswerWording.And(members[i].Select(p => scenario[p].Name))}."
+                            $"In {body} at the end of the month: {ExplanationWording.And(members[i].Select(p => scenario[p].Name))}."
                         )
                 ),
             ],

@@ -148,10 +148,10 @@ public sealed class CaptureGame
     )
     {
         ArgumentNullException.ThrowIfNull(graph);
-        return new Reading(graph, struck ?? ImmutableHashSet<string>.Empty, mean ?? (p => p.Prior.Mean), about).Game();
+        return new GameBuilder(graph, struck ?? ImmutableHashSet<string>.Empty, mean ?? (p => p.Prior.Mean), about).Game();
     }
 
-    private sealed class Reading
+    private sealed class GameBuilder
     {
         private readonly InfluenceGraph _graph;
         private readonly IReadOnlySet<string> _struck;
@@ -165,7 +165,7 @@ public sealed class CaptureGame
         private readonly Dictionary<OrganId, int> _classOf = [];
         private readonly Dictionary<OrganId, int> _blocOf = [];
 
-        public Reading(InfluenceGraph graph, IReadOnlySet<string> struck, Func<Parameter, double> mean, IReadOnlySet<int>? about)
+        public GameBuilder(InfluenceGraph graph, IReadOnlySet<string> struck, Func<Parameter, double> mean, IReadOnlySet<int>? about)
         {
             _graph = graph;
             _struck = struck;

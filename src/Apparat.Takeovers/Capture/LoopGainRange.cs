@@ -158,7 +158,7 @@ public sealed class LoopGains
             ? rules.SelectMany(Shares).Concat(confirmers.Select(c => (c.Name, c.Confirm.Share)))
             : [];
 
-    private static IEnumerable<(string Name, Parameter Share)> Shares(SelectionOf rule) =>
+    private static IEnumerable<(string Name, Parameter Share)> Shares(SelectionBreakdown rule) =>
         rule
             .Lists.Select(l => (l.Name, l.List.Share))
             .Concat(rule.Confirms.Select(c => (c.Name, c.Confirm.Share)))

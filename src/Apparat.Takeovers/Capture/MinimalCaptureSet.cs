@@ -18,8 +18,8 @@ public sealed record CaptureSets(
 
 /// <summary>
 /// Finds the fewest seats that lead to control: best-first branch and bound over closed states, for each of the
-/// <see cref="CaptureParts"/>. Seats of a class are alike, so a state counts them; each step meets one more hurdle; states reached before
-/// are not opened again; the bound is <see cref="CaptureBound"/>.
+/// <see cref="CaptureGameSplitter"/>. Seats of a class are alike, so a state counts them; each step meets one more hurdle; states reached before
+/// are not opened again; the bound is <see cref="CaptureLowerBound"/>.
 /// </summary>
 public static class MinimalCaptureSet
 {
@@ -50,9 +50,9 @@ public static class MinimalCaptureSet
         ArgumentNullException.ThrowIfNull(game);
         ArgumentNullException.ThrowIfNull(target);
         if (target.Any(h => h.Quota > game.Size(h.Bloc)))
-            return new CaptureSets(null, [], IsExact: true, CaptureBound.Never, 0);
+            return new CaptureSets(null, [], IsExact: true, CaptureLowerBound.Never, 0);
         var parts = new List<CaptureSets>();
-        foreach (var part in CaptureParts.Of(game, target))
+        foreach (var part in CaptureGameSplitter.Of(game, target))
         {
             var search = new Search(part.Game, part.Target, cancel);
             parts.Add(search.Run(mostStates, mostWork - work));
@@ -62,7 +62,7 @@ public static class MinimalCaptureSet
             parts.TrueForAll(p => p.Size is not null) ? parts.Sum(p => p.Size) : null,
             parts.TrueForAll(p => p.Size is not null) ? Together(game, parts) : [],
             parts.TrueForAll(p => p.IsExact),
-            parts.Exists(p => p.Size is null) ? CaptureBound.Never : parts.Sum(p => p.AtLeast),
+            parts.Exists(p => p.Size is null) ? CaptureLowerBound.Never : parts.Sum(p => p.AtLeast),
             parts.Sum(p => p.States)
         );
     }
@@ -119,12 +119,12 @@ public static class MinimalCaptureSet
     private sealed class Search(CaptureGame game, IReadOnlyList<Hurdle> target, CancellationToken cancel)
     {
         private readonly Closure _closure = new(game);
-        private readonly Dictionary<int[], State> _seen = new(new Alike());
+        private readonly Dictionary<int[], State> _seen = new(new IntArrayComparer());
         private readonly PriorityQueue<State, (int Bound, int Depth)> _queue = new();
         private readonly List<State> _goals = [];
         private readonly List<int> _first = [];
         private readonly bool[] _partly = PartlyHanded(game);
-        private readonly CaptureBound _bound = new(game, target, cancel);
+        private readonly CaptureLowerBound _bound = new(game, target, cancel);
 
         public long Work => _bound.Work;
 
@@ -162,7 +162,7 @@ public static class MinimalCaptureSet
                 }
             }
             return best == int.MaxValue
-                ? new CaptureSets(null, [], IsExact: true, CaptureBound.Never, _seen.Count)
+                ? new CaptureSets(null, [], IsExact: true, CaptureLowerBound.Never, _seen.Count)
                 : new CaptureSets(best, Sets(), IsExact: true, best, _seen.Count);
         }
 
@@ -186,7 +186,7 @@ public static class MinimalCaptureSet
                 state.Ways.Clear();
                 state.Opened = false;
                 var more = _bound.Of(held, state.Made, _first);
-                if (more < CaptureBound.Never)
+                if (more < CaptureLowerBound.Never)
                     _queue.Enqueue(state, (cost + more, -cost));
             }
             if (from is not null)
@@ -223,7 +223,7 @@ public static class MinimalCaptureSet
 
         private ImmutableArray<ImmutableArray<(SeatClass, int)>> Sets()
         {
-            var sets = new HashSet<int[]>(new Alike());
+            var sets = new HashSet<int[]>(new IntArrayComparer());
             var visits = 0;
             foreach (var goal in _goals)
                 Back(goal, new int[game.Classes.Length]);
@@ -244,7 +244,7 @@ public static class MinimalCaptureSet
             [.. seats.Select((n, c) => (Class: game.Classes[c], Seats: n)).Where(x => x.Seats > 0)];
     }
 
-    private sealed class Alike : IEqualityComparer<int[]>
+    private sealed class IntArrayComparer : IEqualityComparer<int[]>
     {
         public bool Equals(int[]? x, int[]? y) => x.AsSpan().SequenceEqual(y);
 

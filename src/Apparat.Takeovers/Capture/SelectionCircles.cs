@@ -12,13 +12,13 @@ internal sealed class SelectionCircles
     private readonly SelectionMatrix _matrix;
     private readonly int[] _groupOf;
     private readonly List<int[]> _groups;
-    private readonly Dictionary<int, Returns> _prepared = [];
+    private readonly Dictionary<int, ReturnProbabilitySolver> _prepared = [];
     private readonly Dictionary<int, double[]> _gains = [];
 
     public SelectionCircles(SelectionMatrix matrix)
     {
         _matrix = matrix;
-        _groups = StrongGroups.Of(matrix.Size, b => [.. matrix.ChoosersOf(b).Select(c => c.Node)]);
+        _groups = StronglyConnectedGroups.Of(matrix.Size, b => [.. matrix.ChoosersOf(b).Select(c => c.Node)]);
         _groupOf = new int[matrix.Size];
         for (var g = 0; g < _groups.Count; g++)
         {
@@ -99,7 +99,7 @@ internal sealed class SelectionCircles
                 if (_groupOf[chooser] == _groupOf[node])
                     steps[i].Add((Array.BinarySearch(group, chooser), share));
                 else
-                    Returns.Add(leaves[i], ends(chooser), share);
+                    ReturnProbabilitySolver.Add(leaves[i], ends(chooser), share);
             }
         }
         return Prepared(_groupOf[node]).Ends(steps, leaves);
@@ -110,12 +110,12 @@ internal sealed class SelectionCircles
     private bool Fits(int node, int chooser) =>
         _groupOf[chooser] < _groupOf[node] || chooser == node || (_groupOf[chooser] == _groupOf[node] && _matrix[node, chooser] > 0);
 
-    private Returns Prepared(int group)
+    private ReturnProbabilitySolver Prepared(int group)
     {
         if (!_prepared.TryGetValue(group, out var prepared))
         {
             var nodes = _groups[group];
-            _prepared[group] = prepared = new Returns([
+            _prepared[group] = prepared = new ReturnProbabilitySolver([
                 .. nodes.Select(b =>
                     (IReadOnlyList<int>)
                         [.. _matrix.ChoosersOf(b).Where(c => _groupOf[c.Node] == group).Select(c => Array.BinarySearch(nodes, c.Node))]
@@ -129,14 +129,14 @@ internal sealed class SelectionCircles
     private static double[] Apart(List<(int To, double Share)>[] steps, double[] leaves)
     {
         var gains = new double[steps.Length];
-        foreach (var part in StrongGroups.Of(steps.Length, i => [.. steps[i].Where(s => s.Share > 0).Select(s => s.To)]))
+        foreach (var part in StronglyConnectedGroups.Of(steps.Length, i => [.. steps[i].Where(s => s.Share > 0).Select(s => s.To)]))
         {
             var inside = part.Select((state, i) => (state, i)).ToDictionary(x => x.state, x => x.i);
             var own = part.Select(i =>
                     steps[i].Where(s => s.Share > 0 && inside.ContainsKey(s.To)).Select(s => (inside[s.To], s.Share)).ToList()
                 )
                 .ToList();
-            var returns = new Returns([.. own.Select(s => (IReadOnlyList<int>)[.. s.Select(x => x.Item1)])]).Of(
+            var returns = new ReturnProbabilitySolver([.. own.Select(s => (IReadOnlyList<int>)[.. s.Select(x => x.Item1)])]).Of(
                 own,
                 [.. part.Select(i => leaves[i] + steps[i].Where(s => !inside.ContainsKey(s.To)).Sum(s => s.Share))]
             )!;

@@ -41,7 +41,8 @@ public sealed class SelectionMatrix
     public ImmutableArray<int> Roots { get; }
 
     /// <summary>Share in [0,1] of the seats of node b that node a effectively chooses; 0 in the row of a root.</summary>
-    public double this[int b, int a] => Array.BinarySearch(_rows[b], (a, 0), ByNode.Instance) is >= 0 and var at ? _rows[b][at].Share : 0;
+    public double this[int b, int a] =>
+        Array.BinarySearch(_rows[b], (a, 0), NodeComparer.Instance) is >= 0 and var at ? _rows[b][at].Share : 0;
 
     /// <summary>Share in [0,1] of the seats of node b chosen by nobody the charter knows; 0 in the row of a root.</summary>
     public double Outside(int b) => _outside[b];
@@ -77,7 +78,7 @@ public sealed class SelectionMatrix
         // The leader of a body in parts is counted in the part where they sit.
         var organs = node.Organs.Where(o => !Graph.IsJoint(o) && !Graph.Charter.HasParts(node.Organs[0])).ToArray();
         var rows = organs.Select(o => RowOf(o, value)).ToArray();
-        var by = new Choosers();
+        var by = new ChooserShares();
         for (var i = 0; i < organs.Length; i++)
         {
             if (rows[i] is not null)
@@ -94,7 +95,7 @@ public sealed class SelectionMatrix
     }
 
     // Who chose an organ. Where that was its own head or body, who chose those: until somebody else comes up, or one of them again, which is a return.
-    private void Follow(int node, OrganId[] organs, Choosers?[] rows, int at, double share, bool[] asked, Choosers by)
+    private void Follow(int node, OrganId[] organs, ChooserShares?[] rows, int at, double share, bool[] asked, ChooserShares by)
     {
         if (rows[at] is not { } row)
         {
@@ -118,21 +119,21 @@ public sealed class SelectionMatrix
     }
 
     // Null if no rule fills the organ.
-    private Choosers? RowOf(OrganId organ, Func<string, Parameter, double> value)
+    private ChooserShares? RowOf(OrganId organ, Func<string, Parameter, double> value)
     {
         var (rules, confirmers) = Graph.Selection[organ.Index];
-        Choosers? row = null;
+        ChooserShares? row = null;
         foreach (var rule in rules)
-            (row ??= new Choosers()).Add(RowOf(rule, organ, value), 1.0 / rules.Length);
+            (row ??= new ChooserShares()).Add(RowOf(rule, organ, value), 1.0 / rules.Length);
         foreach (var (name, influence) in confirmers)
-            Confirm(row ??= new Choosers { Outside = 1 }, influence, organ, value(name, influence.Share));
+            Confirm(row ??= new ChooserShares { Outside = 1 }, influence, organ, value(name, influence.Share));
         return row;
     }
 
-    private Choosers RowOf(SelectionOf rule, OrganId organ, Func<string, Parameter, double> value)
+    private ChooserShares RowOf(SelectionBreakdown rule, OrganId organ, Func<string, Parameter, double> value)
     {
         // Lists and consents are tails: they act where their head does, and its reference has none of them.
-        var head = new Choosers();
+        var head = new ChooserShares();
         var rest = 1.0;
         foreach (var (name, list, closes) in rule.Lists)
         {
@@ -154,20 +155,20 @@ public sealed class SelectionMatrix
         var decided = value(rule.Name, rule.Share);
         if (decided >= 1)
             return head;
-        var row = new Choosers();
+        var row = new ChooserShares();
         row.Add(head, decided);
-        row.Add(rule.Otherwise is { } reference ? RowOf(reference, organ, value) : new Choosers { Outside = 1 }, 1 - decided);
+        row.Add(rule.Otherwise is { } reference ? RowOf(reference, organ, value) : new ChooserShares { Outside = 1 }, 1 - decided);
         return row;
     }
 
-    private void Confirm(Choosers row, Influence influence, OrganId organ, double share)
+    private void Confirm(ChooserShares row, Influence influence, OrganId organ, double share)
     {
         var part = 0.5 * share;
         row.Scale(1 - part);
         Give(row, influence.From, organ, part);
     }
 
-    private void Give(Choosers row, OrganId holder, OrganId organ, double share)
+    private void Give(ChooserShares row, OrganId holder, OrganId organ, double share)
     {
         if (!Graph.IsJoint(holder) && Graph[holder].Index == Graph[organ].Index)
         {
@@ -179,7 +180,7 @@ public sealed class SelectionMatrix
     }
 
     // Who chooses, in shares; what a body and its heads choose of each other is kept apart.
-    private sealed class Choosers
+    private sealed class ChooserShares
     {
         public SortedList<int, double> By { get; } = [];
 
@@ -192,7 +193,7 @@ public sealed class SelectionMatrix
 
         public void AddWithin(int organ, double share) => Raise(Within, organ, share);
 
-        public void Add(Choosers other, double weight)
+        public void Add(ChooserShares other, double weight)
         {
             foreach (var (node, share) in other.By)
                 Add(node, weight * share);
@@ -220,9 +221,9 @@ public sealed class SelectionMatrix
         }
     }
 
-    private sealed class ByNode : IComparer<(int Node, double Share)>
+    private sealed class NodeComparer : IComparer<(int Node, double Share)>
     {
-        public static ByNode Instance { get; } = new();
+        public static NodeComparer Instance { get; } = new();
 
         public int Compare((int Node, double Share) x, (int Node, double Share) y) => x.Node.CompareTo(y.Node);
     }

@@ -83,7 +83,7 @@ public sealed class VoteHoldings
         var place = Organs.Select((o, i) => (o, i)).ToDictionary(x => x.o, x => x.i);
         return
         [
-            .. StrongGroups
+            .. StronglyConnectedGroups
                 .Of(Organs.Length, i => [.. HeldBy(Organs[i]).Select(h => place[h.Body])])
                 .Where(g => g.Length > 1 || HeldBy(Organs[g[0]]).Any(h => h.Body == Organs[g[0]]))
                 .OrderBy(g => g[0])

@@ -62,7 +62,7 @@ public sealed class Appointees
     }
 
     // The body that fills the seats, and the one that draws up the only slate.
-    private List<OrganId> Choosers(SelectionOf rule)
+    private List<OrganId> Choosers(SelectionBreakdown rule)
     {
         var lists = rule.Lists.Where(l => l.List.Decides).Select(l => l.List.From).Where(_reached.ContainsKey).ToList();
         if (lists.Count > 0)

@@ -9,7 +9,7 @@ public sealed class InfluenceGraph
     private readonly CharterOrder _order;
     private readonly ILookup<OrganId, SelectionRule> _filling;
     private readonly Lazy<
-        ImmutableArray<(ImmutableArray<SelectionOf> Rules, ImmutableArray<(string Name, Influence Confirm)> Confirmers)>
+        ImmutableArray<(ImmutableArray<SelectionBreakdown> Rules, ImmutableArray<(string Name, Influence Confirm)> Confirmers)>
     > _selection;
     private readonly Lazy<ILookup<int, InfluenceEdge>> _ordinaryTo;
     private readonly Lazy<ILookup<int, InfluenceEdge>> _from;
@@ -81,8 +81,10 @@ public sealed class InfluenceGraph
     /// <summary>
     /// For each organ the rules that fill it, those for casual vacancies only where there is no other, and the powers that must confirm.
     /// </summary>
-    internal ImmutableArray<(ImmutableArray<SelectionOf> Rules, ImmutableArray<(string Name, Influence Confirm)> Confirmers)> Selection =>
-        _selection.Value;
+    internal ImmutableArray<(
+        ImmutableArray<SelectionBreakdown> Rules,
+        ImmutableArray<(string Name, Influence Confirm)> Confirmers
+    )> Selection => _selection.Value;
 
     /// <summary>Reads the graph of a charter.</summary>
     public static InfluenceGraph Of(Charter charter)
@@ -202,7 +204,7 @@ public sealed class InfluenceGraph
         {
             var at = starts.Where(n => n >= first).ToArray();
             var place = at.Select((node, i) => (node, i)).ToDictionary(x => x.node, x => x.i);
-            return StrongGroups
+            return StronglyConnectedGroups
                 .Of(at.Length, i => [.. steps[at[i]].Where(s => place.ContainsKey(s.To)).Select(s => place[s.To])])
                 .Where(g => g.Length > 1 || steps[at[g[0]]].Any(s => s.To == at[g[0]]))
                 .Select(g => g.Select(i => at[i]).ToHashSet())
@@ -325,13 +327,13 @@ public sealed class InfluenceGraph
         }
     }
 
-    private (ImmutableArray<SelectionOf>, ImmutableArray<(string, Influence)>) SelectionFor(OrganId organ)
+    private (ImmutableArray<SelectionBreakdown>, ImmutableArray<(string, Influence)>) SelectionFor(OrganId organ)
     {
         var rules = Index.Filling(organ).ToList();
         if (rules.Exists(r => !IsCasual(r.Head)))
             rules.RemoveAll(r => IsCasual(r.Head));
         return (
-            [.. rules.Select(r => SelectionOf.Of(Index, r.Name, r.Head, organ))],
+            [.. rules.Select(r => SelectionBreakdown.Of(Index, r.Name, r.Head, organ))],
             [.. Index.Confirming(organ).Select(c => (c.Name, c.Influence))]
         );
     }

@@ -20,7 +20,7 @@ internal sealed class ProvisionIndex
     private readonly Lazy<ILookup<OrganId, (string Name, OrganId Office)>> _sitting;
     private readonly Lazy<ILookup<OrganId, string>> _sittingBy;
     private readonly Lazy<ILookup<OrganId, OrganId>> _offices;
-    private readonly ConcurrentDictionary<(Provision, Provision), ILookup<OrganId, Influence>> _holds = new(new SameWords());
+    private readonly ConcurrentDictionary<(Provision, Provision), ILookup<OrganId, Influence>> _holds = new(new ProvisionPairComparer());
 
     public ProvisionIndex(InfluenceGraph graph)
     {
@@ -128,7 +128,7 @@ internal sealed class ProvisionIndex
         );
 
     // Words are records: two that say the same are equal, but reading them to find out takes longer than looking again.
-    private sealed class SameWords : IEqualityComparer<(Provision, Provision)>
+    private sealed class ProvisionPairComparer : IEqualityComparer<(Provision, Provision)>
     {
         public bool Equals((Provision, Provision) x, (Provision, Provision) y) =>
             ReferenceEquals(x.Item1, y.Item1) && ReferenceEquals(x.Item2, y.Item2);

@@ -42,7 +42,7 @@ public sealed record Censures(OrganId Body, ImmutableArray<OrganId> Targets) : P
             foreach (var person in now.Contenders)
             {
                 if (person != moves.Setter && now.IsActive(person) && now.Belongs(person, target))
-                    moves.Add(moves.By(By(Body), person, target.Index, now[Loss], Removal.Bias, MoveKind.Removal));
+                    moves.Add(moves.By(By(Body), person, target.Index, now[Loss], RemovalMotions.Bias, MoveKind.Removal));
             }
         }
     }

@@ -63,7 +63,7 @@ public sealed record Condemns(OrganId Body) : Power
             if (person == moves.Setter || !now.IsActive(person) || Distance(now, person) is var distance && distance <= own)
                 continue;
             var loss = Math.Min(1, now[Loss] * distance);
-            moves.Add(moves.By(By(Body), person, Body.Index, loss, Removal.Bias + (now[Ease] * distance), MoveKind.Removal));
+            moves.Add(moves.By(By(Body), person, Body.Index, loss, RemovalMotions.Bias + (now[Ease] * distance), MoveKind.Removal));
         }
     }
 

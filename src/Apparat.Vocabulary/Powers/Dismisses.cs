@@ -83,12 +83,12 @@ public sealed record Dismisses(OrganId Body, ImmutableArray<OrganId> Targets) : 
     private void Propose(Situation now, MoveList moves)
     {
         foreach (var target in Targets)
-            Removal.Offer(now, moves, By(Body), target);
+            RemovalMotions.Offer(now, moves, By(Body), target);
     }
 
-    private Phrase Wording(Situation now, in Move move) => Removal.Asks(move);
+    private Phrase Wording(Situation now, in Move move) => RemovalMotions.Asks(move);
 
-    private void CarryOut(in Move move, WorldEdit edit) => Removal.Vacate(move, new OrganId(move.Object), edit);
+    private void CarryOut(in Move move, WorldEdit edit) => RemovalMotions.Vacate(move, new OrganId(move.Object), edit);
 
     private void Work(Routine routine)
     {

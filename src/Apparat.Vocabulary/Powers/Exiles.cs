@@ -32,7 +32,7 @@ public sealed record Exiles(OrganId Body) : Power
         foreach (var person in now.Contenders)
         {
             if (now.StandingOf(person) == Standing.Expelled && !now.Recants(person))
-                moves.Add(moves.By(By(Body), person, Body.Index, 0, Removal.Bias));
+                moves.Add(moves.By(By(Body), person, Body.Index, 0, RemovalMotions.Bias));
         }
     }
 

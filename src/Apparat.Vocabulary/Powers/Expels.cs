@@ -33,7 +33,7 @@ public sealed record Expels(OrganId Body, ImmutableArray<OrganId> Targets) : Pow
     private void Propose(Situation now, MoveList moves)
     {
         foreach (var target in Targets)
-            Removal.Offer(now, moves, By(Body), target, ofMembership: true);
+            RemovalMotions.Offer(now, moves, By(Body), target, ofMembership: true);
     }
 
     private Phrase Wording(Situation now, in Move move) => $"to expel {move.Struck}";

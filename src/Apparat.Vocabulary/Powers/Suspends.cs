@@ -32,7 +32,7 @@ public sealed record Suspends(OrganId Body, ImmutableArray<OrganId> Targets) : P
     private void Propose(Situation now, MoveList moves)
     {
         foreach (var target in Targets)
-            Removal.Offer(now, moves, By(Body), target, ofMembership: true);
+            RemovalMotions.Offer(now, moves, By(Body), target, ofMembership: true);
     }
 
     private Phrase Wording(Situation now, in Move move) => $"to suspend {move.Struck}";

@@ -47,20 +47,26 @@ public static class BodyGames
             .. decisions.Select(d => new BodyGame(
                 d.Way.Majority,
                 d.Clauses,
-                SecondKeys.Add(Game(body, d.Way.Majority, present), charter, body, d.Way.Keys, (other, by) => Game(other, by, null))
+                ConsentingBodyFinder.Add(
+                    Game(body, d.Way.Majority, present),
+                    charter,
+                    body,
+                    d.Way.Keys,
+                    (other, by) => Game(other, by, null)
+                )
             )),
         ];
 
         VotingGame Game(OrganId among, Majority majority, int? there) =>
             holdings.Bodies.Contains(among)
-                ? HeldVotes.Game(holdings, among, majority)
-                : new Meeting(charter, charter[among], there).Game(majority);
+                ? VoteHolderGameBuilder.Game(holdings, among, majority)
+                : new BodyVoters(charter, charter[among], there).Game(majority);
     }
 
     // Rules under which the same majority decides and the same others must agree make one game.
-    private static (Majority Majority, ImmutableArray<SecondKey> Keys, string Text) WayOf(CharterOrder order, Rule rule, OrganId body)
+    private static (Majority Majority, ImmutableArray<ConsentingBody> Keys, string Text) WayOf(CharterOrder order, Rule rule, OrganId body)
     {
-        var (majority, keys) = (rule.By(body).Majority, SecondKeys.Of(order, rule, body));
+        var (majority, keys) = (rule.By(body).Majority, ConsentingBodyFinder.Of(order, rule, body));
         return (majority, keys, $"{majority} {string.Join(' ', keys)}");
     }
 
@@ -81,7 +87,7 @@ public static class BodyGames
         (rule is Power power && power.Holder == body) || rule.Influences.Any(i => i.From == body);
 
     /// <summary>Who votes in a body: ordinary seats, one entry a part of a joint meeting, and perhaps an office with a casting vote.</summary>
-    private sealed class Meeting
+    private sealed class BodyVoters
     {
         private readonly Organ _organ;
         private readonly ImmutableArray<Player> _ordinary;
@@ -90,7 +96,7 @@ public static class BodyGames
         private readonly int _seats;
         private readonly string _aside;
 
-        public Meeting(Charter charter, Organ organ, int? present)
+        public BodyVoters(Charter charter, Organ organ, int? present)
         {
             _organ = organ;
             IEnumerable<Organ> all = organ.Joins.IsEmpty ? [organ] : organ.Joins.Select(j => charter[j]);

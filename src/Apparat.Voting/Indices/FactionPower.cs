@@ -19,7 +19,7 @@ public static class FactionPower
     )
     {
         ArgumentNullException.ThrowIfNull(game);
-        var unions = Union.Of(game);
+        var unions = PlayerUnion.Of(game);
         var m = unions.Sum(u => u.Copies);
         var values = indices.Select(_ => new Fraction[game.Players.Length]).ToArray();
         foreach (var union in unions)
@@ -29,7 +29,7 @@ public static class FactionPower
             var layers =
                 StateLayers.Build(between, [], VotingPower.MostSteps, cancel)
                 ?? throw new InvalidOperationException("The game between these factions has too many states to be counted.");
-            var counts = Counting.Swings(layers, c => between.Classes[c].Colour == 1 ? 1 : p + 1, cancel);
+            var counts = ExactSwingCounter.Swings(layers, c => between.Classes[c].Colour == 1 ? 1 : p + 1, cancel);
             for (var i = 0; i < indices.Length; i++)
             {
                 var weights = new Fraction?[counts.Winning.Length];

@@ -31,7 +31,7 @@ public sealed record Interaction(Fraction Shapley, Fraction Banzhaf)
         var layers =
             StateLayers.Build(simple, first, VotingPower.MostSteps, cancel)
             ?? throw new InvalidOperationException("The game has too many states for interactions.");
-        var counting = new SizeCounting<BigInteger>(layers, _ => 1, cancel);
+        var counting = new CoalitionSizeCounting<BigInteger>(layers, _ => 1, cancel);
         var others = simple.Players - t;
         // The t-fold difference: + where all say yes, with a change of sign for each who says no.
         var difference = new BigInteger[others + 1];

@@ -63,17 +63,17 @@ public sealed class SimpleGame
     public static SimpleGame Of(VotingGame game, IReadOnlyList<int>? colours = null)
     {
         ArgumentNullException.ThrowIfNull(game);
-        return Of([.. game.Players.Select((p, i) => new Entry([i], p.Count, colours?[i] ?? 0, [(i, 1)]))], game.Wins);
+        return Of([.. game.Players.Select((p, i) => new PlayerGroup([i], p.Count, colours?[i] ?? 0, [(i, 1)]))], game.Wins);
     }
 
     /// <summary>The game in which every union but one is a single player of colour 0; members of that one are players of colour 1.</summary>
-    internal static SimpleGame Between(VotingGame game, ImmutableArray<Union> unions, Union split)
+    internal static SimpleGame Between(VotingGame game, ImmutableArray<PlayerUnion> unions, PlayerUnion split)
     {
         var outside = unions
             .Select(u => u == split ? u with { Copies = u.Copies - 1 } : u)
             .Where(u => u.Copies > 0)
-            .Select(u => new Entry([], u.Copies, 0, u.Weighs(game)));
-        var inside = split.Entries.Select(i => new Entry([i], split.IsFaction ? game.Players[i].Count : 1, 1, [(i, 1)]));
+            .Select(u => new PlayerGroup([], u.Copies, 0, u.Weighs(game)));
+        var inside = split.Entries.Select(i => new PlayerGroup([i], split.IsFaction ? game.Players[i].Count : 1, 1, [(i, 1)]));
         return Of([.. outside, .. inside], game.Wins);
     }
 
@@ -100,13 +100,13 @@ public sealed class SimpleGame
     /// </summary>
     internal (int Verdict, uint Rests) Settle(uint holding, uint possible) => _wins.Settle(holding, possible);
 
-    private static SimpleGame Of(ImmutableArray<Entry> entries, Winning wins)
+    private static SimpleGame Of(ImmutableArray<PlayerGroup> entries, Winning wins)
     {
         var rules = new List<QuotaRule>();
         var tree = Compile(wins, rules);
         if (rules.Count > MostRules)
             throw new ArgumentException($"A game may have {MostRules} different quota rules, not {rules.Count}.", nameof(wins));
-        static long WeightOf(QuotaRule rule, Entry e) => e.Weighs.Sum(w => rule.Weights[w.Player] * w.Times);
+        static long WeightOf(QuotaRule rule, PlayerGroup e) => e.Weighs.Sum(w => rule.Weights[w.Player] * w.Times);
 
         var groups = entries
             .Select((e, i) => (Entry: e, Place: i, Kind: string.Join(',', rules.Select(r => WeightOf(r, e)).Prepend(e.Colour))))
@@ -159,7 +159,7 @@ public sealed class SimpleGame
     }
 
     // Count players each of whom weighs as those together do.
-    private sealed record Entry(ImmutableArray<int> Members, int Count, int Colour, ImmutableArray<(int Player, int Times)> Weighs);
+    private sealed record PlayerGroup(ImmutableArray<int> Members, int Count, int Colour, ImmutableArray<(int Player, int Times)> Weighs);
 
     private sealed record Node(int Rule, int Needed, ImmutableArray<Node> Parts)
     {
@@ -205,19 +205,19 @@ public sealed class SimpleGame
 /// <param name="Entries">Their places among the players of the game.</param>
 /// <param name="Copies">How many such unions there are: more than one for identical players who are in no faction.</param>
 /// <param name="IsFaction">False for players in no faction: each is a union alone.</param>
-internal sealed record Union(ImmutableArray<int> Entries, int Copies, bool IsFaction)
+internal sealed record PlayerUnion(ImmutableArray<int> Entries, int Copies, bool IsFaction)
 {
     /// <summary>The factions of a game, then everyone who is in none.</summary>
-    public static ImmutableArray<Union> Of(VotingGame game)
+    public static ImmutableArray<PlayerUnion> Of(VotingGame game)
     {
         var inFaction = game.Factions.SelectMany(f => f.Members).ToHashSet();
         return
         [
-            .. game.Factions.Where(f => !f.Members.IsEmpty).Select(f => new Union(f.Members, 1, IsFaction: true)),
+            .. game.Factions.Where(f => !f.Members.IsEmpty).Select(f => new PlayerUnion(f.Members, 1, IsFaction: true)),
             .. Enumerable
                 .Range(0, game.Players.Length)
                 .Where(i => !inFaction.Contains(i))
-                .Select(i => new Union([i], game.Players[i].Count, IsFaction: false)),
+                .Select(i => new PlayerUnion([i], game.Players[i].Count, IsFaction: false)),
         ];
     }
 

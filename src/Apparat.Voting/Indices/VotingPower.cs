@@ -113,7 +113,7 @@ public static class VotingPower
             return Enumerated(game, simple, progress, cancel);
         if (simple.IsOneRule && simple.Players > CheapCounts && simple.Classes.Length > 2)
         {
-            if (request.Exact && WeightCounting.Fits(simple) && WeightCounting.Cost(simple) <= MostAdditions)
+            if (request.Exact && CoalitionWeightCounting.Fits(simple) && CoalitionWeightCounting.Cost(simple) <= MostAdditions)
                 return Weighed(game, simple, progress, cancel);
             if (!request.Exact && WeightedQuadrature.Reach(simple) <= MostReach && WeightedQuadrature.Cost(simple) <= MostAdditions)
                 return Integrated(game, simple, progress, cancel);
@@ -121,7 +121,7 @@ public static class VotingPower
         var layers = StateLayers.Build(simple, [], MostSteps, cancel);
         if (layers is null)
             return Sampled(game, simple, request, "the game is too large for an exact calculation", progress, cancel);
-        var cells = SizeCounting<ulong>.Cells(layers);
+        var cells = CoalitionSizeCounting<ulong>.Cells(layers);
         return request.Exact || cells <= (simple.Players <= CheapCounts * 2 ? MostCells : MostBigCells)
             ? Layered(game, simple, layers, request, cancel)
             : LayeredByQuadrature(game, simple, layers, progress, cancel);
@@ -129,7 +129,7 @@ public static class VotingPower
 
     private static PowerAnswer Enumerated(VotingGame game, SimpleGame simple, IProgress<double>? progress, CancellationToken cancel)
     {
-        var census = Enumeration.Of(simple, progress, cancel);
+        var census = CoalitionEnumeration.Of(simple, progress, cancel);
         var types = simple.Classes.Length < simple.Players;
         var method = new PowerMethod(
             types ? "enumeration of equal types (mixed-radix Gray code)" : "enumeration of all coalitions (Gray code)",
@@ -152,7 +152,7 @@ public static class VotingPower
 
     private static PowerAnswer Weighed(VotingGame game, SimpleGame simple, IProgress<double>? progress, CancellationToken cancel)
     {
-        var swings = WeightCounting.Swings(simple, progress, cancel);
+        var swings = CoalitionWeightCounting.Swings(simple, progress, cancel);
         var method = new PowerMethod(
             "dynamic programming over weights and sizes, in whole numbers",
             "the game has one quota, and you asked for fractions",
@@ -190,7 +190,7 @@ public static class VotingPower
             Invariant($"{layers.AllStates:N0} states in {layers.Order.Length} layers"),
             IsExact: true
         );
-        var swings = Counting.Swings(layers, cancel);
+        var swings = ExactSwingCounter.Swings(layers, cancel);
         return request.Exact || simple.Players <= MostPlayersInFractions
             ? Answer(game, simple, method, swings, null, [])
             : Answer(game, simple, method, swings.Rounded(), null, swings);
@@ -222,7 +222,7 @@ public static class VotingPower
         CancellationToken cancel
     )
     {
-        var sampled = OrderSampling.Of(simple, request.HalfWidth, request.MostSamples, request.Seed, progress, cancel);
+        var sampled = PlayerOrderSampling.Of(simple, request.HalfWidth, request.MostSamples, request.Seed, progress, cancel);
         var method = new PowerMethod(
             "random orders with their reverses (Monte Carlo), 95% empirical Bernstein intervals",
             why,

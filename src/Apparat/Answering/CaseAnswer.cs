@@ -15,13 +15,13 @@ internal sealed class CaseAnswer
 {
     private readonly string _name;
     private readonly Scenario _scenario;
-    private readonly Contest? _contest;
-    private readonly Findings _findings;
-    private readonly AuthorsText _author;
-    private readonly Chain _chain;
-    private readonly Chiefs? _chiefs;
+    private readonly OfficeHolderVotes? _contest;
+    private readonly QuotableFigures _findings;
+    private readonly AuthoredAnswer _author;
+    private readonly EvidenceChain _chain;
+    private readonly LeaderPrecedents? _chiefs;
     private readonly bool _opensInAuthorsWords;
-    private readonly Recounted? _recounted;
+    private readonly RecountResults? _recounted;
     private readonly List<string> _notices;
 
     /// <summary>Reads the votes, the evidence and the author's text that lie beside a scenario, as far as there are any.</summary>
@@ -33,12 +33,12 @@ internal sealed class CaseAnswer
     {
         (_name, _scenario, Votes) = (name, scenario, Recount.Of(name, scenario, cancel: cancel));
         _recounted = Votes is null ? null : new(Votes.Record, Votes.UsualNewcomers);
-        _contest = _recounted is null ? null : Contest.Of(_recounted, scenario);
+        _contest = _recounted is null ? null : OfficeHolderVotes.Of(_recounted, scenario);
         var file = name == ScenarioFile.StandardInput ? "" : Path.GetFullPath(ScenarioFile.Find(name));
         var (path, stem) = (Path.GetDirectoryName(file) ?? "", Path.GetFileNameWithoutExtension(file));
-        var folder = new TableFolder(path, scenario.Sources, cancel);
+        var folder = new RecountFileLoader(path, scenario.Sources, cancel);
         // The game reports the mistakes of its story.
-        History = new(scenario, new TableFolder(path, [], cancel).Yaml(SeatHistory.StoryFile));
+        History = new(scenario, new RecountFileLoader(path, [], cancel).Yaml(SeatHistory.StoryFile));
         _findings = new(_contest);
         _findings.Add("contenders left", History.Left);
         _findings.Add("veterans at the top", History.Veterans);
@@ -53,7 +53,7 @@ internal sealed class CaseAnswer
         Opening = _author.Opening();
         _opensInAuthorsWords = !Opening.IsEmpty;
         if (!_opensInAuthorsWords && _contest is not null)
-            Opening = [new ContestWording(_contest).OnTheOffice, .. new ContestWording(_contest).Reasons];
+            Opening = [new OfficeHolderWording(_contest).OnTheOffice, .. new OfficeHolderWording(_contest).Reasons];
     }
 
     public Recount? Votes { get; }
@@ -67,15 +67,15 @@ internal sealed class CaseAnswer
     public IEnumerable<string> Notices => _notices.Concat(_author.Notices);
 
     /// <summary>The opening, from the model where the record gives none.</summary>
-    public ImmutableArray<string> OpeningWith(ModelResults results)
+    public ImmutableArray<string> OpeningWith(SimulationResults results)
     {
-        var model = new ModelWording(results);
+        var model = new SimulationWording(results);
         string[] paragraphs = Opening.IsEmpty ? [model.Verdict, OnTheModel(results), model.Winning] : [.. Opening, model.Miss ?? ""];
         return [.. paragraphs.Where(paragraph => paragraph.Length > 0)];
     }
 
     /// <summary>What the runs show, in a paragraph.</summary>
-    public string OnTheModel(ModelResults results) => new ModelWording(results).Summary(_author.ModelLimits());
+    public string OnTheModel(SimulationResults results) => new SimulationWording(results).Summary(_author.ModelLimits());
 
     /// <summary>A frame with the judged claims, and with the saved beliefs if the scenario is run as it is filed.</summary>
     public Frame OfTheRecord(bool isAsFiled)
@@ -91,24 +91,24 @@ internal sealed class CaseAnswer
     }
 
     /// <summary>The opening and every table.</summary>
-    public Report Report(ModelResults results, Frame frame)
+    public Report Report(SimulationResults results, Frame frame)
     {
         var counted = _recounted is null ? [] : RecountReport.Counts(_recounted, _contest);
         var record = new Report("", [], [_chain.Section, .. counted, .. new[] { _chiefs?.Section }.OfType<Section>()], []);
-        var runs = results.Report with { Sections = [.. results.Report.Sections, new ModelWording(results).Table] };
+        var runs = results.Report with { Sections = [.. results.Report.Sections, new SimulationWording(results).Table] };
         return ExplanationReport.Around(runs, _scenario, frame with { Recount = record }, OpeningWith(results));
     }
 
     /// <param name="results">What the runs show.</param>
     /// <param name="report">From <see cref="Report"/>.</param>
     /// <param name="isOnSite">Whether what comes next is a link, or else a command.</param>
-    public AnswerPage Page(ModelResults results, Report report, bool isOnSite)
+    public AnswerPage Page(SimulationResults results, Report report, bool isOnSite)
     {
-        var model = new ModelWording(results);
+        var model = new SimulationWording(results);
         model.AddTo(_findings);
         ImmutableArray<PagePart> parts = [.. Parts(model), .. _name == ScenarioFile.StandardInput ? [] : new[] { Next(isOnSite) }];
         var holder = _scenario.Question!.Holder;
-        var picture = _chiefs is null ? null : new ChiefsPicture(_chiefs, _scenario[holder].Name).Figure(_author.OnChiefs());
+        var picture = _chiefs is null ? null : new LeaderTenuresPicture(_chiefs, _scenario[holder].Name).Figure(_author.OnChiefs());
         // The part on the votes has their names already.
         var sections = report.Sections.RemoveAll(s => s.Id == RecountReport.Names && _contest is not null);
         return new(report with { Sections = sections, Colophon = [.. Notices, .. report.Colophon] }, parts)
@@ -119,23 +119,23 @@ internal sealed class CaseAnswer
     }
 
     // The tables lie next to the scenario, or among the shipped ones.
-    private Chiefs? ReadChiefs(TableFolder own, string path)
+    private LeaderPrecedents? ReadChiefs(RecountFileLoader own, string path)
     {
         if (_author.TablesOfChiefs is not { } name)
             return null;
         var places = ScenarioFile.Shelves().Prepend(path).Select(shelf => Path.Combine(shelf, name.Text));
-        if (places.FirstOrDefault(place => File.Exists(Path.Combine(place, Chiefs.Terms))) is not { } found)
+        if (places.FirstOrDefault(place => File.Exists(Path.Combine(place, LeaderPrecedents.Terms))) is not { } found)
         {
             own.Diagnostics.Error(
                 "APP880",
                 name.Span,
-                $"There is no such folder with {Chiefs.Terms}.",
+                $"There is no such folder with {LeaderPrecedents.Terms}.",
                 repair: "Name it as seen from this file."
             );
             return null;
         }
-        var tables = new TableFolder(found, [], own.Cancel);
-        return Chiefs.Read(tables) ?? throw Recount.Errors(tables, found);
+        var tables = new RecountFileLoader(found, [], own.Cancel);
+        return LeaderPrecedents.Read(tables) ?? throw Recount.Errors(tables, found);
     }
 
     private PagePart InTheAuthorsWords(PagePart part) =>
@@ -148,11 +148,11 @@ internal sealed class CaseAnswer
             }
             : part;
 
-    private IEnumerable<PagePart> Parts(ModelWording model) =>
+    private IEnumerable<PagePart> Parts(SimulationWording model) =>
         [.. OfTheEvidence().Select(InTheAuthorsWords), .. OfTheModel(model), .. Closing().Select(InTheAuthorsWords)];
 
     // An author's words on the model are about the scenario as it is filed. Where the record answers, the model takes less room.
-    private IEnumerable<PagePart> OfTheModel(ModelWording model)
+    private IEnumerable<PagePart> OfTheModel(SimulationWording model)
     {
         if (model.Powers(hasCount: _contest is not null) is { } powers)
             yield return model.IsChanged ? powers : WithLimits(InTheAuthorsWords(powers));
@@ -177,15 +177,15 @@ internal sealed class CaseAnswer
         if (_contest is not null)
         {
             // The general opening has these sentences already.
-            var (wording, isNews) = (new ContestWording(_contest), _opensInAuthorsWords);
+            var (wording, isNews) = (new OfficeHolderWording(_contest), _opensInAuthorsWords);
             var majorities = $"{wording.Majorities} {wording.Allies}".Trim();
-            yield return new("votes", wording.OnMajorities, isNews ? majorities : "", new VotesPicture(_contest).Figure);
+            yield return new("votes", wording.OnMajorities, isNews ? majorities : "", new HolderVotesPicture(_contest).Figure);
             if (_contest.Seats is { } seats)
                 yield return new(
                     "seats",
-                    ContestWording.OnSeats(seats),
+                    OfficeHolderWording.OnSeats(seats),
                     isNews ? wording.Seats : "",
-                    SeatsPicture.Of(seats, _contest.SeatsBefore)
+                    LostSeatsPicture.Of(seats, _contest.SeatsBefore)
                 );
         }
     }
@@ -200,18 +200,18 @@ internal sealed class CaseAnswer
                 "after",
                 "What came after",
                 "",
-                Sourced("dates", [.. lesson.Aftermath.Select(new Citing(_scenario, inFull: true).Of)])
+                Sourced("dates", [.. lesson.Aftermath.Select(new FactCitationWording(_scenario, inFull: true).Of)])
             );
     }
 
     private static Html Sourced(string kind, ImmutableArray<Passage> facts) =>
-        $"<div class=\"{kind}\">{Html.Each(facts, f => SheetHtml.Line(f with { Source = "" }))}</div>\n{Marks.Closed("Sources", facts.Select(f => new Passage(f.Lead, f.Source)))}";
+        $"<div class=\"{kind}\">{Html.Each(facts, f => HandoutHtml.Line(f with { Source = "" }))}</div>\n{PictureElements.Closed("Sources", facts.Select(f => new Passage(f.Lead, f.Source)))}";
 
     private PagePart Next(bool isOnSite)
     {
         (string Title, string Address, Html Here)[] all =
         [
-            ("Plan an essay", "explain&part=plan", SheetHtml.Of(EssayPlan.Of(_scenario, Opening))),
+            ("Plan an essay", "explain&part=plan", HandoutHtml.Of(EssayPlan.Of(_scenario, Opening))),
             ("Check an essay", "explain&part=essay", Type($"claims {_name} --essay essay.docx")),
             ("Teach", "explain&part=lesson", Type($"cards {_name}")),
             ("What if …?", "explain&part=what-if", Type($"what-if {_name}")),
@@ -233,7 +233,7 @@ internal sealed class CaseAnswer
             "next",
             "Next",
             "",
-            $"<div class=\"next\">{ways}</div>\n{more}{Html.If(terms.Any(), Marks.Closed("Words explained", terms))}"
+            $"<div class=\"next\">{ways}</div>\n{more}{Html.If(terms.Any(), PictureElements.Closed("Words explained", terms))}"
         );
 
         static Html Type(string command) => $"<p>Type: <code>apparat {Html.Verbatim(command)}</code></p>";

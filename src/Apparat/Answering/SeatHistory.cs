@@ -81,7 +81,7 @@ internal sealed class SeatHistory(Scenario scenario, Node? story)
     {
         var name = scenario[person].Name;
         var look = story?["people"]?[name]?["look"] is { } listed ? listed.Items.DefaultIfEmpty(listed).Select(item => item.Text) : [];
-        return $"<svg class=\"face {ColourOf(scenario, person)}\" viewBox=\"0 0 64 64\" aria-hidden=\"true\">{Reporting.Answers.Faces.Of(name, look)}</svg>";
+        return $"<svg class=\"face {ColourOf(scenario, person)}\" viewBox=\"0 0 64 64\" aria-hidden=\"true\">{Reporting.Answers.ContenderPortraits.Of(name, look)}</svg>";
     }
 
     private Html Lane(PersonId person)

@@ -50,8 +50,8 @@ internal static class CalendarWords
             : (length.Value * length.Unit) switch
             {
                 7 => "week",
-                Numbers.Month => "month",
-                12 * Numbers.Month => "year",
+                NumberTokenReader.Month => "month",
+                12 * NumberTokenReader.Month => "year",
                 _ => null,
             };
 }

@@ -6,10 +6,10 @@ namespace Apparat.Assisting;
 /// <summary><c>count</c>: the sums of quoted rules, with what the assistant may have overlooked.</summary>
 internal static class CountTool
 {
-    public static JsonObject Run(QuotedDocument document, ByLawDocument? answered, Arguments call, CancellationToken cancel)
+    public static JsonObject Run(QuotableDocument document, ByLawDocument? answered, ToolArguments call, CancellationToken cancel)
     {
         document.Require(Quotations(call));
-        var count = new CheckedCount(document, call);
+        var count = new QuotedRuleEvaluation(document, call);
         var quoted = count.Tests.SelectMany(test => test.Test.Quotation.Sentences).Select(sentence => sentence.Passage.Id).ToHashSet();
         return new()
         {
@@ -20,21 +20,21 @@ internal static class CountTool
             ["checked"] = count.Tests.Any(test => test.Doubt is not null)
                 ? "Sums checked, but a test with assistants_reading is not borne out by its quotation, as Apparat reads that. Read it again. If you are right, keep the test and tell the user that it is your reading."
                 : "Quotations and sums checked. Which clauses apply is your reading.",
-            ["tests"] = JsonList.Of(count.Tests, Show),
+            ["tests"] = JsonArrays.Of(count.Tests, Show),
             ["saved_rules"] = answered is null
                 ? null
                 : RulebookTool.SavedRules(answered, rule => rule.Clauses.Any(clause => quoted.Contains(clause.Id)), cancel),
-            ["rival_readings"] = JsonList.Of(count.Rivals, text => text),
-            ["warnings"] = JsonList.Of(Warnings(count).Append(document.Caveat).OfType<string>(), text => text),
-            ["assumed"] = JsonList.Of(Assumed(count, call.Part("facts")), text => text),
-            ["related_but_not_tested"] = JsonList.Of(RelatedSentences.Of(count, document.Rules), QuotedDocument.Show),
+            ["rival_readings"] = JsonArrays.Of(count.Rivals, text => text),
+            ["warnings"] = JsonArrays.Of(Warnings(count).Append(document.Caveat).OfType<string>(), text => text),
+            ["assumed"] = JsonArrays.Of(Assumed(count, call.Part("facts")), text => text),
+            ["related_but_not_tested"] = JsonArrays.Of(OverlookedRuleFinder.Of(count, document.Rules), QuotableDocument.Show),
         };
     }
 
-    public static IEnumerable<(string Place, string Words)> Quotations(Arguments call) =>
+    public static IEnumerable<(string Place, string Words)> Quotations(ToolArguments call) =>
         call.Parts("tests").Select(test => ($"{test.Place}.quote", test.Text("quote")!));
 
-    public static IEnumerable<string> Warnings(CheckedCount count)
+    public static IEnumerable<string> Warnings(QuotedRuleEvaluation count)
     {
         if (count.LacksQuorum)
             yield return "No quorum was tested.";
@@ -47,12 +47,12 @@ internal static class CountTool
         }
     }
 
-    public static IEnumerable<string> Assumed(CheckedCount count, Arguments facts) =>
+    public static IEnumerable<string> Assumed(QuotedRuleEvaluation count, ToolArguments facts) =>
         count.Tests.Any(test => test.Test.Period?.Kind == DayKind.Working) && !facts.Has("holidays")
             ? count.Facts.Assumed.Append("Working days are Monday to Friday, and none is a holiday.")
             : count.Facts.Assumed;
 
-    private static JsonObject Show(CheckedTest test)
+    private static JsonObject Show(EvaluatedCondition test)
     {
         var shown = test.Test.Quotation.Show();
         (shown["sum"], shown["holds"], shown["assistants_reading"]) = (test.Sum, test.Holds, test.Doubt);

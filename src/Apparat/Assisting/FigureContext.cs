@@ -7,7 +7,7 @@ namespace Apparat.Assisting;
 /// <summary>Tells the figures of one sentence from each other by the words around them: "open 21 days before, and close 14 days before".</summary>
 internal static class FigureContext
 {
-    private static readonly HashSet<string> Common = Scanner.Set(
+    private static readonly HashSet<string> Common = WordScanner.Set(
         "shall must will have that than with from least atleast atmost within before after prior notice vote member meeting require need take only every each"
     );
 

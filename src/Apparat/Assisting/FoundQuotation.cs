@@ -73,7 +73,7 @@ internal sealed partial record FoundQuotation(RuleSentence[] Sentences, string T
 
     public JsonObject Show()
     {
-        var shown = QuotedDocument.Show(Sentences[0].Sentence, Text);
+        var shown = QuotableDocument.Show(Sentences[0].Sentence, Text);
         shown["repeated"] = Places > 1 ? $"These words stand in {Places} places. This is the first; quote more to choose another." : null;
         return shown;
     }
@@ -95,12 +95,12 @@ internal sealed partial record FoundQuotation(RuleSentence[] Sentences, string T
     private static List<(int Start, int End)>? Locate(string text, string words)
     {
         var places = Enumerable.Range(0, text.Length).Where(at => char.IsLetterOrDigit(text[at])).ToList();
-        var (letters, pieces, from) = (Passages.Letters(text), new List<(int, int)>(), 0);
+        var (letters, pieces, from) = (PassageIndex.Letters(text), new List<(int, int)>(), 0);
         foreach (
             var piece in words.Replace("...", "…", StringComparison.Ordinal).Split('…').Where(piece => piece.Any(char.IsLetterOrDigit))
         )
         {
-            var own = Passages.Letters(piece);
+            var own = PassageIndex.Letters(piece);
             var at = letters.IndexOf(own, from, StringComparison.Ordinal);
             while (at >= 0 && !IsSame(piece, places[at], places[at + own.Length - 1] + 1))
                 at = letters.IndexOf(own, at + 1, StringComparison.Ordinal);

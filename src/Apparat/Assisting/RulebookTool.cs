@@ -12,7 +12,7 @@ internal static class RulebookTool
     private const int PageLength = 24_000;
     private const string Next = "Write the rulebook, and hand it to save_rulebook.";
 
-    public static JsonObject Read(ByLawDocument byLaws, Arguments call, CancellationToken cancel)
+    public static JsonObject Read(ByLawDocument byLaws, ToolArguments call, CancellationToken cancel)
     {
         var (form, sentences) = RulebookRequest.PartsFor(byLaws.Draft.Source);
         var start = call.Whole("cursor") ?? 0;
@@ -31,7 +31,7 @@ internal static class RulebookTool
         };
     }
 
-    public static JsonObject Save(ByLawDocument byLaws, Arguments call, CancellationToken cancel)
+    public static JsonObject Save(ByLawDocument byLaws, ToolArguments call, CancellationToken cancel)
     {
         var remarks = new List<string>();
         var read = byLaws.WithReply(call.Text("reply")!, call.Text("assistant"), remarks.Add, cancel).Save(cancel: cancel);
@@ -42,14 +42,14 @@ internal static class RulebookTool
             ["status"] = read.AnswersPath is null
                 ? "Nothing was saved, since the document has no file."
                 : $"Your rows now say \"{RulesSheet.ReadByModel}\". Only a person can confirm one, and theirs outrank yours.",
-            ["left_out_with_quote"] = JsonList.Of(remarks, remark => remark),
+            ["left_out_with_quote"] = JsonArrays.Of(remarks, remark => remark),
             ["review_with_quote"] = ReviewText.InBrief(review, failOn: null),
         };
     }
 
     /// <summary>The rules of the annual meeting and the board that a person or a model gave.</summary>
     public static JsonArray SavedRules(ByLawDocument byLaws, Func<RuleView, bool> isWanted, CancellationToken cancel) =>
-        JsonList.Of(
+        JsonArrays.Of(
             from kind in new[] { MeetingKind.Annual, MeetingKind.Board }
             let meeting = byLaws.Meeting(new(kind, new MeetingTally(), []), cancel)
             let decisions = meeting.Decisions.SelectMany(decision => new[] { decision.Rule, decision.Quorum })

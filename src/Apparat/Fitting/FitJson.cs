@@ -14,18 +14,18 @@ namespace Apparat.Fitting;
     NewLine = "\n",
     RespectNullableAnnotations = true,
     RespectRequiredConstructorParameters = true,
-    Converters = [typeof(InSnakeCase<GateKind>), typeof(InSnakeCase<ObservedAs>), typeof(ProportionJson)]
+    Converters = [typeof(SnakeCaseEnumConverter<GateKind>), typeof(SnakeCaseEnumConverter<ObservedAs>), typeof(ProportionConverter)]
 )]
 [JsonSerializable(typeof(FitFile))]
 [JsonSerializable(typeof(TableFit))]
-[JsonSerializable(typeof(ProportionJson.Counted))]
+[JsonSerializable(typeof(ProportionConverter.Counted))]
 internal sealed partial class FitJson : JsonSerializerContext;
 
-internal sealed class InSnakeCase<T>() : JsonStringEnumConverter<T>(JsonNamingPolicy.SnakeCaseLower, allowIntegerValues: false)
+internal sealed class SnakeCaseEnumConverter<T>() : JsonStringEnumConverter<T>(JsonNamingPolicy.SnakeCaseLower, allowIntegerValues: false)
     where T : struct, Enum;
 
 /// <summary>A share of runs in the form that every command prints. Its interval follows from the share and the number of runs.</summary>
-internal sealed class ProportionJson : JsonConverter<Estimate>
+internal sealed class ProportionConverter : JsonConverter<Estimate>
 {
     public override Estimate Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) =>
         JsonSerializer.Deserialize(ref reader, FitJson.Default.Counted) is { Value: >= 0 and <= 1, Runs: > 0 } read

@@ -1,7 +1,7 @@
 using Apparat.English;
 using Apparat.Linting.Reviews;
 using Apparat.Reviewing.Meetings;
-using static Apparat.Reporting.Renderers.Markup;
+using static Apparat.Reporting.Renderers.HtmlFragments;
 
 namespace Apparat;
 

@@ -42,7 +42,7 @@ public sealed record RunSummary(ImmutableArray<WorldSummary> Worlds, Fingerprint
 }
 
 /// <summary>Counts, while the runs of a version come in, how often each statement holds.</summary>
-internal sealed class Tally
+internal sealed class WorldSummaryBuilder
 {
     private readonly ImmutableArray<Statement> _statements;
     private readonly ImmutableArray<(Measure Measure, Person Person, string Column)> _measures;
@@ -50,7 +50,7 @@ internal sealed class Tally
     private readonly Moments[] _means;
     private ImmutableArray<DeedCount> _deeds = [];
 
-    public Tally(Scenario scenario)
+    public WorldSummaryBuilder(Scenario scenario)
     {
         var people = scenario.Cast.Contenders.Select(c => scenario[c]).ToArray();
         _statements =

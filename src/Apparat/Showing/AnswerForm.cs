@@ -14,7 +14,7 @@ internal sealed record AnswerForm(OptionView[] Options, string Figure = "")
     public static AnswerForm Of(RuleQuestion question, RoleNames names) =>
         Fields(question, names) with
         {
-            Typed = Answers.FormOf(question),
+            Typed = AnswerParser.FormOf(question),
         };
 
     private static AnswerForm Fields(RuleQuestion question, RoleNames names) =>
@@ -22,7 +22,7 @@ internal sealed record AnswerForm(OptionView[] Options, string Figure = "")
         {
             AnswerKind.YesNo => new([new("yes", "Yes"), new("no", "No")]),
             AnswerKind.Who => new([
-                .. Answer.Roles.Select(role => new OptionView(role, NameOf(role, names), Joins: true)),
+                .. CanonicalAnswer.Roles.Select(role => new OptionView(role, NameOf(role, names), Joins: true)),
                 .. Own(question),
             ]),
             AnswerKind.Vote => new(
@@ -46,9 +46,9 @@ internal sealed record AnswerForm(OptionView[] Options, string Figure = "")
     private static string NameOf(string role, RoleNames names) =>
         role switch
         {
-            _ when Roles.Named.Contains(role) => names.Of(role),
-            Roles.Officer => "Another officer",
-            Roles.Committee => "Another body of the organisation",
+            _ when AnswerRoles.Named.Contains(role) => names.Of(role),
+            AnswerRoles.Officer => "Another officer",
+            AnswerRoles.Committee => "Another body of the organisation",
             _ => "Somebody outside the organisation",
         };
 
@@ -56,7 +56,7 @@ internal sealed record AnswerForm(OptionView[] Options, string Figure = "")
         question.OwnWord switch
         {
             null => [],
-            Roles.Deputy => [new(Roles.Deputy, "The deputy takes over")],
+            AnswerRoles.Deputy => [new(AnswerRoles.Deputy, "The deputy takes over")],
             var word =>
             [
                 new(word, question.Kind == AnswerKind.Months ? "It has no fixed end" : "Nobody: anyone who qualifies is a member"),

@@ -13,7 +13,7 @@ internal sealed record AnswersView(string File, string[] Refused);
 /// <summary>A change to the saved answers. Exactly one property is set.</summary>
 internal sealed record AnswersChange
 {
-    /// <summary>Who is who, in the order of <see cref="Roles.Named"/>.</summary>
+    /// <summary>Who is who, in the order of <see cref="AnswerRoles.Named"/>.</summary>
     public string[]? Names { get; init; }
 
     public GivenAnswer? Answer { get; init; }
@@ -49,17 +49,17 @@ internal sealed record AnswersChange
     {
         var (draft, saved) = (byLaws.Draft, byLaws.Draft.Choices.Answers);
         if (Reply is not null)
-            return Reviewing.Replies.Reply.Take(draft.Source, saved, Reply, model: "");
+            return Reviewing.Replies.ModelReplyImporter.Take(draft.Source, saved, Reply, model: "");
         var changed = this switch
         {
             { Names: [_, _, _] names } => saved with
             {
-                Names = Roles.Named.Zip(names).ToImmutableDictionary(role => role.First, role => Named(draft, role.Second)),
+                Names = AnswerRoles.Named.Zip(names).ToImmutableDictionary(role => role.First, role => Named(draft, role.Second)),
                 SuggestedNames = null,
             },
-            { Answer: { } given } => Confirming.Answer(draft, given.Id, given.In(draft)),
-            { Verdict: { } given } => Confirming.Verdict(draft, given.Among(review()), given.IsThere),
-            { Rule: { } given } => new TypedAnswer(given.Id, given.Words, given.Clause).AddTo(byLaws, given.Kind, cancel),
+            { Answer: { } given } => SavedAnswersEditor.Answer(draft, given.Id, given.In(draft)),
+            { Verdict: { } given } => SavedAnswersEditor.Verdict(draft, given.Among(review()), given.IsThere),
+            { Rule: { } given } => new TypedConfirmation(given.Id, given.Words, given.Clause).AddTo(byLaws, given.Kind, cancel),
             { Forget: { } id } => saved.Without(draft.Page[id].Question),
             { File: { } file } => AnswersFile.Read(file.Name, file.Bytes),
             _ => saved,
@@ -69,14 +69,14 @@ internal sealed record AnswersChange
 
     private static string Named(ScenarioDraft draft, string typed) =>
         typed.Trim() is [_, ..] name
-        && (draft.Page.NameChoices.Values.Any(names => names.Contains(name)) || PageReader.IsIn(draft.Source, name))
+        && (draft.Page.NameChoices.Values.Any(names => names.Contains(name)) || RulesPageBuilder.IsIn(draft.Source, name))
             ? name
             : throw new ByLawException($"The document does not name “{typed}”. Write the name as it stands there.");
 }
 
 internal sealed record GivenFile(string Name, byte[] Bytes);
 
-/// <summary>A <see cref="TypedAnswer"/>, with the meeting whose rule it is, if any.</summary>
+/// <summary>A <see cref="TypedConfirmation"/>, with the meeting whose rule it is, if any.</summary>
 internal sealed record GivenRule(MeetingKind? Kind, string Id, string? Words = null, string? Clause = null);
 
 /// <summary>An answer to a question of the page, with the ids of the sentences that give it.</summary>
@@ -86,7 +86,7 @@ internal sealed record GivenAnswer(string Id, string Answer, string[] Sentences)
     {
         var question = draft.Page[Id].Question;
         var answer =
-            Answers.Read(question, Answer, [.. Sentences.Select(new Passages(draft.Source).WithId).OfType<Passage>()])
+            AnswerParser.Read(question, Answer, [.. Sentences.Select(new PassageIndex(draft.Source).WithId).OfType<Passage>()])
             ?? throw new ByLawException(
                 $"Apparat cannot use “{Answer}” here. It needs this: {AnswerForm.Of(question, draft.Page.Names).Figure}."
             );

@@ -83,7 +83,7 @@ internal sealed record AskView(
     }
 
     public static StepView[] StepsOf(RuleAnswer answer) =>
-        [.. answer.Steps.Select(step => new StepView(step.Text, Quoted(step.Clauses), step.Due == Due.Reading))];
+        [.. answer.Steps.Select(step => new StepView(step.Text, Quoted(step.Clauses), step.Due == StepTiming.Reading))];
 
     private static QuotedClause[] Quoted(IEnumerable<Excerpt> clauses) =>
         [.. clauses.Select(clause => new QuotedClause(clause.Id, Writing.Capital(clause.Citation), clause.Quote, IsVerbatim: true))];

@@ -14,7 +14,7 @@ internal static class ImportTrace
         {
             ["schema"] = "apparat/import-trace/1",
             ["document"] = document.Document.FileName,
-            ["clauses"] = JsonList.Of(document.Sentences, sentence => Json(sentence, found[sentence.Id])),
+            ["clauses"] = JsonArrays.Of(document.Sentences, sentence => Json(sentence, found[sentence.Id])),
         };
     }
 
@@ -45,9 +45,9 @@ internal static class ImportTrace
             ["id"] = sentence.Id,
             ["text"] = sentence.Text,
             ["status"] = Status(sentence),
-            ["reading"] = JsonList.Of(sentence.Reading.Readings, text => text),
-            ["candidates"] = JsonList.Of(sentence.Reading.Candidates, text => text),
-            ["wordings"] = JsonList.Of(found, wording => new JsonObject { ["name"] = wording.Name, ["words"] = wording.Words }),
+            ["reading"] = JsonArrays.Of(sentence.Reading.Readings, text => text),
+            ["candidates"] = JsonArrays.Of(sentence.Reading.Candidates, text => text),
+            ["wordings"] = JsonArrays.Of(found, wording => new JsonObject { ["name"] = wording.Name, ["words"] = wording.Words }),
         };
 
     private static string Status(ImportedSentence sentence) => sentence.Reading.Status.ToString().ToLowerInvariant();

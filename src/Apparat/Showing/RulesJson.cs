@@ -19,7 +19,7 @@ internal static class RulesJson
             ["schema"] = "apparat/rules/1",
             ["document"] = draft.Source.Document.FileName,
             ["title"] = page.Title,
-            ["notices"] = JsonList.Of(draft.Notices, notice => notice),
+            ["notices"] = JsonArrays.Of(draft.Notices, notice => notice),
             ["names"] = new JsonObject
             {
                 ["board"] = page.Names.Board,
@@ -27,9 +27,9 @@ internal static class RulesJson
                 ["chair"] = page.Names.Chair,
                 ["status"] = PageWording.Of(page.NamesCertainty),
             },
-            ["facts"] = JsonList.Of(page.Facts, fact => Fact(fact, wording)),
+            ["facts"] = JsonArrays.Of(page.Facts, fact => Fact(fact, wording)),
             ["seats"] = review.Seats is { } seats ? ReviewJson.Of(seats) : null,
-            ["check_first"] = JsonList.Of(page.ToSettle(review), next => next.Id),
+            ["check_first"] = JsonArrays.Of(page.ToSettle(review), next => next.Id),
         };
     }
 
@@ -54,9 +54,9 @@ internal static class RulesJson
             ["figure"] =
                 fact.Question.Kind is AnswerKind.Vote or AnswerKind.Amount && fact.Answer.Count is { } count ? Figure(count) : null,
             ["kind_of_days"] = fact.Answer.KindOfDays is [_, ..] kind ? kind : null,
-            ["clauses"] = JsonList.Of(fact.Passages, passage => passage.Id),
-            ["quotes"] = JsonList.Of(fact.Passages, passage => passage.InContext),
-            ["others"] = JsonList.Of(fact.Choices.Skip(1), other => Other(fact.Question, other, wording)),
+            ["clauses"] = JsonArrays.Of(fact.Passages, passage => passage.Id),
+            ["quotes"] = JsonArrays.Of(fact.Passages, passage => passage.InContext),
+            ["others"] = JsonArrays.Of(fact.Choices.Skip(1), other => Other(fact.Question, other, wording)),
         };
 
     private static JsonObject Figure(RequiredCount count) =>

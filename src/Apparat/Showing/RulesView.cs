@@ -18,7 +18,7 @@ internal sealed record RulesView(NamesView Names, SectionView[] Sections, string
                 sheet.WhoIsWho.Text,
                 sheet.WhoIsWho.Certainty,
                 [
-                    .. Roles.Named.Select(role => new RoleView(
+                    .. AnswerRoles.Named.Select(role => new RoleView(
                         role,
                         PageWording.QuestionOn(role),
                         [.. page.NameChoices[role]],
@@ -34,7 +34,7 @@ internal sealed record RulesView(NamesView Names, SectionView[] Sections, string
     }
 }
 
-/// <summary>Who is who, in the order of <see cref="Roles.Named"/>.</summary>
+/// <summary>Who is who, in the order of <see cref="AnswerRoles.Named"/>.</summary>
 internal sealed record NamesView(string Text, string Certainty, RoleView[] Roles);
 
 /// <summary>The names that a role may have, the present one first.</summary>

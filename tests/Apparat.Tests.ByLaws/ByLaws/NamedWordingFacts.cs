@@ -17,7 +17,7 @@ public sealed class NamedWordingFacts
     // The families of verbs each fill their own words into the same constructions.
     private static readonly (string Name, string Example)[] All =
     [
-        .. Held().Concat(Within(new Verb("see", "seen", "sight", "it"))).Select(w => (w.Name, w.Example)),
+        .. Held().Concat(Within(new VerbFamily("see", "seen", "sight", "it"))).Select(w => (w.Name, w.Example)),
     ];
 
     public static TheoryData<string, string> Examples => [.. All];
@@ -33,14 +33,14 @@ public sealed class NamedWordingFacts
     [Fact]
     public void A_pattern_outside_the_frames_finds_its_example() =>
         Assert.All(
-            from type in typeof(ByLawReader).Assembly.GetTypes().Concat(typeof(Apparat.Reviewing.Topic).Assembly.GetTypes())
+            from type in typeof(ByLawReader).Assembly.GetTypes().Concat(typeof(Apparat.Reviewing.ByLawTopic).Assembly.GetTypes())
             where !type.ContainsGenericParameters && !Folders.Any(folder => type.Namespace == $"Apparat.ByLaws.{folder}")
             from field in type.GetFields(Any | BindingFlags.Static)
-            where field.FieldType == typeof(Pattern)
+            where field.FieldType == typeof(TokenPattern)
             from wording in Within(field.GetValue(null))
             where wording.Example.Length > 0
             select wording,
-            wording => Assert.True(new Pattern([wording]).IsIn(Tokenizer.Read(wording.Example)), wording.Name)
+            wording => Assert.True(new TokenPattern([wording]).IsIn(Tokenizer.Read(wording.Example)), wording.Name)
         );
 
     [Fact]
@@ -93,20 +93,20 @@ public sealed class NamedWordingFacts
         return [.. sentences.Select((_, index) => found[index])];
     }
 
-    private static IEnumerable<Wording> Held() =>
+    private static IEnumerable<PatternWording> Held() =>
         from type in typeof(ByLawReader).Assembly.GetTypes()
         where Folders.Any(folder => type.Namespace == $"Apparat.ByLaws.{folder}") && !type.ContainsGenericParameters
         from field in type.GetFields(Any | BindingFlags.Static)
-        where field.FieldType != typeof(Verb)
+        where field.FieldType != typeof(VerbFamily)
         from wording in Within(field.GetValue(null))
         select wording;
 
-    private static IEnumerable<Wording> Within(object? value) =>
+    private static IEnumerable<PatternWording> Within(object? value) =>
         value switch
         {
-            Wording wording => [wording],
+            PatternWording wording => [wording],
             Array array => array.Cast<object?>().SelectMany(Within),
-            Pattern or Verb or VerbWordings or ITuple => value
+            TokenPattern or VerbFamily or VerbWordings or ITuple => value
                 .GetType()
                 .GetFields(Any | BindingFlags.Instance)
                 .SelectMany(field => Within(field.GetValue(value))),

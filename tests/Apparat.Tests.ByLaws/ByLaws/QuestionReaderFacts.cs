@@ -20,12 +20,12 @@ public class QuestionReaderFacts
         new("These rules may be amended by three quarters of the members voting at a general meeting.", ["Amendments"]),
     ];
 
-    private static readonly PageReading Page = Read(Choir);
+    private static readonly LearnedReading Page = Read(Choir);
 
-    private static PageReading Read(SourceSentence[] sentences, RoleNames? names = null, CancellationToken cancel = default) =>
+    private static LearnedReading Read(SourceSentence[] sentences, RoleNames? names = null, CancellationToken cancel = default) =>
         QuestionReader.Read(sentences, ByLawReader.Read(sentences), names, cancel);
 
-    private static AnswerOption Best(PageReading page, string id) => page.Answers.Single(a => a.Question.Id == id).Best;
+    private static AnswerOption Best(LearnedReading page, string id) => page.Answers.Single(a => a.Question.Id == id).Best;
 
     [Fact]
     public void It_finds_who_is_who() => Assert.Equal(new("Committee", "Members", "President"), Page.Names);
@@ -107,5 +107,5 @@ public class QuestionReaderFacts
     [InlineData("board_size", "3-", "3-")]
     [InlineData("board_size", "9-3", null)]
     public void An_answer_has_one_spelling(string id, string typed, string? spelt) =>
-        Assert.Equal(spelt, Answer.Parse(RuleQuestion.Find(id)!.Value, typed)?.Text);
+        Assert.Equal(spelt, CanonicalAnswer.Parse(RuleQuestion.Find(id)!.Value, typed)?.Text);
 }

@@ -80,7 +80,7 @@ public sealed class DamagedDocumentFacts
         foreach (var seed in Enumerable.Range(0, seeds))
         {
             var failure = await Record.ExceptionAsync(() =>
-                InTime(() => DocumentReader.ReadAll([new(name, make(new(seed)))], new InstalledPrograms()))
+                InTime(() => DocumentReader.ReadAll([new(name, make(new(seed)))], new ExternalConverters()))
             );
             Assert.True(failure is null or DocumentException, $"Seed {seed}: {failure}");
             if (failure is not null)

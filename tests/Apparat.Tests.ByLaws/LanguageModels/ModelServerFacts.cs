@@ -60,7 +60,11 @@ public sealed class ModelServerFacts
     [MemberData(nameof(Protocols))]
     public async Task A_reply_that_is_empty_too_long_or_to_a_shortened_request_is_not_taken(string provider)
     {
-        using var model = new StandInModel(" \n", new string('x', ModelReply.MostCharacters + 1), new("quorum: 5") { TokensRead = 400 });
+        using var model = new StandInModel(
+            " \n",
+            new string('x', ModelReplyCleaner.MostCharacters + 1),
+            new("quorum: 5") { TokensRead = 400 }
+        );
 
         await Fails(ModelFailure.EmptyReply, model, provider);
         await Fails(ModelFailure.ReplyTooLong, model, provider);

@@ -245,7 +245,7 @@ public sealed class MemberListFacts : AtTheConsole
     [InlineData("leave-out", "hidden", "2 of 3")]
     [InlineData("keep", "6", "2 of 5")]
     public void The_user_has_the_last_word_on_a_row(string option, string lines, string numbers) =>
-        Assert.Equal(numbers, Count($"[List] {Three} / _Di Rook, / Tenors,", new TableAnswer(option, lines)).Numbers);
+        Assert.Equal(numbers, Count($"[List] {Three} / _Di Rook, / Tenors,", new TableQuestionChoice(option, lines)).Numbers);
 
     [Theory]
     [InlineData("Director,Ada Finch,Bo Wren,Cy Lark / 2027-03-16,Here,Here,Here / 2027-04-20,Here,Excused,Here", "2 of 3")]
@@ -338,10 +338,10 @@ public sealed class MemberListFacts : AtTheConsole
     private string Save(string list) =>
         list.StartsWith('[') ? SmallWorkbook.Write(Path("list.xlsx"), list) : Write("list.csv", list.Replace(" / ", "\n"));
 
-    private (string Numbers, string Notes) Count(string list, params TableAnswer[] answers)
+    private (string Numbers, string Notes) Count(string list, params TableQuestionChoice[] answers)
     {
-        var (tally, notes) = MemberList.Count(
-            VoteFile.At(Save(list)),
+        var (tally, notes) = AttendanceCounter.Count(
+            TableInputFile.At(Save(list)),
             new(answers),
             new(2027, 4, 20),
             TestContext.Current.CancellationToken

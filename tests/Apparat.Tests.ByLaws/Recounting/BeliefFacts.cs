@@ -132,7 +132,7 @@ public sealed class BeliefFacts : AtTheConsole
     [InlineData(0, 0.2)]
     public void Counts_are_beta_binomial(int voters, double mean)
     {
-        var chances = new VoteOdds(0.1).Counts(voters, mean);
+        var chances = new VoteLikelihood(0.1).Counts(voters, mean);
 
         Assert.Equal(1, chances.Sum(), 9);
         Assert.Equal(voters * mean, chances.Select((p, k) => p * k).Sum(), 6);

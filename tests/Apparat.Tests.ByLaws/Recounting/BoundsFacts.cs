@@ -28,7 +28,7 @@ public sealed class BoundsFacts
         var verdicts = new HashSet<RecountVerdict>();
         foreach (var vote in Enumerable.Range(0, 1000).Select(RandomVote))
         {
-            var counted = new RecountedVote(vote, new CameAfter(Start));
+            var counted = new RecountedVote(vote, new CameAfterCriterion(Start));
             var ways = Completions(vote);
             var left = vote.Roster.Memberships.Length - vote.Stances.Length;
             var against = ways.Any(w => Carries(w.All, vote.Rule)) ? Side.Against : Side.For;
@@ -46,7 +46,7 @@ public sealed class BoundsFacts
     {
         foreach (var vote in Enumerable.Range(1000, 1000).Select(RandomVote))
         {
-            var before = new RecountedVote(vote, new CameAfter(Start));
+            var before = new RecountedVote(vote, new CameAfterCriterion(Start));
             foreach (var (i, stance) in vote.Stances.Index())
             {
                 var after = new RecountedVote(
@@ -63,7 +63,7 @@ public sealed class BoundsFacts
             }
         }
 
-        static void Includes(Bounds wide, Bounds narrow)
+        static void Includes(VoteCountBounds wide, VoteCountBounds narrow)
         {
             Assert.True(wide.AtWorst <= narrow.AtWorst && narrow.AtBest <= wide.AtBest);
             Assert.True(wide.Worst.For <= narrow.Worst.For && narrow.Best.For <= wide.Best.For);
@@ -88,7 +88,7 @@ public sealed class BoundsFacts
     public void A_majority_is_read_whole_or_not_at_all(string text, int? needed) =>
         Assert.Equal(needed, MajorityRule.Read(text) is { } rule ? new Headcount(7, 3, Abstain: 2, Absent: 3).Needed(rule) : null);
 
-    private static void Agree(Headcount[] ways, Bounds bounds)
+    private static void Agree(Headcount[] ways, VoteCountBounds bounds)
     {
         Assert.Equal((ways.Min(w => w.For), ways.Max(w => w.For)), (bounds.Worst.For, bounds.Best.For));
         Assert.Equal((ways.Min(w => w.Against), ways.Max(w => w.Against)), (bounds.Best.Against, bounds.Worst.Against));
@@ -134,10 +134,10 @@ public sealed class BoundsFacts
         var (hidden, others) = (random.Next(4) / 4.0, random.Next(3) == 0 ? 3 : 0);
         var real = Enumerable
             .Range(0, random.Next(1, 13))
-            .Select(i => new Stance(
+            .Select(i => new MemberStance(
                 new(new($"M{i}"), Start.AddDays(random.Next(2)), DateOnly.MaxValue),
                 Sides[random.Next(9) % 6 % 4],
-                Basis.Ballot
+                SideEvidenceKind.Ballot
             ))
             .ToList();
         var left = Enumerable.Range(0, random.Next(3)).Select(i => new Membership(new($"L{i}"), Start, Start));

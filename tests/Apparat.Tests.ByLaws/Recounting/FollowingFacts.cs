@@ -48,11 +48,11 @@ public sealed class FollowingFacts : OnFilesOfVotes
     {
         // Terms overlap in a chain, as on a court.
         var random = new Random(1);
-        Observation[] ballots =
+        RegressionBallot[] ballots =
         [
             .. from vote in Enumerable.Range(0, 30)
             from seat in Enumerable.Range(0, 5)
-            select new Observation(vote, (vote / 3) + seat, random.Next(3) == 0, random.Next(2) == 0, random.Next(2) == 0),
+            select new RegressionBallot(vote, (vote / 3) + seat, random.Next(3) == 0, random.Next(2) == 0, random.Next(2) == 0),
         ];
         var design = Matrix<double>.Build.DenseOfRows(
             ballots.Select(b =>
@@ -65,13 +65,13 @@ public sealed class FollowingFacts : OnFilesOfVotes
             )
         );
         var exact = design.QR().Solve(Vector<double>.Build.DenseOfEnumerable(ballots.Select(b => b.Y ? 1.0 : 0)))[0];
-        var slope = new FixedEffects(ballots, perVote: true, perPerson: true).Slope()!;
+        var slope = new FixedEffectsRegression(ballots, perVote: true, perPerson: true).Slope()!;
         var withZ = design.InsertColumn(1, Vector<double>.Build.DenseOfEnumerable(ballots.Select(b => b.Z ? 1.0 : 0)));
 
         Assert.Equal(exact, slope.Value, 8);
         Assert.Equal(
             withZ.QR().Solve(Vector<double>.Build.DenseOfEnumerable(ballots.Select(b => b.Y ? 1.0 : 0)))[0],
-            new FixedEffects(ballots, perVote: true, perPerson: true).Slope(withZ: true)!.Value,
+            new FixedEffectsRegression(ballots, perVote: true, perPerson: true).Slope(withZ: true)!.Value,
             8
         );
         Assert.Equal(MathNet.Numerics.Distributions.StudentT.InvCDF(0, 1, 13, 0.975), (slope.High - slope.Value) / slope.StandardError, 3);
@@ -81,18 +81,18 @@ public sealed class FollowingFacts : OnFilesOfVotes
     [Fact]
     public void The_jackknife_leaves_out_one_person_at_a_time()
     {
-        Observation[] ballots = [new(0, 0, true, true), new(0, 1, true, false), new(0, 2, false, true), new(0, 3, false, false)];
+        RegressionBallot[] ballots = [new(0, 0, true, true), new(0, 1, true, false), new(0, 2, false, true), new(0, 3, false, false)];
 
-        Assert.Equal(Math.Sqrt(0.75), new FixedEffects(ballots, perVote: false, perPerson: false).JackknifeError()!.Value, 9);
+        Assert.Equal(Math.Sqrt(0.75), new FixedEffectsRegression(ballots, perVote: false, perPerson: false).JackknifeError()!.Value, 9);
     }
 
     // Ten copies of each ballot add nothing, but would seem to: the variance is 1/3 by person, and 1/39 by ballot.
     [Fact]
     public void The_factor_shows_what_clustering_adds()
     {
-        Observation[] ballots = [.. Enumerable.Range(0, 40).Select(i => new Observation(i / 4, i % 4, i % 4 < 2, i % 2 == 0))];
+        RegressionBallot[] ballots = [.. Enumerable.Range(0, 40).Select(i => new RegressionBallot(i / 4, i % 4, i % 4 < 2, i % 2 == 0))];
 
-        Assert.Equal(Math.Sqrt(13), new FixedEffects(ballots, perVote: false, perPerson: false).Slope()!.Factor!.Value, 9);
+        Assert.Equal(Math.Sqrt(13), new FixedEffectsRegression(ballots, perVote: false, perPerson: false).Slope()!.Factor!.Value, 9);
     }
 
     [Fact]
@@ -140,8 +140,8 @@ public sealed class FollowingFacts : OnFilesOfVotes
         );
     }
 
-    private static Following Council(Appointees kind, int votes, int seed) =>
-        Following.Of(Votes(kind, votes, seed).Select(v => new RecountedVote(v, new AppointedBy(["Ada"], []))))!;
+    private static AppointeeLoyalty Council(Appointees kind, int votes, int seed) =>
+        AppointeeLoyalty.Of(Votes(kind, votes, seed).Select(v => new RecountedVote(v, new AppointedByCriterion(["Ada"], []))))!;
 
     // Ada appointed half the council, and is mayor for half the votes. Members differ, and each gets on differently with each mayor.
     private static List<Vote> Votes(Appointees kind, int count, int seed)
@@ -170,10 +170,10 @@ public sealed class FollowingFacts : OnFilesOfVotes
                 HolderSide = side,
                 Stances =
                 [
-                    .. roster.Memberships.Select(m => new Stance(
+                    .. roster.Memberships.Select(m => new MemberStance(
                         m,
                         random.NextDouble() < Chance(m) ? side : side.Opposite(),
-                        Basis.Ballot
+                        SideEvidenceKind.Ballot
                     )),
                 ],
             };

@@ -172,6 +172,12 @@ public sealed class RecordedVoteFacts : AtTheConsole
     private static List<RecountedVote> Votes(string name, int? after = null)
     {
         var recount = Recount.Load(name);
-        return [.. new Recounted(recount.Record, after is { } year ? new CameAfter(new(year, 12, 31)) : recount.UsualNewcomers).Votes];
+        return
+        [
+            .. new RecountResults(
+                recount.Record,
+                after is { } year ? new CameAfterCriterion(new(year, 12, 31)) : recount.UsualNewcomers
+            ).Votes,
+        ];
     }
 }

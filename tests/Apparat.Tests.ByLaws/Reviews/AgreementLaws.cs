@@ -220,7 +220,7 @@ public sealed class AgreementLaws
             yield return $"the meeting differs on the notice, for which the page has {draft.Page[NoticeDays].Answer.Value}";
         foreach (var (question, kind, matter, procedure) in Counts)
         {
-            var (fact, forum) = (draft.Page[question], question.IsAbout(Roles.Board) ? Forum.Board : Forum.Members);
+            var (fact, forum) = (draft.Page[question], question.IsAbout(AnswerRoles.Board) ? Forum.Board : Forum.Members);
             var asked = Inquiry.About(kind, forum, matter) with { WantsNumber = true };
             (string Command, bool Agrees)[] all =
             [
@@ -236,14 +236,14 @@ public sealed class AgreementLaws
     // Everybody comes and votes. The person who is to be removed may not count, if the clause says so.
     private static bool AgreesInAnswers(RuleIndex rules, Inquiry asked, RequiredCount? count)
     {
-        var rule = PlainAnswers.FindRule(asked, rules);
+        var rule = HeuristicAnswers.FindRule(asked, rules);
         if (count is null || rule.Count is not { } own)
             return count is null && rule.Count is null;
         return own.Base == count.Base
             && Enumerable
                 .Range(1, Largest)
                 .All(size =>
-                    new QuestionCount(rules, asked.Assuming(Counted.Members, size).Assuming(Counted.Present, size))
+                    new QuestionVoteCounter(rules, asked.Assuming(Counted.Members, size).Assuming(Counted.Present, size))
                         .Of(rule)
                         .Exists(way =>
                             way.Needed == count.Needed(size) || (asked.Matter == Subject.Remove && way.Needed == count.Needed(size - 1))
@@ -254,7 +254,7 @@ public sealed class AgreementLaws
     private static bool AgreesOnNotice(RuleIndex rules) =>
         (
             rules.Decisions(Forum.Members, Subject.Annual).For(InquiryKind.Notice, null).Figures.FirstOrDefault()?.AsAnswer
-            ?? Apparat.ByLaws.Questions.Answer.Silent
+            ?? Apparat.ByLaws.Questions.CanonicalAnswer.Silent
         ) == rules.Page[NoticeDays].Answer.Value;
 
     private static bool AgreesInSteps(RuleIndex rules, Inquiry asked, PageFact fact, int size)
@@ -290,7 +290,7 @@ public sealed class AgreementLaws
         var (checks, charter) = (scenario.Checks!, scenario.Charter);
         var claims = new ScenarioToPage(charter, new(checks.Board, checks.Members, checks.Chair));
         // A scenario cannot state a rule of a body that the document does not have.
-        if ((fact.Question.IsAbout(Roles.Board) ? claims.Board : claims.Members) is not { } body)
+        if ((fact.Question.IsAbout(AnswerRoles.Board) ? claims.Board : claims.Members) is not { } body)
             return true;
         var size = charter.SeatsOf(body).Sum(part => charter[part].Voters);
         var own = charter

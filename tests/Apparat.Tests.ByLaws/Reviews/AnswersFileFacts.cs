@@ -146,7 +146,7 @@ public sealed class AnswersFileFacts : AtTheConsole
 
         await Run("rules", Write("by-laws.md", Text(MayExpel)), "--confirm", "expelled_by");
 
-        Assert.Equal(["expelled_by", "proxies"], AnswersBeside.Read(Document).Confirmed.Keys);
+        Assert.Equal(["expelled_by", "proxies"], AnswersFileStore.Read(Document).Confirmed.Keys);
     }
 
     [Fact]
@@ -156,7 +156,7 @@ public sealed class AnswersFileFacts : AtTheConsole
         await Run("rules", Write("by-laws.md", Text(MayExpel)), "--confirm", "expelled_by");
         await File.AppendAllTextAsync(Saved, "# Checked by Ann.\n");
 
-        var all = AnswersBeside.Save(Document, waiting.Choices.Answers, Confirmed(waiting, "proxies", "silent").Choices.Answers);
+        var all = AnswersFileStore.Save(Document, waiting.Choices.Answers, Confirmed(waiting, "proxies", "silent").Choices.Answers);
 
         Assert.Equal(["expelled_by", "proxies"], all.Confirmed.Keys);
         Assert.Contains("# Checked by Ann.", await File.ReadAllTextAsync(Saved), StringComparison.Ordinal);
@@ -170,7 +170,7 @@ public sealed class AnswersFileFacts : AtTheConsole
         await Task.WhenAll(
             ids.Select(id =>
                 Task.Factory.StartNew(
-                    () => AnswersBeside.Save(Document, SavedAnswers.None, Parsed($"answers: {{{id}: silent}}")),
+                    () => AnswersFileStore.Save(Document, SavedAnswers.None, Parsed($"answers: {{{id}: silent}}")),
                     CancellationToken.None,
                     TaskCreationOptions.LongRunning,
                     TaskScheduler.Default
@@ -178,7 +178,7 @@ public sealed class AnswersFileFacts : AtTheConsole
             )
         );
 
-        Assert.Equal(ids.Order(StringComparer.Ordinal), AnswersBeside.Read(Document).Confirmed.Keys);
+        Assert.Equal(ids.Order(StringComparer.Ordinal), AnswersFileStore.Read(Document).Confirmed.Keys);
         Assert.Equal([Saved], Directory.GetFiles(Path(".")).Select(System.IO.Path.GetFullPath));
     }
 

@@ -327,5 +327,5 @@ public sealed class AskPermissionFacts
         Import.Draft(Import.Read(Encoding.UTF8.GetBytes(text), "rules.md"), new(new(2027, 1, 4)) { Law = ImportChoices.NoLaw });
 
     private static RuleAnswer Asked(string question, ScenarioDraft? draft = null) =>
-        Ask.About(draft ??= Flyers.Value).Answer(Ask.Read(draft, question));
+        MemberQuestions.About(draft ??= Flyers.Value).Answer(MemberQuestions.Read(draft, question));
 }

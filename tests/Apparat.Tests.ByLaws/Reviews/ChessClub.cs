@@ -36,7 +36,7 @@ internal static class ChessClub
     public const string BoardOnly = "# Rules|## 1. Board|1.1 The club has no members. The Board consists of five directors.|";
     public const string ShortNotice = "Notice of the annual meeting shall be sent to each member at least three days before it.";
 
-    public static List<VoteStep> Steps(string rest, params string[] answers) =>
+    public static List<AdoptionStep> Steps(string rest, params string[] answers) =>
         [.. Point(ReviewOf(rest, answers), "TEN001:Board").Motion!.Steps];
 
     public static WeakPoint MissingQuorum(string rest) => Point(ReviewOf(rest, "members_quorum=silent="), "GAP004:Members");

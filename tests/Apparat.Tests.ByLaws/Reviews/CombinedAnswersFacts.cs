@@ -90,7 +90,7 @@ public sealed class CombinedAnswersFacts
         var draft = Draft(Read(Text("A member may vote by proxy.")));
         var silence = new PageFact(
             draft.Page["expelled_by"].Question,
-            new(Answers.Of(RuleQuestion.ExpelledBy, "silent"), []),
+            new(AnswerParser.Of(RuleQuestion.ExpelledBy, "silent"), []),
             Certainty.PleaseCheck
         );
 
@@ -105,7 +105,13 @@ public sealed class CombinedAnswersFacts
         var draft = Draft(Read(Text("The Board may expel a member who is on probation.")));
         var question = ReviewOf(draft).Questions.Single(q => q.Key == "CAP003:Board");
 
-        var after = Import.Draft(draft.Source, draft.Choices with { Answers = Confirming.Verdict(draft, question, isThere: false) });
+        var after = Import.Draft(
+            draft.Source,
+            draft.Choices with
+            {
+                Answers = SavedAnswersEditor.Verdict(draft, question, isThere: false),
+            }
+        );
 
         Assert.Equal("board", draft.Page["expelled_by"].Answer.Value.Text);
         Assert.NotEqual("board", after.Page["expelled_by"].Answer.Value.Text);
@@ -232,7 +238,7 @@ public sealed class CombinedAnswersFacts
         var draft = Draft(Read(Text("The directors decide on the procedure for each election.")));
         var silence = new PageFact(
             draft.Page["expelled_by"].Question,
-            new(Answers.Of(RuleQuestion.ExpelledBy, "silent"), []),
+            new(AnswerParser.Of(RuleQuestion.ExpelledBy, "silent"), []),
             Certainty.PleaseCheck
         );
 
@@ -248,12 +254,12 @@ public sealed class CombinedAnswersFacts
     [InlineData("Further directors are appointed each spring.", 0.02, false)]
     public void A_small_chance_that_the_board_chooses_itself_counts_if_its_sentence_says_so(string words, double chance, bool counts)
     {
-        var other = new PageAnswer(Answers.Of(RuleQuestion.BoardChosenBy, "board"), [new("key", "5", "clause 5", words)])
+        var other = new PageAnswer(AnswerParser.Of(RuleQuestion.BoardChosenBy, "board"), [new("key", "5", "clause 5", words)])
         {
             Probability = chance,
         };
 
-        Assert.Equal(counts, PageChecks.MayChooseItself(RuleQuestion.BoardChosenBy, other));
+        Assert.Equal(counts, ReadingChecksBuilder.MayChooseItself(RuleQuestion.BoardChosenBy, other));
     }
 
     [Fact]

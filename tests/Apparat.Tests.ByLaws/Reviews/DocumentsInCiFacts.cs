@@ -153,7 +153,7 @@ public sealed class DocumentsInCiFacts : AtTheConsole
         var guide = File.ReadAllText($"{Golden.Root}/docs/guides/in-ci.md");
 
         Assert.All(
-            [".yaml", .. Apparat.Cli.Importing.DocumentFile.Formats.Split(", ")],
+            [".yaml", .. Apparat.Cli.Importing.DocumentLoader.Formats.Split(", ")],
             ending => Assert.Matches(files, $"docs/BYLAWS{ending}")
         );
         Assert.Contains("actions: read", guide, StringComparison.Ordinal);

@@ -172,7 +172,7 @@ public sealed class FindingOrQuestionFacts : AtTheConsole
     {
         var draft = Draft(Read(Text()));
         var question = Linted(draft).Review!.Questions.Single(q => q.Key == "GAP006:Board");
-        var choices = draft.Choices with { Answers = Reviewing.Page.Confirming.Verdict(draft, question, isThere: true) };
+        var choices = draft.Choices with { Answers = Reviewing.Page.SavedAnswersEditor.Verdict(draft, question, isThere: true) };
 
         Assert.Contains("GAP006", StatedIn(Linted(Import.Draft(draft.Source, choices))));
         Assert.DoesNotContain("GAP006", StatedIn(Linted(Import.Draft(Read(Text("No two directors share a roof.")), choices))));

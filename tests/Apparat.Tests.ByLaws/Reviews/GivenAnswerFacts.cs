@@ -29,7 +29,7 @@ public sealed class GivenAnswerFacts : AtTheConsole
         var draft = Draft(Read(Text("The quorum at a meeting of the members is half of the average attendance of the past year.")));
 
         var shown = draft.Page["members_quorum"].Answer;
-        var file = Encoding.UTF8.GetBytes(AnswersFile.Write(Confirming.Answer(draft, "members_quorum", shown)));
+        var file = Encoding.UTF8.GetBytes(AnswersFile.Write(SavedAnswersEditor.Answer(draft, "members_quorum", shown)));
 
         var kept = Import.Draft(draft.Source, draft.Choices with { Answers = AnswersFile.Read("a.yaml", file) }).Page["members_quorum"];
 
@@ -75,7 +75,7 @@ public sealed class GivenAnswerFacts : AtTheConsole
     [InlineData("Any rower … amend the chart", true)]
     [InlineData("The Board shall … a Chair", true)]
     public void The_parts_of_a_quotation_lie_in_one_clause(string quotation, bool isFound) =>
-        Assert.Equal(isFound, new Passages(Read(Text("Any rower may amend the chart."))).Find(quotation).Any());
+        Assert.Equal(isFound, new PassageIndex(Read(Text("Any rower may amend the chart."))).Find(quotation).Any());
 
     [Fact]
     public void A_reply_is_shown_with_its_own_sentence_and_never_as_sure()
@@ -133,16 +133,16 @@ public sealed class GivenAnswerFacts : AtTheConsole
     public void Each_name_is_confirmed_by_itself_and_counts_while_the_document_uses_it()
     {
         var renamed = Text().Replace("Chair", "President", StringComparison.Ordinal);
-        var board = Named(Draft(Read(Text())), Roles.Board);
-        var all = Named(Named(board, Roles.Members), Roles.Chair);
+        var board = Named(Draft(Read(Text())), AnswerRoles.Board);
+        var all = Named(Named(board, AnswerRoles.Members), AnswerRoles.Chair);
 
         Assert.Equal(Certainty.Confirmed, all.Page.NamesCertainty);
         Assert.NotEqual(Certainty.Confirmed, board.Page.NamesCertainty);
         Assert.All([Next(board, renamed), Next(all, renamed)], next => Assert.Equal("President", next.Page.Names.Chair));
-        Assert.Equal(Roles.Chair, Assert.Single(Next(all, renamed).Page.OpenRoles));
+        Assert.Equal(AnswerRoles.Chair, Assert.Single(Next(all, renamed).Page.OpenRoles));
 
         static ScenarioDraft Named(ScenarioDraft draft, string role) =>
-            Import.Draft(draft.Source, draft.Choices with { Answers = Confirming.Name(draft, role, draft.Page.Names.Of(role)) });
+            Import.Draft(draft.Source, draft.Choices with { Answers = SavedAnswersEditor.Name(draft, role, draft.Page.Names.Of(role)) });
     }
 
     [Fact]

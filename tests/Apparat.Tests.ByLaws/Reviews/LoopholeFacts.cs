@@ -121,7 +121,10 @@ public sealed class LoopholeFacts : AtTheConsole
 
         var asked = draft.Page.ToSettle(ReviewOf(draft)).Select(next => next.Id).ToList();
 
-        Assert.Equal(5, Loopholes.All.Except(PageLoopholes.Facts.Keys).Count(kind => asked.Contains(LoopholeStories.KeyOf(kind))));
+        Assert.Equal(
+            5,
+            LoopholeScorer.All.Except(LoopholeQuestionPicker.Facts.Keys).Count(kind => asked.Contains(LoopholeStories.KeyOf(kind)))
+        );
         Assert.Contains("CAP008:suspending", asked.Take(5));
         Assert.DoesNotContain("MTG005:staying", asked);
     }
@@ -139,9 +142,9 @@ public sealed class LoopholeFacts : AtTheConsole
     public void A_power_that_the_page_missed_is_asked_about_and_a_yes_puts_it_on_the_page()
     {
         var read = Draft(Read(Text(MayExpel))).Page;
-        var missed = read.With(new(read["expelled_by"].Question, new(Answer.Silent, []), Certainty.PleaseCheck));
+        var missed = read.With(new(read["expelled_by"].Question, new(CanonicalAnswer.Silent, []), Certainty.PleaseCheck));
 
-        var after = Verdicts.ApplyTo(
+        var after = UserVerdictApplier.ApplyTo(
             missed with
             {
                 Loopholes = [.. missed.Loopholes.Select(one => one with { IsConfirmed = one.Kind == Loophole.Expelling })],
@@ -149,7 +152,7 @@ public sealed class LoopholeFacts : AtTheConsole
             SavedAnswers.None
         );
 
-        Assert.Equal(["5"], PageLoopholes.WorthAsking(missed)["expelling"]);
+        Assert.Equal(["5"], LoopholeQuestionPicker.WorthAsking(missed)["expelling"]);
         Assert.Equal("board", after["expelled_by"].Answer.Value.Text);
         Assert.DoesNotContain("expelling", Confirmed(Draft(Read(Text(MayExpel))), "expelled_by", "silent").Scenario.Checks!.Loopholes.Keys);
     }
@@ -162,7 +165,7 @@ public sealed class LoopholeFacts : AtTheConsole
         var page = Draft(Read(Text())).Page;
         var guess = new PageAnswer(new("board"), []) { Probability = probability };
 
-        var listed = PageLoopholes.WorthAsking(page.With(new(page["expelled_by"].Question, guess, Certainty.PleaseCheck)));
+        var listed = LoopholeQuestionPicker.WorthAsking(page.With(new(page["expelled_by"].Question, guess, Certainty.PleaseCheck)));
 
         Assert.Equal(isFarFetched, listed.TryGetValue("expelling", out var clauses) && clauses.IsEmpty);
     }
@@ -307,7 +310,7 @@ public sealed class LoopholeFacts : AtTheConsole
         var draft = Confirmed(Draft(Read(Text(OpenDoor, "Eight members are a quorum."))), "members_quorum", "8", "6");
         var question = ReviewOf(draft).Questions.Single(q => q.Key == "CAP009:Members");
 
-        var after = Import.Draft(draft.Source, draft.Choices with { Answers = Confirming.Verdict(draft, question, isThere: true) });
+        var after = Import.Draft(draft.Source, draft.Choices with { Answers = SavedAnswersEditor.Verdict(draft, question, isThere: true) });
 
         Assert.Equal(OpenDoor, question.Clauses[0].Text);
         Assert.Contains(
@@ -362,9 +365,12 @@ public sealed class LoopholeFacts : AtTheConsole
         var page = Draft(Read(Text())).Page;
         var quorum = new PageFact(page["members_quorum"].Question, new(new("majority"), []), Certainty.PleaseCheck);
 
-        Assert.Contains(PageChecks.MayHideAWeakPoint(page.With(quorum with { Others = [Other("2")] })), one => one.Id == quorum.Question);
+        Assert.Contains(
+            ReadingChecksBuilder.MayHideAWeakPoint(page.With(quorum with { Others = [Other("2")] })),
+            one => one.Id == quorum.Question
+        );
         Assert.DoesNotContain(
-            PageChecks.MayHideAWeakPoint(page.With(quorum with { Others = [Other("1/3")] })),
+            ReadingChecksBuilder.MayHideAWeakPoint(page.With(quorum with { Others = [Other("1/3")] })),
             one => one.Id == quorum.Question
         );
 

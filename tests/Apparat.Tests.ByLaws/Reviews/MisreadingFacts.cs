@@ -76,7 +76,7 @@ public sealed class MisreadingFacts
     {
         var draft = Draft(Read(Text(sentences)));
 
-        Assert.Equal(verdict, Ask.About(draft).Answer(Ask.Read(draft, question)).Verdict);
+        Assert.Equal(verdict, MemberQuestions.About(draft).Answer(MemberQuestions.Read(draft, question)).Verdict);
     }
 
     [Theory]
@@ -149,7 +149,9 @@ public sealed class MisreadingFacts
     {
         var draft = Draft(Read(Text("Members shall be given at least two working days' notice of a special meeting.")));
 
-        var answer = Ask.About(draft).Answer(Ask.Read(draft, "How many hours' notice do members get for a special meeting?"));
+        var answer = MemberQuestions
+            .About(draft)
+            .Answer(MemberQuestions.Read(draft, "How many hours' notice do members get for a special meeting?"));
 
         Assert.Equal((null, "The rules ask for at least 2 working days."), (answer.Verdict, answer.Text));
     }

@@ -32,7 +32,7 @@ public sealed class MotionNameFacts
         var page = draft.Page with { NamesCertainty = isSure ? Certainty.Sure : Certainty.PleaseCheck };
         var patrons = draft.Scenario.Charter.Organs.First(body => body.Count is not null) with { Name = "Patrons" };
 
-        var names = new OwnWords(new(draft.ReviewSource with { Sheet = PageWording.SheetOf(page) }), [patrons]);
+        var names = new DocumentTermTranslator(new(draft.ReviewSource with { Sheet = PageWording.SheetOf(page) }), [patrons]);
 
         Assert.Equal(words, names.Say("Only the Patrons may vote."));
     }
@@ -42,7 +42,7 @@ public sealed class MotionNameFacts
     [InlineData("Bylaws of 1990.|Amendments to the Articles need a vote.", "bylaws")]
     [InlineData("Members accept these rules. Alterations to the Constitution need a vote.", "constitution")]
     public void A_motion_calls_the_document_by_its_own_name(string text, string name) =>
-        Assert.Equal(name, Instruments.In(Read($"# Alder Club|{text}|The members elect the Board.")).Single().Instrument.Name);
+        Assert.Equal(name, InstrumentSplitter.In(Read($"# Alder Club|{text}|The members elect the Board.")).Single().Instrument.Name);
 
     [Fact]
     public void A_constitution_keeps_its_name_although_one_article_holds_the_by_laws()
@@ -51,7 +51,7 @@ public sealed class MotionNameFacts
             "# Constitution of the Alder Club|## Article 1. Board|The members elect a Board of five.|## Article 2. By-laws|These by-laws may be amended by the members."
         );
 
-        Assert.Equal("Constitution", Assert.Single(Instruments.In(document)).Instrument.Name);
+        Assert.Equal("Constitution", Assert.Single(InstrumentSplitter.In(document)).Instrument.Name);
     }
 
     [Theory]
@@ -73,7 +73,7 @@ public sealed class MotionNameFacts
         );
         var body = draft.Scenario.Charter.Organs.First(organ => organ.Count is null) with { Name = name };
 
-        Assert.Equal(words, new OwnWords(new(draft.ReviewSource), [body]).Say($"A decision of the {name} stands."));
+        Assert.Equal(words, new DocumentTermTranslator(new(draft.ReviewSource), [body]).Say($"A decision of the {name} stands."));
     }
 
     [Theory]
@@ -84,6 +84,6 @@ public sealed class MotionNameFacts
         var draft = DraftOf($"# Rules|1. The Board shall consist of five directors.|2. A quorum is ten members.|3. {rules}");
         var body = draft.Scenario.Charter.Organs.First(organ => organ.Count is null) with { Name = "Council" };
 
-        Assert.Equal(isKnown, new OwnWords(new(draft.ReviewSource), [body]).Knows(body));
+        Assert.Equal(isKnown, new DocumentTermTranslator(new(draft.ReviewSource), [body]).Knows(body));
     }
 }

@@ -74,7 +74,7 @@ public sealed class MotionPlaceFacts
 
         Assert.Equal(
             "a new clause after the last one before Appendix A, numbered in sequence",
-            Instruments.In(document).Single().Instrument.NewClause
+            InstrumentSplitter.In(document).Single().Instrument.NewClause
         );
     }
 
@@ -121,7 +121,10 @@ public sealed class MotionPlaceFacts
     public void Unknown_commands_leave_the_places_in_doubt(string command, bool isInDoubt) =>
         Assert.Equal(
             isInDoubt,
-            Instruments.In(Read($"{command}{{Board}} The members elect the Board of the club.", "tex")).Single().Instrument.Doubt.Length > 0
+            InstrumentSplitter
+                .In(Read($"{command}{{Board}} The members elect the Board of the club.", "tex"))
+                .Single()
+                .Instrument.Doubt.Length > 0
         );
 
     [Fact]

@@ -87,7 +87,7 @@ public sealed class MotionWordingFacts
         Assert.Equal(clause["Section 2. ".Length..], changed.Before);
         Assert.StartsWith(after, changed.After, StringComparison.Ordinal);
         Assert.All(
-            changed.Words.Where(w => w.Fate != Fate.Kept),
+            changed.Words.Where(w => w.Fate != WordChangeKind.Kept),
             w => Assert.Contains(w.Text.Trim(), motion.Wording, StringComparison.Ordinal)
         );
     }

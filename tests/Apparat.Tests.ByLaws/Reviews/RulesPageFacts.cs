@@ -90,7 +90,7 @@ public sealed class RulesPageFacts
         var sentences =
             from question in RuleQuestion.All
             from text in samples
-            let answer = Answer.Parse(question, text)
+            let answer = CanonicalAnswer.Parse(question, text)
             where answer is not null
             select new PageWording(page.Names).Say(question, new(answer.Value, []));
 
@@ -138,10 +138,10 @@ public sealed class RulesPageFacts
     public void An_answer_may_quote_two_sentences_that_differ_only_in_a_comma()
     {
         var draft = Draft(Read(Text(Odd, "The rest is, as the river wills it.")));
-        var passages = new Passages(draft.Source);
-        var given = new PageAnswer(Answers.Of(RuleQuestion.ExpelledBy, "chair"), [passages.WithId("5")!, passages.WithId("6")!]);
+        var passages = new PassageIndex(draft.Source);
+        var given = new PageAnswer(AnswerParser.Of(RuleQuestion.ExpelledBy, "chair"), [passages.WithId("5")!, passages.WithId("6")!]);
 
-        var next = Import.Draft(draft.Source, draft.Choices with { Answers = Confirming.Answer(draft, "expelled_by", given) });
+        var next = Import.Draft(draft.Source, draft.Choices with { Answers = SavedAnswersEditor.Answer(draft, "expelled_by", given) });
 
         Assert.Equal(Certainty.Confirmed, next.Page["expelled_by"].Certainty);
     }

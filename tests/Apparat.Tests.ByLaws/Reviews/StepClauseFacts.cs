@@ -18,7 +18,7 @@ public sealed class StepClauseFacts
                 + "No amendment takes effect until approved by the National Council."
         );
 
-        Assert.Equal(7, steps.Count(step => step.Due != Due.Reading));
+        Assert.Equal(7, steps.Count(step => step.Due != StepTiming.Reading));
         Assert.All(
             ["3 days", "National Council", "three-fourths"],
             words => Assert.Contains(steps, step => step.Text.Contains(words, StringComparison.Ordinal))
@@ -54,7 +54,7 @@ public sealed class StepClauseFacts
     public void What_follows_the_vote_gets_no_deadline_before_it() =>
         Assert.DoesNotContain(
             StepsToAmend($"{Plain} Once an amendment has been approved, it goes to the Dean at least two days before the next senate."),
-            step => step.Due < Due.AtTheVote && step.Text.Contains("Dean", StringComparison.Ordinal)
+            step => step.Due < StepTiming.AtTheVote && step.Text.Contains("Dean", StringComparison.Ordinal)
         );
 
     [Theory]
@@ -143,7 +143,7 @@ public sealed class StepClauseFacts
             "board_removes=2/3=A director may be removed by two thirds"
         );
 
-        var steps = Ask.About(draft).Answer(Ask.Read(draft, "How do we remove a director?")).Steps;
+        var steps = MemberQuestions.About(draft).Answer(MemberQuestions.Read(draft, "How do we remove a director?")).Steps;
 
         Assert.Contains(steps.SelectMany(step => step.Clauses), clause => clause.Quote.Contains("gong", StringComparison.Ordinal));
     }

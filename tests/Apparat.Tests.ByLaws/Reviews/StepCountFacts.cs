@@ -78,7 +78,7 @@ public sealed class StepCountFacts
 
         var steps = Procedure.ToAmend(new(draft.Source, draft.Page), members: 80, meeting: new(2027, 4, 20)).Steps;
 
-        Assert.InRange(steps.Count(step => step.Due != Due.Reading), 0, 7);
+        Assert.InRange(steps.Count(step => step.Due != StepTiming.Reading), 0, 7);
         Assert.All(steps, step => Assert.InRange(step.Text.Split(' ').Length, 1, 60));
     }
 
@@ -340,7 +340,10 @@ public sealed class StepCountFacts
             "notice_days=14=Notice is sent"
         );
 
-        var steps = Ask.About(draft).Answer(Ask.Read(draft, $"I am the secretary. How do we remove {whom}? We have 80 members.")).Steps;
+        var steps = MemberQuestions
+            .About(draft)
+            .Answer(MemberQuestions.Read(draft, $"I am the secretary. How do we remove {whom}? We have 80 members."))
+            .Steps;
         Assert.Equal(step, steps.Single(s => s.Text[..4] == step[..4]).Text);
     }
 

@@ -103,7 +103,7 @@ public sealed class StepDeadlineFacts
         var steps = Procedure.For(new(draft.Source, draft.Page), Inquiry.About(InquiryKind.Steps, Forum.Board, Subject.Remove)).Steps;
 
         Assert.Contains(steps, step => step.Text.Contains("10 days after receiving notice", StringComparison.Ordinal));
-        Assert.DoesNotContain(steps, step => step.Due == Due.Ahead && step.Text.Contains("7 days", StringComparison.Ordinal));
+        Assert.DoesNotContain(steps, step => step.Due == StepTiming.Ahead && step.Text.Contains("7 days", StringComparison.Ordinal));
     }
 
     [Fact]
@@ -187,7 +187,7 @@ public sealed class StepDeadlineFacts
     [InlineData("The first trustee must agree.")]
     [InlineData("Three club nights pass between the proposal and the vote to ratify it.")]
     public void A_condition_whose_time_is_not_clear_is_not_put_off(string rule) =>
-        Assert.DoesNotContain(StepsToAmend($"{Plain} {rule}"), step => step.Due == Due.AfterTheVote);
+        Assert.DoesNotContain(StepsToAmend($"{Plain} {rule}"), step => step.Due == StepTiming.AfterTheVote);
 
     [Fact]
     public void Days_stay_clear_if_that_word_comes_before_the_figure() =>
@@ -265,7 +265,7 @@ public sealed class StepDeadlineFacts
             StringComparison.Ordinal
         );
 
-    private static int Place(List<VoteStep> steps, string words) =>
+    private static int Place(List<AdoptionStep> steps, string words) =>
         steps.FindIndex(step => step.Quotes.Any(quote => quote.Contains(words, StringComparison.Ordinal))) is >= 0 and var at
             ? at
             : throw new InvalidOperationException($"No step quotes “{words}”.");

@@ -121,7 +121,7 @@ public sealed class StoryEvidenceFacts
     {
         var text = Text("The Weir Rowers keep boats.", "The Weir Rowers hold a regatta.", "The Weir Rowers train on Sundays.");
 
-        Assert.DoesNotContain("Weir Rowers", Draft(Read(text)).Page.NameChoices[Roles.Chair]);
+        Assert.DoesNotContain("Weir Rowers", Draft(Read(text)).Page.NameChoices[AnswerRoles.Chair]);
     }
 
     private static ScenarioDraft Elected(string text) => Confirmed(Draft(Read(text)), "board_chosen_by", "members", "3");

@@ -76,7 +76,13 @@ public sealed class TopPointFacts
             {
                 var asked = ReviewOf(one.draft).Questions.First(open => open.Key == one.Key);
                 var after = ReviewOf(
-                    Import.Draft(one.draft.Source, one.draft.Choices with { Answers = Confirming.Verdict(one.draft, asked, isThere) })
+                    Import.Draft(
+                        one.draft.Source,
+                        one.draft.Choices with
+                        {
+                            Answers = SavedAnswersEditor.Verdict(one.draft, asked, isThere),
+                        }
+                    )
                 );
                 Assert.Equal(isThere, after.WeakPoints.Any(point => point.Key == one.Key));
                 Assert.DoesNotContain(after.Questions, open => open.Key == one.Key);
@@ -213,7 +219,7 @@ public sealed class TopPointFacts
     {
         var draft = Draft(Read(Text(clause)));
         var rules = new ReviewContext(draft.Scenario, draft.ReviewSource, TestContext.Current.CancellationToken);
-        var test = new Corroboration(rules, Concern.Common(default, ""), Enum.Parse<Apparat.ByLaws.Questions.Loophole>(kind));
+        var test = new LoopholeQuoteChecker(rules, Concern.Common(default, ""), Enum.Parse<Apparat.ByLaws.Questions.Loophole>(kind));
 
         Assert.Equal(shows, test.Shows(rules.Document.Quote(rules.Source.Sentences.First(sentence => sentence.Number == "5"))));
     }
@@ -286,7 +292,7 @@ public sealed class TopPointFacts
     {
         var draft = Draft(Read(Text("The Board may expel a member who is on probation.")));
         var question = ReviewOf(draft).Questions.Single(q => q.Key == "CAP003:Board") with { Asked = asked };
-        var file = System.Text.Encoding.UTF8.GetBytes(AnswersFile.Write(Confirming.Verdict(draft, question, isThere: false)));
+        var file = System.Text.Encoding.UTF8.GetBytes(AnswersFile.Write(SavedAnswersEditor.Verdict(draft, question, isThere: false)));
 
         var after = Import.Draft(draft.Source, draft.Choices with { Answers = AnswersFile.Read("a.yaml", file) });
 

@@ -75,7 +75,7 @@ public sealed class VersionChangeFacts : AtTheConsole
     public void An_answer_that_differs_without_its_clause_is_no_change()
     {
         var (before, after) = (Draft(Read(Text(BoardExpels, "Boats are blue."))), Draft(Read(Text(BoardExpels, "Boats are red."))));
-        var misread = after.Page["expelled_by"] with { Answer = new(Apparat.ByLaws.Questions.Answer.Silent, []) };
+        var misread = after.Page["expelled_by"] with { Answer = new(Apparat.ByLaws.Questions.CanonicalAnswer.Silent, []) };
 
         Assert.Empty(VersionChanges.Between(before, after with { Page = after.Page.With(misread) }, CancellationToken.None).Powers);
     }
@@ -92,8 +92,8 @@ public sealed class VersionChangeFacts : AtTheConsole
                 (before, after) =>
                 {
                     var (old, now) = (reader.Read(before), reader.Read(after));
-                    var edits = Edit.Between(old, now);
-                    Assert.Equal(after, string.Concat(Edit.Marked(after, edits.Select(e => e.Inserted)).Select(part => part.Text)));
+                    var edits = PhraseEdit.Between(old, now);
+                    Assert.Equal(after, string.Concat(PhraseEdit.Marked(after, edits.Select(e => e.Inserted)).Select(part => part.Text)));
                     Assert.Equal(old.Select(p => p.Meaning).SequenceEqual(now.Select(p => p.Meaning)), edits.Count == 0);
                     Assert.All(edits, edit => Assert.NotEmpty(new EditWording(before, after).Say(edit)));
                     Assert.NotEqual("", EditWording.OfWhole(after, now, isAdded: true));

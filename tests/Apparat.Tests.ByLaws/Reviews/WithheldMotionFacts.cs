@@ -104,9 +104,9 @@ public sealed class WithheldMotionFacts
     public void A_quorum_from_which_a_grave_vote_is_counted_is_found()
     {
         const string rule = "A director may be removed by two thirds of a quorum.";
-        var text = new Manuscript(DraftOf($"{BoardOnly}1.2 Three directors are a quorum.|1.3 {rule}").ReviewSource);
+        var text = new AmendableDocument(DraftOf($"{BoardOnly}1.2 Three directors are a quorum.|1.3 {rule}").ReviewSource);
 
-        Assert.Equal(rule, Contradictions.CountsFromQuorum(text, [])?.Text);
+        Assert.Equal(rule, ContradictionRemover.CountsFromQuorum(text, [])?.Text);
     }
 
     [Theory]
@@ -215,8 +215,8 @@ public sealed class WithheldMotionFacts
 
     private static string? Contradicts(Func<OrganId, Rule> rule, string sentence)
     {
-        var text = new Manuscript(DraftOf($"{BoardOnly}1.2 {sentence}").ReviewSource);
-        return Contradictions.Clear(rule(default), text, new(text), [])?.Text;
+        var text = new AmendableDocument(DraftOf($"{BoardOnly}1.2 {sentence}").ReviewSource);
+        return ContradictionRemover.Clear(rule(default), text, new(text), [])?.Text;
     }
 
     private static ByLawReview Reviewed(string text, params string[] answers)

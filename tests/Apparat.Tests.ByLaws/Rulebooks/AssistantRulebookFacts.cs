@@ -71,9 +71,9 @@ public sealed class AssistantRulebookFacts : AtTheConsole
     [Fact]
     public void A_missing_folder_is_left_out_unless_it_is_the_only_one()
     {
-        Assert.Equal([Path("gone")], new Folders([Path(""), Path("gone")]).Missing);
-        Assert.Throws<UsageException>(() => new Folders([Path("gone")]));
+        Assert.Equal([Path("gone")], new AllowedFolders([Path(""), Path("gone")]).Missing);
+        Assert.Throws<UsageException>(() => new AllowedFolders([Path("gone")]));
     }
 
-    private static Arguments Call(string json) => new(JsonNode.Parse(json)!.AsObject());
+    private static ToolArguments Call(string json) => new(JsonNode.Parse(json)!.AsObject());
 }

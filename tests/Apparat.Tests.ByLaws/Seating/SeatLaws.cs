@@ -119,7 +119,7 @@ public sealed class SeatLaws
     {
         var lines = rows.Select(row => $"{row.Name},{row.By},{row.From:O},{row.Until:O},{row.TermEnds:O}\n");
         return CountSeats
-            .In(VoteFile.Pasted($"Name,Appointed by,From,Until,Term ends\n{string.Concat(lines)}"), options, null, default)
+            .In(TableInputFile.Pasted($"Name,Appointed by,From,Until,Term ends\n{string.Concat(lines)}"), options, null, default)
             .Bodies.Single();
     }
 

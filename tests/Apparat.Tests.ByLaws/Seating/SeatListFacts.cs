@@ -278,9 +278,9 @@ public sealed class SeatListFacts
     [InlineData(false, "Motion,Date,Name,Appointed by,Position|Budget,2024-01-05,Ada,Holt,for|Budget,2024-01-05,Bo,Imrie,against")]
     [InlineData(false, "The chair is appointed by the board, and serves a year.|The board meets, as needed.|Members pay, yearly.")]
     public void A_list_of_members_is_told_from_votes_and_rules(bool isList, string text) =>
-        Assert.Equal(isList, SeatListSigns.AreIn(File(text), TestContext.Current.CancellationToken));
+        Assert.Equal(isList, SeatListDetector.AreIn(File(text), TestContext.Current.CancellationToken));
 
-    private static VoteFile File(string rows) => VoteFile.Pasted(rows.Replace('|', '\n'));
+    private static TableInputFile File(string rows) => TableInputFile.Pasted(rows.Replace('|', '\n'));
 
     private static SeatAnswer Count(string list, SeatOptions? options = null, string? leaders = null) =>
         CountSeats.In(File(list), options ?? Usual, leaders is null ? null : File(leaders), TestContext.Current.CancellationToken);

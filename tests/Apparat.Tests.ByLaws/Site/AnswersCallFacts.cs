@@ -21,7 +21,7 @@ public sealed class AnswersCallFacts
 
     private static readonly AnswersChange BoardAmends = new() { Answer = new("board_amends", "2/3", ["4"]) };
 
-    private readonly PageCalls _calls = new();
+    private readonly PageCallDispatcher _calls = new();
     private CheckCall _open = new(new("a", "rules.txt", Encoding.UTF8.GetBytes(Rules)), new([], [], []), new(2026, 1, 1));
 
     [Fact]
@@ -49,7 +49,10 @@ public sealed class AnswersCallFacts
         );
         foreach (var fact in facts)
         {
-            Assert.All(fact.Form.Options, option => Assert.NotNull(Answer.Parse(RuleQuestion.Find(fact.Id)!.Value, option.Answer)));
+            Assert.All(
+                fact.Form.Options,
+                option => Assert.NotNull(CanonicalAnswer.Parse(RuleQuestion.Find(fact.Id)!.Value, option.Answer))
+            );
             Assert.Null(Change(new() { Answer = new(fact.Id, fact.Choices[^1].Answer, fact.Choices[^1].Sentences) }).Problem);
             Assert.Equal(("confirmed", fact.Choices[^1].Text), (Fact(fact.Id).Certainty, Fact(fact.Id).Text));
         }

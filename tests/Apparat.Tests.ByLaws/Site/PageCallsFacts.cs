@@ -25,7 +25,7 @@ public sealed class PageCallsFacts
     private static readonly CheckCall First = new(new("a", "rules.txt", Encoding.UTF8.GetBytes(Rules)), new([], [], []), new(2026, 1, 1));
     private static readonly CheckCall Again = First with { Document = First.Document with { Bytes = null } };
 
-    private readonly PageCalls _calls = new();
+    private readonly PageCallDispatcher _calls = new();
 
     [Fact]
     public void The_bytes_of_a_document_are_needed_once()
@@ -86,7 +86,7 @@ public sealed class PageCallsFacts
     public void What_is_no_call_gets_a_problem(string request) =>
         Assert.StartsWith("""{"problem":""", _calls.Answer(request, _ => { }, CancellationToken.None), StringComparison.Ordinal);
 
-    private static string Answer(PageCalls calls, Call call) =>
+    private static string Answer(PageCallDispatcher calls, Call call) =>
         calls.Answer(JsonSerializer.Serialize(call, CallJson.Default.Call), _ => { }, CancellationToken.None);
 
     private Reply Ask(Call call) => JsonSerializer.Deserialize(Answer(_calls, call), CallJson.Default.Reply)!;

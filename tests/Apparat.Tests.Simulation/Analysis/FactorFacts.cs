@@ -78,7 +78,7 @@ public sealed class FactorFacts
             case "behaviour":
                 var grammar = Grammar.For(
                     StandardLexicon.Instance,
-                    new Names(),
+                    new DeclaredNames(),
                     typeof(Motive),
                     typeof(Criterion),
                     typeof(Bond),

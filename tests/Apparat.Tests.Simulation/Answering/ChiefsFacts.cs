@@ -7,7 +7,7 @@ namespace Apparat.Tests.Answering;
 public sealed class ChiefsFacts : AtTheConsole
 {
     private static readonly string Tables = $"{Golden.Root}/scenarios/history/party-chiefs";
-    private static readonly Chiefs Shipped = Chiefs.Read(new(Tables, [], default))!;
+    private static readonly LeaderPrecedents Shipped = LeaderPrecedents.Read(new(Tables, [], default))!;
 
     [Theory]
     [InlineData("Stalin", 51, "all 24", false)]

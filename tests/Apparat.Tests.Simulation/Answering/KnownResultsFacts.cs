@@ -20,7 +20,7 @@ public sealed class KnownResultsFacts : AtTheConsole
         var scenario = ScenarioFile.Load(Flagship);
         var fit = FitFile.Find(Flagship, scenario).Fit;
 
-        var results = await KnownResults.Read(Flagship)!.For(scenario, fit, trials => trials.Saved, default);
+        var results = await PrecomputedResults.Read(Flagship)!.For(scenario, fit, trials => trials.Saved, default);
 
         Assert.True(results is not null, $"Renew them: ./apparat explain {Flagship} --save --force");
         var small = ExplanationReport.OfTheRuns(
@@ -37,7 +37,7 @@ public sealed class KnownResultsFacts : AtTheConsole
 
         var (known, fresh) = (await Explained(copy, "--json"), await Explained(copy, "--json", "--fresh"));
 
-        Assert.StartsWith(KnownResults.Origin, known.Error, StringComparison.Ordinal);
+        Assert.StartsWith(PrecomputedResults.Origin, known.Error, StringComparison.Ordinal);
         Assert.Contains("; 0 of them were already stored.", fresh.Error, StringComparison.Ordinal);
         Assert.Equal(Figures(fresh), Figures(known));
 
@@ -55,14 +55,14 @@ public sealed class KnownResultsFacts : AtTheConsole
     public async Task Results_of_another_program_or_damaged_ones_are_not_shown(string field, string value)
     {
         var copy = await Saved();
-        var file = JsonNode.Parse(await File.ReadAllTextAsync(KnownResults.PathOf(copy)))!;
+        var file = JsonNode.Parse(await File.ReadAllTextAsync(PrecomputedResults.PathOf(copy)))!;
         file[field] = JsonNode.Parse(value);
-        await File.WriteAllTextAsync(KnownResults.PathOf(copy), file.ToJsonString());
+        await File.WriteAllTextAsync(PrecomputedResults.PathOf(copy), file.ToJsonString());
 
         var said = await Explained(copy, "--runs", "12");
 
         Assert.StartsWith(Stale, said.Error, StringComparison.Ordinal);
-        Assert.DoesNotContain(KnownResults.Origin, said.Error, StringComparison.Ordinal);
+        Assert.DoesNotContain(PrecomputedResults.Origin, said.Error, StringComparison.Ordinal);
     }
 
     [Fact]

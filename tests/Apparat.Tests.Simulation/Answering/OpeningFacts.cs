@@ -29,7 +29,7 @@ public sealed class OpeningFacts : AtTheConsole
         Assert.Matches(@"(?s)1924.*59%.*46%.*1922.*70%.*2%", said.Out);
         Assert.InRange((said.Out + said.Error).Count('\n'), 10, 30);
         Assert.Equal(
-            [KnownResults.Origin, "The page,", "Next,"],
+            [PrecomputedResults.Origin, "The page,", "Next,"],
             said.Error.TrimEnd().Split('\n').Select((line, i) => i == 0 ? line : line[..(line.IndexOf(',') + 1)])
         );
     }

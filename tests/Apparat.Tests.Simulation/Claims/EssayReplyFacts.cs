@@ -85,7 +85,7 @@ public sealed class EssayReplyFacts : AtTheConsole
         {
             { " \n", "is empty" },
             { "I am sorry, but I cannot help with homework.", "may have refused" },
-            { new('x', ModelReply.MostCharacters + 1), "more than 200,000 characters" },
+            { new('x', ModelReplyCleaner.MostCharacters + 1), "more than 200,000 characters" },
             { Good[..Good.LastIndexOf('\n')], "cut off" },
             { Good[..^10], "cut off" },
             { $"essay|0123abcd\n{Good}", "another version" },

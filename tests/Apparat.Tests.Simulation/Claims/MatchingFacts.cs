@@ -13,7 +13,7 @@ public sealed class MatchingFacts
     public void A_ranking_is_the_start_of_a_stable_sort(int most)
     {
         string[] words = ["oar", "boat", "cox", "rudder", "crew", "a", "stroke", "bow"];
-        var ranking = new Ranking<string>(most);
+        var ranking = new TopScoredItems<string>(most);
 
         foreach (var word in words)
             ranking.Add(word, word.Length);
@@ -24,12 +24,12 @@ public sealed class MatchingFacts
     [Fact]
     public void Wordings_that_share_tokens_keep_their_own_roles()
     {
-        var anna = Token.Of("Anna", new("Anna", Name.PersonKind) { Person = new(0) });
-        var praised = new Token("praised", TokenKind.Word) { Keys = ["prais"] };
+        var anna = SentenceToken.Of("Anna", new("Anna", NamedEntity.PersonKind) { Person = new(0) });
+        var praised = new SentenceToken("praised", TokenKind.Word) { Keys = ["prais"] };
 
-        Wording[] wordings = [new([anna, praised], isTrue: true), new([praised, anna], isTrue: true)];
+        StatementWording[] wordings = [new([anna, praised], isTrue: true), new([praised, anna], isTrue: true)];
 
-        Assert.Equal([Role.Doer, Role.Object], wordings.Select(w => w.Words.Single(t => t.IsPerson).Role));
-        Assert.Equal(Role.None, anna.Role);
+        Assert.Equal([GrammaticalRole.Doer, GrammaticalRole.Object], wordings.Select(w => w.Words.Single(t => t.IsPerson).Role));
+        Assert.Equal(GrammaticalRole.None, anna.Role);
     }
 }

@@ -128,7 +128,7 @@ public sealed class OddScenarioFacts : AtTheConsole
     [Fact]
     public void A_failure_of_the_program_says_what_to_do()
     {
-        var told = InternalFault.Tell(new InvalidOperationException("secret detail"), ["run", "my file.yaml"]);
+        var told = CrashReporter.Tell(new InvalidOperationException("secret detail"), ["run", "my file.yaml"]);
 
         Assert.Contains("apparat check", told, StringComparison.Ordinal);
         Assert.DoesNotContain("secret detail", told, StringComparison.Ordinal);

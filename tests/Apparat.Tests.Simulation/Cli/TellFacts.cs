@@ -97,7 +97,7 @@ public sealed class TellFacts : AtTheConsole
 
     [Fact]
     public void Every_kind_of_trace_entry_has_a_sentence() =>
-        Assert.Equal(Enum.GetValues<TraceKind>().Order(), Phrases.OfKind.Keys.Order());
+        Assert.Equal(Enum.GetValues<TraceKind>().Order(), TraceEntryWording.OfKind.Keys.Order());
 
     [Fact]
     public void A_digest_leaves_out_no_motion_and_no_fall_of_a_head()

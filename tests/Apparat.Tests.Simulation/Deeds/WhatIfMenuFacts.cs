@@ -59,5 +59,5 @@ public sealed class WhatIfMenuFacts : AtTheConsole
     [InlineData("OWOOOO WOOOOO WOOOOO OOWOOO SSOOOO", "Of the rivals, Trotsky wins most often (40%). In 20% of runs nobody wins.")]
     [InlineData("WWOOOO SSOOOO", "No rival wins instead. In 50% of runs nobody wins.")]
     public void A_result_says_who_wins_instead(string fates, string said) =>
-        Assert.Equal(said, new Endings(fates.Split(' '), [], []).WhoWinsInstead(ScenarioFile.Load(Party)));
+        Assert.Equal(said, new RunOutcomes(fates.Split(' '), [], []).WhoWinsInstead(ScenarioFile.Load(Party)));
 }

@@ -63,7 +63,7 @@ public sealed class Bibliographies
     public void A_name_that_no_string_explains_is_told()
     {
         var diagnostics = new Diagnostics();
-        Assert.Equal("jme", Bibliography.Read("a.bib", "@book{k, journal = jme}", diagnostics).Single().Fields["journal"]);
+        Assert.Equal("jme", BibTexReader.Read("a.bib", "@book{k, journal = jme}", diagnostics).Single().Fields["journal"]);
 
         Assert.Equal(("APP507", Severity.Warning), (diagnostics.All[0].Code, diagnostics.All[0].Severity));
     }
@@ -71,7 +71,7 @@ public sealed class Bibliographies
     private static Source One(string text)
     {
         var diagnostics = new Diagnostics();
-        var source = Bibliography.Read("sources.bib", text, diagnostics).Single();
+        var source = BibTexReader.Read("sources.bib", text, diagnostics).Single();
         Assert.Empty(diagnostics.All);
         return source;
     }

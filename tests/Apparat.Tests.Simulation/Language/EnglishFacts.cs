@@ -73,7 +73,7 @@ public sealed class EnglishFacts
     public void Figures_and_contractions_are_single_tokens() =>
         Assert.Equal(
             "Ada's|vice|-|chair|,|'|2/3|'|of|1,000|2025-01-17|.",
-            string.Join('|', Scanner.Tokens("Ada’s vice-chair, '2/3' of 1,000\n2025-01-17."))
+            string.Join('|', WordScanner.Tokens("Ada’s vice-chair, '2/3' of 1,000\n2025-01-17."))
         );
 
     [Fact]

@@ -207,7 +207,10 @@ public sealed class FilesAsSaved
     [InlineData("3.125", "3.125")]
     [InlineData("about 12", "about 12")]
     public void Numbers_are_read_as_people_type_them(string typed, string plain) =>
-        Assert.Equal(plain, new ValueFormat("a test", [], () => [(typed, 1)]).Number(typed, SourceSpan.Nowhere, new Diagnostics()));
+        Assert.Equal(
+            plain,
+            new DateNumberFormatDetector("a test", [], () => [(typed, 1)]).Number(typed, SourceSpan.Nowhere, new Diagnostics())
+        );
 
     [Theory]
     [InlineData("1,234")]
@@ -216,15 +219,15 @@ public sealed class FilesAsSaved
     {
         var diagnostics = new Diagnostics();
 
-        Assert.Null(new ValueFormat("a test", [], () => [(typed, 1)]).Number(typed, SourceSpan.Nowhere, diagnostics));
+        Assert.Null(new DateNumberFormatDetector("a test", [], () => [(typed, 1)]).Number(typed, SourceSpan.Nowhere, diagnostics));
         Assert.Equal("APP143", Assert.Single(diagnostics.All).Code);
         Assert.Equal(
             typed.Replace(',', '.'),
-            new ValueFormat("a test", [], () => [(typed, 1), ("7,5", 2)]).Number(typed, SourceSpan.Nowhere, new Diagnostics())
+            new DateNumberFormatDetector("a test", [], () => [(typed, 1), ("7,5", 2)]).Number(typed, SourceSpan.Nowhere, new Diagnostics())
         );
         Assert.Equal(
             typed.Replace(",", "", StringComparison.Ordinal),
-            new ValueFormat("a test", [], () => [(typed, 1), ("7.5", 2)]).Number(typed, SourceSpan.Nowhere, new Diagnostics())
+            new DateNumberFormatDetector("a test", [], () => [(typed, 1), ("7.5", 2)]).Number(typed, SourceSpan.Nowhere, new Diagnostics())
         );
     }
 

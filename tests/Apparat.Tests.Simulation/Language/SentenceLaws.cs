@@ -11,7 +11,7 @@ namespace Apparat.Tests;
 [Trait("Speed", "Slow")]
 public sealed class SentenceLaws
 {
-    private static readonly Names Known = Declared();
+    private static readonly DeclaredNames Known = Declared();
     private static readonly Grammar Rules = Grammar.For(StandardLexicon.Instance, Known, Grammar.ClauseFamilies);
     private static readonly ImmutableArray<WordEntry> Heads =
     [
@@ -84,7 +84,7 @@ public sealed class SentenceLaws
         Assert.NotNull(entry.Sentence.Example);
         if (entry.Family == typeof(Tail))
             return;
-        var names = new Names();
+        var names = new DeclaredNames();
         Speaker.Declare(names, entry.Sentence.Example, entry);
         var grammar = Grammar.For(
             StandardLexicon.Instance,
@@ -122,9 +122,9 @@ public sealed class SentenceLaws
             );
     }
 
-    private static Names Declared()
+    private static DeclaredNames Declared()
     {
-        var names = new Names();
+        var names = new DeclaredNames();
         Speaker.Declare(names);
         return names;
     }
@@ -134,7 +134,7 @@ public sealed class SentenceLaws
     {
         private static readonly string[] Organs = ["Members", "Board", "Annual Meeting", "Nominating Committee", "General Secretary"];
 
-        public static void Declare(Names names)
+        public static void Declare(DeclaredNames names)
         {
             for (var i = 0; i < Organs.Length; i++)
                 names.Declare(typeof(OrganId), Organs[i], i);
@@ -151,7 +151,7 @@ public sealed class SentenceLaws
         }
 
         // Whatever an example names with a capital is an organ, but for the names a word's slots call for.
-        public static void Declare(Names names, string example, WordEntry entry)
+        public static void Declare(DeclaredNames names, string example, WordEntry entry)
         {
             string[] organs =
             [
@@ -226,24 +226,24 @@ public sealed class SentenceLaws
 
         private static string Text(WordEntry entry, Random random)
         {
-            var sentence = Language.Sentences.Sentence.Of(entry);
+            var sentence = Language.Sentences.ParsedTemplate.Of(entry);
             return Text(sentence, sentence.Pieces, random).Trim().Replace(" ,", ",");
         }
 
-        private static string Text(Sentence sentence, IEnumerable<Piece> pieces, Random random) =>
+        private static string Text(ParsedTemplate sentence, IEnumerable<TemplatePiece> pieces, Random random) =>
             string.Concat(
                 pieces.Select(p =>
                     p switch
                     {
-                        Literal words => Spelled(words, random),
-                        Slot slot => $" {Value(sentence.TypeOf(slot.Name), random).Text}",
-                        Optional optional => random.Next(2) == 0 ? Text(sentence, optional.Pieces, random) : "",
+                        LiteralPiece words => Spelled(words, random),
+                        SlotPiece slot => $" {Value(sentence.TypeOf(slot.Name), random).Text}",
+                        OptionalPiece optional => random.Next(2) == 0 ? Text(sentence, optional.Pieces, random) : "",
                         _ => "",
                     }
                 )
             );
 
-        private static string Spelled(Literal words, Random random)
+        private static string Spelled(LiteralPiece words, Random random)
         {
             var (one, many) = words.Spellings[random.Next(words.Spellings.Length)];
             return words.Agrees
@@ -309,7 +309,7 @@ public sealed class SentenceLaws
             {
                 var choices = Enum.GetValues(type);
                 var choice = (Enum)choices.GetValue(random.Next(choices.Length))!;
-                var spellings = Spelling.All(choice);
+                var spellings = QuantitySyntax.All(choice);
                 return (choice, spellings[random.Next(spellings.Length)]);
             }
             throw new NotSupportedException($"I cannot say a {type.Name}.");

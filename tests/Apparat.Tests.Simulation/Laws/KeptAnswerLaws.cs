@@ -105,7 +105,7 @@ public sealed class KeptAnswerLaws
 
     private sealed class Judge : IRunObserver
     {
-        private Menu? _menu;
+        private MotionMenu? _menu;
 
         public int Looks { get; private set; }
         public List<string> Faults { get; } = [];
@@ -169,7 +169,7 @@ public sealed class KeptAnswerLaws
         public void EndTurn(SimulationState world)
         {
             world.Compliance.StartLooking();
-            var anew = new Dependences(world.Compiled, world.Draws, world.Compliance, world.Seats, world.NewDependenceTable());
+            var anew = new PersonDependenceCache(world.Compiled, world.Draws, world.Compliance, world.Seats, world.NewDependenceTable());
             anew.Reset();
             var seated = new HashSet<int>();
             foreach (var person in world.TieBook.People)

@@ -228,7 +228,7 @@ public sealed class PeopleFacts
             """
         );
 
-        var story = Joiners.Of(charter, charter.Graph["Members"].Organs[0]);
+        var story = NewMemberStory.Of(charter, charter.Graph["Members"].Organs[0]);
 
         Assert.Equal(
             "126 people who join Members can take control by January 2027. At once, they join (clause M3). By April 2026, they vote (clause M2). "
@@ -252,7 +252,7 @@ public sealed class PeopleFacts
             """
         );
 
-        var story = Joiners.Of(charter, charter.Graph["Members"].Organs[0])!;
+        var story = NewMemberStory.Of(charter, charter.Graph["Members"].Organs[0])!;
 
         Assert.Equal(new DateOnly(2029, 1, 1), story.Day(story.Steps[^1]));
     }

@@ -25,11 +25,11 @@ public sealed class OfferFacts
         );
 
         // One adversary is no joint motion; two are, three too; a grudge makes an adversary as the other side does.
-        w.Blocs.Side[w.Compiled.HeadNumber(others[0])] = Camp.Target;
+        w.Blocs.Side[w.Compiled.HeadNumber(others[0])] = AllianceSide.Target;
         Assert.Equal(3, Offered(w, power, setter).Count);
         w.TieBook.Resent(setter, others[2], 0.1);
         Assert.Equal((others[0], others[2], PersonId.None), Joint(Offered(w, power, setter)[3]));
-        w.Blocs.Side[w.Compiled.HeadNumber(others[1])] = Camp.Target;
+        w.Blocs.Side[w.Compiled.HeadNumber(others[1])] = AllianceSide.Target;
         Assert.Equal((others[0], others[1], others[2]), Joint(Offered(w, power, setter)[3]));
 
         // Whoever sits elsewhere, or is no longer there, cannot be removed.
@@ -199,7 +199,10 @@ public sealed class OfferFacts
         Assert.False(w.Floor.PutToVote(removal, new Unseating { Seat = seat }.Compiled()));
         Assert.Equal(double.PositiveInfinity, w.Scene.SinceDefeated(setter));
 
-        (w.Blocs.Side[w.Compiled.HeadNumber(others[0])], w.Blocs.Side[w.Compiled.HeadNumber(others[1])]) = (Camp.Target, Camp.Bloc);
+        (w.Blocs.Side[w.Compiled.HeadNumber(others[0])], w.Blocs.Side[w.Compiled.HeadNumber(others[1])]) = (
+            AllianceSide.Target,
+            AllianceSide.Bloc
+        );
         Assert.False(w.Floor.PutToVote(removal, w.Compiled.Rules.Single(r => r.Clause.Text == "S8" && r.Provision >= 0).Power));
         Assert.Equal(0, w.Scene.SinceDefeated(setter));
         Assert.Equal(0, w.Scene.SinceDefeated(others[1]));

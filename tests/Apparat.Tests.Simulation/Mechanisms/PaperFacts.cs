@@ -433,7 +433,7 @@ public sealed class PaperFacts
         }
 
         // Two against one: the greater number counts by the logarithm of one more than it.
-        w.Blocs.Side[w.Compiled.HeadNumber(removal.Second)] = Camp.Neutral;
+        w.Blocs.Side[w.Compiled.HeadNumber(removal.Second)] = AllianceSide.Neutral;
         w.Blocs.Threat.AsSpan().Clear();
         var lone = removal with { Second = PersonId.None };
         w.Floor.Weigh(lone, null);
@@ -455,7 +455,7 @@ public sealed class PaperFacts
             w.Compiled.HeadNumber(removal.Second)
         );
         w.Blocs.Side.AsSpan().Clear();
-        (w.Blocs.Side[target], w.Blocs.Side[ally]) = (Camp.Target, Camp.Bloc);
+        (w.Blocs.Side[target], w.Blocs.Side[ally]) = (AllianceSide.Target, AllianceSide.Bloc);
         (w.Blocs.Threat[(ally * 4) + target], w.Blocs.Threat[(stranger * 4) + target]) = (0.65, 0.9);
         removal = removal with { Second = PersonId.None };
         w.Floor.Weigh(removal, new Dismisses(SmallWorld.Committee, [SmallWorld.Bureau]).Compiled());
@@ -512,7 +512,7 @@ public sealed class PaperFacts
             w.Blocs.Side[w.Compiled.HeadNumber(target)],
             w.Blocs.Side[w.Compiled.HeadNumber(second)],
             w.Blocs.Side[w.Compiled.HeadNumber(ally)]
-        ) = (Camp.Target, Camp.Target, Camp.Bloc);
+        ) = (AllianceSide.Target, AllianceSide.Target, AllianceSide.Bloc);
         members = w.Gathering.Gather(SmallWorld.Committee.Index).ToArray();
         removal = new Move(
             new ClauseId("S8"),

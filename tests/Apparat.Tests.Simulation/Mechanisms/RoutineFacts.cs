@@ -368,7 +368,7 @@ public sealed class RoutineFacts
         menu.Open(w.TheSecretary());
         for (var i = 0; i < 30; i++)
             menu.Ask(power, new ClauseId("S8"), i);
-        Assert.Equal(Menu.Most, menu.Count);
+        Assert.Equal(MotionMenu.Most, menu.Count);
         menu.Open(w.TheSecretary());
         Assert.Equal(0, menu.Count);
         for (var i = 0; i < 70; i++)

@@ -70,13 +70,13 @@ public sealed class SeatFacts
     {
         var w = SmallWorld.Plain();
         var cadre = w.Cadre(0);
-        for (var k = 1; k < Seats.MostAPerson; k++)
+        for (var k = 1; k < SeatTable.MostAPerson; k++)
             w.Editor.Place(cadre, new Seat(SmallWorld.Locals, k));
-        Assert.Equal((Seats.MostAPerson, cadre.Index), (w.Seats.Of(cadre.Index).Length, w.Seats.Holder[w.Compiled.SeatOffset[0]]));
+        Assert.Equal((SeatTable.MostAPerson, cadre.Index), (w.Seats.Of(cadre.Index).Length, w.Seats.Holder[w.Compiled.SeatOffset[0]]));
 
         w.Editor.Place(cadre, new Seat(SmallWorld.Locals, 8));
 
-        Assert.Equal(Seats.MostAPerson, w.Seats.Of(cadre.Index).Length);
+        Assert.Equal(SeatTable.MostAPerson, w.Seats.Of(cadre.Index).Length);
         Assert.Equal(
             (-1, cadre.Index, cadre.Index),
             (
@@ -208,7 +208,7 @@ public sealed class SeatFacts
         Assert.Equal(0.25, Change(d => d.Readmit(member, 0.7), member), 12);
         Assert.Equal(0, Change(d => d.Readmit(member, 0.7), cadre), 12);
 
-        double Change(Action<DryRun> deed, PersonId person)
+        double Change(Action<MotionDryRun> deed, PersonId person)
         {
             w.DryRun.Reset();
             deed(w.DryRun);
@@ -254,7 +254,7 @@ public sealed class SeatFacts
 
         double Over(OrganId organ, int head) => Powers().Of(organ.Index)[head];
 
-        DependenceTable Powers()
+        OrganDependenceTable Powers()
         {
             var table = w.NewDependenceTable();
             table.Fill();
@@ -304,7 +304,7 @@ public sealed class SeatFacts
     {
         var w = SmallWorld.Of(SmallParty.With(set: ("delta", 0.125)).Struck("S5").Struck("S6"));
         var at = w.Compiled.SeatOffset[SmallWorld.Locals.Index];
-        Array.Fill(w.Tenures.Limit, Tenures.NoLimit);
+        Array.Fill(w.Tenures.Limit, TenureHazards.NoLimit);
         (w.Tenures.Limit[at], w.Tenures.Limit[at + 1], w.Tenures.Limit[at + 2]) = (0.125, Math.BitIncrement(0.125), 0.25);
 
         w.HeadRoutine.PlayAll();
@@ -329,7 +329,7 @@ public sealed class SeatFacts
         var (dismissed, gone) = (w.Cadre(0), w.Cadre(1));
         foreach (var client in new[] { dismissed, gone })
             w.TieBook.Owe(client, patron, 0.8);
-        Array.Fill(w.Tenures.Limit, Tenures.NoLimit);
+        Array.Fill(w.Tenures.Limit, TenureHazards.NoLimit);
         // By nature alone nobody gets beyond 0.125 in a month, by the head alone a stranger gets to 0.25.
         (w.Tenures.Limit[at], w.Tenures.Limit[at + 1]) = (0.2, 0.3);
 

@@ -70,9 +70,9 @@ internal static class SmallWorld
     }
 
     /// <summary>What a deed that was run dry changes for somebody; 0 if it does not touch him.</summary>
-    public static double ChangeOf(this DryRun run, int person) =>
+    public static double ChangeOf(this MotionDryRun run, int person) =>
         Enumerable.Range(0, run.Count).Where(i => run.Person(i) == person).Select(run.Change).SingleOrDefault();
 
-    public static DependenceTable NewDependenceTable(this SimulationState w) =>
+    public static OrganDependenceTable NewDependenceTable(this SimulationState w) =>
         new(w.Compiled, w.Revision, w.Draws, w.Compliance, w.Rulebook, w.Population, w.Seats, w.Officers, w.Rolls, w.SharedLists);
 }

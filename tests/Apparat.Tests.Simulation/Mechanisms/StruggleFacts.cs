@@ -136,7 +136,7 @@ public sealed class StruggleFacts
         var w = TwoAgainstOne(Party.Set("b_loy", 50).Set("sig", 0.5), clients: 0.5, out _);
         foreach (var member in w.Scene.Holders(SmallWorld.Committee).ToArray().Except(w.Compiled.Heads))
             w.TieBook.Owe(member, w.Compiled.Heads[0], 1);
-        w.Blocs.Side[1] = inOpposition ? Camp.Bloc : Camp.Neutral;
+        w.Blocs.Side[1] = inOpposition ? AllianceSide.Bloc : AllianceSide.Neutral;
         Array.Fill(w.Blocs.Threat, 0.25);
         var (move, power) = Against(w, "S8", w.Compiled.Heads[1], w.Compiled.Heads[0]);
 
@@ -201,7 +201,7 @@ public sealed class StruggleFacts
         int[] delegates = [25, 15, 10, 70];
         for (var k = 0; k < heads.Length; k++)
             w.ElectorClasses.Counts(SmallWorld.Congress.Index)[heads[k]] = delegates[k];
-        w.Blocs.Side[heads[3]] = Camp.Target;
+        w.Blocs.Side[heads[3]] = AllianceSide.Target;
 
         w.SharedLists.Bargain(SmallWorld.Congress.Index);
 
@@ -393,7 +393,7 @@ public sealed class StruggleFacts
     private static SimulationState TwoAgainstOne(Scenario world, double clients, out Move move)
     {
         var w = SmallWorld.Of(world);
-        (w.Blocs.Side[0], w.Blocs.Side[1], w.Blocs.Side[2]) = (Camp.Target, Camp.Bloc, Camp.Bloc);
+        (w.Blocs.Side[0], w.Blocs.Side[1], w.Blocs.Side[2]) = (AllianceSide.Target, AllianceSide.Bloc, AllianceSide.Bloc);
         (w.Blocs.Clients[0], w.Blocs.Clients[1], w.Blocs.Clients[2]) = (clients, 0.2, 0.2);
         move = new Move(new ClauseId("S8"), 0, w.Compiled.Heads[0], w.Compiled.Heads[1], SmallWorld.Bureau.Index, 0, default)
         {

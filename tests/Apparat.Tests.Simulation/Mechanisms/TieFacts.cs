@@ -230,11 +230,11 @@ public sealed class TieFacts
         w.Placed(-0.5, 0.5, 0.1, 0.9);
         Assert.Equal(0.5, w.Contest.DistanceToBloc(0, 3), 12);
 
-        w.Blocs.LastSide[0] = Camp.Bloc;
+        w.Blocs.LastSide[0] = AllianceSide.Bloc;
         Assert.Equal(0.5, w.Contest.DistanceToBloc(0, 3), 12);
-        w.Blocs.LastSide[2] = Camp.Bloc;
+        w.Blocs.LastSide[2] = AllianceSide.Bloc;
         Assert.Equal(0.3, w.Contest.DistanceToBloc(0, 3), 12);
-        w.Blocs.LastSide[1] = Camp.Bloc;
+        w.Blocs.LastSide[1] = AllianceSide.Bloc;
         Assert.Equal(0.5, w.Contest.DistanceToBloc(0, 3), 12);
 
         w.Editor.Stand(w.Compiled.Heads[1], Standing.Expelled);
@@ -248,9 +248,9 @@ public sealed class TieFacts
     {
         var w = SmallWorld.Plain();
         w.Placed(-0.5, 0.5, 0.1, 0.9);
-        w.Blocs.LastSide[3] = Camp.Bloc;
+        w.Blocs.LastSide[3] = AllianceSide.Bloc;
         Assert.Equal(0.5, w.Contest.DistanceToBloc(0, 3), 12);
-        w.Blocs.LastSide[0] = Camp.Bloc;
+        w.Blocs.LastSide[0] = AllianceSide.Bloc;
         Assert.Equal(0.5, w.Contest.DistanceToBloc(0, 3), 12);
     }
 
@@ -393,7 +393,7 @@ public sealed class TieFacts
 
         Assert.Equal([1, 0, 0, 0], Enumerable.Range(0, 4).Select(w.Sides.StandOf));
 
-        (w.Blocs.Side[1], w.Blocs.Side[2], w.Blocs.Side[3]) = (Camp.Bloc, Camp.Neutral, Camp.Target);
+        (w.Blocs.Side[1], w.Blocs.Side[2], w.Blocs.Side[3]) = (AllianceSide.Bloc, AllianceSide.Neutral, AllianceSide.Target);
         w.Sides.Take(motion with { Target = w.Compiled.Heads[3] });
         Assert.Equal([1, 1, 0, -1], Enumerable.Range(0, 4).Select(w.Sides.StandOf));
         w.Editor.Stand(w.Compiled.Heads[1], Standing.Expelled);

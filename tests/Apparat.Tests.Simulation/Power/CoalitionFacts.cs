@@ -53,7 +53,7 @@ public sealed class CoalitionFacts
             game =>
             {
                 var simple = SimpleGame.Of(game);
-                var census = Enumeration.Of(simple, null, default);
+                var census = CoalitionEnumeration.Of(simple, null, default);
                 return BoundaryCoalitions
                     .Of(simple)!
                     .MinimalWinning.Select(c => string.Join(',', c))

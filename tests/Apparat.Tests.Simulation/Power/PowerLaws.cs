@@ -49,13 +49,13 @@ public sealed class PowerLaws
             game =>
             {
                 var simple = SimpleGame.Of(game);
-                var counted = Enumeration.Of(simple, null, default).Swings;
+                var counted = CoalitionEnumeration.Of(simple, null, default).Swings;
                 var layers = StateLayers.Build(simple, [], long.MaxValue, default)!;
-                return Same(counted, Counting.Swings(layers, default))
-                    && Same(counted, new SizeCounting<BigInteger>(layers, _ => 1, default).Swings())
+                return Same(counted, ExactSwingCounter.Swings(layers, default))
+                    && Same(counted, new CoalitionSizeCounting<BigInteger>(layers, _ => 1, default).Swings())
                     && Near(counted.Exact(), StateProbabilities.Swings(layers, null, default))
                     && Near(counted.Exact(), counted.Rounded())
-                    && (!simple.IsOneRule || Same(counted, WeightCounting.Swings(simple, null, default)))
+                    && (!simple.IsOneRule || Same(counted, CoalitionWeightCounting.Swings(simple, null, default)))
                     && (!simple.IsOneRule || Near(counted.Exact(), WeightedQuadrature.Swings(simple, null, default)));
             },
             iter: 500
@@ -70,8 +70,8 @@ public sealed class PowerLaws
                 {
                     var simple = SimpleGame.Of(PublishedGames.OneRule(Math.Max(1, (long)(weights.Sum() * share)), weights));
                     var layers = StateLayers.Build(simple, [], long.MaxValue, default)!;
-                    var counted = WeightCounting.Swings(simple, null, default);
-                    return Same(counted, Counting.Swings(layers, default))
+                    var counted = CoalitionWeightCounting.Swings(simple, null, default);
+                    return Same(counted, ExactSwingCounter.Swings(layers, default))
                         && Near(counted.Exact(), WeightedQuadrature.Swings(simple, null, default))
                         && Near(counted.Exact(), StateProbabilities.Swings(layers, null, default));
                 },

@@ -18,7 +18,7 @@ public sealed class ClassroomFacts
     private const int Runs = 20;
     private const string AsItWas = "disarm banish grain remove pack";
 
-    private static readonly OpenScenario Flagship = OpenScenario.Shipped("history/bolshevik-party");
+    private static readonly LoadedScenario Flagship = LoadedScenario.Shipped("history/bolshevik-party");
     private static readonly GameSetup Setup = new(Flagship, fromRecord: true, "classroom");
 
     public static TheoryData<int> Chairs => [.. Setup.People];
@@ -37,7 +37,7 @@ public sealed class ClassroomFacts
     [Fact]
     public void Every_opening_board_has_the_triumvirate_and_Leningrad()
     {
-        var game = new LiveGame(Setup, seed: 1922);
+        var game = new GameLinkRunner(Setup, seed: 1922);
         foreach (var luck in Enumerable.Range(200, Runs))
         {
             var board = game.View(new(luck, [luck % 6], []), Cancel).Moments.Single();
@@ -76,17 +76,26 @@ public sealed class ClassroomFacts
     [MemberData(nameof(Chairs))]
     public void Whatever_is_chosen_patronage_holds_and_the_odds_are_those_of_the_day(int chair)
     {
-        var (run, trials) = (new SteeredRun(Setup.Scenario), new Replays(Setup, GameSetup.Seed));
+        var (run, trials) = (new SteeredRun(Setup.Scenario), new GameReplayer(Setup, GameSetup.Seed));
         foreach (var luck in Enumerable.Range(100 * chair, Runs))
         {
-            var game = new GameCourse(Setup, run, GameSetup.Seed, luck, [chair], isWatched: true);
+            var game = new GameProgress(Setup, run, GameSetup.Seed, luck, [chair], isWatched: true);
             while (!game.IsOver)
             {
-                var choice = Choice.IfLive(game, chair, d => d.Options[Key.Mix((ulong)luck, Key.Of(d.Key)) % (ulong)d.Options.Length]);
+                var choice = PlayerChoice.IfLive(
+                    game,
+                    chair,
+                    d => d.Options[Key.Mix((ulong)luck, Key.Of(d.Key)) % (ulong)d.Options.Length]
+                );
                 var odds = choice.Option is { } option ? trials.HardestMotion(game, option, Cancel) : null;
                 Assert.True(choice.Option is not null || !game.HasVote(chair));
                 game.Play([choice], Cancel);
-                var votes = News.Moments(game, []).SelectMany(month => month.News).Select(news => news.Vote).OfType<VoteView>().ToList();
+                var votes = RoundNewsWriter
+                    .Moments(game, [])
+                    .SelectMany(month => month.News)
+                    .Select(news => news.Vote)
+                    .OfType<VoteView>()
+                    .ToList();
 
                 Assert.All(
                     votes.Where(vote => vote.For.Contains(Stalin)),
@@ -112,12 +121,12 @@ public sealed class ClassroomFacts
     [InlineData(false, 0, 1, 2, 3, 4, 5)]
     public void The_motives_and_the_command_are_those_of_the_game_that_was_played(bool fromRecord, params int[] chairs)
     {
-        var (game, link) = (new LiveGame(new(Flagship, fromRecord, "classroom")), new GameLink(7, chairs, []));
+        var (game, link) = (new GameLinkRunner(new(Flagship, fromRecord, "classroom")), new GameLink(7, chairs, []));
         var (view, votes) = (game.View(link, Cancel), new List<VoteView>());
         while (view.Next is { } next)
         {
             var codes = chairs.Select(chair =>
-                Array.Find(next.Turns, turn => turn.Person == chair)?.Dilemma.Options[0].Code ?? Choice.Unasked
+                Array.Find(next.Turns, turn => turn.Person == chair)?.Dilemma.Options[0].Code ?? PlayerChoice.Unasked
             );
             link = link with { Moves = [.. link.Moves, [.. codes]] };
             view = game.View(link, Cancel);
@@ -153,12 +162,12 @@ public sealed class ClassroomFacts
     }
 
     // Takes the first option of a plan that is offered, and else does nothing.
-    private static IEnumerable<GameCourse> Games(int chair, string plan)
+    private static IEnumerable<GameProgress> Games(int chair, string plan)
     {
-        var replays = new Replays(Setup, GameSetup.Seed);
+        var replays = new GameReplayer(Setup, GameSetup.Seed);
         return Enumerable
             .Range(0, Runs)
-            .Select(luck => replays.Play(luck, [chair], Setup.Rounds.Length, game => [Choice.IfLive(game, chair, Pick)], Cancel));
+            .Select(luck => replays.Play(luck, [chair], Setup.Rounds.Length, game => [PlayerChoice.IfLive(game, chair, Pick)], Cancel));
 
         OpenOption? Pick(OpenDilemma dilemma) =>
             plan.Split(' ').SelectMany(key => dilemma.Options.Where(o => o.Key == key)).FirstOrDefault();

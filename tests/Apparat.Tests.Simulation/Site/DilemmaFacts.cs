@@ -16,7 +16,7 @@ public sealed class DilemmaFacts
     private const int Bukharin = 4;
     private const int Pyatakov = 5;
 
-    private static readonly OpenScenario Flagship = OpenScenario.Shipped("history/bolshevik-party");
+    private static readonly LoadedScenario Flagship = LoadedScenario.Shipped("history/bolshevik-party");
     private static readonly GameSetup Setup = new(Flagship, fromRecord: true);
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
@@ -43,7 +43,7 @@ public sealed class DilemmaFacts
             Assert.DoesNotContain(entries, e => e.Kind == TraceKind.Voted && e.By == player);
             Assert.DoesNotContain(
                 entries,
-                e => e.Kind == TraceKind.Voted && e.Person == player && Reporting.Chronicles.Phrases.IsResignation(e)
+                e => e.Kind == TraceKind.Voted && e.Person == player && Reporting.Chronicles.TraceEntryWording.IsResignation(e)
             );
             Assert.DoesNotContain(
                 game.Between(game.First, game.Positions.Last(p => p.OfficeHolder == Stalin)),
@@ -57,7 +57,7 @@ public sealed class DilemmaFacts
     {
         var game = Played(Stalin, luck: 0, dilemma => dilemma.Options.FirstOrDefault(option => option.Key == "resign"));
 
-        Assert.Single(game.Between(game.First, game.Rounds[0].End), Reporting.Chronicles.Phrases.IsResignation);
+        Assert.Single(game.Between(game.First, game.Rounds[0].End), Reporting.Chronicles.TraceEntryWording.IsResignation);
     }
 
     [Fact]
@@ -108,7 +108,7 @@ public sealed class DilemmaFacts
     [InlineData(Zinoviev, 150)]
     public void The_plan_beats_idle_and_random_play(int chair, int runs)
     {
-        var ways = new PlanTrial(Setup, chair, seed: 3, runs, Cancel).Ways(Setup.Dilemmas.Plans[chair]!);
+        var ways = new GameBalanceTester(Setup, chair, seed: 3, runs, Cancel).Ways(Setup.Dilemmas.Plans[chair]!);
 
         Assert.All(
             ways.Where(way => way.Way is "nothing" or "at random"),
@@ -120,7 +120,7 @@ public sealed class DilemmaFacts
     [Fact]
     public void An_office_holder_who_appoints_ends_with_far_more_votes()
     {
-        var votes = new PlanTrial(Setup, Stalin, seed: 3, runs: 15, Cancel)
+        var votes = new GameBalanceTester(Setup, Stalin, seed: 3, runs: 15, Cancel)
             .Ways(Setup.Dilemmas.Plans[Stalin]!)
             .ToDictionary(w => w.Way, w => w.Votes);
 
@@ -132,7 +132,7 @@ public sealed class DilemmaFacts
     [InlineData(Stalin)]
     public void Any_two_options_lead_to_different_boards(int chair)
     {
-        var gaps = new PlanTrial(Setup, chair, seed: 3, runs: 15, Cancel).Options().Where(gap => gap.Games >= 8).ToList();
+        var gaps = new GameBalanceTester(Setup, chair, seed: 3, runs: 15, Cancel).Options().Where(gap => gap.Games >= 8).ToList();
 
         Assert.True(gaps.DistinctBy(gap => gap.Dilemma).Count() >= 5);
         Assert.All(gaps, gap => Assert.True(gap.Differ > 0, $"{gap}"));
@@ -160,7 +160,7 @@ public sealed class DilemmaFacts
     public void Seats_won_and_lost_add_up_to_the_board()
     {
         var game = Played(Stalin, luck: 8164, dilemma => Array.Find(dilemma.Options, o => o.Kind == OptionKind.Appoint));
-        var (body, told) = (Setup.Board[^1], new Appointments(game).Told(Stalin).Split(". "));
+        var (body, told) = (Setup.Board[^1], new AppointmentWording(game).Told(Stalin).Split(". "));
 
         Assert.Equal(game.Now[body][Stalin] - game.Rounds[^1].Positions[0][body][Stalin], Seats("Your people got") - Seats("You lost"));
 
@@ -175,7 +175,7 @@ public sealed class DilemmaFacts
     [Fact]
     public void Allies_raise_the_chance_of_a_motion_and_asking_changes_nothing()
     {
-        var game = new GameCourse(Setup, new(Setup.Scenario), GameSetup.Seed, luck: 3961, [Zinoviev], isWatched: true);
+        var game = new GameProgress(Setup, new(Setup.Scenario), GameSetup.Seed, luck: 3961, [Zinoviev], isWatched: true);
         var motion = game.DilemmaOf(Zinoviev)!.Options[0].Prospects.Single(p => p.Deed.Kind == Model.Deeds.InterventionKind.Moves);
         var all = Setup.People.Except([Stalin, Zinoviev]).Select(Setup.Id);
         var alone = game.Run.ChanceWith(motion.Deed, []);
@@ -200,9 +200,9 @@ public sealed class DilemmaFacts
     [Fact]
     public void No_alliance_between_players_overrules_an_abstention_on_policy()
     {
-        var game = new GameCourse(Setup, new(Setup.Scenario), GameSetup.Seed, luck: 1, [Trotsky, Zinoviev], isWatched: true);
+        var game = new GameProgress(Setup, new(Setup.Scenario), GameSetup.Seed, luck: 1, [Trotsky, Zinoviev], isWatched: true);
 
-        var kinds = Choice.DeedsOf(Choice.Read(game, ["preempt", Choice.Accept])).Select(deed => $"{deed.Kind}").ToList();
+        var kinds = PlayerChoice.DeedsOf(PlayerChoice.Read(game, ["preempt", PlayerChoice.Accept])).Select(deed => $"{deed.Kind}").ToList();
 
         Assert.InRange(kinds.LastIndexOf("OffersAlliance"), 0, kinds.IndexOf("Abstains"));
     }
@@ -213,13 +213,13 @@ public sealed class DilemmaFacts
         var games = Enumerable.Range(0, 20).Select(luck => Played(Zinoviev, luck, dilemma => dilemma.Options[0]));
         var unseated = games.First(game => game.Now.OfficeHolder is null);
 
-        Assert.Contains("held by Stalin, then ", Ending.Of(unseated).Whys[0].Reasons[^1], StringComparison.Ordinal);
+        Assert.Contains("held by Stalin, then ", EndingViewBuilder.Of(unseated).Whys[0].Reasons[^1], StringComparison.Ordinal);
     }
 
     [Fact]
     public void The_news_and_the_result_say_who_heard_the_Testament()
     {
-        var view = new LiveGame(Setup, seed: 1922).View(
+        var view = new GameLinkRunner(Setup, seed: 1922).View(
             new(
                 11,
                 [Stalin],
@@ -328,23 +328,23 @@ public sealed class DilemmaFacts
     // What a player sees after each round, who always takes the boldest option.
     private static IEnumerable<GameView> Views(int chair, int games)
     {
-        var live = new LiveGame(Setup) { AsksAlways = true };
+        var live = new GameLinkRunner(Setup) { AsksAlways = true };
         foreach (var luck in Enumerable.Range(0, games))
         {
             var link = new GameLink(luck, [chair], [], FromRecord: true);
             for (var view = live.View(link, Cancel); view.Next is { } next; )
             {
-                link = link with { Moves = [.. link.Moves, [next.Turns is [var turn] ? turn.Dilemma.Options[0].Code : Choice.Pass]] };
+                link = link with { Moves = [.. link.Moves, [next.Turns is [var turn] ? turn.Dilemma.Options[0].Code : PlayerChoice.Pass]] };
                 yield return view = live.View(link, Cancel);
             }
         }
     }
 
-    private static GameCourse Played(int chair, int luck, Func<OpenDilemma, OpenOption?> pick)
+    private static GameProgress Played(int chair, int luck, Func<OpenDilemma, OpenOption?> pick)
     {
-        var game = new GameCourse(Setup, new(Setup.Scenario), GameSetup.Seed, luck, [chair], isWatched: true);
+        var game = new GameProgress(Setup, new(Setup.Scenario), GameSetup.Seed, luck, [chair], isWatched: true);
         while (!game.Run.IsOver)
-            game.Play([Choice.Of(game, chair, game.DilemmaOf(chair), game.DilemmaOf(chair) is { } open ? pick(open) : null)], Cancel);
+            game.Play([PlayerChoice.Of(game, chair, game.DilemmaOf(chair), game.DilemmaOf(chair) is { } open ? pick(open) : null)], Cancel);
         return game;
     }
 }

@@ -12,7 +12,7 @@ public sealed partial class ExplanationPageFacts
 {
     private const string Name = "history/bolshevik-party";
 
-    private static readonly OpenScenario Open = OpenScenario.Shipped(Name);
+    private static readonly LoadedScenario Open = LoadedScenario.Shipped(Name);
 
     private static readonly Lazy<ExplanationView> View = new(() => Answer(new ExplanationCall(Name)).Explanation!);
 
@@ -26,7 +26,7 @@ public sealed partial class ExplanationPageFacts
         Assert.Equal(opening[0], view.Verdict);
         Assert.All(
             [view.Answer, view.Plan, view.Lesson],
-            page => Assert.All(opening, p => Assert.Contains(Markup.Text(p), page.Replace("<b>", "").Replace("</b>", "")))
+            page => Assert.All(opening, p => Assert.Contains(HtmlFragments.Text(p), page.Replace("<b>", "").Replace("</b>", "")))
         );
         Assert.DoesNotContain('%', view.Plan);
     }
@@ -39,7 +39,7 @@ public sealed partial class ExplanationPageFacts
         Assert.Equal(causes, AskRecordCall.ClaimsOf(Open).Mark(["Stalin won."], default).Causes.Select(c => c.Name));
         Assert.All(
             [View.Value.Answer, View.Value.Plan, View.Value.Lesson],
-            page => Assert.All(causes, c => Assert.Contains(Markup.Text(c), page))
+            page => Assert.All(causes, c => Assert.Contains(HtmlFragments.Text(c), page))
         );
     }
 
@@ -68,7 +68,7 @@ public sealed partial class ExplanationPageFacts
         Assert.Contains($"Grey is the drop from {view.Settings[all].Change!.Wins.AfterText}.", view.Answer);
         Assert.All(
             view.Cards.Index(),
-            c => Assert.Equal([view.Settings[all & ~(1 << c.Index)].Change!.Wins.AfterText], shown[Markup.Text(c.Item.Name)])
+            c => Assert.Equal([view.Settings[all & ~(1 << c.Index)].Change!.Wins.AfterText], shown[HtmlFragments.Text(c.Item.Name)])
         );
     }
 
@@ -90,7 +90,7 @@ public sealed partial class ExplanationPageFacts
     [Fact]
     public void A_change_is_told_with_those_who_gain_and_lose_by_it()
     {
-        var view = new ChangeStory(HandMadeWorlds.Scenario(), Always("WOO", 800), Always("OWO", 100)).View("");
+        var view = new ChangeEffectWording(HandMadeWorlds.Scenario(), Always("WOO", 800), Always("OWO", 100)).View("");
 
         Assert.Equal("A wins less often: 0% of the runs instead of 100%.", view.Headline);
         Assert.Equal(
@@ -103,15 +103,18 @@ public sealed partial class ExplanationPageFacts
             view.Story
         );
 
-        static Endings Always(string fates, int support) => new([.. Enumerable.Repeat(fates, 50)], [.. Enumerable.Repeat(support, 50)], []);
+        static RunOutcomes Always(string fates, int support) =>
+            new([.. Enumerable.Repeat(fates, 50)], [.. Enumerable.Repeat(support, 50)], []);
     }
 
     [Fact]
     public void Two_runs_show_nothing_clearly()
     {
-        var view = new ChangeStory(HandMadeWorlds.Scenario(), new(["WOO", "WOO"], [800, 800], []), new(["OWO", "OWO"], [0, 0], [])).View(
-            ""
-        );
+        var view = new ChangeEffectWording(
+            HandMadeWorlds.Scenario(),
+            new(["WOO", "WOO"], [800, 800], []),
+            new(["OWO", "OWO"], [0, 0], [])
+        ).View("");
 
         Assert.StartsWith("Too few runs", view.Headline, StringComparison.Ordinal);
         Assert.Empty(view.Story);

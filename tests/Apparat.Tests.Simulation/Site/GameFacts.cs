@@ -13,7 +13,7 @@ public sealed class GameFacts
     private const string Union = "governance/trade-union";
     private const string Flagship = "history/bolshevik-party";
 
-    private static readonly PageCalls Calls = new();
+    private static readonly PageCallDispatcher Calls = new();
 
     public static TheoryData<string> Shelf => [.. ShelfCall.Items().Select(item => item.Scenario)];
 
@@ -62,8 +62,8 @@ public sealed class GameFacts
         var run = new SteeredRun(scenario);
         run.Start(GameSetup.Seed, link.Luck);
         run.AdvanceThrough(scenario.Calendar.Until);
-        var setup = new GameSetup(OpenScenario.Shipped(name), fromRecord);
-        var end = Position.Of(setup, run, run.Today, []);
+        var setup = new GameSetup(LoadedScenario.Shipped(name), fromRecord);
+        var end = GameSnapshot.Of(setup, run, run.Today, []);
 
         Assert.Equal(setup.Board.Select(body => end[body]), view.Moments[^1].Piles);
     }
@@ -158,8 +158,8 @@ public sealed class GameFacts
         IEnumerable<bool[]> Met(string code) =>
             Ask(new ReplaysCall("skipped", Link([1], code), 20) { Files = files }).Replays!.Tallies.Select(t => t.Runs);
 
-        Assert.Equal(Met("serve"), Met(Choice.Unasked));
-        Assert.NotEqual(Met("no"), Met(Choice.Unasked));
+        Assert.Equal(Met("serve"), Met(PlayerChoice.Unasked));
+        Assert.NotEqual(Met("no"), Met(PlayerChoice.Unasked));
     }
 
     [Fact]
@@ -303,7 +303,7 @@ public sealed class GameFacts
         var scenario = File.ReadAllBytes(ScenarioFile.Find(Union));
         var call = new LobbyCall(story)
         {
-            Files = new() { ["scenario.yaml"] = scenario, [Story.FileName] = Encoding.UTF8.GetBytes(story) },
+            Files = new() { ["scenario.yaml"] = scenario, [GameStoryFile.FileName] = Encoding.UTF8.GetBytes(story) },
         };
 
         Assert.StartsWith($"story.yaml, line 1: {message}", Reply(call).Problem, StringComparison.Ordinal);
@@ -319,7 +319,7 @@ public sealed class GameFacts
             var codes = chairs.Select(c =>
                 Array.Find(next.Turns, t => t.Person == c)?.Dilemma.Options is { } options
                     ? options[(link.Moves.Length + c) % options.Length].Code
-                    : Choice.Unasked
+                    : PlayerChoice.Unasked
             );
             link = link with { Moves = [.. link.Moves, [.. codes]] };
             view = Ask(call(link)).Game!;
@@ -340,7 +340,7 @@ public sealed class GameFacts
     private static GameLink Link(int[] chairs, string moves) =>
         new(1234, chairs, [.. moves.Split('-', StringSplitOptions.RemoveEmptyEntries).Select(round => round.Split('.'))]);
 
-    private static string Json(PageCalls calls, Call call) =>
+    private static string Json(PageCallDispatcher calls, Call call) =>
         calls.Answer(JsonSerializer.Serialize(call, CallJson.Default.Call), _ => { }, CancellationToken.None);
 
     private static Reply Reply(Call call) => JsonSerializer.Deserialize(Json(Calls, call), CallJson.Default.Reply)!;

@@ -14,9 +14,9 @@ public sealed class RandomGames
 {
     private const int Stalin = 1;
 
-    private static readonly GameSetup Setup = new(OpenScenario.Shipped("history/bolshevik-party"), fromRecord: true);
+    private static readonly GameSetup Setup = new(LoadedScenario.Shipped("history/bolshevik-party"), fromRecord: true);
 
-    private readonly Replays _trials = new(Setup, GameSetup.Seed);
+    private readonly GameReplayer _trials = new(Setup, GameSetup.Seed);
 
     public static TheoryData<int> Chairs => [.. Setup.People];
 
@@ -35,7 +35,7 @@ public sealed class RandomGames
                 comparisons.Add(_trials.WithOtherChoice(game, default));
             Assert.Empty(FlagshipConsistency.PostsWithoutSeat(game.Run));
             Assert.DoesNotContain(
-                News.Moments(game, []).SelectMany(month => month.News),
+                RoundNewsWriter.Moments(game, []).SelectMany(month => month.News),
                 news =>
                     news.Text.EndsWith("can act again.", StringComparison.Ordinal)
                     || news.Text.Contains("to exile", StringComparison.Ordinal)
@@ -65,7 +65,7 @@ public sealed class RandomGames
 
         Assert.Equal(
             question,
-            new LiveGame(Setup).View(link, TestContext.Current.CancellationToken).Next!.Turns.SingleOrDefault()?.Dilemma.Question
+            new GameLinkRunner(Setup).View(link, TestContext.Current.CancellationToken).Next!.Turns.SingleOrDefault()?.Dilemma.Question
         );
     }
 
@@ -75,12 +75,12 @@ public sealed class RandomGames
         var movers = new HashSet<string>(StringComparer.Ordinal);
         foreach (var game in AfterEachRound(chair: 0).Where(game => game.Latest[0].People[0].IsLeft && !game.Now.People[0].IsLeft))
         {
-            if (Fall.In(game, game.Latest, 0).First().Vote is not { By.IsNone: false } vote)
+            if (ContenderDownfall.In(game, game.Latest, 0).First().Vote is not { By.IsNone: false } vote)
                 continue;
-            var mover = News.Phrases(game).Name(vote.By);
+            var mover = RoundNewsWriter.Phrases(game).Name(vote.By);
             movers.Add(mover);
-            Assert.Matches("votes .*(Trotsky|as General Secretary)", LeadStory.Of(game, News.Moments(game, []))!.Headline);
-            Assert.StartsWith($"It was {mover} who", new Why(game, 0).View().Reasons[1], StringComparison.Ordinal);
+            Assert.Matches("votes .*(Trotsky|as General Secretary)", LeadStoryFinder.Of(game, RoundNewsWriter.Moments(game, []))!.Headline);
+            Assert.StartsWith($"It was {mover} who", new OutcomeExplainer(game, 0).View().Reasons[1], StringComparison.Ordinal);
         }
 
         Assert.Contains("Tomsky", movers);
@@ -90,7 +90,7 @@ public sealed class RandomGames
     public void The_fall_of_a_lesser_leader_names_the_quarrel()
     {
         var falls = AfterEachRound(chair: 2)
-            .SelectMany(game => News.Moments(game, []).SelectMany(month => month.News))
+            .SelectMany(game => RoundNewsWriter.Moments(game, []).SelectMany(month => month.News))
             .Where(news => news.Text.Contains("calls a vote to remove Rykov from the Politburo", StringComparison.Ordinal))
             .ToList();
 
@@ -102,14 +102,14 @@ public sealed class RandomGames
     public void A_leader_with_a_majority_can_win_his_office_back()
     {
         string[] loss = ["Stalin leaves General Secretary on 1926-01-05", "Molotov becomes General Secretary on 1926-01-06"];
-        var setup = new GameSetup(OpenScenario.Named("history/bolshevik-party", loss), fromRecord: true);
+        var setup = new GameSetup(LoadedScenario.Named("history/bolshevik-party", loss), fromRecord: true);
         var (run, tries) = (new SteeredRun(setup.Scenario), new List<bool>());
         foreach (var luck in Enumerable.Range(0, 20))
         {
-            var game = new GameCourse(setup, run, GameSetup.Seed, luck, [Stalin], isWatched: true);
+            var game = new GameProgress(setup, run, GameSetup.Seed, luck, [Stalin], isWatched: true);
             while (game.Rounds.Count < 4)
                 game.Play(
-                    [Choice.IfLive(game, Stalin, d => d.Options.MaxBy(o => (o.Key == "retake", o.Kind == OptionKind.Appoint)))],
+                    [PlayerChoice.IfLive(game, Stalin, d => d.Options.MaxBy(o => (o.Key == "retake", o.Kind == OptionKind.Appoint)))],
                     default
                 );
             CheckMotions(game, Stalin);
@@ -127,12 +127,12 @@ public sealed class RandomGames
     {
         const int Bukharin = 4;
         string[] change = ["Stalin leaves General Secretary on 1924-09-05", "Bukharin becomes General Secretary on 1924-09-06"];
-        var setup = new GameSetup(OpenScenario.Named("history/bolshevik-party", change), fromRecord: true);
+        var setup = new GameSetup(LoadedScenario.Named("history/bolshevik-party", change), fromRecord: true);
         var (run, options) = (new SteeredRun(setup.Scenario), new List<OpenOption>());
         foreach (var luck in Enumerable.Range(0, 10))
         {
-            var game = new GameCourse(setup, run, GameSetup.Seed, luck, [Bukharin], isWatched: false);
-            game.Play([Choice.ByModel], default);
+            var game = new GameProgress(setup, run, GameSetup.Seed, luck, [Bukharin], isWatched: false);
+            game.Play([PlayerChoice.ByModel], default);
             if (game.Now.People[Bukharin] is { HasOffice: true, IsLeft: false })
                 options.AddRange(game.DilemmaOf(Bukharin)!.Options);
         }
@@ -141,15 +141,15 @@ public sealed class RandomGames
         Assert.All(options, o => Assert.Contains(o.Prospects, p => p.Deed.Kind == InterventionKind.VotesToElect));
     }
 
-    private IEnumerable<GameCourse> AfterEachRound(int chair)
+    private IEnumerable<GameProgress> AfterEachRound(int chair)
     {
         var run = new SteeredRun(Setup.Scenario);
         foreach (var luck in Enumerable.Range(100 * chair, 35))
         {
-            var game = new GameCourse(Setup, run, GameSetup.Seed, luck, [chair], isWatched: true);
+            var game = new GameProgress(Setup, run, GameSetup.Seed, luck, [chair], isWatched: true);
             while (!run.IsOver)
             {
-                var turns = NextTurn.Of(game, _trials, asksAlways: false, default).Turns;
+                var turns = NextRoundBuilder.Of(game, _trials, asksAlways: false, default).Turns;
                 Assert.All(turns, turn => CheckTurn(game, chair, turn));
                 foreach (var hopeful in turns.Select(turn => Array.FindAll(turn.Dilemma.Options, o => !(o.Odds?.Chance < 0.05))))
                 {
@@ -157,16 +157,16 @@ public sealed class RandomGames
                     Assert.Contains(hopeful, o => o.Kind is not (OptionKind.Follow or OptionKind.Wait) || o.Odds is not null);
                 }
                 var lot = Key.Mix((ulong)luck, Key.Of($"round {game.Rounds.Count}"));
-                var choice = Choice.IfLive(game, chair, d => d.Options[lot % (ulong)d.Options.Length]);
-                game.Play([turns is [] ? Choice.Routine(game, chair) : choice], default);
+                var choice = PlayerChoice.IfLive(game, chair, d => d.Options[lot % (ulong)d.Options.Length]);
+                game.Play([turns is [] ? PlayerChoice.Routine(game, chair) : choice], default);
                 yield return game;
             }
         }
     }
 
-    private static void CheckChangesAreTold(GameCourse game)
+    private static void CheckChangesAreTold(GameProgress game)
     {
-        var months = News.Moments(game, []);
+        var months = RoundNewsWriter.Moments(game, []);
         foreach (var person in Setup.People)
         {
             var name = Setup.Name(person);
@@ -198,16 +198,17 @@ public sealed class RandomGames
         }
     }
 
-    private static void CheckVotesAreNews(GameCourse game)
+    private static void CheckVotesAreNews(GameProgress game)
     {
-        var onPolicy = News.Moments(game, [])
+        var onPolicy = RoundNewsWriter
+            .Moments(game, [])
             .SelectMany(month => month.News)
             .Where(n => n.Vote is not null)
             .ToLookup(n => n.Text.Contains("a vote to endorse", StringComparison.Ordinal));
         var attacks = Enumerable
             .Range(0, game.Now.Entries)
             .Skip(game.Latest[0].Entries)
-            .Where(i => Fall.IsAttack(game.Run.Entries[i], Setup.Id(game.Chairs[0])))
+            .Where(i => ContenderDownfall.IsAttack(game.Run.Entries[i], Setup.Id(game.Chairs[0])))
             .ToList();
         // Every attack on the player is news. Any other must have been serious.
         Assert.Empty(attacks.Except(onPolicy[false].Select(news => news.Vote!.Number)));
@@ -219,12 +220,12 @@ public sealed class RandomGames
         Assert.Distinct(onPolicy[true].Select(news => (news.Text.Split("to endorse")[1], news.Vote!.Result.Split(',')[0])));
     }
 
-    private static void CheckWords(GameCourse game, int chair)
+    private static void CheckWords(GameProgress game, int chair)
     {
-        var result = string.Join(' ', MoveResults.Of(game).SelectMany(r => r.Lines));
-        if (Fall.Is(game.Rounds[^1].Positions[0].People[chair], game.Now.People[chair]))
+        var result = string.Join(' ', MoveResultWriter.Of(game).SelectMany(r => r.Lines));
+        if (ContenderDownfall.Is(game.Rounds[^1].Positions[0].People[chair], game.Now.People[chair]))
             Assert.DoesNotMatch("gained|strongest leader|few leaders", result);
-        foreach (var (month, day) in News.Moments(game, []).Zip(game.Latest.Select(position => position.Day)))
+        foreach (var (month, day) in RoundNewsWriter.Moments(game, []).Zip(game.Latest.Select(position => position.Day)))
         {
             foreach (var news in month.News)
             {
@@ -239,12 +240,12 @@ public sealed class RandomGames
         }
     }
 
-    private static void CheckTurn(GameCourse game, int chair, PlayerTurn turn)
+    private static void CheckTurn(GameProgress game, int chair, PlayerTurn turn)
     {
         var (now, dilemma) = (game.Now, game.DilemmaOf(chair)!);
         var shown = dilemma.Options.IntersectBy(turn.Dilemma.Options.Select(o => o.Code), o => o.Key).ToList();
         if (now.OfficeHolder is { } holder && holder != chair)
-            Assert.Equal(holder, new Roles(game, chair)["<rival>"]);
+            Assert.Equal(holder, new DilemmaRoleResolver(game, chair)["<rival>"]);
         if (now.Leads(chair, Setup.Decisive))
             Assert.DoesNotContain(shown, o => o.Label.Contains("united opposition", StringComparison.Ordinal));
         var votes = now[Setup.Decisive][..^1];
@@ -256,13 +257,13 @@ public sealed class RandomGames
     }
 
     // A player puts only the motions that the option named, and votes for them. If most supporters desert, the reason comes first.
-    private static void CheckMotions(GameCourse game, int chair)
+    private static void CheckMotions(GameProgress game, int chair)
     {
         var (round, player) = (game.Rounds[^1], Setup.Id(chair));
         var votes = game.Between(round.Positions[0], round.End).Where(e => e is { Kind: TraceKind.Voted, Move.Kind: MoveKind.Removal });
         foreach (var vote in votes.Where(vote => vote.By == player))
         {
-            var asked = News.Phrases(game).Asks(vote);
+            var asked = RoundNewsWriter.Phrases(game).Asks(vote);
             Assert.Contains(
                 round.Deeds,
                 d =>
@@ -270,12 +271,12 @@ public sealed class RandomGames
                     && (
                         d.Other.IsNone
                             ? d.Body?.Index == vote.Move.Object
-                            : NextTurn.Motion(Setup, d) == asked.Replace("the views of ", "", StringComparison.Ordinal)
+                            : NextRoundBuilder.Motion(Setup, d) == asked.Replace("the views of ", "", StringComparison.Ordinal)
                     )
             );
             Assert.DoesNotContain(vote.Roll!.Lines, line => line.Voter == player && line.No > 0);
             if (vote.Yes == 1 && round.Positions.All(month => month.Firm(Setup.Decisive)[chair] > 1))
-                Assert.Matches("feared being next|looked lost|counted for less", Desertions.In(game, vote, chair, side: 1));
+                Assert.Matches("feared being next|looked lost|counted for less", LostVoteWording.In(game, vote, chair, side: 1));
         }
     }
 }

@@ -22,15 +22,15 @@ public sealed class EngineArchitecture
     public void Only_the_loop_the_view_and_the_observers_know_the_whole_run() =>
         Assert.Equal(
             [
+                "FinalStateFingerprint",
                 "Histories",
-                "LeaderColumns",
+                "LeaderDrawColumns",
                 "LocalRunner",
                 "ObservedColumns",
-                "RecordedMotions",
+                "RecordedMotionForecaster",
                 "RunRecorder",
-                "Scene",
+                "RunSituation",
                 "SimulationState",
-                "StateOfPlay",
                 "SteeredRun",
                 "TurnLoop",
             ],
@@ -54,16 +54,16 @@ public sealed class EngineArchitecture
     public void Only_the_owners_of_state_report_that_it_changed() =>
         Assert.Equal(
             [
-                "Compliance",
+                "AllianceSlateShares",
+                "BranchMembership",
                 "ElectorClasses",
-                "Hearsay",
-                "Journal",
                 "LoyaltyTable",
-                "Membership",
-                "Newcomers",
+                "NewMemberCohorts",
+                "PartlyKnownDocuments",
                 "Population",
-                "Seats",
-                "SharedLists",
+                "ProvisionCompliance",
+                "RunJournal",
+                "SeatTable",
             ],
             Repository
                 .Sources.Where(s =>

@@ -3,7 +3,7 @@ namespace Apparat.Tests;
 /// <summary>The analyzers hold the lists <c>PublicAPI.*.txt</c> to the code. Each line of an experimental type begins with its id.</summary>
 public sealed class PublicSurfaceFacts
 {
-    private const string Experimental = $"[{Unsettled.Id}]";
+    private const string Experimental = $"[{ExperimentalApi.Id}]";
 
     [Fact]
     public void Every_type_that_is_not_released_yet_is_experimental() =>

@@ -53,10 +53,10 @@ public sealed class CommandLineFacts : AtTheConsole
     [Fact]
     public void Only_thousands_of_runs_are_a_long_job()
     {
-        Assert.True(PortableProgram.IsLongJob(["run", "board", "--runs", "5000"]));
-        Assert.True(PortableProgram.IsLongJob(["fit", "--runs=60000", "board"]));
-        Assert.False(PortableProgram.IsLongJob(["run", "board", "--seed", "9000", "--runs", "400"]));
-        Assert.False(PortableProgram.IsLongJob(["run", "board", "--runs"]));
+        Assert.True(PortableBuildLauncher.IsLongJob(["run", "board", "--runs", "5000"]));
+        Assert.True(PortableBuildLauncher.IsLongJob(["fit", "--runs=60000", "board"]));
+        Assert.False(PortableBuildLauncher.IsLongJob(["run", "board", "--seed", "9000", "--runs", "400"]));
+        Assert.False(PortableBuildLauncher.IsLongJob(["run", "board", "--runs"]));
     }
 
     [Fact]
@@ -65,7 +65,7 @@ public sealed class CommandLineFacts : AtTheConsole
         var said = await Run("--help");
 
         Assert.InRange(said.Out.Split('\n').Length, 10, 24);
-        Assert.Contains(Examples.Of("apparat"), said.Out, StringComparison.Ordinal);
+        Assert.Contains(UsageExamples.Of("apparat"), said.Out, StringComparison.Ordinal);
         Assert.Contains("\n  meeting ", said.Out, StringComparison.Ordinal);
         Assert.EndsWith("apparat --help --all\n", said.Out, StringComparison.Ordinal);
     }

@@ -7,5 +7,5 @@ public sealed class CommandListFacts
 {
     [Fact]
     public void Each_command_is_listed_under_its_own_name() =>
-        Assert.All(Commands.Make(Terminal.OfThisProcess()), listed => Assert.Equal(listed.Command.Name, listed.Name));
+        Assert.All(CommandCatalogue.Make(Terminal.OfThisProcess()), listed => Assert.Equal(listed.Command.Name, listed.Name));
 }

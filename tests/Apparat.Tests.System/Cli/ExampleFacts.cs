@@ -11,8 +11,8 @@ public sealed partial class ExampleFacts
     private static readonly Command Program = AtTheConsole.AllCommands();
 
     public static IEnumerable<TheoryDataRow<string>> Lines =>
-        Examples
-            .Commands.SelectMany(c => Examples.Of(c).Split('\n'))
+        UsageExamples
+            .Commands.SelectMany(c => UsageExamples.Of(c).Split('\n'))
             .Select(l => l.Trim())
             .Where(l => l.StartsWith("apparat ", StringComparison.Ordinal))
             .Distinct()
@@ -21,8 +21,8 @@ public sealed partial class ExampleFacts
     [Fact]
     public void Every_command_has_examples_each_with_what_it_does()
     {
-        Assert.Equal(Program.Subcommands.Select(c => c.Name).Append(Program.Name).Order(), Examples.Commands.Order());
-        Assert.All(Examples.Commands, c => Assert.Matches(Pairs(), Examples.Of(c)));
+        Assert.Equal(Program.Subcommands.Select(c => c.Name).Append(Program.Name).Order(), UsageExamples.Commands.Order());
+        Assert.All(UsageExamples.Commands, c => Assert.Matches(Pairs(), UsageExamples.Of(c)));
     }
 
     [Theory]
@@ -33,7 +33,7 @@ public sealed partial class ExampleFacts
         var words = CommandLineParser.SplitCommandLine(line).Skip(1).TakeWhile(w => w != ">");
         var parsed = Program.Parse([.. words]);
 
-        Assert.Empty(UsageFaults.Of(parsed));
+        Assert.Empty(UsageErrorWording.Of(parsed));
         Assert.NotSame(Program, parsed.CommandResult.Command);
         var arguments = parsed.CommandResult.Children.OfType<ArgumentResult>().SelectMany(a => a.Tokens).Select(t => t.Value);
         // Folders of results, which lie under out, look like short names.

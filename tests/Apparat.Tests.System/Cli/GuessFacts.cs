@@ -147,7 +147,7 @@ public sealed class GuessFacts : AtTheConsole
         Assert.Contains(file, (await Run("lint", Path("."), "--json")).Out, StringComparison.Ordinal);
     }
 
-    private List<Guess> Guesses(string typed)
+    private List<GuessedCommandLine> Guesses(string typed)
     {
         string[] args =
         [

@@ -74,7 +74,7 @@ public sealed class OutputFileFacts : AtTheConsole
 
     public static TheoryData<string> Commands => [.. Writers];
 
-    public static TheoryData<string> Forms => [.. LintOutput.Kinds];
+    public static TheoryData<string> Forms => [.. LintOutputTarget.Kinds];
 
     private static IEnumerable<(string Name, string Option, bool IsFolder)> OptionsWithPaths =>
         from command in AllCommands().Subcommands
@@ -152,7 +152,7 @@ public sealed class OutputFileFacts : AtTheConsole
 
     [Fact]
     public void The_reports_of_earlier_releases_are_known() =>
-        Assert.All(Directory.GetFiles(OnReleasedFiles.Kept("reports")), file => Assert.True(OwnOutput.IsReport(file), file));
+        Assert.All(Directory.GetFiles(OnReleasedFiles.Kept("reports")), file => Assert.True(OwnOutputDetector.IsReport(file), file));
 
     [Theory]
     [InlineData("text", "REPORT\nWe should discuss this.\n")]

@@ -35,7 +35,7 @@ internal sealed class MockSlurm : TimeProvider
 
     public Action? Meanwhile { get; set; }
 
-    public List<(ArrayFolder Folder, int Tasks)> Arrays { get; } = [];
+    public List<(JobArrayFolder Folder, int Tasks)> Arrays { get; } = [];
 
     public int RunsSaved { get; private set; }
 

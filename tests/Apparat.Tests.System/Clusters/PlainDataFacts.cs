@@ -66,12 +66,12 @@ public sealed class PlainDataFacts
     [Fact]
     public void Work_from_another_build_is_refused()
     {
-        var bytes = new PlainData().Write(1);
+        var bytes = new ObjectGraphSerialiser().Write(1);
         bytes[10] ^= 1;
 
         Assert.Contains(
             "Another build",
-            Assert.Throws<IOException>(() => new PlainData().Read<int>(bytes)).Message,
+            Assert.Throws<IOException>(() => new ObjectGraphSerialiser().Read<int>(bytes)).Message,
             StringComparison.Ordinal
         );
     }
@@ -88,7 +88,7 @@ public sealed class PlainDataFacts
     }
 
     private static async Task TravelsUnchanged(EnsemblePlan plan) =>
-        Same(await new LocalRunner(1).Run(plan), await new LocalRunner(1).Run(Copy(Batch.Of(plan, default)[0].Plan)));
+        Same(await new LocalRunner(1).Run(plan), await new LocalRunner(1).Run(Copy(RunBatch.Of(plan, default)[0].Plan)));
 
-    private static T Copy<T>(T value) => new PlainData().Read<T>(new PlainData().Write(value));
+    private static T Copy<T>(T value) => new ObjectGraphSerialiser().Read<T>(new ObjectGraphSerialiser().Write(value));
 }

@@ -189,7 +189,7 @@ public sealed class SlurmRunnerFacts : IDisposable
     private FileInfo Journal => _folder.GetFiles("*.results", SearchOption.AllDirectories).Single();
 
     private SlurmRunner On(MockSlurm slurm, int? tasks = null) =>
-        new(new Slurm("test", [], slurm.Call), _folder.FullName, "", _said.Add) { Tasks = tasks, Time = slurm };
+        new(new SlurmClient("test", [], slurm.Call), _folder.FullName, "", _said.Add) { Tasks = tasks, Time = slurm };
 
     /// <summary>The table is that of one machine, and no run was simulated twice.</summary>
     private async Task Finishes(MockSlurm slurm, int? tasks = null)

@@ -15,7 +15,7 @@ public sealed class OtherProgramFacts : AtTheConsole
         OtherPrograms.Require("soffice");
         var word = File.ReadAllBytes($"{Golden.Root}/tests/Apparat.Tests.ByLaws/Importing/ByLaws/theatre-trust.docx");
 
-        var converted = DocumentReader.ReadAll([new("a.doc", Stored("theatre-trust.doc"))], new InstalledPrograms());
+        var converted = DocumentReader.ReadAll([new("a.doc", Stored("theatre-trust.doc"))], new ExternalConverters());
 
         Assert.Equal(DocumentReader.Read(word, "a.docx").Cited(), converted.Cited());
     }
@@ -29,7 +29,7 @@ public sealed class OtherProgramFacts : AtTheConsole
         Assert.SkipWhen(OperatingSystem.IsWindows(), "Windows has another variable for temporary files.");
         OtherPrograms.Require("tesseract");
         OtherPrograms.Require("pdftoppm");
-        using (var run = ProgramRun.Of("pdftoppm")!)
+        using (var run = ExternalProgramRun.Of("pdftoppm")!)
         {
             run.Put("a.pdf", Pdf([At(70, 600, Good)]));
             await File.WriteAllBytesAsync(Path("scan.png"), run.Make("a.png", ["-r", "20", "-png", "-singlefile", "a.pdf", "a"], default)!);
@@ -46,7 +46,7 @@ public sealed class OtherProgramFacts : AtTheConsole
     {
         OtherPrograms.Require("sh");
         using var stop = new CancellationTokenSource();
-        using var run = new ProgramRun("sh", TimeSpan.FromMinutes(1));
+        using var run = new ExternalProgramRun("sh", TimeSpan.FromMinutes(1));
         run.Put("in.doc", [1]);
         var converting = Task.Run(() => run.Make("out", ["-c", "touch started; sleep 60"], stop.Token));
         Assert.True(SpinWait.SpinUntil(() => File.Exists(run.PathOf("started")), TimeSpan.FromSeconds(20)));

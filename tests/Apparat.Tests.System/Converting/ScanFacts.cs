@@ -73,7 +73,7 @@ public sealed class ScanFacts
     {
         OtherPrograms.Require("tesseract");
         OtherPrograms.Require("pdftoppm");
-        using var run = ProgramRun.Of("pdftoppm")!;
+        using var run = ExternalProgramRun.Of("pdftoppm")!;
         run.Put("a.pdf", Pdf([$"{turn} {At(70, 600, Paragraph)}"]));
         var png = run.Make("a.png", ["-r", "250", "-gray", "-png", "-singlefile", "a.pdf", "a"], default)!;
         using var scan = new PdfDocumentBuilder();
@@ -81,7 +81,7 @@ public sealed class ScanFacts
 
         var document = DocumentReader.ReadAll(
             [new("scan", format is "png" ? png : scan.Build())],
-            hasPoppler ? new InstalledPrograms() : new OnlyTesseract(isInstalled: true)
+            hasPoppler ? new ExternalConverters() : new OnlyTesseract(isInstalled: true)
         );
 
         Assert.Equal(Enumerable.Repeat((Good, true), 20), document.Sentences.Select(s => (s.Text, s.IsRecognised)));
@@ -106,14 +106,14 @@ public sealed class ScanFacts
         OtherPrograms.Require("pdftoppm");
         var pdf = Pdf([At(70, 600, Good), $"{Picture} 1 g 0 0 600 800 re f"]);
 
-        Assert.Empty(DocumentReader.ReadAll([new("a.pdf", pdf)], new InstalledPrograms()).Unread);
+        Assert.Empty(DocumentReader.ReadAll([new("a.pdf", pdf)], new ExternalConverters()).Unread);
     }
 
     [Fact]
     public void A_program_that_hangs_is_ended_and_its_folder_deleted()
     {
         OtherPrograms.Require("sleep");
-        var run = new ProgramRun("sleep", TimeSpan.FromMilliseconds(100));
+        var run = new ExternalProgramRun("sleep", TimeSpan.FromMilliseconds(100));
         using (run)
         {
             Assert.Throws<TimeoutException>(() => run.Make("out", ["60"], default));
@@ -129,6 +129,6 @@ public sealed class ScanFacts
         public byte[]? Draw(byte[] pdf, int page, CancellationToken cancel) => null;
 
         public byte[]? Recognise(byte[] picture, bool mayBeTurned, CancellationToken cancel) =>
-            isInstalled ? new InstalledPrograms().Recognise(picture, mayBeTurned, cancel) : null;
+            isInstalled ? new ExternalConverters().Recognise(picture, mayBeTurned, cancel) : null;
     }
 }

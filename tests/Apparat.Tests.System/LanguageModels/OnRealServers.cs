@@ -48,7 +48,9 @@ public sealed class OnRealServers
 
     private static async Task<long> TokensRead(string provider, NamedModel model, string request)
     {
-        using var client = Provider.All.Single(one => one.Name == provider).Connect(new ModelServer(model.Endpoint, model.Clock), "tiny");
+        using var client = Provider
+            .All.Single(one => one.Name == provider)
+            .Connect(new ModelServerConnection(model.Endpoint, model.Clock), "tiny");
         return (await client.GetResponseAsync(request)).Usage?.InputTokenCount ?? 0;
     }
 }

@@ -6,7 +6,7 @@ public sealed class WithoutAModel
     [Fact]
     public void Only_one_file_of_the_program_uses_the_project_for_models() =>
         Assert.Equal(
-            ["ModelCall.cs"],
+            ["LanguageModelCall.cs"],
             Repository
                 .Sources.Where(source => !source.Path.Contains("Apparat.LanguageModels", StringComparison.Ordinal))
                 .Where(source => source.Text.Contains("LanguageModels", StringComparison.Ordinal))

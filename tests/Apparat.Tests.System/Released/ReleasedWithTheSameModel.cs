@@ -33,7 +33,7 @@ public sealed class ReleasedWithTheSameModel : OnReleasedFiles
         var said = await Run("explain", Then("council"), "--json");
 
         Assert.Equal(ExitCode.Done, said.Code);
-        Assert.Contains(KnownResults.Origin, said.Error, StringComparison.Ordinal);
+        Assert.Contains(PrecomputedResults.Origin, said.Error, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -59,7 +59,7 @@ public sealed class ReleasedWithTheSameModel : OnReleasedFiles
     [Theory]
     [InlineData("council-recount.html")]
     [InlineData("sheet.html")]
-    public void A_page_is_known_as_Apparats_own(string page) => Assert.True(OwnOutput.IsPage(Then(page)));
+    public void A_page_is_known_as_Apparats_own(string page) => Assert.True(OwnOutputDetector.IsPage(Then(page)));
 
     [Theory]
     [InlineData("members-list.csv")]

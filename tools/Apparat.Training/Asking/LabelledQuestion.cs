@@ -25,12 +25,12 @@ internal sealed record LabelledQuestion(Answerer Answerer, Inquiry Inquiry, stri
     public static LabelledQuestion[] Of(ImportedDocument document, IEnumerable<LabelRow> rows)
     {
         var draft = Import.Draft(document, new(Today));
-        var (answerer, quotations) = (Ask.About(draft), new Quotations(draft.Source.Sources));
+        var (answerer, quotations) = (MemberQuestions.About(draft), new Quotations(draft.Source.Sources));
         return
         [
             .. rows.Select(row => new LabelledQuestion(
                 answerer,
-                Ask.Read(draft, row.Id),
+                MemberQuestions.Read(draft, row.Id),
                 row.Answer == "clause" ? null : row.Answer,
                 [.. quotations.Find(row.Quotes).Select(place => answerer.Rules.All[place])]
             )),

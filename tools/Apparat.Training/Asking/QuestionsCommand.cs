@@ -49,14 +49,14 @@ internal static class QuestionsCommand
         LabelledQuestion Ranked(LabelledQuestion question, int at) =>
             question with
             {
-                Inquiry = question.Inquiry.With(Ranks.Of(candidates[at], heldOut[at], question.Answerer.Rules)),
+                Inquiry = question.Inquiry.With(SentenceRelevance.Of(candidates[at], heldOut[at], question.Answerer.Rules)),
             };
     }
 
     private static (Weights, IEnumerable<RuleAnswer>) LearnChoices(List<(int, LabelledQuestion Question)> questions)
     {
         var learner = new Softmax(new(Passes: 8, Rate: 0.12f, Damping: 1));
-        var proposals = new List<List<Choice<RuleAnswer>>>();
+        var proposals = new List<List<ModelCandidate<RuleAnswer>>>();
         foreach (var (document, question) in questions)
         {
             var choices = question.Answerer.Propose(question.Inquiry);

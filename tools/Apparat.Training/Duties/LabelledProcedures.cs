@@ -7,10 +7,11 @@ using Apparat.Training.Asking;
 namespace Apparat.Training.Duties;
 
 /// <summary>A row of procedures.tsv, at one of its sentences.</summary>
-internal sealed record DutyLabel(RuleSentence Sentence, Scope[] Scopes, Duty Duty, int? Days)
+internal sealed record DutyLabel(RuleSentence Sentence, ProcedureScope[] Scopes, Duty Duty, int? Days)
 {
     /// <summary>Whether it has a column of <see cref="DutyOdds"/>.</summary>
-    public bool Has(int column) => column < DutyOdds.Scopes ? Scopes.Contains((Scope)column) : Duty == (Duty)(column - DutyOdds.Scopes);
+    public bool Has(int column) =>
+        column < DutyOdds.Scopes ? Scopes.Contains((ProcedureScope)column) : Duty == (Duty)(column - DutyOdds.Scopes);
 }
 
 /// <summary>A document in which every rule of procedure is marked.</summary>
@@ -67,12 +68,12 @@ internal sealed record LabelledProcedures(RuleIndex Rules, ILookup<RuleSentence,
         return new(rules, labels.ToLookup(label => label.Sentence));
     }
 
-    private static Scope[] ReadScope(string name) =>
+    private static ProcedureScope[] ReadScope(string name) =>
         name switch
         {
-            "members" => [Scope.Annual, Scope.Special, Scope.Regular],
-            "board" => [Scope.BoardRegular, Scope.BoardSpecial],
-            _ => Read<Scope>(name),
+            "members" => [ProcedureScope.Annual, ProcedureScope.Special, ProcedureScope.Regular],
+            "board" => [ProcedureScope.BoardRegular, ProcedureScope.BoardSpecial],
+            _ => Read<ProcedureScope>(name),
         };
 
     private static T[] Read<T>(string name)

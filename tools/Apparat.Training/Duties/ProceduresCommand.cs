@@ -12,10 +12,10 @@ internal static class ProceduresCommand
     private static readonly int[][] Families =
     [
         [.. Enumerable.Range(0, DutyOdds.Width)],
-        [(int)Scope.Remove, (int)Scope.Expel],
-        [(int)Scope.Annual, (int)Scope.Special, (int)Scope.Regular],
-        [(int)Scope.BoardRegular, (int)Scope.BoardSpecial],
-        [.. Enumerable.Range((int)Scope.Annual, DutyOdds.Scopes - (int)Scope.Annual)],
+        [(int)ProcedureScope.Remove, (int)ProcedureScope.Expel],
+        [(int)ProcedureScope.Annual, (int)ProcedureScope.Special, (int)ProcedureScope.Regular],
+        [(int)ProcedureScope.BoardRegular, (int)ProcedureScope.BoardSpecial],
+        [.. Enumerable.Range((int)ProcedureScope.Annual, DutyOdds.Scopes - (int)ProcedureScope.Annual)],
         Columns(Duty.HandIn, Duty.Notice, Duty.Warn),
         Columns(Duty.Before, Duty.After),
     ];
@@ -42,7 +42,7 @@ internal static class ProceduresCommand
                     )
             )
             .ToList();
-        foreach (var (column, name) in Enum.GetNames<Scope>().Concat(Enum.GetNames<Duty>()).Index())
+        foreach (var (column, name) in Enum.GetNames<ProcedureScope>().Concat(Enum.GetNames<Duty>()).Index())
         {
             var have = sentences.FindAll(one => one.Labels.Any(label => label.Has(column)));
             output.WriteLine(

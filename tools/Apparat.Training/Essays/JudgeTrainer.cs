@@ -27,7 +27,7 @@ internal static class JudgeTrainer
     /// <param name="prose">Real texts without errors, which show how a true sentence can resemble a false one.</param>
     public static void Train(FactFinder finder, List<LabelledEssay> essays, List<LabelledEssay> prose)
     {
-        var none = new Network(new() { [Network.Bias] = [1], [Network.Output] = [-10] });
+        var none = new ErrorNeuralNetwork(new() { [ErrorNeuralNetwork.Bias] = [1], [ErrorNeuralNetwork.Output] = [-10] });
         var random = new Random(1);
         List<ReadSentence> invented = [];
         List<ReadSentence> real = [];
@@ -54,7 +54,7 @@ internal static class JudgeTrainer
         from wording in whole.Wordings(areTrue).Except(thinned.Wordings(areTrue))
         select new LabelledEssay(wording, [($"{string.Concat(wording.Split('[', ']'))}.", areTrue ? "right" : "wrong")]);
 
-    private static Network Errors(List<ReadSentence> essays, List<ReadSentence> prose) =>
+    private static ErrorNeuralNetwork Errors(List<ReadSentence> essays, List<ReadSentence> prose) =>
         Perceptron.Fit([
             .. essays.Where(IsForTheJudge).Select(s => new Bag(SuspicionsOf(s), s.Label == "wrong") { Unexplained = Unexplained }),
             .. prose.Where(IsForTheJudge).Select(s => new Bag(SuspicionsOf(s), HasCase: false, OfProse)),
@@ -64,5 +64,6 @@ internal static class JudgeTrainer
     private static bool IsForTheJudge(ReadSentence sentence) =>
         sentence.Checked.IsAsserted && !sentence.Checked.Findings.Any(f => f is { Truth: Model.Truth.Fails, Signs: null });
 
-    private static List<Signs> SuspicionsOf(ReadSentence sentence) => [.. sentence.Checked.Findings.Select(f => f.Signs).OfType<Signs>()];
+    private static List<NamedFeatures> SuspicionsOf(ReadSentence sentence) =>
+        [.. sentence.Checked.Findings.Select(f => f.Signs).OfType<NamedFeatures>()];
 }

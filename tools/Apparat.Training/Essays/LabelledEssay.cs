@@ -25,7 +25,10 @@ internal sealed record LabelledEssay(string Name, (string Text, string Label)[] 
     public static IEnumerable<LabelledEssay> OfProse(string file, FactFinder finder) =>
         from paragraph in File.ReadAllText(file).Split("\n\n")
         where finder.People.Any(person => paragraph.Contains(person.Title, StringComparison.Ordinal))
-        select new LabelledEssay(file, [.. FactChecking.Reading.Sentences.Of(paragraph).Select(sentence => (sentence, "right"))]);
+        select new LabelledEssay(
+            file,
+            [.. FactChecking.Reading.EssaySentenceSplitter.Of(paragraph).Select(sentence => (sentence, "right"))]
+        );
 
     public List<ReadSentence> Read(FactFinder finder)
     {

@@ -4,13 +4,13 @@ using Apparat.Numerics;
 namespace Apparat.Training.Essays;
 
 /// <summary>Some sets of signs, and whether any of them is a real case. Which one is not said (multiple-instance learning).</summary>
-internal sealed record Bag(IReadOnlyList<Signs> Members, bool HasCase, double Weight = 1)
+internal sealed record Bag(IReadOnlyList<NamedFeatures> Members, bool HasCase, double Weight = 1)
 {
     /// <summary>The probability of a case that no member shows, such as an error about something that the record lacks.</summary>
     public double Unexplained { get; init; }
 }
 
-/// <summary>Fits a <see cref="Network"/> by AdaGrad. It is the mean of several small ones, which evens out their random starts.</summary>
+/// <summary>Fits a <see cref="ErrorNeuralNetwork"/> by AdaGrad. It is the mean of several small ones, which evens out their random starts.</summary>
 internal sealed class Perceptron
 {
     private const int Parts = 5;
@@ -38,9 +38,9 @@ internal sealed class Perceptron
 
     private double[] Output => _weights[^1];
 
-    public static Network Fit(IReadOnlyList<Bag> bags)
+    public static ErrorNeuralNetwork Fit(IReadOnlyList<Bag> bags)
     {
-        string[] names = [Network.Bias, .. bags.SelectMany(b => b.Members).SelectMany(s => s).Select(s => s.Name).Distinct()];
+        string[] names = [ErrorNeuralNetwork.Bias, .. bags.SelectMany(b => b.Members).SelectMany(s => s).Select(s => s.Name).Distinct()];
         var rows = names.Index().ToDictionary(p => p.Item, p => p.Index);
         var examples = bags.Where(b => b.Members.Count > 0)
             .Select(b =>
@@ -59,7 +59,7 @@ internal sealed class Perceptron
             }
         }
         var fitted = rows.ToDictionary(row => row.Key, row => parts.SelectMany(p => p._weights[row.Value]).ToArray());
-        fitted[Network.Output] = [.. parts.SelectMany(p => p.Output).Select(weight => weight / Parts)];
+        fitted[ErrorNeuralNetwork.Output] = [.. parts.SelectMany(p => p.Output).Select(weight => weight / Parts)];
         return new(fitted);
     }
 

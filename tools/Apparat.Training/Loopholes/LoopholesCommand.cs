@@ -15,7 +15,7 @@ internal static class LoopholesCommand
 
     private static readonly Loophole[][] Families =
     [
-        [.. Loopholes.All],
+        [.. LoopholeScorer.All],
         [Loophole.Expelling, Loophole.Suspending, Loophole.Standing, Loophole.Removing],
         [Loophole.Purging, Loophole.Removing, Loophole.Blocking],
         [Loophole.Appointing, Loophole.Successor],
@@ -36,7 +36,10 @@ internal static class LoopholesCommand
 
         var (model, heldOut) = Learn(documents, folders.SelectMany(folder => MarkedDocument.InventedIn(folder.Tables, log)), new(10));
         WeightSet.Loopholes.Save(weights, model.Write, folders, documents.Count);
-        WriteScores([.. documents.Select((document, d) => (document, Loopholes.Read([.. heldOut[d]], model.Gravities).ToArray()))], output);
+        WriteScores(
+            [.. documents.Select((document, d) => (document, LoopholeScorer.Read([.. heldOut[d]], model.Gravities).ToArray()))],
+            output
+        );
     }
 
     /// <summary>The model, and for each document the scores of a model that never saw it.</summary>
@@ -47,11 +50,11 @@ internal static class LoopholesCommand
     )
     {
         var families = Array.ConvertAll(Families, family => Array.ConvertAll(family, kind => (int)kind));
-        var learner = new Ranker(new(Passes: 4, Rate: 0.1f, Damping: 0.1f), Loopholes.All.Length, families);
+        var learner = new Ranker(new(Passes: 4, Rate: 0.1f, Damping: 0.1f), LoopholeScorer.All.Length, families);
         foreach (var (d, document) in documents.Concat(invented).Index())
             learner.Add(d, document.Describe(), isKnown: _ => true, (kind, sentence) => document.Has((Loophole)kind, sentence));
         var (weights, heldOut) = learner.Learn(folds, LeastWeight, Grain);
-        return (new(weights, [.. Loopholes.All.Select(kind => GravityOf(kind, documents))]), heldOut);
+        return (new(weights, [.. LoopholeScorer.All.Select(kind => GravityOf(kind, documents))]), heldOut);
     }
 
     // Five more documents, in one of which it is the worst, keep a rare kind near the average.
@@ -65,7 +68,7 @@ internal static class LoopholesCommand
             $"Cross-validation on {all.Count} documents: how many have each loophole, seem to, and have it where they seem to."
         );
         output.WriteLine($"{"", -14}{"have", 6}{"seem", 6}{"right", 6}");
-        foreach (var kind in Loopholes.All)
+        foreach (var kind in LoopholeScorer.All)
         {
             var have = all.Count(one => one.Document.Marks.Any(mark => mark.Kind == kind));
             var seem = all.FindAll(one => one.Read[(int)kind].Probability >= Likely);

@@ -62,9 +62,9 @@ internal sealed record MarkedDocument(IReadOnlyList<SourceSentence> Sentences, D
 
     public IEnumerable<Features> Describe()
     {
-        var terms = new RuleTerms(Sentences, Reading, Names, default);
+        var terms = new DocumentTerms(Sentences, Reading, Names, default);
         return terms.Passages.Select(passage =>
-            Loopholes.AddSigns(SentenceFeatures.SignsOf(passage, terms), passage, Reading.Tokens[passage.Index])
+            LoopholeScorer.AddSigns(SentenceFeatures.SignsOf(passage, terms), passage, Reading.Tokens[passage.Index])
         );
     }
 
@@ -73,8 +73,8 @@ internal sealed record MarkedDocument(IReadOnlyList<SourceSentence> Sentences, D
     private static IEnumerable<Loophole> KindsIn(string cell, string place, TextWriter log)
     {
         var ids = cell.Split(' ');
-        foreach (var unknown in ids.Except(Loopholes.All.Select(kind => kind.Id())).Except(NoKinds))
+        foreach (var unknown in ids.Except(LoopholeScorer.All.Select(kind => kind.Id())).Except(NoKinds))
             log.WriteLine($"{place}: there is no loophole \"{unknown}\". The kinds are in corpus/loopholes.md.");
-        return Loopholes.All.Where(kind => ids.Contains(kind.Id()));
+        return LoopholeScorer.All.Where(kind => ids.Contains(kind.Id()));
     }
 }

@@ -10,8 +10,8 @@ internal static class AskedMeasures
     /// <summary>The draft is null if the document could not be read.</summary>
     public static IEnumerable<Outcome> Judge(ScenarioDraft? draft, IEnumerable<LabelRow> rows)
     {
-        var answerer = draft is not null && rows.Any() ? Ask.About(draft) : null;
-        return rows.SelectMany(row => Judge(answerer?.Answer(Ask.Read(draft!, row.Id)).Verdict, row.Answer));
+        var answerer = draft is not null && rows.Any() ? MemberQuestions.About(draft) : null;
+        return rows.SelectMany(row => Judge(answerer?.Answer(MemberQuestions.Read(draft!, row.Id)).Verdict, row.Answer));
     }
 
     // A question for a clause has no right verdict. It can be answered wrongly only by calling the document silent.

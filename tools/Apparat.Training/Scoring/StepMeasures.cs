@@ -21,19 +21,21 @@ internal static class StepMeasures
     private static readonly Duty[] Hurdles = [Duty.Warn, Duty.Hearing, Duty.Before, Duty.Twice, Duty.After];
 
     public static IEnumerable<Outcome> Judge(LabelledProcedures document) =>
-        new[] { Scope.Amend, Scope.Remove, Scope.Expel, Scope.Call }.SelectMany(decision => Judge(document, decision));
+        new[] { ProcedureScope.Amend, ProcedureScope.Remove, ProcedureScope.Expel, ProcedureScope.Call }.SelectMany(decision =>
+            Judge(document, decision)
+        );
 
-    private static IEnumerable<Outcome> Judge(LabelledProcedures document, Scope decision)
+    private static IEnumerable<Outcome> Judge(LabelledProcedures document, ProcedureScope decision)
     {
         var (rules, matter) = (document.Rules, Subject.Find($"{decision}".ToLowerInvariant()));
         var (forum, power, steps) = Procedure.For(
             rules,
             Inquiry.About(InquiryKind.Steps, Procedure.ForumFor(matter, Forum.Unknown, rules.Page), matter)
         );
-        Scope[] meetings =
-            decision == Scope.Call ? [Scope.Special]
-            : forum == Forum.Board ? [Scope.BoardRegular, Scope.BoardSpecial]
-            : [Scope.Annual, Scope.Special, Scope.Regular];
+        ProcedureScope[] meetings =
+            decision == ProcedureScope.Call ? [ProcedureScope.Special]
+            : forum == Forum.Board ? [ProcedureScope.BoardRegular, ProcedureScope.BoardSpecial]
+            : [ProcedureScope.Annual, ProcedureScope.Special, ProcedureScope.Regular];
         var (own, general) = (Labels(decision), Labels(meetings));
         if (steps.IsEmpty || !own.Exists(label => power.Contains(label.Sentence)))
             yield break;
@@ -73,11 +75,11 @@ internal static class StepMeasures
         foreach (var clause in named)
             yield return new("stray_clauses", !bearing.Any(sentence => PlacesOf(sentence).Contains(clause)));
 
-        List<DutyLabel> Labels(params Scope[] scopes) =>
+        List<DutyLabel> Labels(params ProcedureScope[] scopes) =>
             [.. document.Labels.SelectMany(all => all).Where(label => label.Scopes.Intersect(scopes).Any())];
 
         bool StatesMajority(DutyLabel label) =>
-            label.Duty == Duty.Vote && rules.Requirements.Any(r => r.Source == label.Sentence && r.Purpose == Purpose.Vote);
+            label.Duty == Duty.Vote && rules.Requirements.Any(r => r.Source == label.Sentence && r.Purpose == CountPurpose.Vote);
 
         string[] PlacesOf(RuleSentence sentence) => [rules.Cite(sentence), rules.CiteBriefly(sentence)];
 

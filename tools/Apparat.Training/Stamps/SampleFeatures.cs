@@ -4,7 +4,7 @@ using Apparat.ByLaws.Questions.Text;
 using Apparat.Importing;
 using Apparat.Reviewing.Asking;
 using Apparat.Training.Asking;
-using Ranks = Apparat.Reviewing.Asking.Ranks;
+using Ranks = Apparat.Reviewing.Asking.SentenceRelevance;
 
 namespace Apparat.Training.Stamps;
 
@@ -35,8 +35,8 @@ internal static class SampleFeatures
     public static IEnumerable<string> DescribeReader()
     {
         var document = ReadSample();
-        var naming = new Naming(document.Sources, document.Reading);
-        var terms = new RuleTerms(document.Sources, document.Reading, Names, default);
+        var naming = new RoleNamingStep(document.Sources, document.Reading);
+        var terms = new DocumentTerms(document.Sources, document.Reading, Names, default);
         return
         [
             .. naming.Boards.Concat(naming.Chairs).Select(choice => Describe(choice.Value.Name, choice.Features)),
@@ -51,7 +51,7 @@ internal static class SampleFeatures
         return new MarkedDocument(document.Sources, document.Reading, Names, [])
             .Describe()
             .Select((signs, at) => Describe($"sentence {at}", signs))
-            .Append(string.Join(' ', Loopholes.All.Select(kind => kind.Id())));
+            .Append(string.Join(' ', LoopholeScorer.All.Select(kind => kind.Id())));
     }
 
     /// <summary>These features build on the page of rules, so they also depend on the reader's weights.</summary>
@@ -62,7 +62,7 @@ internal static class SampleFeatures
         return rules
             .All.Select(new DutyFeatures(rules).Of)
             .Select((signs, at) => Describe($"sentence {at}", signs))
-            .Append(string.Join(' ', [.. Enum.GetNames<Scope>(), .. Enum.GetNames<Duty>()]));
+            .Append(string.Join(' ', [.. Enum.GetNames<ProcedureScope>(), .. Enum.GetNames<Duty>()]));
     }
 
     /// <summary>So do these.</summary>
@@ -72,23 +72,23 @@ internal static class SampleFeatures
             .SelectMany(DescribeQuestion);
 
     // Each sentence is among the best once, so every answer that it can propose is listed.
-    private static IEnumerable<string> DescribeAnswers(RuleTerms terms, int[] best)
+    private static IEnumerable<string> DescribeAnswers(DocumentTerms terms, int[] best)
     {
         int[] questions = [.. Enumerable.Range(0, RuleQuestion.All.Length)];
-        var choosing = new Choosing(
+        var choosing = new AnswerChoosingStep(
             terms,
             [.. terms.Passages.Select((_, at) => Array.ConvertAll(questions, _ => best.Contains(at) ? 1.0 : -9))]
         );
         var proposed = Array.ConvertAll(questions, q => choosing.For(q));
         var options = Array.ConvertAll(
             proposed,
-            all => Weighing.Merge(all.Select(choice => choice.Value), [.. all.Select(_ => 1.0 / all.Count)])
+            all => AnswerWeighingStep.Merge(all.Select(choice => choice.Value), [.. all.Select(_ => 1.0 / all.Count)])
         );
         return questions.SelectMany(q =>
             proposed[q]
                 .Select(choice => Describe($"proposed {q} {choice.Value.Answer}", choice.Features))
                 .Concat(
-                    Weighing
+                    AnswerWeighingStep
                         .For(q, options, choosing, 0.25)
                         .Select(choice => Describe($"weighed {q} {choice.Value?.Answer}", choice.Features))
                 )
@@ -98,10 +98,10 @@ internal static class SampleFeatures
     private static IEnumerable<string> DescribeQuestion(LabelledQuestion question, int number)
     {
         var sentences = question.Answerer.Sentences(question.Inquiry);
-        var probabilities = Choices.Softmax([
+        var probabilities = CandidateProbabilities.Softmax([
             .. sentences.Select(choice => choice.Value is { } one && question.Sentences.Contains(one) ? 5.0 : 0),
         ]);
-        var ranks = Ranks.Of(sentences.Select(choice => choice.Value), probabilities, question.Answerer.Rules);
+        var ranks = SentenceRelevance.Of(sentences.Select(choice => choice.Value), probabilities, question.Answerer.Rules);
         return sentences
             .Select(choice => Describe($"ranked {number}", choice.Features))
             .Concat(

@@ -186,7 +186,7 @@ export interface ExperimentCall {
   runs: number;
   question?: string;
   cardsOn?: number;
-  soFar?: Endings;
+  soFar?: RunOutcomes;
   scenario: string;
   files?: Record<string, string>;
 }
@@ -297,7 +297,7 @@ export interface ExperimentView {
   says: string;
   instead: string[];
   change?: ChangeView;
-  soFar?: Endings;
+  soFar?: RunOutcomes;
 }
 
 export interface RecordAnswer {
@@ -477,7 +477,7 @@ export interface TableAnswerView {
 
 export type DownloadKind = "Report" | "Scenario" | "Sarif" | "Request" | "Motions";
 
-export interface Endings {
+export interface RunOutcomes {
   fates: string[];
   support: number[];
   deeds: DeedCount[];
@@ -1196,7 +1196,7 @@ export interface ReadingView {
 
 export interface AmendedWords {
   text: string;
-  fate: Fate;
+  fate: WordChangeKind;
 }
 
 export interface PromptOption {
@@ -1226,7 +1226,7 @@ export interface AnswerForm {
   typed: string;
 }
 
-export type Fate = "Kept" | "Struck" | "Inserted";
+export type WordChangeKind = "Kept" | "Struck" | "Inserted";
 
 export type OptionKind = "Fight" | "Ally" | "Appoint" | "Follow" | "Wait";
 

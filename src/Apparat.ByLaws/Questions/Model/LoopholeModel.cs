@@ -3,7 +3,7 @@ using System.IO.Compression;
 namespace Apparat.ByLaws.Questions.Model;
 
 /// <summary>All that is learned about loopholes. Apparat.Training makes it.</summary>
-/// <param name="Ranking">Scores a sentence for each of <see cref="Loopholes.All"/>.</param>
+/// <param name="Ranking">Scores a sentence for each of <see cref="LoopholeScorer.All"/>.</param>
 /// <param name="Gravities">For each, how often it is the worst weak point of a document that has it.</param>
 internal sealed record LoopholeModel(Weights Ranking, double[] Gravities)
 {
@@ -19,7 +19,7 @@ internal sealed record LoopholeModel(Weights Ranking, double[] Gravities)
     public static LoopholeModel Read(Stream stream)
     {
         using var file = new BinaryReader(new GZipStream(stream, CompressionMode.Decompress));
-        return new(Weights.Read(file), [.. Loopholes.All.Select(_ => file.ReadDouble())]);
+        return new(Weights.Read(file), [.. LoopholeScorer.All.Select(_ => file.ReadDouble())]);
     }
 
     public void Write(Stream stream)

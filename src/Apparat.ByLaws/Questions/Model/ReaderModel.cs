@@ -8,7 +8,7 @@ namespace Apparat.ByLaws.Questions.Model;
 /// <param name="Choosing">Chooses among the answers that the best sentences propose.</param>
 /// <param name="Weighing">Weighs each answer again, knowing the others.</param>
 /// <param name="SureFrom">When an answer counts as sure.</param>
-internal sealed record ReaderModel(Weights Naming, Weights Ranking, Weights Choosing, Weights Weighing, Thresholds SureFrom)
+internal sealed record ReaderModel(Weights Naming, Weights Ranking, Weights Choosing, Weights Weighing, ConfidenceThresholds SureFrom)
 {
     private static readonly Lazy<ReaderModel> Embedded = new(() =>
         Read(typeof(ReaderModel).Assembly.GetManifestResourceStream("weights.gz")!)

@@ -7,9 +7,9 @@ internal sealed class SeatList
 {
     private const int LongestList = 40;
 
-    private readonly RuleTerms? _document;
+    private readonly DocumentTerms? _document;
 
-    private SeatList(SentenceTerms passage, RuleTerms? document)
+    private SeatList(SentenceTerms passage, DocumentTerms? document)
     {
         _document = document;
         var opening =
@@ -38,7 +38,7 @@ internal sealed class SeatList
     /// <summary>What was met while counting.</summary>
     public HashSet<string> FeatureNames { get; } = [];
 
-    public static SeatList Of(SentenceTerms passage, RuleTerms document) => new(passage, document);
+    public static SeatList Of(SentenceTerms passage, DocumentTerms document) => new(passage, document);
 
     private void AddItems(SentenceTerms leadIn)
     {

@@ -8,7 +8,7 @@ internal sealed class DocumentTraits
     private readonly Dictionary<string, int> _sentencesWith;
     private readonly SentenceTerms[] _generalVotes;
 
-    public DocumentTraits(RuleTerms document)
+    public DocumentTraits(DocumentTerms document)
     {
         var passages = document.Passages;
         _sentencesWith = passages.SelectMany(p => p.Own.Select(t => t.Class).OfType<string>().Distinct()).CountBy(c => c).ToDictionary();
@@ -16,7 +16,7 @@ internal sealed class DocumentTraits
         SpecialVote = passages
             .Where(p => p.Whole.Has(Term.Special) || p.LastHeading.Has(Term.Special))
             .SelectMany(p => p.Own.Where(t => t.Word == Term.Share && t.Value * 2 > t.Unit))
-            .Select(t => (Answer?)t.Amount)
+            .Select(t => (CanonicalAnswer?)t.Amount)
             .FirstOrDefault();
         Acts = [.. passages.SelectMany(p => SentenceFeatures.Acts(p).Concat(SentenceFeatures.Readings(p))).Distinct()];
         Measures =
@@ -39,10 +39,10 @@ internal sealed class DocumentTraits
     public string[] Acts { get; }
 
     /// <summary>The share that it gives for a special resolution or a supermajority.</summary>
-    public Answer? SpecialVote { get; }
+    public CanonicalAnswer? SpecialVote { get; }
 
     /// <summary>The votes that decide in the body with a role unless something else is stated, and whether that body is named there.</summary>
-    public IEnumerable<(Answer Vote, bool IsNamed)> GeneralVotes(string role) =>
+    public IEnumerable<(CanonicalAnswer Vote, bool IsNamed)> GeneralVotes(string role) =>
         _generalVotes
             .Select(p => (Vote: p.Own.Last(t => t.IsVote).Amount, Roles: p.Whole.Concat(p.LastHeading).Select(t => t.Role).ToList()))
             .Where(rule => rule.Roles.Contains(role) || !rule.Roles.Exists(r => r is "board" or "members" or "committee"))

@@ -29,13 +29,13 @@ internal sealed class SentenceTerms
     /// <summary>The items of the list that it opens.</summary>
     public List<SentenceTerms> Items { get; } = [];
 
-    public Act[] Acts => field ??= [.. Act.In(Whole)];
+    public ActorTargetGuess[] Acts => field ??= [.. ActorTargetGuess.In(Whole)];
 
     /// <summary>The topics, roles and kinds of quantity in it.</summary>
     public string[] Classes => field ??= ClassesOf(Whole);
 
-    /// <summary>The kinds of word in it that tell clauses on one topic apart: see <see cref="Topics.CueOf"/>.</summary>
-    public string[] Cues => field ??= [.. Whole.Select(t => Topics.CueOf(t.Word)).OfType<string>().Distinct()];
+    /// <summary>The kinds of word in it that tell clauses on one topic apart: see <see cref="SynonymGroups.CueOf"/>.</summary>
+    public string[] Cues => field ??= [.. Whole.Select(t => SynonymGroups.CueOf(t.Word)).OfType<string>().Distinct()];
 
     public string[] HeadingClasses => field ??= ClassesOf(Heading);
 

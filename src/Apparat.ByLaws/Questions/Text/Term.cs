@@ -31,7 +31,7 @@ internal readonly record struct Term(string Word, int Value = 0, int Unit = 0)
     public const string Months = "MONTHS";
     public const string Years = "YEARS";
 
-    /// <summary>The role of <see cref="Answer.Roles"/> that it names.</summary>
+    /// <summary>The role of <see cref="CanonicalAnswer.Roles"/> that it names.</summary>
     public string? Role { get; } =
         Word switch
         {
@@ -44,7 +44,7 @@ internal readonly record struct Term(string Word, int Value = 0, int Unit = 0)
             _ => null,
         };
 
-    public string? Topic { get; } = Topics.Of(Word);
+    public string? Topic { get; } = SynonymGroups.Of(Word);
 
     /// <summary>Whether the document has it with the ending -ed, as in "elected".</summary>
     public bool IsParticiple { get; init; }
@@ -61,19 +61,19 @@ internal readonly record struct Term(string Word, int Value = 0, int Unit = 0)
                 ?? (Word is [>= 'A' and <= 'Z', ..] or "by" or "not" or "no" or "annual" or "special" or "bylaw" or "meet" ? Word : null);
 
     /// <summary>The answer that a vote or a number gives.</summary>
-    public Answer Amount =>
+    public CanonicalAnswer Amount =>
         Word switch
         {
-            Share => Answer.Share(Value, Unit),
+            Share => CanonicalAnswer.Share(Value, Unit),
             Majority => new("majority"),
             Unanimous => new("all"),
             Special => new("special"),
-            _ => Answer.Of(Value),
+            _ => CanonicalAnswer.Of(Value),
         };
 }
 
 /// <summary>Questions about a run of terms.</summary>
-internal static class TermLists
+internal static class TermRunExtensions
 {
     /// <summary>The word at a place; "$" before the first and after the last.</summary>
     public static string At(this Term[] terms, int at) => at >= 0 && at < terms.Length ? terms[at].Word : "$";

@@ -10,14 +10,14 @@ internal sealed class TermReader
 {
     private const int LongestName = 6;
 
-    private static readonly HashSet<string> Deputies = Scanner.Set("vice deputy");
-    private static readonly HashSet<string> Outsiders = Scanner.Set(
+    private static readonly HashSet<string> Deputies = WordScanner.Set("vice deputy");
+    private static readonly HashSet<string> Outsiders = WordScanner.Set(
         "university college school dean registrar regulator national parent government commissioner bishop declarant sga"
     );
-    private static readonly HashSet<string> OfMembers = Scanner.Set(
+    private static readonly HashSet<string> OfMembers = WordScanner.Set(
         "general membership member business annual congregational owner shareholder town"
     );
-    private static readonly HashSet<string> KindsOfMember = Scanner.Set(
+    private static readonly HashSet<string> KindsOfMember = WordScanner.Set(
         "voting general active regular full ordinary organisation eligible qualified current total entire unit lot"
     );
 
@@ -32,18 +32,23 @@ internal sealed class TermReader
         {
             var body = bodies.FirstOrDefault(b => b.Also.Prepend(b.Name).Contains(name, StringComparer.OrdinalIgnoreCase));
             foreach (var spelling in body is null ? [name] : body.Also.Prepend(body.Name))
-                Call(spelling, spelling == body?.Each || Nouns.SeatHolders.Contains(WhoIsWho.KeyOf(spelling)) ? Term.Director : role);
+                Call(
+                    spelling,
+                    spelling == body?.Each || BodyNouns.SeatHolders.Contains(BodyDirectory.KeyOf(spelling)) ? Term.Director : role
+                );
         }
         Call(names.Members, Term.Member);
         foreach (var body in bodies.Where(b => b.Kind is BodyKind.Committee or BodyKind.Office))
-        foreach (var key in body.Also.Prepend(body.Name).Select(WhoIsWho.KeyOf).Where(key => key.Contains(' ', StringComparison.Ordinal)))
+        foreach (
+            var key in body.Also.Prepend(body.Name).Select(BodyDirectory.KeyOf).Where(key => key.Contains(' ', StringComparison.Ordinal))
+        )
             _names.TryAdd(key, RoleOfOther(body, key.Split(' ')));
         foreach (var plain in new[] { "officer", "member" })
             _names.Remove(plain);
-        _boardNoun = WhoIsWho.KeyOf(names.Board).Split(' ').LastOrDefault(Nouns.Committees.Contains, "");
+        _boardNoun = BodyDirectory.KeyOf(names.Board).Split(' ').LastOrDefault(BodyNouns.Committees.Contains, "");
         _firstWords = [.. _names.Keys.Select(key => key.Split(' ')[0])];
 
-        void Call(string name, string role) => _names.TryAdd(WhoIsWho.KeyOf(name), role);
+        void Call(string name, string role) => _names.TryAdd(BodyDirectory.KeyOf(name), role);
     }
 
     public Term[] Read(Token[] tokens)
@@ -153,11 +158,11 @@ internal sealed class TermReader
         var token = tokens[at];
         return (token.Symbol, tokens.At(at + 1), tokens.At(at + 2)) switch
         {
-            (Token.Length, _, _) when token.Unit == Numbers.Year => (new(Term.Years, token.Value, token.Unit), 1),
-            (Token.Length, _, _) when token.Unit == Numbers.Month => (new(Term.Months, token.Value, token.Unit), 1),
+            (Token.Length, _, _) when token.Unit == NumberTokenReader.Year => (new(Term.Years, token.Value, token.Unit), 1),
+            (Token.Length, _, _) when token.Unit == NumberTokenReader.Month => (new(Term.Months, token.Value, token.Unit), 1),
             (Token.Length, _, _) => (new(Term.Days, token.Value, token.Unit), 1),
-            (Token.Number, "semester", _) => (new(Term.Months, 6 * token.Value, Numbers.Month), 2),
-            (Token.Number, "school", "year") => (new(Term.Years, token.Value, Numbers.Year), 3),
+            (Token.Number, "semester", _) => (new(Term.Months, 6 * token.Value, NumberTokenReader.Month), 2),
+            (Token.Number, "school", "year") => (new(Term.Years, token.Value, NumberTokenReader.Year), 3),
             (Token.Number, _, "day") when token.Period is { Kind: DayKind.Own } => (new(Term.Days, token.Value, 1), 3),
             _ => null,
         };
@@ -174,7 +179,7 @@ internal sealed class TermReader
                 new(token.Unit > 0 ? Term.Share : Term.Number, token.Value, token.Unit),
                 1
             ),
-            _ when token.Period is { Kind: DayKind.Months } months => (new(Term.Months, months.Count, Numbers.Month), 1),
+            _ when token.Period is { Kind: DayKind.Months } months => (new(Term.Months, months.Count, NumberTokenReader.Month), 1),
             _ when token.Period is { } weeks => (new(Term.Days, weeks.Count / 7, 7), 1),
             [>= '0' and <= '9', ..] => (new("figure"), 1),
             _ => null,
@@ -187,13 +192,13 @@ internal sealed class TermReader
             return null;
         for (var end = Math.Min(tokens.Length, at + LongestName); end > at; end--)
         {
-            if (!_names.TryGetValue(WhoIsWho.KeyOf(tokens[at..end]), out var role))
+            if (!_names.TryGetValue(BodyDirectory.KeyOf(tokens[at..end]), out var role))
                 continue;
             var isMany = tokens[end - 1].IsPlural;
             return role switch
             {
                 Term.Board when end == at + 1 && tokens.At(end) is "officer" or "director" => null,
-                Term.Board when end == at + 1 && isMany && Nouns.Committees.Contains(tokens[at].Symbol) => null,
+                Term.Board when end == at + 1 && isMany && BodyNouns.Committees.Contains(tokens[at].Symbol) => null,
                 Term.Chair when tokens.At(end) == "elect" && !tokens[end].IsPlural => (new(Term.Deputy), end + 1 - at),
                 Term.Director when isMany => (new(Term.Directors), end - at),
                 Term.Member => (new(isMany ? Term.Members : Term.Member), end - at),
@@ -218,7 +223,7 @@ internal sealed class TermReader
 
     // "A vote of the club officers" is no vote of the club.
     private static bool NamesItsOfficials(string next) =>
-        next is "officer" or "executive" or "'s" || Nouns.Committees.Contains(next) || Nouns.Offices.Contains(next);
+        next is "officer" or "executive" or "'s" || BodyNouns.Committees.Contains(next) || BodyNouns.Offices.Contains(next);
 
     private static (Term, int)? GeneralMeeting(Token[] tokens, int at) =>
         tokens[at].Symbol switch
@@ -299,10 +304,10 @@ internal sealed class TermReader
         return word switch
         {
             "vp" => (new(Term.Deputy), 1),
-            _ when Deputies.Contains(word) && Nouns.Offices.Contains(next) => (new(Term.Deputy), 2),
-            "past" when Nouns.Offices.Contains(next) => (new(Term.Office), 2),
+            _ when Deputies.Contains(word) && BodyNouns.Offices.Contains(next) => (new(Term.Deputy), 2),
+            "past" when BodyNouns.Offices.Contains(next) => (new(Term.Office), 2),
             "advisor" or "adviser" => (new(Term.Outsider), 1),
-            _ when Nouns.Offices.Contains(word) => (new(Term.Office), 1),
+            _ when BodyNouns.Offices.Contains(word) => (new(Term.Office), 1),
             "committee" or "subcommittee" or "council" or "panel" or "tribunal" or "senate" => (new(Term.Committee), 1),
             _ when Outsiders.Contains(word) => (new(Term.Outsider), 1),
             _ => null,

@@ -14,10 +14,10 @@ internal static class RecountTool
     private const int MostInFull = 3;
     private const int MostNames = 15;
 
-    public static JsonObject Run(Arguments call, Work work)
+    public static JsonObject Run(ToolArguments call, ToolCallProgress work)
     {
         work.Report(0);
-        var recount = Recount.Load(OpenScenario.FolderOf(call.Text("case")!), work.Cancel);
+        var recount = Recount.Load(LoadedScenario.FolderOf(call.Text("case")!), work.Cancel);
         var answer = recount.Count(NewcomersOf(recount, call));
         var (recounted, report) = (answer.Recounted, answer.Report);
         var words = call.Text("vote")?.Split(' ', StringSplitOptions.RemoveEmptyEntries);
@@ -50,11 +50,11 @@ internal static class RecountTool
     private static bool Mentions(Vote vote, string word) =>
         $"{RecountTables.Title(vote)} {vote.Description} {vote.Roster.Body}".Contains(word, StringComparison.OrdinalIgnoreCase);
 
-    private static Newcomers NewcomersOf(Recount recount, Arguments call)
+    private static NewMemberCriterion NewcomersOf(Recount recount, ToolArguments call)
     {
         try
         {
-            return call.Text("appointed_by") is { } name ? Newcomers.By(recount.Record, [name]) : recount.UsualNewcomers;
+            return call.Text("appointed_by") is { } name ? NewMemberCriterion.By(recount.Record, [name]) : recount.UsualNewcomers;
         }
         catch (VoteChoiceException e)
         {
@@ -81,11 +81,11 @@ internal static class RecountTool
         foreach (var side in vote.Vote.Stances.GroupBy(stance => stance.Side).Where(side => side.Count() <= MostNames))
             shown[RecountWording.Word(side.Key)] = string.Join(
                 ", ",
-                side.Select(s => s.Seat.Member.Name + (s.Basis == Basis.Presumed ? " (presumed)" : ""))
+                side.Select(s => s.Seat.Member.Name + (s.Basis == SideEvidenceKind.Presumed ? " (presumed)" : ""))
             );
         shown["note"] = vote.Vote.Note;
         shown["source"] = inFull.Scenario is { } scenario
-            ? new Citing(scenario, inFull: true).Sources(vote.Vote.Source.Split(';', StringSplitOptions.TrimEntries))
+            ? new FactCitationWording(scenario, inFull: true).Sources(vote.Vote.Source.Split(';', StringSplitOptions.TrimEntries))
             : vote.Vote.Source;
         return shown;
     }

@@ -10,12 +10,12 @@ internal static class SeatsTool
 {
     private const int Width = 200;
 
-    public static JsonObject Run(Folders folders, Arguments call, Work work)
+    public static JsonObject Run(AllowedFolders folders, ToolArguments call, ToolCallProgress work)
     {
         var list = (call.Text("path"), call.Text("text")) switch
         {
-            ({ } path, null) => VoteFile.At(folders.FindTable(path)),
-            (null, { } text) => VoteFile.Pasted(text),
+            ({ } path, null) => TableInputFile.At(folders.FindTable(path)),
+            (null, { } text) => TableInputFile.Pasted(text),
             _ => throw call.Wrong("path", "give either path or text."),
         };
         try
@@ -23,7 +23,7 @@ internal static class SeatsTool
             var answer = CountSeats.In(
                 list,
                 OptionsIn(call),
-                call.Text("leaders") is { } leaders ? VoteFile.Pasted(leaders) : null,
+                call.Text("leaders") is { } leaders ? TableInputFile.Pasted(leaders) : null,
                 work.Cancel
             );
             return new() { ["answer_quote"] = answer.ToText(Width) };
@@ -39,10 +39,10 @@ internal static class SeatsTool
         }
     }
 
-    private static JsonObject Offered(TableAnswer answer) =>
+    private static JsonObject Offered(TableQuestionChoice answer) =>
         new() { ["quote"] = $"{answer.Option} {answer.Value}", ["meaning_quote"] = answer.Label };
 
-    private static SeatOptions OptionsIn(Arguments call) =>
+    private static SeatOptions OptionsIn(ToolArguments call) =>
         new(DateOnly.FromDateTime(DateTime.Now))
         {
             On = call.Day("on"),

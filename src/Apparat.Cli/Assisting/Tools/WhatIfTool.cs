@@ -13,7 +13,7 @@ internal static class WhatIfTool
     private const int UsualRuns = 100;
     private const int UsualSeed = 1922;
 
-    public static JsonObject Run(Cases cases, Arguments call, Work work)
+    public static JsonObject Run(ShippedCases cases, ToolArguments call, ToolCallProgress work)
     {
         work.Report(0);
         var (scenario, changes) = (cases.Open(call).Scenario, call.Texts("changes"));
@@ -22,7 +22,7 @@ internal static class WhatIfTool
         var readings = Array.ConvertAll(changes, words => WhatIf.Read(scenario, words));
         if (Array.FindIndex(readings, reading => reading.Change is null) is >= 0 and var at)
             throw call.Wrong($"changes[{at}]", $"{readings[at].Says} Choose from these instead.", Choices(scenario));
-        var change = RulesTool.Read(call, () => ScenarioFile.Change(scenario, readings.Select(reading => reading.Change!), [])!);
+        var change = CheckRulesTool.Read(call, () => ScenarioFile.Change(scenario, readings.Select(reading => reading.Change!), [])!);
         var (runs, seed) = (call.Whole("runs") ?? UsualRuns, call.Whole("seed") ?? UsualSeed);
         var answer = Counterfactual
             .Run(scenario, null, change, Counterfactual.About(scenario, null), (ulong)seed, runs, new LocalRunner(), work, work.Cancel)

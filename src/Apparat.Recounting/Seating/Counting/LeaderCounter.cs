@@ -11,7 +11,7 @@ internal static class LeaderCounter
 
     public static List<JoinedUnder> Count(ListedBody body, AppointmentList leaders, Quantity share, DateOnly until)
     {
-        var people = body.Appointments.ToLookup(a => PersonName.Key(a.Name), a => a.Person);
+        var people = body.Appointments.ToLookup(a => PersonNameNormaliser.Key(a.Name), a => a.Person);
         var terms = LeadersOf(body, leaders, people).Where(term => term.Start <= until).OrderBy(term => term.Start).ToList();
         if (terms.Count > MostLeaders)
             throw new TableException(
@@ -24,7 +24,7 @@ internal static class LeaderCounter
 
         JoinedUnder Under(HeldSeat leader, ListedDate? gone)
         {
-            var self = people[PersonName.Key(leader.Name)].ToHashSet();
+            var self = people[PersonNameNormaliser.Key(leader.Name)].ToHashSet();
             var inherited = body.SittingOn(leader.Start).Select(a => a.Person).Except(self).ToHashSet();
             List<JoinedCount> steps = [new(leader.From!, 0, inherited.Count)];
             foreach (var day in changes.Where(day => day.Key > leader.Start && (gone is null || day.Key < gone.First)))
@@ -47,7 +47,8 @@ internal static class LeaderCounter
             return only.Appointments;
         if (body.Name.Length > 0)
             return leaders.Bodies.Find(led => led.Name.Equals(body.Name, StringComparison.OrdinalIgnoreCase))?.Appointments ?? [];
-        return leaders.Bodies.FindAll(led => led.Appointments.Exists(a => people.Contains(PersonName.Key(a.Name)))) is [var theirs]
+        return
+            leaders.Bodies.FindAll(led => led.Appointments.Exists(a => people.Contains(PersonNameNormaliser.Key(a.Name)))) is [var theirs]
             ? theirs.Appointments
             : throw new TableException(
                 $"{leaders.File} has leaders of several bodies. Keep those of one, or add a column \"Body\" to the list."

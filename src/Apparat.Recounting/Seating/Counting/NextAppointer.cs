@@ -44,15 +44,15 @@ internal sealed record NextAppointer(string Name, HashSet<string> Fills)
         return new(name, fills);
     }
 
-    private static bool IsFormer(string appointer) => RowWords.In(appointer).Any(SaysFormer);
+    private static bool IsFormer(string appointer) => NonPersonRowWords.In(appointer).Any(SaysFormer);
 
     private static bool SaysFormer(string word) => word is "former" or "previous";
 
     // "Mayor Hale (former)" is followed by the one other appointer with that title.
     private static string? SuccessorOf(string former, List<string> appointers)
     {
-        var title = RowWords.In(former).FirstOrDefault(word => !SaysFormer(word) && word != "the");
-        return appointers.FindAll(other => !IsFormer(other) && RowWords.In(other).Contains(title)) is [var only] ? only : null;
+        var title = NonPersonRowWords.In(former).FirstOrDefault(word => !SaysFormer(word) && word != "the");
+        return appointers.FindAll(other => !IsFormer(other) && NonPersonRowWords.In(other).Contains(title)) is [var only] ? only : null;
     }
 
     // Of two who appointed in the last year listed, the successor is the one who began later.

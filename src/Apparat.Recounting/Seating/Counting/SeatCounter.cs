@@ -24,9 +24,12 @@ internal sealed class SeatCounter
 
     public static SeatAnswer Count(AppointmentList list, SeatOptions options, AppointmentList? leaders, CancellationToken cancel)
     {
-        var chosen = options.Body is { } typed ? TypedName.Require(typed, list.Bodies.ConvertAll(b => b.Name), "body") : null;
+        var chosen = options.Body is { } typed ? TypedNameResolver.Require(typed, list.Bodies.ConvertAll(b => b.Name), "body") : null;
         if (chosen is null && list.Bodies.Count > 1 && options.Seats is not null)
-            throw new TableException($"Which body has {options.Seats} seats?", TypedName.Answers(list.Bodies.Select(b => b.Name), "body"));
+            throw new TableException(
+                $"Which body has {options.Seats} seats?",
+                TypedNameResolver.Answers(list.Bodies.Select(b => b.Name), "body")
+            );
         var (counter, bodies) = (new SeatCounter(list, options), new List<BodySeats>());
         foreach (var body in list.Bodies.Where(body => chosen is null || body.Name == chosen))
         {
@@ -71,10 +74,10 @@ internal sealed class SeatCounter
         var names = list.Bodies.SelectMany(body => body.Appointers).Distinct().ToList();
         return options with
         {
-            By = options.By is { } by ? TypedName.Find(by, names, "by") ?? by : null,
+            By = options.By is { } by ? TypedNameResolver.Find(by, names, "by") ?? by : null,
             Succeeds = options.Succeeds is [NextAppointer.All or NextAppointer.None]
                 ? options.Succeeds
-                : [.. options.Succeeds.Select(name => TypedName.Require(name, names, "succeeds"))],
+                : [.. options.Succeeds.Select(name => TypedNameResolver.Require(name, names, "succeeds"))],
         };
     }
 
@@ -111,7 +114,7 @@ internal sealed class SeatCounter
     {
         var hasSeatsDue = body.Vacant > 0 || body.Members.Any(member => member.TermEnds is not null);
         return hasSeatsDue && NextAppointer.Of(body, _list.HasOneOffice, _options, _day) is { } next
-            ? new TermWalk(body, next, _options, _day).Outlook()
+            ? new SeatOutlookCalculator(body, next, _options, _day).Outlook()
             : null;
     }
 

@@ -18,21 +18,21 @@ internal sealed class AppointmentReader(PeopleTable table, SeatOptions options, 
     /// <summary>Those that answer its questions.</summary>
     public static ImmutableArray<string> Options { get; } =
     [
-        TableChoices.Column,
-        TableChoices.Tab,
-        TableChoices.Keep,
-        TableChoices.LeaveOut,
-        TableChoices.ReadAs,
+        TableReadingOptions.Column,
+        TableReadingOptions.Tab,
+        TableReadingOptions.Keep,
+        TableReadingOptions.LeaveOut,
+        TableReadingOptions.ReadAs,
         Only,
-        SeatEnds.Option,
-        ListSections.Option,
+        SeatEndResolver.Option,
+        SectionHeadingReader.Option,
     ];
 
     /// <exception cref="TableException">The file cannot be read, or a question needs an answer.</exception>
-    public static AppointmentList Read(VoteFile file, SeatOptions options, CancellationToken cancel)
+    public static AppointmentList Read(TableInputFile file, SeatOptions options, CancellationToken cancel)
     {
-        var choices = new TableChoices(options.Reading.Select(said => new TableAnswer(said.Option, said.Value)));
-        choices.EnsureRoles(SeatRoles.Chosen);
+        var choices = new TableReadingOptions(options.Reading.Select(said => new TableQuestionChoice(said.Option, said.Value)));
+        choices.EnsureRoles(SeatColumnRoles.Chosen);
         var table = PeopleTable.Read(file, RoleOf, choices, cancel);
         if (table.Rows.Count > MostRows)
             throw new TableException(
@@ -41,30 +41,37 @@ internal sealed class AppointmentReader(PeopleTable table, SeatOptions options, 
         if (MembersAreRulers(table))
             table = PeopleTable.Read(file, RoleAmongRulers, choices, cancel);
         if (table.Rows.TrueForAll(row => row.Name.Length == 0))
-            throw table.AskForColumn(Roles.Name, "Which column has the members' names?", table.Columns);
+            throw table.AskForColumn(BallotColumnRoles.Name, "Which column has the members' names?", table.Columns);
         return new AppointmentReader(table, options, cancel).Read(file.Name);
     }
 
     /// <summary>A table of leaders is read like one of members. Each ends when it says, or else when the next begins.</summary>
-    public static AppointmentList ReadLeaders(VoteFile file, SeatOptions options, CancellationToken cancel)
+    public static AppointmentList ReadLeaders(TableInputFile file, SeatOptions options, CancellationToken cancel)
     {
         var order = options
-            .Reading.Where(said => said.Option == TableChoices.ReadAs)
-            .Select(said => new TableAnswer(said.Option, said.Value));
-        var table = PeopleTable.Read(file, RoleAmongRulers, new([.. order, TableAnswer.NoColumn(Roles.AppointedBy, "")]), cancel);
-        return new AppointmentReader(table, new(options.Today) { Reading = [(SeatEnds.Option, SeatEnds.Left)] }, cancel).Read(file.Name);
+            .Reading.Where(said => said.Option == TableReadingOptions.ReadAs)
+            .Select(said => new TableQuestionChoice(said.Option, said.Value));
+        var table = PeopleTable.Read(
+            file,
+            RoleAmongRulers,
+            new([.. order, TableQuestionChoice.NoColumn(BallotColumnRoles.AppointedBy, "")]),
+            cancel
+        );
+        return new AppointmentReader(table, new(options.Today) { Reading = [(SeatEndResolver.Option, SeatEndResolver.Left)] }, cancel).Read(
+            file.Name
+        );
     }
 
-    private static string? RoleOf(string heading) => SeatRoles.Of(heading).FirstOrDefault().Role;
+    private static string? RoleOf(string heading) => SeatColumnRoles.Of(heading).FirstOrDefault().Role;
 
     private static string? RoleAmongRulers(string heading) =>
-        RoleOf(heading) is SeatRoles.Leader or SeatRoles.Ruler ? Roles.Name : RoleOf(heading);
+        RoleOf(heading) is SeatColumnRoles.Leader or SeatColumnRoles.Ruler ? BallotColumnRoles.Name : RoleOf(heading);
 
     // "Governor" heads the members if nothing else does, and it comes first or another column has the appointers.
     private static bool MembersAreRulers(PeopleTable table) =>
         !table.Columns.Exists(column => TableBlock.IsOfNames(column.Role))
-        && table.Columns.Find(column => column.Role == SeatRoles.Ruler) is { } rulers
-        && (rulers.Index == 0 || table.Columns.Exists(column => SeatRoles.Has(column.Heading, "by appointing")));
+        && table.Columns.Find(column => column.Role == SeatColumnRoles.Ruler) is { } rulers
+        && (rulers.Index == 0 || table.Columns.Exists(column => SeatColumnRoles.Has(column.Heading, "by appointing")));
 
     private AppointmentList Read(string file)
     {
@@ -72,14 +79,24 @@ internal sealed class AppointmentReader(PeopleTable table, SeatOptions options, 
             KeepOnly(filter);
         var blocks = SeatColumns.Find(table, options.AgeLimit is not null);
         var first = blocks[0];
-        if (table.Rows.TrueForAll(row => ListSections.AppointerIn(row.Section).Length == 0))
+        if (table.Rows.TrueForAll(row => SectionHeadingReader.AppointerIn(row.Section).Length == 0))
             first.AskAboutTheRest();
         AskAboutEditions(first.Editions());
         var taken = blocks.SelectMany(block => block.Taken).ToList();
-        var dates = new DateCells(table, [.. taken.Where(pair => SeatRoles.IsDated(pair.Role)).Select(pair => pair.Column)], options.Today);
-        var appointers = new AppointerCells(blocks.SelectMany(block => table.Rows.Select(row => row[block.One(Roles.AppointedBy)])));
+        var dates = new DateCellReader(
+            table,
+            [.. taken.Where(pair => SeatColumnRoles.IsDated(pair.Role)).Select(pair => pair.Column)],
+            options.Today
+        );
+        var appointers = new AppointerCellReader(
+            blocks.SelectMany(block => table.Rows.Select(row => row[block.One(BallotColumnRoles.AppointedBy)]))
+        );
         var rows = blocks.SelectMany(block => RowsOf(block, new(block, dates, appointers, options), block == first)).ToList();
-        var ends = new SeatEnds(rows.FindAll(row => row.Vacancy is null), options, Said(SeatEnds.Option, SeatEnds.Left, SeatEnds.Stay));
+        var ends = new SeatEndResolver(
+            rows.FindAll(row => row.Vacancy is null),
+            options,
+            Said(SeatEndResolver.Option, SeatEndResolver.Left, SeatEndResolver.Stay)
+        );
         rows = WithSeats(
             rows.ConvertAll(row =>
                 row with
@@ -98,22 +115,23 @@ internal sealed class AppointmentReader(PeopleTable table, SeatOptions options, 
         return new(file, bodies)
         {
             LastDay = ends.ExportDay?.Last,
-            HasOneOffice = first.One(Roles.AppointedBy) is { } by && SeatRoles.NamesOneOffice(by.Heading),
-            NamesLeaders = first.One(SeatRoles.Leader) is not null,
+            HasOneOffice = first.One(BallotColumnRoles.AppointedBy) is { } by && SeatColumnRoles.NamesOneOffice(by.Heading),
+            NamesLeaders = first.One(SeatColumnRoles.Leader) is not null,
             Headings = table.Columns.ConvertAll(table.NameOf),
             Columns = [.. first.Taken.Select(pair => (pair.Role, table.NameOf(pair.Column)))],
-            Account = TableAccount.Join(table.WhatWasRead, table.OnUnusedColumns),
+            Account = TableOmissions.Join(table.WhatWasRead, table.OnUnusedColumns),
             Notes = [.. _notes.Prepend(table.OnOddRows).Append(dates.ShortYearNote).OfType<string>().Where(note => note.Length > 0)],
         };
     }
 
     // The appointer in question may sit in the body before they have appointed anybody.
-    private string? NewAppointerCalled(string name) => options.By is { } by && PersonName.Key(by) == PersonName.Key(name) ? by : null;
+    private string? NewAppointerCalled(string name) =>
+        options.By is { } by && PersonNameNormaliser.Key(by) == PersonNameNormaliser.Key(name) ? by : null;
 
     private string? Said(string option, params string[] values) =>
         options.Reading.LastOrDefault(said => said.Option == option).Value is var value && (value is null || values.Contains(value))
             ? value
-            : throw new TableException($"\"{value}\" is no answer for {option}.", TypedName.Answers(values, option));
+            : throw new TableException($"\"{value}\" is no answer for {option}.", TypedNameResolver.Answers(values, option));
 
     private void KeepOnly(string filter)
     {
@@ -123,7 +141,7 @@ internal sealed class AppointmentReader(PeopleTable table, SeatOptions options, 
             table.Columns.Find(c => PeopleTable.IsChosen(c.Heading, heading))
             ?? throw new TableException(
                 $"There is no column \"{heading}\".",
-                TypedName.Answers(table.Columns.Select(c => $"{c.Heading}={wanted}"), Only)
+                TypedNameResolver.Answers(table.Columns.Select(c => $"{c.Heading}={wanted}"), Only)
             );
         var others = table.Rows.FindAll(row => !row[column].Equals(wanted, StringComparison.OrdinalIgnoreCase));
         if (others.Count == table.Rows.Count)
@@ -131,13 +149,13 @@ internal sealed class AppointmentReader(PeopleTable table, SeatOptions options, 
         table.LeaveOut(others, $"{column.Heading} is not {wanted}");
     }
 
-    private TableAnswer[] ValuesOf(TableColumn column) =>
-        TypedName.Answers(
+    private TableQuestionChoice[] ValuesOf(PeopleColumn column) =>
+        TypedNameResolver.Answers(
             table.Rows.Select(row => $"{column.Heading}={row[column]}").Distinct().OrderDescending(StringComparer.Ordinal),
             Only
         );
 
-    private void AskAboutEditions(TableColumn? column)
+    private void AskAboutEditions(PeopleColumn? column)
     {
         if (
             column is not null
@@ -150,23 +168,23 @@ internal sealed class AppointmentReader(PeopleTable table, SeatOptions options, 
     }
 
     /// <summary>Asks about those who would count as sitting, though something in their row speaks against it.</summary>
-    private void AskWhoHasLeft(List<SeatRow> rows, SeatEnds ends)
+    private void AskWhoHasLeft(List<AppointmentRow> rows, SeatEndResolver ends)
     {
         var sitting = rows.FindAll(row =>
             row is { Seat.Gone: null, Vacancy: null, IsSitting: null } && table.Choices.Keeps(row.Row) is null
         );
         var notes = table
-            .Unused.Where(column => SeatRoles.Has(column.Heading, "note notes remark remarks comment comments reason"))
+            .Unused.Where(column => SeatColumnRoles.Has(column.Heading, "note notes remark remarks comment comments reason"))
             .ToList();
         var tooEarly = rows.Max(row => row.Seat.Start.Year) - LongestServiceYears;
 
         Ask(
             row => row.StrangeEnd is not null,
-            row => $"may have left, because the end is no date, but words such as \"{ListCell.Plain(row.StrangeEnd!)}\""
+            row => $"may have left, because the end is no date, but words such as \"{CellTextReader.Plain(row.StrangeEnd!)}\""
         );
         Ask(
             row => RemarkOnLeaving(row) is not null,
-            row => $"may have left, because of words such as \"{ListCell.Plain(RemarkOnLeaving(row)!)}\""
+            row => $"may have left, because of words such as \"{CellTextReader.Plain(RemarkOnLeaving(row)!)}\""
         );
         Ask(ends.MayHaveEnded, row => $"may have left already, because the end is only given as {row.Until}");
         Ask(
@@ -174,22 +192,22 @@ internal sealed class AppointmentReader(PeopleTable table, SeatOptions options, 
             _ => $"would still sit after more than {LongestServiceYears} years, because no end is given"
         );
 
-        string? RemarkOnLeaving(SeatRow row) =>
-            SeatRows.Remark(row.Row.Name) is var remark && ListCell.SaysGone(remark)
+        string? RemarkOnLeaving(AppointmentRow row) =>
+            AppointmentRowReader.Remark(row.Row.Name) is var remark && CellTextReader.SaysGone(remark)
                 ? remark
-                : notes.Select(column => row.Row[column]).FirstOrDefault(ListCell.ReportsLeaving);
+                : notes.Select(column => row.Row[column]).FirstOrDefault(CellTextReader.ReportsLeaving);
 
-        void Ask(Predicate<SeatRow> isInDoubt, Func<SeatRow, string> why)
+        void Ask(Predicate<AppointmentRow> isInDoubt, Func<AppointmentRow, string> why)
         {
             if (sitting.FindAll(isInDoubt) is [var first, ..] doubtful)
                 throw TableException.AboutRows(doubtful.ConvertAll(row => row.Row), why(first));
         }
     }
 
-    private IEnumerable<SeatRow> RowsOf(SeatColumns columns, SeatRows reader, bool isFirstBlock)
+    private IEnumerable<AppointmentRow> RowsOf(SeatColumns columns, AppointmentRowReader reader, bool isFirstBlock)
     {
         var rows = isFirstBlock ? table.Rows : table.Rows.FindAll(reader.HasStart);
-        foreach (var (row, body) in rows.Zip(BodyNames(rows, columns.All(Roles.Body))))
+        foreach (var (row, body) in rows.Zip(BodyNames(rows, columns.All(BallotColumnRoles.Body))))
         {
             cancel.ThrowIfCancellationRequested();
             foreach (var read in reader.Read(row, body))
@@ -197,11 +215,16 @@ internal sealed class AppointmentReader(PeopleTable table, SeatOptions options, 
         }
     }
 
-    private List<string> BodyNames(List<PersonRow> rows, List<TableColumn> columns)
+    private List<string> BodyNames(List<PersonRow> rows, List<PeopleColumn> columns)
     {
-        var bySection = columns is [] && ListSections.AreBodies(table, Said(ListSections.Option, ListSections.Bodies, ListSections.One));
+        var bySection =
+            columns is []
+            && SectionHeadingReader.AreBodies(
+                table,
+                Said(SectionHeadingReader.Option, SectionHeadingReader.Bodies, SectionHeadingReader.One)
+            );
         var names = rows.ConvertAll(row =>
-            ListCell.Plain(bySection ? row.Section : string.Join(' ', columns.Select(column => row[column])))
+            CellTextReader.Plain(bySection ? row.Section : string.Join(' ', columns.Select(column => row[column])))
         );
         var given = names.FindAll(name => name.Length > 0);
         // A printed table names each body once, beside its first member.
@@ -215,13 +238,13 @@ internal sealed class AppointmentReader(PeopleTable table, SeatOptions options, 
     }
 
     // Without those of whom only words say that they have no seat.
-    private List<SeatRow> WithSeats(List<SeatRow> rows)
+    private List<AppointmentRow> WithSeats(List<AppointmentRow> rows)
     {
         var byReason = rows.ToLookup(row =>
             row switch
             {
                 _ when table.Choices.Keeps(row.Row) == true => null,
-                { NoVote: { } words, Senior: null } => ListCell.Plain(words).ToLowerInvariant(),
+                { NoVote: { } words, Senior: null } => CellTextReader.Plain(words).ToLowerInvariant(),
                 { IsSitting: false, Seat.Gone: null, Vacancy: null } => "no longer a member, without a date",
                 { Vacancy: not null, Until: not null, Seat.Gone: not null } => "a past vacancy",
                 _ => null,
@@ -232,9 +255,9 @@ internal sealed class AppointmentReader(PeopleTable table, SeatOptions options, 
         return byReason.Contains(null) ? [.. byReason[null]] : throw new TableException($"No row is left to count. {table.Account}");
     }
 
-    private List<ListedBody> Bodies(List<SeatRow> rows)
+    private List<ListedBody> Bodies(List<AppointmentRow> rows)
     {
-        var reappointments = new Reappointments();
+        var reappointments = new SeatOverlapResolver();
         var bodies = rows.GroupBy(row => row.Body, StringComparer.OrdinalIgnoreCase)
             .Select(body => new ListedBody(
                 body.Key,
@@ -246,7 +269,7 @@ internal sealed class AppointmentReader(PeopleTable table, SeatOptions options, 
         return bodies;
     }
 
-    private void NoteGaps(List<SeatRow> rows, SeatColumns columns)
+    private void NoteGaps(List<AppointmentRow> rows, SeatColumns columns)
     {
         var people = rows.FindAll(row => row.Vacancy is null);
         var open = people.FindAll(row => row.Seat.Gone is null);
@@ -263,14 +286,14 @@ internal sealed class AppointmentReader(PeopleTable table, SeatOptions options, 
             "Taken to have left at their end, though marked as sitting",
             Named(people.Where(row => row is { IsSitting: true, Seat: { Gone: not null, Ending: SeatEnding.Left } }))
         );
-        Note("Counted as sitting, with the status", Words(columns.All(SeatRoles.Status)));
+        Note("Counted as sitting, with the status", Words(columns.All(SeatColumnRoles.Status)));
 
-        static IEnumerable<string> Named(IEnumerable<SeatRow> some) => some.Select(row => $"{row.Seat.Name} (line {row.Row.Line})");
+        static IEnumerable<string> Named(IEnumerable<AppointmentRow> some) => some.Select(row => $"{row.Seat.Name} (line {row.Row.Line})");
 
-        IEnumerable<string> Words(List<TableColumn> within) =>
+        IEnumerable<string> Words(List<PeopleColumn> within) =>
             from cell in within.SelectMany(column => open.Select(row => row.Row[column])).Distinct()
-            where cell.Any(c => char.IsLetter(c) || c == '?') && !ListCell.SaysSitting(cell) && !DateCells.HasDate(cell)
-            select $"\"{ListCell.Plain(cell)}\"";
+            where cell.Any(c => char.IsLetter(c) || c == '?') && !CellTextReader.SaysSitting(cell) && !DateCellReader.HasDate(cell)
+            select $"\"{CellTextReader.Plain(cell)}\"";
     }
 
     private void Note(string what, IEnumerable<string> cases)

@@ -1,6 +1,6 @@
 using Apparat.Recounting.Published;
 using Apparat.Recounting.Tables;
-using static Apparat.Recounting.Seating.SeatRoles;
+using static Apparat.Recounting.Seating.SeatColumnRoles;
 
 namespace Apparat.Recounting.Seating;
 
@@ -10,12 +10,12 @@ internal sealed class SeatColumns
     private const int CellsSampled = 40;
 
     private readonly PeopleTable _table;
-    private readonly List<TableColumn> _columns;
-    private readonly ILookup<string, (TableColumn Column, int Rank)> _headed;
-    private readonly Dictionary<TableColumn, List<string>> _samples = [];
-    private readonly Dictionary<string, List<TableColumn>> _taken = [];
+    private readonly List<PeopleColumn> _columns;
+    private readonly ILookup<string, (PeopleColumn Column, int Rank)> _headed;
+    private readonly Dictionary<PeopleColumn, List<string>> _samples = [];
+    private readonly Dictionary<string, List<PeopleColumn>> _taken = [];
 
-    private SeatColumns(PeopleTable table, List<TableColumn> columns, bool needsBirths)
+    private SeatColumns(PeopleTable table, List<PeopleColumn> columns, bool needsBirths)
     {
         (_table, _columns) = (table, columns);
         _headed = columns
@@ -24,23 +24,32 @@ internal sealed class SeatColumns
         foreach (var role in table.Choices.Columns.Keys)
             Take(role, columns.Where(column => table.Candidates(role).Exists(chosen => IsSameInBlock(chosen, column))));
         TakeAppointer();
-        if (One(Roles.AppointedBy) is { } by && HasDaysWithNames(by))
+        if (One(BallotColumnRoles.AppointedBy) is { } by && HasDaysWithNames(by))
             Take(From, [by]);
         TakeDates();
-        if (Lacks(Roles.AppointedBy, Leader) && One(From) is { } starts && HasDaysWithNames(starts))
+        if (Lacks(BallotColumnRoles.AppointedBy, Leader) && One(From) is { } starts && HasDaysWithNames(starts))
             throw table.AskForColumn(
-                Roles.AppointedBy,
+                BallotColumnRoles.AppointedBy,
                 "Do the words after these dates say who appointed each member?",
                 [starts],
-                TableAnswer.NoColumn(Roles.AppointedBy, "No")
+                TableQuestionChoice.NoColumn(BallotColumnRoles.AppointedBy, "No")
             );
-        foreach (var role in new[] { ReappointedBy, Roles.MemberId, Current, Former, Eligible })
+        foreach (var role in new[] { ReappointedBy, BallotColumnRoles.MemberId, Current, Former, Eligible })
             Take(role, Fitting(role).Take(1));
         Take(Status, Fitting(Status));
         Take(Title, Fitting(Title));
         Take(MiddleName, Fitting(MiddleName));
         Take(Born, Fitting(Born).Take(1));
-        Take(Roles.Body, BodyColumn.Find(table, [.. Fitting(Roles.Body)], [.. Fitting(Place)], [.. Free], One(Roles.AppointedBy)));
+        Take(
+            BallotColumnRoles.Body,
+            BodyColumnFinder.Find(
+                table,
+                [.. Fitting(BallotColumnRoles.Body)],
+                [.. Fitting(Place)],
+                [.. Free],
+                One(BallotColumnRoles.AppointedBy)
+            )
+        );
         if (needsBirths && One(Born) is null)
             throw table.AskForColumn(Born, "An age limit needs a column with dates of birth.", Free.Where(HasDates));
         // Titles, middle names and births mostly decide nothing.
@@ -48,10 +57,10 @@ internal sealed class SeatColumns
             table.Use(column);
     }
 
-    public IEnumerable<(string Role, TableColumn Column)> Taken =>
+    public IEnumerable<(string Role, PeopleColumn Column)> Taken =>
         _taken.SelectMany(role => role.Value.Select(column => (role.Key, column)));
 
-    private IEnumerable<TableColumn> Free => _columns.Except(_taken.Values.SelectMany(columns => columns));
+    private IEnumerable<PeopleColumn> Free => _columns.Except(_taken.Values.SelectMany(columns => columns));
 
     /// <summary>One set, or one for each block of a wide list: "Start (1)", "Start (2)". Columns without a number serve every block.</summary>
     public static List<SeatColumns> Find(PeopleTable table, bool needsBirths)
@@ -70,9 +79,9 @@ internal sealed class SeatColumns
     }
 
     /// <summary>The best first.</summary>
-    public List<TableColumn> All(string role) => _taken[role];
+    public List<PeopleColumn> All(string role) => _taken[role];
 
-    public TableColumn? One(string role) => _taken[role] is [var best, ..] ? best : null;
+    public PeopleColumn? One(string role) => _taken[role] is [var best, ..] ? best : null;
 
     /// <summary>Asks where a column that was not understood may decide the count.</summary>
     public void AskAboutTheRest()
@@ -86,43 +95,43 @@ internal sealed class SeatColumns
                 TermEnds,
                 "Does a column give the end of each term?",
                 strange,
-                TableAnswer.NoColumn(TermEnds, "None of them")
+                TableQuestionChoice.NoColumn(TermEnds, "None of them")
             );
         if (strange.Count > 0 && Lacks(From, Service))
             throw _table.AskForColumn(
                 From,
                 "Does a column say when each took their seat?",
                 strange,
-                TableAnswer.NoColumn(From, "None of them")
+                TableQuestionChoice.NoColumn(From, "None of them")
             );
         var hinting = Free.Where(column => HasWords(column) && MayNameAppointers(column)).ToList();
-        if (hinting.Count > 0 && Lacks(Roles.AppointedBy, Leader))
+        if (hinting.Count > 0 && Lacks(BallotColumnRoles.AppointedBy, Leader))
             throw _table.AskForColumn(
-                Roles.AppointedBy,
+                BallotColumnRoles.AppointedBy,
                 "Does a column say who appointed each member?",
                 hinting,
-                TableAnswer.NoColumn(Roles.AppointedBy, "None of them")
+                TableQuestionChoice.NoColumn(BallotColumnRoles.AppointedBy, "None of them")
             );
-        if (Lacks(Roles.AppointedBy, Leader, From, Until, TermEnds, Service))
+        if (Lacks(BallotColumnRoles.AppointedBy, Leader, From, Until, TermEnds, Service))
             throw _table.AskForColumn(
-                Roles.AppointedBy,
+                BallotColumnRoles.AppointedBy,
                 "No heading says who appointed each member, as \"Appointed by\" would.",
                 Free.Where(HasWords)
             );
     }
 
     /// <summary>The column of a list that has each member once for every year; null if there is none.</summary>
-    public TableColumn? Editions() => Lacks(Until, Service) ? Fitting(Edition).FirstOrDefault() : null;
+    public PeopleColumn? Editions() => Lacks(Until, Service) ? Fitting(Edition).FirstOrDefault() : null;
 
-    private static string BlockOf(TableColumn column) => string.Concat(ListCell.Plain(column.Heading).Where(char.IsAsciiDigit));
+    private static string BlockOf(PeopleColumn column) => string.Concat(CellTextReader.Plain(column.Heading).Where(char.IsAsciiDigit));
 
-    private static string Stem(TableColumn column) => string.Concat(column.Heading.Where(char.IsLetter));
+    private static string Stem(PeopleColumn column) => string.Concat(column.Heading.Where(char.IsLetter));
 
-    private bool IsSameInBlock(TableColumn chosen, TableColumn column) =>
+    private bool IsSameInBlock(PeopleColumn chosen, PeopleColumn column) =>
         chosen == column || (!_columns.Contains(chosen) && Stem(chosen) == Stem(column));
 
     // Under any heading, appointers are a few names that recur.
-    private bool MayNameAppointers(TableColumn column)
+    private bool MayNameAppointers(PeopleColumn column)
     {
         if (
             Has(
@@ -140,7 +149,7 @@ internal sealed class SeatColumns
         !Array.Exists(roles, role => One(role) is not null || _table.Choices.Columns.ContainsKey(role));
 
     // The user's choice comes first, and stays.
-    private void Take(string role, IEnumerable<TableColumn> columns)
+    private void Take(string role, IEnumerable<PeopleColumn> columns)
     {
         if (!_taken.ContainsKey(role))
             _taken[role] = [.. columns];
@@ -148,17 +157,17 @@ internal sealed class SeatColumns
 
     private void TakeAppointer()
     {
-        var named = Fitting(Roles.AppointedBy).ToList();
+        var named = Fitting(BallotColumnRoles.AppointedBy).ToList();
         var saysBy = named.FindAll(column => Has(column.Heading, "by appointing nominating"));
         if (
-            !_taken.ContainsKey(Roles.AppointedBy)
+            !_taken.ContainsKey(BallotColumnRoles.AppointedBy)
             && saysBy is [var one, var other, ..]
             && _table.Rows.Exists(row => row[one] != row[other])
         )
-            throw _table.AskForColumn(Roles.AppointedBy, "Which column names the one to whom a member owes the seat?", saysBy);
+            throw _table.AskForColumn(BallotColumnRoles.AppointedBy, "Which column names the one to whom a member owes the seat?", saysBy);
         var namesLeaders = _taken.GetValueOrDefault(Leader) is [_, ..];
-        Take(Roles.AppointedBy, saysBy.Concat(named).Concat(Fitting(Ruler)).Take(namesLeaders ? 0 : 1));
-        Take(Leader, Fitting(Leader).Take(One(Roles.AppointedBy) is null ? 1 : 0));
+        Take(BallotColumnRoles.AppointedBy, saysBy.Concat(named).Concat(Fitting(Ruler)).Take(namesLeaders ? 0 : 1));
+        Take(Leader, Fitting(Leader).Take(One(BallotColumnRoles.AppointedBy) is null ? 1 : 0));
     }
 
     private void TakeDates()
@@ -168,7 +177,7 @@ internal sealed class SeatColumns
         Take(Senior, Fitting(Senior).Take(1));
         var periods = Fitting(Service)
             .Concat(Fitting(From))
-            .Where(column => Mostly(column, DateCells.IsPeriod) && !Has(column.Heading, "appoint elect"));
+            .Where(column => Mostly(column, DateCellReader.IsPeriod) && !Has(column.Heading, "appoint elect"));
         var hasOwnColumns = _taken.ContainsKey(From) || (IsListed(From) && (IsListed(Until) || IsListed(TermEnds)));
         Take(Service, periods.Take(hasOwnColumns ? 0 : 1));
         // Beside a column of periods, "ActiveEndYear" was worked out from it.
@@ -196,10 +205,10 @@ internal sealed class SeatColumns
     }
 
     // "Term" with one date for each person is its end. With a row for each person and year, it is that year.
-    private bool LooksLikeEnds(TableColumn column) =>
+    private bool LooksLikeEnds(PeopleColumn column) =>
         Has(column.Heading, "term") && 3 * _table.Rows.DistinctBy(row => row.Name).Count() > 2 * _table.Rows.Count;
 
-    private IEnumerable<TableColumn> Fitting(string role, int worstRank = Guessed) =>
+    private IEnumerable<PeopleColumn> Fitting(string role, int worstRank = Guessed) =>
         _headed[role]
             .Where(c => c.Rank <= worstRank && (c.Rank < Guessed || BearsOutGuess(role, c.Column)))
             .OrderBy(c => c.Rank)
@@ -208,32 +217,32 @@ internal sealed class SeatColumns
             .Where(column => CellsFit(role, column));
 
     // "created_at" is the day on which the row was entered.
-    private bool BearsOutGuess(string role, TableColumn column) =>
-        !IsDated(role) || (HasDates(column) && Roles.KeyOf(column.Heading) is not ("createdat" or "createddate"));
+    private bool BearsOutGuess(string role, PeopleColumn column) =>
+        !IsDated(role) || (HasDates(column) && BallotColumnRoles.KeyOf(column.Heading) is not ("createdat" or "createddate"));
 
-    private bool CellsFit(string role, TableColumn column) =>
+    private bool CellsFit(string role, PeopleColumn column) =>
         role switch
         {
-            Current or Former or Eligible => Mostly(column, cell => ListCell.YesOrNo(cell) is not null),
-            Roles.MemberId or MiddleName => true,
-            Roles.AppointedBy when Has(column.Heading, "by") => Sample(column).Count > 0,
-            _ when IsDated(role) || role == Edition => Sample(column).Exists(DateCells.HasDate),
+            Current or Former or Eligible => Mostly(column, cell => CellTextReader.YesOrNo(cell) is not null),
+            BallotColumnRoles.MemberId or MiddleName => true,
+            BallotColumnRoles.AppointedBy when Has(column.Heading, "by") => Sample(column).Count > 0,
+            _ when IsDated(role) || role == Edition => Sample(column).Exists(DateCellReader.HasDate),
             _ => HasWords(column),
         };
 
-    private bool HasDaysWithNames(TableColumn column) => Mostly(column, cell => DateCells.NameAfterDay(cell) is not null);
+    private bool HasDaysWithNames(PeopleColumn column) => Mostly(column, cell => DateCellReader.NameAfterDay(cell) is not null);
 
-    private bool HasDates(TableColumn column) => Mostly(column, DateCells.IsMainlyDates);
+    private bool HasDates(PeopleColumn column) => Mostly(column, DateCellReader.IsMainlyDates);
 
-    private bool HasWords(TableColumn column) =>
-        Mostly(column, cell => cell.Any(char.IsLetter) && ListCell.YesOrNo(cell) is null && !DateCells.IsMainlyDates(cell));
+    private bool HasWords(PeopleColumn column) =>
+        Mostly(column, cell => cell.Any(char.IsLetter) && CellTextReader.YesOrNo(cell) is null && !DateCellReader.IsMainlyDates(cell));
 
-    private bool Mostly(TableColumn column, Func<string, bool> holds) => 2 * Sample(column).Count(holds) > Sample(column).Count;
+    private bool Mostly(PeopleColumn column, Func<string, bool> holds) => 2 * Sample(column).Count(holds) > Sample(column).Count;
 
-    private List<string> Sample(TableColumn column) =>
+    private List<string> Sample(PeopleColumn column) =>
         _samples.TryGetValue(column, out var cells)
             ? cells
             : _samples[column] = [
-                .. _table.Rows.Select(row => row[column]).Distinct().Where(cell => !ListCell.IsBlank(cell)).Take(CellsSampled),
+                .. _table.Rows.Select(row => row[column]).Distinct().Where(cell => !CellTextReader.IsBlank(cell)).Take(CellsSampled),
             ];
 }

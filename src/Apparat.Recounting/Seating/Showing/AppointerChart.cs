@@ -101,7 +101,7 @@ internal sealed class AppointerChart
     public Html Key(string goal)
     {
         var kinds = _lines.Select(line => (line.Kind, Means: line.Kind == SeatDots.Other ? "others" : line.Name)).Distinct();
-        return Reporting.Answers.Marks.Key(kinds.Append(("needed", goal)));
+        return Reporting.Answers.PictureElements.Key(kinds.Append(("needed", goal)));
     }
 
     public Html Draw(string says) =>

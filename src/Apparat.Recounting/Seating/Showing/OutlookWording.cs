@@ -18,7 +18,7 @@ internal static class OutlookWording
     {
         if (body.Outlook is not { Course: var course, By: var by } || course.Start.Held >= course.Needed)
             return null;
-        var goal = SeatVerdict.Goal(answer);
+        var goal = SeatVerdictWording.Goal(answer);
         if (course.Majority is not { } step)
             return $"{by} can reach no more than {course.Most} {Limit(answer, body)}. It takes {course.Needed} for {goal}.";
         var seat = course.TippedBy is "" ? "an empty seat" : $"the seat of {course.TippedBy}";
@@ -65,8 +65,8 @@ internal static class OutlookWording
             { Lost: { } lost } => $"down to {lost.Held} {When(lost, answer)}",
             { Steps: [] } => $"stays at {Writing.Count(course.Start.Held, "seat")}",
             { Majority: null } => $"never over {Writing.Count(course.Most, "seat")}",
-            { TippedBy: null } => $"keeps {SeatVerdict.Goal(answer)}",
-            { Majority: var step } => $"{SeatVerdict.Goal(answer)} {When(step, answer)}",
+            { TippedBy: null } => $"keeps {SeatVerdictWording.Goal(answer)}",
+            { Majority: var step } => $"{SeatVerdictWording.Goal(answer)} {When(step, answer)}",
         };
 
     /// <summary>"A, B and C", or "A, B and 7 others".</summary>

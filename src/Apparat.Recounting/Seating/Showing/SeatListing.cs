@@ -10,7 +10,7 @@ internal sealed record SeatListing(string Heading, List<(string Label, string Te
 
     public static SeatListing Majorities(SeatAnswer answer, BodySeats body) =>
         new(
-            $"Who has had {SeatVerdict.Goal(answer)}{(body.Vacant > 0 && answer.Options.Seats is null ? " of those sitting" : "")}",
+            $"Who has had {SeatVerdictWording.Goal(answer)}{(body.Vacant > 0 && answer.Options.Seats is null ? " of those sitting" : "")}",
             [
                 .. from spell in (body.Majorities ?? []).Reverse()
                 where spell.Of > 1
@@ -28,8 +28,8 @@ internal sealed record SeatListing(string Heading, List<(string Label, string Te
                 .. from leader in body.Leaders
                 let last = leader.Steps[^1]
                 let reached = leader.Majority is { } day
-                    ? $"{SeatVerdict.Goal(answer)} {day.With("from")}{Wait(leader)}"
-                    : $"never {SeatVerdict.Goal(answer)}"
+                    ? $"{SeatVerdictWording.Goal(answer)} {day.With("from")}{Wait(leader)}"
+                    : $"never {SeatVerdictWording.Goal(answer)}"
                 select (leader.Leader, $"{last.Joined} of {last.Colleagues} {(leader.Until is null ? "so far" : "at the end")}; {reached}"),
             ]
         );
@@ -62,7 +62,7 @@ internal sealed record SeatListing(string Heading, List<(string Label, string Te
     /// <summary>Each appointer's seats, and then those that have none.</summary>
     public static List<SeatBar> Bars(BodySeats body)
     {
-        var bars = body.Appointers.Select(a => new SeatBar(a.AppointedBy, a.Seats, SeatVerdict.Range(a), SeatDots.Held)).ToList();
+        var bars = body.Appointers.Select(a => new SeatBar(a.AppointedBy, a.Seats, SeatVerdictWording.Range(a), SeatDots.Held)).ToList();
         if (body.WithoutAppointer > 0 && bars.Count > 0)
             bars.Add(new("No appointer given", body.WithoutAppointer, $"{body.WithoutAppointer}", SeatDots.Other));
         if (body.Vacant > 0 && bars.Count > 0)

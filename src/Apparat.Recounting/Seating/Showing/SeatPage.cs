@@ -14,7 +14,7 @@ internal sealed class SeatPage(SeatAnswer answer)
     private const int MostBars = 20;
 
     public string Document =>
-        Markup.Head(Title, "saved-answer.css", "answer.css", "seats.css")
+        HtmlFragments.Head(Title, "saved-answer.css", "answer.css", "seats.css")
         + Html.In("article.answer-page appointers", Opening, answer.Bodies is [var body] ? Pictures(body) : Bodies, Closing)
         + "</main>\n</body>\n</html>\n";
 
@@ -24,7 +24,7 @@ internal sealed class SeatPage(SeatAnswer answer)
             $"<h1>{Title}</h1><p class=\"verdict\">{answer.Verdict[0]}</p>",
             Html.If(answer.Verdict.Count > 1, $"<p>{string.Join(' ', answer.Verdict.Skip(1))}</p>"),
             answer.Bodies is [var body] ? Counts(body) : null,
-            Aside(ListAccount.Brief(answer))
+            Aside(ListReadingNotes.Brief(answer))
         );
 
     public Html Closing =>
@@ -36,13 +36,13 @@ internal sealed class SeatPage(SeatAnswer answer)
                 answer.Bodies.Any(b => b.Foremost is not null) && !answer.List.NamesLeaders,
                 $"<p class=\"aside\">{OutlookWording.NoLoyalty} A recount of their votes shows whether they do.</p>"
             ),
-            Aside(ListAccount.Details(answer))
+            Aside(ListReadingNotes.Details(answer))
         );
 
     private Html Bodies =>
         Html.In(
             "figure.rows",
-            Html.Each(answer.Bodies.Where(b => b.Size > 0), b => Row(b.Name, DotsOf(b), SeatVerdict.InShort(answer, b)))
+            Html.Each(answer.Bodies.Where(b => b.Size > 0), b => Row(b.Name, DotsOf(b), SeatVerdictWording.InShort(answer, b)))
         );
 
     public static Html DotsOf(BodySeats body)
@@ -63,7 +63,8 @@ internal sealed class SeatPage(SeatAnswer answer)
         return $"<span class=\"dots{(longest <= MostLargeDots ? " few" : "")}\" aria-hidden=\"true\">{dots}</span>";
     }
 
-    public Html Key(SeatOutlook outlook) => Marks.Key(SeatDots.Key(outlook).Append(("tips", $"makes {SeatVerdict.Goal(answer)}")));
+    public Html Key(SeatOutlook outlook) =>
+        PictureElements.Key(SeatDots.Key(outlook).Append(("tips", $"makes {SeatVerdictWording.Goal(answer)}")));
 
     private static Html Aside(IEnumerable<string> sentences) => $"<p class=\"aside\">{string.Join(' ', sentences)}</p>";
 
@@ -104,7 +105,7 @@ internal sealed class SeatPage(SeatAnswer answer)
     private Html Pictures(BodySeats body)
     {
         var chart = body.Past is null ? null : AppointerChart.OfSeats(body, body.Outlook?.Course, answer.On);
-        var past = chart is null ? null : Html.In("figure", chart.Key(SeatVerdict.Goal(answer)), chart.Draw(ChartTitle));
+        var past = chart is null ? null : Html.In("figure", chart.Key(SeatVerdictWording.Goal(answer)), chart.Draw(ChartTitle));
         return $"{past}{(body.Outlook is { } outlook ? Ahead(body, outlook) : null)}";
     }
 

@@ -10,7 +10,7 @@ internal static class TermCalendar
     {
         var events = answer.Bodies.SelectMany(body => Events(answer, body)).ToList();
         return events.Count > 0
-            ? CalendarText.Write("Seats", "Terms of office", events, answer.Options.Today.ToDateTime(TimeOnly.MinValue))
+            ? CalendarFileWriter.Write("Seats", "Terms of office", events, answer.Options.Today.ToDateTime(TimeOnly.MinValue))
             : null;
     }
 
@@ -28,7 +28,7 @@ internal static class TermCalendar
             yield return Event(
                 "majority",
                 step.On,
-                $"{outlook.By} can have {SeatVerdict.Goal(answer)}",
+                $"{outlook.By} can have {SeatVerdictWording.Goal(answer)}",
                 OutlookWording.Assumption(answer, outlook)
             );
 

@@ -10,16 +10,16 @@ internal static class CharterSection
 {
     private const int MostWays = 4;
 
-    public static Section Of(AnswerWording t) => new("charter", "The rules and their selection loop", [.. Blocks(t)]);
+    public static Section Of(ExplanationWording t) => new("charter", "The rules and their selection loop", [.. Blocks(t)]);
 
-    private static IEnumerable<Block> Blocks(AnswerWording t)
+    private static IEnumerable<Block> Blocks(ExplanationWording t)
     {
         var charter = t.Answer.Scenario.Charter;
         var office = t.Answer.Scenario.Question!.Office;
         var graph = InfluenceGraph.Of(charter);
-        var circles = CharterMapOf.Circles(graph, office);
+        var circles = CharterMapBuilder.Circles(graph, office);
         var name = InText.The(graph[office].Name);
-        var map = CharterMapOf.Draw(charter, office, t.Powers);
+        var map = CharterMapBuilder.Draw(charter, office, t.Powers);
         if (circles.IsEmpty)
             yield return new Paragraph(
                 $"{Writing.Capital(name)} is in no selection loop: nobody whom it helps into a seat has a say in who holds it."
@@ -34,7 +34,7 @@ internal static class CharterSection
             );
         }
         yield return map;
-        var ways = circles.GroupBy(c => CharterMapOf.Way(graph, c)).ToList();
+        var ways = circles.GroupBy(c => CharterMapBuilder.Way(graph, c)).ToList();
         if (!circles.IsEmpty)
             yield return new Items([
                 .. ways.Take(MostWays)

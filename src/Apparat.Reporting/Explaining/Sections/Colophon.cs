@@ -3,7 +3,7 @@ namespace Apparat.Reporting.Explaining.Sections;
 /// <summary>The last lines: what made it, and how to get it again.</summary>
 internal static class Colophon
 {
-    public static ImmutableArray<string> Of(AnswerWording t)
+    public static ImmutableArray<string> Of(ExplanationWording t)
     {
         var a = t.Answer;
         return

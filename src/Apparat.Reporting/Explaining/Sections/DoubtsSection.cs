@@ -6,10 +6,10 @@ internal static class DoubtsSection
     private const int Gravest = 3;
     private const int Instances = 4;
 
-    public static Section Of(AnswerWording t) => new("doubts", "Before you read the numbers", [.. Blocks(t)]);
+    public static Section Of(ExplanationWording t) => new("doubts", "Before you read the numbers", [.. Blocks(t)]);
 
     // What is true of the accounts' model alone is said to be of it.
-    private static IEnumerable<Analysis.Warning> All(AnswerWording t)
+    private static IEnumerable<Analysis.Warning> All(ExplanationWording t)
     {
         var own = t.Answer.Cautions.Concat(t.Frame.Companions?.Cautions ?? []).ToList();
         var said = own.Select(w => w.What).ToHashSet();
@@ -20,9 +20,12 @@ internal static class DoubtsSection
         );
     }
 
-    private static IEnumerable<Block> Blocks(AnswerWording t)
+    private static IEnumerable<Block> Blocks(ExplanationWording t)
     {
-        ImmutableArray<Callout> cautions = [.. Content.Cautions.ByKind(All(t).Where(w => !t.Answer.Scope.Contains(w.What)), Instances)];
+        ImmutableArray<Callout> cautions =
+        [
+            .. Content.CautionsSection.ByKind(All(t).Where(w => !t.Answer.Scope.Contains(w.What)), Instances),
+        ];
         foreach (var caution in cautions.Take(Gravest))
             yield return caution;
         yield return new Callout(
@@ -46,5 +49,5 @@ internal static class DoubtsSection
             );
     }
 
-    private static bool NamesTheOffice(AnswerWording t) => t.Answer.HeadlineText.Contains(t.Answer.Office);
+    private static bool NamesTheOffice(ExplanationWording t) => t.Answer.HeadlineText.Contains(t.Answer.Office);
 }

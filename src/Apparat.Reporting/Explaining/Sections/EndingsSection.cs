@@ -5,7 +5,7 @@ namespace Apparat.Reporting.Explaining.Sections;
 /// <summary>Free runs as wins, stalemates and defeats, with control of the deciding body next to them.</summary>
 internal static class EndingsSection
 {
-    public static Section Of(AnswerWording t)
+    public static Section Of(ExplanationWording t)
     {
         var a = t.Answer;
         var body = a.Scenario.Charter[a.Scenario.Question!.DecisiveBody].NameInText;
@@ -37,7 +37,7 @@ internal static class EndingsSection
 
     private static ImmutableArray<Cell> Row(WindowAnswer window, string powers, RunEndings e) =>
         [
-            WindowsSection.Name(window),
+            TimeWindowsSection.Name(window),
             powers,
             e.Wins,
             e.Stalemates,

@@ -12,7 +12,7 @@ internal static class LeadSentences
 {
     private const double HardlyEver = 0.05;
 
-    public static IEnumerable<string> Of(AnswerWording t)
+    public static IEnumerable<string> Of(ExplanationWording t)
     {
         yield return string.Join(' ', Opening(t));
         if (!t.Answer.Windows[^1].IsForward)
@@ -23,7 +23,7 @@ internal static class LeadSentences
     }
 
     /// <summary>What the numbers rest on.</summary>
-    private static string Inputs(AnswerWording t) =>
+    private static string Inputs(ExplanationWording t) =>
         t.Answer.Fit switch
         {
             null => "These results follow from assumed inputs; the model has not been fitted to real data.",
@@ -46,10 +46,10 @@ internal static class LeadSentences
     }
 
     // This paragraph must make sense when read aloud, so each term is explained before a number uses it.
-    public static IEnumerable<string> Opening(AnswerWording t) => [.. HowSure(t), .. MainResult(t)];
+    public static IEnumerable<string> Opening(ExplanationWording t) => [.. HowSure(t), .. MainResult(t)];
 
     /// <summary>What all tests together allow.</summary>
-    private static IEnumerable<string> HowSure(AnswerWording t)
+    private static IEnumerable<string> HowSure(ExplanationWording t)
     {
         var name = InText.Person(t.Answer.Holder);
         yield return WhatHolds(t, name);
@@ -58,7 +58,7 @@ internal static class LeadSentences
     }
 
     /// <summary>The comparison that the question asks for.</summary>
-    private static IEnumerable<string> MainResult(AnswerWording t)
+    private static IEnumerable<string> MainResult(ExplanationWording t)
     {
         // A question with a branch asks about the years from that day on.
         var window = t.Answer.Windows[^1];
@@ -69,7 +69,7 @@ internal static class LeadSentences
         yield return $"Without them, {Turn(asked.Change)} {Figures.Runs(asked.Second)}.";
     }
 
-    private static string WhatHolds(AnswerWording t, string name)
+    private static string WhatHolds(ExplanationWording t, string name)
     {
         var tests = t.Answer.TestsOfThePowers.Where(test => test.Change.IsDefined).ToList();
         var (helps, harms) = (tests.Count(test => test.Change.Low > 0), tests.Count(test => test.Change.High < 0));
@@ -105,10 +105,10 @@ internal static class LeadSentences
             _ => "The historical record agrees with this model, but does not decide whether another model would explain it as well.",
         };
 
-    private static string EventOn(AnswerWording t, DateOnly day) =>
+    private static string EventOn(ExplanationWording t, DateOnly day) =>
         t.Answer.Scenario.Events.Where(e => e.Date == day).ToList() is [var only] ? $" ({only.UndatedName ?? only.Name})" : "";
 
-    private static string FromTheStart(AnswerWording t, WindowAnswer window) =>
+    private static string FromTheStart(ExplanationWording t, WindowAnswer window) =>
         $"A second test starts earlier, on {Figures.Day(window.From)}. There {InText.Person(t.Answer.Holder)} wins {Figures.InHundred(window.PowersStruck.First)} with the powers, "
         + $"and {Figures.InHundred(window.PowersStruck.Second)} without ever having them.";
 
@@ -118,7 +118,7 @@ internal static class LeadSentences
         : "it is";
 
     // What the office does for its holder, and what it would do for the strongest of the others.
-    private static string? OfficeOrPerson(AnswerWording t)
+    private static string? OfficeOrPerson(ExplanationWording t)
     {
         var rows = t.Answer.Matrix.Rows;
         if (rows.FirstOrDefault(r => r.Contender == t.Answer.Holder) is not { } holder)

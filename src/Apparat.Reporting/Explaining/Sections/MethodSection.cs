@@ -3,9 +3,9 @@ namespace Apparat.Reporting.Explaining.Sections;
 /// <summary>How it was done: the road from charter to answer, the parameters with their sources, what each answer cost.</summary>
 internal static class MethodSection
 {
-    public static Section Of(AnswerWording t) => new("method", "How it was done", [.. Blocks(t)]);
+    public static Section Of(ExplanationWording t) => new("method", "How it was done", [.. Blocks(t)]);
 
-    private static IEnumerable<Block> Blocks(AnswerWording t)
+    private static IEnumerable<Block> Blocks(ExplanationWording t)
     {
         var s = t.Answer.Scenario;
         yield return new Paragraph(

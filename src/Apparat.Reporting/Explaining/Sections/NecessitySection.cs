@@ -7,9 +7,9 @@ internal static class NecessitySection
 {
     private static readonly string[] Formats = ["0", "0.#", "0.##", "0.###"];
 
-    public static Section Of(AnswerWording t) => new("necessary", "Was it necessary, was it enough?", [.. Blocks(t)]);
+    public static Section Of(ExplanationWording t) => new("necessary", "Was it necessary, was it enough?", [.. Blocks(t)]);
 
-    private static IEnumerable<Block> Blocks(AnswerWording t)
+    private static IEnumerable<Block> Blocks(ExplanationWording t)
     {
         yield return new Paragraph(
             "Two questions. Probability of necessity (PN): when it happened with the powers, how often would it not have happened without them? Probability of sufficiency (PS): when it did not happen without the powers, how often would they have made it happen?"
@@ -32,7 +32,7 @@ internal static class NecessitySection
                 {
                     var n = w.PowersStruck.Necessity;
                     return Cell.Row(
-                        WindowsSection.Name(w),
+                        TimeWindowsSection.Name(w),
                         n.NecessaryUndefined is { } why ? new Cell(why) : n.Necessary,
                         Between(n.NecessaryBounds),
                         n.SufficientUndefined is { } whyNot ? new Cell(whyNot) : n.Sufficient,
@@ -50,7 +50,7 @@ internal static class NecessitySection
         yield return new Paragraph(
             "How strongly would people call the powers a cause? Two psychological models estimate this. One is the counterfactual effect size, from -100 to 100 (Quillien and Lucas 2023). The other is necessity-sufficiency strength, from 0 to 100 (Icard, Kominsky and Knobe 2017). Both depend on how normal the cause seems to people, so the table shows three cases. They describe how people judge, not what happened."
         );
-        yield return Judgement([.. t.Answer.Windows.Select(w => (WindowsSection.Name(w), w.PowersStruck.Counts))]);
+        yield return Judgement([.. t.Answer.Windows.Select(w => (TimeWindowsSection.Name(w), w.PowersStruck.Counts))]);
         yield return new Paragraph(
             "Something can be necessary for a rare outcome and still be far from enough. Always read both numbers together."
         );
@@ -62,7 +62,7 @@ internal static class NecessitySection
     }
 
     // The third question: given all that is recorded, the same runs without the powers.
-    private static IEnumerable<Block> LookingBack(AnswerWording t, LookingBack back)
+    private static IEnumerable<Block> LookingBack(ExplanationWording t, LookingBack back)
     {
         var all = back.Kept[0];
         yield return new Paragraph(

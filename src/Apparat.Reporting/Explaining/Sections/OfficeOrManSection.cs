@@ -14,9 +14,9 @@ internal static class OfficeOrManSection
         "another holds it, with its powers",
     ];
 
-    public static Section Of(AnswerWording t) => new("man", "Office or person?", [.. Blocks(t)]);
+    public static Section Of(ExplanationWording t) => new("man", "Office or person?", [.. Blocks(t)]);
 
-    private static IEnumerable<Block> Blocks(AnswerWording t)
+    private static IEnumerable<Block> Blocks(ExplanationWording t)
     {
         var m = t.Answer.Matrix;
         var beside = t.Frame.Companions?.Substitution;

@@ -5,9 +5,9 @@ namespace Apparat.Reporting.Explaining.Sections;
 /// <summary>Rival by rival: when each falls, and what mattered against whom.</summary>
 internal static class RivalsSection
 {
-    public static Section Of(AnswerWording t) => new("rivals", "Rival by rival", [.. Blocks(t)]);
+    public static Section Of(ExplanationWording t) => new("rivals", "Rival by rival", [.. Blocks(t)]);
 
-    private static IEnumerable<Block> Blocks(AnswerWording t)
+    private static IEnumerable<Block> Blocks(ExplanationWording t)
     {
         var r = t.Answer.Rivals;
         if (r.Rows.IsEmpty)

@@ -8,7 +8,7 @@ internal static class SeatsSection
 {
     private const int SideBySide = 2;
 
-    public static Section Of(AnswerWording t, ImmutableArray<(string Body, ImmutableArray<TimeSeries> Patrons)> seats) =>
+    public static Section Of(ExplanationWording t, ImmutableArray<(string Body, ImmutableArray<TimeSeries> Patrons)> seats) =>
         new("seats", "Who has supporters where", [.. Blocks([.. seats.Select(s => (s.Body, Ordered(t, s.Patrons)))])]);
 
     private static IEnumerable<Block> Blocks(ImmutableArray<(string Body, ImmutableArray<TimeSeries> Patrons)> seats)
@@ -30,7 +30,7 @@ internal static class SeatsSection
     }
 
     // The holder comes first, as in every chart, so that each person keeps one colour.
-    private static ImmutableArray<TimeSeries> Ordered(AnswerWording t, ImmutableArray<TimeSeries> patrons) =>
+    private static ImmutableArray<TimeSeries> Ordered(ExplanationWording t, ImmutableArray<TimeSeries> patrons) =>
         [.. patrons.OrderBy(s => s.Subject == t.Answer.Holder ? 0 : 1)];
 
     private static string End((string Body, ImmutableArray<TimeSeries> Patrons) body)

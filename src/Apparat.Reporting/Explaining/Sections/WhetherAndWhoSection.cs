@@ -3,9 +3,9 @@ namespace Apparat.Reporting.Explaining.Sections;
 /// <summary>Whether anyone wins, and who. Rules may explain the first and not the second.</summary>
 internal static class WhetherAndWhoSection
 {
-    public static Section Of(AnswerWording t) => new("who", "Does anyone win, and who?", [.. Blocks(t)]);
+    public static Section Of(ExplanationWording t) => new("who", "Does anyone win, and who?", [.. Blocks(t)]);
 
-    private static IEnumerable<Block> Blocks(AnswerWording t)
+    private static IEnumerable<Block> Blocks(ExplanationWording t)
     {
         var holder = t.Answer.Holder;
         yield return new Paragraph(
@@ -17,7 +17,7 @@ internal static class WhetherAndWhoSection
             [
                 .. t.Answer.Windows.SelectMany(w =>
                     w.WhetherAndWho.Select(
-                        (x, i) => Cell.Row(WindowsSection.Name(w), World(w, i, x.World), x.Someone, x.Subject, x.SubjectGivenSomeone)
+                        (x, i) => Cell.Row(TimeWindowsSection.Name(w), World(w, i, x.World), x.Someone, x.Subject, x.SubjectGivenSomeone)
                     )
                 ),
             ]

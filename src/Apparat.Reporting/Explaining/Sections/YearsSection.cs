@@ -12,9 +12,9 @@ internal static class YearsSection
     private const string With = "with the powers";
     private const string Without = "without the powers";
 
-    public static Section Of(AnswerWording t) => new("years", "Year by year", [.. Blocks(t)]);
+    public static Section Of(ExplanationWording t) => new("years", "Year by year", [.. Blocks(t)]);
 
-    private static IEnumerable<Block> Blocks(AnswerWording t)
+    private static IEnumerable<Block> Blocks(ExplanationWording t)
     {
         var a = t.Answer;
         var worlds = a.OverTime.Select(s => s.World).Distinct().ToList();
@@ -45,7 +45,7 @@ internal static class YearsSection
     }
 
     // Parts of one whole are drawn one on the other; anything else as a line for the holder.
-    private static Chart Divided(AnswerWording t, string name, ImmutableArray<TimeSeries> series, List<string> worlds)
+    private static Chart Divided(ExplanationWording t, string name, ImmutableArray<TimeSeries> series, List<string> worlds)
     {
         var a = t.Answer;
         var measure = a.Scenario.Measures.FirstOrDefault(m => m.Name == name);
@@ -95,10 +95,12 @@ internal static class YearsSection
                     .All(i => w.All(s => s.Points[i].Value.Value >= 0) && w.Sum(s => s.Points[i].Value.Value) <= 1 + 1e-9)
             );
 
-    private static string More(AnswerWording t) => Given(t).Count() is > MostMarks and var all ? $" (the first {MostMarks} of {all})" : "";
+    private static string More(ExplanationWording t) =>
+        Given(t).Count() is > MostMarks and var all ? $" (the first {MostMarks} of {all})" : "";
 
-    private static IEnumerable<HistoricalEvent> Given(AnswerWording t) => t.Answer.Scenario.Events.Where(e => e.Kind == FactKind.Given);
+    private static IEnumerable<HistoricalEvent> Given(ExplanationWording t) =>
+        t.Answer.Scenario.Events.Where(e => e.Kind == FactKind.Given);
 
-    private static ImmutableArray<Mark> Marks(AnswerWording t) =>
+    private static ImmutableArray<Mark> Marks(ExplanationWording t) =>
         [.. Given(t).OrderBy(e => e.Date).Take(MostMarks).Select(e => new Mark(e.Date, e.Name))];
 }

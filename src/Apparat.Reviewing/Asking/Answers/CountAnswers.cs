@@ -6,7 +6,7 @@ namespace Apparat.Reviewing.Asking;
 /// <summary>Answers on quorums, votes and signatures. There is a verdict only if every likely reading gives the same one.</summary>
 internal static class CountAnswers
 {
-    /// <summary>The bare count by a rule, which <see cref="Accounting"/> has yet to check. Null if the document has no such rule.</summary>
+    /// <summary>The bare count by a rule, which <see cref="CountVerdictChecker"/> has yet to check. Null if the document has no such rule.</summary>
     public static RuleAnswer? By(MeetingRule rule, Inquiry inquiry, RuleIndex rules)
     {
         if (rule.Sources.IsEmpty && !(rule.IsGiven && rule.HasFigure))
@@ -16,7 +16,7 @@ internal static class CountAnswers
         {
             null => new($"{place} decides this, but Apparat could not work out its figure."),
             _ when rule.Readings.Any(reading => reading.Tests.Any(test => test.AtMost)) => new($"{place} also limits the votes against."),
-            _ when rule.Readings[0].IsRejection => WeighRejection(inquiry, new QuestionCount(rules, inquiry).Of(rule)),
+            _ when rule.Readings[0].IsRejection => WeighRejection(inquiry, new QuestionVoteCounter(rules, inquiry).Of(rule)),
             // Such a number is mostly part of something else, as in "one delegate each of two thirds of the clubs".
             { Amount: { IsShare: false, Number: 1 or 2 } } few when rule is { Part: RulePart.Quorum, IsGiven: false } => new(
                 $"Apparat read a quorum of only {few.InWords}{rule.Cited}, and doubts it. Read the clause."
@@ -28,7 +28,7 @@ internal static class CountAnswers
             var count => Weigh(
                 inquiry,
                 $"{place} asks for {(rule.Part == RulePart.Majority ? count.AsVote : count.InWords)}",
-                new QuestionCount(rules, inquiry).Of(rule)
+                new QuestionVoteCounter(rules, inquiry).Of(rule)
             ),
         };
         if ((answer.Verdict, rule) is (RuleAnswer.Yes, { Part: RulePart.Quorum, Sources: [var source, ..] }))
@@ -58,11 +58,11 @@ internal static class CountAnswers
         var needed = least == most ? $"{least}" : $"{least} to {most}";
         var takes = inquiry.Purpose switch
         {
-            Purpose.Quorum => $"The quorum is {needed}",
-            Purpose.Request => $"It takes {needed} {(most == 1 ? "signature" : "signatures")}",
+            CountPurpose.Quorum => $"The quorum is {needed}",
+            CountPurpose.Request => $"It takes {needed} {(most == 1 ? "signature" : "signatures")}",
             _ => $"It takes {needed} {(most == 1 ? "vote" : "votes")} in favour",
         };
-        if (inquiry[Counted.Members] is { } size && least > size && inquiry.Purpose != Purpose.Request)
+        if (inquiry[Counted.Members] is { } size && least > size && inquiry.Purpose != CountPurpose.Request)
             return new($"{demand}. That is more than the {size} that you have, so it may be about another body.");
         var sums = new RuleAnswer("") { Arithmetic = [.. ways.Select((way, index) => index == 0 ? way.Sum : $"Or: {way.Sum}")] };
         if (inquiry.WantsNumber && least == most)
@@ -70,7 +70,7 @@ internal static class CountAnswers
         if (inquiry.WantsNumber)
             return sums.Instead($"{takes}, depending on how the rules are read. With {most} you are safe.");
         if (ways[0].Had is null)
-            return Asks(QuestionCount.CountedFor(inquiry.Purpose!.Value));
+            return Asks(QuestionVoteCounter.CountedFor(inquiry.Purpose!.Value));
         var had = $"{takes}, and you have {Writing.List(ways.Select(way => $"{way.Had}").Distinct(), "or")}.";
         if (inquiry.Cues.Contains(Cue.AskMore))
             return ways.Select(way => way.Needed - way.Had).Distinct().ToList() is [> 0 and var more]
@@ -89,22 +89,22 @@ internal static class CountAnswers
     // "Ten members, including at least one officer". Another sentence may also ask for somebody who was away.
     private static RuleAnswer WithOfficers(RuleAnswer answer, Inquiry inquiry, RuleSentence source, RuleIndex rules)
     {
-        var away = PhraseList.Cues.Words(Cue.IsAway, inquiry.Stems).SelectMany(Parties.Officials).ToHashSet();
+        var away = PhraseList.Cues.Words(Cue.IsAway, inquiry.Stems).SelectMany(NamedPartyReader.Officials).ToHashSet();
         var start = PhraseList.Cues.StartOf(Cue.CertainPeople, source.Stems);
         bool AsksFor(RuleSentence p) =>
-            p.Cues.Contains(Cue.Presence) && away.Except([Parties.Board]).Intersect(Parties.Officials(p.Stems)).Any();
+            p.Cues.Contains(Cue.Presence) && away.Except([NamedPartyReader.Board]).Intersect(NamedPartyReader.Officials(p.Stems)).Any();
         if ((start is null ? Array.Find(rules.All, AsksFor) : source) is not { } clause)
             return answer;
         var (words, condition) = (
             source.Stems[(start ?? source.Stems.Length)..],
             $"{clause.Passage.Citation} also says who must be there."
         );
-        var needed = Parties.Officials(words);
+        var needed = NamedPartyReader.Officials(words);
         if ((away.Overlaps(needed) && (away.IsSupersetOf(needed) || !words.Contains("or"))) || HasTooFewSeated(inquiry, words))
             return answer.Instead($"No, the number is enough, but {condition}", RuleAnswer.No);
         return
             away.Count > 0
-            || Parties.Offices(inquiry.Stems).Count > 0
+            || NamedPartyReader.Offices(inquiry.Stems).Count > 0
             || inquiry.Stems.Any(stem => stem is "but" or "except" or "not" or "them" or "whom")
             ? answer.Instead($"The number is enough, but {condition}", null, clause)
             : answer with
@@ -117,13 +117,14 @@ internal static class CountAnswers
     private static bool HasTooFewSeated(Inquiry inquiry, string[] condition)
     {
         var told = inquiry.Stems.Where(
-            (stem, at) => Stemming.Number(stem) is not null && PhraseList.Cues.NamesAround(inquiry.Stems, at).Contains(Cue.SeatedPresent)
+            (stem, at) =>
+                StemTokenizer.Number(stem) is not null && PhraseList.Cues.NamesAround(inquiry.Stems, at).Contains(Cue.SeatedPresent)
         );
-        return Parties.In(condition).Contains(Parties.Board)
+        return NamedPartyReader.In(condition).Contains(NamedPartyReader.Board)
             && !condition.Any(stem => stem is "not" or "or")
             && !inquiry.Story.Contains("not")
-            && condition.Select(Stemming.Number).OfType<int>().Distinct().ToList() is [var needed]
-            && told.Select(Stemming.Number).ToList() is [var came]
+            && condition.Select(StemTokenizer.Number).OfType<int>().Distinct().ToList() is [var needed]
+            && told.Select(StemTokenizer.Number).ToList() is [var came]
             && came < needed;
     }
 }

@@ -7,7 +7,7 @@ namespace Apparat.Reviewing.Asking;
 /// <param name="Id">The id of the sentence.</param>
 /// <param name="Citation">"clause 4.2".</param>
 /// <param name="Quote">The words. " … " stands between paragraphs and where words are left out.</param>
-[Experimental(Unsettled.Id)]
+[Experimental(ExperimentalApi.Id)]
 public sealed record Excerpt(string Id, string Citation, string Quote)
 {
     private const int MostWords = 120;

@@ -47,10 +47,10 @@ internal static class MeetingAnswers
             || inquiry.OnCounting.Overlaps([MeetingPhrase.SomeLeft, MeetingPhrase.SomeBarred])
         )
             return null;
-        var rule = PlainAnswers.FindRule(inquiry, rules);
+        var rule = HeuristicAnswers.FindRule(inquiry, rules);
         if (rule is not { Unread: [], Readings: [{ Tests: [{ CountsHeads: false, Amount.IsShare: true, Plus: 0, OrNumber: null } test] }] })
             return null;
-        var percentages = inquiry.Stems.Where((_, at) => inquiry.Stems.ElementAtOrDefault(at + 1) == "%").Select(Stemming.Number);
+        var percentages = inquiry.Stems.Where((_, at) => inquiry.Stems.ElementAtOrDefault(at + 1) == "%").Select(StemTokenizer.Number);
         if (percentages.ToList() is not [{ } held] || held > Whole)
             return null;
         var isEnough = MeetingCount.Apply(test, new() { Weights = new(Whole, held) }).Holds == true;
@@ -63,7 +63,7 @@ internal static class MeetingAnswers
     {
         if (inquiry.Candidates.IsEmpty)
             return null;
-        var tally = new QuestionCount(rules, inquiry).OnForm with { Candidates = inquiry.Candidates, Places = inquiry.Places };
+        var tally = new QuestionVoteCounter(rules, inquiry).OnForm with { Candidates = inquiry.Candidates, Places = inquiry.Places };
         // "Ballots cast" may include the blank ones.
         tally = tally with
         {
@@ -79,12 +79,12 @@ internal static class MeetingAnswers
         {
             var named = inquiry
                 .Candidates.Where(c =>
-                    inquiry.Asking.Contains(Stemming.Stem(c.Name.ToLowerInvariant())) || inquiry.Asking.Contains($"{c.Votes}")
+                    inquiry.Asking.Contains(StemTokenizer.Stem(c.Name.ToLowerInvariant())) || inquiry.Asking.Contains($"{c.Votes}")
                 )
                 .ToList();
             var verdict = RuleAnswer.YesIf(named is [var one] ? count.Elected.Contains(one.Name) : count.Elected.Length > 0);
             var doubt =
-                Accounting.FindUnused(
+                CountVerdictChecker.FindUnused(
                     inquiry with
                     {
                         Unused = [.. inquiry.Unused, .. inquiry.Unplaced, .. new[] { inquiry[Counted.For] }.OfType<int>()],
@@ -96,7 +96,7 @@ internal static class MeetingAnswers
                     .Select(proviso => $"Apparat cannot check a part of the clause: {proviso.Words}.")
                     .FirstOrDefault();
             var answer = new RuleAnswer(Writing.Capital(count.Text));
-            return doubt is not null ? Accounting.Withhold(answer, doubt) with { Form = form }
+            return doubt is not null ? CountVerdictChecker.Withhold(answer, doubt) with { Form = form }
                 : count.Verdict == CountVerdict.Open ? answer with { Form = form }
                 : inquiry.IsYesOrNo && named.Count == 1 && count.Verdict != CountVerdict.Tied
                     ? new($"{Writing.Capital(verdict)}. {answer.Text}", verdict)
@@ -109,9 +109,9 @@ internal static class MeetingAnswers
     {
         if (
             inquiry is not { Share: { } told, IsYesOrNo: true, IsMay: false }
-            || inquiry.Stems.Count(stem => Stemming.Number(stem) is not null) > 1
-            || Matters.Of(inquiry, InquiryKind.Vote) is not { } matter
-            || !Matters.Grave.Contains(matter)
+            || inquiry.Stems.Count(stem => StemTokenizer.Number(stem) is not null) > 1
+            || DecisionSubjects.Of(inquiry, InquiryKind.Vote) is not { } matter
+            || !DecisionSubjects.Grave.Contains(matter)
             || PhraseList.Meetings.NamesIn(inquiry.Story) is var says && !says.Contains(MeetingPhrase.WereInFavour)
         )
             return null;

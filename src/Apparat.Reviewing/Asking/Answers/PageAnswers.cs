@@ -15,10 +15,10 @@ internal static class PageAnswers
         RuleQuestion[] ids = inquiry.Matter switch
         {
             Subject.Appeal => [AppealTo],
-            Subject.Remove when inquiry.Forum == Forum.Board || Actor(inquiry) == Roles.Board => [BoardRemoves, MembersRemove],
+            Subject.Remove when inquiry.Forum == Forum.Board || Actor(inquiry) == AnswerRoles.Board => [BoardRemoves, MembersRemove],
             Subject.Remove => [MembersRemove, BoardRemoves],
             Subject.Expel => [ExpelledBy],
-            Subject.Amend when Actor(inquiry) == Roles.Board => [BoardAmends, MembersAmend],
+            Subject.Amend when Actor(inquiry) == AnswerRoles.Board => [BoardAmends, MembersAmend],
             Subject.Amend => [MembersAmend, BoardAmends],
             _ when inquiry.Subjects.Contains(Subject.Proxy) => [MembersProxies],
             _ when AsksForTermLimit(inquiry) => [BoardTermLimit],
@@ -36,7 +36,7 @@ internal static class PageAnswers
 
     // The chair is named, but not as the one who acts, and not as the vice chair.
     private static bool IsOnChairsOffice(Inquiry inquiry) =>
-        inquiry.Subjects.Contains(Subject.Chair) && !inquiry.Subjects.Contains(Subject.Deputy) && Actor(inquiry) != Roles.Chair;
+        inquiry.Subjects.Contains(Subject.Chair) && !inquiry.Subjects.Contains(Subject.Deputy) && Actor(inquiry) != AnswerRoles.Chair;
 
     private static bool AsksForTermLimit(Inquiry inquiry) =>
         inquiry.Subjects.Contains(Subject.Limit) || (inquiry.AskedSubjects.Contains(Subject.Term) && inquiry.Cues.Contains(Cue.AskExists));
@@ -82,8 +82,10 @@ internal static class PageAnswers
         var facts = (inquiry.Kind, inquiry.Matter) switch
         {
             (InquiryKind.Quorum, _) when !inquiry.Unplaced.IsEmpty || NumberReading.Contradiction(inquiry.Counts) is not null => [],
-            (InquiryKind.Quorum, _) when namesQuorum || (isOfMeeting && Clues.In(inquiry.Stems)[Clue.Quorum] > 0) => Line(Purpose.Quorum),
-            (InquiryKind.Signatures, _) or (InquiryKind.Steps, Subject.Call) when isOfMeeting => Line(Purpose.Request),
+            (InquiryKind.Quorum, _) when namesQuorum || (isOfMeeting && ClueScores.In(inquiry.Stems)[Clue.Quorum] > 0) => Line(
+                CountPurpose.Quorum
+            ),
+            (InquiryKind.Signatures, _) or (InquiryKind.Steps, Subject.Call) when isOfMeeting => Line(CountPurpose.Request),
             (InquiryKind.Notice, null) when isOfMeeting => Line(null),
             (_, Subject.Remove) when hasChairRule => [],
             (InquiryKind.Steps or InquiryKind.Vote, Subject.Remove or Subject.Expel or Subject.Amend) => FactsFor(inquiry, rules.Page),
@@ -96,7 +98,7 @@ internal static class PageAnswers
         var text = string.Join(' ', facts.Select(fact => wording.Say(fact.Question, fact.Answer)));
         return new RuleAnswer(text, RuleAnswer.Silent).RestingOn([], LeastOf(facts));
 
-        PageFact[] Line(Purpose? purpose) => inquiry.FactOn(rules.Page, purpose) is { } fact ? [fact] : [];
+        PageFact[] Line(CountPurpose? purpose) => inquiry.FactOn(rules.Page, purpose) is { } fact ? [fact] : [];
     }
 
     private static Certainty LeastOf(PageFact[] facts) => facts.Select(fact => fact.Certainty).DefaultIfEmpty(Certainty.Confirmed).Min();
@@ -114,7 +116,7 @@ internal static class PageAnswers
         };
 
     private static string? Number(Inquiry inquiry, PageFact fact) =>
-        (fact.Question, Answers.Whole(fact.Answer.Value.Text), inquiry.AskedUnit) switch
+        (fact.Question, AnswerParser.Whole(fact.Answer.Value.Text), inquiry.AskedUnit) switch
         {
             _ when fact.Certainty == Certainty.PleaseCheck || !IsOfSeats(inquiry) => null,
             (BoardTerm, { } months, "month") => $"{months}",
@@ -134,7 +136,7 @@ internal static class PageAnswers
             BoardAmends => MayBoardAmend(inquiry, fact.Answer.Value),
             MembersAmend => MustMembersAmend(inquiry, byMembers: fact.Answer.Value, byBoard: facts[1].Answer.Value),
             BoardRemoves or MembersRemove => MayRemove(inquiry, fact),
-            ChairSucceededBy when cues.Contains(Cue.AskBecomes) && fact.Answer.Value.Text == Roles.Deputy => true,
+            ChairSucceededBy when cues.Contains(Cue.AskBecomes) && fact.Answer.Value.Text == AnswerRoles.Deputy => true,
             ExpelledBy when Asks(inquiry, Subject.Expel, Subject.Remove) => HasPower(inquiry, fact),
             VacancyFilledBy when Asks(inquiry, Subject.Vacancy, Subject.Elect) => HasPower(inquiry, fact),
             ChairChosenBy when cues.Contains(Cue.AskElectsChair) => HasPower(inquiry, fact),
@@ -148,7 +150,7 @@ internal static class PageAnswers
     }
 
     // A board without the power may still take part, so "no" is only for a question on acting alone.
-    private static bool? MayBoardAmend(Inquiry inquiry, Answer power)
+    private static bool? MayBoardAmend(Inquiry inquiry, CanonicalAnswer power)
     {
         if (!inquiry.IsMay || !Asks(inquiry, Subject.Amend))
             return null;
@@ -158,7 +160,7 @@ internal static class PageAnswers
     }
 
     // If both have the power, the page does not say whether the board needs the members.
-    private static bool? MustMembersAmend(Inquiry inquiry, Answer byMembers, Answer byBoard) =>
+    private static bool? MustMembersAmend(Inquiry inquiry, CanonicalAnswer byMembers, CanonicalAnswer byBoard) =>
         inquiry.Cues.Contains(Cue.AskMembersMust) && (byMembers.IsSilent || byBoard.IsSilent) ? !byMembers.IsSilent : null;
 
     // A power that the document gives to one body is denied to the other. That holds for seats on the board, and not for offices.
@@ -185,7 +187,7 @@ internal static class PageAnswers
     private static bool AsksOnlyWhetherOneMayAppeal(Inquiry inquiry) =>
         inquiry.IsMay && IsOfAppeal(inquiry) && inquiry.Notice is null && !inquiry.Asking.Contains("to");
 
-    private static bool? MayVoteByProxy(Inquiry inquiry, Answer allowed, RuleIndex rules)
+    private static bool? MayVoteByProxy(Inquiry inquiry, CanonicalAnswer allowed, RuleIndex rules)
     {
         if (!inquiry.IsMay || !inquiry.AskedSubjects.Contains(Subject.Proxy) || IsOfOfficial(inquiry))
             return null;
@@ -195,7 +197,7 @@ internal static class PageAnswers
     }
 
     // The question is either "is there a limit?" or "may I serve again?".
-    private static bool? OnTermLimit(Inquiry inquiry, Answer limit, RuleIndex rules)
+    private static bool? OnTermLimit(Inquiry inquiry, CanonicalAnswer limit, RuleIndex rules)
     {
         if (inquiry.Cues.Contains(Cue.AskExists))
             return limit.Text == "yes";
@@ -204,7 +206,8 @@ internal static class PageAnswers
 
     // In "The treasurer quit. Can the board sign cheques?" the vacancy is only told. "Can the board do that?" asks about what is told.
     private static bool Asks(Inquiry inquiry, params Subject[] subjects) =>
-        inquiry.AskedSubjects.Overlaps(subjects) || !inquiry.Asking.Any(stem => PassageSearch.IsOfSubject(stem) && !Parties.IsOne(stem));
+        inquiry.AskedSubjects.Overlaps(subjects)
+        || !inquiry.Asking.Any(stem => PassageSearch.IsOfSubject(stem) && !NamedPartyReader.IsOne(stem));
 
     private static bool IsOfRemoval(Inquiry inquiry) =>
         Asks(inquiry, Subject.Remove, Subject.Expel) && inquiry.Cues.Contains(Cue.AnOfficial);
@@ -216,7 +219,7 @@ internal static class PageAnswers
     // Other clauses may narrow the range, as one that asks for an odd number does.
     private static bool? IsInRange(Inquiry inquiry, PageFact fact)
     {
-        var ((least, most), wanted) = (Answers.SeatsIn(fact.Answer.Value), inquiry[Counted.Seats] ?? inquiry[Counted.Members]);
+        var ((least, most), wanted) = (AnswerParser.SeatsIn(fact.Answer.Value), inquiry[Counted.Seats] ?? inquiry[Counted.Members]);
         return wanted < least || wanted > most ? false : null;
     }
 
@@ -228,11 +231,15 @@ internal static class PageAnswers
 
     // The page has the proxies of members, and not those of the board.
     private static bool IsOfOfficial(Inquiry inquiry) =>
-        inquiry.Subjects.Contains(Subject.Board) || Parties.In(inquiry.Has).Except([Parties.Members]).Any();
+        inquiry.Subjects.Contains(Subject.Board) || NamedPartyReader.In(inquiry.Has).Except([NamedPartyReader.Members]).Any();
 
     private static bool IsOfSeats(Inquiry inquiry) =>
-        Parties.Offices(inquiry.Stems).Count == 0 && inquiry.Subjects.Contains(Subject.Board) && !inquiry.Stems.Contains("officer");
+        NamedPartyReader.Offices(inquiry.Stems).Count == 0
+        && inquiry.Subjects.Contains(Subject.Board)
+        && !inquiry.Stems.Contains("officer");
 
     private static string? Actor(Inquiry inquiry) =>
-        Parties.In(inquiry.Actor).ToList() is [(Roles.Members or Roles.Board or Roles.Chair) and var role] ? role : null;
+        NamedPartyReader.In(inquiry.Actor).ToList() is [(AnswerRoles.Members or AnswerRoles.Board or AnswerRoles.Chair) and var role]
+            ? role
+            : null;
 }

@@ -19,7 +19,9 @@ internal static class PermissionAnswers
             );
         return things
             .Select(thing =>
-                Ruling.Together(thing == PermissionPhrase.AsksTwoOffices ? TwoOffices.RulingsOn(inquiry, rules) : On(thing, inquiry, rules))
+                Ruling.Together(
+                    thing == PermissionPhrase.AsksTwoOffices ? DualOfficeRulings.RulingsOn(inquiry, rules) : On(thing, inquiry, rules)
+                )
             )
             .FirstOrDefault(answer => answer is not null);
     }
@@ -32,7 +34,7 @@ internal static class PermissionAnswers
     private static Ruling RulingOf(RuleSentence sentence, PermissionPhrase thing, Inquiry inquiry)
     {
         var allows = Says(thing, sentence.Stems);
-        if (thing == PermissionPhrase.AsksCasting && sentence.Excepted.Overlaps(inquiry.Subjects.Intersect(Matters.All)))
+        if (thing == PermissionPhrase.AsksCasting && sentence.Excepted.Overlaps(inquiry.Subjects.Intersect(DecisionSubjects.All)))
             return new(sentence, false, "leaves out this case") { IsPlain = true };
         if (thing == PermissionPhrase.AsksCasting && MayLeaveOut(sentence, inquiry))
             return Ruling.Of(sentence, allows: null);

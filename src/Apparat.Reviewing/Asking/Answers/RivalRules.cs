@@ -14,10 +14,11 @@ internal sealed class RivalRules(MeetingRule chosen, Inquiry asked, RuleIndex ru
     private readonly FigureFit _fit = new(rules, asked);
 
     // The rule that the list of decisions has for the question.
-    private readonly MeetingRule _listed = PlainAnswers.FindRule(asked, rules);
+    private readonly MeetingRule _listed = HeuristicAnswers.FindRule(asked, rules);
 
     // A majority whose words speak of a quorum may be the turnout that the vote needs.
-    private bool MayBeTurnout => chosen.Figures is [StatedCount { Purpose: Purpose.Vote } vote, ..] && vote.Cues.Contains(Cue.UseQuorum);
+    private bool MayBeTurnout =>
+        chosen.Figures is [StatedCount { Purpose: CountPurpose.Vote } vote, ..] && vote.Cues.Contains(Cue.UseQuorum);
 
     public IEnumerable<MeetingRule> Find() => rules.Requirements.Where(IsRival).Select(AsRule);
 
@@ -54,31 +55,32 @@ internal sealed class RivalRules(MeetingRule chosen, Inquiry asked, RuleIndex ru
 
     private bool IsForThisKindOfMeeting(StatedCount other) =>
         chosen is { IsGiven: false, Id: DecisionList.QuorumId or DecisionList.OrdinaryId or "" }
-        && other.Purpose != Purpose.Request
+        && other.Purpose != CountPurpose.Request
         && other.Source.About(asked.Occasion) is >= RuleSearch.Clearly and var about
         && chosen.Sources.All(p => p.About(asked.Occasion) < about)
-        && !OtherRules.IsOnOtherMatter(other.Source, asked);
+        && !RuleScopeChecker.IsOnOtherMatter(other.Source, asked);
 
     // Different parts of a document may take different majorities to change.
     private bool IsOnSameMatter(StatedCount other) =>
         chosen is { IsGiven: false, Part: RulePart.Majority }
         && other.Amount is { IsShare: true }
-        && Matters.Grave.Contains(asked.Matter)
+        && DecisionSubjects.Grave.Contains(asked.Matter)
         && other.Source.About(asked.Matter) == 1
-        && asked.Ranks?[other.Source] > Ranks.Possible;
+        && asked.Ranks?[other.Source] > SentenceRelevance.Possible;
 
     // A sentence that likely answers the question is a rival. For one that names the very case, it is enough that it may.
     private bool IsCloseToQuestion(StatedCount other)
     {
         var rank = asked.Ranks?[other.Source];
-        if (rank > Ranks.Likely && !chosen.IsGiven && !GivesWay(other))
+        if (rank > SentenceRelevance.Likely && !chosen.IsGiven && !GivesWay(other))
             return true;
-        return OtherRules.NamesCase(other.Source, asked, chosen, rules) && (rank > Ranks.Possible || _listed.Figures.Contains(other));
+        return RuleScopeChecker.NamesCase(other.Source, asked, chosen, rules)
+            && (rank > SentenceRelevance.Possible || _listed.Figures.Contains(other));
     }
 
     // A rule for all business gives way to one on the very case. So does a rule on a matter that a plain question does not name.
     private bool GivesWay(StatedCount other) =>
         other.Source.Cues.Contains(Cue.AnyBusiness)
-            ? chosen.Sources.Any(source => OtherRules.NamesCase(source, asked, AsRule(other), rules))
-            : asked.IsPlain && OtherRules.IsOnOtherMatter(other.Source, asked);
+            ? chosen.Sources.Any(source => RuleScopeChecker.NamesCase(source, asked, AsRule(other), rules))
+            : asked.IsPlain && RuleScopeChecker.IsOnOtherMatter(other.Source, asked);
 }

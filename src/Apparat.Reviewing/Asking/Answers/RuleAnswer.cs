@@ -9,7 +9,7 @@ namespace Apparat.Reviewing.Asking;
 /// <summary>The answer to a question about the rules.</summary>
 /// <param name="Text">The answer in a sentence or two.</param>
 /// <param name="Verdict">"yes", "no", "silent" or a number; null if nothing is claimed.</param>
-[Experimental(Unsettled.Id)]
+[Experimental(ExperimentalApi.Id)]
 public sealed record RuleAnswer(string Text, string? Verdict = null)
 {
     internal const string Yes = "yes";

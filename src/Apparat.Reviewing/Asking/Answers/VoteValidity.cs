@@ -26,7 +26,7 @@ internal sealed class VoteValidity
                     : asked.Forum,
             }
         );
-        _decision = rules.Decisions(_asked).Complete(majority ?? PlainAnswers.FindRule(_asked, rules));
+        _decision = rules.Decisions(_asked).Complete(majority ?? HeuristicAnswers.FindRule(_asked, rules));
     }
 
     public RuleAnswer Check(RuleAnswer answer) => WithConsent(WithNotice(WithQuorum(WithTie(answer))));
@@ -64,7 +64,7 @@ internal sealed class VoteValidity
             isNeeded
             && rule is not { IsGiven: true, HasFigure: false }
             && CountAnswers.By(rule, _asked with { Kind = InquiryKind.Quorum }, _rules) is { } counted
-                ? Accounting.CheckClause(counted, _rules)
+                ? CountVerdictChecker.CheckClause(counted, _rules)
                 : null;
         // Without the number present, some may have come and not voted.
         var isTold =
@@ -74,7 +74,7 @@ internal sealed class VoteValidity
             || (
                 isOwn
                     ? answer.Verdict is not null
-                    : _asked.Forum != Forum.Unknown && _asked.FactOn(_rules.Page, Purpose.Quorum)!.IsRoughlySure
+                    : _asked.Forum != Forum.Unknown && _asked.FactOn(_rules.Page, CountPurpose.Quorum)!.IsRoughlySure
             );
         var shown = answer with { Arithmetic = [.. answer.Arithmetic, .. quorum?.Arithmetic.Select(sum => $"Quorum: {sum}") ?? []] };
         return (answer.Verdict, quorum) switch
@@ -115,7 +115,7 @@ internal sealed class VoteValidity
             {
                 Kind = InquiryKind.Quorum,
             }
-            where r is { Purpose: Purpose.Quorum, Source.IsOfCommittee: false } && r.ForumScore * asked.ForumScore > -1
+            where r is { Purpose: CountPurpose.Quorum, Source.IsOfCommittee: false } && r.ForumScore * asked.ForumScore > -1
             where CountAnswers.By(_rules.Decisions(asked).With([r], asked), asked, _rules) is { Verdict: not RuleAnswer.Yes, Missing: null }
             select r.Source
         ).FirstOrDefault();
@@ -128,20 +128,21 @@ internal sealed class VoteValidity
             _asked.OnCounting.Contains(MeetingPhrase.Unannounced)
             && !_decision.Majority.Sources.Any(p => p.OnCounting.Contains(MeetingPhrase.Unannounced))
         )
-            return Accounting.Withhold(answer, "It may have needed more notice.", _decision.Notice.Sources);
+            return CountVerdictChecker.Withhold(answer, "It may have needed more notice.", _decision.Notice.Sources);
         if (_asked.Notice is null || !(_asked.Subjects.Contains(Subject.Notice) || _asked.OnCounting.Contains(MeetingPhrase.ToldAhead)))
             return answer with { Caveats = answer.Caveats.Insert(0, "Apparat has not checked the notice.") };
         var notice = NoticeAnswers.By(_decision.Notice, _asked, _rules);
         return notice?.Verdict switch
         {
-            RuleAnswer.No when Accounting.FindProviso(_decision.Notice, RuleAnswer.No, _asked) is { } exception => Accounting.Withhold(
-                answer,
-                $"The notice was too short, unless this applies: {exception.Words}.",
-                notice.Grounds
-            ),
+            RuleAnswer.No when CountVerdictChecker.FindProviso(_decision.Notice, RuleAnswer.No, _asked) is { } exception =>
+                CountVerdictChecker.Withhold(answer, $"The notice was too short, unless this applies: {exception.Words}.", notice.Grounds),
             RuleAnswer.Yes => answer with { Arithmetic = answer.Arithmetic.Add($"The notice is in time{_decision.Notice.Cited}.") },
             RuleAnswer.No when notice.IsGiven || notice.Grounds.Any(p => p.About(_asked.Matter) >= RuleSearch.Clearly) => notice,
-            _ => Accounting.Withhold(answer, $"Apparat is not sure that notice of {_asked.Notice} is enough.", notice?.Grounds ?? []),
+            _ => CountVerdictChecker.Withhold(
+                answer,
+                $"Apparat is not sure that notice of {_asked.Notice} is enough.",
+                notice?.Grounds ?? []
+            ),
         };
     }
 
@@ -150,15 +151,15 @@ internal sealed class VoteValidity
         {
             (RuleAnswer.Yes, var consent)
                 when _asked.OnCounting.Contains(MeetingPhrase.StepMissed)
-                    && _decision.Majority.Sources.All(p => !p.Subjects.Contains(Subject.Appeal)) => Accounting.Withhold(
+                    && _decision.Majority.Sources.All(p => !p.Subjects.Contains(Subject.Appeal)) => CountVerdictChecker.Withhold(
                 answer,
                 "Your question tells of a refusal or a missing step, which Apparat cannot weigh.",
                 consent is null ? [] : [consent]
             ),
             (RuleAnswer.Yes, _)
                 when _asked.OnCounting.Contains(MeetingPhrase.OpenVote)
-                    && _rules.Closest(_asked, Ranks.Close).Union(answer.Grounds).FirstOrDefault(p => p.Stems.Contains("ballot"))
-                        is { } ballot => Accounting.Withhold(
+                    && _rules.Closest(_asked, SentenceRelevance.Close).Union(answer.Grounds).FirstOrDefault(p => p.Stems.Contains("ballot"))
+                        is { } ballot => CountVerdictChecker.Withhold(
                 answer,
                 $"{Writing.Capital(ballot.Passage.Citation)} may ask for a ballot.",
                 ballot

@@ -5,7 +5,7 @@ namespace Apparat.Reviewing.Asking;
 
 /// <summary>What was learned from members' questions. Apparat.Training makes it.</summary>
 /// <param name="Ranking">Scores the choices of <see cref="Asking.RelevanceFeatures"/>.</param>
-/// <param name="Choosing">Scores those of <see cref="Proposals"/>.</param>
+/// <param name="Choosing">Scores those of <see cref="AnswerCandidates"/>.</param>
 internal sealed record AskModel(Weights Ranking, Weights Choosing)
 {
     /// <summary>Takes the place of the shipped weights for the code that sets it. Only Apparat.Training does.</summary>

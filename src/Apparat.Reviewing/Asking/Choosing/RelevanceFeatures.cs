@@ -54,13 +54,13 @@ internal sealed class RelevanceFeatures
     private IEnumerable<string> Keys => _asked.Concat(_told);
 
     /// <summary>The sentences worth a look. The last choice is null, for a document that is silent.</summary>
-    public List<Choice<RuleSentence?>> Choices()
+    public List<ModelCandidate<RuleSentence?>> Choices()
     {
         var closest = _rules.All.Where(p => _points[p.Index] > 0).OrderByDescending(p => _points[p.Index]).Take(MostSentences);
         var sentences = closest.Union(_cited.Select(p => p.Key)).Union(_figures.Select(p => p.Key).Take(MostSentences));
         return
         [
-            .. sentences.Select((p, rank) => new Choice<RuleSentence?>(p, Similarity(p, rank), Fit(p), Contents(p))),
+            .. sentences.Select((p, rank) => new ModelCandidate<RuleSentence?>(p, Similarity(p, rank), Fit(p), Contents(p))),
             new(null, Silence()),
         ];
     }
@@ -104,9 +104,9 @@ internal sealed class RelevanceFeatures
         var (kind, unasked) = (_inquiry.Kind, sentence.Subjects.Except(_inquiry.Subjects).Select(subject => subject.Name).ToList());
         var signs = new Features()
             .Add($"body {kind}", sentence.ForumScore * _inquiry.ForumScore)
-            .Add($"committee {sentence.IsOfCommittee} {_inquiry.Stems.Contains(Stemming.Stem("committee"))}")
+            .Add($"committee {sentence.IsOfCommittee} {_inquiry.Stems.Contains(StemTokenizer.Stem("committee"))}")
             .Add($"occasion {kind}", _fit.OfOccasion(sentence) / 2)
-            .Add($"other matter {kind}", 2 * Matters.All.Except(_inquiry.Subjects).Max(other => sentence.About(other)))
+            .Add($"other matter {kind}", 2 * DecisionSubjects.All.Except(_inquiry.Subjects).Max(other => sentence.About(other)))
             .Add("excepted", Math.Min(2, sentence.Excepted.Count(_inquiry.Subjects.Contains)))
             .Add("for this size", _fit.IsForThisSize(sentence) ? 3 : 0)
             .Add("unasked", unasked, 0.3)
@@ -121,7 +121,7 @@ internal sealed class RelevanceFeatures
             signs.Add($"figure {kind}", 2).Add("figure matter", Math.Max(-2, figures.Max(_fit.OfMatter) / 3));
             signs.Add("figure body", Math.Clamp(figures.Max(_fit.OfBody) / 2, -2, 2));
         }
-        if (Parties.Offices(sentence.Stems) is { Count: > 0 } offices && Parties.Offices(_inquiry.Stems) is var asked)
+        if (NamedPartyReader.Offices(sentence.Stems) is { Count: > 0 } offices && NamedPartyReader.Offices(_inquiry.Stems) is var asked)
             signs.Add($"office {asked.Count > 0} {offices.Overlaps(asked)}");
         if (Array.FindAll(_inquiry.Measures, measure => !measure.IsCount) is [var first, ..] given)
             signs.Add($"measure {first.IsTime} {sentence.Measures.Any(measure => given.Any(measure.IsLike))}");
@@ -172,7 +172,7 @@ internal sealed class RelevanceFeatures
             .Add("silent topics", 3 * Share(_topics, IsAbsent))
             .Add("silent best", _best / 3)
             .Add($"silent numbers {Math.Min(2, _inquiry.Counts.Count + _inquiry.Measures.Length)}")
-            .Add($"silent words {PlainAnswers.WithoutWords(_inquiry, _rules) is not null}", 2)
+            .Add($"silent words {HeuristicAnswers.WithoutWords(_inquiry, _rules) is not null}", 2)
             .Add($"silent page {PageAnswers.Silence(_inquiry, _rules) is not null}", 2)
             .Add("silent without", Keys.Where(key => !_rules.Search.Has(key)), 1)
             .Add("silent with", _asked.Where(_rules.Search.Has), 0.5);

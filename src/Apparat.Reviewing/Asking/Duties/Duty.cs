@@ -3,7 +3,7 @@ using Apparat.Numerics;
 namespace Apparat.Reviewing.Asking;
 
 /// <summary>What a rule of procedure holds for: one kind of decision, or all business at one kind of meeting.</summary>
-internal enum Scope
+internal enum ProcedureScope
 {
     Amend,
     Remove,
@@ -41,12 +41,12 @@ internal enum Duty
 /// <param name="scores">The log odds of the scopes, and then those of the duties.</param>
 internal sealed class DutyOdds(double[] scores)
 {
-    public const int Scopes = (int)Scope.BoardSpecial + 1;
+    public const int Scopes = (int)ProcedureScope.BoardSpecial + 1;
     public const int Width = Scopes + (int)Duty.Appeal + 1;
 
     public double[] All { get; } = Array.ConvertAll(scores, StableMath.Logistic);
 
     public double this[Duty duty] => All[Scopes + (int)duty];
 
-    public double OfAny(Scope[] scopes) => scopes.Max(scope => All[(int)scope]);
+    public double OfAny(ProcedureScope[] scopes) => scopes.Max(scope => All[(int)scope]);
 }

@@ -37,11 +37,18 @@ internal sealed class DutyReader(RuleIndex rules)
             .OfAny(
                 (forum, occasion) switch
                 {
-                    _ when !rules.Page.HasMembers => [Scope.Annual, Scope.Special, Scope.Regular, Scope.BoardRegular, Scope.BoardSpecial],
-                    (Forum.Board, null) => [Scope.BoardRegular, Scope.BoardSpecial],
-                    (Forum.Board, _) => [occasion == Subject.Special ? Scope.BoardSpecial : Scope.BoardRegular],
-                    (_, null) => [Scope.Annual, Scope.Special, Scope.Regular],
-                    _ => [Enum.Parse<Scope>(occasion.Value.Name, ignoreCase: true)],
+                    _ when !rules.Page.HasMembers =>
+                    [
+                        ProcedureScope.Annual,
+                        ProcedureScope.Special,
+                        ProcedureScope.Regular,
+                        ProcedureScope.BoardRegular,
+                        ProcedureScope.BoardSpecial,
+                    ],
+                    (Forum.Board, null) => [ProcedureScope.BoardRegular, ProcedureScope.BoardSpecial],
+                    (Forum.Board, _) => [occasion == Subject.Special ? ProcedureScope.BoardSpecial : ProcedureScope.BoardRegular],
+                    (_, null) => [ProcedureScope.Annual, ProcedureScope.Special, ProcedureScope.Regular],
+                    _ => [Enum.Parse<ProcedureScope>(occasion.Value.Name, ignoreCase: true)],
                 }
             );
 

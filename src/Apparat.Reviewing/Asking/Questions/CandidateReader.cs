@@ -10,16 +10,16 @@ internal sealed class CandidateReader
 
     public CandidateReader(string question, string[] stems, string[] asking)
     {
-        var names = Scanner
+        var names = WordScanner
             .Tokens(question)
             .Where(word => char.IsUpper(word[0]))
             .Select(word => word.Split('\'')[0])
-            .ToLookup(word => Stemming.Stem(word.ToLowerInvariant()));
+            .ToLookup(word => StemTokenizer.Stem(word.ToLowerInvariant()));
         var marked = Array.ConvertAll(stems, stem => names.Contains(stem) && MayBeName(stem) ? Name : stem);
         var (totals, taken) = (new List<CandidateVotes>(), new HashSet<int>());
-        foreach (var at in Enumerable.Range(0, stems.Length).Where(at => Stemming.Number(stems[at]) is not null))
+        foreach (var at in Enumerable.Range(0, stems.Length).Where(at => StemTokenizer.Number(stems[at]) is not null))
         {
-            var (number, says) = (Stemming.Number(stems[at])!.Value, PhraseList.Meetings.NamesAround(marked, at));
+            var (number, says) = (StemTokenizer.Number(stems[at])!.Value, PhraseList.Meetings.NamesAround(marked, at));
             var name =
                 says.Contains(MeetingPhrase.AfterName) ? names[stems[Array.LastIndexOf(marked, Name, at)]].First()
                 : says.Contains(MeetingPhrase.BeforeName) ? names[stems[Array.IndexOf(marked, Name, at)]].First()
@@ -54,5 +54,5 @@ internal sealed class CandidateReader
     public string[] Rest { get; }
 
     private static bool MayBeName(string stem) =>
-        stem == "a" || (PassageSearch.IsOfSubject(stem) && !Parties.IsOne(stem) && PhraseList.Subjects.NamesIn([stem]).Count == 0);
+        stem == "a" || (PassageSearch.IsOfSubject(stem) && !NamedPartyReader.IsOne(stem) && PhraseList.Subjects.NamesIn([stem]).Count == 0);
 }

@@ -6,7 +6,7 @@ using Apparat.Reviewing.Page;
 namespace Apparat.Reviewing.Asking;
 
 /// <summary>What sort of answer a question wants.</summary>
-[Experimental(Unsettled.Id)]
+[Experimental(ExperimentalApi.Id)]
 public enum InquiryKind
 {
     /// <summary>Any other subject: a line of the page of rules, or else passages.</summary>
@@ -29,7 +29,7 @@ public enum InquiryKind
 }
 
 /// <summary>What a number in a question counts.</summary>
-[Experimental(Unsettled.Id)]
+[Experimental(ExperimentalApi.Id)]
 public enum Counted
 {
     /// <summary>The members of the body: for a board, those in office.</summary>
@@ -156,7 +156,7 @@ internal sealed record Inquiry(InquiryKind Kind, Forum Forum, Subject? Matter)
     public string? Assumed { get; init; }
 
     /// <summary>Where the document answers it; null for a form, and until its words are looked up.</summary>
-    public Ranks? Ranks { get; init; }
+    public SentenceRelevance? Ranks { get; init; }
 
     /// <summary>What "how many" counts.</summary>
     public string? AskedUnit =>
@@ -168,7 +168,7 @@ internal sealed record Inquiry(InquiryKind Kind, Forum Forum, Subject? Matter)
     public HashSet<string>[] Topics { get; init; } = [];
 
     /// <summary>The kind of meeting that it names, if any.</summary>
-    public Subject? Occasion => Matters.Occasions.FirstOrNull(Subjects.Contains);
+    public Subject? Occasion => DecisionSubjects.Occasions.FirstOrNull(Subjects.Contains);
 
     /// <summary>The subjects of that sentence.</summary>
     public HashSet<Subject> AskedSubjects { get; init; } = [];
@@ -186,7 +186,8 @@ internal sealed record Inquiry(InquiryKind Kind, Forum Forum, Subject? Matter)
         : 0;
 
     /// <summary>What it counts people for; null if it counts none.</summary>
-    public Purpose? Purpose => Enum.GetValues<Purpose>().Cast<Purpose?>().FirstOrDefault(purpose => KindOf(purpose!.Value) == Kind);
+    public CountPurpose? Purpose =>
+        Enum.GetValues<CountPurpose>().Cast<CountPurpose?>().FirstOrDefault(purpose => KindOf(purpose!.Value) == Kind);
 
     /// <summary>Whether a head count or a period of notice decides it.</summary>
     public bool NeedsFigure => Kind is not (InquiryKind.Other or InquiryKind.Steps);
@@ -201,15 +202,15 @@ internal sealed record Inquiry(InquiryKind Kind, Forum Forum, Subject? Matter)
         [
             .. PassageSearch
                 .Meanings(stems)
-                .Where(word => PassageSearch.IsOfSubject(word.Stem) && !Parties.IsOne(word.Stem))
+                .Where(word => PassageSearch.IsOfSubject(word.Stem) && !NamedPartyReader.IsOne(word.Stem))
                 .Select(word => word.Keys),
         ];
 
-    public static InquiryKind KindOf(Purpose purpose) =>
+    public static InquiryKind KindOf(CountPurpose purpose) =>
         purpose switch
         {
-            Reviewing.Asking.Purpose.Quorum => InquiryKind.Quorum,
-            Reviewing.Asking.Purpose.Vote => InquiryKind.Vote,
+            Reviewing.Asking.CountPurpose.Quorum => InquiryKind.Quorum,
+            Reviewing.Asking.CountPurpose.Vote => InquiryKind.Vote,
             _ => InquiryKind.Signatures,
         };
 
@@ -224,17 +225,17 @@ internal sealed record Inquiry(InquiryKind Kind, Forum Forum, Subject? Matter)
         };
 
     /// <summary>The line of the page that a question is about, if any. Without a purpose, the question is about notice.</summary>
-    public PageFact? FactOn(RulesPage page, Purpose? purpose)
+    public PageFact? FactOn(RulesPage page, CountPurpose? purpose)
     {
         RuleQuestion? id = (purpose, Matter, Forum) switch
         {
-            (Reviewing.Asking.Purpose.Quorum, _, Forum.Board) => BoardQuorum,
-            (Reviewing.Asking.Purpose.Quorum, _, Forum.Members) => MembersQuorum,
-            (Reviewing.Asking.Purpose.Request, null or Subject.Call, not Forum.Board) => MembersCallMeeting,
-            (Reviewing.Asking.Purpose.Vote, Subject.Amend, Forum.Board) => BoardAmends,
-            (Reviewing.Asking.Purpose.Vote, Subject.Amend, _) => MembersAmend,
-            (Reviewing.Asking.Purpose.Vote, Subject.Remove, Forum.Board) => BoardRemoves,
-            (Reviewing.Asking.Purpose.Vote, Subject.Remove, _) => MembersRemove,
+            (Reviewing.Asking.CountPurpose.Quorum, _, Forum.Board) => BoardQuorum,
+            (Reviewing.Asking.CountPurpose.Quorum, _, Forum.Members) => MembersQuorum,
+            (Reviewing.Asking.CountPurpose.Request, null or Subject.Call, not Forum.Board) => MembersCallMeeting,
+            (Reviewing.Asking.CountPurpose.Vote, Subject.Amend, Forum.Board) => BoardAmends,
+            (Reviewing.Asking.CountPurpose.Vote, Subject.Amend, _) => MembersAmend,
+            (Reviewing.Asking.CountPurpose.Vote, Subject.Remove, Forum.Board) => BoardRemoves,
+            (Reviewing.Asking.CountPurpose.Vote, Subject.Remove, _) => MembersRemove,
             (null, _, _) when Cues.Contains(Cue.HandsIn) => null,
             (null, Subject.Amend, _) => AmendmentNotice,
             (null, null, not Forum.Board) when !Subjects.Contains(Subject.Special) => NoticeDays,
@@ -249,7 +250,7 @@ internal sealed record Inquiry(InquiryKind Kind, Forum Forum, Subject? Matter)
         && !(Kind == InquiryKind.Quorum && (Matter is not null || Subjects.Contains(Subject.Special)))
         && Array.TrueForAll(Topics, topic => topic.Contains(PassageSearch.KeyOf(Matter)));
 
-    public Inquiry With(Ranks ranks) => this with { Ranks = ranks, Rivals = [.. Rivals.Select(rival => rival.With(ranks))] };
+    public Inquiry With(SentenceRelevance ranks) => this with { Ranks = ranks, Rivals = [.. Rivals.Select(rival => rival.With(ranks))] };
 
     /// <summary>The same with a number, unless it has one for that already.</summary>
     public Inquiry Assuming(Counted what, int? count) =>

@@ -18,10 +18,10 @@ internal static class InquiryReader
 
     public static Inquiry Read(string question, RoleNames names, DateOnly today)
     {
-        var time = new TimeReader(question.Replace('–', '-'), today);
+        var time = new DateAndPeriodReader(question.Replace('–', '-'), today);
         var (read, stems) = (Words(question, time, names), WithBoard(time.Rest, names));
         var election = new CandidateReader(question, stems, AskingPart(stems));
-        var (tallies, clues) = (CountReader.In(election.Rest), Clues.In(stems));
+        var (tallies, clues) = (NumberMeaningReader.In(election.Rest), ClueScores.In(stems));
         if (!election.Totals.IsEmpty && !read.WantsNumber)
             return As(InquiryKind.Vote, With(read, tallies[0]), clues) with
             {
@@ -49,7 +49,7 @@ internal static class InquiryReader
     }
 
     // All that does not depend on the kind of question.
-    private static Inquiry Words(string question, TimeReader time, RoleNames names)
+    private static Inquiry Words(string question, DateAndPeriodReader time, RoleNames names)
     {
         var stems = time.Rest;
         var (asking, subjects) = (AskingPart(stems), PhraseList.Subjects.NamesIn(stems));
@@ -57,7 +57,7 @@ internal static class InquiryReader
         // In "the list of who has joined" the word asks nothing.
         var asks = PhraseList
             .Cues.In(asking)
-            .Where(cue => cue.Entry is not (Cue.AskOpen or Cue.AskWho) || cue.Start <= 1 || Stemming.EndsPhrase(asking[cue.Start - 1]))
+            .Where(cue => cue.Entry is not (Cue.AskOpen or Cue.AskWho) || cue.Start <= 1 || StemTokenizer.EndsPhrase(asking[cue.Start - 1]))
             .Select(cue => cue.Entry)
             .ToHashSet();
         TellOustingApart(subjects, cues, stems);
@@ -70,9 +70,9 @@ internal static class InquiryReader
             Topics = Inquiry.TopicsIn(stems),
             AskedSubjects = PhraseList.Subjects.NamesIn(asking),
             OnCounting = PhraseList.Meetings.NamesIn(stems),
-            Actor = PeopleReader.Actor(WithBoard(asking, names)),
-            Has = PeopleReader.Has(story, asking),
-            Lacks = PeopleReader.Lacks(story),
+            Actor = ActorAndTraitReader.Actor(WithBoard(asking, names)),
+            Has = ActorAndTraitReader.Has(story, asking),
+            Lacks = ActorAndTraitReader.Lacks(story),
             Measures = [.. StatedAmount.In(ParsedText.Of(question).Stems)],
             Subjects = [.. subjects],
             Cues = [.. cues.Where(cue => !cue.Name.StartsWith("ask-", StringComparison.Ordinal)), .. asks],
@@ -94,7 +94,7 @@ internal static class InquiryReader
         );
         var isRemoval =
             (isOfficial && !stems.Any(stem => stem is "expel" or "expulsion") && !cues.Contains(Cue.OustsMember))
-            || (!isMember && (!subjects.Contains(Subject.Expel) || stems.Contains(Stemming.Stem("dismiss"))));
+            || (!isMember && (!subjects.Contains(Subject.Expel) || stems.Contains(StemTokenizer.Stem("dismiss"))));
         subjects.Remove(isRemoval ? Subject.Expel : Subject.Remove);
         if (saysRemove && isMember && !isRemoval)
             subjects.Add(Subject.Expel);
@@ -124,7 +124,7 @@ internal static class InquiryReader
         var asking = AskingPart(stems);
         var focus = asking[(PhraseList.Cues.StartOf(Cue.AskNumber, asking) ?? 0)..];
         List<InquiryKind> kinds = [InquiryKind.Other];
-        if (read.WantsNumber || read.Cues.Contains(Cue.OnlyOfficers) || stems.Any(stem => Stemming.Number(stem) > 1))
+        if (read.WantsNumber || read.Cues.Contains(Cue.OnlyOfficers) || stems.Any(stem => StemTokenizer.Number(stem) > 1))
             kinds.AddRange(InquiryKind.Quorum, InquiryKind.Vote, InquiryKind.Signatures);
         // A few numbers alone do not make a question one of a quorum.
         kinds.RemoveAll(kind => kind == InquiryKind.Quorum && !read.WantsNumber && Points(kind, stems) <= 0);
@@ -143,7 +143,7 @@ internal static class InquiryReader
             return InquiryKind.Other;
         if (read.WantsNumber || cues.Contains(Cue.AskMore))
             return null;
-        if (cues.Contains(Cue.AskSteps) && HasProcedure(Matters.Of(read, InquiryKind.Steps)))
+        if (cues.Contains(Cue.AskSteps) && HasProcedure(DecisionSubjects.Of(read, InquiryKind.Steps)))
             return InquiryKind.Steps;
         return cues.Contains(Cue.AskOpen) ? InquiryKind.Other : null;
     }
@@ -160,7 +160,7 @@ internal static class InquiryReader
     private static bool HasProcedure(Subject? matter) => matter is Subject.Remove or Subject.Expel or Subject.Amend or Subject.Call;
 
     private static double Points(InquiryKind kind, string[] stems) =>
-        Clues.In(stems)[kind]
+        ClueScores.In(stems)[kind]
         + (PhraseList.Subjects.NamesIn(stems).Contains(Inquiry.SubjectOf(kind)) ? ForSubject : 0)
         + (IsOfCounts(kind) ? 0 : ForNoCounts);
 
@@ -205,7 +205,7 @@ internal static class InquiryReader
         // In "it lost 12 to 10" the larger number comes first all the same. A grave motion can be lost with more for than against.
         if (
             read.Cues.Contains(Cue.WasLost)
-            && Matters.Of(read, read.Kind) is not (Subject.Amend or Subject.Remove or Subject.Expel or Subject.Dissolve)
+            && DecisionSubjects.Of(read, read.Kind) is not (Subject.Amend or Subject.Remove or Subject.Expel or Subject.Dissolve)
             && (tally[Counted.For], tally[Counted.Against]) is ({ } first, { } second)
             && first > second
         )
@@ -230,10 +230,10 @@ internal static class InquiryReader
         int? Rest(Counted other) => present - read[Counted.For] - (read[other] ?? 0) is >= 0 and var rest ? rest : null;
     }
 
-    private static Inquiry As(InquiryKind kind, Inquiry read, Clues clues)
+    private static Inquiry As(InquiryKind kind, Inquiry read, ClueScores clues)
     {
         if (kind is InquiryKind.Quorum or InquiryKind.Notice)
-            read = read with { Subjects = read.Subjects.Except(Matters.FindDenied(read)) };
+            read = read with { Subjects = read.Subjects.Except(DecisionSubjects.FindDenied(read)) };
         var isLarge = kind is not (InquiryKind.Other or InquiryKind.Steps) && read.Counts.Values.Any(count => count > LargestBoard);
         var points = clues[Clue.ByMembers] - clues[Clue.ByBoard] + (isLarge ? 2 * Plain : 0);
         if (kind == InquiryKind.Steps && PhraseList.Steps.NamesIn(read.Asking).Contains(StepPhrase.ByTheBoard))
@@ -255,7 +255,7 @@ internal static class InquiryReader
                 : points < 0 ? Forum.Board
                 : Forum.Unknown,
             SureOfForum = Math.Clamp(Math.Abs(points) / Plain, 0.6, 1),
-            Matter = Matters.Of(read, kind),
+            Matter = DecisionSubjects.Of(read, kind),
             Subjects = Inquiry.SubjectOf(kind) is { } subject ? read.Subjects.Add(subject) : read.Subjects,
         };
     }

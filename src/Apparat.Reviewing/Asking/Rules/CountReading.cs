@@ -37,29 +37,30 @@ internal sealed record CountReading(params ImmutableArray<CountTest> Tests)
     /// <summary>The readings of a figure, the usual one first.</summary>
     public static List<CountReading> Of(StatedCount rule, RuleIndex rules, Forum forum, Subject? matter)
     {
-        var proxiesCount = rule.Purpose == Purpose.Quorum ? CountsProxies(rule.Source, rules, forum) : true;
+        var proxiesCount = rule.Purpose == CountPurpose.Quorum ? CountsProxies(rule.Source, rules, forum) : true;
         var counted = rule.Purpose switch
         {
-            Purpose.Vote => rule.IsRejection ? MeetingNumber.No : MeetingNumber.Yes,
-            Purpose.Quorum => proxiesCount == false ? MeetingNumber.InPerson : MeetingNumber.Present,
+            CountPurpose.Vote => rule.IsRejection ? MeetingNumber.No : MeetingNumber.Yes,
+            CountPurpose.Quorum => proxiesCount == false ? MeetingNumber.InPerson : MeetingNumber.Present,
             _ => MeetingNumber.Signed,
         };
         var test = CountTest.From(rule.Count!, counted, MeetingNumber.Members) with
         {
             CountsHeads =
-                rule.Purpose == Purpose.Quorum && !(rule.Count!.Amount.IsShare && rule.Source.OnCounting.Contains(MeetingPhrase.OfVotes)),
+                rule.Purpose == CountPurpose.Quorum
+                && !(rule.Count!.Amount.IsShare && rule.Source.OnCounting.Contains(MeetingPhrase.OfVotes)),
         };
         var tests = rule switch
         {
             { Amount.IsShare: false } or { IsSecondQuorum: true } => [test],
-            { Purpose: Purpose.Vote } => OfVote(
+            { Purpose: CountPurpose.Vote } => OfVote(
                 test,
                 rule,
                 rules,
                 WithoutTheAccused(OfAll(test, rule, rules, forum), rule, rules, forum, matter),
                 matter
             ),
-            { Purpose: Purpose.Request, Of: MajorityBase.Present } => [test with { Of = MeetingNumber.Present }],
+            { Purpose: CountPurpose.Request, Of: MajorityBase.Present } => [test with { Of = MeetingNumber.Present }],
             _ => OfAll(test, rule, rules, forum),
         };
         return [.. tests.Select(one => new CountReading(one) { IsOpenOnProxies = proxiesCount is null, Figure = rule })];

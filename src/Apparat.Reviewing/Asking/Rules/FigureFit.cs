@@ -16,14 +16,14 @@ internal sealed class FigureFit(RuleIndex rules, Inquiry inquiry)
     // A form has no words of its own, so the search says less about it.
     private bool HasWords => inquiry.Stems is not [];
 
-    private bool IsGrave => Matters.Grave.Contains(inquiry.Matter);
+    private bool IsGrave => DecisionSubjects.Grave.Contains(inquiry.Matter);
 
     /// <summary>For being a rule on what is decided.</summary>
     public double OfMatter(StatedFigure figure) =>
         figure switch
         {
-            StatedCount { Purpose: Purpose.Vote } vote => AsVote(vote),
-            StatedCount { Purpose: Purpose.Request } => AsRequest(figure.Source),
+            StatedCount { Purpose: CountPurpose.Vote } vote => AsVote(vote),
+            StatedCount { Purpose: CountPurpose.Request } => AsRequest(figure.Source),
             // A quorum needs no further sign to count.
             StatedCount => AsGeneral(figure.Source) + 2,
             _ => AsNotice((StatedPeriod)figure),
@@ -37,19 +37,19 @@ internal sealed class FigureFit(RuleIndex rules, Inquiry inquiry)
         var agreement = figure.ForumScore * inquiry.ForumScore;
         // A question on a vote often names the people whom it concerns, and not those who decide.
         var cost = HasWords && inquiry.Kind == InquiryKind.Vote ? 1.5 : 2.5;
-        var isOfOtherCommittee = figure.Source.IsOfCommittee && !inquiry.Stems.Contains(Stemming.Stem("committee"));
+        var isOfOtherCommittee = figure.Source.IsOfCommittee && !inquiry.Stems.Contains(StemTokenizer.Stem("committee"));
         return (ForBody * agreement * (agreement < 0 ? cost : 1)) - (isOfOtherCommittee ? 2 : 0);
     }
 
     /// <summary>For naming the same kind of meeting.</summary>
     public double OfOccasion(RuleSentence sentence)
     {
-        var named = Array.FindAll(Matters.Occasions, sentence.Subjects.Contains);
+        var named = Array.FindAll(DecisionSubjects.Occasions, sentence.Subjects.Contains);
         if (named.Length == 0)
-            named = Array.FindAll(Matters.Occasions, occasion => sentence.About(occasion) >= 0.7);
+            named = Array.FindAll(DecisionSubjects.Occasions, occasion => sentence.About(occasion) >= 0.7);
         if (inquiry.Subjects.Overlaps(named))
             return ForOccasion;
-        var asksAnother = inquiry.Subjects.Overlaps(Matters.Occasions);
+        var asksAnother = inquiry.Subjects.Overlaps(DecisionSubjects.Occasions);
         return named switch
         {
             [Subject.Special] when inquiry.Kind != InquiryKind.Signatures => asksAnother ? -4 : -ForOccasion,
@@ -63,7 +63,7 @@ internal sealed class FigureFit(RuleIndex rules, Inquiry inquiry)
         sentence.Stems is ["if" or "when" or "dur" or "with", ..] && sentence.Stems.Contains($"{inquiry[Counted.Members]}");
 
     private static string[] Committee(string[] question, string[] board) =>
-        Array.IndexOf(question, Stemming.Stem("committee")) is > 0 and var at
+        Array.IndexOf(question, StemTokenizer.Stem("committee")) is > 0 and var at
         && PassageSearch.IsTelling(question[at - 1])
         && !board.Any(stem => stem.StartsWith(question[at - 1], StringComparison.Ordinal))
             ? question[(at - 1)..(at + 1)]
@@ -79,11 +79,11 @@ internal sealed class FigureFit(RuleIndex rules, Inquiry inquiry)
     {
         if (AboutMatter(sentence) is > 0.5 and var about)
             return ForMatter * about;
-        return -Matters.All.Except(inquiry.Subjects).Select(other => Cost(other) * sentence.About(other)).DefaultIfEmpty().Max();
+        return -DecisionSubjects.All.Except(inquiry.Subjects).Select(other => Cost(other) * sentence.About(other)).DefaultIfEmpty().Max();
 
         static double Cost(Subject matter) =>
-            Matters.Grave.Contains(matter) ? ForMatter
-            : Matters.Routine.Contains(matter) ? 0.7
+            DecisionSubjects.Grave.Contains(matter) ? ForMatter
+            : DecisionSubjects.Routine.Contains(matter) ? 0.7
             : 2;
     }
 
@@ -119,7 +119,8 @@ internal sealed class FigureFit(RuleIndex rules, Inquiry inquiry)
         if (about <= (IsGrave ? 0 : 0.5))
             return IsGrave || inquiry.Matter == Subject.Unmet ? Never : AsOrdinaryVote(vote);
         // The heading may be about this matter, and the sentence about another.
-        var namesAnother = about < 1 && Matters.Grave.Except(inquiry.Subjects).Any(m => !IsOusting(m) && vote.Source.Subjects.Contains(m));
+        var namesAnother =
+            about < 1 && DecisionSubjects.Grave.Except(inquiry.Subjects).Any(m => !IsOusting(m) && vote.Source.Subjects.Contains(m));
         return (ForMatter * about) - (namesAnother ? 3 : 0) - (IsGrave ? 0 : 1);
 
         bool IsOusting(Subject matter) => matter is Subject.Remove or Subject.Expel && inquiry.Matter is Subject.Remove or Subject.Expel;
@@ -136,14 +137,14 @@ internal sealed class FigureFit(RuleIndex rules, Inquiry inquiry)
             { Number: 1, OutOf: 1 } => 2,
             _ => 1,
         };
-        return (isGeneral ? 1.5 : -2.5) - Matters.All.Max(matter => Cost(matter) * sentence.About(matter)) - unusual;
+        return (isGeneral ? 1.5 : -2.5) - DecisionSubjects.All.Max(matter => Cost(matter) * sentence.About(matter)) - unusual;
 
         double Cost(Subject matter) =>
             matter switch
             {
                 not Subject.Adjourn when isGeneral && !sentence.Subjects.Contains(matter) => 1,
                 Subject.Elect or Subject.Agenda when isGeneral => 0.5,
-                _ => Matters.Grave.Contains(matter) || matter == Subject.Unmet ? 5 : 3,
+                _ => DecisionSubjects.Grave.Contains(matter) || matter == Subject.Unmet ? 5 : 3,
             };
     }
 

@@ -76,7 +76,7 @@ internal sealed class PassageSearch
     {
         var found = PhraseList
             .Subjects.In(stems)
-            .Where(phrase => !PhraseList.Cues.Lists(Cue.Broad, Stemming.Stem(phrase.Entry.Name)))
+            .Where(phrase => !PhraseList.Cues.Lists(Cue.Broad, StemTokenizer.Stem(phrase.Entry.Name)))
             .ToList();
         return from word in stems.Index()
             where IsTelling(word.Item)

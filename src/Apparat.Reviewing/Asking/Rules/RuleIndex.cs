@@ -22,7 +22,7 @@ internal sealed class RuleIndex
     private const int LongestPlace = 25;
 
     private readonly TermReader _reader;
-    private readonly Passages _passages;
+    private readonly PassageIndex _passages;
     private readonly Lazy<ImmutableDictionary<string, ClausePlace>> _places;
     private readonly Dictionary<string, RuleSentence> _byId;
     private readonly ConcurrentDictionary<(Forum, string?), DecisionList> _decisions = [];
@@ -47,7 +47,7 @@ internal sealed class RuleIndex
 
     public RuleSentence[] All { get; }
 
-    public RuleTerms Terms { get; }
+    public DocumentTerms Terms { get; }
 
     private bool HasSeveralInstruments => _places.Value[All[^1].Sentence.Id].Instrument.Index > 0;
 
@@ -135,7 +135,7 @@ internal sealed class RuleIndex
         Page[id].Answer is { Value: { IsSilent: false, Text: not "no" } } answer ? [.. Of(answer)] : [];
 
     /// <summary>The figure of a line of the page, once for each reading. Its sentence adds what stands around it.</summary>
-    public StatedCount[] RequirementsOf(PageFact fact, Purpose purpose)
+    public StatedCount[] RequirementsOf(PageFact fact, CountPurpose purpose)
     {
         if (Of(fact.Answer).ToList() is not [var source, ..] sources)
             return [];
@@ -144,7 +144,7 @@ internal sealed class RuleIndex
         var own = (same ?? new(source, purpose, null) { IsGiven = true }) with
         {
             Purpose = purpose,
-            ForumScore = fact.Question.IsAbout(Roles.Board) ? -1 : 1,
+            ForumScore = fact.Question.IsAbout(AnswerRoles.Board) ? -1 : 1,
         };
         return fact.Answer is { Count: null, Value.Text: not "yes" }
             ? [own with { Count = null }]

@@ -7,7 +7,7 @@ using Passage = Apparat.Reviewing.Page.Passage;
 namespace Apparat.Reviewing.Asking;
 
 /// <summary>Who meets, votes or signs.</summary>
-[Experimental(Unsettled.Id)]
+[Experimental(ExperimentalApi.Id)]
 public enum Forum
 {
     /// <summary>It is not said.</summary>
@@ -122,7 +122,7 @@ internal sealed class RuleSentence(ImportedSentence sentence, Passage passage, S
     // For an item of a list within a list, the grave matters that the outer list is about.
     private HashSet<Subject> OuterSubjects =>
         field ??= sentence.Sentence.LeadIn?.LeadIn is { } outer
-            ? [.. PhraseList.Subjects.NamesIn(ParsedText.Of(outer.Text).Stems, everyday: false).Intersect(Matters.Grave)]
+            ? [.. PhraseList.Subjects.NamesIn(ParsedText.Of(outer.Text).Stems, everyday: false).Intersect(DecisionSubjects.Grave)]
             : [];
 
     private HashSet<Subject> ExceptedSubjects()

@@ -6,7 +6,7 @@ using Apparat.Reviewing.Page;
 namespace Apparat.Reviewing.Asking;
 
 /// <summary>What people are counted for.</summary>
-internal enum Purpose
+internal enum CountPurpose
 {
     Vote,
     Quorum,
@@ -17,7 +17,7 @@ internal enum Purpose
 internal abstract record StatedFigure(RuleSentence Source)
 {
     /// <summary>The figure as the page of rules would spell it.</summary>
-    public abstract Answer AsAnswer { get; }
+    public abstract CanonicalAnswer AsAnswer { get; }
 
     /// <summary>Whom it is about, from -1 for the board to 1 for the members.</summary>
     public double ForumScore { get; init; }
@@ -39,7 +39,7 @@ internal abstract record StatedFigure(RuleSentence Source)
 /// <param name="Source">The sentence.</param>
 /// <param name="Purpose">What they are counted for.</param>
 /// <param name="Count">How many; null for a formula, or a majority that the document does not define.</param>
-internal sealed record StatedCount(RuleSentence Source, Purpose Purpose, RequiredCount? Count) : StatedFigure(Source)
+internal sealed record StatedCount(RuleSentence Source, CountPurpose Purpose, RequiredCount? Count) : StatedFigure(Source)
 {
     public Quantity? Amount => Count?.Amount;
 
@@ -56,23 +56,24 @@ internal sealed record StatedCount(RuleSentence Source, Purpose Purpose, Require
 
     /// <summary>Whether it holds only after a meeting has missed its quorum: a share of that quorum, or any number.</summary>
     public bool IsSecondQuorum =>
-        Purpose == Purpose.Quorum && (Cues.Contains(Cue.OfQuorum) || (Amount is { Number: 0 } && Source.Cues.Contains(Cue.MissedQuorum)));
+        Purpose == CountPurpose.Quorum
+        && (Cues.Contains(Cue.OfQuorum) || (Amount is { Number: 0 } && Source.Cues.Contains(Cue.MissedQuorum)));
 
     /// <summary>Whether it is the votes against that it takes to stop a motion.</summary>
     public bool IsRejection =>
-        Purpose == Purpose.Vote
+        Purpose == CountPurpose.Vote
         && Source.OnCounting.Contains(MeetingPhrase.UnlessRejected)
         && Place > Array.FindIndex(Source.Words.Tokens, word => word.Symbol == "unless");
 
-    public override Answer AsAnswer => Count?.Spelling ?? new("special");
+    public override CanonicalAnswer AsAnswer => Count?.Spelling ?? new("special");
 
     /// <summary>"Two thirds of those present".</summary>
-    public string InWords => (Purpose == Purpose.Vote ? Count?.AsVote : Count?.InWords) ?? "a figure that Apparat could not work out";
+    public string InWords => (Purpose == CountPurpose.Vote ? Count?.AsVote : Count?.InWords) ?? "a figure that Apparat could not work out";
 
     /// <summary>Whether it is another way to the same end in one sentence: "by a fifth of the full members, or a tenth of all".</summary>
     public bool IsAlternativeTo(StatedFigure other) =>
         Source == other.Source
         && Amount is { IsShare: true }
         && ForumScore * other.ForumScore > 0.5
-        && (Purpose == Purpose.Vote ? AsAnswer == other.AsAnswer : Purpose == Purpose.Request && AsAnswer.Text != "majority");
+        && (Purpose == CountPurpose.Vote ? AsAnswer == other.AsAnswer : Purpose == CountPurpose.Request && AsAnswer.Text != "majority");
 }

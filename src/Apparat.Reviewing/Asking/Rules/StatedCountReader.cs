@@ -20,7 +20,7 @@ internal sealed class StatedCountReader(RuleIndex rules)
         if (sentence.Stems is ["for", "exampl" or "instanc", ..])
             return [];
         if (sentence.Cues.Contains(Cue.Anyone) && !figures.Exists(f => Read(sentence, text, f).Cues.Contains(Cue.UseQuorum)))
-            return [new(sentence, Purpose.Quorum, new(Quantity.WhoeverIsPresent)) { ForumScore = sentence.ForumScore }];
+            return [new(sentence, CountPurpose.Quorum, new(Quantity.WhoeverIsPresent)) { ForumScore = sentence.ForumScore }];
         var found = new List<StatedCount>();
         for (var at = 0; at < figures.Count; at++)
         {
@@ -36,15 +36,15 @@ internal sealed class StatedCountReader(RuleIndex rules)
         }
         // "One" is mostly an article, and a majority that the sentence goes on to define needs no second entry.
         var isDefined =
-            found.Exists(r => r is { Purpose: Purpose.Vote, Amount.IsShare: true })
+            found.Exists(r => r is { Purpose: CountPurpose.Vote, Amount.IsShare: true })
             && (sentence.Cues.Contains(Cue.Defines) || sentence.Subjects.Contains(Subject.Resolution));
-        return found.Where(r => r.Amount is null ? !isDefined : r.Amount != new Quantity(1) || r.Purpose == Purpose.Request);
+        return found.Where(r => r.Amount is null ? !isDefined : r.Amount != new Quantity(1) || r.Purpose == CountPurpose.Request);
     }
 
     // A whole number may also be the size of a body, or the votes against that sink a motion.
     private static bool IsHeadcount(StatedCount read, bool isAlone) =>
         !read.Cues.Contains(Cue.OtherCount)
-        && (read.Cues.Overlaps([Cue.UseVote, Cue.UseQuorum, Cue.UseRequest]) || (read.Purpose != Purpose.Vote && isAlone));
+        && (read.Cues.Overlaps([Cue.UseVote, Cue.UseQuorum, Cue.UseRequest]) || (read.Purpose != CountPurpose.Vote && isAlone));
 
     // "The lesser of:" has its figures in the items that follow.
     private (ParsedText Text, List<Figure> Figures) FiguresIn(RuleSentence sentence)
@@ -110,23 +110,24 @@ internal sealed class StatedCountReader(RuleIndex rules)
         var use = around.Where(cue => cue is Cue.UseQuorum or Cue.UseRequest or Cue.UseVote).Cast<Cue?>().FirstOrDefault();
         var purpose = use switch
         {
-            _ when token.Symbol is "all" or "unanimous" && sentence.Subjects.Contains(Subject.Unmet) => Purpose.Vote,
-            Cue.UseQuorum => Purpose.Quorum,
-            _ when sentence.Cues.Contains(Cue.NoMeeting) => Purpose.Vote,
-            Cue.UseRequest => Purpose.Request,
-            null when sentence.About(Subject.Quorum) > 0.7 && !sentence.Cues.Contains(Cue.GivenQuorum) => Purpose.Quorum,
-            null when sentence.Subjects.Overlaps([Subject.Request, Subject.Call]) && token.Symbol != "majority" => Purpose.Request,
-            _ => Purpose.Vote,
+            _ when token.Symbol is "all" or "unanimous" && sentence.Subjects.Contains(Subject.Unmet) => CountPurpose.Vote,
+            Cue.UseQuorum => CountPurpose.Quorum,
+            _ when sentence.Cues.Contains(Cue.NoMeeting) => CountPurpose.Vote,
+            Cue.UseRequest => CountPurpose.Request,
+            null when sentence.About(Subject.Quorum) > 0.7 && !sentence.Cues.Contains(Cue.GivenQuorum) => CountPurpose.Quorum,
+            null when sentence.Subjects.Overlaps([Subject.Request, Subject.Call]) && token.Symbol != "majority" => CountPurpose.Request,
+            _ => CountPurpose.Vote,
         };
         var count =
-            purpose != Purpose.Vote && sentence.HasFormula ? null
+            purpose != CountPurpose.Vote && sentence.HasFormula ? null
             : token.Symbol == "all" ? new(new(1, 1)) { Base = MajorityBase.Members }
             : token.Count;
         count = count is null
             ? null
             : count with
             {
-                RoundsDown = count.RoundsDown || (purpose == Purpose.Quorum && !count.Amount.MoreThan && IsQuorumRoundedDown(sentence)),
+                RoundsDown =
+                    count.RoundsDown || (purpose == CountPurpose.Quorum && !count.Amount.MoreThan && IsQuorumRoundedDown(sentence)),
                 Base =
                     token.Symbol == "unanimous" && sentence.Subjects.Contains(Subject.Unmet) ? MajorityBase.Members
                     : around.Contains(Cue.OfQuorum) ? MajorityBase.Present
@@ -138,7 +139,7 @@ internal sealed class StatedCountReader(RuleIndex rules)
             Nearby = PassageSearch.KeysIn(phrase),
             Cues = [.. PhraseList.Cues.NamesIn(phrase), .. around],
             NamesPeople = IsOfPeople(figure.Phrase),
-            ForumScore = purpose == Purpose.Request && around.Contains(Cue.BySeated) ? -1 : ScoreForum(sentence, figure, purpose),
+            ForumScore = purpose == CountPurpose.Request && around.Contains(Cue.BySeated) ? -1 : ScoreForum(sentence, figure, purpose),
         };
     }
 
@@ -157,7 +158,7 @@ internal sealed class StatedCountReader(RuleIndex rules)
             is [{ Word: "of" or "from" or "membership" or Term.Members }, ..] words
         && words.Any(t => t.Role is not null || t.Word == "membership");
 
-    private double ScoreForum(RuleSentence sentence, Figure figure, Purpose purpose)
+    private double ScoreForum(RuleSentence sentence, Figure figure, CountPurpose purpose)
     {
         // In "two thirds of those present to expel a member" the member does not vote.
         var named = rules
@@ -167,7 +168,7 @@ internal sealed class StatedCountReader(RuleIndex rules)
             .FirstOrDefault(t => t.Role is "board" or "members");
         return named switch
         {
-            { Role: "board" } when purpose != Purpose.Request || named.Word != Term.Board || NamesSigners(figure.Phrase) => -1,
+            { Role: "board" } when purpose != CountPurpose.Request || named.Word != Term.Board || NamesSigners(figure.Phrase) => -1,
             { Word: Term.GeneralMeeting } => 1,
             { Role: "members" } => ScoreMembers(sentence, purpose),
             _ => ScoreUnnamed(sentence),
@@ -179,13 +180,13 @@ internal sealed class StatedCountReader(RuleIndex rules)
         phrase is [_, { Symbol: "of" }, ..] || (phrase.At(0) is "of" or "by" && phrase.Length < 6);
 
     // In a sentence on the board, "members" are mostly those of the board.
-    private static double ScoreMembers(RuleSentence sentence, Purpose purpose)
+    private static double ScoreMembers(RuleSentence sentence, CountPurpose purpose)
     {
         if (sentence.ForumScore <= -1)
-            return purpose == Purpose.Request ? 0 : -0.8;
-        if (purpose != Purpose.Request && FirstParty(sentence) == Term.Board && sentence.ForumScore < 1)
+            return purpose == CountPurpose.Request ? 0 : -0.8;
+        if (purpose != CountPurpose.Request && FirstParty(sentence) == Term.Board && sentence.ForumScore < 1)
             return -0.2;
-        return purpose == Purpose.Quorum && sentence.ForumScore < -0.5 ? -0.3 : 0.8;
+        return purpose == CountPurpose.Quorum && sentence.ForumScore < -0.5 ? -0.3 : 0.8;
     }
 
     // A figure that does not say whom it counts is for the body of its sentence.
@@ -207,11 +208,11 @@ internal sealed class StatedCountReader(RuleIndex rules)
             return [];
         var (share, purpose) = (
             first.Count.Amount.IsShare ? first : second,
-            first.Purpose == Purpose.Vote ? second.Purpose : first.Purpose
+            first.Purpose == CountPurpose.Vote ? second.Purpose : first.Purpose
         );
-        var counts = FigureReader.Join(one.Sentence, one.Token, other.Token, eitherWillDo: purpose == Purpose.Request);
+        var counts = FigureReader.Join(one.Sentence, one.Token, other.Token, eitherWillDo: purpose == CountPurpose.Request);
         // Beside a majority, a bare "or" and a number start something else.
-        return purpose == Purpose.Vote && counts.DistinctBy(count => count.TakesFewer).Count() > 1
+        return purpose == CountPurpose.Vote && counts.DistinctBy(count => count.TakesFewer).Count() > 1
             ? []
             : [.. counts.Select(count => share with { Count = count, Purpose = purpose })];
     }
@@ -226,7 +227,7 @@ internal sealed class StatedCountReader(RuleIndex rules)
     // "A supermajority means five of the seven", "a simple majority is more than half of all directors".
     private StatedCount Define(StatedCount read, Figure figure)
     {
-        if (read.Purpose != Purpose.Vote || (read.Amount is not null && figure.Token.Symbol != "majority"))
+        if (read.Purpose != CountPurpose.Vote || (read.Amount is not null && figure.Token.Symbol != "majority"))
             return read;
         var name = ParsedText.Of(figure.Token.Symbol == "special" ? "special resolution" : figure.Token.Text).Stems;
         foreach (var other in (read.Amount is null ? rules.All : _definitions).Where(p => p != read.Source))
@@ -246,7 +247,7 @@ internal sealed class StatedCountReader(RuleIndex rules)
             var meant = Read(other, text, given);
             var opensWithName = at <= 1 && other.Stems[0] is "a" or "the" or "majority";
             if (read.Amount is null || (meant.Amount == read.Amount ? read.Of == null : opensWithName))
-                return meant with { Source = read.Source, Purpose = Purpose.Vote, ForumScore = read.ForumScore, Definition = other };
+                return meant with { Source = read.Source, Purpose = CountPurpose.Vote, ForumScore = read.ForumScore, Definition = other };
         }
         return read;
     }

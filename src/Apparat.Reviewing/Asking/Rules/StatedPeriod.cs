@@ -12,7 +12,7 @@ internal sealed record StatedPeriod(RuleSentence Source, NoticeLength Least, Not
 {
     private const int Longest = 1000;
 
-    public override Answer AsAnswer => Answer.Of(Least.NominalDays);
+    public override CanonicalAnswer AsAnswer => CanonicalAnswer.Of(Least.NominalDays);
 
     /// <summary>Whether it is the time to hand something in, and not the time to tell everybody.</summary>
     public bool IsHandedIn { get; init; }

@@ -8,7 +8,7 @@ using Apparat.Tallying;
 namespace Apparat.Reviewing.Asking;
 
 /// <summary>The steps that count people: the signatures, the quorum and the majority. Their figures are those of the <see cref="DecisionList"/>.</summary>
-internal sealed class CountSteps(VoteRules vote)
+internal sealed class CountSteps(DecisionSentences vote)
 {
     private readonly RuleIndex _rules = vote.Rules;
     private readonly Inquiry _asked = vote.Asked;
@@ -47,25 +47,25 @@ internal sealed class CountSteps(VoteRules vote)
         );
         var needsMeeting = _matter is null || (vote.OnlyMeeting == Subject.Special && _asked.Forum == Forum.Members);
         if (petition is { Count: { } signatures })
-            yield return new(Due.Proposal, $"To propose it as members, hand in signatures: {Heads(signatures)}.", petition.Source)
+            yield return new(StepTiming.Proposal, $"To propose it as members, hand in signatures: {Heads(signatures)}.", petition.Source)
             {
                 Count = signatures,
             };
         else if (needsMeeting && vote.Decisions.For(InquiryKind.Signatures, null) is { Count: { } count } call)
-            yield return new(Due.Proposal, $"To demand a special meeting, hand in signatures: {Heads(count)}.", call.Sources)
+            yield return new(StepTiming.Proposal, $"To demand a special meeting, hand in signatures: {Heads(count)}.", call.Sources)
             {
                 Count = count,
             };
         else if (_matter is null)
-            yield return new(Due.Proposal, "Ask for the meeting as the clause says.", vote.Power[0]);
+            yield return new(StepTiming.Proposal, "Ask for the meeting as the clause says.", vote.Power[0]);
         else if (proposers is [var first, ..])
-            yield return new(Due.Proposal, $"Have it proposed{SayByWhom(first)}.", first);
+            yield return new(StepTiming.Proposal, $"Have it proposed{SayByWhom(first)}.", first);
         else if (
             vote.IsOusting
             && vote.Find(Duty.Propose).Except(vote.Power).FirstOrDefault(p => _rules.Duties[p][Duty.Propose] >= DutyReader.Likely)
                 is { } start
         )
-            yield return new(Due.Proposal, $"Have it proposed: {LooseEnds.Quote(start, StepPhrase.Proposing)}.", start);
+            yield return new(StepTiming.Proposal, $"Have it proposed: {UnexplainedClauseSteps.Quote(start, StepPhrase.Proposing)}.", start);
     }
 
     public ProcedureStep Gather()
@@ -74,7 +74,7 @@ internal sealed class CountSteps(VoteRules vote)
         var have = $"{(vote.IsByBallot ? "If it goes to a meeting, have" : "Have")} a quorum of {Body}";
         if (own.Count is { } higher && higher.InWords != usual.Count?.InWords)
             return new(
-                Due.AtTheVote,
+                StepTiming.AtTheVote,
                 $"{have} for this vote: {Heads(higher)}{(usual.HasFigure ? ", in place of the usual quorum" : "")}.",
                 own.Sources
             )
@@ -82,16 +82,16 @@ internal sealed class CountSteps(VoteRules vote)
                 Count = higher,
             };
         if (IsExcepted)
-            return new(Due.AtTheVote, $"{have}. The usual one does not hold for this vote.", usual.Sources);
+            return new(StepTiming.AtTheVote, $"{have}. The usual one does not hold for this vote.", usual.Sources);
         if (usual.Count is not { } count)
             return usual.Sources.Concat(Uncounted).FirstOrDefault() is { } formula
                 ? new(
-                    Due.AtTheVote,
-                    $"{have}. The clause says {LooseEnds.Quote(formula, StepPhrase.OwnQuorum, StepPhrase.Turnout)}.",
+                    StepTiming.AtTheVote,
+                    $"{have}. The clause says {UnexplainedClauseSteps.Quote(formula, StepPhrase.OwnQuorum, StepPhrase.Turnout)}.",
                     formula
                 )
                 : new(
-                    Due.AtTheVote,
+                    StepTiming.AtTheVote,
                     usual.IsGiven
                         ? $"The rules set no quorum of {Body}. Check your law."
                         : $"Apparat found no quorum of {Body}. Check the document and your law."
@@ -103,7 +103,7 @@ internal sealed class CountSteps(VoteRules vote)
                 ? [rule]
                 : [];
         return new(
-            Due.AtTheVote,
+            StepTiming.AtTheVote,
             $"{have}: {Heads(count)}.{SayWho(usual)}{string.Concat(special.Select(r => $" At a special meeting: {Heads(r.Count!)}."))}",
             [.. (own.Count is null ? usual : own).Sources, .. special.SelectMany(r => r.Sources)]
         )
@@ -123,7 +123,7 @@ internal sealed class CountSteps(VoteRules vote)
                 : own;
         var where =
             vote.IsByBallot ? " by ballot"
-            : vote.Meetings is [_, ..] kinds ? $" at {Writing.List(kinds.Select(VoteRules.NameOf), "or")}"
+            : vote.Meetings is [_, ..] kinds ? $" at {Writing.List(kinds.Select(DecisionSentences.NameOf), "or")}"
             : "";
         var needs =
             majority.Count is { } count
@@ -132,7 +132,7 @@ internal sealed class CountSteps(VoteRules vote)
             : "The clause states no majority.";
         needs += vote.Fact.Certainty == Certainty.PleaseCheck ? " Please check that against the clause." : "";
         yield return new(
-            Due.AtTheVote,
+            StepTiming.AtTheVote,
             $"Put it to {Body}{where}. {needs}{(vote is { TakesBothBodies: true, SecondVote: null } ? " Another body may have a say too." : "")}",
             [vote.Power[0], .. majority.Sources.Take(1)]
         )
@@ -145,26 +145,30 @@ internal sealed class CountSteps(VoteRules vote)
     /// <summary>Those whom an answer of the page names.</summary>
     public string Who(RuleQuestion question, string conjunction) =>
         _rules.Page[question].Answer is var answer
-            ? Writing.List(Answers.RolesIn(answer.Value).Select(role => new PageWording(_rules.Page.Names).Name(role, answer)), conjunction)
+            ? Writing.List(
+                AnswerParser.RolesIn(answer.Value).Select(role => new PageWording(_rules.Page.Names).Name(role, answer)),
+                conjunction
+            )
             : "";
 
     // The page does not know how many of the members it takes, or which other body.
     private string SayByWhom(RuleSentence proposing) =>
         _rules.Page[AmendmentProposedBy].Answer.Value is var who
         && !proposing.Text.EndsWith(':')
-        && (who.Names(Roles.Members) || who.Names(Roles.Committee))
-            ? $": {LooseEnds.Quote(proposing, StepPhrase.Proposing)}"
+        && (who.Names(AnswerRoles.Members) || who.Names(AnswerRoles.Committee))
+            ? $": {UnexplainedClauseSteps.Quote(proposing, StepPhrase.Proposing)}"
             : $" by {Who(AmendmentProposedBy, "or")}";
 
     private IEnumerable<StatedCount> Requests =>
         _rules.Requirements.Where(r =>
-            r is { Purpose: Purpose.Request, Source.IsOfCommittee: false } && r.ForumScore * _asked.ForumScore >= 0
+            r is { Purpose: CountPurpose.Request, Source.IsOfCommittee: false } && r.ForumScore * _asked.ForumScore >= 0
         );
 
     // The figure of a quorum is not all of it where some of those present must be officers.
     private static string SayWho(MeetingRule quorum) =>
-        quorum.Sources is [var source, ..] && (quorum.Unread.Contains(Proviso.CertainPeople) || Topic.OfficersNeeded.IsIn(source.Text))
-            ? $" The clause says {LooseEnds.Quote(source, StepPhrase.OwnQuorum, StepPhrase.Turnout)}."
+        quorum.Sources is [var source, ..]
+        && (quorum.Unread.Contains(CountProviso.CertainPeople) || ByLawTopic.OfficersNeeded.IsIn(source.Text))
+            ? $" The clause says {UnexplainedClauseSteps.Quote(source, StepPhrase.OwnQuorum, StepPhrase.Turnout)}."
             : "";
 
     private string Heads(RequiredCount count) =>

@@ -9,7 +9,7 @@ internal static partial class CrossReferences
 {
     private const int MostSentences = 12;
 
-    [GeneratedRegex(@"^((,|,? and|,? or| to) (?<numeral>\d+(\.\d+)*)\b)*", Proof.Words, Timeout.Infinite)]
+    [GeneratedRegex(@"^((,|,? and|,? or| to) (?<numeral>\d+(\.\d+)*)\b)*", ProofreadDocument.Words, Timeout.Infinite)]
     private static partial Regex RestOfList { get; }
 
     /// <summary>The first sentences of each part that a sentence names. Of several parts with one number, the nearest is meant.</summary>
@@ -18,7 +18,7 @@ internal static partial class CrossReferences
         var text = sentence.Sentence.Text;
         var parts = rules.All.OrderBy(p => Math.Abs(p.Index - sentence.Index)).SelectMany(PartsOf).Distinct();
         return from reference in CitedNumber.In(text, "")
-            where reference.Target != Target.AnotherDocument || !sentence.Says.Contains(StepPhrase.Statute)
+            where reference.Target != ReferencedDocument.AnotherDocument || !sentence.Says.Contains(StepPhrase.Statute)
             let rest = RestOfList.Match(text[(text.IndexOf(reference.Text, StringComparison.Ordinal) + reference.Text.Length)..])
             from numerals in rest.Groups["numeral"].Captures.Select(more => more.Value.Split('.')).Prepend(reference.Numerals)
             from part in parts
@@ -30,9 +30,9 @@ internal static partial class CrossReferences
             select referred;
     }
 
-    private static IEnumerable<Division> PartsOf(RuleSentence sentence) => sentence.Sentence.Clause.Division?.Path ?? [];
+    private static IEnumerable<NumberedDivision> PartsOf(RuleSentence sentence) => sentence.Sentence.Clause.Division?.Path ?? [];
 
     // Outermost first: IV, 3, a.
-    private static string[] NumeralsOf(Division part) =>
-        [.. part.IsDotted || part.Parent is null ? [] : NumeralsOf(part.Parent), .. Numerals.Split(part.Numeral)];
+    private static string[] NumeralsOf(NumberedDivision part) =>
+        [.. part.IsDotted || part.Parent is null ? [] : NumeralsOf(part.Parent), .. ClauseNumerals.Split(part.Numeral)];
 }

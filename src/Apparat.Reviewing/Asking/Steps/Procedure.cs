@@ -5,7 +5,7 @@ using Apparat.Reviewing.Page;
 namespace Apparat.Reviewing.Asking;
 
 /// <summary>
-/// The steps to change the rules, remove somebody or force a meeting: at most seven, from <see cref="Notices"/> and
+/// The steps to change the rules, remove somebody or force a meeting: at most seven, from <see cref="NoticeSteps"/> and
 /// <see cref="CountSteps"/>, and a line with the further clauses that bear on the vote.
 /// </summary>
 /// <param name="Forum">Who decides.</param>
@@ -36,7 +36,10 @@ internal sealed record Procedure(Forum Forum, IReadOnlyList<RuleSentence> Ground
         {
             Subject.Amend => (!page[MembersAmend].Answer.Value.IsSilent, !page[BoardAmends].Answer.Value.IsSilent),
             Subject.Remove => (!page[MembersRemove].Answer.Value.IsSilent, !page[BoardRemoves].Answer.Value.IsSilent),
-            Subject.Expel => (page[ExpelledBy].Answer.Value.Names(Roles.Members), page[ExpelledBy].Answer.Value.Names(Roles.Board)),
+            Subject.Expel => (
+                page[ExpelledBy].Answer.Value.Names(AnswerRoles.Members),
+                page[ExpelledBy].Answer.Value.Names(AnswerRoles.Board)
+            ),
             _ => (true, false),
         };
         return board && (!members || asked == Forum.Board) ? Forum.Board : Forum.Members;
@@ -46,7 +49,7 @@ internal sealed record Procedure(Forum Forum, IReadOnlyList<RuleSentence> Ground
     /// <param name="inquiry">Its matter is "amend", "remove", "expel" or "call", and its forum is that of <see cref="ForumFor"/>.</param>
     public static Procedure For(RuleIndex rules, Inquiry inquiry)
     {
-        var purpose = inquiry.Matter == Subject.Call ? Purpose.Request : Purpose.Vote;
+        var purpose = inquiry.Matter == Subject.Call ? CountPurpose.Request : CountPurpose.Vote;
         var fact =
             inquiry.Matter == Subject.Expel ? rules.Page[ExpelledBy]
             : (ForumForOfficer(rules, inquiry) ?? ForumForOfficer(rules, inquiry with { Forum = Forum.Unknown })) == inquiry.Forum
@@ -68,38 +71,41 @@ internal sealed record Procedure(Forum Forum, IReadOnlyList<RuleSentence> Ground
                 Question =
                     $"Who can change these rules? Apparat's guess is {rules.NameOf(inquiry.Forum)} ({rules.Cite(power[0])}). Confirm or correct that on the page of rules, and it gives the steps.",
             };
-        var vote = new VoteRules(rules, inquiry with { WantsNumber = true, Stems = [], Asking = [] }, power)
+        var vote = new DecisionSentences(rules, inquiry with { WantsNumber = true, Stems = [], Asking = [] }, power)
         {
             Fact = fact,
             TakesBothBodies =
                 inquiry.Matter == Subject.Amend
-                    ? !Adopter.IsPlain(rules.Page)
+                    ? !SoleAdopterChecker.IsPlain(rules.Page)
                     : inquiry.Matter != Subject.Call && MayTakeBothBodies(inquiry.Forum, power),
         };
-        var deadlines = new OwnDeadlines(vote);
-        var (notices, decision) = (new Notices(vote, deadlines), new CountSteps(vote));
+        var deadlines = new DecisionDeadlines(vote);
+        var (notices, decision) = (new NoticeSteps(vote, deadlines), new CountSteps(vote));
         // The notice and quorum of a meeting are known only for the members and the board.
         List<ProcedureStep> steps = IsOfThirdBody(fact)
             ?
             [
                 .. notices.OfTheMatter().Where(step => vote.Core.Contains(step.Sources[0])),
                 new(
-                    Due.AtTheVote,
-                    $"Put it to {decision.Who(fact.Question, "or")}: {LooseEnds.Quote(power[0], StepPhrase.Decides)}.",
+                    StepTiming.AtTheVote,
+                    $"Put it to {decision.Who(fact.Question, "or")}: {UnexplainedClauseSteps.Quote(power[0], StepPhrase.Decides)}.",
                     power[0]
                 ),
             ]
             : [.. decision.Propose(), .. notices.OfTheMatter(), .. notices.OfTheMeeting(), decision.Gather(), .. decision.Vote()];
-        steps.AddRange(new Hurdles(vote, decision, notices, steps).Find());
+        steps.AddRange(new HearingAndApprovalSteps(vote, decision, notices, steps).Find());
         // An appeal gives way first. What does not fit is still named in the last line, but another hurdle joins the step of the vote.
-        var all = steps.Concat(new LooseEnds(vote, deadlines, notices, steps).Find()).OrderBy(step => step.Duty == Duty.Appeal).ToList();
+        var all = steps
+            .Concat(new UnexplainedClauseSteps(vote, deadlines, notices, steps).Find())
+            .OrderBy(step => step.Duty == Duty.Appeal)
+            .ToList();
         steps = [.. all.Take(MostSteps)];
         if (
-            all.Skip(MostSteps).FirstOrDefault(step => step.Due == Due.Besides) is { } hurdle
-            && steps.FindLastIndex(step => step.Due == Due.AtTheVote) is var at
+            all.Skip(MostSteps).FirstOrDefault(step => step.Due == StepTiming.Besides) is { } hurdle
+            && steps.FindLastIndex(step => step.Due == StepTiming.AtTheVote) is var at
         )
             steps[at] = steps[at] with { Text = $"{steps[at].Text} {hurdle.Text}", Sources = [.. steps[at].Sources, .. hurdle.Sources] };
-        steps.Add(FurtherReading.Of(vote, [.. steps.SelectMany(step => step.Sources)], isOfMeeting: !IsOfThirdBody(fact)));
+        steps.Add(FurtherReadingStep.Of(vote, [.. steps.SelectMany(step => step.Sources)], isOfMeeting: !IsOfThirdBody(fact)));
         return new(
             inquiry.Forum,
             power,
@@ -134,8 +140,8 @@ internal sealed record Procedure(Forum Forum, IReadOnlyList<RuleSentence> Ground
             asked.Matter == Subject.Remove && fits && own.Count > 0 && !own.Intersect(usual).Any()
         );
         return !isApart ? null
-            : who.Names(Roles.Board) && (asked.Forum == Forum.Board || !who.Names(Roles.Members)) ? Forum.Board
-            : who.Names(Roles.Members) ? Forum.Members
+            : who.Names(AnswerRoles.Board) && (asked.Forum == Forum.Board || !who.Names(AnswerRoles.Members)) ? Forum.Board
+            : who.Names(AnswerRoles.Members) ? Forum.Members
             : null;
 
         static bool IsOnOfficers(RuleSentence sentence) => sentence.Terms.Whole.Has(Term.Officer, Term.Officers, Term.Office);
@@ -143,8 +149,8 @@ internal sealed record Procedure(Forum Forum, IReadOnlyList<RuleSentence> Ground
 
     private static bool IsOfThirdBody(PageFact power) =>
         power is { Question.Kind: AnswerKind.Who, Answer.Value: { IsSilent: false } who }
-        && !who.Names(Roles.Members)
-        && !who.Names(Roles.Board);
+        && !who.Names(AnswerRoles.Members)
+        && !who.Names(AnswerRoles.Board);
 
     private static bool AsksOfOfficer(Inquiry asked) => FindWhom(asked).Intersect(ParsedText.Of("officer chair president").Stems).Any();
 

@@ -4,7 +4,7 @@ using Apparat.English;
 namespace Apparat.Reviewing.Asking;
 
 /// <summary>When a step is due. The steps come in this order.</summary>
-internal enum Due
+internal enum StepTiming
 {
     Proposal,
 
@@ -24,7 +24,7 @@ internal enum Due
 }
 
 /// <summary>One thing to do, with the sentences of the document that ask for it.</summary>
-internal sealed record ProcedureStep(Due Due, string Text, params IReadOnlyList<RuleSentence> Sources)
+internal sealed record ProcedureStep(StepTiming Due, string Text, params IReadOnlyList<RuleSentence> Sources)
 {
     /// <summary>What it sees to, where another step might say that again.</summary>
     public Duty? Duty { get; init; }
@@ -44,7 +44,7 @@ internal sealed record ProcedureStep(Due Due, string Text, params IReadOnlyList<
         var places = Sources.Select(rules.Cite).Distinct().ToList();
         return this with
         {
-            Text = Due == Due.Reading || places.Count == 0 ? Text : $"{Text} [{Writing.Capital(string.Join("; ", places))}]",
+            Text = Due == StepTiming.Reading || places.Count == 0 ? Text : $"{Text} [{Writing.Capital(string.Join("; ", places))}]",
             Clauses =
             [
                 .. Sources

@@ -88,7 +88,7 @@ internal readonly record struct StatedAmount(decimal Value, string Unit, int At)
     {
         for (var next = at + 1; next < Math.Min(stems.Length, at + 1 + MostAdjectives); next++)
         {
-            if (Stemming.Number(stems[next]) is not null)
+            if (StemTokenizer.Number(stems[next]) is not null)
                 next++;
             else if (stems[next] is "work" or "busines" && stems.ElementAtOrDefault(next + 1) == "day")
                 return "working day";

@@ -4,24 +4,26 @@ using Apparat.Recounting.Tables;
 namespace Apparat.MemberLists;
 
 /// <summary>One member or guest. Somebody who is listed again has several rows, and so have joint owners with one vote.</summary>
-internal sealed class ListedPerson(PersonRow row, DoorMark mark, bool isGuest)
+internal sealed class ListedPerson(PersonRow row, AttendanceMark mark, bool isGuest)
 {
     public List<PersonRow> Rows { get; } = [row];
 
     public PersonRow Row => Rows[0];
 
-    public DoorMark Mark { get; private set; } = mark;
+    public AttendanceMark Mark { get; private set; } = mark;
 
-    public bool IsGuest { get; private set; } = isGuest || mark == DoorMark.Guest;
+    public bool IsGuest { get; private set; } = isGuest || mark == AttendanceMark.Guest;
 
-    public bool IsHere => Mark is DoorMark.Yes or DoorMark.Guest;
+    public bool IsHere => Mark is AttendanceMark.Yes or AttendanceMark.Guest;
 
     public bool VotesInPerson => IsHere && !IsGuest;
 
     /// <summary>What makes two names the same. The surname may stand first.</summary>
     public static string KeyOf(string name)
     {
-        var key = name.All(c => char.IsAsciiLetterOrDigit(c) || c == ' ') ? name.ToLowerInvariant() : Spoken(PersonName.Parts(name));
+        var key = name.All(c => char.IsAsciiLetterOrDigit(c) || c == ' ')
+            ? name.ToLowerInvariant()
+            : Spoken(PersonNameNormaliser.Parts(name));
         return string.Join(
             ' ',
             key.Split(' ', StringSplitOptions.RemoveEmptyEntries).Where(word => word != "dr").Order(StringComparer.Ordinal)

@@ -1,0 +1,78 @@
+using Apparat.Reporting;
+using Spectre.Console;
+using Paragraph = Apparat.Reporting.Paragraph;
+using Table = Apparat.Reporting.Table;
+
+namespace Apparat.Cli;
+
+/// <summary>Draws a report on a screen, with colour and ruled tables.</summary>
+internal sealed class ColourReportRenderer(TextWriter screen)
+{
+    private readonly IAnsiConsole _console = AnsiConsole.Create(new() { Out = new AnsiConsoleOutput(screen) });
+
+    public void Draw(Report report)
+    {
+        Line("bold", report.Title);
+        foreach (var line in report.Lead)
+            Line("", line);
+        foreach (var section in report.Sections)
+        {
+            _console.WriteLine();
+            Line("bold", section.Heading);
+            foreach (var block in section.Blocks)
+                Draw(block);
+        }
+        _console.WriteLine();
+        foreach (var line in report.Colophon)
+            Line("dim", line);
+    }
+
+    private void Draw(Block block)
+    {
+        switch (block)
+        {
+            case Table table:
+                Draw(table);
+                break;
+            case Chart chart:
+                Draw(chart.Data with { Caption = chart.Title });
+                break;
+            case Items items:
+                foreach (var item in items.Texts)
+                    Line("", $"- {item}");
+                break;
+            case Callout callout:
+                _console.MarkupLine($"[yellow]{Text(callout.Text)}[/] {Text(callout.More)}");
+                break;
+            case Folded folded:
+                Line("", folded.Summary);
+                foreach (var inner in folded.Blocks)
+                    Draw(inner);
+                break;
+            case Paragraph paragraph:
+                Line("", paragraph.Text);
+                break;
+        }
+    }
+
+    private void Draw(Table table)
+    {
+        Line("dim", table.Caption);
+        var ruled = new Spectre.Console.Table { Border = TableBorder.Rounded };
+        foreach (var column in table.Columns)
+            ruled.AddColumn(
+                new Spectre.Console.TableColumn(Text(column.Heading))
+                {
+                    Alignment = column.IsNumber ? Justify.Right : Justify.Left,
+                    NoWrap = column.IsNumber,
+                }
+            );
+        foreach (var row in table.Rows)
+            ruled.AddRow([.. row.Select(c => Text(c.Text))]);
+        _console.Write(ruled);
+    }
+
+    private void Line(string style, string text) => _console.MarkupLine(style.Length == 0 ? Text(text) : $"[{style}]{Text(text)}[/]");
+
+    private static string Text(string text) => Markup.Escape(Terminal.Clean(text));
+}

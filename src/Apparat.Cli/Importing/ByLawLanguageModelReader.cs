@@ -1,0 +1,36 @@
+using System.CommandLine;
+
+namespace Apparat.Cli.Importing;
+
+/// <summary>Lets a language model read by-laws, if the user names one or hands in its reply.</summary>
+internal sealed class ByLawLanguageModelReader(Terminal terminal)
+{
+    public LanguageModelOptions Options { get; } = new(terminal, "by-laws");
+
+    /// <summary>The one line on how to get the better reading.</summary>
+    public static string Offer(string documents) =>
+        $"A language model finds more. To copy the request for one: apparat rules {documents} --request";
+
+    /// <summary>The same below a line that ends in the command <c>rules</c>.</summary>
+    public const string OfferAfterRules = "A language model finds more. For the request to copy, add --request to that command.";
+
+    /// <summary>The document with the reading of the model that is named, if any. An unchanged document is not sent twice.</summary>
+    public ByLawDocument Read(ByLawDocument byLaws, ParseResult parse, CancellationToken cancel)
+    {
+        if (Options.Model(parse) is not { } model)
+            return byLaws;
+        var name = byLaws.Draft.Source.Document.FileName;
+        if (byLaws.ReadBy is not { } earlier || (earlier.Length > 0 && earlier != model))
+            return Take(byLaws, Options.Ask(model, byLaws.Request, name, cancel), model, cancel);
+        terminal.Say($"Using the saved reading of {name}. Nothing was sent.");
+        return byLaws;
+    }
+
+    public ByLawDocument Take(ByLawDocument byLaws, string reply, string? model, CancellationToken cancel)
+    {
+        var file = new DocumentLoader(terminal);
+        var read = file.TrySave(byLaws.WithReply(reply, model, terminal.Say, cancel), cancel);
+        file.SaySaved(byLaws, read);
+        return read;
+    }
+}

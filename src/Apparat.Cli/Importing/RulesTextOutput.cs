@@ -1,0 +1,55 @@
+using System.Text;
+using Apparat.English;
+using Apparat.Linting.Reviews;
+
+namespace Apparat.Cli.Importing;
+
+internal static class RulesTextOutput
+{
+    private const int Width = 112;
+    private const int Margin = 4;
+
+    public static string Of(Terminal terminal, RulesSheet sheet, bool withQuotes)
+    {
+        var text = new StringBuilder();
+        var labels = sheet.Sections.SelectMany(section => section.Lines).Select(line => line.Certainty).Append(RulesSheet.PleaseCheck);
+        var indent = new string(' ', Margin + labels.Max(label => label.Length));
+        Wrap(terminal, text, sheet.Title, "", "");
+        Line(sheet.WhoIsWho);
+        foreach (var section in sheet.Sections)
+        {
+            text.Append('\n').Append(section.Title).Append('\n');
+            foreach (var line in section.Lines)
+                Line(line);
+        }
+        Wrap(terminal, text.Append('\n'), "“Please check” is Apparat's best guess. This is not legal advice.", "", "");
+        return text.ToString();
+
+        void Line(SheetLine line)
+        {
+            Wrap(
+                terminal,
+                text,
+                line.Citation.Length > 0 ? $"{line.Text} [{line.Citation}]" : line.Text,
+                $"  {line.Certainty}".PadRight(indent.Length),
+                indent
+            );
+            foreach (var quote in withQuotes ? line.Quotes : [])
+                Wrap(terminal, text, $"“{quote}”", indent + "> ", indent + "> ");
+        }
+    }
+
+    /// <summary>The few things that are most worth a check, each with its clause. Empty if nothing is open.</summary>
+    public static string ToCheck(Terminal terminal, List<string> things, string documents)
+    {
+        if (things.Count == 0)
+            return "";
+        var text = new StringBuilder("\nWorth checking\n");
+        foreach (var (index, thing) in things.Index())
+            Wrap(terminal, text, thing, $"  {index + 1}. ", "     ");
+        return text.Append($"To answer with one key each, run this in a terminal: apparat rules {documents}\n").ToString();
+    }
+
+    private static void Wrap(Terminal terminal, StringBuilder text, string words, string first, string further) =>
+        Writing.Wrap(text, words, terminal.Fit(Width), first, further);
+}

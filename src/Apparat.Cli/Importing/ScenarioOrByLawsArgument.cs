@@ -1,0 +1,44 @@
+using System.CommandLine;
+using Apparat.Model;
+
+namespace Apparat.Cli.Importing;
+
+/// <summary>The argument of a command that takes a scenario, or by-laws as <c>lint</c> does.</summary>
+internal sealed class ScenarioOrByLawsArgument(Terminal terminal)
+{
+    private readonly Argument<string[]> names = SharedOptions.Completed(
+        new Argument<string[]>("file")
+        {
+            Description =
+                $"By-laws ({DocumentLoader.Formats}) or a scenario: a name as in the examples, a folder, a .yaml file, or - for standard input.",
+            Arity = ArgumentArity.OneOrMore,
+        }
+    );
+    private readonly DocumentOptions options = new();
+
+    public void AddTo(Command command)
+    {
+        command.Arguments.Add(names);
+        options.AddTo(command);
+    }
+
+    /// <summary>The first document, as it can be typed; null for a scenario.</summary>
+    public string? Document(ParseResult parse) =>
+        parse.GetValue(names) is [var name, ..] && ScenarioSearch.IsDocument(name) ? ImportSummary.Typed(name) : null;
+
+    public Scenario Load(ParseResult parse, CancellationToken cancel)
+    {
+        var files = parse.GetValue(names)!;
+        if (files is [var name] && !ScenarioSearch.IsDocument(name))
+        {
+            options.RefuseAny(parse);
+            return ScenarioFile.Load(name);
+        }
+        if (files.Length > 1 && !options.AreTogether(parse))
+            throw new UsageException("Name one scenario or document. To read several documents as one set of rules, add --together.");
+        var draft = new DocumentLoader(terminal).Open(files, options.Read(parse), cancel).Draft;
+        terminal.SayAll(draft.Notices);
+        terminal.Say($"This rests on how Apparat read the document. To check that: apparat rules {ImportSummary.Typed(files[0])}");
+        return draft.Scenario;
+    }
+}

@@ -1,0 +1,58 @@
+using System.Text.RegularExpressions;
+using Apparat.Documents;
+
+namespace Apparat.Cli;
+
+/// <summary>Knows the files that this or an earlier release wrote, by their content.</summary>
+internal static partial class OwnOutputDetector
+{
+    private const RegexOptions Options = RegexOptions.ExplicitCapture;
+    private const int LettersAtAnEnd = 20_000;
+
+    // JSON, SARIF, a badge, JUnit, and annotations for GitHub.
+    [GeneratedRegex(
+        """\A(\{\s*"schema": ?"apparat/lint/|\{\s*"\$schema": ?"[^"]*sarif[^\]]*?"driver": ?\{\s*"name": ?"Apparat"|"""
+            + """\{"schemaVersion":1,"label":"charter",|<\?xml[^>]*>\s*<testsuites( />|>\s*<testsuite [^>]*>\s*<testcase [^>]* name="(can be read|[A-Z]{3}[0-9]{3}))|"""
+            + """::(error|warning|notice) file=.*,title=[A-Z]{3}[0-9]{3})""",
+        Options,
+        Timeout.Infinite
+    )]
+    private static partial Regex ReportForPrograms { get; }
+
+    // In Markdown the verdict or an error; in text a finding, an alert, the verdict, the summary, or the title of a review.
+    [GeneratedRegex(
+        @"\A(## Not read: |## .*\n\n(> .*\n\n)*.+: (no findings|[0-9]+ (error|warning|note))|[A-Z]{3}[0-9]{3} (error|warning|note|accepted)|! |Summary\n"
+            + @"|.+: no findings; |Apparat could not judge: |(.{90,}\n)*.+\n(! .*\n(  .*\n)*)*(Apparat (found \w+|is not sure of any) weak point"
+            + @"|(.+\n){0,3}.*(rules\s+(can\s+be\s+changed|are\s+voted\s+on)\s+by|who\s+can\s+change\s+the\s+rules\.)))",
+        Options,
+        Timeout.Infinite
+    )]
+    private static partial Regex FirstLinesOfReport { get; }
+
+    [GeneratedRegex(
+        @"([Nn]ot legal advice\.( Check the quoted .*)?(\n  Rules switched off: .*)?(\n    .*)*|\n- APP[0-9]{3}, line .*|\n[0-9]+ (scenarios|sets of rules): .*)\n+\z",
+        Options,
+        Timeout.Infinite
+    )]
+    private static partial Regex LastLinesOfReport { get; }
+
+    /// <summary>Pages say so in their head; those of version 0.1.0 only in their last lines.</summary>
+    public static bool IsPage(string file) =>
+        TextOf(file) is var text
+        && (
+            text.Contains("<meta name=\"generator\" content=\"Apparat")
+            || (text.Contains("<p>Apparat ") && text.Contains("; results version "))
+        );
+
+    /// <summary>Whether <c>lint --out</c> wrote a file. Text must also end as a report does, since people paste reports into their own papers.</summary>
+    public static bool IsReport(string file)
+    {
+        var text = TextOf(file).ReplaceLineEndings("\n");
+        var (start, end) = (text[..Math.Min(LettersAtAnEnd, text.Length)], text[Math.Max(0, text.Length - LettersAtAnEnd)..]);
+        return ReportForPrograms.IsMatch(start) || (FirstLinesOfReport.IsMatch(start) && LastLinesOfReport.IsMatch(end));
+    }
+
+    // A pipe has no length, and reading it would wait for ever.
+    private static string TextOf(string file) =>
+        SafeFileSaver.Target(file).Length is > 0 and <= DocumentReader.MostBytes ? File.ReadAllText(file) : "";
+}

@@ -1,0 +1,53 @@
+using Apparat.Documents.Formats;
+using Apparat.Documents.Structure;
+
+namespace Apparat.Documents;
+
+/// <summary>Tells English from other languages by their most common words.</summary>
+internal static class EnglishDetector
+{
+    private const int MostLines = 1000;
+    private const int FewestLetters = 100;
+
+    private static readonly HashSet<string> English = ProseHeuristics.Set("the of and to shall be by or may must are with elects appoints");
+
+    private static readonly (string Name, HashSet<string> Words)[] Others =
+    [
+        ("German", ProseHeuristics.Set("der die das und ist von mit wird den dem durch")),
+        ("French", ProseHeuristics.Set("le les et est du par une sont au pour dans")),
+        ("Spanish", ProseHeuristics.Set("el los las y por una será sus del")),
+        ("Italian", ProseHeuristics.Set("il di che è della dei sono gli dal")),
+        ("Portuguese", ProseHeuristics.Set("os do da em não uma dos pelo ao")),
+        ("Dutch", ProseHeuristics.Set("het een van wordt zijn door voor worden")),
+    ];
+
+    /// <summary>In English by-laws a few words make up about a quarter of the text.</summary>
+    public static bool IsEnglish(List<string> words) => 20 * words.Count(English.Contains) >= Math.Max(1, words.Count);
+
+    public static void RequireEnglish(ExtractedLineCollector extraction)
+    {
+        if (RefuseOthers(extraction))
+            throw extraction.Refusal(
+                DocumentProblem.OtherLanguage,
+                "has no English sentences, and Apparat reads only English: use an English text of the by-laws"
+            );
+    }
+
+    /// <summary>Refuses a text in another language that it knows. True if the text does not look like English either.</summary>
+    public static bool RefuseOthers(ExtractedLineCollector extraction)
+    {
+        var step = (extraction.Lines.Count / MostLines) + 1;
+        var words = extraction.Lines.Where((_, i) => i % step == 0).SelectMany(line => line.Text.Split(' ')).ToList();
+        if (IsEnglish(words) || words.Sum(word => word.Count(char.IsLetter)) < FewestLetters)
+            return false;
+        var (name, count) = Others
+            .Select(language => (language.Name, Count: words.Count(language.Words.Contains)))
+            .MaxBy(found => found.Count);
+        if (12 * count >= words.Count)
+            throw extraction.Refusal(
+                DocumentProblem.OtherLanguage,
+                $"seems to be in {name}, and Apparat reads only English: use a translation"
+            );
+        return true;
+    }
+}

@@ -1,0 +1,44 @@
+using UglyToad.PdfPig;
+using UglyToad.PdfPig.Annotations;
+using UglyToad.PdfPig.Content;
+using UglyToad.PdfPig.Core;
+using UglyToad.PdfPig.Tokens;
+
+namespace Apparat.Documents.Formats;
+
+/// <summary>What people add to a finished page: lines through words, and words in form fields or at an insertion mark. Comments are left out.</summary>
+internal sealed record PdfAnnotations(List<PdfPoint[]> Struck, List<(PdfPoint[] Corners, string Text)> Filled)
+{
+    private const int MostMarkings = 2000;
+
+    public static PdfAnnotations Of(PdfDocument pdf, Page page)
+    {
+        IToken? Entry(IToken? owner, string key) =>
+            (owner as DictionaryToken)?.Data.GetValueOrDefault(key) switch
+            {
+                IndirectReferenceToken reference => pdf.Structure.GetObject(reference.Data)?.Data,
+                var direct => direct,
+            };
+        var markings = new PdfAnnotations([], []);
+        foreach (var note in page.GetAnnotations().Where(note => !note.Flags.HasFlag(AnnotationFlags.Hidden)).Take(MostMarkings))
+        {
+            var entries = note.AnnotationDictionary;
+            PdfPoint[] corners = [note.Rectangle.BottomLeft, note.Rectangle.TopRight];
+            if (note.Type == AnnotationType.StrikeOut)
+                markings.Struck.AddRange(note.QuadPoints.Take(MostMarkings).Select(quad => quad.Points.ToArray()).DefaultIfEmpty(corners));
+            var text = note.Type switch
+            {
+                AnnotationType.Widget => TextOf(Entry(entries, "V") ?? Entry(Entry(entries, "Parent"), "V")),
+                AnnotationType.Caret => note.Content,
+                AnnotationType.FreeText when Entry(entries, "IT") is NameToken { Data: "FreeTextTypeWriter" or "FreeTextTypewriter" } =>
+                    note.Content,
+                _ => null,
+            };
+            if (!string.IsNullOrWhiteSpace(text))
+                markings.Filled.Add((corners, text));
+        }
+        return markings;
+    }
+
+    private static string? TextOf(IToken? value) => (value as StringToken)?.Data ?? (value as HexToken)?.Data;
+}

@@ -1,0 +1,203 @@
+using UglyToad.PdfPig.Content;
+using UglyToad.PdfPig.Core;
+
+namespace Apparat.Documents.Formats;
+
+/// <summary>A letter, or the content of a form field. Y is its base line.</summary>
+internal sealed record Glyph(string Text, double Left, double Right, double Y, double Size, bool IsBold)
+{
+    public bool IsSpace => Text is [var sign] && char.IsWhiteSpace(sign);
+
+    public bool IsCrossedBy(PdfRectangle box) =>
+        box.Top > Y + (0.18 * Size) && box.Bottom < Y + (0.42 * Size) && 2 * box.Left < Left + Right && 2 * box.Right > Left + Right;
+}
+
+/// <summary>The letters of a page that run in one direction, turned so that their lines are level.</summary>
+internal sealed class PdfPageGlyphs
+{
+    private const int MostShapes = 500;
+    private const int MostTilt = 10;
+    private const int FewestLettersForASlope = 20;
+
+    private readonly PdfPoint centre;
+    private readonly double scale;
+    private double angle;
+
+    private PdfPageGlyphs(Page page, List<Letter> letters, int degrees, double scale)
+    {
+        (centre, this.scale, angle) = (new(page.Width / 2, page.Height / 2), scale, double.DegreesToRadians(degrees));
+        (Width, Height) = degrees % 180 == 90 ? (scale * page.Height, scale * page.Width) : (scale * page.Width, scale * page.Height);
+        // A scanner lays invisible letters over its picture.
+        IsRecognised = 2 * letters.Count(letter => letter.RenderingMode == TextRenderingMode.Neither) > letters.Count;
+        Glyphs = letters.ConvertAll(Upright);
+        var tilt = Median(
+            Runs()
+                .Where(run => run.Count >= FewestLettersForASlope)
+                .Select(run => Math.Atan2(run[^1].Y - run[0].Y, run[^1].Left - run[0].Left))
+        );
+        angle += tilt;
+        if (tilt != 0)
+            Glyphs = letters.ConvertAll(Upright);
+        if (IsRecognised)
+            Glyphs = Evened();
+    }
+
+    public List<Glyph> Glyphs { get; private set; }
+
+    /// <summary>Shapes that may be bullets.</summary>
+    public List<PdfRectangle> Dots { get; private set; } = [];
+
+    public double Width { get; }
+
+    public double Height { get; }
+
+    /// <summary>Whether most letters of the page run this way, along one of its edges.</summary>
+    public bool IsMain { get; private init; }
+
+    public bool IsRecognised { get; }
+
+    public bool HasChanges { get; private set; }
+
+    public static IEnumerable<PdfPageGlyphs> Of(Page page, PdfAnnotations markings, double scale)
+    {
+        var last = 0;
+        var directions = page.Letters.Where(letter => !IsDirectionMark(letter)).ToLookup(letter => last = Direction(letter) ?? last);
+        var main = directions.Where(same => same.Key % 90 == 0).MaxBy(same => same.Count())?.Key ?? 0;
+        foreach (var degrees in directions.Select(same => same.Key).Prepend(main).Distinct())
+        {
+            var sheet = new PdfPageGlyphs(page, [.. directions[degrees]], degrees, scale) { IsMain = degrees == main };
+            sheet.Strike(page, markings);
+            if (sheet.IsMain)
+                markings.Filled.ForEach(filled => sheet.Fill(sheet.Upright(filled.Corners), filled.Text));
+            yield return sheet;
+        }
+    }
+
+    // Google Docs puts these around each word and prints them as blanks, which fill the gaps between the words.
+    private static bool IsDirectionMark(Letter letter) =>
+        letter.Value is ['\u200E' or '\u200F' or (>= '\u202A' and <= '\u202E') or (>= '\u2066' and <= '\u2069')];
+
+    // In degrees. A letter without width has none.
+    private static int? Direction(Letter letter)
+    {
+        var (x, y) = (letter.EndBaseLine.X - letter.StartBaseLine.X, letter.EndBaseLine.Y - letter.StartBaseLine.Y);
+        var degrees = double.RadiansToDegrees(Math.Atan2(y, x)) + 360;
+        var step = Math.Abs(Math.IEEERemainder(degrees, 90)) <= MostTilt ? 90 : 15;
+        return Math.Abs(x) + Math.Abs(y) > 0.01 ? step * (int)Math.Round(degrees / step) % 360 : null;
+    }
+
+    private static double Median(IEnumerable<double> values) => values.Order().ToList() is [_, ..] sorted ? sorted[sorted.Count / 2] : 0;
+
+    private PdfPoint Upright(PdfPoint point)
+    {
+        var (x, y, (sin, cos)) = (scale * (point.X - centre.X), scale * (point.Y - centre.Y), Math.SinCos(angle));
+        return new(Math.Round((Width / 2) + (x * cos) + (y * sin), 4), Math.Round((Height / 2) + (y * cos) - (x * sin), 4));
+    }
+
+    private PdfRectangle Upright(PdfPoint[] corners)
+    {
+        var turned = Array.ConvertAll(corners, Upright);
+        return new(turned.Min(p => p.X), turned.Min(p => p.Y), turned.Max(p => p.X), turned.Max(p => p.Y));
+    }
+
+    private Glyph Upright(Letter letter)
+    {
+        var start = Upright(letter.StartBaseLine);
+        var isBold = letter.FontDetails.IsBold || letter.FontName?.Contains("Bold") == true;
+        return new(letter.Value, start.X, Upright(letter.EndBaseLine).X, start.Y, Math.Max(1, scale * letter.PointSize), isBold);
+    }
+
+    // Letters that follow each other in the file and on the page. Their slope shows a tilt even where each word is set level.
+    private IEnumerable<List<Glyph>> Runs()
+    {
+        static bool Follows(Glyph before, Glyph next) =>
+            Math.Abs(next.Left - before.Right) < 2 * next.Size && Math.Abs(next.Y - before.Y) < next.Size / 2;
+        for (int start = 0, end = 1; end <= Glyphs.Count; end++)
+        {
+            if (end < Glyphs.Count && Follows(Glyphs[end - 1], Glyphs[end]))
+                continue;
+            yield return Glyphs[start..end];
+            start = end;
+        }
+    }
+
+    // Recognised words waver in size and height, and their boxes overlap, so their order in the file is kept.
+    private List<Glyph> Evened()
+    {
+        var (evened, size) = (new List<Glyph>(), Median(Glyphs.Select(glyph => glyph.Size)));
+        foreach (var run in Runs())
+        {
+            var (y, left) = (Median(run.Select(glyph => glyph.Y)), double.MinValue);
+            foreach (var glyph in run)
+            {
+                left = Math.Max(left, glyph.Left);
+                evened.Add(glyph with { Left = left, Y = y, Size = size });
+            }
+        }
+        return evened;
+    }
+
+    private void Strike(Page page, PdfAnnotations markings)
+    {
+        var shapes = page
+            .Paths.Select(path => path.GetBoundingRectangle())
+            .OfType<PdfRectangle>()
+            .Select(box => Upright([box.BottomLeft, box.TopRight]))
+            .ToList();
+        Dots = [.. shapes.Where(box => box.Height is > 2 and < 7 && Math.Abs(box.Width - box.Height) < 0.5).Take(MostShapes)];
+        var rules = shapes
+            .Where(box => box.Height < 1.6 && box.Width > 3)
+            .Take(MostShapes)
+            .Concat(markings.Struck.Take(MostShapes).Select(Upright))
+            .ToList();
+        rules.RemoveAll(JoinsFraction);
+        for (var i = 0; i < Glyphs.Count && rules.Count > 0; i++)
+        {
+            if (!rules.Exists(Glyphs[i].IsCrossedBy))
+                continue;
+            HasChanges |= !Glyphs[i].IsSpace;
+            Glyphs[i] = Glyphs[i] with { Text = "" };
+        }
+    }
+
+    /// <summary>If a rule is the bar between two numbers, puts the fraction in their place, on the line of the words around it.</summary>
+    private bool JoinsFraction(PdfRectangle bar)
+    {
+        const double WidestBar = 40;
+        // The bar stands this far above the base line, as a share of the size of the words.
+        const double Axis = 0.25;
+        if (bar.Width > WidestBar)
+            return false;
+        var near = Glyphs.FindAll(g =>
+            !g.IsSpace && g.Left > bar.Left - 1 && g.Right < bar.Right + 1 && Math.Abs(g.Y - bar.Bottom) <= g.Size
+        );
+        var (over, under) = (near.FindAll(g => g.Y > bar.Bottom), near.FindAll(g => g.Y < bar.Bottom - (g.Size / 2)));
+        if (over is [] || under is [] || !near.TrueForAll(g => g.Text is [>= '0' and <= '9']))
+            return false;
+        var at = Glyphs.IndexOf(near[0]);
+        var before = at > 0 && Math.Abs(Glyphs[at - 1].Y - bar.Bottom) < Glyphs[at - 1].Size / 2 ? Glyphs[at - 1] : null;
+        var text = $"{(before?.Text is [>= '0' and <= '9'] ? " " : "")}{Digits(over)}/{Digits(under)}";
+        Glyphs.RemoveAll(near.Contains);
+        var size = before?.Size ?? Median(Glyphs.Select(g => g.Size).Append(near[0].Size));
+        Glyphs.Insert(at, new(text, bar.Left, bar.Right, before?.Y ?? bar.Bottom - (Axis * size), size, IsBold: false));
+        return true;
+
+        static string Digits(List<Glyph> number) => string.Concat(number.OrderBy(g => g.Left).Select(g => g.Text));
+    }
+
+    private void Fill(PdfRectangle box, string text)
+    {
+        const double UsualSize = 11;
+        Glyphs.RemoveAll(glyph =>
+            glyph.Text is "_" or "…" && glyph.IsCrossedBy(new(box.Left - glyph.Size, box.Bottom, box.Right + glyph.Size, box.Top))
+        );
+        // Some programs print the value on the page as well.
+        var printed = string.Concat(Glyphs.Where(glyph => !glyph.IsSpace && glyph.IsCrossedBy(box)).Select(glyph => glyph.Text));
+        if (printed.Contains(text.Replace(" ", "")))
+            return;
+        var y = Math.Max(box.Bottom, box.Top - UsualSize);
+        var beside = Glyphs.Where(glyph => Math.Abs(glyph.Y - y) < 0.8 * glyph.Size).MinBy(glyph => Math.Abs(glyph.Y - y));
+        var size = beside?.Size ?? Glyphs.ElementAtOrDefault(Glyphs.Count / 2)?.Size ?? UsualSize;
+        Glyphs.Add(new($" {text} ", box.Left, box.Right, beside?.Y ?? y, size, IsBold: false));
+    }
+}

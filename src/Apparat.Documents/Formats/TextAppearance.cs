@@ -1,0 +1,25 @@
+namespace Apparat.Documents.Formats;
+
+/// <summary>How words are set. A format only reports this; <see cref="LineWriter"/> decides what follows from it.</summary>
+[Flags]
+internal enum TextAppearance
+{
+    Plain = 0,
+    Bold = 1,
+    Struck = 2,
+    Raised = 4,
+    Hidden = 8,
+    Unprinted = Struck | Hidden,
+}
+
+internal static class TextAppearanceExtensions
+{
+    /// <summary>Switches a feature on or off. Null leaves it as inherited.</summary>
+    public static TextAppearance With(this TextAppearance look, TextAppearance feature, bool? isOn) =>
+        isOn switch
+        {
+            true => look | feature,
+            false => look & ~feature,
+            null => look,
+        };
+}

@@ -1,0 +1,119 @@
+using System.Collections.Immutable;
+using Apparat.English;
+using Apparat.FactChecking.Essays;
+using Apparat.FactChecking.Reading;
+using Apparat.Language.Files;
+using Apparat.Model;
+using Apparat.Reporting.Claims;
+
+namespace Apparat.FactChecking.Requests;
+
+/// <summary>
+/// The marks and steps of a language model. They replace those of the built-in reader, which ticks false sentences and knows
+/// no context. Only an error that it alone sees is kept, as a doubt.
+/// </summary>
+internal sealed class ModelEssayMarker
+{
+    private const int WordsOfSentence = 20;
+
+    private readonly EssayRequest _request;
+    private readonly EssayReply _reply;
+    private readonly EssayReplyChecker _checks;
+
+    /// <exception cref="ReplyException">The reply is of no use as a whole.</exception>
+    public ModelEssayMarker(EssayRequest request, string reply)
+    {
+        (_request, _reply, _checks) = (request, new(reply), new(request));
+        _checks.RequireAnswer(_reply);
+    }
+
+    /// <summary>The reply with the code of its request, which it may have lacked.</summary>
+    public string Text
+    {
+        get
+        {
+            var heading = $"{EssayRequest.Heading}|{_request.Code}";
+            return string.Concat(_reply.Lines.Where(line => line != heading).Prepend(heading).Select(line => $"{line}\n"));
+        }
+    }
+
+    public MarkedEssay Over(MarkedEssay builtIn)
+    {
+        var (marks, number) = (_reply.Marks.ToLookup(mark => mark.Sentence), 0);
+        return builtIn with
+        {
+            IsReadByModel = true,
+            Paragraphs =
+            [
+                .. builtIn.Paragraphs.Select(paragraph => paragraph.Select(own => Mark(own, [.. marks[++number]])).ToImmutableArray()),
+            ],
+            NextSteps = [.. _reply.Steps.Where(step => _checks.FaultOf(step) is null).Take(EssayRequest.Steps).Select(Step)],
+            Notices = [.. builtIn.Notices, .. LeftOut()],
+        };
+    }
+
+    private MarkedSentence Mark(MarkedSentence builtIn, List<ReplyMarkLine> marks)
+    {
+        // An objection stands in the way of a tick even if it is left out.
+        var mayTick = marks.TrueForAll(mark => mark.Verdict == ModelVerdict.Right);
+        var sound = marks.Where(mark => _checks.FaultOf(mark) is null && (mayTick || mark.Verdict != ModelVerdict.Right));
+        if (sound.GroupBy(mark => mark.Verdict).MinBy(alike => alike.Key) is not { } gravest)
+            return Unmarked(builtIn);
+        if (gravest.Key == ModelVerdict.Right && !_checks.CoverAllYears(gravest, builtIn.Text))
+            return Unmarked(builtIn);
+        var words = gravest.Select(mark => _checks.WordsOf(mark)!).Distinct(StringComparer.Ordinal).ToList();
+        var quoted = Writing.List(words.Select(some => $"“{some}”"));
+        var isWhole = words.Exists(some => QuotedWordsFinder.Count(some) == QuotedWordsFinder.Count(builtIn.Text));
+        return gravest.Key switch
+        {
+            ModelVerdict.Wrong => Cited(SentenceMark.Contradicted, $"Look again at {quoted}."),
+            ModelVerdict.Disputed => Cited(SentenceMark.Contested, $"This concerns {quoted}."),
+            ModelVerdict.Right => Cited(SentenceMark.Supported, $"The tick covers only {quoted}."),
+            _ => Doubted(builtIn.Text, [], $"The model doubts {(isWhole ? "this" : quoted)}, but no row of the record decides it."),
+        };
+
+        MarkedSentence Cited(SentenceMark verdict, string whichWords) =>
+            new(
+                builtIn.Text,
+                verdict,
+                [.. gravest.SelectMany(mark => _checks.RowAt(mark.Row)!.Shown).Distinct()],
+                isWhole ? [] : [whichWords]
+            );
+    }
+
+    private static MarkedSentence Unmarked(MarkedSentence builtIn) =>
+        builtIn.Mark switch
+        {
+            SentenceMark.Contradicted => Doubted(
+                builtIn.Text,
+                builtIn.Facts,
+                "The model gave no mark, but Apparat's own reader takes this for an error."
+            ),
+            SentenceMark.Opinion => new(builtIn.Text, SentenceMark.Opinion, [], []),
+            _ => new(builtIn.Text, SentenceMark.Unknown, [], []),
+        };
+
+    private static MarkedSentence Doubted(string text, ImmutableArray<RecordedFact> facts, string why) =>
+        new(text, SentenceMark.Unknown, facts, [why]) { IsDoubted = true, NeedsChecking = true };
+
+    private string Step(ReplyAdviceLine step)
+    {
+        var advice = $"{EssaySentenceSplitter.Quoted(_request.Sentences[step.Sentence - 1], WordsOfSentence)}: {step.Advice}";
+        if (_checks.RowAt(step.Row) is not { Fact: var fact } row)
+            return advice;
+        var sources = fact.Grounds.Sources.Select(key => _request.Scenario.Sources.FirstOrDefault(s => s.Key == key)?.Citation() ?? key);
+        return $"{advice} {(row.IsView ? "One view" : "The record says")}: {ClaimPhrases.InASentence(fact)} [{string.Join("; ", sources)}]";
+    }
+
+    private IEnumerable<string> LeftOut()
+    {
+        var faults = _reply
+            .Marks.Select(_checks.FaultOf)
+            .Concat(_reply.Steps.Select(_checks.FaultOf))
+            .Concat(Enumerable.Repeat("an unknown form", _reply.Unreadable))
+            .OfType<string>()
+            .ToList();
+        var reasons = faults.CountBy(fault => fault, StringComparer.Ordinal).Select(reason => $"{reason.Key} ({reason.Value})");
+        return faults is [] ? [] : [$"Apparat left out {Writing.Count(faults.Count, "line")} of the reply: {string.Join("; ", reasons)}."];
+    }
+}

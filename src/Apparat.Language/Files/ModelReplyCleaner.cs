@@ -1,0 +1,50 @@
+using System.Diagnostics.CodeAnalysis;
+
+namespace Apparat.Language.Files;
+
+/// <summary>The reply of a language model cannot be used. Nothing of it was saved.</summary>
+[Experimental(ExperimentalApi.Id)]
+public sealed class ReplyException(string message) : Exception(message);
+
+/// <summary>One line of a reply, with its number there.</summary>
+internal readonly record struct ReplyLine(int Number, string Text);
+
+/// <summary>Takes the reply of a language model as untrusted text, and removes what chat programs and copying add to it.</summary>
+internal static class ModelReplyCleaner
+{
+    /// <summary>Ten times the longest reply of the trials.</summary>
+    public const int MostCharacters = 200_000;
+
+    private const int LongestLine = 2_000;
+
+    /// <summary>The lines that are not empty, without terminal codes, bullets, bold type and curly quotes.</summary>
+    /// <exception cref="ReplyException">It is empty or too long.</exception>
+    public static List<ReplyLine> Lines(string reply)
+    {
+        if (reply.Length > MostCharacters)
+            throw new ReplyException($"This reply has more than {MostCharacters:N0} characters. Copy only the model's last answer.");
+        List<ReplyLine> lines =
+        [
+            .. PlainText
+                .Of(reply)
+                .Split('\n')
+                .Select((text, index) => new ReplyLine(index + 1, Bare(text)))
+                .Where(line => line.Text.Length is > 0 and <= LongestLine),
+        ];
+        return lines.Count > 0 ? lines : throw new ReplyException("This reply is empty. Copy the model's whole answer.");
+    }
+
+    private static string Bare(string line)
+    {
+        var typed = string.Concat(line.Select(Typed)).Replace("**", "", StringComparison.Ordinal).Trim().TrimStart('>', '#', ' ');
+        return (typed is ['-' or '*' or '•', ' ', .. var item] ? item : typed).Trim('`', ' ');
+    }
+
+    private static char Typed(char c) =>
+        c switch
+        {
+            '“' or '”' or '„' => '"',
+            _ when char.IsControl(c) => ' ',
+            _ => PlainText.Typed(c),
+        };
+}

@@ -1,0 +1,261 @@
+using Apparat.Analysis;
+using Apparat.English;
+
+namespace Apparat.WhatIfs;
+
+/// <summary>A wording, and what it means given the people that a question names.</summary>
+internal sealed record QuestionMeaning(QuestionPattern Pattern, Func<List<string>, WhatIfReading> Read);
+
+/// <summary>The what-ifs that can be asked of a scenario, for the period that a question gives.</summary>
+internal sealed class CommonWhatIfs(Scenario scenario, Supposition asked)
+{
+    private const string Soon = "earlier sooner early start beginning openly always";
+    private const string Unite = "ally|alliance|team|unite|join|work|cooperate|gang|side|stick|friends|combine";
+    private const string Uniting = $"(together forces form make stay remain become {Soon})";
+    private const string Against = "against|stop|beat|defeat|fight|oppose|vs";
+    private const string Support = "support|back|help|defend|side|loyal";
+    private const string Oppose = "oppose|against|stand|fight|betray|resist|criticise|criticize|break|backstab";
+    private const string Remove = "remove|sack|fire|dismiss|oust|overthrow|rid";
+    private const string Neutral =
+        "This is played as staying neutral: no alliance, and also no side in any public vote. Only staying out of alliances can end differently.";
+    private const string Live = "live|survive|alive|last";
+    private const string Post = "become make elect appoint choose pick give take hold accept job post position role office party";
+
+    // "Teamed up in 1923" names the beginning, not the whole time.
+    private string Since =>
+        $" from {Day(asked.From ?? scenario.Calendar.From)}{(asked.Until is { } end && !asked.IsOneDate ? $" until {Day(end)}" : "")}";
+
+    private string During => $" from {Day(asked.From ?? scenario.Calendar.From)} until {Day(asked.Until ?? scenario.Calendar.Until)}";
+
+    private DateOnly FirstDay => asked.From > scenario.Calendar.From ? asked.From.Value : scenario.Calendar.From;
+
+    private string Start => DateText.Said(FirstDay);
+
+    /// <summary>The first that fits counts. A length of time must not be dropped, so it fits only the wordings that use it.</summary>
+    public IEnumerable<QuestionMeaning> All =>
+        asked.Months is { } months
+            ? Lifespans(months)
+            :
+            [
+                .. Means(
+                    p => DiesOn(p[0], asked.Until!.Value),
+                    (asked.From, asked.Until) is (null, not null) ? [$"PERSON {Live} (stay)", "PERSON not die"] : []
+                ),
+                .. scenario.Phrasebook.Questions.SelectMany(q => Means(_ => Undated(q.Change, q.Played), [q.Question, .. q.Patterns])),
+                .. Dismissals(),
+                .. Deeds(),
+                .. Lives(),
+                .. scenario.Charter.Organs.Where(o => o.IsOffice).SelectMany(Office),
+                .. scenario
+                    .Cards.Select(c => c.Name)
+                    .Concat(scenario.Factors.Select(f => f.Name))
+                    .SelectMany(name =>
+                        Means(_ => Undated($"without {name}", $"The model plays without \"{name}\"."), $"no {name} (exist happen)")
+                    ),
+                .. scenario.Events.SelectMany(e =>
+                    Means(
+                        _ => Undated($"{e.Name} does not happen", $"The model leaves out the event \"{e.Name}\"."),
+                        $"not {e.Name} (happen)"
+                    )
+                ),
+            ];
+
+    private IEnumerable<QuestionMeaning> Deeds() =>
+        [
+            .. Means(p => Deed($"{p[0]} supports {p[1]}{Since}"), $"PERSON {Support} PERSON (stay remain keep {Soon})"),
+            .. Means(p => Deed($"{p[1]} supports {p[0]}{Since}"), $"PERSON {Support} by PERSON"),
+            .. Means(
+                p => Deed($"{p[0]} supports {p[2]}{Since}", $"{p[1]} supports {p[2]}{Since}"),
+                $"PERSON PERSON {Support} PERSON (stay {Soon})"
+            ),
+            .. Means(
+                p => Deed($"{p[0]} supports {p[1]}{Since}", $"{p[0]} opposes {p[2]}{Since}"),
+                $"PERSON {Support} PERSON instead|against PERSON"
+            ),
+            .. Means(
+                p => Alliance(p[..2], ""),
+                $"PERSON {Unite} PERSON instead PERSON {Uniting}",
+                $"PERSON PERSON {Unite} instead PERSON {Uniting}"
+            ),
+            .. Means(p => Deed($"{p[1]} opposes {p[0]}{Since}"), "PERSON oppose|betray|resist by PERSON"),
+            .. Means(p => Deed($"{p[1]} moves to remove {p[0]}{During}"), $"PERSON {Remove} by PERSON"),
+            .. Means(p => Deed($"{p[0]} abstains{During}"), "PERSON abstain (vote)", "PERSON not vote"),
+            .. Means(p => Deed($"{p[0]} votes against {p[1]}{During}"), "PERSON vote against|out PERSON", "PERSON vote PERSON out"),
+            .. Means(p => Deed($"{p[0]} votes for {p[1]}{During}"), "PERSON vote PERSON"),
+            .. Enumerable.Range(1, 4).SelectMany(Groups),
+            .. Means(p => Deed($"{p[0]} moves against {p[1]}{During}"), $"PERSON attack|challenge|move PERSON (against first {Soon})"),
+            .. Means(p => Deed($"{p[0]} moves to remove {p[1]}{During}"), $"PERSON {Remove} PERSON (try {Soon})"),
+            .. Means(
+                p => Deed($"{p[0]} places supporters{Since}"),
+                "PERSON place|appoint|promote|build supporters|people|friends|base (own power more)"
+            ),
+            .. Means(_ => Undated("there are no alliances", "No contenders join forces."), $"no {Unite} (one anyone together make form)"),
+        ];
+
+    private IEnumerable<QuestionMeaning> Groups(int size)
+    {
+        var group = string.Join(' ', Enumerable.Repeat(QuestionPattern.Person, size));
+        string[] alliances = [$"PERSON {group} {Unite}", $"PERSON {Unite} {group}", $"{group} {Unite} PERSON"];
+        return
+        [
+            .. Means(p => Alliance(p[..^1], $" against {p[^1]}"), alliances.Select(a => $"{a} {Against} PERSON {Uniting}")),
+            .. Means(p => Alliance(p, ""), alliances.Select(a => $"{a} {Uniting}")),
+            .. Means(
+                p => Each(p, $"opposes {p[^1]}"),
+                $"{group} {Oppose} PERSON (turn side work speak go out back against harder more {Soon})"
+            ),
+            .. Means(
+                p => Each(p, "stays neutral") with { Says = Neutral },
+                $"{group} stay|keep|remain neutral|out|quiet (it struggle fight)",
+                $"{group} neutral",
+                $"{group} not {Support}|oppose|fight|attack|criticise|criticize PERSON"
+            ),
+            .. Means(
+                p => Each(p, "stays out of alliances"),
+                $"{group} stay|keep out alliance",
+                $"{group} not {Unite} PERSON {Uniting}",
+                $"{group} not {Unite} (anyone) {Uniting}"
+            ),
+        ];
+
+        WhatIfReading Each(List<string> people, string does) => Deed(people.Take(size).Select(p => $"{p} {does}{Since}"));
+    }
+
+    private WhatIfReading Alliance(List<string> allies, string against) =>
+        Deed(allies.SelectMany((one, i) => allies.Skip(i + 1).Select(other => $"{one} allies with {other}{against}{Since}")));
+
+    private IEnumerable<QuestionMeaning> Lives() =>
+        [
+            .. Means(
+                p => new($"{p[0]} falls ill on {Day(FirstDay)}", $"From {Start} on, {p[0]} is too ill to vote or act.", []),
+                asked.From is null ? [] : ["PERSON ill|sick|stroke (fall become seriously)"]
+            ),
+            .. Means(
+                p => Dies(p[0]),
+                "PERSON die|kill|assassinate|shot|murder (earlier sooner early young first)",
+                "someone|somebody kill|assassinate|shot|murder PERSON"
+            ),
+            .. Means(
+                p =>
+                    Undated(
+                        $"{p[0]} dies on {Day(scenario.Calendar.From)}",
+                        $"{p[0]} is gone from the first day on. What they did before stays done."
+                    ),
+                "PERSON not (exist born around)"
+            ),
+            .. Means(
+                p => Undated($"{p[0]} has median qualities", $"{p[0]} has the qualities of an average contender."),
+                "PERSON average|ordinary|normal (person man woman politician)"
+            ),
+        ];
+
+    private IEnumerable<QuestionMeaning> Lifespans(int months) =>
+        [
+            .. Means(
+                p => DiesLater(p[0], months),
+                $"PERSON {Live} year|month (stay more extra another longer)",
+                "PERSON die year|month later"
+            ),
+            .. Means(p => DiesLater(p[0], -months), "PERSON die year|month earlier|sooner"),
+        ];
+
+    private DateOnly? DeathOf(string person) => scenario.Events.FirstOrDefault(e => e.Name == $"{person} dies")?.Date;
+
+    private WhatIfReading DiesLater(string person, int months) =>
+        DeathOf(person) is { } day ? DiesOn(person, day.AddMonths(months)) : NoDeath(person);
+
+    private static WhatIfReading NoDeath(string person) =>
+        new(null, $"The scenario has no date on which {person} dies, so there is none to move.", []);
+
+    private WhatIfReading DiesOn(string person, DateOnly day) =>
+        DeathOf(person) is null ? NoDeath(person)
+        : day > scenario.Calendar.Until
+            ? new($"{person} dies does not happen", $"{person} is still alive when the model ends. {OtherEvents(person, day)}", [])
+        : new($"{person} dies on {Day(day)}", $"In the model, {person} dies on {DateText.Said(day)}. {OtherEvents(person, day)}", []);
+
+    private string OtherEvents(string person, DateOnly death) =>
+        scenario.Events.Any(e => e.Date < death && e.Name.StartsWith($"{person} falls ill", StringComparison.Ordinal))
+            ? $"All other dated events stay, including the illness that keeps {person} from working."
+            : "All other dated events stay.";
+
+    private WhatIfReading Dies(string person) =>
+        asked.From is { } day
+            ? new(
+                $"{person} dies in {(asked.Until?.DayNumber - day.DayNumber > 31 ? $"{day.Year}" : Day(day))}",
+                $"In the model, {person} dies on {Start}. {OtherEvents(person, FirstDay)}",
+                []
+            )
+            : new(null, "The model needs to know when. Add a year.", [$"What if {person} had died in {scenario.Calendar.From.Year + 1}?"]);
+
+    // That a founder "sacked" the holder tells of a dismissal, and not of a motion that may fail.
+    private IEnumerable<QuestionMeaning> Dismissals() =>
+        from office in scenario.Charter.Organs
+        where office.Id == scenario.Question?.Office && !OfficePowers.Of(scenario.Charter, office.Id).IsEmpty
+        from holder in scenario.Cast.People.Where(p => p.Holds.Contains(office.Id))
+        from founder in scenario.Cast.Founders.Select(f => scenario[f].Name)
+        from meaning in Means(
+            _ => Powerless(office),
+            $"{founder} {Remove} {holder.Name} ({office.Name} {Post})",
+            $"{holder.Name} {Remove} by {founder} ({office.Name} {Post})"
+        )
+        select meaning;
+
+    private WhatIfReading Powerless(Organ office) =>
+        new(
+            $"strike {string.Join(", ", OfficePowers.Of(scenario.Charter, office.Id))} from {Day(asked.From ?? scenario.Calendar.From)}",
+            $"The model cannot fix the result of a vote. Instead, the {office.Name} loses all powers on {Start} and keeps only the title.",
+            []
+        );
+
+    private IEnumerable<QuestionMeaning> Office(Organ office)
+    {
+        var (name, holder) = (office.Name, scenario.Cast.People.FirstOrDefault(p => p.Holds.Contains(office.Id))?.Name);
+        var powers = OfficePowers.Of(scenario.Charter, office.Id);
+        return
+        [
+            .. Means(
+                p =>
+                    p[0] == holder
+                        ? new(null, $"{holder} is already {name} when the model starts.", [$"What if {holder} had not been {name}?"])
+                    : FirstDay > scenario.Calendar.From
+                        ? new($"{p[0]} becomes {name} on {Day(FirstDay)}", $"{p[0]} becomes {name} on {Start}, without a vote.", [])
+                    : Undated($"{p[0]} holds {name}", $"{p[0]} is {name} from the first day, and can be voted out like any other."),
+                $"PERSON {name} ({Post})",
+                $"PERSON {name} instead {holder} ({Post})",
+                $"PERSON instead|replace {holder} {name} ({Post})"
+            ),
+            .. Means(_ => Undated($"nobody holds {name}", $"Nobody is {name} on the first day."), $"no {name} ({Post} one exist create)"),
+            .. Means(
+                _ =>
+                    Undated(
+                        $"another contender holds {name}",
+                        $"One of the other contenders is {name} from the first day, each equally often."
+                    ),
+                $"{holder} not {name} ({Post})",
+                $"someone|somebody else {name} ({Post})"
+            ),
+            .. Means(
+                _ => Powerless(office),
+                holder is null || powers.IsEmpty || office.Id != scenario.Question?.Office
+                    ? []
+                    :
+                    [
+                        $"{holder} {Remove}|resign|quit ({name} {Post})",
+                        $"{Remove} {holder} (they {name} {Post})",
+                        $"{holder} lose job|post|position ({name})",
+                    ]
+            ),
+        ];
+    }
+
+    private WhatIfReading Undated(string change, string played) =>
+        new(change, (asked.From ?? asked.Until) is null ? played : $"{played} The date in your question is not used.", []);
+
+    // What is said of a deed comes from the deed, once it is read.
+    private static WhatIfReading Deed(params IEnumerable<string> sentences) => new(string.Join("; ", sentences), "", []);
+
+    private static IEnumerable<QuestionMeaning> Means(Func<List<string>, WhatIfReading> read, params IEnumerable<string> patterns) =>
+        patterns.Select(p => new QuestionMeaning(new(p), read));
+
+    private static string Day(DateOnly day) => DateText.Iso(day);
+}

@@ -1,0 +1,129 @@
+using System.Net;
+using System.Runtime.CompilerServices;
+using System.Text;
+using System.Text.Json.Nodes;
+
+namespace Apparat.LanguageModels.Servers;
+
+/// <summary>Speaks HTTP with one server, and with no other: it follows no redirect, and takes no proxy to this computer.</summary>
+internal sealed class ModelServerConnection(ProviderEndpoint endpoint, TimeProvider clock) : IDisposable
+{
+    // Ollama's description of a model is the longest honest answer, with some hundred kilobytes.
+    private const int MostCharactersAtOnce = 4 << 20;
+
+    private readonly HttpClient _http = new(
+        new SocketsHttpHandler
+        {
+            ConnectTimeout = TimeSpan.FromSeconds(5),
+            AllowAutoRedirect = false,
+            UseProxy = !endpoint.Address.IsLoopback,
+        }
+    )
+    {
+        BaseAddress = endpoint.Address,
+        Timeout = Timeout.InfiniteTimeSpan,
+        DefaultRequestHeaders = { Authorization = endpoint.Key?.Header, UserAgent = { new("Apparat", productVersion: null) } },
+    };
+
+    public bool IsHosted => endpoint.IsHosted;
+
+    public void Dispose() => _http.Dispose();
+
+    /// <summary>The text at a path, or null if the server has nothing to show there.</summary>
+    public async Task<string?> Look(string path, CancellationToken cancel)
+    {
+        using var response = await SendOnce(path, body: null, cancel);
+        return response.IsSuccessStatusCode ? await Text(response, cancel) : null;
+    }
+
+    /// <summary>The answer to a GET, or to a POST if there is a body.</summary>
+    public async Task<string> Fetch(string path, JsonObject? body, CancellationToken cancel)
+    {
+        using var response = await Send(path, body, cancel);
+        return await Text(response, cancel);
+    }
+
+    /// <summary>The lines of the answer to a POST, as they arrive.</summary>
+    public async IAsyncEnumerable<string> Lines(string path, JsonObject body, [EnumeratorCancellation] CancellationToken cancel)
+    {
+        using var response = await Send(path, body, cancel);
+        var line = new StringBuilder();
+        await foreach (var piece in Pieces(response, cancel))
+        {
+            var parts = piece.Split('\n');
+            foreach (var end in parts[..^1])
+            {
+                yield return line.Append(end).ToString();
+                line.Clear();
+            }
+            if (line.Append(parts[^1]).Length > MostCharactersAtOnce)
+                throw ModelFailureWording.ReplyTooLong();
+        }
+        yield return line.ToString();
+    }
+
+    private async Task<HttpResponseMessage> Send(string path, JsonObject? body, CancellationToken cancel)
+    {
+        for (var attempt = 1; ; attempt++)
+        {
+            var response = await SendOnce(path, body, cancel);
+            if (response.IsSuccessStatusCode)
+                return response;
+            TimeSpan pause;
+            using (response)
+                pause = RetryPolicy.PauseAfter(response, attempt, clock.GetUtcNow()) ?? throw await Failure(response, cancel);
+            await Task.Delay(pause, clock, cancel);
+        }
+    }
+
+    private async Task<HttpResponseMessage> SendOnce(string path, JsonObject? body, CancellationToken cancel)
+    {
+        using var request = new HttpRequestMessage(body is null ? HttpMethod.Get : HttpMethod.Post, path);
+        if (body is not null)
+            request.Content = new StringContent(body.ToJsonString(), Encoding.UTF8, "application/json");
+        try
+        {
+            return await _http.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, cancel);
+        }
+        catch (Exception e) when (e is HttpRequestException or OperationCanceledException && !cancel.IsCancellationRequested)
+        {
+            var advice = endpoint.Address.IsLoopback ? "Start it, and try again." : "Check the address and your connection.";
+            throw new LanguageModelException(
+                ModelFailure.NoServer,
+                $"The server at {endpoint.Address.Authority} does not answer. {advice}",
+                e.GetBaseException().Message
+            );
+        }
+    }
+
+    private async Task<LanguageModelException> Failure(HttpResponseMessage response, CancellationToken cancel)
+    {
+        var said = ServerErrorParser.MessageIn(await Text(response, cancel));
+        return response.StatusCode == HttpStatusCode.Unauthorized && endpoint.KeyVariable is { } variable
+            ? new(
+                ModelFailure.KeyRefused,
+                $"The server wants a valid key (HTTP 401). Put it into the environment variable {variable}.",
+                said
+            )
+            : ModelFailureWording.OfServer(response.StatusCode, said);
+    }
+
+    private static async Task<string> Text(HttpResponseMessage response, CancellationToken cancel)
+    {
+        var text = new StringBuilder();
+        await foreach (var piece in Pieces(response, cancel))
+        {
+            if (text.Append(piece).Length > MostCharactersAtOnce)
+                break;
+        }
+        return text.ToString();
+    }
+
+    private static async IAsyncEnumerable<string> Pieces(HttpResponseMessage response, [EnumeratorCancellation] CancellationToken cancel)
+    {
+        await using var stream = await response.Content.ReadAsStreamAsync(cancel);
+        var (bytes, characters, decoder) = (new byte[4096], new char[Encoding.UTF8.GetMaxCharCount(4096)], Encoding.UTF8.GetDecoder());
+        while (await stream.ReadAsync(bytes, cancel) is > 0 and var count)
+            yield return new(characters, 0, decoder.GetChars(bytes, 0, count, characters, 0));
+    }
+}

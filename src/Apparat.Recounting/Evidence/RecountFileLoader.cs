@@ -1,0 +1,289 @@
+using System.Collections.Frozen;
+using System.Text;
+using System.Text.Unicode;
+using Apparat.English;
+using Apparat.Language;
+using Apparat.Language.Binding;
+using Apparat.Language.Files;
+using Apparat.Model;
+using Apparat.Recounting.Published;
+using Apparat.Recounting.Tables;
+
+namespace Apparat.Recounting.Evidence;
+
+/// <summary>Opens the files of a recount, and collects what is wrong with them.</summary>
+internal sealed class RecountFileLoader(IEnumerable<TableInputFile> files, IEnumerable<Source> otherWorks, CancellationToken cancel)
+{
+    public const string Members = "members.csv";
+    public const string Ballots = "ballots.csv";
+    public const string Votes = "votes.csv";
+    public const string Unable = "unable.csv";
+    public const string Renewals = "renewals.csv";
+    public const string Before = "before";
+    public const string Works = "sources.bib";
+
+    private const string OtherLetters = " On the command line, you can name its encoding instead: --encoding windows-1250.";
+
+    private readonly List<TableInputFile> _files = [.. files];
+    private readonly Dictionary<TableInputFile, string?> _texts = [];
+    private readonly Dictionary<string, TableRowContext?> _open = [];
+    private ILookup<string, Source>? _works;
+    private TableText? _converted;
+
+    public RecountFileLoader(string folder, IEnumerable<Source> otherWorks, CancellationToken cancel)
+        : this(TableInputFile.In(folder), otherWorks, cancel) { }
+
+    /// <inheritdoc cref="VoteReadingOptions.Encoding"/>
+    public Encoding? Encoding { get; init; }
+
+    public TableLimits Limits { get; init; } = TableLimits.OfVotes;
+
+    /// <summary>The heading of the members' weights, once the user has named it or was asked about it; empty for none.</summary>
+    public string? WeightHeading { get; set; }
+
+    public CancellationToken Cancel => cancel;
+
+    /// <summary>The sheets that were not read because their workbook hides them.</summary>
+    public List<string> HiddenSheets { get; } = [];
+
+    public Diagnostics Diagnostics { get; } = new();
+
+    public Dictionary<string, ImmutableArray<string>> Lines { get; } = new();
+
+    public List<string> Notices { get; } = [];
+
+    /// <summary>Whether a date that was read is only a month or a year.</summary>
+    public bool HasPeriods => _open.Values.Any(table => table is { HasPeriods: true });
+
+    public IReadOnlyList<TableInputFile> Files => _files;
+
+    /// <summary>Whether the ballots come from a file in another layout.</summary>
+    public bool HasConvertedBallots => _converted is not null;
+
+    public bool IsInOwnForm => NameOf(Ballots).Equals(Ballots, StringComparison.OrdinalIgnoreCase);
+
+    public bool Has(string table) => Find(table) is not null;
+
+    public bool HasColumns(string table, params string[] headings) =>
+        table == Ballots && _converted is not null
+            ? headings.All(heading => _converted.Column(heading) >= 0)
+            : Find(table) is { } file && Text(file) is { } text && TableText.HasColumns(text, headings);
+
+    /// <summary>Takes a table as the ballots, instead of the files that it was made from.</summary>
+    public void Convert(IEnumerable<TableInputFile> from, TableText ballots)
+    {
+        _files.RemoveAll(from.Contains);
+        _converted = ballots;
+    }
+
+    /// <summary>Lets go of a file's text. It is read again if it is needed.</summary>
+    public void Forget(TableInputFile file) => _texts.Remove(file);
+
+    /// <summary>A table as messages name it.</summary>
+    public string NameOf(string table) => (table == Ballots ? _converted?.File : null) ?? Find(table)?.Name ?? table;
+
+    /// <summary>The rows of a table; none if there is no such file or it cannot be read.</summary>
+    public IEnumerable<TableRow> Rows(string table, string[] needed, params string[] optional)
+    {
+        if (!_open.TryGetValue(table, out var open))
+            _open[table] = open = Read(table, needed) is { } text ? Open(text, needed.Union([.. optional, "source", "note"])) : null;
+        foreach (var row in (open?.Text.Rows ?? []).TakeWhile(_ => !Diagnostics.AreClosed))
+        {
+            cancel.ThrowIfCancellationRequested();
+            yield return new(open!, row);
+        }
+    }
+
+    /// <summary>The works that a row names, from this folder's bibliography or another. What is no key stays as it is written.</summary>
+    public string SourceIn(TableRow row)
+    {
+        if (row["source"].Length == 0)
+            return "";
+        _works ??= (Find(Works) is { } file && Text(file) is { } text ? BibTexReader.Read(Works, text, Diagnostics) : [])
+            .Concat(otherWorks)
+            .ToLookup(s => s.Key);
+        return string.Join("; ", row.List("source").Select(key => _works[key].Select(s => s.Citation()).FirstOrDefault(key)));
+    }
+
+    /// <summary>Null if there is no such file or it cannot be read.</summary>
+    public Node? Yaml(string name)
+    {
+        if (Find(name) is not { } file)
+            return null;
+        using var stream = file.Open();
+        var yaml = YamlText.Read(name, InputFile.Read(stream), Diagnostics);
+        Lines[name] = yaml.Lines;
+        return yaml.Root;
+    }
+
+    /// <summary>Null, with an error, if the file is no text or too large.</summary>
+    public string? Text(TableInputFile file) =>
+        _texts.TryGetValue(file, out var text)
+            ? text
+            : _texts[file] = file.IsWorkbook && file.Is(Members) ? MembersAsText(file) : Decode(file);
+
+    /// <summary>Null, with an error, if the file is too large.</summary>
+    public byte[]? Bytes(TableInputFile file)
+    {
+        using var stream = file.Open();
+        var length = stream.CanSeek ? stream.Length : 0;
+        if (length <= Limits.Bytes)
+        {
+            // A buffer that grows takes four times the room.
+            var bytes = length > 0 ? new BinaryReader(stream).ReadBytes((int)length) : InputFile.Read(stream, Limits.Bytes);
+            if (bytes.Length <= Limits.Bytes)
+                return bytes;
+        }
+        RefuseAsTooLarge(file, $"is larger than {Limits.Bytes >> 20} MB");
+        return null;
+    }
+
+    /// <summary>False, with an error, if a file has too many rows or cells.</summary>
+    public bool Admits(TableInputFile file, long rows, long cells)
+    {
+        cancel.ThrowIfCancellationRequested();
+        if (rows <= Limits.Rows && cells <= Limits.Cells)
+            return true;
+        RefuseAsTooLarge(
+            file,
+            $"has more than {(rows > Limits.Rows ? Writing.Count(Limits.Rows, "row") : Writing.Count(Limits.Cells, "cell"))}"
+        );
+        return false;
+    }
+
+    public void RefuseAsTooLarge(TableInputFile file, string excess) =>
+        Diagnostics.Error("APP101", new(file.Name, 1, 1, 1), $"This file {excess}, the most that {Limits.Purpose}.", repair: Limits.Repair);
+
+    private string? Decode(TableInputFile file)
+    {
+        if (Bytes(file) is not { } bytes)
+            return null;
+        var isUnicode = Encoding is null || bytes is [0xFF, 0xFE, ..] or [0xFE, 0xFF, ..] || Utf8.IsValid(bytes);
+        return TextFile.OfAnySize(
+            file.Name,
+            isUnicode ? bytes : Encoding.Convert(Encoding!, Encoding.UTF8, bytes),
+            Diagnostics,
+            OtherLetters
+        );
+    }
+
+    // The people of a workbook as CSV, each in their own line.
+    private string? MembersAsText(TableInputFile file)
+    {
+        try
+        {
+            var list = PeopleTable.Read(
+                file,
+                heading => BallotColumnRoles.All.FirstOrDefault(role => BallotColumnRoles.IsHeadingOf(role, heading)),
+                TableReadingOptions.None,
+                cancel
+            );
+            if (list.LeftOut.Length > 0)
+                Notices.Add($"{list.Source}: {list.LeftOut}");
+            List<string> lines = [Quoted(list.Columns.Select(column => column.Heading))];
+            foreach (var row in list.Rows)
+                lines.AddRange([.. Enumerable.Repeat("", Math.Max(0, row.Line - lines.Count - 1)), Quoted(row.Cells)]);
+            return string.Join('\n', lines);
+        }
+        catch (TableException e)
+        {
+            Diagnostics.Error("APP887", new(file.Name, 1, 1, 1), e.Message, repair: "Save only the members' rows as a file of their own.");
+            return null;
+        }
+
+        static string Quoted(IEnumerable<string> cells) =>
+            string.Join(',', cells.Select(cell => $"\"{cell.Replace("\"", "\"\"").Replace('\n', ' ')}\""));
+    }
+
+    private TableInputFile? Find(string table) => _files.FindLast(file => file.Is(table));
+
+    private TableText? Read(string table, string[] needed)
+    {
+        if (table == Ballots && _converted is not null)
+            return _converted;
+        if (Find(table) is not { } file || Text(file) is not { } text)
+            return null;
+        var read =
+            table == Members && HasConvertedBallots && needed is [BallotColumnRoles.Name]
+                ? ReadMembers(file, text)
+                : TableText.Read(file.Name, text, Diagnostics, needed);
+        Lines[file.Name] = read?.Lines ?? [.. text.Split('\n')];
+        Forget(file);
+        return read;
+    }
+
+    // A publisher's list has its own headings. Without one for the names, they stand first.
+    private TableText? ReadMembers(TableInputFile file, string text)
+    {
+        if (
+            TableText.Read(file.Name, text, Diagnostics, HasColumns(Members, BallotColumnRoles.Name) ? [BallotColumnRoles.Name] : [])
+            is not { } list
+        )
+            return null;
+        var headings = list.Headings.ToArray();
+        foreach (
+            var role in new[] { BallotColumnRoles.Name, BallotColumnRoles.Group, BallotColumnRoles.AppointedBy }.Where(role =>
+                list.Column(role) < 0
+            )
+        )
+        {
+            var usual = BallotColumnRoles
+                .Candidates(role, headings.Select(heading => new BallotColumn(heading, 0, _ => "")))
+                .FirstOrDefault();
+            var at =
+                usual is not null ? Array.IndexOf(headings, usual.Heading)
+                : role == BallotColumnRoles.Name ? 0
+                : -1;
+            if (at < 0)
+                continue;
+            Notices.Add($"In {file.Name}, {role} is \"{headings[at]}\".");
+            headings[at] = role;
+        }
+        return list.Headings.SequenceEqual(headings) ? list : TableText.Of(file.Name, text, [.. headings], list.Rows);
+    }
+
+    // In a list that was typed for a recount, "votes" are weights. A publisher may mean those that elected a member.
+    private int FindWeights(TableText table)
+    {
+        var heading = WeightHeading ?? table.Headings.Where(MayHaveWeights).FirstOrDefault("");
+        if (heading.Length == 0 || table.Column(heading) < 0)
+            return -1;
+        var isUnsure = HasConvertedBallots || table.File == NameOf(Ballots);
+        if (WeightHeading is null && isUnsure && !BallotColumnRoles.IsHeadingOf(BallotColumnRoles.Weight, heading))
+        {
+            WeightHeading = heading;
+            Diagnostics.Error(
+                "APP887",
+                new(table.File, table.HeadingLine, 1, 1),
+                $"Does \"{heading}\" say how many votes each member has?",
+                repair: VoteReadingOptions.ColumnOrNone(BallotColumnRoles.Weight, heading)
+            );
+        }
+        Notices.Add($"In {table.File}, weight is \"{heading}\".");
+        return table.Column(heading);
+
+        bool MayHaveWeights(string heading, int at) =>
+            (BallotColumnRoles.MayBeOfWeights(heading) || BallotColumnRoles.IsHeadingOf(BallotColumnRoles.Weight, heading))
+            && table.Rows.Any(row => BallotGrid.Figure(row.Cells[at]) is not null);
+    }
+
+    private TableRowContext Open(TableText table, IEnumerable<string> headings)
+    {
+        var columns = headings.ToDictionary(h => h, table.Column);
+        if (columns.GetValueOrDefault(BallotColumnRoles.Weight) < 0 && table != _converted)
+            columns[BallotColumnRoles.Weight] = FindWeights(table);
+        // A column of this name without any figure is the user's own, such as how much a vote mattered.
+        if (
+            columns.GetValueOrDefault("weight", -1) is >= 0 and var weight
+            && table.Rows.Select(row => row.Cells.ElementAtOrDefault(weight) ?? "") is var cells
+            && !cells.Any(cell => cell.Any(char.IsAsciiDigit))
+            && cells.Any(cell => cell.Length > 0)
+        )
+            columns["weight"] = -1;
+        if (table.Headings.Where((h, i) => h.Length > 0 && !columns.ContainsValue(i)).ToList() is [_, ..] unused)
+            Notices.Add(
+                $"Not used in {table.File}: {string.Join(", ", unused)}. The columns that count are {string.Join(", ", columns.Keys)}."
+            );
+        return new(table, columns.ToFrozenDictionary(), Diagnostics);
+    }
+}

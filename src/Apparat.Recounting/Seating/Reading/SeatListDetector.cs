@@ -1,0 +1,60 @@
+using Apparat.Recounting.Evidence;
+using Apparat.Recounting.Published;
+using Apparat.Recounting.Tables;
+
+namespace Apparat.Recounting.Seating;
+
+/// <summary>Tells a list of members from votes and documents, so that it finds its way from another command or page.</summary>
+internal static class SeatListDetector
+{
+    private const int MostBytes = 1 << 20;
+
+    /// <summary>A workbook with a sheet of ballots beside its members is one of votes.</summary>
+    public static bool AreIn(TableInputFile whole, CancellationToken cancel)
+    {
+        if (Beginning(whole) is not { } file)
+            return false;
+        var sheets = RawSheet.In(file, new([file], [], cancel) { Limits = TableLimits.OfPeople }).FindAll(sheet => sheet.Rows.Count > 1);
+
+        var tables = sheets.ConvertAll(sheet =>
+            sheet.ColumnsBelow(sheet.HeadingRow(heading => SeatColumnRoles.Of(heading).Any() || BallotColumnRoles.IsKnown(heading)))
+        );
+        return tables.Exists(TellsOfSeats) && !tables.Exists(HasBallots);
+    }
+
+    // A million ballots must not be read twice. A workbook cannot be read in part, so a large one gives null.
+    private static TableInputFile? Beginning(TableInputFile file)
+    {
+        using var stream = file.Open();
+        var bytes = new byte[MostBytes];
+        if (stream.ReadAtLeast(bytes, MostBytes, throwOnEndOfStream: false) < MostBytes)
+            return file;
+        return file.IsWorkbook ? null : TableInputFile.Of(file.Name, bytes[..Math.Max(0, Array.LastIndexOf(bytes, (byte)'\n'))]);
+    }
+
+    private static bool TellsOfSeats(List<BallotColumn> columns)
+    {
+        var hasTerms = IsDated(SeatColumnRoles.TermEnds) || (IsDated(SeatColumnRoles.From) && With(SeatColumnRoles.Until).Any());
+        var hasPeriods = With(SeatColumnRoles.Service).Any(column => column.IsMostly(DateCellReader.IsPeriod));
+        var hasAppointers = With(BallotColumnRoles.AppointedBy).Any(column => column.IsMostlyFilled);
+        return columns.Count(column => column.IsMostlyFilled && SeatColumnRoles.Of(column.Heading).Any()) > 1
+            && (hasTerms || hasPeriods || hasAppointers);
+
+        IEnumerable<BallotColumn> With(string role) =>
+            columns.Where(column => SeatColumnRoles.Of(column.Heading).Any(fit => fit.Role == role));
+
+        bool IsDated(string role) => With(role).Any(column => column.IsMostly(DateCellReader.HasDate));
+    }
+
+    // "Died" may be yes or no, too.
+    private static bool HasBallots(List<BallotColumn> columns)
+    {
+        var strange = columns.FindAll(column => !SeatColumnRoles.Of(column.Heading).Any());
+        var sides = strange.Count(column => column.IsMostly(cell => VoteWords.SideOf(cell) is not null || cell is "0" or "1"));
+        var hasSideHeading = columns.Exists(column =>
+            BallotColumnRoles.IsHeadingOf(BallotColumnRoles.Side, column.Heading)
+            && column.IsMostly(cell => VoteWords.SideOf(cell) is not null)
+        );
+        return hasSideHeading || 4 * sides >= columns.Count;
+    }
+}

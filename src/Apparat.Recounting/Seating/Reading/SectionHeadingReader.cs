@@ -1,0 +1,49 @@
+using Apparat.Recounting.Tables;
+
+namespace Apparat.Recounting.Seating;
+
+/// <summary>What the headings between the rows, or the names of several sheets, say of the members below them.</summary>
+internal static class SectionHeadingReader
+{
+    public const string Option = "sections";
+    public const string Bodies = "bodies";
+    public const string One = "one";
+
+    /// <summary>The name in "Appointed by the Mayor" or "Mayor's appointees"; else empty.</summary>
+    public static string AppointerIn(string section)
+    {
+        const string By = "appointed by ";
+        if (section.IndexOf(By, StringComparison.OrdinalIgnoreCase) is >= 0 and var at)
+            return section[(at + By.Length)..];
+        return section.IndexOf(" appointees", StringComparison.OrdinalIgnoreCase) is > 0 and var end
+            ? section[..end].Replace("'s", "", StringComparison.Ordinal)
+            : "";
+    }
+
+    public static bool AreBodies(PeopleTable table, string? answer)
+    {
+        if (answer is not null)
+            return answer == Bodies;
+        var sections = table.Rows.Select(row => row.Section).Distinct().ToList();
+        var strange = sections.FindAll(section => section.Length > 0 && !IsKindOfMember(section));
+        if (sections.Count < 2 || strange.Count == 0)
+            return false;
+        if (strange.Count == sections.Count && strange.TrueForAll(CellTextReader.NamesBody))
+            return true;
+        throw new TableException(
+            $"{table.Source} has sections, such as \"{strange[0]}\". Is each a body with its own majority?",
+            new(Option, Bodies, "Each is a body"),
+            new(Option, One, "It is all one body")
+        );
+    }
+
+    private static bool IsKindOfMember(string section)
+    {
+        var tellsStatus = CellTextReader.SaysGone(section) || CellTextReader.SaysSitting(section) || CellTextReader.SaysNoVote(section);
+        var namesPeople = SeatColumnRoles.Has(
+            section,
+            "members officers trustees directors justices judges governors elected officio class"
+        );
+        return tellsStatus || AppointerIn(section).Length > 0 || (namesPeople && !CellTextReader.NamesBody(section));
+    }
+}

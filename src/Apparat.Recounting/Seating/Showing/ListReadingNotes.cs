@@ -1,0 +1,100 @@
+using Apparat.English;
+using Apparat.Language;
+using Apparat.Recounting.Published;
+
+namespace Apparat.Recounting.Seating;
+
+/// <summary>How the list was read: the day, the columns, and every row that does not count as it stands.</summary>
+internal static class ListReadingNotes
+{
+    /// <summary>The columns, for the end of the answer.</summary>
+    public static IEnumerable<string> Details(SeatAnswer answer) => new[] { answer.List.Account, Reappointed(answer) }.OfType<string>();
+
+    /// <summary>The day, the deciding column, the rows left out and any doubt, for the place below the first picture.</summary>
+    public static IEnumerable<string> Brief(SeatAnswer answer)
+    {
+        var rows = answer.Bodies.SelectMany(body => body.Listed.Appointments).ToList();
+        var body = answer.Bodies is [{ Name: [_, ..] name }] ? $" {name}" : "";
+        var by = answer.List.Columns.Find(column => column.Role == BallotColumnRoles.AppointedBy).Heading is { } heading
+            ? $" from the column \"{heading}\""
+            : "";
+        var lastDay = answer.List.LastDay == answer.On ? ", the list's last day, which it gives as the end of all who sat then" : "";
+        string?[] sentences =
+        [
+            $"Counted{body}{by} on {DateText.Said(answer.On)}{lastDay}.",
+            .. answer.List.Notes,
+            NotSitting(rows, answer),
+            HoldingOver(answer),
+            Eligibility(rows, answer),
+            Indirect(answer),
+            NewAppointer(answer),
+            NoPast(answer),
+        ];
+        return sentences.OfType<string>();
+    }
+
+    private static string? NotSitting(List<HeldSeat> rows, SeatAnswer answer)
+    {
+        var reasons = rows.Where(row => !row.SitsOn(answer.On))
+            .CountBy(Reason)
+            .Select(reason => $"{reason.Value:N0} {reason.Key}")
+            .ToList();
+        return reasons.Count > 0 ? $"Not counted on that day: {string.Join(", ", reasons)}." : null;
+
+        string Reason(HeldSeat row) =>
+            row.Ending switch
+            {
+                _ when row.Start > answer.On => "yet to start",
+                SeatEnding.SeniorStatus => "that ended with senior status",
+                SeatEnding.AgeLimit => $"aged {answer.Options.AgeLimit} or more",
+                SeatEnding.Reappointed => "replaced by a later appointment",
+                _ => "who had left",
+            };
+    }
+
+    private static string? HoldingOver(SeatAnswer answer) =>
+        answer.Bodies.Sum(body => body.Members.Count(member => member.HoldsOver)) is > 0 and var count
+            ? $"The count includes {Writing.Count(count, "member")} whose term has ended."
+            : null;
+
+    private static string? Reappointed(SeatAnswer answer)
+    {
+        var members = answer.Bodies.SelectMany(body => body.Members).Where(member => member.FirstAppointedBy is not null);
+        var named = members.Select(member => $"{member.Name} (first appointed by {member.FirstAppointedBy})").ToList();
+        return named.Count > 0 ? $"The latest appointer counts for {OutlookWording.Some(named)}." : null;
+    }
+
+    private static string? Eligibility(List<HeldSeat> rows, SeatAnswer answer)
+    {
+        var heading = answer.List.Columns.Find(column => column.Role == SeatColumnRoles.Eligible).Heading;
+        var barred = rows.FindAll(row => row.IsEligible == false && row.SitsOn(answer.On));
+        if (answer.Options.AgeLimit is null)
+            return barred.Count > 0 ? $"The count includes {barred.Count:N0} for whom {heading} says no. No age limit was given." : null;
+        var tooOld = rows.Where(row => row is { IsEligible: true, Ending: SeatEnding.AgeLimit } && row.Gone!.First <= answer.On);
+        var names = barred.Concat(tooOld).Select(row => row.Name).ToList();
+        return names.Count > 0 ? $"{heading} disagrees with the age limit for {OutlookWording.Some(names)}. The age decides." : null;
+    }
+
+    private static string? Indirect(SeatAnswer answer)
+    {
+        if (answer.Bodies is not [{ Foremost.AppointedBy: var name } body] || answer.List.NamesLeaders)
+            return null;
+        var proteges = SeatCounter.Proteges(body.Listed, name);
+        var count = body.Listed.SittingOn(answer.On).Count(seat => proteges.Contains(seat.AppointedBy) && !seat.CountsFor(name));
+        return count > 0 ? $"Counted apart: {Writing.Count(count, "member")} placed by appointees of {name}." : null;
+    }
+
+    private static string? NewAppointer(SeatAnswer answer)
+    {
+        var known = answer.List.Bodies.SelectMany(body => body.Appointers);
+        if (answer.Options.By is not { } name || known.Contains(name))
+            return null;
+        return $"{name} has appointed nobody in the list.{(Nearest.To(name, known) is { } meant ? $" Did you mean {meant}?" : "")}";
+    }
+
+    // Where there is no outlook either, the reader would miss the day of the majority.
+    private static string? NoPast(SeatAnswer answer) =>
+        answer.Bodies is [{ Past: null, Outlook: null, Foremost: not null, IsIncomplete: false }]
+            ? "To date a majority, a list needs the ends of terms, or all past members with their dates."
+            : null;
+}

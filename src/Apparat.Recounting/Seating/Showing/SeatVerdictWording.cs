@@ -1,0 +1,103 @@
+using Apparat.English;
+using Apparat.Language.Sentences;
+using Apparat.Model;
+
+namespace Apparat.Recounting.Seating;
+
+/// <summary>The sentences that open the answer: the count, and then the day of the majority.</summary>
+internal static class SeatVerdictWording
+{
+    private const int MostTied = 3;
+
+    public static IEnumerable<string> Of(SeatAnswer answer) => answer.Bodies is [var body] ? OfBody(answer, body) : [OfSeveral(answer)];
+
+    /// <summary>"a majority", "two thirds" or "5 seats".</summary>
+    public static string Goal(SeatAnswer answer) =>
+        answer.Share == Quantity.Majority ? "a majority"
+        : answer.Share.IsShare ? QuantitySyntax.Of(answer.Share)
+        : Writing.Count(answer.Share.Number, "seat");
+
+    /// <summary>"3", or "2 to 3" within a year of change.</summary>
+    public static string Range(AppointerSeats count, int plus = 0) =>
+        count.AtLeast == count.AtMost ? $"{count.Seats + plus}" : $"{count.AtLeast + plus} to {count.AtMost + plus}";
+
+    /// <summary>One body among several.</summary>
+    public static string InShort(SeatAnswer answer, BodySeats body)
+    {
+        if (body.Leaders is [.., var leader])
+            return Joined(leader);
+        if (body.Foremost is not { } first)
+            return $"{body.Sitting} sitting{(body.Vacant > 0 ? $", {body.Vacant} empty" : "")}";
+        var held = Range(first, first.Held - first.Seats);
+        var count = $"{first.AppointedBy}: {held} of {body.Sitting}{(body.Vacant > 0 ? $" sitting, {held} of {body.Size} seats" : "")}";
+        return body.Outlook is { Course: { TippedBy: not null, Majority: { } step } } outlook
+            ? $"{count}; {outlook.By} can have {Goal(answer)} {OutlookWording.When(step, answer)}"
+            : count;
+    }
+
+    public static string Joined(JoinedUnder leader) =>
+        $"{leader.Steps[^1].Joined} of {Writing.Count(leader.Steps[^1].Colleagues, "colleague")} joined under {leader.Leader}";
+
+    private static string OfSeveral(SeatAnswer answer)
+    {
+        var bodies = Writing.Count(answer.Bodies.Count(body => body.Size > 0), "body");
+        if (answer.Bodies.All(body => body.Foremost is null) || answer.Bodies.Any(body => body.IsIncomplete))
+            return $"The list has members of {bodies} on {DateText.Said(answer.On)}.";
+        var held = answer.Bodies.Count(body => body.Foremost?.Held >= body.Needed);
+        return answer.List.NamesLeaders
+            ? $"In {held} of {bodies}, {Goal(answer)} joined under {answer.Options.By ?? "one leader"}."
+            : $"In {held} of {bodies}, {answer.Options.By ?? "one appointer"} appointed {Goal(answer)}.";
+    }
+
+    private static IEnumerable<string> OfBody(SeatAnswer answer, BodySeats body)
+    {
+        if (body.Leaders is [.., var leader])
+            return [$"{Joined(leader)}.", "That does not show who chose them, or how they vote."];
+        if (body.Sitting == 0 && body.Outlook is null)
+            return [$"Nobody in the list has a seat on {DateText.Said(answer.On)}.{Span(body)}"];
+        if (body.Foremost is not { } first)
+            return [$"The list has {Writing.Count(body.Sitting, "sitting member")}.", "Apparat found no appointer in it."];
+        string?[] sentences = body.IsIncomplete
+            ?
+            [
+                Count(answer, body, first),
+                "The list does not have all past members with their dates, so it cannot show a majority on that day.",
+            ]
+            : [Count(answer, body, first), Standing(answer, body, first), OutlookWording.Prospect(answer, body)];
+        return sentences.OfType<string>();
+    }
+
+    private static string Span(BodySeats body) =>
+        body.Listed.Appointments.Select(seat => seat.From?.First.Year).OfType<int>().ToList() is [_, ..] years
+            ? $" Its appointments run from {years.Min()} to {years.Max()}: count a day of that time."
+            : " Count another day.";
+
+    private static string Count(SeatAnswer answer, BodySeats body, AppointerSeats first)
+    {
+        var held = Range(first, first.Held - first.Seats);
+        var ofSeats = body.Vacant > 0 ? $" ({held} of {body.Size} seats)" : "";
+        var share = $"{held} of {Writing.Count(body.Sitting, "sitting member")}{ofSeats}";
+        if (first.HasOwnSeat)
+            return $"{first.AppointedBy} and {Range(first)} {(first.AtMost == 1 ? "appointee" : "appointees")} are {share}.";
+        if (answer.List.NamesLeaders)
+            return $"{share} joined under {first.AppointedBy}.";
+        var tied = body.Appointers.Where(a => Range(a) == held).Select(a => a.AppointedBy).Where(AppointerNames.Appoints).ToList();
+        if (answer.Options.By is not null || tied.Count < 2)
+            return $"{first.AppointedBy} appointed {share}.";
+        return tied.Count > MostTied ? $"Nobody appointed more than {share}." : $"{Writing.List(tied)} each appointed {share}.";
+    }
+
+    private static string? Standing(SeatAnswer answer, BodySeats body, AppointerSeats first)
+    {
+        var goal = $"{Goal(answer)}{(body.Seats is null && answer.Share.IsShare ? " of those sitting" : "")}";
+        var needed = body.Needed - (first.Held - first.Seats);
+        if (first.AtMost < needed)
+            return body.Outlook is null ? $"It takes {body.Needed} for {goal}." : null;
+        if (first.AtLeast < needed)
+            return $"The list's dates are too rough to tell whether that is {goal} on this day.";
+        var spell = body.Majorities?.LastOrDefault(s => s.AppointedBy == first.AppointedBy && s.From.First <= answer.On);
+        return spell is { TippedBy: { } name } && body.Vacant == 0
+            ? $"That is {goal}, reached {spell.From.With("on")} with the seat of {name}."
+            : $"That is {goal}.";
+    }
+}

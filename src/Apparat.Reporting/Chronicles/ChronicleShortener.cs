@@ -1,0 +1,415 @@
+using System.Collections.Immutable;
+using Apparat.English;
+using Apparat.Model;
+using Apparat.Model.Scenarios;
+using Apparat.Simulation;
+
+namespace Apparat.Reporting.Chronicles;
+
+/// <summary>
+/// Shortens a chronicle. It omits consequences of events already listed, and sums up routine seat changes by year.
+/// Offices, the contested body and faction leaders are always listed.
+/// </summary>
+internal sealed class ChronicleShortener
+{
+    private const int MonthsToSettle = 3;
+
+    private readonly Trace _trace;
+    private readonly TraceEntryWording _phrases;
+    private readonly Scenario _scenario;
+    private readonly HashSet<PersonId> _heads;
+    private readonly OrganId? _prize;
+    private readonly ImmutableArray<ChronicleLine>.Builder _lines = ImmutableArray.CreateBuilder<ChronicleLine>();
+    private readonly SortedDictionary<int, List<PersonId>> _routine = [];
+    private readonly HashSet<(PersonId Member, PersonId Target)> _enmities = [];
+    private readonly HashSet<NamedAlliance> _formed = [];
+    private (PersonId Target, List<PersonId> Members) _alliance = (PersonId.None, []);
+    private (TraceEntry[] Entries, bool[] Silent) _month;
+
+    public ChronicleShortener(Trace trace, TraceEntryWording phrases)
+    {
+        (_trace, _phrases, _scenario) = (trace, phrases, trace.Scenario);
+        _heads = [.. _scenario.Cast.Heads];
+        // Where the prize is the body that decides, its seats are as routine as others.
+        _prize = _scenario.Question is { } q && q.Prize != q.DecisiveBody ? q.Prize : null;
+        phrases.NumbersTheUnnamed = !HasTiers;
+    }
+
+    /// <summary>Whether to leave out who spoke on a motion, passing allies, and the lesser seats that go with an office.</summary>
+    public bool IsBrief { get; init; }
+
+    public NamedAlliance[] Alliances { get; init; } = [];
+
+    private bool HasTiers => _prize is not null && !_scenario.Cast.Branches.IsEmpty;
+
+    /// <summary>The lines of the history.</summary>
+    public ImmutableArray<ChronicleLine> Lines()
+    {
+        int? year = null;
+        foreach (var turn in _trace.Entries.GroupBy(e => e.Turn))
+        {
+            var now = _scenario.Calendar.FirstDayOf(turn.Key).Year;
+            if (year is { } before && before != now)
+                SumUp(before);
+            year = now;
+            TraceEntry[] entries = [.. turn];
+            _month = (entries, Follows(entries));
+            for (var i = 0; i < entries.Length; i++)
+                Tell(i);
+        }
+        if (year is { } last)
+            SumUp(last);
+        return _lines.ToImmutable();
+    }
+
+    private void Tell(int i)
+    {
+        var (entries, silent) = _month;
+        var e = entries[i];
+        var sizes =
+            e.Kind == TraceKind.Resized && !silent[i] ? _phrases.Sizes([.. All(i, k => entries[k].Kind == TraceKind.Resized)]) : null;
+        // The sentence is made in any case: some of them keep count.
+        var line = _phrases.Line(e);
+        if (sizes is null && silent[i])
+            return;
+        switch (e.Kind)
+        {
+            case TraceKind.Met:
+                Add(line, _phrases.Meets(e, entries.Where(s => s.Kind == TraceKind.Sent && s.Organ == e.Organ)));
+                break;
+            case TraceKind.Resized:
+                Add(line, sizes!);
+                break;
+            case TraceKind.Allied:
+                Alliance(i, line);
+                break;
+            case TraceKind.Renewed when !IsMain(e.Organ) || (HasTiers && e.Organ == _prize && Newcomers(i).Count > 0):
+                break;
+            case TraceKind.Renewed:
+                Renewal(i, line);
+                break;
+            case TraceKind.Placed or TraceKind.Left when IsTold(e):
+                Person(i, line);
+                break;
+            case TraceKind.Placed when IsMain(e.Organ):
+                (_routine.TryGetValue(e.Organ.Index, out var hands) ? hands : _routine[e.Organ.Index] = []).Add(e.By);
+                break;
+            case TraceKind.Placed or TraceKind.Left:
+                break;
+            case TraceKind.Voted:
+                Vote(i, line);
+                break;
+            default:
+                _lines.Add(line);
+                break;
+        }
+    }
+
+    private void Add(ChronicleLine line, string text) => _lines.Add(line with { Text = Writing.Capital(text) });
+
+    // This month's lines of the same kind, which now count as listed.
+    private List<TraceEntry> All(int from, Func<int, bool> like)
+    {
+        var all = new List<TraceEntry>();
+        for (var k = from; k < _month.Entries.Length; k++)
+        {
+            if (_month.Silent[k] || !like(k))
+                continue;
+            all.Add(_month.Entries[k]);
+            _month.Silent[k] = true;
+        }
+        return all;
+    }
+
+    private void Vote(int i, ChronicleLine line)
+    {
+        var vote = _month.Entries[i];
+        var effects = _month
+            .Entries.Skip(i + 1)
+            .TakeWhile(e => e.Kind is TraceKind.Left or TraceKind.Stood)
+            .Where(e => vote.Move.Struck.Contains(e.Person))
+            .ToList();
+        var lost = effects.Where(e => e.Kind == TraceKind.Left);
+        var expels = effects.Exists(e => e is { Kind: TraceKind.Stood, Value: (int)Standing.Expelled });
+        // The mover matters only in a trial of strength.
+        var brief = vote.Move.Kind == MoveKind.Other ? _phrases.Line(vote with { By = PersonId.None }) : line;
+        Add(
+            line with
+            {
+                Seats = [.. lost.Select(e => e.Organ)],
+                Expels = expels,
+            },
+            IsBrief ? brief.Text + SharedInterest(vote) : line.Text + _phrases.Camps(vote)
+        );
+    }
+
+    // Why enemies vote together to keep a document back.
+    private string SharedInterest(TraceEntry vote)
+    {
+        var documents = (vote.Asks?.Parts ?? []).Select(part => part.What).OfType<DocumentId>().Select(id => _scenario.Documents[id.Index]);
+        var harmsAll = documents.Any(document => !_scenario.Cast.Contenders.Except(document.Harms.Select(harm => harm.Person)).Any());
+        return vote.Value > 0 && harmsAll ? " It would harm every contender." : "";
+    }
+
+    // One page does not call a real person the client of a leader when only the lot has made them so.
+    private bool IsNamed(PersonId person, PersonId patron) =>
+        person.Index < _scenario.Cast.People.Length
+        && (!IsBrief || patron.IsNone || _scenario.Cast.Ties.Any(tie => (tie.From, tie.To) == (person, patron)));
+
+    // What a person gains or loses in one month is one sentence, and so are the clients whom one leader brings into the prize.
+    private void Person(int i, ChronicleLine line)
+    {
+        var entries = _month.Entries;
+        var (e, again) = (entries[i], IsBack(entries, i));
+        var organs = All(
+                i,
+                k =>
+                    entries[k].Kind == e.Kind
+                    && entries[k].Person == e.Person
+                    && entries[k].By == e.By
+                    && IsTold(entries[k])
+                    && IsBack(entries, k) == again
+            )
+            .ConvertAll(x => x.Organ);
+        line = line with { Seats = [.. organs] };
+        if (IsBrief && organs.Exists(_phrases.IsPost))
+            organs.RemoveAll(o => !_phrases.IsPost(o) && !IsMain(o));
+        if (e.Kind == TraceKind.Left)
+        {
+            Add(line, _phrases.Leaves(_phrases.Name(e.Person), organs));
+            return;
+        }
+        // The credit for an election goes to the largest following among the votes, which in brief would read as an appointment.
+        var by =
+            e.By != e.Person && organs.Exists(IsMain) && !(IsBrief && organs.Exists(o => _scenario.Charter[o].IsOffice))
+                ? e.By
+                : PersonId.None;
+        var beside = HasTiers && !again && IsNewToPrize(e) ? All(i, k => IsNewToPrize(entries[k]) && entries[k].By == e.By) : [];
+        Add(
+            line,
+            beside.Count > 0 || (HasTiers && IsNewToPrize(e) && organs.Count == 1 && !again)
+                ? _phrases.Enter([e.Person, .. beside.Select(b => b.Person)], e.Organ, by, person => IsNamed(person, by))
+                : _phrases.Takes(_phrases.Name(e.Person), organs, by, again)
+        );
+
+        bool IsNewToPrize(TraceEntry x) => x.Kind == TraceKind.Placed && x.Organ == _prize && !_heads.Contains(x.Person);
+    }
+
+    // Only what is new: another target, or more allies. Those who drop out have mostly just lost their seats.
+    private void Alliance(int i, ChronicleLine line)
+    {
+        var target = _month.Entries[i].Person;
+        var members = All(i, k => _month.Entries[k].Kind == TraceKind.Allied && _month.Entries[k].Person == target)
+            .Select(e => e.By)
+            .Where(m => !m.IsNone && (!IsBrief || Stays(m, target, line.Day)))
+            .ToList();
+        var staying = target == _alliance.Target ? members.FindAll(_alliance.Members.Contains) : [];
+        var isNew = members.Count(member => _enmities.Add((member, target))) > 0;
+        _alliance = members.Count > 0 ? (target, members) : _alliance;
+        line = line with { Kind = "summary", Act = null, By = null, IsNewFront = isNew };
+        // A name fits only while no other named group stands in the same alliance.
+        var groups = Alliances.Where(a => a.Target == target && a.Members.Any(members.Contains)).ToList();
+        if (
+            groups is [var named]
+            && named.From <= line.Day
+            && line.Day <= named.Until
+            && named.Members.All(members.Contains)
+            && _formed.Add(named)
+        )
+            Add(line with { IsNewFront = true }, _phrases.Form(named, members));
+        else if (members.Count > staying.Count)
+            Add(line, _phrases.Stand([.. members.Except(staying)], staying, target));
+    }
+
+    // Leaders choose sides one after another, so an alliance takes some months to settle.
+    private bool Stays(PersonId member, PersonId target, DateOnly from) =>
+        _trace
+            .Entries.Where(e => e.Kind == TraceKind.Allied && _scenario.Calendar.FirstDayOf(e.Turn) <= from.AddMonths(MonthsToSettle))
+            .GroupBy(e => e.Turn)
+            .Last()
+            .Any(e => e.Person == target && e.By == member);
+
+    private void Renewal(int i, ChronicleLine line)
+    {
+        var e = _month.Entries[i];
+        var hands = Newcomers(i);
+        // The new holder is named in another line, so this one only says who elected them.
+        if (hands.Count > 0 && _phrases.IsPost(e.Organ) && TraceEntryWording.ElectorsOf(e) is null)
+            return;
+        if (hands.Count > 0)
+        {
+            Add(line, _phrases.Renews(e with { Value = hands.Count }, OwedTo(hands)));
+            return;
+        }
+        var electors = TraceEntryWording.ElectorsOf(e);
+        var kept = Enumerable
+            .Range(i, _month.Entries.Length - i)
+            .Where(k =>
+                _month.Entries[k].Kind == TraceKind.Renewed
+                && IsMain(_month.Entries[k].Organ)
+                && TraceEntryWording.ElectorsOf(_month.Entries[k]) == electors
+                && (electors is not null || k == i)
+                && (_month.Entries[k].Yes == 0) == (e.Yes == 0)
+                && Newcomers(k).Count == 0
+            )
+            .ToList();
+        foreach (var k in kept)
+            _month.Silent[k] = true;
+        Add(line, _phrases.Keeps(kept.ConvertAll(k => _month.Entries[k].Organ), e));
+    }
+
+    private List<PersonId> Newcomers(int renewed)
+    {
+        var entries = _month.Entries;
+        return
+        [
+            .. Enumerable
+                .Range(0, renewed)
+                .Where(k => entries[k].Kind == TraceKind.Placed && entries[k].Organ == entries[renewed].Organ && !IsBack(entries, k))
+                .Select(k => entries[k].By),
+        ];
+    }
+
+    // Which lines only carry out what another has told.
+    private bool[] Follows(TraceEntry[] entries)
+    {
+        var silent = new bool[entries.Length];
+        var renewed = entries.Where(e => e.Kind == TraceKind.Renewed).Select(e => e.Organ).ToHashSet();
+        for (var i = 0; i < entries.Length; i++)
+        {
+            var e = entries[i];
+            var before = i > 0 ? entries[i - 1] : default;
+            var byEvent = i > 0 && before.Kind == TraceKind.Happened;
+            var byVote = i > 0 && before is { Kind: TraceKind.Voted, Value: > 0 };
+            silent[i] = e.Kind switch
+            {
+                TraceKind.Sent => true,
+                TraceKind.Happened when _scenario.Events[(int)e.Value].Happening is IStandingChange change => entries.ElementAtOrDefault(
+                    i + 1
+                )
+                    is not { Kind: TraceKind.Stood } next
+                    || next.Person != change.Person,
+                TraceKind.Happened when _scenario.Events[(int)e.Value].Happening.Actor is { IsNone: false } actor => !_phrases.CanAct(
+                    actor
+                ),
+                TraceKind.Happened => _scenario.Events[(int)e.Value].Happening is ISizeChange or { Completes: not null },
+                TraceKind.Stood => byEvent || Carried(entries, i).Any(),
+                TraceKind.Heard or TraceKind.Steered => byEvent || byVote,
+                TraceKind.Resized => byVote || (HasTiers && renewed.Contains(e.Organ)) || !(IsMain(e.Organ) || e.Value == 0),
+                TraceKind.Left => (byEvent && !silent[i - 1])
+                    || MovesUp(entries, i)
+                    || IsGone(entries, i)
+                    || IsVotedOut(entries, i)
+                    || IsBack(entries, i)
+                    || Renewal(e),
+                TraceKind.Placed when e.Clause == default && IsFilledByEvent(entries[..i], e.Organ) => true,
+                TraceKind.Placed => (IsBack(entries, i) && !IsBackFromVote(entries, i)) || Renewal(e),
+                _ => false,
+            };
+        }
+        return silent;
+
+        // Of a renewal only heads, posts and the prize are told one by one.
+        bool Renewal(TraceEntry e) =>
+            renewed.Contains(e.Organ) && !_heads.Contains(e.Person) && !_phrases.IsPost(e.Organ) && e.Organ != _prize;
+    }
+
+    private bool IsFilledByEvent(IEnumerable<TraceEntry> earlier, OrganId organ) =>
+        earlier.Any(e => e.Kind == TraceKind.Happened && _scenario.Events[(int)e.Value].Happening.Fills == organ);
+
+    // Motions carried this month against the person a line is about that the line carries out.
+    private static IEnumerable<TraceEntry> Carried(TraceEntry[] entries, int i)
+    {
+        var (person, clause) = (entries[i].Person, entries[i].Clause);
+        return entries
+            .Take(i)
+            .Where(v =>
+                v is { Kind: TraceKind.Voted, Value: > 0 }
+                && v.Clause == clause
+                && (v.Person == person || v.Second == person || v.Third == person)
+            );
+    }
+
+    private static bool IsVotedOut(TraceEntry[] entries, int i) => Carried(entries, i).Any(v => v.Move.Object == entries[i].Organ.Index);
+
+    // Whose seat was voted away and who was chosen for it again: both are told.
+    private static bool IsBackFromVote(TraceEntry[] entries, int i) =>
+        Enumerable
+            .Range(0, i)
+            .Any(k =>
+                entries[k].Kind == TraceKind.Left
+                && entries[k].Person == entries[i].Person
+                && entries[k].Organ == entries[i].Organ
+                && IsVotedOut(entries, k)
+            );
+
+    // Somebody who leaves a seat and is back in one of the same organ within the month has kept it.
+    private static bool IsBack(TraceEntry[] entries, int i)
+    {
+        var e = entries[i];
+        return e.Kind == TraceKind.Left
+            ? entries.Skip(i + 1).Any(o => o.Kind == TraceKind.Placed && o.Person == e.Person && o.Organ == e.Organ)
+            : entries.Take(i).Any(o => o.Kind == TraceKind.Left && o.Person == e.Person && o.Organ == e.Organ);
+    }
+
+    // A seat that is given up for a higher one.
+    private bool MovesUp(TraceEntry[] entries, int i) =>
+        i + 1 < entries.Length
+        && entries[i + 1] is { Kind: TraceKind.Placed } next
+        && next.Person == entries[i].Person
+        && !IsMain(entries[i].Organ);
+
+    private static bool IsGone(TraceEntry[] entries, int i) =>
+        entries
+            .Take(i)
+            .Any(s =>
+                s.Kind == TraceKind.Stood
+                && s.Person == entries[i].Person
+                && (Standing)(int)s.Value is Standing.Dead or Standing.Expelled or Standing.Exiled
+            );
+
+    private bool IsTold(TraceEntry e) =>
+        _heads.Contains(e.Person)
+        || e.Organ == _prize
+        || (_phrases.IsPost(e.Organ) && (IsMain(e.Organ) || e.Person.Index < _scenario.Cast.People.Length));
+
+    // In an organisation with several tiers, the bodies that the question is about and the branches below them.
+    private bool IsMain(OrganId organ) =>
+        !HasTiers
+        || organ == _prize
+        || organ == _scenario.Question!.DecisiveBody
+        || organ == _scenario.Question.Office
+        || _scenario.Charter[organ].LeadsBranches;
+
+    private void SumUp(int year)
+    {
+        if (_routine.Count == 0)
+            return;
+        var seats = _routine.Select(
+            (r, i) =>
+                i == 0
+                    ? $"{r.Value.Count} new {(r.Value.Count == 1 ? "member joins" : "members join")} {_phrases.The(new OrganId(r.Key), start: false)}{OwedTo(r.Value)}"
+                    : $"{r.Value.Count} {(r.Value.Count == 1 ? "joins" : "join")} {_phrases.The(new OrganId(r.Key), start: false)}{OwedTo(r.Value)}"
+        );
+        var day = year == _scenario.Calendar.From.Year ? _scenario.Calendar.From : new DateOnly(year, 1, 1);
+        _lines.Add(new(day, FormattableString.Invariant($"During {year}"), "summary", $"{string.Join(". ", seats)}."));
+        _routine.Clear();
+    }
+
+    private string OwedTo(IReadOnlyCollection<PersonId> hands)
+    {
+        var by = hands
+            .Where(h => !h.IsNone)
+            .GroupBy(h => h)
+            .OrderByDescending(g => g.Count())
+            .ThenBy(g => g.Key.Index)
+            .Select(
+                (g, i) =>
+                    hands.Count == 1 ? $"thanks to {_phrases.Name(g.Key)}"
+                    : g.Count() == hands.Count ? $"all thanks to {_phrases.Name(g.Key)}"
+                    : $"{g.Count()}{(i == 0 ? " of them thanks" : "")} to {_phrases.Name(g.Key)}"
+            )
+            .ToList();
+        return by.Count == 0 ? "" : $", {Writing.List(by)}";
+    }
+}

@@ -1,0 +1,12 @@
+using Apparat.Vocabulary;
+
+namespace Apparat.Amending;
+
+/// <summary>Caps how many absent members one person may vote for.</summary>
+internal sealed class ProxyCapRemedy : RemedyProposer
+{
+    private const int Most = 3;
+
+    public override IEnumerable<string> For(RemedyContext draft) =>
+        draft.Sentences.Where(s => s.Rule is Proxy).SelectMany(s => draft.WithTail(s.Name, s.Rule, new EachAtMost(Most)));
+}

@@ -1,0 +1,73 @@
+using Apparat.ByLaws;
+using Apparat.Importing;
+using Apparat.Reviewing.Page;
+
+namespace Apparat.Reviewing.Asking;
+
+/// <summary>Adds to a question what it leaves out and the document settles.</summary>
+internal sealed class InquiryCompleter(ScenarioDraft draft, RuleIndex rules)
+{
+    public Inquiry Of(Inquiry inquiry) => WithSize(Settled(inquiry)) with { Rivals = [.. inquiry.Rivals.Select(Of)] };
+
+    // If only one body has the power, a question need not name it.
+    private Inquiry Settled(Inquiry inquiry)
+    {
+        Forum ForumFor(Forum asked) => Procedure.ForumFor(inquiry.Matter, asked, rules.Page);
+        var forum = (inquiry.Kind == InquiryKind.Steps ? Procedure.ForumForOfficer(rules, inquiry) : null) ?? ForumFor(inquiry.Forum);
+        return inquiry switch
+        {
+            // The numbers of one body are of no use for the steps of the other.
+            { Kind: InquiryKind.Steps }
+                when (inquiry.Forum != Forum.Unknown && forum != inquiry.Forum)
+                    || (forum == Forum.Board && inquiry[Counted.Members] > InquiryReader.LargestBoard) => inquiry with
+            {
+                Forum = forum,
+                Counts = inquiry.Counts.Clear(),
+            },
+            { Kind: InquiryKind.Steps } => inquiry with { Forum = forum },
+            { Kind: InquiryKind.Other, WantsNumber: true, Counts.Count: 1 } when KindOfClosest(inquiry) is { } kind => inquiry with
+            {
+                Kind = kind,
+                Matter = DecisionSubjects.Of(inquiry, kind),
+            },
+            { Kind: InquiryKind.Signatures, Matter: Subject.Call } => inquiry with { Matter = null },
+            { Kind: InquiryKind.Vote, Forum: Forum.Unknown, Matter: Subject.Amend or Subject.Remove or Subject.Expel }
+                when forum == ForumFor(Forum.Board) => inquiry with
+            {
+                Forum = forum,
+            },
+            _ => inquiry,
+        };
+    }
+
+    // "How many do we need?" may not say for what kind of count. The closest sentence then does.
+    private InquiryKind? KindOfClosest(Inquiry inquiry) =>
+        rules.Requirements.IntersectBy(rules.Closest(inquiry, 1), r => r.Source).FirstOrDefault() is { } rule
+            ? Inquiry.KindOf(rule.Purpose)
+            : null;
+
+    // A size that the question leaves out may be among the user's settings, or fixed by the document.
+    private Inquiry WithSize(Inquiry inquiry)
+    {
+        if (
+            inquiry.Kind is InquiryKind.Other or InquiryKind.Notice
+            || inquiry.Counts.Keys.Any(what => what is Counted.Members or Counted.Seats or Counted.Eligible)
+        )
+            return inquiry;
+        var body = draft
+            .Bodies.Select(b => b.Source)
+            .FirstOrDefault(b => inquiry.Forum == Forum.Board ? b.Governs : b.Kind == BodyKind.Membership);
+        if (body is not null && inquiry.Forum != Forum.Unknown && draft.Choices.Sizes.TryGetValue(body.Name, out var size))
+            return inquiry.Assuming(inquiry.Forum == Forum.Board ? Counted.Seats : Counted.Members, size);
+        return
+            inquiry.Forum == Forum.Board
+            && rules.Page[BoardSize] is { Certainty: not Certainty.PleaseCheck } fact
+            && AnswerParser.Whole(fact.Answer.Value.Text) is { } seats
+            && inquiry.Counts.Values.All(count => count <= seats)
+            ? inquiry.Assuming(Counted.Seats, seats) with
+            {
+                Assumed = $"The {seats} seats are from the page of rules. Say so if some are empty.",
+            }
+            : inquiry;
+    }
+}

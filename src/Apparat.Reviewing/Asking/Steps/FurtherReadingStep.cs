@@ -1,0 +1,71 @@
+using System.Text.RegularExpressions;
+using Apparat.ByLaws.Questions.Text;
+using Apparat.English;
+
+namespace Apparat.Reviewing.Asking;
+
+/// <summary>The last line of the steps: the other clauses on the decision, and those that hold for any vote of that body.</summary>
+internal static partial class FurtherReadingStep
+{
+    private static readonly string[] Nouns = ["clause", "the section", "Article"];
+
+    /// <summary>A clause with so many parts to read is named whole.</summary>
+    private const int ManyParts = 3;
+
+    [GeneratedRegex(@"(?<=\S)\(\w{1,4}\)(?=”?$)|(?<=\d\.\d+)\.\d+$|, paragraph \d+", RegexOptions.None, Timeout.Infinite)]
+    private static partial Regex LastPart { get; }
+
+    public static ProcedureStep Of(DecisionSentences vote, List<RuleSentence> cited, bool isOfMeeting)
+    {
+        var rules = vote.Rules;
+        var general = rules
+            .All.Where(p => vote.FitToMeeting(p) >= DutyReader.Possible)
+            .ToLookup(p => Enum.GetValues<Duty>().MaxBy(duty => rules.Duties[p][duty]) is Duty.Vote or Duty.Voting);
+        (string Subject, IEnumerable<RuleSentence> Sentences)[] groups =
+        [
+            ("this decision", vote.Bearing),
+            ("the meeting", general[false]),
+            ("voting", general[true]),
+            ("rules of order", rules.All.Where(p => p.Says.Contains(StepPhrase.RulesOfOrder) && !p.IsFragment).Take(1)),
+        ];
+        var all = groups
+            .Take(isOfMeeting ? groups.Length : 1)
+            .SelectMany(group => group.Sentences.OrderBy(p => p.Index), (group, sentence) => (group.Subject, Sentence: sentence))
+            .ExceptBy(cited, one => one.Sentence)
+            .Where(one => !one.Sentence.Sentence.Clause.Headings.Any(IsContents))
+            .ToList();
+        var named = cited.Concat(all.Select(one => one.Sentence)).Select(rules.CiteBriefly).ToHashSet();
+        var parts = named.ToLookup(WholeOf);
+        named.UnionWith(parts.Where(whole => whole.Count() >= ManyParts).Select(whole => whole.Key));
+        var lists = all.ExceptBy(cited.Select(rules.Cite), one => rules.Cite(one.Sentence))
+            .Select(one => (one.Subject, Place: rules.CiteBriefly(one.Sentence)))
+            .Select(one => parts[WholeOf(one.Place)].Count() >= ManyParts ? (one.Subject, Place: WholeOf(one.Place)) : one)
+            .DistinctBy(one => one.Place)
+            .Where(one => !named.Any(whole => one.Place.StartsWith($"{whole.TrimEnd('”')}(", StringComparison.Ordinal)))
+            .GroupBy(one => one.Subject, one => one.Place, (subject, places) => $"on {subject}, {Join([.. places])}")
+            .ToList();
+        return new(
+            StepTiming.Reading,
+            $"Read those clauses whole{(lists.Count == 0 ? "" : $", and also: {string.Join("; ", lists)}")}.",
+            [.. all.Select(one => one.Sentence).OrderBy(p => p.Index)]
+        );
+    }
+
+    private static string WholeOf(string place) => LastPart.Replace(place, "");
+
+    // "Clauses 2, 5 and the sections “Dues” and “Proxies”".
+    private static string Join(List<string> places) =>
+        Writing.List(
+            from place in places
+            group place by Array.Find(
+                Nouns,
+                noun => place.StartsWith($"{noun} ", StringComparison.Ordinal) && !place.Contains(", ", StringComparison.Ordinal)
+            ) into same
+            from one in same.Index()
+            select same.Key is not { } noun || same.Count() == 1
+                ? one.Item
+                : $"{(one.Index == 0 ? $"{noun}s " : "")}{one.Item[(noun.Length + 1)..]}"
+        );
+
+    private static bool IsContents(string heading) => heading.EndsWith("contents", StringComparison.OrdinalIgnoreCase);
+}

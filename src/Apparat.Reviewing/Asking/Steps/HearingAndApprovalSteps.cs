@@ -1,0 +1,141 @@
+using Apparat.Reviewing.Page;
+
+namespace Apparat.Reviewing.Asking;
+
+/// <summary>The steps in which others have a say: the person concerned, an earlier meeting, and bodies that approve or hear an appeal.</summary>
+internal sealed class HearingAndApprovalSteps(DecisionSentences vote, CountSteps counts, NoticeSteps notices, List<ProcedureStep> steps)
+{
+    private readonly RuleIndex _rules = vote.Rules;
+
+    public IEnumerable<ProcedureStep> Find()
+    {
+        if (vote.Scope == ProcedureScope.Call)
+            return [];
+        var others = Repeat().Concat(AskOtherBody()).Concat(Approve().Where(step => step.Sources[0] != vote.SecondVote));
+        // No words are quoted twice.
+        return [.. Hear(), .. others.DistinctBy(step => step.Text.Split('“', '”').ElementAtOrDefault(1) ?? step.Text), .. Appeal()];
+    }
+
+    private RuleSentence? FindUnsaid(Duty duty) => steps.Exists(step => step.Duty == duty) ? null : vote.Find(duty).FirstOrDefault();
+
+    private ProcedureStep[] Hear() =>
+        !vote.IsOusting ? []
+        : FindUnsaid(Duty.Hearing) is { } hearing ? [Hear(hearing)]
+        : FindUnsaid(Duty.Warn) is { } warning && _rules.Duties[warning][Duty.Warn] > _rules.Duties[warning][Duty.Notice]
+            ? [new(StepTiming.Ahead, "Notify the person concerned, as the clause says.", warning)]
+        : [];
+
+    private ProcedureStep Hear(RuleSentence hearing)
+    {
+        var isWarned = steps.Exists(step => step.Duty == Duty.Warn);
+        var period = Array.Find(
+            _rules.Periods,
+            own =>
+                isWarned
+                && own.Source == hearing
+                && !hearing.Subjects.Contains(Subject.Notice)
+                && !steps.Exists(step => step.Periods.Contains(own.Least))
+        );
+        var when = period is null ? "before the vote" : notices.SayWhen(period with { IsHandedIn = true });
+        return new(
+            StepTiming.Ahead,
+            $"{(isWarned ? "Let the person" : "Tell the person the grounds, and let them")} answer {when}.",
+            [.. new[] { FindUnsaid(Duty.Warn), hearing }.OfType<RuleSentence>().Distinct()]
+        )
+        {
+            Periods = period is null ? [] : [period.Least],
+        };
+    }
+
+    // The board drafts, and the members confirm or overturn.
+    private ProcedureStep[] AskOtherBody() =>
+        vote.SecondVote is { } part
+            ?
+            [
+                WithItsMeeting(
+                    new(
+                        vote.OtherForum == Forum.Board ? StepTiming.First : StepTiming.AfterTheVote,
+                        $"Check the role of {_rules.NameOf(vote.OtherForum)}: {UnexplainedClauseSteps.Quote(part, vote.OtherForum == Forum.Board ? [StepPhrase.Amending] : [StepPhrase.Overturn, StepPhrase.SecondSay])}.",
+                        part
+                    )
+                ),
+            ]
+            : [];
+
+    // A vote of the other body is void without its own notice and quorum.
+    private ProcedureStep WithItsMeeting(ProcedureStep step) =>
+        _rules.Decisions(vote.OtherForum) is var other
+        && other.For(InquiryKind.Notice, null).Sources.Take(1).Concat(other.Quorum.Sources).ToList() is [_, ..] own
+            ? step with
+            {
+                Text = $"{step.Text} A meeting of {_rules.NameOf(vote.OtherForum)} needs its own notice and quorum.",
+                Sources = [.. step.Sources, .. own],
+            }
+            : step;
+
+    private ProcedureStep[] Repeat() =>
+        vote.Find(Duty.Twice)
+            .Concat(vote.Core.Where(p => p.Says.Contains(StepPhrase.TwoMeetings)))
+            .FirstOrDefault(p => !p.Subjects.Contains(Subject.Missed) && !p.Says.Contains(StepPhrase.Apology))
+            is { } twice
+            ?
+            [
+                new(
+                    StepTiming.First,
+                    $"Allow for two meetings: {UnexplainedClauseSteps.Quote(twice, StepPhrase.TwoMeetings, StepPhrase.Meeting)}.",
+                    twice
+                ),
+            ]
+            : [];
+
+    private IEnumerable<ProcedureStep> Approve()
+    {
+        var line = _rules.Page[AmendmentConsent];
+        var onPage = _rules
+            .Answering(AmendmentConsent)
+            .Find(p => vote.Scope == ProcedureScope.Amend && (line.IsGiven || vote.Core.Contains(p)));
+        RuleSentence?[] all =
+        [
+            onPage,
+            vote.Core.Find(p => p.Says.Contains(StepPhrase.OthersApprove)),
+            FindApproval(Duty.Before),
+            FindApproval(Duty.After),
+        ];
+        return from consent in all.OfType<RuleSentence>().DistinctBy(IsAfter)
+            where vote.Scope != ProcedureScope.Amend || !line.IsGivenAsSilent
+            let isNamed = consent == onPage && !line.Answer.Value.Names("outside") && !_rules.Requirements.Any(r => r.Source == consent)
+            let deed = isNamed
+                ? $"get the approval of {counts.Who(AmendmentConsent, "and")}"
+                : $"meet this condition: {UnexplainedClauseSteps.Quote(consent, StepPhrase.OthersApprove, StepPhrase.FurtherTest, StepPhrase.Approval)}"
+            let step = IsAfter(consent)
+                ? new ProcedureStep(StepTiming.AfterTheVote, $"After the vote, {deed}.", consent)
+                : new(StepTiming.First, $"{English.Writing.Capital(deed)}.", consent)
+            select IsOfTheBoard(consent) ? WithItsMeeting(step) : step;
+
+        // The reader has seen few of these, and takes the deciding vote or its notice for one too.
+        RuleSentence? FindApproval(Duty duty) =>
+            vote.Find(duty)
+                .FirstOrDefault(p =>
+                    p.Says.Overlaps([StepPhrase.Approval, StepPhrase.SecondSay])
+                    && _rules.Duties[p][duty] > Math.Max(_rules.Duties[p][Duty.Vote], _rules.Duties[p][Duty.Notice])
+                );
+
+        bool IsOfTheBoard(RuleSentence consent) =>
+            consent == onPage && vote.OtherForum == Forum.Board && line.Answer.Value.Names(AnswerRoles.Board);
+
+        // A sentence with both votes has them in their order.
+        bool IsAfter(RuleSentence consent) =>
+            _rules.Duties[consent][Duty.After] > _rules.Duties[consent][Duty.Before]
+            && !(
+                IsOfTheBoard(consent)
+                && vote.Power.Contains(consent)
+                && consent.Terms.Whole.FirstOrDefault(term => term.Role is AnswerRoles.Board or AnswerRoles.Members).Role
+                    == AnswerRoles.Board
+            );
+    }
+
+    private ProcedureStep[] Appeal() =>
+        vote.Scope == ProcedureScope.Expel && _rules.Answering(AppealTo) is [var appeal, ..]
+            ? [new(StepTiming.AfterTheVote, $"Allow for an appeal to {counts.Who(AppealTo, "or")}.", appeal) { Duty = Duty.Appeal }]
+            : [];
+}

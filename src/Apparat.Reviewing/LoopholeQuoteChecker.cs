@@ -1,0 +1,113 @@
+using Apparat.Linting.Reviews;
+
+namespace Apparat.Reviewing;
+
+/// <summary>
+/// Whether a quotation would show a loophole to its reader. The learned model adds up many signs, so it also picks a sentence
+/// that lacks the deciding words, or has a safeguard beside them.
+/// </summary>
+internal sealed class LoopholeQuoteChecker(ReviewContext rules, Concern concern, Loophole? kind)
+{
+    // The probability from which a kind is shown, the entries of topics.txt that its quotation must have, and those that it must not.
+    // The more the words settle, the less probability it takes. A kind that is mostly harmless takes 1: it is shown once it is confirmed.
+    private static readonly Dictionary<Loophole, (double From, TopicPhrase[] Needs, TopicPhrase[] Excludes)> Tests = new()
+    {
+        [Loophole.Successor] = (0.35, [TopicPhrase.OwnSuccessors], [TopicPhrase.MembersAgree, TopicPhrase.MembersChoose, TopicPhrase.Ties]),
+        [Loophole.Suspending] = (
+            0.35,
+            [TopicPhrase.InOffice, TopicPhrase.Suspension, TopicPhrase.Person],
+            [TopicPhrase.MembersAgree, TopicPhrase.RulesSuspended, TopicPhrase.PowerDenied]
+        ),
+        [Loophole.Veto] = (0.3, [TopicPhrase.Officer, TopicPhrase.Veto], [TopicPhrase.PowerDenied]),
+        [Loophole.Appointing] = (0.3, [TopicPhrase.AddedSeats], [TopicPhrase.Helpers, TopicPhrase.Subcommittees, TopicPhrase.MembersFill]),
+        [Loophole.Amending] = (
+            0.45,
+            [TopicPhrase.InOffice, TopicPhrase.AnyChange],
+            [TopicPhrase.MembersAgree, TopicPhrase.OnlyProposes, TopicPhrase.LesserChanges]
+        ),
+        [Loophole.Running] = (0.45, [TopicPhrase.OfficerCounts, TopicPhrase.Ballot], [TopicPhrase.MembersChoose, TopicPhrase.Independence]),
+        [Loophole.Expelling] = (
+            0.5,
+            [TopicPhrase.InOffice, TopicPhrase.TurningOut, TopicPhrase.Person],
+            [TopicPhrase.MembersAgree, TopicPhrase.Employment, TopicPhrase.PowerDenied]
+        ),
+        [Loophole.Vetting] = (0.5, [], []),
+        [Loophole.Postponing] = (0.5, [TopicPhrase.InOffice, TopicPhrase.PuttingOff], [TopicPhrase.PowerDenied]),
+        [Loophole.Standing] = (0.55, [TopicPhrase.InOffice, TopicPhrase.VotingStatus], [TopicPhrase.Voteless]),
+        [Loophole.Purging] = (
+            0.6,
+            [TopicPhrase.OfficeActs, TopicPhrase.TurningOut],
+            [TopicPhrase.MembersAgree, TopicPhrase.OwnAppointees, TopicPhrase.Employment, TopicPhrase.PowerDenied]
+        ),
+        [Loophole.Gatekeeping] = (0.6, [TopicPhrase.InOffice, TopicPhrase.Backing], [TopicPhrase.WayRound]),
+        [Loophole.Appealing] = (0.6, [TopicPhrase.Appeal], []),
+        [Loophole.Removing] = (0.6, [TopicPhrase.TurningOut], [TopicPhrase.OwnStaff]),
+        [Loophole.Founder] = (0.6, [TopicPhrase.Founder], [TopicPhrase.UntilFirstElection]),
+        [Loophole.Criteria] = (0.6, [TopicPhrase.InOffice, TopicPhrase.Terms], [TopicPhrase.Voteless]),
+        [Loophole.Interpreting] = (0.6, [TopicPhrase.InOffice, TopicPhrase.Interpreting], [TopicPhrase.Appeal]),
+        [Loophole.Nominators] = (
+            0.6,
+            [TopicPhrase.InOffice, TopicPhrase.Seating, TopicPhrase.Nomination],
+            [TopicPhrase.MembersChoose, TopicPhrase.OpenFloor]
+        ),
+        [Loophole.Calling] = (0.6, [TopicPhrase.ShortNotice], []),
+        [Loophole.Blocking] = (0.6, [TopicPhrase.VeryHighShare], [TopicPhrase.Expulsion]),
+        [Loophole.Unlimited] = (0.6, [TopicPhrase.OpenEnded], [TopicPhrase.ElectedYearly]),
+        [Loophole.Admitting] = (
+            0.75,
+            [TopicPhrase.InOffice, TopicPhrase.Approval, TopicPhrase.Entry, TopicPhrase.Newcomer],
+            [TopicPhrase.MembersAgree, TopicPhrase.SpecialMeeting]
+        ),
+        [Loophole.Handful] = (0.75, [], []),
+        [Loophole.Adviser] = (1, [], []),
+        [Loophole.Deciding] = (1, [], []),
+        [Loophole.Newcomers] = (1, [], []),
+        [Loophole.Procedure] = (1, [], []),
+    };
+
+    private readonly (double From, TopicPhrase[] Needs, TopicPhrase[] Excludes) _test =
+        kind is { } known && rules.IsDocument ? Tests.GetValueOrDefault(known, (0.6, [], [])) : (Concern.Likely, [], []);
+
+    /// <summary>A point that is less likely is not shown, however grave it would be.</summary>
+    public double ShownFrom => concern.ShownFrom ?? _test.From;
+
+    public bool Shows(QuotedClause words) =>
+        !words.IsVerbatim
+        || (
+            new ByLawTopic(_test.Needs).IsIn(NameTheBoard(words.Text), kind == Loophole.Admitting ? words.Citation : "")
+            && concern.ShownBy.IsIn(words.Text)
+            && !Refutes(words)
+        );
+
+    /// <summary>That appointees have no vote, or that the members vote next, is often said in a sentence of its own.</summary>
+    public bool Refutes(QuotedClause words)
+    {
+        if (!words.IsVerbatim || new ByLawTopic([TopicPhrase.Unasked]).IsIn(words.Text))
+            return false;
+        if (_test.Excludes.Any(entry => new ByLawTopic([entry]).IsIn(words.Text)))
+            return true;
+        return kind switch
+        {
+            Loophole.Purging => AreOwnOfficers(words) || IsOnlyForAbsence(words),
+            Loophole.Amending => new ByLawTopic([TopicPhrase.ThenMembers]).IsIn(rules.Document.After(words.Id)),
+            Loophole.Appointing => new ByLawTopic([TopicPhrase.NoVote]).IsIn(rules.Document.After(words.Id)),
+            _ => false,
+        };
+    }
+
+    private static bool IsOnlyForAbsence(QuotedClause words) =>
+        new ByLawTopic([TopicPhrase.ForAbsence]).IsIn(words.Text)
+        && !new[] { ByLawTopic.Misconduct, new([TopicPhrase.AtWill]) }.Any(ground => ground.IsIn(words.Text));
+
+    // A board that takes back an office which it gave undoes no election.
+    private bool AreOwnOfficers(QuotedClause words) =>
+        rules.IsDocument
+        && rules.Doubts.Claims is { Board: { } board, Chair: { } chair }
+        && rules.Elections(chair).Any(election => election.Holder == board)
+        && new ByLawTopic([TopicPhrase.OfOfficers]).IsIn(words.Text);
+
+    private string NameTheBoard(string text) =>
+        rules.IsDocument && rules.Doubts.Claims.Board is { } board
+            ? text.Replace(rules[board].Name, "board", StringComparison.OrdinalIgnoreCase)
+            : text;
+}

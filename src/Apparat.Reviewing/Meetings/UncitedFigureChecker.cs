@@ -1,0 +1,110 @@
+using Apparat.Reviewing.Asking;
+
+namespace Apparat.Reviewing.Meetings;
+
+/// <summary>The check that every figure has a place. A majority or quorum that no rule cites may be the one that holds.</summary>
+internal sealed class UncitedFigureChecker(DecisionList list, RuleSearch search)
+{
+    private const int MostOffered = 3;
+
+    private readonly RuleIndex _rules = list.Rules;
+    private readonly Subject? _occasion = Subject.Find(list.Kind.ToString().ToLowerInvariant());
+
+    /// <summary>The rule as each unplaced figure that bears on it would give it.</summary>
+    public IEnumerable<MeetingRule> Against(MeetingRule rule) =>
+        from figure in FiguresLike(rule)
+        where BearsOn(rule, figure) && !IsPlaced(figure, rule)
+        group figure by figure.Source into same
+        select search.Fill(rule, [.. same]);
+
+    /// <summary>Whether the document has a figure of this sort for this kind of meeting alone, besides the answers of the page.</summary>
+    public bool HasOwnCase(MeetingRule rule) =>
+        IsGeneral(rule) && FiguresLike(rule).Any(figure => IsForThisCase(figure.Source) && !IsOnThePage(figure));
+
+    /// <summary>The other sentences that a rule most likely comes from.</summary>
+    public IEnumerable<RuleSentence> OfferFor(MeetingRule rule)
+    {
+        IEnumerable<StatedFigure> figures = rule.Purpose is null
+            ? _rules.Periods
+            : _rules.Requirements.Where(figure => figure.Purpose == rule.Purpose);
+        var matter = Subject.Find(rule.Id.Split('-')[0]);
+        var likely = figures
+            .OrderByDescending(figure =>
+                (
+                    IsGeneral(rule) ? IsForAnyMatter(figure.Source) : figure.Source.AboutMatter(matter) >= RuleSearch.Clearly,
+                    search.IsForThisBody(figure)
+                )
+            )
+            .Select(figure => figure.Source);
+        return Against(rule).Select(rival => rival.Sources[0]).Concat(likely).Except(rule.Sources).Take(MostOffered);
+    }
+
+    private static bool IsGeneral(MeetingRule rule) => rule.Id is DecisionList.QuorumId or DecisionList.OrdinaryId;
+
+    private static bool IsForAnyMatter(RuleSentence sentence) =>
+        DecisionSubjects.Grave.All(matter => sentence.About(matter) < RuleSearch.Clearly)
+        && DecisionSubjects.All.All(matter => sentence.About(matter) < 1);
+
+    private static bool CanDecide(StatedCount figure) =>
+        figure switch
+        {
+            { Purpose: CountPurpose.Vote, Amount: { IsShare: true } share } => 2L * share.Number >= share.OutOf
+                && RuleSearch.Decides(figure),
+            { Purpose: CountPurpose.Quorum, Count: not null } => !figure.IsSecondQuorum,
+            _ => false,
+        };
+
+    private IEnumerable<StatedCount> FiguresLike(MeetingRule rule) =>
+        _rules.Requirements.Where(figure =>
+            figure.Purpose == rule.Purpose
+            && CanDecide(figure)
+            && search.IsForThisBody(figure)
+            && !figure.Source.Subjects.Contains(Subject.Unmet)
+        );
+
+    // A rule that was confirmed for meetings in general does not settle what a sentence on this kind of meeting means.
+    private bool BearsOn(MeetingRule rule, StatedCount figure)
+    {
+        var sentence = figure.Source;
+        if (!IsGeneral(rule))
+            return !rule.IsConfirmed
+                && DecisionSubjects.Grave.Contains(rule.Matter)
+                && sentence.AboutMatter(rule.Matter) >= RuleSearch.Clearly;
+        if (IsForThisCase(sentence))
+            return rule.Key?.Case is null && !(rule.IsConfirmed && list.Kind == MeetingKind.Annual);
+        var isForAllBusiness =
+            IsForAnyMatter(sentence) && (figure.Purpose == CountPurpose.Quorum || sentence.Cues.Contains(Cue.AnyBusiness));
+        var hasOwnSentence = list.Kind == MeetingKind.Adjourned || rule.Sources.Any(IsForThisCase);
+        return !rule.IsConfirmed && !hasOwnSentence && isForAllBusiness && OccasionsOf(sentence) is not [_];
+    }
+
+    /// <summary>Whether a sentence speaks of this kind of meeting alone.</summary>
+    public bool IsForThisCase(RuleSentence sentence) =>
+        OccasionsOf(sentence) is [var only] && only == _occasion && IsForAnyMatter(sentence);
+
+    private static Subject[] OccasionsOf(RuleSentence sentence) =>
+        Array.FindAll(DecisionSubjects.Occasions, occasion => sentence.About(occasion) >= RuleSearch.Clearly);
+
+    // That the reader gave a sentence to some decision places it only if the sentence speaks of that decision.
+    private bool IsPlaced(StatedCount figure, MeetingRule rule) =>
+        rule.Sources.Contains(figure.Source)
+        || _rules.Page.Rulebook.Reading?.Cites(figure.Source.Passage) == true
+        || IsOnThePage(figure)
+        || list[rule.Part]
+            .Any(other =>
+                other.Sources.Contains(figure.Source)
+                && (
+                    other.IsGiven
+                    || other.Part == RulePart.Quorum
+                    || IsGeneral(other)
+                    || figure.Source.About(other.Matter) >= RuleSearch.Clearly
+                )
+            );
+
+    private bool IsOnThePage(StatedCount figure) =>
+        _rules
+            .Page.Facts.Where(fact => fact.Answer.Value == figure.AsAnswer && fact.Answer.Passages.Contains(figure.Source.Passage))
+            .Any(fact =>
+                figure.Purpose == CountPurpose.Quorum || figure.Source.About(Subject.Find(fact.Question.Topic)) >= RuleSearch.Clearly
+            );
+}

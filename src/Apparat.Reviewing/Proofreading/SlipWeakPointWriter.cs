@@ -1,0 +1,30 @@
+using Apparat.English;
+using Apparat.Linting;
+using Apparat.Linting.Reviews;
+
+namespace Apparat.Reviewing.Proofreading;
+
+/// <summary>Puts the findings of proofreading into a review. Those of one rule make one weak point, so that they do not crowd out the rest.</summary>
+internal static class SlipWeakPointWriter
+{
+    public static IEnumerable<WeakPoint> Of(IEnumerable<Finding> findings) =>
+        findings.GroupBy(f => f.Rule).Select(same => Of(same.Key, [.. same]));
+
+    private static WeakPoint Of(LintRule rule, List<Finding> findings) =>
+        new()
+        {
+            Key = $"{rule.Id}:Document",
+            Severity = rule.Severity,
+            Title = Writing.Capital(rule.Title) + (findings.Count > 1 ? $" ({findings.Count} places)" : ""),
+            Steps = [.. findings.Select(f => new StoryStep(f.Sentence, Actor: null, Target: null))],
+            Clauses =
+            [
+                .. findings
+                    .SelectMany(f => f.Evidence)
+                    .Select(e => new QuotedClause(e.Clause!.Value.Text, e.Name, e.Text, IsVerbatim: true))
+                    .Distinct(),
+            ],
+            Advice = RulePage.Of(rule).Section("How to fix"),
+            Findings = [.. findings],
+        };
+}

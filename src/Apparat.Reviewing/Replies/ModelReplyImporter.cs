@@ -1,0 +1,42 @@
+using System.Text;
+using Apparat.English;
+using Apparat.Importing;
+using Apparat.Language.Files;
+using Apparat.Reviewing.Page;
+
+namespace Apparat.Reviewing.Replies;
+
+/// <summary>Adds the reply of a language model to the saved answers. It replaces an earlier reply, and never a person's answer.</summary>
+internal static class ModelReplyImporter
+{
+    private const int MostNamed = 8;
+
+    /// <returns>The answers, and what to tell the user of the lines that were left out.</returns>
+    /// <exception cref="ReplyException">It is no rulebook of this document.</exception>
+    /// <exception cref="AnswersException">It is a questionnaire with a mistake.</exception>
+    public static (SavedAnswers Answers, ImmutableArray<string> Remarks) Take(
+        ImportedDocument document,
+        SavedAnswers saved,
+        string reply,
+        string model
+    )
+    {
+        var (lines, passages) = (ModelReplyCleaner.Lines(reply), new PassageIndex(document));
+        if (
+            !SavedModelRulebook.IsIn(lines)
+            && lines.Exists(line => line.Text.StartsWith($"{AnswersFile.AnswersKey}:", StringComparison.Ordinal))
+        )
+            return Questionnaire.Take(document, saved, "The reply", Encoding.UTF8.GetBytes(reply));
+        var reading = new ParsedModelRulebook(SavedModelRulebook.Of(lines, passages.Marks, model), passages);
+        if (!reading.Blocks.Exists(block => block.Kind != BlockKind.Weak && block.Rows.Exists(row => !row.Sources.IsEmpty)))
+            throw new ReplyException(
+                "Apparat can read no rule in this rulebook. Give the request to the model again, or to a stronger one."
+            );
+        return (saved with { Reading = reading.Saved }, reading.LeftOut is [] ? [] : [AskForRepair(reading)]);
+    }
+
+    private static string AskForRepair(ParsedModelRulebook reading) =>
+        $"Apparat left out {Writing.Count(reading.LeftOut.Count, "line")} of the reply, and uses the rest. For a repair, send the model this:\n"
+        + $"  Write RULEBOOK {RulebookRequest.CodeOf(reading.Saved.Sentences)} again in full, and mend these lines.\n"
+        + string.Join('\n', reading.LeftOut.Take(MostNamed).Select(line => $"  \"{line.Line}\": {line.Reason}."));
+}

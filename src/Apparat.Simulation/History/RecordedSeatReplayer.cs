@@ -1,0 +1,82 @@
+using Apparat.Model;
+using Apparat.Simulation.Changes;
+using Apparat.Simulation.Compilation;
+using Apparat.Simulation.Elections;
+using Apparat.Simulation.Factions;
+using Apparat.Simulation.State;
+using Apparat.Simulation.Votes;
+
+namespace Apparat.Simulation.History;
+
+/// <summary>While the record is replayed, named people sit where the record says; ties go on evolving by the model.</summary>
+internal sealed class RecordedSeatReplayer(
+    CompiledScenario compiled,
+    Clock clock,
+    Population population,
+    SeatTable seats,
+    SeatEditor seatEditor,
+    MeetingSchedule sittings,
+    AllianceSlateShares sharedLists,
+    OffenceLedger sanctions,
+    EndOfTermElections renewals,
+    Reelection reelection
+)
+{
+    public void Run()
+    {
+        if (!clock.IsReplaying)
+            return;
+        // The lists are agreed before their newcomers take their seats.
+        foreach (var (_, congress) in sharedLists.All)
+        {
+            if (sittings.Meets(new OrganId(congress)))
+                renewals.Assemble(congress);
+        }
+        var calendar = compiled.Scenario.Calendar;
+        var day =
+            clock.Turn == compiled.ReplayUntil
+                ? compiled.Scenario.ReplayUntil!.Value
+                : calendar.FirstDayOf(new Turn(clock.Turn + 1)).AddDays(-1);
+        foreach (var organ in compiled.Record.Covers)
+        {
+            for (var k = 0; k < compiled.SeatsOf(organ); k++)
+            {
+                var person = seats.Holder[compiled.SeatOffset[organ] + k];
+                if (person < 0 || person >= compiled.People || Sat(person, organ, day))
+                    continue;
+                seatEditor.Vacate(new Seat(new OrganId(organ), k));
+                sanctions.NoteRecorded(new PersonId(person), organ);
+            }
+        }
+        foreach (var (person, organ, from, until) in compiled.Record.Tenures)
+        {
+            if (from > day || until <= day || seats.Sits(person, organ) || population.Standing[person] == Standing.Dead)
+                continue;
+            var seat = seats.EmptyIn(organ) is >= 0 and var empty ? empty : Unnamed(organ);
+            if (seat < 0)
+                continue;
+            seatEditor.Place(new PersonId(person), compiled.AsSeat(seat));
+            reelection.CreditListed(person, organ);
+        }
+    }
+
+    private bool Sat(int person, int organ, DateOnly day)
+    {
+        foreach (var t in compiled.Record.Tenures)
+        {
+            if (t.Person == person && t.Organ == organ && t.From <= day && t.Until > day)
+                return true;
+        }
+        return false;
+    }
+
+    private int Unnamed(int organ)
+    {
+        for (var k = 0; k < Math.Min(seats.Size[organ], compiled.SeatsOf(organ)); k++)
+        {
+            if (seats.Holder[compiled.SeatOffset[organ] + k] >= compiled.People)
+                return compiled.SeatOffset[organ] + k;
+        }
+        return -1;
+    }
+}

@@ -1,0 +1,172 @@
+using Apparat.Model;
+using Apparat.Numerics;
+using Apparat.Simulation.Compilation;
+using Apparat.Simulation.Elections;
+using Apparat.Simulation.Factions;
+using Apparat.Simulation.State;
+using Apparat.Simulation.Steering;
+
+namespace Apparat.Simulation.Votes;
+
+/// <summary>Puts motions to the vote: bargaining before, vetoes after, and what follows for winners and losers.</summary>
+internal sealed class MotionVoteRunner(
+    CompiledScenario compiled,
+    DeedTracker deeds,
+    Precedents precedents,
+    FounderAuthority founders,
+    OffenceLedger sanctions,
+    AllianceState blocs,
+    ConflictMemory struggle,
+    RandomDraws draws,
+    RunJournal journal,
+    Population population,
+    SeatTable seats,
+    TieEditor tieBook,
+    WorldEdit editor,
+    LeaderSides sides,
+    AssembledVoters gathering,
+    MotionTally tally,
+    VetoResolver vetoes,
+    SeatPromises promises,
+    CandidateFinder candidates,
+    Referendums referendums,
+    Situation scene
+)
+{
+    /// <summary>P(carried, and stopped by nobody) as everyone foresees it; perhaps 0 if it is below <paramref name="least"/>.</summary>
+    public double Weigh(in Move move, PowerEffects? power, double least = 0) =>
+        tally.Weigh(move, power, (vetoes.MayStop(move, power) ? vetoes.Passes(move, power) : 1) * referendums.Survives(move, power), least);
+
+    /// <summary>The expected gain of a motion, at most its worth. A defeat may be answered in kind, but a protest keeps its worth.</summary>
+    public double Score(in Move move, PowerEffects power, int setter, double worth)
+    {
+        var q = Weigh(move, power);
+        var cost = tally.CostOfLosing(move, power, setter);
+        var isProtest = move.By.Open && compiled.IsContender(setter) && blocs.IsInOpposition(compiled.HeadOf[setter]);
+        var kept = IsTrial(move, power) ? (isProtest ? 1 : 0) - draws[compiled.Scenario.Pace.Sanction] : 0;
+        return (q * worth) + ((1 - q) * (Math.Min(0, cost) + (kept * Math.Max(0, worth))));
+    }
+
+    /// <summary>Whether a motion is worth nothing: its mover takes no initiative, the question is decided, or a founder would undo it.</summary>
+    public bool IsPointless(in Move move) =>
+        deeds.IsPassive(move.Sponsor.Index)
+        || precedents.Bar(move)
+        || (founders.Watch && founders.Outrank(move) && (move.Kind == MoveKind.Policy || compiled.IsContender(move.Target.Index)));
+
+    /// <summary>Whether its sponsor can act, and expects to gain by a motion.</summary>
+    public bool IsWorthMoving(in Move move, PowerEffects power) =>
+        population.IsActive(move.Sponsor.Index)
+        && !IsPointless(move)
+        && tally.Worth(move, power, move.Sponsor.Index) is > 0 and var worth
+        && Score(move, power, move.Sponsor.Index, worth) > 0;
+
+    /// <summary>Puts a motion to the vote and carries it out if it is carried.</summary>
+    public bool PutToVote(in Move move, PowerEffects? power)
+    {
+        promises.Buy(move, power, tally.TakeWeighed(move, power) ? tally.Forecast : Weigh(move, power));
+
+        var carried = tally.CountVotes(move, compiled.ContentKey(move), out var yes, out var no);
+        journal.Note(FingerprintEventKind.Voted, compiled.ContentKey(move), ((ulong)yes << 32) | (uint)no);
+        journal.Tell(
+            new TraceEntry(
+                scene.Now,
+                TraceKind.Voted,
+                move.Target,
+                move.Sponsor,
+                move.By.Body,
+                move.Clause,
+                carried ? 1 : 0,
+                tally.Carried,
+                yes,
+                no
+            )
+            {
+                Second = move.Second,
+                Third = move.Third,
+                Move = move,
+                Asks = journal.Trace is null ? null : power?.Motion.Wording(scene, move),
+                Needed = tally.Needed,
+                UnearnedSteps = sanctions.Unearned,
+                Roll = journal.Trace is null ? null : tally.CallRoll(),
+            }
+        );
+        precedents.Note(move);
+        if (IsTrial(move, power) && move.By.Open)
+            Show(move, losers: carried ? -1 : 1);
+        foreach (var target in (ReadOnlySpan<PersonId>)[move.Target, move.Second, move.Third])
+        {
+            if (move.Kind == MoveKind.Removal && !target.IsNone)
+                Remember(target, move.Sponsor, carried);
+        }
+        foreach (var head in !carried && move.Kind == MoveKind.Removal && IsTrial(move, power) ? sides.Of(1) : [])
+            tieBook.After(new Deed(DeedKind.Defeated, head, move.Target, 1));
+        if (!carried || vetoes.Stop(move, power, tally.Carried) || referendums.Overturn(move, power))
+            return false;
+        CarryOut(move, power);
+        return true;
+    }
+
+    // A trial of strength is a fight that somebody chose to pick.
+    private static bool IsTrial(in Move move, PowerEffects? power) =>
+        move.Kind is MoveKind.Removal or MoveKind.Policy && !move.Sponsor.IsNone && power?.IsRegular != true;
+
+    // Everybody sees how strong the leaders on both sides are, and who has stood against the majority.
+    private void Show(in Move move, int losers)
+    {
+        for (var head = 0; head < compiled.Contenders; head++)
+        {
+            var side = sides.StandOf(head);
+            if (side != 0 && move.Kind == MoveKind.Removal)
+                blocs.Reveal(head, draws[compiled.Scenario.Constants.Revealed] / sides.Of(side).Length);
+            if (side != losers)
+                continue;
+            var isInFaction = sides.IsFaction(side) && blocs.Side[head] == AllianceSide.Bloc && blocs.Size > 1;
+            if (isInFaction)
+                struggle.LostInFaction(head);
+            if ((sanctions.Hit >> head & 1) == 0)
+                sanctions.Offend(head, isInFaction && precedents.Ban() >= 0.5 ? 2 : 1);
+        }
+    }
+
+    // A target resents all who backed the attack. Clients who strayed break with their patron only if the patron loses.
+    private void Remember(PersonId target, PersonId sponsor, bool carried)
+    {
+        if (!sponsor.IsNone && compiled.HeadNumber(sponsor) < 0)
+            tieBook.After(new Deed(DeedKind.Attacked, target, sponsor, 1));
+        foreach (var backer in sponsor.IsNone ? [] : sides.Of(1))
+            tieBook.After(new Deed(DeedKind.Attacked, target, backer, 1));
+        for (var v = 0; carried && v < gathering.Voters.Count; v++)
+        {
+            if (tally.VotedYes(v) && gathering.Voters[v] != target)
+                tieBook.After(new Deed(DeedKind.VotedAgainst, gathering.Voters[v], target, 1));
+        }
+    }
+
+    private void CarryOut(in Move move, PowerEffects? power)
+    {
+        ReadOnlySpan<PersonId> targets = move.Kind == MoveKind.Removal ? [move.Target, move.Second, move.Third] : [];
+        Span<int> had = stackalloc int[targets.Length];
+        for (var i = 0; i < targets.Length && !targets[i].IsNone; i++)
+        {
+            had[i] = seats.Of(targets[i].Index).Length;
+            tieBook.After(new Deed(DeedKind.Removed, targets[i], move.Sponsor, 1));
+        }
+        var means = journal.Means;
+        (journal.Hand, journal.Means) = (move.Sponsor.Index, move.Clause);
+        power?.Motion.CarryOut(move, editor);
+        (journal.Hand, journal.Means) = (-1, means);
+        for (var i = 0; i < targets.Length && !targets[i].IsNone; i++)
+            Fall(targets[i], had[i] - seats.Of(targets[i].Index).Length, move.Object);
+    }
+
+    // Anyone who is voted out does not come back at once, and is less esteemed, the more so the more seats they lose by it.
+    private void Fall(PersonId person, int seatsLost, int from)
+    {
+        sanctions.Punish(person);
+        if (seatsLost <= 0)
+            return;
+        candidates.Refuse(person.Index, from);
+        var kept = StableMath.Pow(1 - draws[compiled.Scenario.Constants.Fall], seatsLost);
+        tieBook.Esteem(person, (kept - 1) * population.TraitOf(person.Index, Trait.Prestige));
+    }
+}

@@ -1,0 +1,128 @@
+using Apparat.Answering;
+using Apparat.English;
+using Apparat.Model;
+using Apparat.Numerics;
+using Apparat.Reporting;
+using Apparat.Reporting.Cards;
+using Apparat.Reporting.Explaining;
+
+namespace Apparat.Site.Explaining;
+
+/// <summary>What a change did, and to whom.</summary>
+/// <param name="Headline">What it did to the office holder.</param>
+/// <param name="Story">What it did to the holder's support and to the others.</param>
+/// <param name="Wins">How often the holder wins.</param>
+/// <param name="Seats">How often each contender has a seat at the end.</param>
+/// <param name="Exactly">The headline with its intervals.</param>
+/// <param name="Runs">How many pairs of runs all this rests on.</param>
+/// <param name="Command">The command that gives the same numbers.</param>
+internal sealed record ChangeView(
+    string Headline,
+    string[] Story,
+    ShareView Wins,
+    ShareView[] Seats,
+    string Exactly,
+    int Runs,
+    string Command
+);
+
+/// <summary>How often something happens before and after a change, from 0 to 1 and in words.</summary>
+internal sealed record ShareView(string Name, double Before, double After, string BeforeText, string AfterText, bool IsClear);
+
+/// <summary>Compares the runs of a changed version with the same runs of the unchanged one.</summary>
+internal sealed class ChangeEffectWording(Scenario scenario, RunOutcomes before, RunOutcomes after)
+{
+    private readonly int _runs = after.Fates.Length;
+    private readonly int _holder = scenario.Cast.Contenders.IndexOf(scenario.Question!.Holder);
+    private readonly string[] _names = [.. scenario.Cast.Contenders.Select(c => scenario[c].Name)];
+
+    private bool IsUnchanged => ReferenceEquals(before, after);
+
+    private string Holder => _names[_holder];
+
+    public ChangeView View(string command)
+    {
+        var counts = Count(fates => fates[_holder] == RunOutcomes.Wins);
+        var (first, second) = (CardWording.Share(counts, first: true), CardWording.Share(counts, first: false));
+        var wins = Share($"{Holder} wins", counts);
+        ShareView[] seats = [.. _names.Select((name, i) => Share(name, Count(fates => fates[i] != RunOutcomes.Out)))];
+        var exactly = $"With nothing changed, {Holder} wins {Figures.InHundredNamed(first)}.";
+        if (!IsUnchanged)
+            exactly += $" With the change, it happens {Figures.InHundred(second)}: a difference of {Figures.OfHundred(counts.Difference)}.";
+        var miss = before.MissedRecord(scenario);
+        return new(
+            miss is null ? Headline(wins) : $"{miss} So it cannot say who would have won.",
+            _runs < RunOutcomes.FewestToJudge || miss is not null
+                ? []
+                : [after.WhoWinsInstead(scenario), .. Support(), .. Others(seats), .. OftenMissed(), .. FewerRuns()],
+            wins,
+            seats,
+            exactly,
+            _runs,
+            command
+        );
+    }
+
+    private string Headline(ShareView wins) =>
+        IsUnchanged ? $"{Holder} wins {wins.AfterText} of the runs."
+        : _runs < RunOutcomes.FewestToJudge ? "Too few runs to tell yet."
+        : wins.IsClear
+            ? $"{Holder} wins {(wins.After < wins.Before ? "less" : "more")} often: {wins.AfterText} of the runs instead of {wins.BeforeText}."
+        : wins.AfterText == wins.BeforeText ? $"No clear change: {Holder} still wins {wins.AfterText} of the runs."
+        : $"No clear change: {Holder} wins {wins.AfterText} instead of {wins.BeforeText}. With {Figures.Count(_runs)} runs, that could be chance.";
+
+    private IEnumerable<string> Support()
+    {
+        var change = new Moments();
+        for (var run = 0; run < _runs; run++)
+            change.Add(after.Support[run] - before.Support[run]);
+        var holds =
+            $"On average, {Holder}'s supporters end up with {Mean(after)} of {scenario.Charter[scenario.Question!.DecisiveBody].NameInText}";
+        if (IsUnchanged)
+            yield return $"{holds}.";
+        else if (CardWording.IsClear(change.Estimate) && Mean(before) != Mean(after))
+            yield return $"{holds} instead of {Mean(before)}.";
+
+        string Mean(RunOutcomes endings) => FormattableString.Invariant($"{endings.Support.Take(_runs).Average() / 10:0}%");
+    }
+
+    private IEnumerable<string> Others(ShareView[] seats)
+    {
+        var changed = seats
+            .Where(s => s.IsClear)
+            .OrderByDescending(s => Math.Abs(s.After - s.Before))
+            .ToLookup(s => s.After > s.Before, s => s.Name);
+        if (changed.Count == 0 && !IsUnchanged)
+            yield return "Nobody's chance of a seat clearly changes.";
+        foreach (var people in changed)
+            yield return $"{Writing.List(people)} {(people.Count() == 1 ? "has" : "have")} a seat at the end {(people.Key ? "more" : "less")} often.";
+    }
+
+    private IEnumerable<string> FewerRuns() =>
+        _runs < before.Fates.Length
+            ? [$"Both sides of this comparison use only the first {Figures.Count(_runs)} runs, so they are rough."]
+            : [];
+
+    // A deed that seldom applies would otherwise look like one that does not matter.
+    private IEnumerable<string> OftenMissed() => after.Deeds.Where(d => 4 * d.Missed > d.Runs).Select(d => d.Text);
+
+    private PairedCounts Count(Func<string, bool> holds)
+    {
+        return PairedCounts.Of(Truths(before), Truths(after));
+
+        double[] Truths(RunOutcomes endings) => [.. endings.Fates.Take(_runs).Select(fates => holds(fates) ? 1.0 : 0)];
+    }
+
+    private static ShareView Share(string name, PairedCounts counts)
+    {
+        var (first, second) = (CardWording.Share(counts, first: true), CardWording.Share(counts, first: false));
+        return new(
+            name,
+            first.Value,
+            second.Value,
+            CardWording.Percent(first),
+            CardWording.Percent(second),
+            counts.Runs >= RunOutcomes.FewestToJudge && CardWording.IsClear(counts.Difference)
+        );
+    }
+}

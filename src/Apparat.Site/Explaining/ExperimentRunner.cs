@@ -1,0 +1,86 @@
+using Apparat.Analysis;
+using Apparat.Answering;
+using Apparat.Model;
+using Apparat.Simulation;
+using Apparat.WhatIfs;
+
+namespace Apparat.Site.Explaining;
+
+/// <summary>Try a what-if question, or else a setting of the cards (bit i for card i).</summary>
+/// <remarks>Each call adds a few runs to those made so far, so that the page can show them coming in and stop at any time.</remarks>
+internal sealed record ExperimentCall(string Scenario, int Runs, string? Question = null, int? CardsOn = null, RunOutcomes? SoFar = null)
+    : ScenarioCall(Scenario)
+{
+    public override Reply Answer(LoadedScenario open, Action<double> progress, CancellationToken cancel) =>
+        new() { Experiment = ExperimentRunner.Of(open).Try(this, cancel) };
+}
+
+/// <param name="Says">How the model understands the question, or why it cannot answer.</param>
+/// <param name="Instead">Questions that it can answer.</param>
+/// <param name="Change">What the runs show; null if there are none.</param>
+/// <param name="SoFar">What to send to get more runs; null if there are no more to be had.</param>
+internal sealed record ExperimentView(string Says, string[] Instead, ChangeView? Change = null, RunOutcomes? SoFar = null);
+
+/// <summary>Answers from the shipped runs where it can, and simulates the rest.</summary>
+internal sealed class ExperimentRunner
+{
+    private readonly Scenario _scenario;
+
+    private ExperimentRunner(LoadedScenario open) =>
+        (_scenario, Known) = (
+            open.Scenario,
+            PrecomputedResults.Read(open.Folder!) ?? throw new RefusedCallException("This scenario comes without results for this page.")
+        );
+
+    public PrecomputedResults Known { get; }
+
+    public static ExperimentRunner Of(LoadedScenario open) => open.Kept(o => new ExperimentRunner(o));
+
+    public ExperimentView Try(ExperimentCall call, CancellationToken cancel)
+    {
+        if (call.Question is null)
+        {
+            // With --all, the settings that are not shipped get a quarter of the runs.
+            var setting = call.CardsOn is { } on ? CardStudy.ChangeOf(_scenario, on) : null;
+            return Compare(
+                setting,
+                "",
+                runs => Shipped(setting) is null ? Command("cards", " --all", 4 * runs) : Command("cards", "", runs)
+            );
+        }
+        var reading = WhatIf.Read(_scenario, call.Question);
+        return reading.Change is { } words
+            ? Compare(ScenarioFile.Change(_scenario, [words], []), reading.Says, runs => Command("compare", $" --with \"{words}\"", runs))
+            : new(reading.Says, [.. reading.Instead]);
+
+        string Command(string verb, string options, int runs) =>
+            FormattableString.Invariant($"apparat {verb} {call.Scenario}{options} --runs {runs} --seed {Known.Seed}");
+
+        ExperimentView Compare(Amendment? change, string says, Func<int, string> command)
+        {
+            var after = Shipped(change) ?? Continued(change, call.SoFar ?? RunOutcomes.None, call.Runs, cancel);
+            var runs = after.Fates.Length;
+            return new(
+                says,
+                [],
+                runs == 0 ? null : new ChangeEffectWording(_scenario, Shipped(null)!, after).View(command(runs)),
+                runs < Known.Runs ? after : null
+            );
+        }
+    }
+
+    private RunOutcomes? Shipped(Amendment? change) =>
+        Known.Versions.GetValueOrDefault(EnsemblePlan.Of(_scenario, change, Known.Seed, 0).WorldName);
+
+    // Each new run is paired with a shipped one, so there can be no more than those.
+    private RunOutcomes Continued(Amendment? change, RunOutcomes soFar, int wanted, CancellationToken cancel)
+    {
+        var more = Math.Min(wanted, Known.Runs - soFar.Fates.Length);
+        if (more <= 0)
+            return soFar;
+        var plan = RunOutcomes.Plan(_scenario, change, Known.Seed, soFar.Fates.Length, more);
+        var runs = SimulationResults.Simulate([plan], new(), new LocalRunner(), null, cancel).GetAwaiter().GetResult();
+        cancel.ThrowIfCancellationRequested();
+        return soFar.Then(runs[plan.WorldName]);
+    }
+}

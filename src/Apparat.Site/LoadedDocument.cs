@@ -1,0 +1,125 @@
+using System.Collections.Concurrent;
+using System.Collections.Immutable;
+using System.Text.Json;
+using Apparat.Importing;
+using Apparat.Language;
+using Apparat.Linting;
+using Apparat.Linting.Reviews;
+using Apparat.Model;
+using Apparat.Reporting.Reviews;
+using Apparat.Showing;
+
+namespace Apparat.Site;
+
+/// <summary>A document that has been read. It keeps its latest drafts and reviews, since the next call mostly asks about one of them.</summary>
+internal sealed class LoadedDocument(ImportedDocument document)
+{
+    private readonly RecentResultCache<ByLawDocument> _versions = new(3);
+    private readonly RecentResultCache<ByLawReview> _reviews = new(3);
+
+    private readonly RecentResultCache<LoadedScenario> _played = new(1);
+    private readonly ConcurrentDictionary<string, ReadingView> _readings = new();
+
+    public DocumentReply Answer(DocumentCall call, CancellationToken cancel)
+    {
+        var byLaws = Open(call, cancel);
+        if (call is AskCall asked)
+            return new()
+            {
+                Ask = AskView.Of(asked.Form is { } form ? form.PutTo(byLaws, cancel) : byLaws.Ask(asked.Question ?? "", cancel: cancel)),
+            };
+        if (call is MeetingCall meeting)
+            return new() { Meeting = byLaws.Meeting(meeting.Form, cancel) };
+        if (call is PaperCall paper)
+            return new() { Paper = MeetingPaperWriter.Write(paper.Paper, byLaws.Meeting(paper.Form, cancel), paper.Form, DateTime.UtcNow) };
+        if (call is MinutesCall minutes)
+            return new() { Minutes = MeetingMinutes.Of(byLaws, minutes.Votes, cancel) };
+        if (call is DownloadCall download)
+            return new() { Download = Write(download.Kind, byLaws, cancel) };
+
+        return Reviewed(call, byLaws, Amended(byLaws.Draft.Scenario, call.Choices.Motions), cancel);
+    }
+
+    /// <summary>Its scenario with the motions that are being tried.</summary>
+    public LoadedScenario ToPlay(DocumentCall call, CancellationToken cancel)
+    {
+        var key = KeyOf(call.Choices, call.Today);
+        return _played.Find(key) ?? _played.Add(key, new(Amended(Open(call, cancel).Draft.Scenario, call.Choices.Motions)));
+    }
+
+    public DocumentReply ChangesSince(LoadedDocument earlier, ChangesCall call, CancellationToken cancel) =>
+        new() { Changes = Open(call, cancel).CompareWith(earlier.Open(call with { Choices = call.EarlierChoices }, cancel), cancel) };
+
+    private ByLawDocument Open(DocumentCall call, CancellationToken cancel)
+    {
+        var key = KeyOf(call.Choices with { Motions = [] }, call.Today);
+        return _versions.Find(key) ?? _versions.Add(key, ByLawDocument.Of(document, ChoicesOf(call), call.Choices.Answers ?? "", cancel));
+    }
+
+    private DocumentReply Reviewed(DocumentCall call, ByLawDocument byLaws, Scenario scenario, CancellationToken cancel)
+    {
+        var draft = byLaws.Draft;
+        var (key, source) = (KeyOf(call.Choices, call.Today), draft.ReviewSource);
+        if (call is AnswersCall answers)
+            return new() { Answers = answers.Change.ToFile(byLaws, TheReview, cancel) };
+        var review = TheReview();
+        if (call is MotionsCall wanted)
+        {
+            var only = review with { WeakPoints = [.. review.WeakPoints.Where(point => point.Key == wanted.Finding)] };
+            MotionView[] motions =
+            [
+                .. from point in only.WeakPoints
+                from motion in Review.Motions(scenario, source, point, cancel)
+                select MotionView.Of(motion, review, point),
+            ];
+            var refused = motions is [] ? Review.WithMotions(scenario, source, only, cancel).WeakPoints.FirstOrDefault() : null;
+            return new() { Motions = new(motions, refused?.WhyNoMotion ?? "") };
+        }
+        var writer = new SentenceWriter(Words.Lexicon, draft.Scenario);
+        var clauses = ClauseView.AllOf(draft, rule => _readings.GetOrAdd(rule, static (text, w) => new(text, w.InEnglish(text)), writer));
+        return new() { Check = CheckView.Of(draft, scenario, review, clauses, cancel) };
+
+        ByLawReview TheReview() => _reviews.Find(key) ?? _reviews.Add(key, Review.Of(scenario, source, cancel));
+    }
+
+    private static string KeyOf(Choices choices, DateOnly today) =>
+        $"{today:O} {JsonSerializer.Serialize(choices, DocumentJson.Default.Choices)}";
+
+    private static ImportChoices ChoicesOf(DocumentCall call) =>
+        new(call.Today)
+        {
+            Sentences = call.Choices.Readings.ToImmutableDictionary(r => r.Key, r => r.Value.ToImmutableArray()),
+            Sizes = call.Choices.Sizes.ToImmutableDictionary(),
+            Law = call.Choices.Law,
+            Turnout = call.Choices.Turnout,
+        };
+
+    private static Scenario Amended(Scenario scenario, MotionView[] motions)
+    {
+        try
+        {
+            return motions.Aggregate(scenario, (before, motion) => ScenarioFile.Amended(before, motion.Changes, []));
+        }
+        catch (ScenarioException)
+        {
+            throw new RefusedCallException("A motion that you are trying does not fit this change. Stop trying the motions first.");
+        }
+    }
+
+    private static string Write(DownloadKind kind, ByLawDocument byLaws, CancellationToken cancel)
+    {
+        var draft = byLaws.Draft;
+        if (kind == DownloadKind.Request)
+            return byLaws.Request;
+        if (kind == DownloadKind.Scenario)
+            return draft.FormattedYaml;
+        var linted = Lint.Document(draft, draft.Source.Document.FileName, [], cancel);
+        linted = kind == DownloadKind.Motions ? Review.AddTo(linted, cancel) : Review.WithoutMotions(linted, cancel);
+        return kind switch
+        {
+            DownloadKind.Report => ReviewPage.Render(linted.Review!),
+            DownloadKind.Motions => Convert.ToBase64String(NoticeOfMotions.Write(linted.Review!)),
+            _ => SarifFindings.Render([linted], ProgramVersion.Program),
+        };
+    }
+}

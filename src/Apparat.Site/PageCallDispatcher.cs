@@ -1,0 +1,107 @@
+using System.Runtime.CompilerServices;
+using System.Text;
+using System.Text.Json;
+using Apparat.Documents;
+using Apparat.Language.Files;
+using Apparat.Model;
+using Apparat.Reviewing.Page;
+using Apparat.Site.Explaining;
+
+namespace Apparat.Site;
+
+/// <summary>Answers the calls of the page with the verbs that the command line uses. Several threads may call it at once.</summary>
+internal sealed class PageCallDispatcher(IDocumentPrograms? programs = null)
+{
+    private const int LongestStart = 64;
+
+    private readonly RecentResultCache<LoadedDocument> _documents = new(3);
+    private readonly RecentResultCache<LoadedScenario> _scenarios = new(3);
+
+    /// <summary>Takes a <see cref="Call"/> and gives a <see cref="Reply"/>, each as one line of JSON.</summary>
+    /// <exception cref="OperationCanceledException">It was cancelled. Every other failure is a reply.</exception>
+    public string Answer(string request, Action<double> progress, CancellationToken cancel)
+    {
+        try
+        {
+            return IsOfDocumentAlone(request) ? AnswerOnDocument(request, progress, cancel) : AnswerOther(request, progress, cancel);
+        }
+        catch (Exception e) when (e is not OperationCanceledException)
+        {
+            return JsonSerializer.Serialize(new() { Problem = InWords(e) }, DocumentJson.Default.DocumentReply);
+        }
+    }
+
+    // The name of a call is the value of its first field.
+    private static bool IsOfDocumentAlone(string request)
+    {
+        var start = new Utf8JsonReader(
+            Encoding.UTF8.GetBytes(request[..Math.Min(request.Length, LongestStart)]),
+            isFinalBlock: false,
+            default
+        );
+        var name = start.Read() && start.Read() && start.Read() && start.TokenType == JsonTokenType.String ? start.GetString() : null;
+        return DocumentJson.Default.DocumentCall.PolymorphismOptions!.DerivedTypes.Any(call => Equals(call.TypeDiscriminator, name));
+    }
+
+    private string AnswerOnDocument(string request, Action<double> progress, CancellationToken cancel)
+    {
+        var reply = JsonSerializer.Deserialize(request, DocumentJson.Default.DocumentCall)! switch
+        {
+            ChangesCall call => _documents.Find(call.EarlierId) is { } earlier
+                ? Read(call.Document, progress, cancel)?.ChangesSince(earlier, call, cancel)
+                : throw new RefusedCallException("Other documents were opened in the meantime. Please choose the file again."),
+            var call => Read(call.Document, progress, cancel)?.Answer(call, cancel),
+        };
+        return JsonSerializer.Serialize(reply ?? new() { NeedsBytes = true }, DocumentJson.Default.DocumentReply);
+    }
+
+    // A browser loads the libraries of a method together with it, also where it is inlined.
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    private string AnswerOther(string request, Action<double> progress, CancellationToken cancel)
+    {
+        Reply reply = JsonSerializer.Deserialize(request, CallJson.Default.Call) switch
+        {
+            DraftCall { Inner: ScenarioCall inner } call => Read(call.Document, progress, cancel) is { } document
+                ? inner.Answer(document.ToPlay(call, cancel), _ => { }, cancel)
+                : new() { NeedsBytes = true },
+            ShelfCall => new() { Shelf = ShelfCall.Items() },
+            EssayCall call => call.Answer(Open(call.Scenario, files: null), programs, cancel),
+            AttendanceCall call => new() { Attendance = call.Answer(cancel) },
+            RecountCall call => new() { Recount = call.Answer(cancel) },
+            SeatsCall call => new() { Seats = call.Answer(cancel) },
+            IsSeatListCall call => new() { IsSeatList = call.Answer(cancel) },
+            ScenarioCall call => call.Answer(Open(call.Scenario, call.Files), progress, cancel),
+            _ => throw new JsonException(),
+        };
+        return JsonSerializer.Serialize(reply, CallJson.Default.Reply);
+    }
+
+    private LoadedScenario Open(string scenario, Dictionary<string, byte[]>? files) =>
+        _scenarios.Find(scenario)
+        ?? _scenarios.Add(scenario, files is null ? LoadedScenario.Shipped(scenario) : LoadedScenario.Sent(files));
+
+    private LoadedDocument? Read(SentDocument sent, Action<double> progress, CancellationToken cancel) =>
+        sent.Bytes is null
+            ? _documents.Find(sent.Id)
+            : _documents.Add(sent.Id, new(Import.ReadAll(FilesOf(sent), programs, new DirectProgress(progress), cancel)));
+
+    private static DocumentSource[] FilesOf(SentDocument sent) =>
+        [.. (sent.Others ?? []).Prepend(sent).Select(file => new DocumentSource(file.Name, file.Bytes ?? []))];
+
+    private static string InWords(Exception failure) =>
+        failure switch
+        {
+            DocumentException or AnswersException or ByLawException or ReplyException or RefusedCallException => failure.Message,
+            ScenarioException { Result: var read } => read.Diagnostics.First(d => d.Severity == Severity.Error).Message,
+            OutOfMemoryException =>
+                "There is not enough memory for this document. Save the by-laws as a file of their own, without pictures.",
+            _ =>
+                $"This failed because of a mistake in Apparat, not in your document. Please report it. ({failure.GetType().Name}: {failure.Message})",
+        };
+
+    // Progress<T> reports later, which on the browser's one thread is after the work.
+    private sealed class DirectProgress(Action<double> report) : IProgress<double>
+    {
+        public void Report(double value) => report(value);
+    }
+}

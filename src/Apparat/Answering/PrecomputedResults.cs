@@ -1,0 +1,137 @@
+using System.Text.Json;
+using System.Text.Json.Serialization;
+using Apparat.Analysis;
+using Apparat.Analysis.Fitting;
+using Apparat.Reporting;
+using Apparat.Simulation;
+
+namespace Apparat.Answering;
+
+/// <summary>The results that come with a scenario, so that nobody waits for them. <c>apparat explain --save</c> makes them.</summary>
+/// <param name="ResultsVersion">The <see cref="ProgramVersion.Results"/> that made them.</param>
+/// <param name="Digest">Of the scenario's files and its fit.</param>
+/// <param name="Seed">The seed.</param>
+/// <param name="Runs">Of the first comparison.</param>
+/// <param name="Versions">How the runs of <see cref="AnswerVariants.Saved"/> ended, by the name of the version.</param>
+/// <param name="FirstRuns">The fingerprint of each version's first run.</param>
+/// <param name="Report">The tables of the whole study, unread until they are wanted.</param>
+internal sealed record PrecomputedResults(
+    int ResultsVersion,
+    string Digest,
+    ulong Seed,
+    int Runs,
+    Dictionary<string, RunOutcomes> Versions,
+    Dictionary<string, string> FirstRuns,
+    JsonElement Report
+)
+{
+    public const string Origin = "These runs came with the scenario, and a few were repeated as a check. --fresh simulates them again.";
+
+    public static string PathOf(string name) => Path.ChangeExtension(ScenarioFile.Find(name), ".results.json");
+
+    /// <summary>Simulates the whole study and every version that is saved.</summary>
+    /// <exception cref="OperationCanceledException">It was cancelled.</exception>
+    public static async Task<PrecomputedResults> Make(
+        Scenario scenario,
+        FitResult? fit,
+        ulong seed,
+        int runs,
+        Frame frame,
+        IEnsembleRunner runner,
+        IProgress<EnsembleProgress>? progress,
+        CancellationToken cancel
+    )
+    {
+        var (set, sizes) = (new EnsembleSet(), new ExplainSizes().For(runs));
+        var answer = await Explain.Answer(Explain.Study(scenario, fit, seed, sizes), set, runner, progress, cancel).ConfigureAwait(false);
+        var plans = new AnswerVariants(scenario, fit, seed, sizes).Saved.DistinctBy(plan => plan.WorldName).ToList();
+        var versions = await SimulationResults.Simulate(plans, set, runner, progress, cancel).ConfigureAwait(false);
+        cancel.ThrowIfCancellationRequested();
+        return new(
+            ProgramVersion.Results,
+            DigestOf(scenario, fit),
+            seed,
+            runs,
+            versions,
+            plans.ToDictionary(plan => plan.WorldName, plan => set.Rows(First(plan)).Fingerprint.ToString()),
+            JsonSerializer.SerializeToElement(ExplanationReport.OfTheRuns(answer, frame), PrecomputedResultsJson.Default.Report)
+        );
+    }
+
+    /// <summary>The file as it is, whatever it was made from; null if there is none, or it is damaged.</summary>
+    public static PrecomputedResults? Read(string name)
+    {
+        try
+        {
+            return name != ScenarioFile.StandardInput && PathOf(name) is var path && File.Exists(path)
+                ? JsonSerializer.Deserialize(File.ReadAllBytes(path), PrecomputedResultsJson.Default.PrecomputedResults)
+                : null;
+        }
+        catch (JsonException)
+        {
+            return null;
+        }
+    }
+
+    /// <summary>
+    /// The results, if they are those of this scenario, fit and program: the first runs with and without the powers are simulated again. Else null.
+    /// </summary>
+    public Task<SimulationResults?> For(Scenario scenario, FitResult? fit, CancellationToken cancel) =>
+        For(scenario, fit, trials => trials.Tested, cancel);
+
+    /// <summary>The same with a choice of the versions that are simulated again.</summary>
+    public async Task<SimulationResults?> For(
+        Scenario scenario,
+        FitResult? fit,
+        Func<AnswerVariants, IEnumerable<EnsemblePlan>> probed,
+        CancellationToken cancel
+    )
+    {
+        if (ResultsVersion != ProgramVersion.Results || Digest != DigestOf(scenario, fit) || Runs < 1)
+            return null;
+        var (trials, again) = (new AnswerVariants(scenario, fit, Seed, new ExplainSizes().For(Runs)), new EnsembleSet());
+        var firstRuns = probed(trials).Select(First).ToList();
+        var endings = await SimulationResults.Simulate(firstRuns, again, new LocalRunner(), null, cancel).ConfigureAwait(false);
+        cancel.ThrowIfCancellationRequested();
+        try
+        {
+            return
+                firstRuns.TrueForAll(IsAsSaved)
+                && Versions.Values.All(IsWhole)
+                && Report.Deserialize(PrecomputedResultsJson.Default.Report) is { } report
+                ? new(trials, Versions, report)
+                : null;
+        }
+        catch (JsonException)
+        {
+            return null;
+        }
+
+        bool IsAsSaved(EnsemblePlan plan) =>
+            FirstRuns.GetValueOrDefault(plan.WorldName) == again.Rows(plan).Fingerprint.ToString()
+            && Versions.GetValueOrDefault(plan.WorldName)?.Fates.FirstOrDefault() == endings[plan.WorldName].Fates[0];
+
+        bool IsWhole(RunOutcomes? version) => version?.Fates.All(fates => fates?.Length == scenario.Cast.Contenders.Length) ?? false;
+    }
+
+    public string ToJson() => JsonSerializer.Serialize(this, PrecomputedResultsJson.Default.PrecomputedResults) + "\n";
+
+    private static string DigestOf(Scenario scenario, FitResult? fit) => (fit?.ApplyTo(scenario) ?? scenario).Digest;
+
+    private static EnsemblePlan First(EnsemblePlan plan) => RunOutcomes.Plan(plan.Scenario, plan.Change, plan.Seed, 0, 1);
+}
+
+// The charts keep their rows in tuples, and a share of no runs is not a number.
+[JsonSourceGenerationOptions(
+    GenerationMode = JsonSourceGenerationMode.Metadata,
+    PropertyNamingPolicy = JsonKnownNamingPolicy.SnakeCaseLower,
+    IncludeFields = true,
+    IgnoreReadOnlyProperties = true,
+    DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
+    NumberHandling = JsonNumberHandling.AllowNamedFloatingPointLiterals,
+    RespectNullableAnnotations = true,
+    RespectRequiredConstructorParameters = true
+)]
+[JsonSerializable(typeof(PrecomputedResults))]
+[JsonSerializable(typeof(Report))]
+internal sealed partial class PrecomputedResultsJson : JsonSerializerContext;

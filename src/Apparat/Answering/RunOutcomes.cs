@@ -1,0 +1,106 @@
+using Apparat.Analysis;
+using Apparat.Analysis.Deeds;
+using Apparat.Language;
+using Apparat.Recounting.Counting;
+using Apparat.Reporting.Cards;
+using Apparat.Simulation;
+
+namespace Apparat.Answering;
+
+/// <summary>How the first runs of one version of a scenario ended. They are kept run by run, so that any two versions can be paired.</summary>
+/// <param name="Fates">A word for each run, with a letter for each contender: W wins, S still has a seat, O is out.</param>
+/// <param name="Support">For each run, the scenario's first measure of the office holder, in thousandths; 0 without one.</param>
+/// <param name="Deeds">How often each deed of the version could be carried out.</param>
+internal sealed record RunOutcomes(string[] Fates, int[] Support, DeedCount[] Deeds)
+{
+    public const char Wins = 'W';
+    public const char Seated = 'S';
+    public const char Out = 'O';
+
+    // The interval of a difference is a normal approximation, which is too narrow with fewer runs.
+    public const int FewestToJudge = 20;
+
+    private const double Seldom = 0.1;
+
+    public static RunOutcomes None { get; } = new([], [], []);
+
+    public static EnsemblePlan Plan(Scenario scenario, Amendment? change, ulong seed, int from, int runs) =>
+        new(scenario, change, seed, [.. Enumerable.Range(from, runs)])
+        {
+            Watched = Watched.Only(scenario.Question!.Headline, scenario.Question.Fall),
+        };
+
+    public static RunOutcomes Of(EnsemblePlan plan, EnsembleSet set)
+    {
+        var (scenario, question, runs) = (plan.Scenario, plan.Scenario.Question!, set.Rows(plan));
+        var (wins, isOut) = (Columns(question.Headline), Columns(question.Fall));
+        var support = scenario.Measures.IsEmpty
+            ? new double[runs.Count]
+            : runs[ColumnName.Of(scenario.Measures[0], scenario[question.Holder])];
+        return new(
+            [.. Enumerable.Range(0, runs.Count).Select(run => string.Concat(wins.Zip(isOut, (w, o) => Fate(w[run], o[run]))))],
+            [.. support.Select(share => (int)Math.Round(1000 * share))],
+            [.. runs.Deeds]
+        );
+
+        double[][] Columns(string? name) =>
+            [
+                .. scenario.Cast.Contenders.Select(c =>
+                    scenario.Outcomes.FirstOrDefault(o => o.Name == name && plan.Watched.Has(o.Name)) is { } outcome
+                        ? runs[ColumnName.Of(outcome, scenario[c])]
+                        : new double[runs.Count]
+                ),
+            ];
+    }
+
+    /// <summary>The most frequent winner comes first.</summary>
+    public List<(PersonId Contender, Frequency Wins)> WinsOfEach(Scenario scenario) => Ranked(scenario, (fates, at) => fates[at] == Wins);
+
+    /// <summary>A sentence on the runs that the office holder does not win.</summary>
+    public string WhoWinsInstead(Scenario scenario)
+    {
+        var nobody = Frequency.Of(Fates, fates => !fates.Contains(Wins, StringComparison.Ordinal));
+        var holder = scenario.Cast.Contenders.IndexOf(scenario.Question!.Holder);
+        var rivals = Ranked(scenario, (fates, at) => fates[at] == Wins && fates[holder] != Wins).FindAll(one => one.Wins.Count > 0);
+        var undecided = nobody.Count > 0 ? $" In {CardWording.Percent(nobody.Share)} of runs nobody wins." : "";
+        return rivals is [var best, ..]
+            ? $"Of the rivals, {InText.Person(scenario[best.Contender].Name)} wins most often ({CardWording.Percent(best.Wins.Share)}).{undecided}"
+            : $"No rival wins instead.{undecided}";
+    }
+
+    /// <summary>Of the unchanged version: a sentence if what really became of the holder seldom happens in it, and else null.</summary>
+    public string? MissedRecord(Scenario scenario)
+    {
+        var question = scenario.Question!;
+        var wins = WinsOfEach(scenario).Find(one => one.Contender == question.Holder).Wins;
+        if (
+            Fates.Length < FewestToJudge
+            || wins is null
+            || wins.Share.Value is >= Seldom and <= 1 - Seldom
+            || !scenario.Record.Covers.Contains(question.Prize)
+        )
+            return null;
+        var won = new RecordView(scenario)
+            .Judge(scenario.Calendar.Until)
+            .Any(one => one.Outcome.Name == question.Headline && one.Person == question.Holder && one.Holds == true);
+        var miss = won ? "really won, but seldom or never does" : "really did not win, but nearly always does";
+        return won == (wins.Share.Value < Seldom)
+            ? $"The computer model does not reproduce this case: {InText.Person(scenario[question.Holder].Name)} {miss} in it."
+            : null;
+    }
+
+    public RunOutcomes Then(RunOutcomes next) =>
+        new([.. Fates, .. next.Fates], [.. Support, .. next.Support], [.. DeedCount.Sum([.. Deeds, .. next.Deeds])]);
+
+    private List<(PersonId Contender, Frequency Wins)> Ranked(Scenario scenario, Func<string, int, bool> wins) =>
+        [
+            .. scenario
+                .Cast.Contenders.Select((contender, at) => (contender, Wins: Frequency.Of(Fates, fates => wins(fates, at))))
+                .OrderByDescending(one => one.Wins.Count),
+        ];
+
+    private static char Fate(double wins, double isOut) =>
+        wins > 0 ? Wins
+        : isOut > 0 ? Out
+        : Seated;
+}

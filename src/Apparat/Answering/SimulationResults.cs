@@ -1,0 +1,78 @@
+using Apparat.Analysis;
+using Apparat.Numerics;
+using Apparat.Recounting.Counting;
+using Apparat.Reporting;
+using Apparat.Reporting.Content;
+using Apparat.Simulation;
+
+namespace Apparat.Answering;
+
+/// <summary>What the runs show, whether they were just simulated or came with the scenario.</summary>
+/// <param name="Trials">The versions that the page shows.</param>
+/// <param name="Versions">How their runs ended, by the name of the version. One that was not reached has none.</param>
+/// <param name="Report">The tables.</param>
+internal sealed record SimulationResults(AnswerVariants Trials, IReadOnlyDictionary<string, RunOutcomes> Versions, Report Report)
+{
+    /// <summary>Simulates those of some plans that a set lacks.</summary>
+    public static async Task<Dictionary<string, RunOutcomes>> Simulate(
+        IEnumerable<EnsemblePlan> plans,
+        EnsembleSet set,
+        IEnsembleRunner runner,
+        IProgress<EnsembleProgress>? progress,
+        CancellationToken cancel
+    )
+    {
+        await foreach (var runs in runner.RunAll(set.Missing(plans), progress, cancel).ConfigureAwait(false))
+            set.Add(runs);
+        return plans.DistinctBy(plan => plan.WorldName).ToDictionary(plan => plan.WorldName, plan => RunOutcomes.Of(plan, set));
+    }
+
+    /// <summary>In place of the tables of a whole study: its cautions for the first pair, and how to get the rest.</summary>
+    public static Report InShort(AnswerVariants trials, EnsembleSet set, Frame frame)
+    {
+        var versions = WorldRun.Of(trials.Shown.Where(plan => set.Rows(plan).Count > 0), set);
+        return new(
+            trials.Scenario.Question!.Text,
+            [],
+            CautionsSection.Of(Caution.AllFor(new Compare(trials.Main.With, trials.Main.Without).Read(set))),
+            [
+                $"To repeat this: {frame.Command}",
+                "Add --full for office or person, each factor's contribution, the rivals one by one, and the stress tests.",
+                frame.Program,
+                Invariant(
+                    $"{versions.Sum(v => v.Runs)} runs of {versions.Length} versions; fingerprint {Fingerprint.Combine(versions.Select(v => v.Fingerprint))}."
+                ),
+            ]
+        );
+    }
+
+    /// <summary>Saved results name the command that made them, which a copy of the scenario does not share.</summary>
+    public SimulationResults AsKnown(string command) =>
+        this with
+        {
+            Report = Report with
+            {
+                Colophon = [PrecomputedResults.Origin, $"To repeat this: {command} --fresh", .. Report.Colophon.Skip(1)],
+            },
+        };
+
+    public RunOutcomes EndingsOf(EnsemblePlan plan) => Versions.GetValueOrDefault(plan.WorldName) ?? RunOutcomes.None;
+
+    public Frequency Wins(EnsemblePlan plan) => Frequency.Of(Won(plan), won => won > 0);
+
+    /// <summary>How much more often the holder wins in one version than in the same runs of another.</summary>
+    public Estimate Gain(EnsemblePlan with, EnsemblePlan without)
+    {
+        var (first, second) = (Won(with), Won(without));
+        var runs = Math.Min(first.Length, second.Length);
+        return PairedCounts.Of(first.AsSpan(0, runs), second.AsSpan(0, runs)).Difference;
+    }
+
+    public bool Has(params EnsemblePlan[] plans) => plans.All(plan => Won(plan).Length > 0);
+
+    private double[] Won(EnsemblePlan plan)
+    {
+        var holder = Trials.Scenario.Cast.Contenders.IndexOf(Trials.Scenario.Question!.Holder);
+        return [.. EndingsOf(plan).Fates.Select(fates => fates[holder] == RunOutcomes.Wins ? 1.0 : 0)];
+    }
+}

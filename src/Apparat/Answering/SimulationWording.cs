@@ -1,0 +1,203 @@
+using Apparat.Analysis;
+using Apparat.English;
+using Apparat.Numerics;
+using Apparat.Recounting.Answers;
+using Apparat.Reporting;
+using Apparat.Reporting.Answers;
+using Apparat.Reporting.Cards;
+using Apparat.Reporting.Renderers;
+using Apparat.Simulation;
+
+namespace Apparat.Answering;
+
+/// <summary>What the runs show, in general words and in pictures. Versions that were not reached are left out.</summary>
+internal sealed class SimulationWording(SimulationResults results)
+{
+    private const double Small = 0.1;
+
+    private readonly AnswerVariants _trials = results.Trials;
+    private readonly OfficePowersComparison _main = results.Trials.Main;
+
+    public bool IsEmpty => !results.Has(_main.With, _main.Without);
+
+    public bool IsChanged => _trials.Changes.Length > 0;
+
+    /// <summary>Null unless the model fails to give what really happened. Its percentages then say nothing about the case.</summary>
+    public string? Miss => IsChanged ? null : results.EndingsOf(_main.With).MissedRecord(_trials.Scenario);
+
+    /// <summary>For a scenario without recorded votes: how many of the wins go with the powers?</summary>
+    public string Verdict =>
+        (results.Gain(_main.With, _main.Without), results.Wins(_main.With).Share) switch
+        {
+            ({ Runs: < RunOutcomes.FewestToJudge }, _) => "There are too few runs to tell.",
+            _ when Miss is not null => "The model cannot tell.",
+            ({ High: < 0 }, _) => $"Not at all. In the model, the office works against {Holder}.",
+            _ when SeldomWins => $"The office is not enough. In the model, {Holder} seldom wins even with its powers.",
+            ({ High: < Small }, _) => $"Hardly. In the model, the powers of the office make little difference to {Holder}.",
+            ({ Low: <= 0 }, _) => "These runs are too few to tell.",
+            var (gain, wins) when gain.Value >= (1 - Small) * wins.Value =>
+                $"Almost wholly. In the model, {Holder} hardly wins without the powers of the office.",
+            var (gain, wins) =>
+                $"{(2 * gain.Value > wins.Value ? "Largely" : "Partly")}. In the model, the powers of the office help {Holder} to win.",
+        };
+
+    private string WithChanges => IsChanged ? $" with your changes ({_trials.Changes})" : "";
+
+    private string Basis =>
+        (_trials.Fit, WellBacked) switch
+        {
+            ({ Passed: true } fit, _) => $"These results use inputs fitted to the record up to {Figures.Day(fit.Until)}.",
+            (_, { } test) => Invariant(
+                $"That assumes that {100 * _trials.Support:0}% of members backed {Holder} in {_trials.Scenario.Calendar.From.Year}; with {100 * AnswerVariants.HighSupport:0}%, it is {Percent(test.With)} and {Percent(test.Without)}."
+            ),
+            (null, _) => "These results follow from assumed inputs; the model has not been fitted to real data.",
+            _ => "These results follow from assumed inputs, because the fit to the record failed its checks.",
+        };
+
+    public string Winning => WinningIn(_trials.Scenario);
+
+    public Section Table =>
+        new(
+            "causes",
+            "The model, version by version",
+            [
+                new Table(
+                    $"How often {Holder} wins (% of runs, with 95% interval). {Winning}",
+                    [new("version"), new("wins", true), new("runs", true)],
+                    [
+                        .. Tests
+                            .SelectMany(t => new[] { ($"{t.Name}, with the powers", t.With), ($"{t.Name}, without them", t.Without) })
+                            .Concat(Reached(_trials.Causes).Select(c => ($"Without \"{c.Name}\"", c.Plan)))
+                            .Concat(Reached(_trials.WhatIfs).Select(w => (w.Name, w.Plan)))
+                            .Select(row =>
+                                Cell.Row(row.Item1, results.Wins(row.Item2).Share, Figures.Count(results.Wins(row.Item2).OutOf))
+                            ),
+                    ]
+                ),
+            ]
+        );
+
+    private string Holder => InText.Person(_trials.Scenario[_trials.Scenario.Question!.Holder].Name);
+
+    // Then there are no wins to lose without a cause.
+    private bool SeldomWins => results.Wins(_main.With).Share.High < Small;
+
+    private OfficePowersComparison? WellBacked => _trials.WellBacked is { } test && results.Has(test.With, test.Without) ? test : null;
+
+    private IEnumerable<OfficePowersComparison> Tests => _trials.Tests.Where(t => results.Has(t.With, t.Without));
+
+    public static string WinningIn(Scenario scenario)
+    {
+        var outcome = scenario.Outcomes.First(o => o.Name == scenario.Question!.Headline);
+        return $"Winning means that {InText.Say(outcome, scenario, scenario[scenario.Question!.Holder].Name)} on {Figures.Day(scenario.Calendar.Until)}.";
+    }
+
+    /// <summary>The effect of the office in both periods or in neither, and what it rests on.</summary>
+    /// <param name="limits">The author's words on that, if any.</param>
+    public string Summary(string? limits)
+    {
+        if (Miss is { } miss)
+            return miss;
+        if (IsEmpty || (_trials.Later is { } unfinished && !results.Has(unfinished.With, unfinished.Without)))
+            return "";
+        var (start, test) = (_trials.Scenario.Calendar.From, _trials.Later ?? _main);
+        var day = _trials.Scenario.Question!.Branch ?? start;
+        var earlier = _trials.Later is null ? "" : $" From {When(start)}, it is {Percent(_main.With)} and {Percent(_main.Without)}.";
+        return $"In a computer model{WithChanges} that starts in {When(day)}, {Holder} wins {Percent(test.With)} of runs with the powers of the office, and {Percent(test.Without)} without.{earlier} {(IsChanged ? null : limits) ?? Basis}";
+
+        string When(DateOnly from) => day != start && day.Year == start.Year ? DateText.MonthOf(from) : Invariant($"{from.Year}");
+    }
+
+    /// <summary>Lets an author's text rest on the runs.</summary>
+    public void AddTo(QuotableFigures findings)
+    {
+        foreach (var (name, test) in new[] { ("", _main), (" if well backed", _trials.WellBacked), (" from the later day", _trials.Later) })
+        {
+            if (test is null)
+                continue;
+            findings.Add($"wins{name}", results.Wins(test.With));
+            findings.Add($"wins without the powers{name}", results.Wins(test.Without));
+        }
+        foreach (var cause in _trials.Causes)
+            findings.Add($"wins without {cause.Name}", results.Wins(cause.Plan));
+    }
+
+    public PagePart? Causes()
+    {
+        var causes = Reached(_trials.Causes).OrderBy(c => results.Wins(c.Plan).Share.Value).ToList();
+        if (IsEmpty || SeldomWins || Miss is not null || causes is not [var first, ..])
+            return null;
+        var (whatIfs, holder) = (Reached(_trials.WhatIfs).ToList(), _trials.Scenario.Question!.Holder);
+        var (all, matters) = (
+            results.Wins(_main.With).Share,
+            results.Gain(_main.With, first.Plan) is { Runs: >= RunOutcomes.FewestToJudge, Low: > 0 }
+        );
+        return new(
+            "causes",
+            $"In the model{(IsChanged ? " with your changes" : "")}, {(matters ? $"\"{first.Name}\" matters most" : "no single cause clearly matters")}",
+            $"The model{WithChanges} follows from assumptions, and is no evidence of what happened. It replays these years many times, each time without one cause. {Winning}",
+            Html.In(
+                "figure.trials",
+                Html.In("div.pair", Field("With every cause", _main.With), Field($"Without \"{first.Name}\"", first.Plan)),
+                $"<h3>How often {Holder} still wins without …</h3>",
+                Html.Each(causes, cause => Row(cause, cause.Name, holder, results.Wins(cause.Plan).Share)),
+                Html.If(whatIfs.Count > 0, Html.In("div", $"<h3>Who wins most often?</h3>", Html.Each(whatIfs, RowOfTheWinner))),
+                $"<figcaption>These runs start in {_trials.Scenario.Calendar.From.Year}. Grey is the drop from {CardWording.Percent(all)}. Lines are 95% intervals.</figcaption>"
+            )
+        );
+
+        Html Field(string name, EnsemblePlan plan) =>
+            Html.In("div", Hundred(results.Wins(plan).Share), $"<p>{name}: <b>{Holder} wins {Percent(plan)}</b> of replays</p>");
+
+        Html RowOfTheWinner(ScenarioVariant trial)
+        {
+            var (winner, wins) = results.EndingsOf(trial.Plan).WinsOfEach(_trials.Scenario)[0];
+            return wins.Count > 0
+                ? Row(trial, $"{trial.Name} {_trials.Scenario[winner].Name} wins", winner, wins.Share)
+                : Row(trial, $"{trial.Name} No winner", holder, wins.Share);
+        }
+
+        Html Row(ScenarioVariant trial, string label, PersonId winner, Estimate wins)
+        {
+            var bar = PictureElements.Bar(label, wins, before: winner == holder ? all : null);
+            var says = $"{trial.Played} {results.EndingsOf(trial.Plan).WhoWinsInstead(_trials.Scenario)}";
+            return $"<details name=\"trial\" class=\"{SeatHistory.ColourOf(_trials.Scenario, winner)}\"><summary>{bar}</summary><div class=\"opened\">{Hundred(wins)}<p>{says}</p></div></details>\n";
+        }
+    }
+
+    /// <param name="hasCount">Whether recorded votes were counted, with which the model may seem to clash.</param>
+    public PagePart? Powers(bool hasCount)
+    {
+        if (IsEmpty || Miss is not null)
+            return null;
+        var shrinks = WellBacked is { } test && results.Gain(test.With, test.Without).High < results.Gain(_main.With, _main.Without).Low;
+        return new(
+            "model",
+            SeldomWins ? $"In the model, {Holder} seldom wins even with the powers of the office"
+                : shrinks ? $"The more support {Holder} had anyway, the less the office matters"
+                : Invariant(
+                    $"The powers of the office change the chance of winning by {100 * results.Gain(_main.With, _main.Without).Value:0} points"
+                ),
+            hasCount ? "The count takes away seats and keeps every opinion. The model takes away powers, so opinions change too." : "",
+            Html.In("figure.tests", Html.Each(Tests, Pair))
+        );
+
+        Html Pair(OfficePowersComparison t) =>
+            Html.In(
+                "div",
+                $"<h3>{t.Name}</h3>",
+                PictureElements.Bar("wins with the powers", results.Wins(t.With).Share),
+                PictureElements.Bar("without them", results.Wins(t.Without).Share, results.Wins(t.With).Share)
+            );
+    }
+
+    private IEnumerable<ScenarioVariant> Reached(IEnumerable<ScenarioVariant> trials) => trials.Where(t => results.Has(t.Plan));
+
+    private string Percent(EnsemblePlan plan) => CardWording.Percent(results.Wins(plan).Share);
+
+    private static Html Hundred(Estimate share)
+    {
+        var wins = (int)Math.Round(100 * share.Value, MidpointRounding.AwayFromZero);
+        return PictureElements.Dots($"{wins} wins in 100 runs", ("with", wins), ("none", 100 - wins));
+    }
+}

@@ -1,8 +1,0 @@
-using System.Text.Json.Nodes;
-
-namespace Apparat;
-
-internal static class JsonList
-{
-    public static JsonArray Of<T>(IEnumerable<T> items, Func<T, JsonNode?> toJson) => new([.. items.Select(toJson)]);
-}
