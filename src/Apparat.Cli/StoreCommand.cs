@@ -11,7 +11,10 @@ internal sealed class StoreCommand(Terminal terminal)
 
     public Command Make()
     {
-        var (json, clear) = (SharedOptions.Json(), SharedOptions.Flag("--clear", "Delete all stored runs."));
+        var (json, clear) = (
+            SharedOptions.Json(),
+            SharedOptions.Flag("--clear", "Delete all stored runs, and the rules that were stored for meetings.")
+        );
         var command = new Command(
             "store",
             "Show or clear the stored runs, which let a repeated command answer at once. Your own results folders are not affected."
@@ -25,7 +28,10 @@ internal sealed class StoreCommand(Terminal terminal)
             var store = Explain.Store(terminal.StoreFolder);
             var before = store.Size;
             if (parse.GetValue(clear))
+            {
                 store.Clear();
+                StoredMeeting.Clear(store.Folder);
+            }
             var (count, bytes) = store.Size;
             if (parse.GetValue(json))
                 terminal.Write(

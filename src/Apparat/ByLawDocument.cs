@@ -105,7 +105,7 @@ public sealed class ByLawDocument
     public MeetingView Meeting(MeetingForm form, CancellationToken cancel = default)
     {
         ArgumentNullException.ThrowIfNull(form);
-        return new MeetingPlanner(Index(cancel).Decisions(form.Kind), WithSavedSize(form)).WorkOut();
+        return PrepareMeeting(form.Kind, cancel).WorkOut(form);
     }
 
     /// <summary>The same document with one rule confirmed or corrected.</summary>
@@ -203,18 +203,18 @@ public sealed class ByLawDocument
 
     internal RuleIndex Index(CancellationToken cancel) => Prepare(cancel).Rules;
 
-    /// <summary>A form that counts people and leaves out how many there are takes the size that the user gave earlier.</summary>
-    internal MeetingForm WithSavedSize(MeetingForm form)
+    internal PreparedMeeting PrepareMeeting(MeetingKind kind, CancellationToken cancel)
     {
         var body = Draft
             .Bodies.Select(one => one.Source)
-            .FirstOrDefault(one => form.Kind == MeetingKind.Board ? one.Governs : one.Kind == BodyKind.Membership);
-        var needsSize = form.Tally is { Members: null } and not { Present: null, Signed: null, Yes: null, Candidates: [] };
-        if (!needsSize || body is null || !Draft.Choices.Sizes.TryGetValue(body.Name, out var size))
-            return form;
-        var tally = form.Tally with { Members = size - form.Tally.Vacancies };
-        // More may have joined since.
-        return tally.FindContradiction() is null ? form with { Tally = tally } : form;
+            .FirstOrDefault(one => kind == MeetingKind.Board ? one.Governs : one.Kind == BodyKind.Membership);
+        return new(
+            Draft.Source.Document.FileName,
+            [.. Notices],
+            UsesImport: !Draft.Choices.Earlier.IsEmpty,
+            body is not null && Draft.Choices.Sizes.TryGetValue(body.Name, out var size) ? size : null,
+            Index(cancel).Decisions(kind).Resolved
+        );
     }
 
     private ByLawDocument With((SavedAnswers Answers, ImmutableArray<string> Remarks) taken, Action<string>? tell, CancellationToken cancel)

@@ -24,9 +24,15 @@ internal sealed class DocumentLoader(Terminal terminal)
     public ByLawDocument Open(ImportedDocument document, LintTarget set, ByLawOptions options, CancellationToken cancel)
     {
         var import = set.EarlierImportOf(document);
+        SayUsing(import);
+        return ByLawDocument.Open(document, set.Files[0], import, options, cancel);
+    }
+
+    /// <summary>Says which earlier import is used, if any.</summary>
+    public void SayUsing(ImportFolder? import)
+    {
         if (import is not null)
             terminal.Say($"Using your choices from {ScenarioFile.FromHere(import.ScenarioPath)}.");
-        return ByLawDocument.Open(document, set.Files[0], import, options, cancel);
     }
 
     /// <summary>Saves new answers. If that fails, it says so and goes on with them, since the work at hand needs them.</summary>

@@ -1,5 +1,7 @@
 using System.CommandLine;
 using Apparat.Cli.Importing;
+using Apparat.Importing;
+using Apparat.Reviewing.Meetings;
 
 namespace Apparat.Cli.Meetings;
 
@@ -68,25 +70,30 @@ internal sealed class MeetingCommand(Terminal terminal)
             throw new UsageException("The calendar and the notice need the day of the meeting. Add it, as in --on 2027-04-20.");
         wanted.ForEach(paper => terminal.Files.EnsureWritable(paper.File, parse.GetValue(force)));
 
-        var opened = model.Read(new DocumentLoader(terminal).Open(files, new(), cancel), parse, cancel);
-        form = opened.WithSavedSize(form);
-        var byLaws = (parse.GetValue(confirm) ?? []).Aggregate(opened, (before, rule) => before.Confirm(rule, form.Kind, cancel));
-        terminal.SayAll(byLaws.Notices);
-        if (terminal.CanAsk && !parse.GetValue(noQuestions) && !parse.GetValue(json))
+        var interview =
+            terminal.CanAsk && !parse.GetValue(noQuestions) && !parse.GetValue(json)
+                ? new MeetingInterview(terminal, form, cancel) { WritesDates = wanted.Exists(paper => paper.Paper != MeetingPaper.Sheet) }
+                : null;
+        var (loader, stored) = (new DocumentLoader(terminal), new StoredMeeting(terminal.StoreFolder, files, form.Kind));
+        var changesRules = parse.GetValue(confirm) is [_, ..] || model.Options.Model(parse) is not null;
+        MeetingView meeting;
+        if (!changesRules && stored.Find() is { } prepared && interview?.HasRuleToSettle(prepared) != true)
         {
-            var interview = new MeetingInterview(terminal, form, cancel)
-            {
-                WritesDates = wanted.Exists(paper => paper.Paper != MeetingPaper.Sheet),
-            };
-            byLaws = interview.Run(byLaws);
-            form = interview.AskForExceptions(byLaws);
+            loader.SayUsing(prepared.UsesImport ? ImportFolder.FindFor(files[0]) : null);
+            terminal.SayAll(prepared.Notices);
+            (meeting, form) = Show(prepared, form, interview, parse);
         }
-        var meeting = byLaws.Meeting(form, cancel);
-        if (parse.GetValue(json))
-            terminal.Write(MeetingOutput.Json(byLaws.Draft.Source.Document.FileName, meeting, form));
         else
-            terminal.Prose(MeetingOutput.Text(terminal, meeting, form));
-        new DocumentLoader(terminal).SaySaved(opened, byLaws.Save(terminal.Say, cancel));
+        {
+            var opened = model.Read(loader.Open(files, new(), cancel), parse, cancel);
+            var byLaws = (parse.GetValue(confirm) ?? []).Aggregate(opened, (before, rule) => before.Confirm(rule, form.Kind, cancel));
+            terminal.SayAll(byLaws.Notices);
+            byLaws = interview?.Run(byLaws) ?? byLaws;
+            (meeting, form) = Show(byLaws.PrepareMeeting(form.Kind, cancel), form, interview, parse);
+            var saved = byLaws.Save(terminal.Say, cancel);
+            loader.SaySaved(opened, saved);
+            stored.Keep(saved, cancel);
+        }
         foreach (var (paper, file) in wanted)
             terminal.Say(
                 $"Saved the {paper.ToString().ToLowerInvariant()}: {terminal.Files.Write(file, MeetingPaperWriter.Write(paper, meeting, form, DateTime.UtcNow), parse.GetValue(force))}"
@@ -94,5 +101,22 @@ internal sealed class MeetingCommand(Terminal terminal)
         if (wanted.Exists(paper => paper.Paper == MeetingPaper.Calendar))
             terminal.Say("If the meeting moves to another day, delete these events from your calendar.");
         return ExitCode.Done;
+    }
+
+    // Gives the form as it was completed.
+    private (MeetingView Meeting, MeetingForm Form) Show(
+        PreparedMeeting prepared,
+        MeetingForm form,
+        MeetingInterview? interview,
+        ParseResult parse
+    )
+    {
+        form = prepared.WithSavedSize(interview?.AskForExceptions(prepared) ?? form);
+        var meeting = prepared.WorkOut(form);
+        if (parse.GetValue(json))
+            terminal.Write(MeetingOutput.Json(prepared.FileName, meeting, form));
+        else
+            terminal.Prose(MeetingOutput.Text(terminal, meeting, form));
+        return (meeting, form);
     }
 }

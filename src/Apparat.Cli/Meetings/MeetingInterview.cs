@@ -11,6 +11,8 @@ internal sealed class MeetingInterview(Terminal terminal, MeetingForm form, Canc
     /// <summary>Whether a notice or a calendar is written, so that every deadline is in use.</summary>
     public bool WritesDates { get; init; }
 
+    public bool HasRuleToSettle(PreparedMeeting prepared) => ToSettle(prepared.WorkOut(form)).Any();
+
     /// <summary>Each answer is saved at once.</summary>
     public ByLawDocument Run(ByLawDocument byLaws)
     {
@@ -18,23 +20,19 @@ internal sealed class MeetingInterview(Terminal terminal, MeetingForm form, Canc
         while (true)
         {
             var meeting = byLaws.Meeting(form, cancel);
-            var doubt = (meeting.Count ?? meeting.Door)?.Doubt;
-            if (
-                InUse(meeting).FirstOrDefault(rule => (!rule.IsConfirmed || rule.Id == doubt?.Rule.Id) && asked.Add(rule.Id))
-                is not { } next
-            )
+            if (ToSettle(meeting).FirstOrDefault(rule => asked.Add(rule.Id)) is not { } next)
                 return byLaws;
-            Show(next, next.Id == doubt?.Rule.Id ? doubt.Sentence : null);
+            Show(next, DoubtIn(meeting) is { } doubt && doubt.Rule.Id == next.Id ? doubt.Sentence : null);
             byLaws = Settle(byLaws, next);
             terminal.Say("");
         }
     }
 
     /// <summary>The form with the user's answer to each exception that could change the count. Those hold for this vote alone.</summary>
-    public MeetingForm AskForExceptions(ByLawDocument byLaws)
+    public MeetingForm AskForExceptions(PreparedMeeting prepared)
     {
         var (answered, asked) = (form, new HashSet<string>());
-        while (ExceptionsOf(byLaws.Meeting(answered, cancel)).FirstOrDefault(one => one.Applies is null && asked.Add(one.Id)) is { } next)
+        while (ExceptionsOf(prepared.WorkOut(answered)).FirstOrDefault(one => one.Applies is null && asked.Add(one.Id)) is { } next)
         {
             terminal.Say(Terminal.Clean(next.Question));
             terminal.SayAll(next.Clauses.Select(clause => $"  {Quote(clause)}"));
@@ -45,6 +43,11 @@ internal sealed class MeetingInterview(Terminal terminal, MeetingForm form, Canc
 
         static ExceptionView[] ExceptionsOf(MeetingView meeting) => (meeting.Count ?? meeting.Door)?.Exceptions ?? [];
     }
+
+    private static RuleDoubt? DoubtIn(MeetingView meeting) => (meeting.Count ?? meeting.Door)?.Doubt;
+
+    private IEnumerable<RuleView> ToSettle(MeetingView meeting) =>
+        InUse(meeting).Where(rule => !rule.IsConfirmed || rule.Id == DoubtIn(meeting)?.Rule.Id);
 
     private IEnumerable<RuleView> InUse(MeetingView meeting)
     {

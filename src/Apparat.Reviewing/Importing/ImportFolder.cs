@@ -63,6 +63,9 @@ public sealed class ImportFolder
     /// <summary>The path of its scenario file.</summary>
     public string ScenarioPath => Path.Combine(folder, ScenarioReader.MainFile);
 
+    /// <summary>The paths of the files that hold its choices.</summary>
+    internal string[] Paths => [Path.Combine(folder, RecordName), ScenarioPath];
+
     /// <summary>The file name of the document that was imported last; null if none was.</summary>
     public string? DocumentName => record?.Document;
 

@@ -59,6 +59,9 @@ internal sealed class DecisionList
 
     public UncitedFigureChecker Unplaced => field ??= new(this, _search);
 
+    /// <summary>The same as plain values, for dates and counts.</summary>
+    public ResolvedMeetingRules Resolved => field ??= new MeetingRulesResolver(this).Resolve();
+
     public MeetingRule Quorum => Find(QuorumId)!;
 
     /// <summary>Whether a person or a language model has said that this body allows no proxies.</summary>

@@ -1,32 +1,30 @@
-using Apparat.English;
 using Apparat.Reviewing.Asking;
 
 namespace Apparat.Reviewing.Meetings;
 
 /// <summary>Puts the exceptions of the rules that a count uses to the user, as far as they could change its result.</summary>
-internal sealed class ExceptionCheck(RuleIndex rules, MeetingForm form)
+internal sealed class ExceptionCheck(MeetingForm form)
 {
-    /// <summary>The rule, or the one that holds in its place by the user's answer.</summary>
-    public MeetingRule Settle(MeetingRule rule) =>
-        InForce(rule).LastOrDefault(one => one is { View.Applies: true, Row.Instead: not null }).Row?.Instead is { } row
-            ? Replace(rule, row)
-            : rule;
+    /// <summary>What a rule asks for, or what holds in its place by the user's answer.</summary>
+    public Threshold Settle(ThresholdRule rule) =>
+        InForce(rule).LastOrDefault(exception => Applies(exception) == true && exception.Instead is not null)?.Instead ?? rule.Usual;
 
     /// <summary>A count with the exceptions of one of its rules.</summary>
     /// <param name="count">The count.</param>
-    /// <param name="rule">The rule before it was settled.</param>
-    /// <param name="countBy">Counts again with another rule in its place.</param>
-    public CountView Check(CountView count, MeetingRule rule, Func<MeetingRule, CountView> countBy)
+    /// <param name="rule">The rule.</param>
+    /// <param name="countBy">Counts again with another threshold in its place.</param>
+    public CountView Check(CountView count, ThresholdRule rule, Func<Threshold, CountView> countBy)
     {
-        foreach (var (view, exception) in InForce(rule))
+        foreach (var exception in InForce(rule))
         {
+            var view = Show(exception);
             if (exception.Outcome is { } outcome)
                 count = Defeat(count, view, outcome);
             else if (exception.Instead is not { } instead)
                 count = Qualify(count, view);
             else if (view.Applies is not null)
                 count = count with { Exceptions = [.. count.Exceptions, view] };
-            else if (countBy(Replace(rule, instead)) is var other && Differ(count, other))
+            else if (countBy(instead) is var other && Differ(count, other))
                 count = Withhold(
                     count,
                     view,
@@ -38,16 +36,18 @@ internal sealed class ExceptionCheck(RuleIndex rules, MeetingForm form)
     }
 
     /// <summary>The same for the rule on ties, which has no figure.</summary>
-    public CountView CheckTie(CountView count, Forum forum) =>
-        Of("tie", [.. rules.Page.Rulebook.ExceptionsOn(forum, "tie")]).Aggregate(count, (so, one) => Qualify(so, one.View));
+    public CountView CheckTie(CountView count, TieRule rule) => rule.Exceptions.Select(Show).Aggregate(count, Qualify);
 
     // Once another way to a decision is chosen, its exceptions replace those of the first way.
-    private List<(ExceptionView View, RowException Row)> InForce(MeetingRule rule)
-    {
-        var own = Of(rule.Id, rule.Exceptions).ToList();
-        var chosen = own.Find(one => one is { View.Applies: true, Row.IsOtherWay: true });
-        return chosen.Row?.Instead is { } way ? [chosen, .. Of(way.Key.Id, way.Questions)] : own;
-    }
+    private RuleException[] InForce(ThresholdRule rule) =>
+        Array.Find(rule.Exceptions, exception => exception.OfOtherWay is not null && Applies(exception) == true) is { } chosen
+            ? [chosen, .. chosen.OfOtherWay!]
+            : rule.Exceptions;
+
+    private bool? Applies(RuleException exception) =>
+        form.Exceptions?.LastOrDefault(given => given.Id.Equals(exception.Id, StringComparison.OrdinalIgnoreCase))?.Applies;
+
+    private ExceptionView Show(RuleException exception) => new(exception.Id, exception.Question, exception.Clauses, Applies(exception));
 
     private static bool Differ(CountView one, CountView other) =>
         one.Verdict != CountVerdict.Open
@@ -75,7 +75,7 @@ internal sealed class ExceptionCheck(RuleIndex rules, MeetingForm form)
         view.Applies switch
         {
             _ when count.Verdict == CountVerdict.Open => count,
-            true => Withhold(count, view, $"The usual rule does not hold in this case. Read the clause{Cite(view)}.", []),
+            true => Withhold(count, view, $"The usual rule does not hold in this case. Read the clause{Excerpt.Cite(view.Clauses)}.", []),
             false => count with { Exceptions = [.. count.Exceptions, view] },
             null => count with
             {
@@ -89,23 +89,5 @@ internal sealed class ExceptionCheck(RuleIndex rules, MeetingForm form)
     private static CountView Withhold(CountView count, ExceptionView view, string text, string[] sums) =>
         new(CountVerdict.Open, text, sums) { Exceptions = [.. count.Exceptions, view] };
 
-    private static string Ask(ExceptionView view) => view.Question + Cite(view);
-
-    private static string Cite(ExceptionView view) =>
-        view.Clauses is [] ? "" : $" ({Writing.List(view.Clauses.Select(clause => clause.Citation).Distinct(StringComparer.Ordinal))})";
-
-    private IEnumerable<(ExceptionView View, RowException Row)> Of(string id, ImmutableArray<RowException> exceptions) =>
-        from one in exceptions.Index()
-        let own = $"{id}-{(char)('a' + (one.Index % 26))}"
-        let answer = form.Exceptions?.LastOrDefault(given => given.Id.Equals(own, StringComparison.OrdinalIgnoreCase))
-        select (new ExceptionView(own, one.Item.Question, [.. rules.Of(one.Item.Sources).Select(Excerpt.Of)], answer?.Applies), one.Item);
-
-    private MeetingRule Replace(MeetingRule rule, RuleRow row) =>
-        rule with
-        {
-            Readings = row.Readings,
-            Sources = [.. rules.Of(row.Sources)],
-            Certainty = row.Certainty,
-            IsCorrected = false,
-        };
+    private static string Ask(ExceptionView view) => view.Question + Excerpt.Cite(view.Clauses);
 }

@@ -5,7 +5,7 @@ using static Apparat.ByLaws.Figures.RequiredCount;
 namespace Apparat.Reviewing.Meetings;
 
 /// <summary>Has each reading of a rule counted, and puts the results into words. A verdict must hold on all of them.</summary>
-internal sealed class VoteCounter(DecisionList book, MeetingForm form)
+internal sealed class VoteCounter(ResolvedMeetingRules rules, MeetingForm form)
 {
     private const string Depends = "That depends on how the quorum is read.";
 
@@ -13,7 +13,7 @@ internal sealed class VoteCounter(DecisionList book, MeetingForm form)
 
     private MeetingTally BeforeTheVote => _tally with { Yes = null, No = null, Abstain = null, Cast = null, Candidates = [] };
 
-    public CountView CountQuorum(MeetingRule rule) =>
+    public CountView CountQuorum(Threshold rule) =>
         CountQuorum(rule, BeforeTheVote) is var count && count.Minutes.Length > 0
             ? count with
             {
@@ -22,13 +22,14 @@ internal sealed class VoteCounter(DecisionList book, MeetingForm form)
             : count;
 
     /// <summary>For the chair: the votes that a decision takes if all who came vote.</summary>
-    public string SayNeeded(MeetingRule decision)
+    public string SayNeeded(ResolvedDecision decision)
     {
-        if (_tally is { Present: null, Weights: null or { InPerson: null } } || !decision.HasFigure)
+        var majority = decision.Majority.Usual;
+        if (_tally is { Present: null, Weights: null or { InPerson: null } } || !majority.HasFigure)
             return "";
-        if (CountQuorum(book.QuorumFor(decision)).Verdict == CountVerdict.NoQuorum)
+        if (CountQuorum(rules.QuorumFor(decision).Usual).Verdict == CountVerdict.NoQuorum)
             return DecisionView.NoQuorum;
-        var needed = decision.Readings.Select(reading =>
+        var needed = majority.Readings.Select(reading =>
             reading.Tests.IsEmpty ? "the most"
             : reading.IsRejection ? "none"
             : MeetingCount.Of(new() { Majority = reading.Tests }, BeforeTheVote).Needed is { } votes ? Figure(votes)
@@ -37,9 +38,7 @@ internal sealed class VoteCounter(DecisionList book, MeetingForm form)
         return Writing.List(needed.Distinct(), "or");
     }
 
-    public CountView CountVote(MeetingRule decision) => CountVote(decision, book.QuorumFor(decision));
-
-    public CountView CountVote(MeetingRule decision, MeetingRule quorumRule)
+    public CountView CountVote(Threshold decision, Threshold quorumRule)
     {
         var quorum = CountQuorum(quorumRule, _tally);
         if (!decision.HasFigure && quorum.Verdict != CountVerdict.NoQuorum)
@@ -80,7 +79,7 @@ internal sealed class VoteCounter(DecisionList book, MeetingForm form)
             : view with
             {
                 Minutes =
-                    new VoteMinutesWriter(form, book.Forum).Write(verdict, decision, ways[0].Reading, first, quorum.Minutes)
+                    new VoteMinutesWriter(form, rules.Forum).Write(verdict, decision, ways[0].Reading, first, quorum.Minutes)
                     + VoteMinutesWriter.Mark(decision, quorumRule, quorum.Verdict),
             };
     }
@@ -100,10 +99,10 @@ internal sealed class VoteCounter(DecisionList book, MeetingForm form)
         var areTwoCandidatesLevel = _tally.Candidates is [var one, var other] && one.Votes == other.Votes;
         if (verdict == CountVerdict.Tied || (verdict == CountVerdict.NobodyElected && areTwoCandidatesLevel))
             return true;
-        return IsLevel && (form.CastingVote is not null || book.Rules.LosesTies(book.Forum));
+        return IsLevel && (form.CastingVote is not null || rules.Ties.LosesMotion);
     }
 
-    public CountView CountSignatures(MeetingRule request)
+    public CountView CountSignatures(Threshold request)
     {
         List<CountedReading> ways =
         [
@@ -132,11 +131,11 @@ internal sealed class VoteCounter(DecisionList book, MeetingForm form)
     private CountReading[] WaysOnProxies(CountReading quorum) =>
         quorum.Settle(HasProxies) switch
         {
-            [_, var inPerson] when book.BansProxies => [inPerson],
+            [_, var inPerson] when rules.Proxies.AreBanned => [inPerson],
             var ways => ways,
         };
 
-    private CountView CountQuorum(MeetingRule rule, MeetingTally tally)
+    private CountView CountQuorum(Threshold rule, MeetingTally tally)
     {
         if (!rule.HasFigure)
             return rule.IsConfirmed
@@ -156,7 +155,7 @@ internal sealed class VoteCounter(DecisionList book, MeetingForm form)
         {
             [CountVerdict.Quorate] => (
                 CountVerdict.Quorate,
-                $"There is a quorum{(rule.Unread.Contains(CountProviso.CertainPeople) ? ", if those whom the clause names are there" : "")}. {figures}"
+                $"There is a quorum{(rule.NeedsCertainPeople ? ", if those whom the clause names are there" : "")}. {figures}"
             ),
             [CountVerdict.NoQuorum] => (
                 CountVerdict.NoQuorum,
@@ -175,21 +174,19 @@ internal sealed class VoteCounter(DecisionList book, MeetingForm form)
             Minutes =
                 verdict == CountVerdict.Open
                     ? ""
-                    : $"{(verdict == CountVerdict.Quorate ? "A" : "No")} quorum was present{(rule.IsCorrected ? "" : rule.Cited)}.",
+                    : $"{(verdict == CountVerdict.Quorate ? "A" : "No")} quorum was present{(rule.IsCorrected ? "" : Excerpt.Cite(rule.Clauses))}.",
         };
     }
 
     private CountResult Break(CountResult result) =>
-        result.Verdict == CountVerdict.Tied
-        && IsLevel
-        && (form.CastingVote ?? (book.Rules.LosesTies(book.Forum) ? false : null)) is { } isFor
+        result.Verdict == CountVerdict.Tied && IsLevel && (form.CastingVote ?? (rules.Ties.LosesMotion ? false : null)) is { } isFor
             ? result with
             {
                 Verdict = isFor ? CountVerdict.Carried : CountVerdict.Lost,
             }
             : result;
 
-    private string SayIf(CountedReading way) => $"With {RuleWords.Of(way.Reading, book.Forum)}: {SayResult(way.Result)}.";
+    private string SayIf(CountedReading way) => $"With {RuleWords.Of(way.Reading, rules.Forum)}: {SayResult(way.Result)}.";
 
     private string SayResult(CountResult result)
     {
@@ -223,13 +220,13 @@ internal sealed class VoteCounter(DecisionList book, MeetingForm form)
     }
 
     public string SayTie() =>
-        book.Rules.OnTies(book.Forum).FirstOrDefault() is { Passage: var tie } ? $"{Writing.Capital(tie.Citation)}, on ties: “{tie.Quote}”"
+        rules.Ties.Clause is { } tie ? $"{Writing.Capital(tie.Citation)}, on ties: “{tie.Quote}”"
         : _tally.Candidates.IsEmpty ? "Apparat found no clause on ties. Without a casting vote, a tied motion is lost."
         : "Apparat found no clause on ties. The usual way is to vote again.";
 
     private string[] OnProxies() =>
-        book.Rules.OnProxies(book.Forum) is { Passage: var limit } ? [$"Check the proxies against {limit.Citation}: “{limit.Quote}”"]
-        : book.Rules.All.Any(p => p.Subjects.Contains(Subject.Proxy)) ? []
+        rules.Proxies.Limit is { } limit ? [$"Check the proxies against {limit.Citation}: “{limit.Quote}”"]
+        : rules.Proxies.AreMentioned ? []
         : ["The document does not mention proxies. Check that your law allows them."];
 
     private string AskFor(MeetingNumber missing) =>

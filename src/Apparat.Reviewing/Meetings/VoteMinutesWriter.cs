@@ -9,22 +9,15 @@ internal sealed class VoteMinutesWriter(MeetingForm form, Forum forum)
 {
     private readonly MeetingTally _tally = form.Tally;
 
-    public string Write(CountVerdict verdict, MeetingRule decision, CountReading reading, CountResult result, string quorum)
+    public string Write(CountVerdict verdict, Threshold decision, CountReading reading, CountResult result, string quorum)
     {
         var vote = _tally.Candidates.IsEmpty ? OnMotion(verdict, result) : OnElection(verdict, result);
-        // A correction may mean that the clause is not the right one.
-        decision = decision.IsCorrected ? decision with { Sources = [] } : decision;
-        // Of several readings with one result, the minutes need not choose.
-        var rule =
-            RuleWords.Of(decision, forum).Length == 1
-                ? $"It {(reading.IsRejection ? "" : "needed ")}{RuleWords.Of(reading, forum)}{(result.Needed is { } needed && reading.Tests[0].Amount.IsShare ? $", that is {Figure(needed)}" : "")}{decision.Cited}."
-            : decision.Sources.IsEmpty ? ""
-            : $"The vote was taken under {decision.Cited[2..^1]}.";
-        return string.Join(' ', new[] { vote, verdict == CountVerdict.NoQuorum ? "" : rule, quorum }.Where(part => part.Length > 0));
+        var rule = verdict == CountVerdict.NoQuorum ? "" : OnRule(decision, reading, result);
+        return string.Join(' ', new[] { vote, rule, quorum }.Where(part => part.Length > 0));
     }
 
     /// <summary>What follows the sentences if they rest on a rule that nobody has confirmed, or on no test of the quorum.</summary>
-    public static string Mark(MeetingRule? majority, MeetingRule quorum, CountVerdict ofQuorum)
+    public static string Mark(Threshold? majority, Threshold quorum, CountVerdict ofQuorum)
     {
         string?[] doubts =
         [
@@ -32,6 +25,17 @@ internal sealed class VoteMinutesWriter(MeetingForm form, Forum forum)
             quorum.IsConfirmed && ofQuorum != CountVerdict.Open ? null : "the quorum",
         ];
         return doubts is [null, null] ? "" : $" [Not confirmed: {Writing.List(doubts.OfType<string>())}.]";
+    }
+
+    private string OnRule(Threshold decision, CountReading reading, CountResult result)
+    {
+        // A correction may mean that the clause is not the right one.
+        var cited = decision.IsCorrected ? "" : Excerpt.Cite(decision.Clauses);
+        // Of several readings with one result, the minutes need not choose.
+        if (RuleWords.Of(decision.Readings, [], forum).Length != 1)
+            return cited.Length == 0 ? "" : $"The vote was taken under {cited[2..^1]}.";
+        var number = result.Needed is { } needed && reading.Tests[0].Amount.IsShare ? $", that is {Figure(needed)}" : "";
+        return $"It {(reading.IsRejection ? "" : "needed ")}{RuleWords.Of(reading, forum)}{number}{cited}.";
     }
 
     private string OnMotion(CountVerdict verdict, CountResult result)

@@ -1,5 +1,6 @@
 using System.Diagnostics.CodeAnalysis;
 using System.Text;
+using Apparat.English;
 
 namespace Apparat.Reviewing.Asking;
 
@@ -12,6 +13,13 @@ public sealed record Excerpt(string Id, string Citation, string Quote)
 {
     private const int MostWords = 120;
     private const int Reach = 12;
+
+    /// <summary>"Clause 4.2: “…”".</summary>
+    internal string WithCitation => $"{Writing.Capital(Citation)}: “{Quote}”";
+
+    /// <summary>" (clause 4)", or nothing.</summary>
+    internal static string Cite(Excerpt[] clauses) =>
+        clauses is [] ? "" : $" ({Writing.List(clauses.Select(clause => clause.Citation).Distinct(StringComparer.Ordinal))})";
 
     /// <summary>The sentence alone, with its lead-in or its items.</summary>
     internal static Excerpt Of(RuleSentence sentence) => new(sentence.Passage.Id, sentence.Passage.Citation, sentence.Passage.Quote);

@@ -23,7 +23,7 @@ internal static class MeetingAnswers
         )
             return null;
         var book = rules.Decisions(inquiry);
-        var meeting = new MeetingPlanner(book, new(book.Kind, new(), [], inquiry.MeetingDay)).WorkOut();
+        var meeting = new MeetingPlanner(book.Resolved, new(book.Kind, new(), [], inquiry.MeetingDay)).WorkOut();
         if (Array.FindAll(meeting.Deadlines, deadline => deadline.Rule.Readings is [_, ..]) is not [_, ..] due)
             return null;
         var text = string.Join(' ', due.Select(deadline => $"{deadline.Rule.Title}: {deadline.Rule.Words}. {deadline.Text}".TrimEnd()));
@@ -161,9 +161,10 @@ internal static class MeetingAnswers
         if (
             form.Tally.FindContradiction() is not null
             || book.Find(form.Decision!) is not ({ HasFigure: true } and ({ Sources: [_, ..] } or { IsGiven: true }) and var rule)
+            || book.Resolved.FindDecision(rule.Id) is not { } decision
         )
             return null;
-        var count = new VoteCounter(book, form).CountVote(rule);
+        var count = new VoteCounter(book.Resolved, form).CountVote(decision.Majority.Usual, book.Resolved.QuorumFor(decision).Usual);
         if (say(rule, count) is not { } answer)
             return null;
         answer = answer with

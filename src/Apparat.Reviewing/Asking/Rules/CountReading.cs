@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using Apparat.ByLaws.Figures;
 using Apparat.Model;
 using Apparat.Reviewing.Page;
@@ -15,9 +16,11 @@ internal sealed record CountReading(params ImmutableArray<CountTest> Tests)
     public bool IsRejection => Tests is [{ Counted: MeetingNumber.No, AtMost: false }];
 
     /// <summary>The figure that it was read from; null if the user gave it.</summary>
+    [JsonIgnore]
     public StatedCount? Figure { get; init; }
 
     /// <summary>The head count of its first test.</summary>
+    [JsonIgnore]
     public RequiredCount? Count =>
         Figure?.Count
         ?? (

@@ -65,8 +65,7 @@ internal sealed class RuleIndex
     public NoticeService? Service => field ??= NoticeService.AsRead(this) ?? NoticeService.In(this);
 
     /// <summary>The last day to send a notice that must count as given on some day.</summary>
-    public DateOnly SendBy(DateOnly given, DateOnly[]? holidays = null) =>
-        Service?.Delay is var (count, kind) ? DayCount.Before(given, count, kind, holidays) : given;
+    public DateOnly SendBy(DateOnly given) => Service?.Delay is var (count, kind) ? DayCount.Before(given, count, kind) : given;
 
     /// <summary>The sentences on a tied vote that are not plainly about the other body.</summary>
     public IEnumerable<RuleSentence> OnTies(Forum forum) =>
