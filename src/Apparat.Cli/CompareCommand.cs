@@ -186,7 +186,7 @@ internal sealed class CompareCommand(Terminal terminal)
         json["passport"] = Passports.ToJson(answer.Passport);
         json["first_fingerprint"] = c.FirstFingerprint.ToString();
         json["second_fingerprint"] = c.SecondFingerprint.ToString();
-        json["deeds"] = DeedOutput.ToJson(d.Deeds);
+        json["deeds"] = DeedAnalysisOutput.ToJson(d.Deeds);
         json["not_played"] = NotPlayed.ToJson(NotPlayed.In(scenario));
         json["cautions"] = StudyOptions.ToJson(answer.Cautions);
         return json;

@@ -91,7 +91,7 @@ internal sealed class CompletionCommand(Terminal terminal)
     {
         // The program may have been started by another name or by its path.
         var space = line.IndexOf(' ');
-        line = CommandLine.Program + (space < 0 ? " " : line[space..]);
+        line = CommandLineRunner.Program + (space < 0 ? " " : line[space..]);
         var word = line[(line.LastIndexOf(' ') + 1)..];
         return program
             .Parse(line)

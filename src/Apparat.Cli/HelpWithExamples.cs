@@ -18,7 +18,7 @@ internal sealed class HelpWithExamples(Terminal terminal, HelpAction usual, IRea
     {
         var command = parseResult.CommandResult.Command;
         var output = parseResult.InvocationConfiguration.Output;
-        if (command.Name == CommandLine.Program)
+        if (command.Name == CommandLineRunner.Program)
         {
             output.Write(terminal.Broken(parseResult.UnmatchedTokens.Contains("--all") ? Whole(command) : Short(command)));
             return ExitCode.Done;
@@ -41,7 +41,7 @@ internal sealed class HelpWithExamples(Terminal terminal, HelpAction usual, IRea
         + "Usage: apparat COMMAND [options], or apparat --version\n"
         + "For the options and examples of a command: apparat COMMAND --help\n\n"
         + Listed(commands, c => c.Group)
-        + AmbiguousFilePrompt.Help
+        + AmbiguousDateOrNumberPrompt.Help
         + ExitCode.Table;
 
     private static string Listed(IReadOnlyList<ListedCommand> listed, Func<ListedCommand, string> heading)

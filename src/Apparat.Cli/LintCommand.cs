@@ -107,7 +107,7 @@ internal sealed class LintCommand(Terminal terminal)
             asOf,
             asserts,
         };
-        var (documents, model) = (new DocumentOptions(), new ByLawLanguageModelReader(terminal));
+        var (documents, model) = (new OrganisationFactOptions(), new ByLawLanguageModelReader(terminal));
         documents.AddTo(command);
         model.Options.AddTo(command);
         command.SetAction(
@@ -222,7 +222,7 @@ internal sealed class LintCommand(Terminal terminal)
         if (documents is [var only] && only.Source!.Assumed.Values.Any(a => a.HasFlag(AssumedFacts.Size)))
             yield return "For head counts, add --members, --turnout and --seats.";
         if (charters.Exists(c => c is { Scenario.Law: null, Source.LawReason.Length: > 0 }))
-            yield return $"To say which law applies, add --law with one of: {string.Join(", ", DocumentOptions.LawIds)}.";
+            yield return $"To say which law applies, add --law with one of: {string.Join(", ", OrganisationFactOptions.LawIds)}.";
     }
 
     private void SaveReport(LintedCharter charter, string? file, bool force, OutputFiles written, CancellationToken cancel)

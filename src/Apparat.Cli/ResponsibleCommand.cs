@@ -100,7 +100,7 @@ internal sealed class ResponsibleCommand(Terminal terminal)
                     if (scenario.Deeds.IsEmpty && parse.GetValue(on) is null && (vote is null || scenario.Question is null))
                         return null;
                     var said = CompareCommand.About(scenario, parse.GetValue(on));
-                    return DeedOutput.Decisions(
+                    return DeedAnalysisOutput.Decisions(
                         scenario,
                         said,
                         new DeedResponsibility(scenario, said, parse.GetValue(seed), k),

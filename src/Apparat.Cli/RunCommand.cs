@@ -271,7 +271,7 @@ internal sealed class RunCommand(Terminal terminal)
                             ["point"] = order.Design is null ? null : i + 1,
                             ["world"] = w.World,
                             ["runs"] = w.Runs,
-                            ["deeds"] = DeedOutput.ToJson(w.Deeds),
+                            ["deeds"] = DeedAnalysisOutput.ToJson(w.Deeds),
                             ["shares"] = new JsonArray([
                                 .. w.Shares.Select(s => new JsonObject
                                 {

@@ -21,7 +21,7 @@ internal static class UsageErrorWording
     public static string Advice(ParseResult parsed)
     {
         var name = parsed.CommandResult.Command.Name;
-        if (name == CommandLine.Program)
+        if (name == CommandLineRunner.Program)
             return $"Try these:\n{UsageExamples.Of(name)}Help: apparat --help";
         var help = $"Help: apparat {name} --help";
         return LineToTry(parsed) is { } words ? $"For example: {new GuessedCommandLine(words).Line}\n{help}" : help;

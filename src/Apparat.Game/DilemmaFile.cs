@@ -36,7 +36,7 @@ internal sealed class DilemmaFile
 
     public Dilemma[] All { get; }
 
-    public ScriptEntry[] Script { get; }
+    public UnplayedLeaderScript[] Script { get; }
 
     /// <summary>What is said when the game stops because the office's first holder has lost it; null if the game goes on then.</summary>
     public string? ScriptEnds { get; }
@@ -91,7 +91,7 @@ internal sealed class DilemmaFile
             .. List(owner["unless"]).Select(condition => Precondition.Read(condition, _names, wanted: false)),
         ];
 
-    private ScriptEntry ReadEntry(Node entry, bool checksDeeds)
+    private UnplayedLeaderScript ReadEntry(Node entry, bool checksDeeds)
     {
         Allow(entry, ["round", "for", "if", "unless", "deeds", "why"]);
         var leaders = _scenario.Cast.Heads.ToDictionary(head => _scenario[head].Name, StringComparer.Ordinal);

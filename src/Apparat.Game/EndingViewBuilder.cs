@@ -77,7 +77,7 @@ internal static class EndingViewBuilder
         return spells;
     }
 
-    private static SeatLine Line(GameSetup setup, List<SeatPeriod> spells, DateOnly? cut = null)
+    private static SeatTimeline Line(GameSetup setup, List<SeatPeriod> spells, DateOnly? cut = null)
     {
         var (first, last) = (setup.FirstDay, setup.Scenario.Calendar.Until);
         var text = spells switch
@@ -86,7 +86,7 @@ internal static class EndingViewBuilder
             [.., { Until: { } day }] => string.Create(CultureInfo.InvariantCulture, $"until {day:MMM yyyy}"),
             _ => "to the end",
         };
-        return new([.. spells.Select(s => new Stretch(Part(s.From), Part(s.Until ?? cut ?? last)))], text);
+        return new([.. spells.Select(s => new TimelineSegment(Part(s.From), Part(s.Until ?? cut ?? last)))], text);
 
         double Part(DateOnly day) => Math.Max(0.0, day.DayNumber - first.DayNumber) / Math.Max(1, last.DayNumber - first.DayNumber);
     }

@@ -95,7 +95,7 @@ internal sealed class GameProgress
     public void Play(PlayerChoice[] choices, CancellationToken cancel)
     {
         var (last, positions) = (Setup.LastDayOf(Rounds.Count), new List<GameSnapshot> { Now });
-        var script = Setup.IsScripted ? new ScriptedRound(this, choices) : null;
+        var script = Setup.IsScripted ? new RoundDeedCollector(this, choices) : null;
         var deeds = script?.Deeds ?? [.. PlayerChoice.DeedsOf(choices)];
         var daysOfAims = Chairs.SelectMany(chair => PlayerAim.Of(Setup, chair)).Select(aim => aim.Day).ToList();
         foreach (var deed in deeds)

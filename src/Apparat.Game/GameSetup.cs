@@ -153,7 +153,7 @@ internal sealed class GameSetup
             Edition
         );
 
-    private StartView StartView(StoryStart start) =>
+    private StartingPointView StartView(StoryStart start) =>
         new(
             DateText.MonthOf(start.RecordUntil ?? Scenario.Calendar.From),
             start.Lead,

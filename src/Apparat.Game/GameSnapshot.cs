@@ -74,7 +74,7 @@ internal sealed record GameSnapshot(
 
     public int[] Against(int person) => Where(p => p.Against == person);
 
-    public Moment AsMoment(GameSetup setup, NewsItem[] news) =>
+    public BoardView AsMoment(GameSetup setup, NewsItem[] news) =>
         new(
             DateText.MonthOf(Day),
             [.. setup.Board.Select(body => this[body])],

@@ -18,7 +18,7 @@ internal sealed record StoryStart(DateOnly? RecordUntil, int Round, string Lead)
 /// <summary>What a game tells beyond the rules, from a file beside the scenario. The file and every part of it may be missing.</summary>
 internal sealed class GameStoryFile
 {
-    public const string FileName = Answering.SeatHistory.StoryFile;
+    public const string FileName = Answering.RecordedSeatHistory.StoryFile;
 
     private const int UsualRounds = 8;
 
@@ -71,7 +71,7 @@ internal sealed class GameStoryFile
 
     public IEnumerable<string> Sources => _sources;
 
-    public ChairView[] Chairs { get; }
+    public PlayableContenderView[] Chairs { get; }
 
     public NamedAlliance[] Alliances { get; }
 
@@ -129,7 +129,7 @@ internal sealed class GameStoryFile
         PersonId Leader(Node who) => leaders[OneOf(who, leaders.Keys)];
     }
 
-    private ChairView Chair(Person person)
+    private PlayableContenderView Chair(Person person)
     {
         var told = _root?["people"]?[person.Name];
         Allow(told, ["role", "life", "fate", "look", "source"]);

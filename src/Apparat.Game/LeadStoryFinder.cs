@@ -20,7 +20,7 @@ internal static class LeadStoryFinder
         LossOfOffice,
     }
 
-    public static LeadView? Of(GameProgress course, Moment[] moments)
+    public static RoundHeadlineView? Of(GameProgress course, BoardView[] moments)
     {
         if (course.Rounds.Count == 0)
             return null;

@@ -148,7 +148,7 @@ internal sealed class NextRoundBuilder(GameProgress course, int chair, GameRepla
         return new(chance, $"Chance that {what}: {odds}.");
     }
 
-    private Invitation Invite(Intervention offer)
+    private OfferToOtherPlayer Invite(Intervention offer)
     {
         PromptOption[] answers =
         [

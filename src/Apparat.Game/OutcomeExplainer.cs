@@ -56,7 +56,7 @@ internal sealed class OutcomeExplainer
             Tip()
         );
 
-    public static ClosedCircle? JustClosed(GameProgress course)
+    public static PowerCircleView? JustClosed(GameProgress course)
     {
         var setup = course.Setup;
         var first = course
@@ -209,7 +209,7 @@ internal sealed class OutcomeExplainer
 
     private int RoundsBacking(int other) => _course.ChoicesOf(_chair).Count(choice => choice.Backs(_setup.Id(other)));
 
-    private Station Station(CircleStep step)
+    private PowerCircleStepView Station(CircleStep step)
     {
         var body = _setup.Scenario.Charter[step.Body];
         var piles = _setup.Scenario.Charter.HasCountedMembers(body.Id) ? Delegates(body.Id) : _then[body];

@@ -15,16 +15,16 @@ internal sealed class RoundNewsWriter(GameProgress course, TraceEntry[] inResult
     private readonly HashSet<string> _quarrels = [];
     private readonly List<LosingSideOffence> _untold = [];
 
-    public static Moment[] Moments(GameProgress course, TraceEntry[] inResults) => new RoundNewsWriter(course, inResults).Tell();
+    public static BoardView[] Moments(GameProgress course, TraceEntry[] inResults) => new RoundNewsWriter(course, inResults).Tell();
 
     /// <summary>The sentences of a chronicle, with the story's names for documents and for people without a name.</summary>
     public static TraceEntryWording Phrases(GameProgress course) =>
         new(course.Setup.Story.Rename(course.Run.Trace(course.Run.Entries.Count)));
 
-    private Moment[] Tell()
+    private BoardView[] Tell()
     {
         var (positions, start) = (course.Positions, course.Latest[0]);
-        var moments = new List<Moment>();
+        var moments = new List<BoardView>();
         // Earlier rounds are read too, to know what is no longer new.
         foreach (var (before, after) in positions.Prepend(course.First).Zip(positions))
         {

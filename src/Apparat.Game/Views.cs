@@ -12,9 +12,9 @@ internal sealed record ShelfItem(string Scenario, string Title);
 /// <summary>All that is known before a game starts. A link gives the same game for as long as the results and the edition are the same.</summary>
 internal sealed record LobbyView(
     string Title,
-    StartView[] Starts,
+    StartingPointView[] Starts,
     string Note,
-    ChairView[] Chairs,
+    PlayableContenderView[] Chairs,
     BodyView[] Bodies,
     RoundView[] Rounds,
     string[] ForTeachers,
@@ -24,10 +24,10 @@ internal sealed record LobbyView(
 );
 
 /// <summary>Where a game can start, and with which of the rounds.</summary>
-internal sealed record StartView(string When, string Lead, string Goal, int Round, bool FromRecord);
+internal sealed record StartingPointView(string When, string Lead, string Goal, int Round, bool FromRecord);
 
 /// <summary>A contender, and what a player can hope for in that chair.</summary>
-internal sealed record ChairView(string Name, string Role, string Life, string Face, string? Outlook = null);
+internal sealed record PlayableContenderView(string Name, string Role, string Life, string Face, string? Outlook = null);
 
 internal sealed record BodyView(string Name, string Does);
 
@@ -48,14 +48,14 @@ internal sealed record SourcedText(string Text, string Source);
 /// <param name="Next">What the players may do now.</param>
 /// <param name="Ending">How it ended.</param>
 internal sealed record GameView(
-    Moment[] Moments,
+    BoardView[] Moments,
     bool[] Shown,
     string[] Glossary,
     MoveResult[] Results,
     string[] Moves,
     string? Meanwhile,
-    ClosedCircle? Closed,
-    LeadView? Lead,
+    PowerCircleView? Closed,
+    RoundHeadlineView? Lead,
     string[] Unplayed,
     NextRound? Next,
     EndingView? Ending
@@ -65,7 +65,7 @@ internal sealed record GameView(
 /// The board on one day. Each body has a pile of supporters for each contender, and a last pile for all others. Some of each pile are
 /// firm.
 /// </summary>
-internal sealed record Moment(
+internal sealed record BoardView(
     string When,
     int[][] Piles,
     int[][] Firm,
@@ -75,7 +75,7 @@ internal sealed record Moment(
     string? Alliance
 );
 
-internal sealed record LeadView(string Headline, VoteView? Vote);
+internal sealed record RoundHeadlineView(string Headline, VoteView? Vote);
 
 internal sealed record PersonState(string Status, bool IsLeft, bool HasOffice, int? Against, int Offences)
 {
@@ -144,30 +144,30 @@ internal sealed record PromptOption(
     string Gain,
     string Price,
     Odds? Odds,
-    Invitation[] Invites
+    OfferToOtherPlayer[] Invites
 );
 
 internal sealed record Odds(double Chance, string Text);
 
 /// <summary>An offer to another player. An answer with an empty code keeps that player's own choice.</summary>
-internal sealed record Invitation(int Person, Prompt Prompt);
+internal sealed record OfferToOtherPlayer(int Person, Prompt Prompt);
 
 internal sealed record EndingView(string Headline, string Summary, Career[] Careers, WhyView[] Whys, string Command);
 
 /// <summary>When a contender held a seat at the top, in the game and on record.</summary>
-internal sealed record Career(SeatLine Played, SeatLine? Recorded, SourcedText? Fate);
+internal sealed record Career(SeatTimeline Played, SeatTimeline? Recorded, SourcedText? Fate);
 
-internal sealed record SeatLine(Stretch[] Stretches, string Text);
+internal sealed record SeatTimeline(TimelineSegment[] Stretches, string Text);
 
 /// <summary>A part of the scenario's time, which runs from 0 to 1.</summary>
-internal sealed record Stretch(double From, double Until);
+internal sealed record TimelineSegment(double From, double Until);
 
 /// <summary>Why one player's game ended as it did. The stations form a circle if the last one does something to the first.</summary>
-internal sealed record WhyView(int Person, AimView[] Aims, string Question, string[] Reasons, Station[] Stations, string Tip);
+internal sealed record WhyView(int Person, AimView[] Aims, string Question, string[] Reasons, PowerCircleStepView[] Stations, string Tip);
 
-internal sealed record ClosedCircle(string Text, Station[] Stations);
+internal sealed record PowerCircleView(string Text, PowerCircleStepView[] Stations);
 
-internal sealed record Station(string Body, string Does, int[] Piles, string Text);
+internal sealed record PowerCircleStepView(string Body, string Does, int[] Piles, string Text);
 
 /// <summary>The replays so far. There are more to come while <paramref name="Done"/> is less than <paramref name="Of"/>.</summary>
 internal sealed record ReplaysView(int Done, int Of, ReplayTally[] Tallies, string Note);

@@ -125,7 +125,7 @@ public sealed class AmendmentReader
         if (After(text, "without ") is { } less)
             return _behaviour.Read(less, _diagnostics, _start + 8, node) is { } word ? new ChangeBehaviour([word], [], text) : null;
         if (After(text, "the starting leaning to ") is { } leaning)
-            return ChangeLeaning.Read(leaning, _scenario, _terms, node);
+            return ChangeStartingLeaning.Read(leaning, _scenario, _terms, node);
         if (After(text, "the record holds until ") is { } until)
             return _terms.Day(until, node) is { } day ? new Replay(day) : null;
         switch (text)

@@ -24,7 +24,7 @@ internal sealed class BoardSeatingBuilder(SeatRow row, SeatSumCheck sum, RoleNam
             : null;
 
     private BoardSeating Show() =>
-        new(names.Board, Say(), [.. Shares()], SeatWords.Of(row, names), PageWording.Of(row.Certainty))
+        new(names.Board, Say(), [.. Shares()], SeatRowTextFormat.Of(row, names), PageWording.Of(row.Certainty))
         {
             Question = Ask(),
             Clauses = [.. row.Sources.Take(MostQuoted).Select(sentence => sentence.AsQuoted)],
@@ -38,7 +38,7 @@ internal sealed class BoardSeatingBuilder(SeatRow row, SeatSumCheck sum, RoleNam
             yield break;
         foreach (var share in sum.Shares.Where(share => share.Seats > 0))
             yield return new(
-                share.By == SeatFillingRole.ByOffice ? "Ex officio" : Writing.Capital(NameOf(share)),
+                share.By == SeatChooser.ByOffice ? "Ex officio" : Writing.Capital(NameOf(share)),
                 share.Seats!.Value,
                 share.By.IsInsider
             );
@@ -87,11 +87,11 @@ internal sealed class BoardSeatingBuilder(SeatRow row, SeatSumCheck sum, RoleNam
             _ => "",
         };
 
-    private string NameOf(SeatSumCheck.Share share) => SeatWords.NameOf(share.By, names);
+    private string NameOf(SeatSumCheck.Share share) => SeatRowTextFormat.NameOf(share.By, names);
 
     private string Does(SeatSumCheck.Share share)
     {
-        if (share.By == SeatFillingRole.ByOffice)
+        if (share.By == SeatChooser.ByOffice)
             return "holders of other offices have";
         var verb = share.By.Role == AnswerRoles.Members ? "elect" : "appoint";
         return $"{NameOf(share)} {verb}{(Inflection.IsPlural(NameOf(share)) ? "" : "s")}";
@@ -111,7 +111,7 @@ internal sealed class BoardSeatingBuilder(SeatRow row, SeatSumCheck sum, RoleNam
         : $" of up to {total} seats on {Board}";
 
     private string SayConsent(SeatSumCheck.Share share) =>
-        share.Groups.Select(group => group.Consent).OfType<SeatFillingRole>().FirstOrDefault() is { } consent
-            ? $" (with the consent of {SeatWords.NameOf(consent, names)})"
+        share.Groups.Select(group => group.Consent).OfType<SeatChooser>().FirstOrDefault() is { } consent
+            ? $" (with the consent of {SeatRowTextFormat.NameOf(consent, names)})"
             : "";
 }

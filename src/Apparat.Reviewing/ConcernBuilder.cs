@@ -105,7 +105,7 @@ internal static class ConcernBuilder
                     .Concat(WeakMeetingStories.Of(rules, board))
             )
             .ToList();
-        return further.Concat(Told(LoopholeStories.Of(rules, board, [.. told, .. further, .. otherReadings])));
+        return further.Concat(Told(SuspectedLoopholeStories.Of(rules, board, [.. told, .. further, .. otherReadings])));
 
         IEnumerable<ConcernWithEvidence> Told(IEnumerable<(string Rule, Concern Concern)> concerns) =>
             from one in concerns

@@ -21,7 +21,7 @@ internal sealed class ConcernScorer(ReviewContext rules, ConcernWithEvidence tol
     private const double GravityOfSerious = 0.45;
     private const double UsualGravity = 0.2;
 
-    private readonly Loophole? _kind = LoopholeStories.Behind(told.Key).Cast<Loophole?>().LastOrDefault();
+    private readonly Loophole? _kind = SuspectedLoopholeStories.Behind(told.Key).Cast<Loophole?>().LastOrDefault();
 
     /// <summary>The one clause to show with it; null if it claims a silence.</summary>
     public QuotedClause? Quotation => field ??= Candidates.Find(Test.Shows) ?? Candidates.FirstOrDefault();
@@ -96,7 +96,7 @@ internal sealed class ConcernScorer(ReviewContext rules, ConcernWithEvidence tol
     private (double Probability, double Pooled, double Gravity) Read =>
         _kind is { } kind ? rules.Source.Loopholes.GetValueOrDefault(kind.Id(), (Unknown, Unknown, UsualGravity)) : (0, 0, UsualGravity);
 
-    private List<CitedSentence> Witness => field ??= _kind is { } kind ? [.. LoopholeStories.SentencesOf(rules, kind)] : [];
+    private List<CitedSentence> Witness => field ??= _kind is { } kind ? [.. SuspectedLoopholeStories.SentencesOf(rules, kind)] : [];
 
     // The sentence that lets a board expel stays when a motion adds an appeal. A nominating committee does little harm where members can nominate too.
     private bool HasItsRemedy =>

@@ -87,5 +87,5 @@ internal sealed class ControlSummaryWriter(ReviewContext rules, IReadOnlyList<Re
     private bool IsLikely(RuleQuestion fact) =>
         rules.Doubts.Answer(fact) is not null || !rules.Source.Chances.TryGetValue(fact.Id, out var guess) || guess.Roughly >= Likely;
 
-    private bool Shows(Loophole kind) => shown.Any(point => LoopholeStories.Behind(point.Key).Contains(kind));
+    private bool Shows(Loophole kind) => shown.Any(point => SuspectedLoopholeStories.Behind(point.Key).Contains(kind));
 }

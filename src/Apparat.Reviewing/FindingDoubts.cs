@@ -144,10 +144,10 @@ internal sealed class FindingDoubts(ReviewContext rules)
         || rules.IsBinding(provision)
         || _checks.Confirmed.ContainsKey(rules.Clause(provision).Id.Text);
 
-    private RuleClaim? ClaimOf(string provision, OrganId about) =>
+    private PageAnswerOfRule? ClaimOf(string provision, OrganId about) =>
         AsWritten(provision) is var rule && ScenarioToPage.TargetsOf(rule).Contains(about)
             ? Claims.Of(rule, about)
-            : Claims.Of(rule).Where(c => !c.IsOfTail).Cast<RuleClaim?>().FirstOrDefault();
+            : Claims.Of(rule).Where(c => !c.IsOfTail).Cast<PageAnswerOfRule?>().FirstOrDefault();
 
     private Doubt? OfProvision(string provision, QuotationPurpose basis, OrganId about)
     {

@@ -34,7 +34,7 @@ internal static class TopPoints
         var own = all.Where(one => one.Probability * one.Gravity > 0)
             .OrderByDescending(one => (one.Gravity, one.Probability))
             .DistinctBy(one => one.Point.Clause?.Id ?? one.Point.Key)
-            .DistinctBy(one => LoopholeStories.FamilyOf(one.Point.Key))
+            .DistinctBy(one => SuspectedLoopholeStories.FamilyOf(one.Point.Key))
             .OrderByDescending(one => one.Probability * one.Gravity)
             .ToList();
         var points = source.ModelPoints is { } read ? Merge(read, own) : own.Select(one => one.Point);

@@ -13,19 +13,19 @@ namespace Apparat.Site;
 [JsonDerivedType(typeof(ShelfCall), "shelf")]
 [JsonDerivedType(typeof(LobbyCall), "lobby")]
 [JsonDerivedType(typeof(GameCall), "game")]
-[JsonDerivedType(typeof(RehearsalCall), "rehearsal")]
+[JsonDerivedType(typeof(WarmUpRoundCall), "rehearsal")]
 [JsonDerivedType(typeof(ReplaysCall), "replays")]
 [JsonDerivedType(typeof(OtherwiseCall), "otherwise")]
-[JsonDerivedType(typeof(VotersCall), "voters")]
-[JsonDerivedType(typeof(DraftCall), "draft")]
+[JsonDerivedType(typeof(VoteReasonsCall), "voters")]
+[JsonDerivedType(typeof(DraftedScenarioCall), "draft")]
 [JsonDerivedType(typeof(CheckCall), "check")]
-[JsonDerivedType(typeof(AnswersCall), "answers")]
+[JsonDerivedType(typeof(EditSavedAnswersCall), "answers")]
 [JsonDerivedType(typeof(AskCall), "ask")]
 [JsonDerivedType(typeof(MeetingCall), "meeting")]
 [JsonDerivedType(typeof(PaperCall), "paper")]
 [JsonDerivedType(typeof(MinutesCall), "minutes")]
 [JsonDerivedType(typeof(AttendanceCall), "attendance")]
-[JsonDerivedType(typeof(MotionsCall), "motions")]
+[JsonDerivedType(typeof(RemedyMotionsCall), "motions")]
 [JsonDerivedType(typeof(ChangesCall), "changes")]
 [JsonDerivedType(typeof(DownloadCall), "download")]
 [JsonDerivedType(typeof(ExplanationCall), "explanation")]
@@ -41,15 +41,15 @@ internal abstract record Call;
 /// <remarks>Those that are listed here need neither the game nor the simulation, which browsers download later: see page/build.mjs.</remarks>
 [JsonPolymorphic(TypeDiscriminatorPropertyName = "call")]
 [JsonDerivedType(typeof(CheckCall), "check")]
-[JsonDerivedType(typeof(AnswersCall), "answers")]
+[JsonDerivedType(typeof(EditSavedAnswersCall), "answers")]
 [JsonDerivedType(typeof(AskCall), "ask")]
 [JsonDerivedType(typeof(MeetingCall), "meeting")]
 [JsonDerivedType(typeof(PaperCall), "paper")]
 [JsonDerivedType(typeof(MinutesCall), "minutes")]
-[JsonDerivedType(typeof(MotionsCall), "motions")]
+[JsonDerivedType(typeof(RemedyMotionsCall), "motions")]
 [JsonDerivedType(typeof(ChangesCall), "changes")]
 [JsonDerivedType(typeof(DownloadCall), "download")]
-internal abstract record DocumentCall(SentDocument Document, Choices Choices, DateOnly Today) : Call;
+internal abstract record DocumentCall(SentDocument Document, VisitorImportChoices Choices, DateOnly Today) : Call;
 
 /// <summary>A call about a scenario that comes with Apparat, by its short name.</summary>
 internal abstract record ScenarioCall(string Scenario) : Call
@@ -61,30 +61,41 @@ internal abstract record ScenarioCall(string Scenario) : Call
 }
 
 /// <summary>Put a <see cref="ScenarioCall"/> to the scenario drafted from the document, with the motions being tried.</summary>
-internal sealed record DraftCall(SentDocument Document, Choices Choices, DateOnly Today, Call Inner)
+internal sealed record DraftedScenarioCall(SentDocument Document, VisitorImportChoices Choices, DateOnly Today, Call Inner)
     : DocumentCall(Document, Choices, Today);
 
 /// <summary>Read the document and review it.</summary>
-internal sealed record CheckCall(SentDocument Document, Choices Choices, DateOnly Today) : DocumentCall(Document, Choices, Today);
+internal sealed record CheckCall(SentDocument Document, VisitorImportChoices Choices, DateOnly Today)
+    : DocumentCall(Document, Choices, Today);
 
-/// <summary>Give the file of answers after one change. The page keeps that file among its <see cref="Choices"/>.</summary>
-internal sealed record AnswersCall(SentDocument Document, Choices Choices, DateOnly Today, AnswersChange Change)
+/// <summary>Give the file of answers after one change. The page keeps that file among its <see cref="VisitorImportChoices"/>.</summary>
+internal sealed record EditSavedAnswersCall(SentDocument Document, VisitorImportChoices Choices, DateOnly Today, AnswersChange Change)
     : DocumentCall(Document, Choices, Today);
 
 /// <summary>Answer a question about the document: one in words, or else a form.</summary>
-internal sealed record AskCall(SentDocument Document, Choices Choices, DateOnly Today, string? Question = null, AskForm? Form = null)
-    : DocumentCall(Document, Choices, Today);
+internal sealed record AskCall(
+    SentDocument Document,
+    VisitorImportChoices Choices,
+    DateOnly Today,
+    string? Question = null,
+    AskForm? Form = null
+) : DocumentCall(Document, Choices, Today);
 
 /// <summary>Draft the motions against the finding with this key.</summary>
-internal sealed record MotionsCall(SentDocument Document, Choices Choices, DateOnly Today, string Finding)
+internal sealed record RemedyMotionsCall(SentDocument Document, VisitorImportChoices Choices, DateOnly Today, string Finding)
     : DocumentCall(Document, Choices, Today);
 
 /// <summary>Say what has changed since another version, which the page has just had checked.</summary>
-internal sealed record ChangesCall(SentDocument Document, Choices Choices, DateOnly Today, string EarlierId, Choices EarlierChoices)
-    : DocumentCall(Document, Choices, Today);
+internal sealed record ChangesCall(
+    SentDocument Document,
+    VisitorImportChoices Choices,
+    DateOnly Today,
+    string EarlierId,
+    VisitorImportChoices EarlierChoices
+) : DocumentCall(Document, Choices, Today);
 
 /// <summary>Write a file as the command line does. Motions that are only being tried are left out.</summary>
-internal sealed record DownloadCall(SentDocument Document, Choices Choices, DateOnly Today, DownloadKind Kind)
+internal sealed record DownloadCall(SentDocument Document, VisitorImportChoices Choices, DateOnly Today, DownloadKind Kind)
     : DocumentCall(Document, Choices, Today);
 
 internal enum DownloadKind
@@ -106,7 +117,7 @@ internal sealed record SentDocument(string Id, string Name, byte[]? Bytes = null
 
 /// <summary>What the visitor has decided: see <see cref="ImportChoices"/>. The motions count as passed, in order.</summary>
 /// <remarks>The answers are the text of their file.</remarks>
-internal sealed record Choices(
+internal sealed record VisitorImportChoices(
     Dictionary<string, string[]> Readings,
     Dictionary<string, int> Sizes,
     MotionView[] Motions,
@@ -116,11 +127,11 @@ internal sealed record Choices(
 );
 
 /// <summary>The answer to a <see cref="DocumentCall"/>. Each such call loads all its types.</summary>
-internal record DocumentReply
+internal record DocumentCallReply
 {
     public CheckView? Check { get; init; }
 
-    public AnswersView? Answers { get; init; }
+    public SavedAnswersFileView? Answers { get; init; }
 
     public AskView? Ask { get; init; }
 
@@ -144,7 +155,7 @@ internal record DocumentReply
 }
 
 /// <summary>The answer to any call. Exactly one property is set.</summary>
-internal sealed record Reply : DocumentReply
+internal sealed record Reply : DocumentCallReply
 {
     public ShelfItem[]? Shelf { get; init; }
 
@@ -196,5 +207,5 @@ internal sealed partial class CallJson : JsonSerializerContext;
     RespectNullableAnnotations = true
 )]
 [JsonSerializable(typeof(DocumentCall))]
-[JsonSerializable(typeof(DocumentReply))]
+[JsonSerializable(typeof(DocumentCallReply))]
 internal sealed partial class DocumentJson : JsonSerializerContext;

@@ -20,7 +20,7 @@ internal sealed class LoadedDocument(ImportedDocument document)
     private readonly RecentResultCache<LoadedScenario> _played = new(1);
     private readonly ConcurrentDictionary<string, ReadingView> _readings = new();
 
-    public DocumentReply Answer(DocumentCall call, CancellationToken cancel)
+    public DocumentCallReply Answer(DocumentCall call, CancellationToken cancel)
     {
         var byLaws = Open(call, cancel);
         if (call is AskCall asked)
@@ -47,7 +47,7 @@ internal sealed class LoadedDocument(ImportedDocument document)
         return _played.Find(key) ?? _played.Add(key, new(Amended(Open(call, cancel).Draft.Scenario, call.Choices.Motions)));
     }
 
-    public DocumentReply ChangesSince(LoadedDocument earlier, ChangesCall call, CancellationToken cancel) =>
+    public DocumentCallReply ChangesSince(LoadedDocument earlier, ChangesCall call, CancellationToken cancel) =>
         new() { Changes = Open(call, cancel).CompareWith(earlier.Open(call with { Choices = call.EarlierChoices }, cancel), cancel) };
 
     private ByLawDocument Open(DocumentCall call, CancellationToken cancel)
@@ -56,14 +56,14 @@ internal sealed class LoadedDocument(ImportedDocument document)
         return _versions.Find(key) ?? _versions.Add(key, ByLawDocument.Of(document, ChoicesOf(call), call.Choices.Answers ?? "", cancel));
     }
 
-    private DocumentReply Reviewed(DocumentCall call, ByLawDocument byLaws, Scenario scenario, CancellationToken cancel)
+    private DocumentCallReply Reviewed(DocumentCall call, ByLawDocument byLaws, Scenario scenario, CancellationToken cancel)
     {
         var draft = byLaws.Draft;
         var (key, source) = (KeyOf(call.Choices, call.Today), draft.ReviewSource);
-        if (call is AnswersCall answers)
+        if (call is EditSavedAnswersCall answers)
             return new() { Answers = answers.Change.ToFile(byLaws, TheReview, cancel) };
         var review = TheReview();
-        if (call is MotionsCall wanted)
+        if (call is RemedyMotionsCall wanted)
         {
             var only = review with { WeakPoints = [.. review.WeakPoints.Where(point => point.Key == wanted.Finding)] };
             MotionView[] motions =
@@ -82,8 +82,8 @@ internal sealed class LoadedDocument(ImportedDocument document)
         ByLawReview TheReview() => _reviews.Find(key) ?? _reviews.Add(key, Review.Of(scenario, source, cancel));
     }
 
-    private static string KeyOf(Choices choices, DateOnly today) =>
-        $"{today:O} {JsonSerializer.Serialize(choices, DocumentJson.Default.Choices)}";
+    private static string KeyOf(VisitorImportChoices choices, DateOnly today) =>
+        $"{today:O} {JsonSerializer.Serialize(choices, DocumentJson.Default.VisitorImportChoices)}";
 
     private static ImportChoices ChoicesOf(DocumentCall call) =>
         new(call.Today)

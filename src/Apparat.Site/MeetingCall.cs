@@ -7,15 +7,15 @@ using Apparat.Tallying;
 namespace Apparat.Site;
 
 /// <summary>Work out a meeting as <c>apparat meeting</c> does.</summary>
-internal sealed record MeetingCall(SentDocument Document, Choices Choices, DateOnly Today, MeetingForm Form)
+internal sealed record MeetingCall(SentDocument Document, VisitorImportChoices Choices, DateOnly Today, MeetingForm Form)
     : DocumentCall(Document, Choices, Today);
 
 /// <summary>Write its calendar, its notice or the chair's sheet.</summary>
-internal sealed record PaperCall(SentDocument Document, Choices Choices, DateOnly Today, MeetingForm Form, MeetingPaper Paper)
+internal sealed record PaperCall(SentDocument Document, VisitorImportChoices Choices, DateOnly Today, MeetingForm Form, MeetingPaper Paper)
     : DocumentCall(Document, Choices, Today);
 
 /// <summary>Write the minutes of the votes that were taken.</summary>
-internal sealed record MinutesCall(SentDocument Document, Choices Choices, DateOnly Today, MeetingForm[] Votes)
+internal sealed record MinutesCall(SentDocument Document, VisitorImportChoices Choices, DateOnly Today, MeetingForm[] Votes)
     : DocumentCall(Document, Choices, Today);
 
 /// <summary>Count a list of members. Nothing keeps it.</summary>

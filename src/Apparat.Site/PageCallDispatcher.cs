@@ -27,7 +27,7 @@ internal sealed class PageCallDispatcher(IDocumentPrograms? programs = null)
         }
         catch (Exception e) when (e is not OperationCanceledException)
         {
-            return JsonSerializer.Serialize(new() { Problem = InWords(e) }, DocumentJson.Default.DocumentReply);
+            return JsonSerializer.Serialize(new() { Problem = InWords(e) }, DocumentJson.Default.DocumentCallReply);
         }
     }
 
@@ -52,7 +52,7 @@ internal sealed class PageCallDispatcher(IDocumentPrograms? programs = null)
                 : throw new RefusedCallException("Other documents were opened in the meantime. Please choose the file again."),
             var call => Read(call.Document, progress, cancel)?.Answer(call, cancel),
         };
-        return JsonSerializer.Serialize(reply ?? new() { NeedsBytes = true }, DocumentJson.Default.DocumentReply);
+        return JsonSerializer.Serialize(reply ?? new() { NeedsBytes = true }, DocumentJson.Default.DocumentCallReply);
     }
 
     // A browser loads the libraries of a method together with it, also where it is inlined.
@@ -61,7 +61,7 @@ internal sealed class PageCallDispatcher(IDocumentPrograms? programs = null)
     {
         Reply reply = JsonSerializer.Deserialize(request, CallJson.Default.Call) switch
         {
-            DraftCall { Inner: ScenarioCall inner } call => Read(call.Document, progress, cancel) is { } document
+            DraftedScenarioCall { Inner: ScenarioCall inner } call => Read(call.Document, progress, cancel) is { } document
                 ? inner.Answer(document.ToPlay(call, cancel), _ => { }, cancel)
                 : new() { NeedsBytes = true },
             ShelfCall => new() { Shelf = ShelfCall.Items() },

@@ -36,7 +36,7 @@ internal sealed record GameCall(string Scenario, GameLink Game) : ScenarioCall(S
 /// <summary>
 /// Play a round that nobody sees. A browser runs code at half its speed the first time, so the page asks for this while the player reads.
 /// </summary>
-internal sealed record RehearsalCall(string Scenario, GameLink Game) : ScenarioCall(Scenario)
+internal sealed record WarmUpRoundCall(string Scenario, GameLink Game) : ScenarioCall(Scenario)
 {
     public override Reply Answer(LoadedScenario open, Action<double> progress, CancellationToken cancel)
     {
@@ -63,7 +63,7 @@ internal sealed record OtherwiseCall(string Scenario, GameLink Game) : ScenarioC
 }
 
 /// <summary>Say why each named person voted as they did in the vote with a <see cref="VoteView.Number"/>.</summary>
-internal sealed record VotersCall(string Scenario, GameLink Game, int Vote) : ScenarioCall(Scenario)
+internal sealed record VoteReasonsCall(string Scenario, GameLink Game, int Vote) : ScenarioCall(Scenario)
 {
     public override Reply Answer(LoadedScenario open, Action<double> progress, CancellationToken cancel) =>
         new()

@@ -53,19 +53,23 @@ internal sealed record RecountCall(Dictionary<string, byte[]> Files, RecountOpti
                 [.. (record?.Reading ?? []).Concat(told).Concat(record?.Notices ?? []).Select(RecountOptionHints.Omit)],
                 [.. source?.Sheets ?? []],
                 [.. (source?.Headings ?? []).Union(folder.WeightHeading is [_, ..] weights ? [weights] : [])],
-                [.. BallotColumnRoles.Chosen.Select(role => new ColumnView(role, source?.List?.Taken.GetValueOrDefault(role)?.Heading))],
+                [.. KnownColumnRoles.Chosen.Select(role => new ColumnRoleView(role, source?.List?.Taken.GetValueOrDefault(role)?.Heading))],
                 [
                     .. (source?.Words ?? [])
                         .Concat(UnclearResults(record))
                         .Take(RecountView.MostWords)
-                        .Select(w => new SideView(
+                        .Select(w => new VoteWordMeaningView(
                             w.Text,
                             !w.IsKnown ? ""
                                 : w.Side is { } side ? RecountWording.Word(side)
                                 : "none"
                         )),
                 ],
-                [.. (record?.Memberships ?? []).DistinctBy(m => m.Member).Select(m => new MemberView(m.Member.Name, m.AppointedBy))],
+                [
+                    .. (record?.Memberships ?? [])
+                        .DistinctBy(m => m.Member)
+                        .Select(m => new MemberAppointerView(m.Member.Name, m.AppointedBy)),
+                ],
                 [.. record?.Groups ?? []],
                 record is null ? "" : RecountCsv.Members(record)
             );
@@ -132,9 +136,9 @@ internal sealed record RecountView(
     string[] Reading,
     string[] Sheets,
     string[] Headings,
-    ColumnView[] Columns,
-    SideView[] Sides,
-    MemberView[] Members,
+    ColumnRoleView[] Columns,
+    VoteWordMeaningView[] Sides,
+    MemberAppointerView[] Members,
     string[] Groups,
     string MembersFile
 )
@@ -145,9 +149,9 @@ internal sealed record RecountView(
 }
 
 /// <summary>The heading is null if no column has the role, and empty if the layout gives it.</summary>
-internal sealed record ColumnView(string Role, string? Heading);
+internal sealed record ColumnRoleView(string Role, string? Heading);
 
 /// <summary>The side is empty if the visitor must choose it.</summary>
-internal sealed record SideView(string Word, string Side);
+internal sealed record VoteWordMeaningView(string Word, string Side);
 
-internal sealed record MemberView(string Name, string AppointedBy);
+internal sealed record MemberAppointerView(string Name, string AppointedBy);

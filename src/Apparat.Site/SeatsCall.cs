@@ -100,7 +100,7 @@ internal sealed record SeatCountView(
     NextAppointerView? Next,
     string[] Appointers,
     string[] Headings,
-    ColumnView[] Columns,
+    ColumnRoleView[] Columns,
     bool HasCalendar
 )
 {
@@ -124,10 +124,10 @@ internal sealed record SeatCountView(
             body?.Outlook is { } next
                 ? new(next.By, [.. next.Succeeds], OutlookWording.Assumption(answer, next), OutlookWording.RemedyHeading(next))
                 : null,
-            [.. appointers.Distinct().Where(AppointerNames.Appoints).Take(MostOffered)],
+            [.. appointers.Distinct().Where(AppointerNameClassifier.Appoints).Take(MostOffered)],
             [.. answer.List.Headings],
             [
-                .. SeatColumnRoles.Chosen.Select(role => new ColumnView(
+                .. SeatColumnRoles.Chosen.Select(role => new ColumnRoleView(
                     role,
                     answer.List.Columns.Find(column => column.Role == role).Heading
                 )),

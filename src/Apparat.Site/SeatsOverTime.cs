@@ -64,7 +64,7 @@ internal sealed record SeatsOverTime(string Rule, string Result, string Key, str
         var (sitting, palette) = (body.Listed.SittingOn(date.First), AppointerChart.Palette(body));
         var counts = sitting
             .CountBy(seat => seat.AppointedBy)
-            .OrderByDescending(count => (AppointerNames.Appoints(count.Key), count.Value))
+            .OrderByDescending(count => (AppointerNameClassifier.Appoints(count.Key), count.Value))
             .ToList();
         var named = counts.ConvertAll(count => $"{(count.Key.Length > 0 ? count.Key : "no appointer")} {count.Value}");
         var needed = answer.Share.In(Math.Max(sitting.Count, answer.Options.Seats ?? 0));

@@ -17,7 +17,11 @@ public sealed class BeliefAnswer
     public string? Notice { get; }
 
     /// <summary>The answer in words, with its tables.</summary>
-    public Report Report => new BeliefReport(_file.Table).Of(_chosen) with { Colophon = [$"To repeat this: {_file.Command}"] };
+    public Report Report =>
+        new OfficeEffectByBeliefReport(_file.Table).Of(_chosen) with
+        {
+            Colophon = [$"To repeat this: {_file.Command}"],
+        };
 
     /// <summary>The runs of each version.</summary>
     public int Runs => _file.Table.Runs;

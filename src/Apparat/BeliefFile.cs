@@ -7,11 +7,11 @@ using Apparat.Recounting.Believing;
 namespace Apparat;
 
 /// <summary>A table of beliefs as it is printed for programs, and saved next to its scenario for <c>explain</c> and the site.</summary>
-internal sealed record BeliefFile(string Schema, string Command, int ResultsVersion, string Basis, BeliefTable Table)
+internal sealed record BeliefFile(string Schema, string Command, int ResultsVersion, string Basis, OfficeEffectByBelief Table)
 {
     private const string Format = "apparat/beliefs/1";
 
-    public static BeliefFile Of(Beliefs beliefs, BeliefTable table, string command) =>
+    public static BeliefFile Of(Beliefs beliefs, OfficeEffectByBelief table, string command) =>
         new(Format, command, ProgramVersion.Results, beliefs.Basis(), table);
 
     public static string PathOf(string name) => Path.ChangeExtension(ScenarioFile.Find(name), ".beliefs.json");
@@ -57,7 +57,7 @@ internal sealed record BeliefFile(string Schema, string Command, int ResultsVers
         }
     }
 
-    private static bool IsWhole(BeliefTable table, int votes) =>
+    private static bool IsWhole(OfficeEffectByBelief table, int votes) =>
         table is { Starts.IsEmpty: false, Versions: [{ HasPowers: true }, ..] }
         && table.Votes.Length == votes
         && table.Votes.All(v => v is not null)

@@ -15,7 +15,7 @@ public sealed class Beliefs
     private readonly Scenario _scenario;
     private readonly ImmutableArray<string> _powers;
 
-    private Beliefs(Scenario scenario, ImmutableArray<VoteWonByHolder> votes)
+    private Beliefs(Scenario scenario, ImmutableArray<RecordedVoteWonByHolder> votes)
     {
         (_scenario, Votes) = (scenario, votes);
         _powers = OfficePowers.Of(scenario.Charter, scenario.Question!.Office);
@@ -23,7 +23,7 @@ public sealed class Beliefs
         Supports = scenario.Cast.Branches.IsEmpty ? [null] : [null, 0.2, 0.3, 0.4];
     }
 
-    internal ImmutableArray<VoteWonByHolder> Votes { get; }
+    internal ImmutableArray<RecordedVoteWonByHolder> Votes { get; }
 
     internal ImmutableArray<BeliefVote> ListedVotes =>
         [.. Votes.Select(v => new BeliefVote(v.Vote.Title, v.Vote.Date, v.Needed, v.Count is not null))];
@@ -77,12 +77,18 @@ public sealed class Beliefs
 
     /// <summary>Null if the scenario has no recorded vote that it can replay.</summary>
     internal static Beliefs? Of(Recount? recount) =>
-        recount is { Scenario: { } scenario } && VoteWonByHolder.All(recount.Record, scenario) is { IsEmpty: false } votes
+        recount is { Scenario: { } scenario } && RecordedVoteWonByHolder.All(recount.Record, scenario) is { IsEmpty: false } votes
             ? new(scenario, votes)
             : null;
 
     /// <exception cref="OperationCanceledException">It was cancelled.</exception>
-    internal BeliefTable Run(ulong seed, int runs, int threads = 0, Action<string>? progress = null, CancellationToken cancel = default)
+    internal OfficeEffectByBelief Run(
+        ulong seed,
+        int runs,
+        int threads = 0,
+        Action<string>? progress = null,
+        CancellationToken cancel = default
+    )
     {
         var (versions, done) = (new List<BeliefVersion>(), 0);
         foreach (var support in Supports)
@@ -124,7 +130,9 @@ public sealed class Beliefs
     /// <summary>By deference, run and vote: the forecast, with the powers until a day or for good.</summary>
     internal double[][][][] Forecasts(double? support, DateOnly? end, ulong seed, int runs, int threads, CancellationToken cancel)
     {
-        var world = support is { } share ? new ChangeLeaning(_scenario.Question!.Holder, new Fixed(share)).Apply(_scenario) : _scenario;
+        var world = support is { } share
+            ? new ChangeStartingLeaning(_scenario.Question!.Holder, new Fixed(share)).Apply(_scenario)
+            : _scenario;
         if (end is { } day)
             world = new Strike(_powers, From: day > world.Calendar.From ? day : null).Apply(world);
         ImmutableArray<RecordedMotion> motions =

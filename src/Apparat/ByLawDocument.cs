@@ -52,7 +52,7 @@ public sealed class ByLawDocument
     public string? ReadBy => Draft.Page.Rulebook.Reading is { IsOfThisVersion: true } reading ? reading.Saved.Model : null;
 
     /// <summary>The questions of the page as a form, which <see cref="WithReply"/> takes too.</summary>
-    internal static string Questionnaire => Reviewing.Page.Questionnaire.Text;
+    internal static string Questionnaire => Reviewing.Page.ModelQuestionnaire.Text;
 
     private bool HasAnswers => Draft.Choices.Answers.Root is not null || HasUnsavedAnswers;
 
@@ -116,7 +116,7 @@ public sealed class ByLawDocument
     public ByLawDocument Confirm(string rule, MeetingKind? meeting = null, CancellationToken cancel = default)
     {
         ArgumentNullException.ThrowIfNull(rule);
-        return Confirm(TypedConfirmation.Parse(rule), meeting, cancel);
+        return Confirm(ConfirmedAnswerArgument.Parse(rule), meeting, cancel);
     }
 
     /// <summary>The same document with a language model's reply to <see cref="Request"/>. That replaces no answer of a person.</summary>
@@ -189,12 +189,12 @@ public sealed class ByLawDocument
 
     internal static byte[] ReadFile(string file) => InputFile.ReadShared(file, DocumentReader.MostBytes);
 
-    internal ByLawDocument Confirm(TypedConfirmation answer, MeetingKind? meeting, CancellationToken cancel) =>
+    internal ByLawDocument Confirm(ConfirmedAnswerArgument answer, MeetingKind? meeting, CancellationToken cancel) =>
         With(answer.AddTo(this, meeting, cancel), cancel);
 
     /// <summary>The same document with a filled-in <see cref="Questionnaire"/>.</summary>
     internal ByLawDocument WithForm(string file, byte[] form, Action<string> tell, CancellationToken cancel) =>
-        With(Reviewing.Page.Questionnaire.Take(Draft.Source, Draft.Choices.Answers, file, form), tell, cancel);
+        With(Reviewing.Page.ModelQuestionnaire.Take(Draft.Source, Draft.Choices.Answers, file, form), tell, cancel);
 
     internal ByLawDocument With(SavedAnswers answers, CancellationToken cancel) =>
         new(Import.Draft(Draft.Source, Draft.Choices with { Answers = answers }, cancel), _file, _lastSaved);

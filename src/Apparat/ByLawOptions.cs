@@ -55,7 +55,7 @@ public sealed record ByLawOptions
     private static Body Find(string? name, IEnumerable<Body> bodies)
     {
         var seated = bodies.Where(body => body.Kind is BodyKind.Committee or BodyKind.Office).ToList();
-        return seated.Find(body => name is null ? body.Governs : ClauseDetailReader.IsCalled(body, name))
+        return seated.Find(body => name is null ? body.Governs : AnswerDetailReader.IsCalled(body, name))
             ?? throw new ByLawException(
                 $"The document has no {(name is null ? "governing body" : $"body \"{name}\"")} with seats. It has: {string.Join(", ", seated.Select(body => body.Name))}."
             );

@@ -19,7 +19,7 @@ public sealed class Claims
     public const string AccountsFile = "record/accounts.csv";
 
     private readonly ClaimsResult _read;
-    private readonly Lazy<FactFinder> _finder;
+    private readonly Lazy<ClauseFactChecker> _finder;
     private readonly Lazy<ClaimChecker> _asker;
     private readonly Lazy<ImmutableArray<RecordRow>> _rows;
 
@@ -48,7 +48,7 @@ public sealed class Claims
     /// <summary>The ids of the claims that the reader's own file added.</summary>
     public ImmutableHashSet<string> Added { get; }
 
-    internal FactFinder Finder => _finder.Value;
+    internal ClauseFactChecker Finder => _finder.Value;
 
     /// <summary>What reading gave, warnings among it.</summary>
     public ReadResult Read => new(Scenario, _read.Diagnostics, _read.Lines, []);

@@ -107,7 +107,7 @@ public static class Merge
     }
 
     // The tables of slices are in order of point and run, and a run is in one slice only: the least of their next rows is next.
-    private static async IAsyncEnumerable<(ResultRows Rows, int Row)> Joined(
+    private static async IAsyncEnumerable<(ResultRowBatch Rows, int Row)> Joined(
         SliceFolder[] parts,
         string table,
         ImmutableArray<Column> columns,
@@ -146,11 +146,11 @@ public static class Merge
         }
     }
 
-    private sealed class Cursor(IAsyncEnumerator<ResultRows> groups, int keys) : IAsyncDisposable
+    private sealed class Cursor(IAsyncEnumerator<ResultRowBatch> groups, int keys) : IAsyncDisposable
     {
         private bool _started;
 
-        public ResultRows Rows => groups.Current;
+        public ResultRowBatch Rows => groups.Current;
 
         public int Row { get; private set; }
 

@@ -99,27 +99,29 @@ public static class Sensitivity
             throw new OperationCanceledException(cancel);
         }
 
-        Variable Read(NamedColumn x) => new(x.Name, columns[x.Column].Meaning, runs[x.Column].ToArray());
+        Variable Read(VariableColumn x) => new(x.Name, columns[x.Column].Meaning, runs[x.Column].ToArray());
     }
 
-    private static IEnumerable<NamedColumn> ResultsOf(Scenario scenario) =>
+    private static IEnumerable<VariableColumn> ResultsOf(Scenario scenario) =>
         scenario
             .Cast.Contenders.Select(id => scenario[id])
             .SelectMany(who =>
                 scenario
-                    .Outcomes.Select(o => new NamedColumn($"{o.Name}({who.Name})", ColumnName.Of(o, who)))
-                    .Concat(scenario.Measures.Select(m => new NamedColumn($"{m.Name}({who.Name})", ColumnName.Of(m, who))))
+                    .Outcomes.Select(o => new VariableColumn($"{o.Name}({who.Name})", ColumnName.Of(o, who)))
+                    .Concat(scenario.Measures.Select(m => new VariableColumn($"{m.Name}({who.Name})", ColumnName.Of(m, who))))
             );
 
     // The weights behind a leader's traits are left out: the traits themselves are inputs, and inputs must be independent.
-    private static IEnumerable<NamedColumn> InputsOf(Scenario scenario, Dictionary<string, Column> columns) =>
+    private static IEnumerable<VariableColumn> InputsOf(Scenario scenario, Dictionary<string, Column> columns) =>
         scenario
             .Parameters.ExceptBy(scenario.Cast.HeadTraits.SelectMany(t => t.Weights).Select(w => w.Weight.Name), p => p.Name)
-            .Select(p => new NamedColumn(p.Name, ColumnName.Of(p)))
-            .Concat(columns.Keys.Where(c => c.StartsWith(ColumnName.AtStart, StringComparison.Ordinal)).Select(c => new NamedColumn(c, c)))
+            .Select(p => new VariableColumn(p.Name, ColumnName.Of(p)))
+            .Concat(
+                columns.Keys.Where(c => c.StartsWith(ColumnName.AtStart, StringComparison.Ordinal)).Select(c => new VariableColumn(c, c))
+            )
             .Where(x => columns[x.Column].Low < columns[x.Column].High);
 
-    private static NamedColumn Find(List<NamedColumn> all, string name, string kind) =>
+    private static VariableColumn Find(List<VariableColumn> all, string name, string kind) =>
         all.Find(x => x.Name == name || x.Column == Slug.Of(name))
         ?? throw new ArgumentException(
             $"There is no {kind} \"{name}\" that can vary. "
@@ -130,5 +132,5 @@ public static class Sensitivity
                 )
         );
 
-    private sealed record NamedColumn(string Name, string Column);
+    private sealed record VariableColumn(string Name, string Column);
 }

@@ -283,7 +283,7 @@ internal sealed class EnsembleRowWriter
         }
     }
 
-    private int Key(ResultRows rows, int point, int number)
+    private int Key(ResultRowBatch rows, int point, int number)
     {
         var row = rows.Add();
         if (_columns.Keys > 1)

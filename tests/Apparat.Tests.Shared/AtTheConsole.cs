@@ -62,13 +62,13 @@ public abstract class AtTheConsole : IDisposable
     {
         await using var output = new Hearing(printed) { NewLine = "\n" };
         await using var error = new Hearing(heard);
-        var code = await new CommandLine(NewTerminal(output, error)).Run(args, cancel);
+        var code = await new CommandLineRunner(NewTerminal(output, error)).Run(args, cancel);
         return new Said(code, output.ToString(), error.ToString());
     }
 
     /// <summary>The commands with their options, to look at and not to run.</summary>
     internal static System.CommandLine.Command AllCommands() =>
-        new CommandLine(
+        new CommandLineRunner(
             new()
             {
                 Input = TextReader.Null,
@@ -92,7 +92,7 @@ public abstract class AtTheConsole : IDisposable
     /// <summary>Runs a command as a process of its own, for what belongs to a process: its working folder and its variables.</summary>
     internal Task<Said> RunApart(string folder, string[] args, params (string Name, string Value)[] variables)
     {
-        var start = new ProcessStartInfo("dotnet", [typeof(CommandLine).Assembly.Location, .. args])
+        var start = new ProcessStartInfo("dotnet", [typeof(CommandLineRunner).Assembly.Location, .. args])
         {
             WorkingDirectory = Path(folder),
             Environment = { ["APPARAT_STORE"] = Path("store"), ["APPARAT_LLM"] = "none" },

@@ -16,7 +16,7 @@ internal sealed class OtherWeights : IDisposable
             if (set == WeightSet.Reader)
                 ReaderModel.Substitute.Value = ReaderModel.Read(stream);
             else if (set == WeightSet.Loopholes)
-                LoopholeModel.Substitute.Value = LoopholeModel.Read(stream);
+                LoopholeSentenceModel.Substitute.Value = LoopholeSentenceModel.Read(stream);
             else if (set == WeightSet.Procedures)
                 DutyReader.Substitute.Value = DutyReader.Load(stream);
             else
@@ -31,7 +31,7 @@ internal sealed class OtherWeights : IDisposable
     }
 
     public void Dispose() =>
-        (ReaderModel.Substitute.Value, LoopholeModel.Substitute.Value, DutyReader.Substitute.Value, AskModel.Substitute.Value) = (
+        (ReaderModel.Substitute.Value, LoopholeSentenceModel.Substitute.Value, DutyReader.Substitute.Value, AskModel.Substitute.Value) = (
             null,
             null,
             null,

@@ -37,7 +37,7 @@ public sealed class AttackStudy : IStudy<AttackTable>
         var all = Math.Max(1, first.Numbers.Length);
         _looks = new DoublingLooks(Math.Min(runs, all), Math.Min(Math.Max(runs, most), all));
         var scenario = first.Scenario;
-        var struck = AmendmentCombiner.Flat(second.Change).OfType<Strike>().SelectMany(s => s.Provisions).ToHashSet();
+        var struck = AmendmentListFlattener.Flat(second.Change).OfType<Strike>().SelectMany(s => s.Provisions).ToHashSet();
         _arrangements =
         [
             .. scenario
@@ -157,7 +157,7 @@ public sealed class AttackStudy : IStudy<AttackTable>
         plan with
         {
             Watched = _said.Watched,
-            Change = AmendmentCombiner.Join([plan.Change, change]),
+            Change = AmendmentListFlattener.Join([plan.Change, change]),
             Numbers = [.. plan.Numbers.Take(runs)],
         };
 

@@ -74,7 +74,7 @@ public sealed class CardStudy : IStudy<CardTable>
 
     /// <summary>The change that removes the cards that are off; null if all are on.</summary>
     public static Amendment? ChangeOf(Scenario scenario, int on) =>
-        AmendmentCombiner.Join(scenario.Cards.Where((_, i) => (on & (1 << i)) == 0).Select(c => c.Change));
+        AmendmentListFlattener.Join(scenario.Cards.Where((_, i) => (on & (1 << i)) == 0).Select(c => c.Change));
 
     /// <summary>Versions that tell whether a table is of this scenario and engine.</summary>
     public static IReadOnlyList<EnsemblePlan> Probe(Scenario scenario, ulong seed) =>
@@ -221,7 +221,7 @@ public sealed class CardStudy : IStudy<CardTable>
         };
 
     private EnsemblePlan Branch(DateOnly day, Amendment? change) =>
-        EnsemblePlan.Of(_scenario, AmendmentCombiner.Join([new Replay(day), change]), _seed, _runs) with
+        EnsemblePlan.Of(_scenario, AmendmentListFlattener.Join([new Replay(day), change]), _seed, _runs) with
         {
             Watched = Watched,
         };
@@ -245,7 +245,7 @@ public sealed class CardStudy : IStudy<CardTable>
     private Amendment? From(DateOnly day, Amendment change) =>
         change switch
         {
-            Together together => AmendmentCombiner.Join(together.Parts.Select(p => From(day, p))),
+            Together together => AmendmentListFlattener.Join(together.Parts.Select(p => From(day, p))),
             Strike strike => strike with { From = strike.From > day ? strike.From : day },
             KeepFirstSizes => new KeepSizesFrom(day),
             ChangeFirstTies => null,

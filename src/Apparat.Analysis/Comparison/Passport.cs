@@ -79,7 +79,7 @@ public sealed record Passport(
         var common = one.Where(c => other.ContainsKey(c.Key)).Select(c => c.Value).ToList();
         var given = one.Where(c => !other.ContainsKey(c.Key)).Select(c => c.Value).ToList();
         var taken = other.Where(c => !one.ContainsKey(c.Key)).Select(c => c.Value).ToList();
-        var rewrites = given.Concat(taken).Select(c => Rewrite.Of(c, scenario)).ToList();
+        var rewrites = given.Concat(taken).Select(c => ChangeDescription.Of(c, scenario)).ToList();
         var from = given.Concat(taken).OfType<Strike>().Select(s => s.From).FirstOrDefault(d => d is not null);
         both ??= common.Count == 0 ? "" : $"In both versions: {Told(common)}.";
         return new(
@@ -111,7 +111,7 @@ public sealed record Passport(
 
         OrderedDictionary<string, Amendment> Named(Simulation.EnsemblePlan plan) =>
             new(
-                AmendmentCombiner
+                AmendmentListFlattener
                     .Flat(plan.Change)
                     .DistinctBy(c => c.Describe(scenario))
                     .Select(c => KeyValuePair.Create(c.Describe(scenario), c))
@@ -189,9 +189,9 @@ public sealed record Passport(
     }
 
     // One amendment as a rewrite of the model: what it puts in, what it leaves, what follows with it.
-    private sealed record Rewrite(ImmutableArray<string> Replaces, string Leaves, ImmutableArray<string> AlsoTrue)
+    private sealed record ChangeDescription(ImmutableArray<string> Replaces, string Leaves, ImmutableArray<string> AlsoTrue)
     {
-        public static Rewrite Of(Amendment change, Scenario s) =>
+        public static ChangeDescription Of(Amendment change, Scenario s) =>
             change switch
             {
                 Strike strike => new(

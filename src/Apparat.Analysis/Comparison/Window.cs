@@ -83,7 +83,8 @@ public sealed class Window : IStudy<WindowAnswer>
         if (branch is null && !others.IsEmpty)
             _another = Plan([new ChangeHolder(new HolderChange(_question.Office, others))], runs);
 
-        EnsemblePlan Plan(IEnumerable<Amendment?> changes, int n) => EnsemblePlan.Of(scenario, AmendmentCombiner.Join(changes), seed, n);
+        EnsemblePlan Plan(IEnumerable<Amendment?> changes, int n) =>
+            EnsemblePlan.Of(scenario, AmendmentListFlattener.Join(changes), seed, n);
     }
 
     private IEnumerable<(string Name, EnsemblePlan First, EnsemblePlan Second)> Comparisons()

@@ -23,7 +23,7 @@ public sealed record CoalitionalGame(ImmutableArray<double> Values)
     /// <param name="unions">The number of each factor's union.</param>
     public ImmutableArray<double> Owen(ImmutableArray<int> unions)
     {
-        var design = new UnionWeights(unions);
+        var design = new OwenValueWeights(unions);
         var shares = new double[Factors];
         for (var i = 0; i < shares.Length; i++)
         {

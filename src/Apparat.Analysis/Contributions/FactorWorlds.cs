@@ -25,13 +25,13 @@ internal sealed class FactorWorlds
         _base = window;
         _reference = reference;
         Factors = [.. factors.OrderBy(f => f.Name, StringComparer.Ordinal)];
-        Unions = UnionWeights.CanCount(Factors) ? new([.. Factors.Select(f => (int)f.Kind)]) : null;
+        Unions = OwenValueWeights.CanCount(Factors) ? new([.. Factors.Select(f => (int)f.Kind)]) : null;
     }
 
     public ImmutableArray<Factor> Factors { get; }
 
     /// <summary>The weights of all orders; null if there are too many factors to count them.</summary>
-    public UnionWeights? Unions { get; }
+    public OwenValueWeights? Unions { get; }
 
     /// <summary>All factors as they were.</summary>
     public Setting All => (Setting.One << Factors.Length) - 1;
@@ -44,7 +44,7 @@ internal sealed class FactorWorlds
     public Amendment? World(Setting present)
     {
         var absent = Factors.Where((_, i) => (present >> i).IsEven).Select(f => ReferenceOf(f).Change);
-        return AmendmentCombiner.Join(absent.Prepend(_base));
+        return AmendmentListFlattener.Join(absent.Prepend(_base));
     }
 
     public EnsemblePlan Plan(Setting present, ulong seed, ImmutableArray<int> numbers, Watched watched) =>

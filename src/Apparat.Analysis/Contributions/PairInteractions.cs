@@ -42,7 +42,7 @@ internal static class PairInteractions
     {
         if (worlds.Unions is not { } unions)
             return [];
-        var means = new Means(table, runs);
+        var means = new JackknifedSettingMeans(table, runs);
         var pairs = new List<Interaction>();
         for (var i = 0; i < worlds.Factors.Length; i++)
         {
@@ -95,13 +95,13 @@ internal static class PairInteractions
                 .ThenBy(p => p.Second, StringComparer.Ordinal),
         ];
 
-    private sealed class Means
+    private sealed class JackknifedSettingMeans
     {
         private readonly Dictionary<Setting, (double[] Sum, double[] Count)> _bySet = [];
         private readonly int _groups;
         private readonly int _runs;
 
-        public Means(OutcomesBySetting table, IReadOnlyList<(int Run, double Weight)> runs)
+        public JackknifedSettingMeans(OutcomesBySetting table, IReadOnlyList<(int Run, double Weight)> runs)
         {
             _runs = runs.Count;
             _groups = Math.Min(Groups, runs.Count);

@@ -105,7 +105,7 @@ public sealed class RobustnessStudy : IStudy<RobustnessAnswer>
         _plans = [.. choices.Select(c => Worlds(c.Change))];
 
         (EnsemblePlan, EnsemblePlan) Worlds(Amendment? change) =>
-            (Plan(change), Plan(AmendmentCombiner.Join([change, new Strike(powers)])));
+            (Plan(change), Plan(AmendmentListFlattener.Join([change, new Strike(powers)])));
 
         EnsemblePlan Plan(Amendment? change) =>
             EnsemblePlan.Of(scenario, change, seed, runs) with

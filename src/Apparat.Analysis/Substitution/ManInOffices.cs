@@ -98,7 +98,7 @@ public sealed class ManInOffices(Scenario scenario, Outcome outcome, PersonId ma
     private ChangeHolder? Given(OrganId office) => IsHis(office) ? new ChangeHolder(new HolderChange(office, _others)) : null;
 
     private EnsemblePlan Plan(IEnumerable<Amendment?> changes) =>
-        EnsemblePlan.Of(scenario, AmendmentCombiner.Join(changes), seed, runs) with
+        EnsemblePlan.Of(scenario, AmendmentListFlattener.Join(changes), seed, runs) with
         {
             Watched = Watched.Only(outcome.Name),
         };

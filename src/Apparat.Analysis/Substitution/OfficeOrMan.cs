@@ -218,7 +218,7 @@ public sealed class OfficeOrMan : IStudy<OfficeOrManMatrix>
     public EnsemblePlan Plan(PersonId holder, bool powers)
     {
         var change = holder == _holder ? null : new ChangeHolder(new HolderChange(_office, [holder]));
-        return EnsemblePlan.Of(_scenario, AmendmentCombiner.Join([change, powers ? null : _struck]), _seed, _runs) with
+        return EnsemblePlan.Of(_scenario, AmendmentListFlattener.Join([change, powers ? null : _struck]), _seed, _runs) with
         {
             Watched = Watched.Only(_outcome.Name),
         };

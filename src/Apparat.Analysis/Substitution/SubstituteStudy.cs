@@ -104,7 +104,7 @@ public sealed class SubstituteStudy : IStudy<Substitution>
         _matrix = new OfficeOrMan(scenario, outcome, seed, runs, office);
         var seat = new SeatNewcomer(office);
         _newcomer = EnsemblePlan.Of(scenario, seat, seed, runs) with { Watched = Watched.Only(outcome.Name) };
-        _newcomerWithout = _newcomer with { Change = AmendmentCombiner.Join([seat, _powers.IsEmpty ? null : new Strike(_powers)]) };
+        _newcomerWithout = _newcomer with { Change = AmendmentListFlattener.Join([seat, _powers.IsEmpty ? null : new Strike(_powers)]) };
         _man = man ?? PersonId.None;
         if (!_man.IsNone && !offices.IsDefaultOrEmpty)
             _elsewhere = new ManInOffices(scenario, outcome, _man, offices, seed, runs);

@@ -207,7 +207,7 @@ public sealed class DecidedStudy : IStudy<Decided>
     private DateOnly DayOf(int turn) => turn >= Turns ? _scenario.Calendar.Until : _scenario.Calendar.FirstDayOf(new Turn(turn));
 
     private EnsemblePlan Plan(int turn, ImmutableArray<int> numbers, Amendment? move = null) =>
-        new(_scenario, AmendmentCombiner.Join([_path.KnownBefore(_scenario, turn), move]), _seed, numbers) { Watched = _said.Watched };
+        new(_scenario, AmendmentListFlattener.Join([_path.KnownBefore(_scenario, turn), move]), _seed, numbers) { Watched = _said.Watched };
 }
 
 /// <summary>How many months are examined, and with how many runs.</summary>

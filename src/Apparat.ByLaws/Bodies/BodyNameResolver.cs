@@ -1,6 +1,6 @@
 using Apparat.ByLaws.Words;
 using Apparat.English;
-using static Apparat.ByLaws.Bodies.BodyNameWordings;
+using static Apparat.ByLaws.Bodies.MembershipAndTitleWordings;
 
 namespace Apparat.ByLaws.Bodies;
 

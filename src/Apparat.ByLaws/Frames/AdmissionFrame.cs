@@ -79,7 +79,7 @@ internal sealed class AdmissionFrame() : RuleFrame($"{Admit.Cues} application co
     }
 
     // The verbs of admission also fill seats and grant other things.
-    private static bool MayAdmit(VerbMatch act, ParsedStatement s, KnownBody members)
+    private static bool MayAdmit(AgentVerbObjectMatch act, ParsedStatement s, KnownBody members)
     {
         if (s.SeatsIn(act.Object).Length > 0)
             return false;
@@ -93,6 +93,6 @@ internal sealed class AdmissionFrame() : RuleFrame($"{Admit.Cues} application co
     }
 
     // An election admits only under a heading on membership, and not if it is of a number of people.
-    private static bool ElectsToMembership(VerbMatch act, ParsedStatement s) =>
+    private static bool ElectsToMembership(AgentVerbObjectMatch act, ParsedStatement s) =>
         act.Object.Length > 0 && !act.Object.Has(Token.Number) && s.Context.Heading.Has("membership", "admission") && s.Context.Seats is [];
 }

@@ -105,7 +105,7 @@ internal sealed class AmendmentFrame() : RuleFrame($"{Amend.Cues} adoption")
         }
     }
 
-    private static void Read(ParsedStatement s, VerbMatch act)
+    private static void Read(ParsedStatement s, AgentVerbObjectMatch act)
     {
         if (act.Agents.Length > 0)
             SayForAgents(

@@ -85,7 +85,7 @@ internal sealed class RemovalFrame() : RuleFrame($"{Remove.Cues} pleasure confid
         }
     }
 
-    private static void Read(ParsedStatement s, VerbMatch act, KnownBody target)
+    private static void Read(ParsedStatement s, AgentVerbObjectMatch act, KnownBody target)
     {
         var form = target.HasSeats ? RuleTemplate.Dismisses : RuleTemplate.Expels;
         if (target.HasSeats && ByChooser.Find(s.Main) is { } chooser)
@@ -107,7 +107,7 @@ internal sealed class RemovalFrame() : RuleFrame($"{Remove.Cues} pleasure confid
         }
     }
 
-    private static KnownBody[] Targets(ParsedStatement s, VerbMatch act)
+    private static KnownBody[] Targets(ParsedStatement s, AgentVerbObjectMatch act)
     {
         var expels =
             act.Verb.Symbol is "expel" or "expelled" or "expulsion" or "exclusion" or "excluded" or "exclude" || s.Main.Has("membership");

@@ -41,7 +41,7 @@ internal abstract class RuleFrame(string cues)
         new AgendaFrame(),
         new CastingVoteFrame(),
         new ProxiesFrame(),
-        new VotingRightsFrame(),
+        new VotingRestrictionsFrame(),
         new SeatByOfficeFrame(),
         new EligibilityFrame(),
         new IncompatibilityFrame(),
@@ -75,7 +75,7 @@ internal abstract class RuleFrame(string cues)
     protected abstract void Read(ParsedStatement s);
 
     /// <summary>States a rule for each agent of an act. Where two must act together, the first acts with the consent of the second.</summary>
-    protected static void SayForAgents(ParsedStatement s, VerbMatch act, Func<KnownBody, DraftRule> make, bool sure = true)
+    protected static void SayForAgents(ParsedStatement s, AgentVerbObjectMatch act, Func<KnownBody, DraftRule> make, bool sure = true)
     {
         if (
             act is { IsJoint: true, Agents: [var first, var second] }

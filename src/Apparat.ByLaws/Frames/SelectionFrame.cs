@@ -93,7 +93,7 @@ internal sealed class SelectionFrame() : RuleFrame($"{Choose.Cues} {Confirm.Cues
             SayForAgents(s, act, by => new(RuleTemplate.Enlarges, by, target));
     }
 
-    private static void Read(ParsedStatement s, VerbMatch act, KnownBody target)
+    private static void Read(ParsedStatement s, AgentVerbObjectMatch act, KnownBody target)
     {
         var count = CountOf(target, act.Object);
         var (least, most) = BodySizeFrame.Bounds(count);
@@ -124,7 +124,7 @@ internal sealed class SelectionFrame() : RuleFrame($"{Choose.Cues} {Confirm.Cues
     }
 
     // "Appoints a director to sign" and "appoints the Treasurer to be chair" give a task, not a seat.
-    private static bool GivesTask(ParsedStatement s, VerbMatch act, KnownBody target)
+    private static bool GivesTask(ParsedStatement s, AgentVerbObjectMatch act, KnownBody target)
     {
         if (act.Object is not [.., var last] || s.Predicate.At(0) == "be" || Role.Find(act.Object) is not null)
             return false;
@@ -137,7 +137,7 @@ internal sealed class SelectionFrame() : RuleFrame($"{Choose.Cues} {Confirm.Cues
             ? word.Has("member", "number") || !word.Has(body.Noun) || BodyNouns.SeatHolders.Contains(body.Noun)
             : word.Article?.Symbol == "the";
 
-    private static DraftRule Chooses(ParsedStatement s, VerbMatch act, KnownBody by, KnownBody target)
+    private static DraftRule Chooses(ParsedStatement s, AgentVerbObjectMatch act, KnownBody by, KnownBody target)
     {
         var votes =
             act.Verb.Symbol is "elect" or "elected" or "election" or "electing" or "choose" or "chosen" or "voted"
@@ -167,7 +167,7 @@ internal sealed class SelectionFrame() : RuleFrame($"{Choose.Cues} {Confirm.Cues
             : rule;
     }
 
-    private static KnownBody[] Targets(ParsedStatement s, VerbMatch act)
+    private static KnownBody[] Targets(ParsedStatement s, AgentVerbObjectMatch act)
     {
         // "Elects a Vice Chair to act as Chair" fills the first of the two.
         var named = act.Object is [{ Named.IsOffice: true, Article.Symbol: "a" or "an" } first, { Symbol: "to" }, ..]

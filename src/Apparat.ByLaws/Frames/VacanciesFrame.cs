@@ -140,7 +140,7 @@ internal sealed class VacanciesFrame()
             )
             .SelectMany(c => c);
 
-    private static KnownBody[] Seats(ParsedStatement s, VerbMatch? act)
+    private static KnownBody[] Seats(ParsedStatement s, AgentVerbObjectMatch? act)
     {
         if (act?.Object is [{ Named.IsOffice: true } post] && post.Has("new", "interim"))
             return [post.Named];

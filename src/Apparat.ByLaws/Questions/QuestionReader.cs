@@ -48,7 +48,7 @@ internal static class QuestionReader
             cancel.ThrowIfCancellationRequested();
             var signs = SentenceFeatures.SignsOf(passage, document);
             scores[index] = model.Ranking.Scores(signs);
-            loopholes[index] = LoopholeModel.Shipped.Ranking.Scores(LoopholeScorer.AddSigns(signs, passage, reading.Tokens[index]));
+            loopholes[index] = LoopholeSentenceModel.Shipped.Ranking.Scores(LoopholeScorer.AddSigns(signs, passage, reading.Tokens[index]));
         }
         var choosing = new AnswerChoosingStep(document, scores);
         var proposals = RuleQuestion
@@ -59,7 +59,7 @@ internal static class QuestionReader
         var hasChair = Array.Exists(document.Passages, p => p.Own.Has(Term.Chair));
         return new(names, [.. RuleQuestion.All.Select((_, q) => Answer(q))])
         {
-            Loopholes = LoopholeScorer.Read(loopholes, LoopholeModel.Shipped.Gravities),
+            Loopholes = LoopholeScorer.Read(loopholes, LoopholeSentenceModel.Shipped.Gravities),
             BoardNames = [.. boards.Select(b => b.Name)],
             MemberNames = [.. naming.Members],
             ChairNames = [.. chairs.Select(c => c.Name)],

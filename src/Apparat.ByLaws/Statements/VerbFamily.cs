@@ -9,7 +9,7 @@ namespace Apparat.ByLaws.Statements;
 /// <param name="Agents">Who does it; none if the sentence does not say.</param>
 /// <param name="Object">The words for what it is done to; none if the sentence does not say.</param>
 /// <param name="Words">The words that say all this.</param>
-internal sealed record VerbMatch(Token Verb, KnownBody[] Agents, Token[] Object, Token[] Words)
+internal sealed record AgentVerbObjectMatch(Token Verb, KnownBody[] Agents, Token[] Object, Token[] Words)
 {
     /// <summary>Whether the agents must agree, as in "the Chair and the Board", or can each act alone.</summary>
     public bool IsJoint { get; init; }
@@ -21,7 +21,7 @@ internal sealed record VerbMatch(Token Verb, KnownBody[] Agents, Token[] Object,
 /// <summary>A family of verbs, found in the active, in the passive and as a noun.</summary>
 internal sealed class VerbFamily
 {
-    private readonly VerbWordings _wordings;
+    private readonly VerbConstructionWordings _wordings;
 
     /// <param name="verbs">The plain forms: "elect|choose".</param>
     /// <param name="participles">"elected|chosen".</param>
@@ -36,7 +36,7 @@ internal sealed class VerbFamily
     /// <summary>All its words.</summary>
     public string Cues { get; }
 
-    public IEnumerable<VerbMatch> In(ParsedStatement statement) =>
+    public IEnumerable<AgentVerbObjectMatch> In(ParsedStatement statement) =>
         statement.IsNegative ? []
         : statement.IsSkimmed ? Skimmed(statement)
         : Active(statement)
@@ -46,7 +46,7 @@ internal sealed class VerbFamily
             .Concat(AsNoun(statement))
             .DistinctBy(a => a.Verb);
 
-    private IEnumerable<VerbMatch> Active(ParsedStatement s) =>
+    private IEnumerable<AgentVerbObjectMatch> Active(ParsedStatement s) =>
         from match in s.Subject.Length == 0 || s.Predicate.At(0) == "be" ? [] : _wordings.Active.All(s.Predicate)
         // After these words, the verb belongs to someone else or is only proposed.
         where
@@ -55,8 +55,8 @@ internal sealed class VerbFamily
                 .Has("not", "who", "which", "that", "whether", "shall", "ask", "request", "recommend", "authorise", "authorize", "power")
         select Make(match, s.Subject, match["object"], s);
 
-    private IEnumerable<VerbMatch> Listed(ParsedStatement s) =>
-        VerbWordings.Competence.At(
+    private IEnumerable<AgentVerbObjectMatch> Listed(ParsedStatement s) =>
+        VerbConstructionWordings.Competence.At(
             s.Front is [{ Symbol: "it" }] && s.Subject.Length > 0 && s.Main[0] == s.Front[0] ? [s.Subject[0], .. s.Main[1..]] : s.Main,
             0
         )
@@ -65,7 +65,7 @@ internal sealed class VerbFamily
             ? _wordings.Listed.All(s.Main[(holder.End - 1)..]).Select(m => Make(m, holder["who"], m["object"], s))
             : [];
 
-    private IEnumerable<VerbMatch> Passive(ParsedStatement s)
+    private IEnumerable<AgentVerbObjectMatch> Passive(ParsedStatement s)
     {
         if (_wordings.Passive.At(s.Predicate, 0) is not { } match)
             yield break;
@@ -75,7 +75,7 @@ internal sealed class VerbFamily
         // "A person may be appointed to be a director"
         if (
             s.Holders.Length == 0
-            && VerbWordings.Role.At(s.Predicate, match.End) is { } role
+            && VerbConstructionWordings.Role.At(s.Predicate, match.End) is { } role
             && _wordings.Patient.At(role["role"], 0) is { } post
         )
             patient = post;
@@ -84,7 +84,7 @@ internal sealed class VerbFamily
     }
 
     // "A Board of five, elected by the Members" states a rule. "A director elected by the Members may resign" takes one for granted.
-    private IEnumerable<VerbMatch> Attached(ParsedStatement s) =>
+    private IEnumerable<AgentVerbObjectMatch> Attached(ParsedStatement s) =>
         s.Predicate.Take(2)
             .Any(t =>
                 t.Symbol
@@ -124,7 +124,7 @@ internal sealed class VerbFamily
                 )
             : [];
 
-    private IEnumerable<VerbMatch> AsNoun(ParsedStatement s)
+    private IEnumerable<AgentVerbObjectMatch> AsNoun(ParsedStatement s)
     {
         if (_wordings.Noun.Find(s.Core) is { } match && CarriesTheSentence(match, s))
             yield return WithAgent(match, s.Core, match["object"], s);
@@ -140,7 +140,7 @@ internal sealed class VerbFamily
     }
 
     // The verb is close to what it is done to, and only one body can be the one that does it.
-    private IEnumerable<VerbMatch> Skimmed(ParsedStatement s)
+    private IEnumerable<AgentVerbObjectMatch> Skimmed(ParsedStatement s)
     {
         if (
             _wordings.Nearby.Find(s.Core) is not { } match
@@ -153,12 +153,12 @@ internal sealed class VerbFamily
             yield break;
         if (s.Subject.Length > 0 && before.Contains(s.Subject[^1]))
         {
-            if (VerbWordings.Leads.IsIn(before) || s.Predicate.FirstOrDefault() == match["verb"][0])
+            if (VerbConstructionWordings.Leads.IsIn(before) || s.Predicate.FirstOrDefault() == match["verb"][0])
                 yield return Make(match, s.Subject, match["object"], s);
         }
         else if (before.Length <= 3 && !WordLists.Prepositions.Contains(before.At(0)) && s.Predicate.Length > 0)
         {
-            var act = VerbWordings.Doer.Find(s.Predicate) is { } by
+            var act = VerbConstructionWordings.Doer.Find(s.Predicate) is { } by
                 ? Make(match, by["agents"], match["object"], s)
                 : WithAgent(match, [], match["object"], s);
             if (s.Core.Except(match.Words).Bodies().All(act.Agents.Contains) && (s.How.SaysVote || s.Predicate.Length <= 5))
@@ -166,10 +166,10 @@ internal sealed class VerbFamily
         }
     }
 
-    private static VerbMatch WithAgent(PatternMatch match, Token[] words, Token[] done, ParsedStatement s)
+    private static AgentVerbObjectMatch WithAgent(PatternMatch match, Token[] words, Token[] done, ParsedStatement s)
     {
         if (
-            VerbWordings.By.At(words, match.End) is { } by
+            VerbConstructionWordings.By.At(words, match.End) is { } by
             && (by.Words.Has("by") || match.Words.Has("lie", "rest", "vested", "responsibility", "matter"))
             // In "filled by a member proposed by ...", the member is the one who is chosen.
             && !(by["agents"] is [var one] && IsOnePerson(one) && s.Decider is not null)
@@ -212,7 +212,7 @@ internal sealed class VerbFamily
         };
     }
 
-    private static VerbMatch Make(PatternMatch match, Token[] agents, Token[] done, ParsedStatement s)
+    private static AgentVerbObjectMatch Make(PatternMatch match, Token[] agents, Token[] done, ParsedStatement s)
     {
         var bodies = agents switch
         {

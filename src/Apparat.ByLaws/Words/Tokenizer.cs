@@ -9,7 +9,7 @@ internal static class Tokenizer
     private static readonly HashSet<string> Articles = WordScanner.Set("the a an any such said this these");
 
     public static Token[] Read(string text) =>
-        FigureReader.Mark(LegalPhraseSimplifier.Fold(WithoutArticles(NumberTokenReader.Fold(Split(text)))));
+        RequiredCountReader.Mark(LegalPhraseSimplifier.Fold(WithoutArticles(NumberTokenReader.Fold(Split(text)))));
 
     private static Token[] Split(string text)
     {

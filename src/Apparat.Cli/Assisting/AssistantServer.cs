@@ -23,7 +23,7 @@ internal sealed class AssistantServer(Terminal terminal, AllowedFolders folders)
     public McpServerOptions Options =>
         new()
         {
-            ServerInfo = new() { Name = CommandLine.Program, Version = ProgramVersion.Program },
+            ServerInfo = new() { Name = CommandLineRunner.Program, Version = ProgramVersion.Program },
             ServerInstructions = Text("instructions.md"),
             Handlers = new()
             {

@@ -10,5 +10,5 @@ internal sealed record GuessedCommandLine(string[] Words, string? Title = null)
     /// <summary>True if it is only shown to the user, and not run.</summary>
     public bool IsOnlyAdvice { get; init; }
 
-    public string Line => string.Join(' ', Words.Select(ImportSummary.Typed).Prepend(CommandLine.Program));
+    public string Line => string.Join(' ', Words.Select(ImportSummary.Typed).Prepend(CommandLineRunner.Program));
 }

@@ -19,7 +19,7 @@ internal sealed class AskCommand(Terminal terminal)
     };
     private readonly Option<bool> quotes = SharedOptions.Flag("--quotes", "Show the document's own words under each step.");
     private readonly Option<bool> json = SharedOptions.Json();
-    private readonly DocumentOptions options = new();
+    private readonly OrganisationFactOptions options = new();
     private readonly ByLawLanguageModelReader model = new(terminal);
 
     public static Command Make(Terminal terminal)

@@ -25,7 +25,7 @@ internal sealed class ImportCommand(Terminal terminal)
             "--trace",
             "Print which of the reader's wordings were found in each sentence. Nothing is asked and no file is written."
         );
-        var options = new DocumentOptions();
+        var options = new OrganisationFactOptions();
         var command = new Command("import", "Draft a scenario from your by-laws, and settle the unclear sentences with one key each.")
         {
             file,

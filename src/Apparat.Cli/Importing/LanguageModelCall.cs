@@ -15,7 +15,7 @@ internal static class LanguageModelCall
     {
         try
         {
-            _ = new NamedModel(model, _ => null);
+            _ = new NamedModelClient(model, _ => null);
         }
         catch (LanguageModelException e)
         {
@@ -29,7 +29,7 @@ internal static class LanguageModelCall
         using var teller = RunProgressDisplay.Of(terminal, how: null);
         try
         {
-            var named = new NamedModel(model, terminal.Variable);
+            var named = new NamedModelClient(model, terminal.Variable);
             terminal.Say($"Sending {fileName} to {named.Destination}.");
             teller.Now("Waiting for the model");
             return named.AskAsync(request, new ReplyProgress(teller), cancel).GetAwaiter().GetResult();

@@ -6,7 +6,7 @@ using Apparat.Reviewing.Comparing;
 namespace Apparat.Cli.Importing;
 
 /// <summary>The options with which <c>rules</c> compares two versions instead of showing one.</summary>
-internal sealed class RuleComparisonOptions(Terminal terminal, DocumentOptions options)
+internal sealed class RuleComparisonOptions(Terminal terminal, OrganisationFactOptions options)
 {
     private readonly Option<string[]> against = SharedOptions.Texts(
         "--against",

@@ -31,7 +31,7 @@ internal sealed class RulesCommand
     private readonly Option<string?> html = SharedOptions.Text("--html", "FILE", "Save the page to print.");
     private readonly Option<bool> json = SharedOptions.Json();
     private readonly Option<bool> force = SharedOptions.Force();
-    private readonly DocumentOptions options = new();
+    private readonly OrganisationFactOptions options = new();
     private readonly RuleComparisonOptions comparison;
     private readonly ByLawLanguageModelReader model;
     private readonly Terminal terminal;
@@ -93,7 +93,7 @@ internal sealed class RulesCommand
         byLaws = ConfirmAll(byLaws, parse.GetValue(confirm) ?? [], cancel).Save(terminal.Say, cancel);
         terminal.SayAll(byLaws.Notices);
         if (byLaws.AnswersPath is not null && terminal.CanAsk && !parse.GetValue(noQuestions) && !parse.GetValue(json))
-            byLaws = new RulesInterview(terminal, byLaws, cancel).Run();
+            byLaws = new UncertainRulesInterview(terminal, byLaws, cancel).Run();
 
         var (draft, sheet, review) = (byLaws.Draft, byLaws.Rules, byLaws.Review(cancel));
         if (parse.GetValue(json))
@@ -120,7 +120,7 @@ internal sealed class RulesCommand
         var byLaws = first;
         foreach (var text in texts)
         {
-            var id = TypedConfirmation.Parse(text).Id;
+            var id = ConfirmedAnswerArgument.Parse(text).Id;
             if (id.Contains(':', StringComparison.Ordinal) && !IsOpen(byLaws, id) && IsOpen(first, id))
                 terminal.Say($"{text} was not saved: after your other answers, that question is no longer open.");
             else

@@ -14,7 +14,7 @@ internal sealed class ScenarioOrByLawsArgument(Terminal terminal)
             Arity = ArgumentArity.OneOrMore,
         }
     );
-    private readonly DocumentOptions options = new();
+    private readonly OrganisationFactOptions options = new();
 
     public void AddTo(Command command)
     {

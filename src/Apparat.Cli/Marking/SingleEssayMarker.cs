@@ -27,7 +27,7 @@ internal sealed class SingleEssayMarker(Terminal terminal, Claims claims, string
         if (json)
             terminal.Write(EssayJson.Of(claims.Scenario.Name, essay));
         else
-            terminal.Prose(EssayText.Of(essay, claims.Scenario.Sources));
+            terminal.Prose(EssayReportText.Of(essay, claims.Scenario.Sources));
         return ExitCodeOf(essay);
     }
 

@@ -72,7 +72,10 @@ internal sealed class MeetingCommand(Terminal terminal)
 
         var interview =
             terminal.CanAsk && !parse.GetValue(noQuestions) && !parse.GetValue(json)
-                ? new MeetingInterview(terminal, form, cancel) { WritesDates = wanted.Exists(paper => paper.Paper != MeetingPaper.Sheet) }
+                ? new MeetingRuleConfirmer(terminal, form, cancel)
+                {
+                    WritesDates = wanted.Exists(paper => paper.Paper != MeetingPaper.Sheet),
+                }
                 : null;
         var (loader, stored) = (new DocumentLoader(terminal), new StoredMeeting(terminal.StoreFolder, files, form.Kind));
         var changesRules = parse.GetValue(confirm) is [_, ..] || model.Options.Model(parse) is not null;
@@ -107,7 +110,7 @@ internal sealed class MeetingCommand(Terminal terminal)
     private (MeetingView Meeting, MeetingForm Form) Show(
         PreparedMeeting prepared,
         MeetingForm form,
-        MeetingInterview? interview,
+        MeetingRuleConfirmer? interview,
         ParseResult parse
     )
     {

@@ -241,7 +241,7 @@ internal sealed class DilemmaGame
         return replays.Tallies.Select(t => $"  {_setup.Name(t.Person)}: {t.Aim}. {t.Text}. {t.Comparison}.").Prepend($"\n{replays.Note}");
     }
 
-    private static string Circle(Station[] stations) =>
+    private static string Circle(PowerCircleStepView[] stations) =>
         string.Concat(
             stations.Select(
                 (s, i) => $"  {s.Body} ({s.Text}){(s.Does.Length > 0 ? $" {s.Does} -> {stations[(i + 1) % stations.Length].Body}" : "")}\n"

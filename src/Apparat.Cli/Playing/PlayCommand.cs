@@ -206,9 +206,9 @@ internal sealed class PlayCommand(Terminal terminal)
             throw new UsageException("--why explains the votes of one game. Use it without --plans.");
         if (parse.GetValue(_replays) is not (> 1 and var runs))
             throw new UsageException("A test of plans needs several runs. Give --replays 2 or more.");
-        var trials = Chairs(parse, setup).Select(chair => PlayPlansOutput.Of(setup, chair, parse.GetValue(_seed), runs, cancel));
+        var trials = Chairs(parse, setup).Select(chair => GameBalanceOutput.Of(setup, chair, parse.GetValue(_seed), runs, cancel));
         if (parse.GetValue(_json))
-            terminal.Write(PlayPlansOutput.ToJson(setup, parse.GetValue(_seed), runs, trials));
+            terminal.Write(GameBalanceOutput.ToJson(setup, parse.GetValue(_seed), runs, trials));
         else
             terminal.Data(string.Join('\n', trials.SelectMany(trial => trial.Lines())));
         return ExitCode.Done;

@@ -14,7 +14,7 @@ internal static class DocumentAssembler
     public static Document Of(string fileName, ExtractedLineCollector extraction)
     {
         OcrNumeralRepairer.Mend(extraction.Lines, extraction.RecognisedPages);
-        TrailingLabelMover.Mend(extraction.Lines);
+        HeadingAndNumberSwapper.Mend(extraction.Lines);
         var lines = TableOfContentsRemover.Without(FootnoteMarkRemover.Without(LineNumberRemover.Without(extraction.Lines)));
         var paragraphs = ParagraphJoiner.Of(lines).Take(DocumentReader.MostSentences + 1).ToList();
         if (paragraphs.Count > DocumentReader.MostSentences)

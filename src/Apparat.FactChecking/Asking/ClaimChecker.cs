@@ -10,18 +10,18 @@ using Apparat.Model;
 namespace Apparat.FactChecking.Asking;
 
 /// <summary>Answers statements and questions in ordinary words: as the sentences of an essay, and from the checked claims.</summary>
-internal sealed class ClaimChecker(FactFinder finder, ClaimLanguage language, Ledger ledger)
+internal sealed class ClaimChecker(ClauseFactChecker finder, ClaimLanguage language, Ledger ledger)
 {
-    private readonly ClaimSearch _search = new(ledger.Claims, language.Named);
+    private readonly SimilarClaimFinder _search = new(ledger.Claims, language.Named);
 
     /// <summary>Answers lines that follow one another.</summary>
     public ImmutableArray<Answer> Ask(IEnumerable<string> lines)
     {
-        var reader = new SentenceReader(finder);
+        var reader = new SentenceSequenceChecker(finder);
         return [.. lines.Select(line => Ask(line, reader))];
     }
 
-    private Answer Ask(string line, SentenceReader reader)
+    private Answer Ask(string line, SentenceSequenceChecker reader)
     {
         var question = QuestionAsStatement.Of(line);
         var read = question.AsksWho
@@ -60,7 +60,7 @@ internal sealed class ClaimChecker(FactFinder finder, ClaimLanguage language, Le
             : answer;
     }
 
-    private List<CheckedSentence> Who(string statement, SentenceReader reader) =>
+    private List<CheckedSentence> Who(string statement, SentenceSequenceChecker reader) =>
         [
             .. finder
                 .People.Select(person => reader.Peek($"{person.Title} {statement}"))
@@ -91,7 +91,7 @@ internal sealed class ClaimChecker(FactFinder finder, ClaimLanguage language, Le
             }
             select (
                 new Saying(
-                    new Found(found),
+                    new AlreadyJudgedAssertion(found),
                     false,
                     string.Join(
                         ' ',
@@ -136,7 +136,7 @@ internal sealed class ClaimChecker(FactFinder finder, ClaimLanguage language, Le
         finder.Lexer.Read(language.Named(text)).Where(t => t.IsPerson).Select(t => t.Name!).Distinct();
 
     /// <summary>What a sentence in ordinary words asserts, already looked up.</summary>
-    private sealed record Found(Judgement Judgement) : Assertion
+    private sealed record AlreadyJudgedAssertion(Judgement Judgement) : Assertion
     {
         protected override Judgement Look(DatedRecord record) => Judgement;
     }

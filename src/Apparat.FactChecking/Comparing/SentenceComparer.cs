@@ -5,7 +5,7 @@ using Apparat.Model;
 namespace Apparat.FactChecking.Comparing;
 
 /// <summary>Compares the clauses of one sentence with the record, after giving each the times that it takes from the others.</summary>
-internal sealed class SentenceComparer(FactFinder finder, ClauseContext context)
+internal sealed class SentenceComparer(ClauseFactChecker finder, ClauseContext context)
 {
     // What a meeting decides is often done some weeks before or after it.
     private const int MeetingSlack = 45;

@@ -8,17 +8,17 @@ namespace Apparat.FactChecking.Essays;
 /// </summary>
 internal sealed class CauseWordPattern(string text, Lexer lexer)
 {
-    private readonly (bool IsWanted, Predicate<EssayLine>[] Choices)[] _parts =
+    private readonly (bool IsWanted, Predicate<AnalysedEssaySentence>[] Choices)[] _parts =
     [
         .. from part in text.Split('+', StringSplitOptions.TrimEntries)
         select (!part.StartsWith('!'), Array.ConvertAll(part.TrimStart('!').Split('|'), choice => Read(choice, lexer))),
     ];
 
-    public bool IsIn(EssayLine line) => Array.TrueForAll(_parts, part => part.Choices.Any(has => has(line)) == part.IsWanted);
+    public bool IsIn(AnalysedEssaySentence line) => Array.TrueForAll(_parts, part => part.Choices.Any(has => has(line)) == part.IsWanted);
 
-    private static Predicate<EssayLine> Read(string choice, Lexer lexer)
+    private static Predicate<AnalysedEssaySentence> Read(string choice, Lexer lexer)
     {
-        var words = EssayLine.Phrases(choice);
+        var words = AnalysedEssaySentence.Phrases(choice);
         return lexer.Read(choice) is [{ Name: not null, IsNeutral: false } name]
             ? line => line.Read.Tokens.Exists(t => t.Keys.Contains(name.Key) && (t.IsPerson || !t.IsReference))
             : line => line.Says(words);

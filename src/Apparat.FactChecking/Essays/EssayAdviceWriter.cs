@@ -12,20 +12,20 @@ namespace Apparat.FactChecking.Essays;
 /// </summary>
 internal sealed class EssayAdviceWriter(
     EssayStructure essay,
-    ImmutableArray<WeighedCause> causes,
-    List<DefeatOfRivals> defeats,
-    FactFinder finder
+    ImmutableArray<CauseTreatmentInEssay> causes,
+    List<RecordedDefeatOfRivals> defeats,
+    ClauseFactChecker finder
 )
 {
     private const int MostRepairs = 2;
     private const int WordsOfSentence = 50;
     private const int WordsOfOpening = 8;
 
-    private static readonly string[] Starting = EssayLine.Phrases("after,since,from");
+    private static readonly string[] Starting = AnalysedEssaySentence.Phrases("after,since,from");
 
-    private static readonly string[] AskingWhy = EssayLine.Phrases("why");
+    private static readonly string[] AskingWhy = AnalysedEssaySentence.Phrases("why");
 
-    private static readonly string[] Hedging = EssayLine.Phrases(
+    private static readonly string[] Hedging = AnalysedEssaySentence.Phrases(
         "claim,some say,some people,some argue,some think,some believe,some feel,some would,historian,according,allegedly,supposedly,apparently,may have,might,possibly,probably,perhaps,maintain,is said,whether,suggest,could say,be argued"
     );
 
@@ -38,7 +38,7 @@ internal sealed class EssayAdviceWriter(
             .Any(year => year >= finder.Period.From.Year && year <= finder.Period.Until.Year);
 
     // A title that names some rivals asks only about them, and one that ends early only about those who had fallen by then.
-    private List<DefeatOfRivals> Asked =>
+    private List<RecordedDefeatOfRivals> Asked =>
         field ??=
             defeats.FindAll(d => essay.Title.Exists(d.IsNamedIn)) is [_, ..] named ? named
             : defeats.FindAll(d => essay.Title.Where(l => !l.Says(Starting)).SelectMany(l => l.Years).Any(year => d.Year <= year + 1))
@@ -77,7 +77,7 @@ internal sealed class EssayAdviceWriter(
         return errors.Take(MostRepairs).Select((error, at) => Correct(error) + (at + 1 == Math.Min(MostRepairs, errors.Count) ? rest : ""));
     }
 
-    private string Correct(EssayLine error)
+    private string Correct(AnalysedEssaySentence error)
     {
         var fact = Corrections(error) is [_, ..] rows ? $" The record says: {string.Join(' ', rows.Select(ClaimPhrases.InASentence))}" : "";
         var what =
@@ -88,7 +88,7 @@ internal sealed class EssayAdviceWriter(
     }
 
     // A row of facts.csv is a whole sentence, and reads better than one of the tables. A wrong title needs a row on each holder.
-    private static List<RecordedFact> Corrections(EssayLine error)
+    private static List<RecordedFact> Corrections(AnalysedEssaySentence error)
     {
         var facts = error.Marked.Facts.Concat(error.Read.Findings.Where(f => f.Truth == Truth.Fails).SelectMany(f => f.Rows));
         var bearer = WrongOfficeCorrector.Bearer(error.Read);
@@ -113,7 +113,7 @@ internal sealed class EssayAdviceWriter(
             ? $"Keep to the years up to {finder.Period.Until:yyyy}. What came later cannot explain how {Winner} won, so cut passages such as {Quote(first, 2 * WordsOfOpening)}."
             : null;
 
-    private bool IsLater(EssayLine line) =>
+    private bool IsLater(AnalysedEssaySentence line) =>
         line.Years.Any(year => year > finder.Period.Until.Year)
         || (
             line.Read.Findings.Where(f => !f.IsFaint).SelectMany(f => f.Rows).ToList() is [_, ..] facts
@@ -197,14 +197,14 @@ internal sealed class EssayAdviceWriter(
             : $"End by weighing your reasons: without which of them would {Winner} have lost? Then {answer}.";
     }
 
-    private IEnumerable<WeighedCause> RankIn(List<EssayLine> lines) =>
+    private IEnumerable<CauseTreatmentInEssay> RankIn(List<AnalysedEssaySentence> lines) =>
         causes.Where(cause => cause.WeightIn(lines) > 0).OrderByDescending(cause => cause.WeightIn(lines));
 
-    private string PhraseOf(WeighedCause cause) =>
+    private string PhraseOf(CauseTreatmentInEssay cause) =>
         Asked is [var only] ? cause.Phrase.Replace($"{Winner}'s rivals", only.Rivals, StringComparison.Ordinal) : cause.Phrase;
 
     // A fact must share a named thing, or about half of its words, with the paragraph. One whose figure the writer has is used up.
-    private IEnumerable<string> Offer(WeighedCause cause, List<EssayLine> paragraph) =>
+    private IEnumerable<string> Offer(CauseTreatmentInEssay cause, List<AnalysedEssaySentence> paragraph) =>
         from fact in (cause.Card?.Evidence ?? []).Select(Say).Concat(cause.Fact is { } own ? [ClaimPhrases.InASentence(own)] : [])
         let words = finder
             .Lexer.Read(fact)
@@ -219,9 +219,9 @@ internal sealed class EssayAdviceWriter(
 
     private static string Say(CardFact fact) => $"{fact.Text.TrimEnd('.')} ({ClaimPhrases.When(fact.When)}).";
 
-    private static bool Has(List<EssayLine> lines, SentenceToken word) =>
+    private static bool Has(List<AnalysedEssaySentence> lines, SentenceToken word) =>
         lines.Exists(l => l.Read.Tokens.Exists(t => t.Lower == word.Lower || t.Keys.Intersect(word.Keys).Any()));
 
-    private static string Quote(EssayLine line, int mostWords = WordsOfSentence) =>
+    private static string Quote(AnalysedEssaySentence line, int mostWords = WordsOfSentence) =>
         EssaySentenceSplitter.Quoted(line.Marked.Text, mostWords);
 }

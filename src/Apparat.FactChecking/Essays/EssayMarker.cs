@@ -11,19 +11,19 @@ internal static class EssayMarker
 {
     private const int LongestTitle = 4;
 
-    private static readonly string[] Tasks = EssayLine.Phrases(
+    private static readonly string[] Tasks = AnalysedEssaySentence.Phrases(
         "explain,evaluate,assess,discuss,analyse,examine,compare,describe,write,account for,why,how,to what extent"
     );
 
     public static MarkedEssay Mark(
-        FactFinder finder,
+        ClauseFactChecker finder,
         MythDetector myths,
         Scenario scenario,
         IReadOnlyList<string> paragraphs,
         CancellationToken cancel
     )
     {
-        var (reader, datelines) = (new SentenceReader(finder), new DateHeadingTracker(finder.Lexer));
+        var (reader, datelines) = (new SentenceSequenceChecker(finder), new DateHeadingTracker(finder.Lexer));
         var sentences = paragraphs
             .Select(paragraph => EssaySentenceSplitter.Of(paragraph).ToList())
             .SelectMany((texts, number) => texts.Select(text => (Paragraph: number, Text: text, Neighbours: texts.Count - 1)))
@@ -40,7 +40,7 @@ internal static class EssayMarker
             .Zip(
                 ErrorCertaintyThreshold.InText(read),
                 (s, found) =>
-                    new EssayLine(
+                    new AnalysedEssaySentence(
                         s.Paragraph,
                         found,
                         WrongOfficeCorrector.WithOwnPost(MarkedSentence.Of(s.Text, found), found, finder.Record)
@@ -51,13 +51,13 @@ internal static class EssayMarker
         var title = CountTitleLines(lines);
         lines = [.. lines.Select((line, at) => at < title ? line.AsTitle(line.Says(Tasks)) : line)];
         var argued = new ArguedCauseFinder(lines, finder);
-        ImmutableArray<WeighedCause> causes =
+        ImmutableArray<CauseTreatmentInEssay> causes =
         [
             .. finder.Textbook.Causes.Select(cause => argued.Weigh(cause, scenario.Cards.FirstOrDefault(c => c.IsCalled(cause.Name)))),
         ];
         return new(
             [.. lines.GroupBy(l => l.Paragraph, (_, same) => same.Select(l => l.Marked).ToImmutableArray())],
-            new EssayAdviceWriter(new(lines), causes, [.. DefeatOfRivals.All(scenario, finder.Record)], finder).All()
+            new EssayAdviceWriter(new(lines), causes, [.. RecordedDefeatOfRivals.All(scenario, finder.Record)], finder).All()
         )
         {
             Causes = [.. causes.OrderBy(cause => cause.Card is { } card ? scenario.Cards.IndexOf(card) : int.MaxValue)],
@@ -65,7 +65,7 @@ internal static class EssayMarker
     }
 
     // A title has no full stop, sets a task, or asks: "'The post explains it.' Do you agree? (16 marks)". It may follow a heading.
-    private static int CountTitleLines(List<EssayLine> lines)
+    private static int CountTitleLines(List<AnalysedEssaySentence> lines)
     {
         var paragraphs = lines.GroupBy(l => l.Paragraph, (_, same) => same.ToList()).ToList();
         return paragraphs switch
@@ -78,6 +78,6 @@ internal static class EssayMarker
             _ => lines is [{ IsQuestion: true }, ..] ? 1 : 0,
         };
 
-        static bool SetsTask(EssayLine line) => line.IsQuestion || line.Begins(Tasks);
+        static bool SetsTask(AnalysedEssaySentence line) => line.IsQuestion || line.Begins(Tasks);
     }
 }

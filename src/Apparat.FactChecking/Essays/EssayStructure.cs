@@ -1,54 +1,56 @@
 namespace Apparat.FactChecking.Essays;
 
 /// <summary>How a text is built: its title, its points and its conclusion.</summary>
-internal sealed class EssayStructure(List<EssayLine> lines)
+internal sealed class EssayStructure(List<AnalysedEssaySentence> lines)
 {
     private const int LongParagraph = 7;
 
-    private static readonly string[] Revising = EssayLine.Phrases("flashcards,revision,timeline");
+    private static readonly string[] Revising = AnalysedEssaySentence.Phrases("flashcards,revision,timeline");
 
-    private static readonly string[] Testing = EssayLine.Phrases(
+    private static readonly string[] Testing = AnalysedEssaySentence.Phrases(
         "how far,how much,what extent,how true,how valid,how accurate,how important,how significant,agree,view"
     );
 
-    private static readonly string[] Narrowing = EssayLine.Phrases(
+    private static readonly string[] Narrowing = AnalysedEssaySentence.Phrases(
         "compare,contrast,turning point,an account,describe,role of,part did,contribution,how did the,reference to both,mattered more,more important than"
     );
 
-    private static readonly string[] Ranking = EssayLine.Phrases(
+    private static readonly string[] Ranking = AnalysedEssaySentence.Phrases(
         "most important reason,most important factor,most important cause,main reason,biggest reason,mattered most"
     );
 
-    private static readonly string[] Concluding = EssayLine.Phrases(
+    private static readonly string[] Concluding = AnalysedEssaySentence.Phrases(
         "in conclusion,to conclude,overall,to sum up,in summary,all in all,ultimately,on balance,so,therefore,thus,i think,i agree,i disagree,in my"
     );
 
-    private static readonly string[] Adding = EssayLine.Phrases(
+    private static readonly string[] Adding = AnalysedEssaySentence.Phrases(
         "finally,lastly,another,also,the last,the final,a final,a third,thirdly,a further"
     );
 
-    private static readonly string[] Narrating = EssayLine.Phrases("then,next,after,later,when,meanwhile,now,eventually,in the end");
+    private static readonly string[] Narrating = AnalysedEssaySentence.Phrases(
+        "then,next,after,later,when,meanwhile,now,eventually,in the end"
+    );
 
-    private static readonly string[] Reasoning = EssayLine.Phrases(
+    private static readonly string[] Reasoning = AnalysedEssaySentence.Phrases(
         "reason,factor,cause,important,significant,explain,meant,help,show,therefore,advantage,why,matter"
     );
 
-    private static readonly string[] Weighing = EssayLine.Phrases(
+    private static readonly string[] Weighing = AnalysedEssaySentence.Phrases(
         "than,without,would,only,but,yet,although,whereas,while,however,whatever,necessary,enough,decisive,decide,because,since,not,cannot,depend,therefore,most,more"
     );
 
-    public List<EssayLine> Lines => lines;
+    public List<AnalysedEssaySentence> Lines => lines;
 
-    public List<EssayLine> Title { get; } = lines.FindAll(l => l.IsTitle);
+    public List<AnalysedEssaySentence> Title { get; } = lines.FindAll(l => l.IsTitle);
 
-    public List<EssayLine> Body { get; } = lines.FindAll(l => !l.IsTitle);
+    public List<AnalysedEssaySentence> Body { get; } = lines.FindAll(l => !l.IsTitle);
 
     /// <summary>The paragraphs that need evidence: all but the first and the conclusion.</summary>
-    public IEnumerable<List<EssayLine>> Points =>
+    public IEnumerable<List<AnalysedEssaySentence>> Points =>
         AreNotes ? [] : Paragraphs.Skip(1).Where(paragraph => paragraph != Conclusion && paragraph[0].IsProse);
 
     /// <summary>Empty if the last paragraph only adds a point or an event.</summary>
-    public List<EssayLine> Conclusion =>
+    public List<AnalysedEssaySentence> Conclusion =>
         field ??=
             Paragraphs is [_, .., var last]
             && (
@@ -91,7 +93,7 @@ internal sealed class EssayStructure(List<EssayLine> lines)
         && Paragraphs.Count(p => p.Count == 1 || !p[0].IsProse) is > 2 and var items
         && 3 * items >= 2 * Paragraphs.Count;
 
-    private List<List<EssayLine>> Paragraphs => field ??= [.. Body.GroupBy(l => l.Paragraph, (_, same) => same.ToList())];
+    private List<List<AnalysedEssaySentence>> Paragraphs => field ??= [.. Body.GroupBy(l => l.Paragraph, (_, same) => same.ToList())];
 
-    private static bool Weighs(List<EssayLine> paragraph) => Weighing.Count(word => paragraph.Exists(l => l.Says([word]))) > 1;
+    private static bool Weighs(List<AnalysedEssaySentence> paragraph) => Weighing.Count(word => paragraph.Exists(l => l.Says([word]))) > 1;
 }

@@ -37,7 +37,7 @@ public sealed record MarkedEssay(ImmutableArray<ImmutableArray<MarkedSentence>> 
         }
     }
 
-    internal ImmutableArray<WeighedCause> Causes { get; init; } = [];
+    internal ImmutableArray<CauseTreatmentInEssay> Causes { get; init; } = [];
 
     // A count of no errors would read as an all-clear, so only signs that occur are counted.
     private string Tally

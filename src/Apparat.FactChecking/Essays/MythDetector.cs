@@ -12,7 +12,7 @@ internal sealed class MythDetector
     private readonly Dictionary<string, JudgedClaim> _byWords = [];
     private readonly NamedEntity? _holder;
 
-    public MythDetector(Ledger ledger, FactFinder finder)
+    public MythDetector(Ledger ledger, ClauseFactChecker finder)
     {
         _holder = finder.Holder;
         foreach (var myth in ledger.Claims.Where(claim => claim.Verdict == Verdict.Contradicted))

@@ -28,7 +28,7 @@ internal sealed class StatementIndex
         Synonyms = new(_terms);
     }
 
-    public Synonyms Synonyms { get; }
+    public SimilarTermFinder Synonyms { get; }
 
     public int TermCount => _terms.Count;
 

@@ -32,7 +32,7 @@ internal static class EssayJson
             ["facts"] = List(sentence.Facts, ClaimsJson.Of),
         };
 
-    private static JsonObject Of(WeighedCause cause) =>
+    private static JsonObject Of(CauseTreatmentInEssay cause) =>
         new()
         {
             ["cause"] = cause.Name,

@@ -15,7 +15,7 @@ internal abstract class Idiom
         new TimePhraseIdiom(),
         new GeneralMeetingIdiom(),
         new OfficerIdiom(),
-        new SeveralHoldersIdiom(),
+        new SeveralPowerHoldersIdiom(),
         new VoteOfBodyIdiom(),
         new UnnamedBodyIdiom(),
     ];

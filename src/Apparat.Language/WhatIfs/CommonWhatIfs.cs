@@ -7,7 +7,7 @@ namespace Apparat.WhatIfs;
 internal sealed record QuestionMeaning(QuestionPattern Pattern, Func<List<string>, WhatIfReading> Read);
 
 /// <summary>The what-ifs that can be asked of a scenario, for the period that a question gives.</summary>
-internal sealed class CommonWhatIfs(Scenario scenario, Supposition asked)
+internal sealed class CommonWhatIfs(Scenario scenario, QuestionWordsAndPeriod asked)
 {
     private const string Soon = "earlier sooner early start beginning openly always";
     private const string Unite = "ally|alliance|team|unite|join|work|cooperate|gang|side|stick|friends|combine";

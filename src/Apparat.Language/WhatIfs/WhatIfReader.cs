@@ -15,7 +15,7 @@ internal sealed class WhatIfReader(Scenario scenario, Lexicon lexicon)
     {
         if (typed.Length > MostLetters)
             return new(null, "This question is too long. Ask about one thing at a time.", _menu.NearestTo([]));
-        var clause = Supposition.ClauseOf(PlainText.Of(typed));
+        var clause = QuestionWordsAndPeriod.ClauseOf(PlainText.Of(typed));
         if (_menu.ReadingOf(typed) is { } chosen)
             return Checked(chosen);
         var reading = One(clause, out var gist) ?? Both(clause) ?? Opposite(gist) ?? new(null, Missing(gist), []);
@@ -35,7 +35,10 @@ internal sealed class WhatIfReader(Scenario scenario, Lexicon lexicon)
             .Where(p => p.Stems.Length > 0)
             .OrderByDescending(p => p.Stems.Length)
             .ToList();
-        var supposed = Supposition.Of(clause, word => QuestionGist.Of(word).Stems is [var stem] && people.Exists(p => p.Stems[0] == stem));
+        var supposed = QuestionWordsAndPeriod.Of(
+            clause,
+            word => QuestionGist.Of(word).Stems is [var stem] && people.Exists(p => p.Stems[0] == stem)
+        );
         var meanings = new CommonWhatIfs(scenario, supposed).All.ToList();
         gist = Corrected(
             QuestionGist.Of(supposed.Words),

@@ -45,5 +45,5 @@ public sealed class AmendingNoHarder : LintRule
     }
 
     private static double Share(Majority majority) =>
-        BareMajority.Includes(majority) ? 0.5 : (double)majority.Numerator / majority.Denominator;
+        BareMajorityThreshold.Includes(majority) ? 0.5 : (double)majority.Numerator / majority.Denominator;
 }

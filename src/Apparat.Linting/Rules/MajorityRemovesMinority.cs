@@ -25,7 +25,7 @@ internal sealed class MajorityRemovesMinority : LintRule
                 i.Hold is Hold.Remove or Hold.Expel && charter.SameMeet(charter.Charter[i.To].PartOf ?? i.To, body)
             )
         let majority = said.Rule.By(body).Majority
-        where BareMajority.Includes(majority)
+        where BareMajorityThreshold.Includes(majority)
         group said.Name by charter.Name(body) into removals
         select Found($"A bare majority of {removals.Key} can remove everyone there who disagrees", [removals.Key], charter.Said(removals));
 }

@@ -74,7 +74,9 @@ internal sealed record LeaderPrecedents(ImmutableArray<LeaderTenure> All, Immuta
             var leaders = AppointmentReader.ReadLeaders(File(reading = Leaders), Always, folder.Cancel);
             var ends = folder.Rows(Leaders, ["leader", "outcome"]).ToDictionary(row => row.Line, row => row["outcome"]);
             var lines = leaders.Bodies.SelectMany(body => body.Appointments).ToLookup(term => (term.Name, term.Start), term => term.Line);
-            var counts = members.Bodies.SelectMany(body => LeaderCounter.Count(body, leaders, SeatCounter.Majority, Always.Today));
+            var counts = members.Bodies.SelectMany(body =>
+                JoinedUnderLeaderCounter.Count(body, leaders, SeatCounter.Majority, Always.Today)
+            );
             var chiefs = new LeaderPrecedents(
                 [
                     .. counts.Select(count => new LeaderTenure(

@@ -35,6 +35,6 @@ internal static class LostSeatsPicture
             ("against", votedOut),
             ("none", lost.OutOf - lost.Count)
         );
-        return $"<p>{camp.ToString()}: <b>{CardWording.Percent(lost.Share)} out</b> ({lost.ToString()} cases)</p>{dots}";
+        return $"<p>{camp.ToString()}: <b>{CardResultsWording.Percent(lost.Share)} out</b> ({lost.ToString()} cases)</p>{dots}";
     }
 }

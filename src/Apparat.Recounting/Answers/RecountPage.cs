@@ -80,7 +80,7 @@ internal sealed class RecountPage(RecountResults recount, OfficeHolderVotes? con
                     "contested",
                     $"They decided {Figures.Count(contested.Count(v => v.NewDecided))} of {Writing.Count(contested.Count, "contested vote")}",
                     "",
-                    ContestedVotesPicture.Of(contested)
+                    WhoDecidedVotesPicture.Of(contested)
                 ),
             Closest(),
             recount.Seats is { } seats

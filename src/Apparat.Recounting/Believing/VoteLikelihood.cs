@@ -23,18 +23,18 @@ internal sealed record VoteLikelihood(double Correlation = 0.03)
         return chances;
     }
 
-    public double Fails(VoteWonByHolder vote, double mean) =>
+    public double Fails(RecordedVoteWonByHolder vote, double mean) =>
         Math.Min(1, Counts(vote.Others, mean).Take(Math.Max(0, vote.Needed - vote.Sure)).Sum());
 
     /// <summary>The logarithm of the chance of what is recorded.</summary>
-    public double LogLikelihood(VoteWonByHolder vote, double[] forecast)
+    public double LogLikelihood(RecordedVoteWonByHolder vote, double[] forecast)
     {
         var count = vote.Count is var (yes, of) ? Counts(of, forecast[0])[yes] : 1 - Fails(vote, forecast[0]);
         return StableMath.Log(Math.Max(1e-300, count)) + OfNames(vote, forecast);
     }
 
     // That just these people said yes, given how many of them did.
-    private static double OfNames(VoteWonByHolder vote, double[] forecast)
+    private static double OfNames(RecordedVoteWonByHolder vote, double[] forecast)
     {
         var (log, counts) = (0.0, new double[vote.Ballots.Length + 1]);
         counts[0] = 1;

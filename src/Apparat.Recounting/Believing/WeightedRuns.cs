@@ -6,13 +6,13 @@ namespace Apparat.Recounting.Believing;
 internal sealed class WeightedRuns
 {
     private const double Tail = 0.05;
-    private readonly IReadOnlyList<VoteWonByHolder> _votes;
+    private readonly IReadOnlyList<RecordedVoteWonByHolder> _votes;
     private readonly double[][][] _forecasts;
     private readonly VoteLikelihood _odds;
     private readonly double[] _weights;
 
     /// <summary>The forecasts go by run, then by vote.</summary>
-    public WeightedRuns(IReadOnlyList<VoteWonByHolder> votes, double[][][] forecasts, VoteLikelihood odds)
+    public WeightedRuns(IReadOnlyList<RecordedVoteWonByHolder> votes, double[][][] forecasts, VoteLikelihood odds)
     {
         (_votes, _forecasts, _odds) = (votes, forecasts, odds);
         var logs = Array.ConvertAll(forecasts, run => votes.Select((vote, v) => odds.LogLikelihood(vote, run[v])).Sum());
@@ -48,7 +48,7 @@ internal sealed class WeightedRuns
         return new(Forecast(showdown, fails, counts), Forecast(showdown, failsEvenly, countsEvenly));
     }
 
-    private static VoteForecast Forecast(VoteWonByHolder vote, double fails, double[] counts) =>
+    private static VoteForecast Forecast(RecordedVoteWonByHolder vote, double fails, double[] counts) =>
         new(Math.Round(fails, 4), vote.Sure + Quantile(counts, Tail), vote.Sure + Quantile(counts, 1 - Tail));
 
     private static int Quantile(double[] chances, double share)

@@ -174,7 +174,7 @@ internal sealed class RecountFileLoader(IEnumerable<TableInputFile> files, IEnum
         {
             var list = PeopleTable.Read(
                 file,
-                heading => BallotColumnRoles.All.FirstOrDefault(role => BallotColumnRoles.IsHeadingOf(role, heading)),
+                heading => KnownColumnRoles.All.FirstOrDefault(role => KnownColumnRoles.IsHeadingOf(role, heading)),
                 TableReadingOptions.None,
                 cancel
             );
@@ -204,7 +204,7 @@ internal sealed class RecountFileLoader(IEnumerable<TableInputFile> files, IEnum
         if (Find(table) is not { } file || Text(file) is not { } text)
             return null;
         var read =
-            table == Members && HasConvertedBallots && needed is [BallotColumnRoles.Name]
+            table == Members && HasConvertedBallots && needed is [KnownColumnRoles.Name]
                 ? ReadMembers(file, text)
                 : TableText.Read(file.Name, text, Diagnostics, needed);
         Lines[file.Name] = read?.Lines ?? [.. text.Split('\n')];
@@ -216,23 +216,23 @@ internal sealed class RecountFileLoader(IEnumerable<TableInputFile> files, IEnum
     private TableText? ReadMembers(TableInputFile file, string text)
     {
         if (
-            TableText.Read(file.Name, text, Diagnostics, HasColumns(Members, BallotColumnRoles.Name) ? [BallotColumnRoles.Name] : [])
+            TableText.Read(file.Name, text, Diagnostics, HasColumns(Members, KnownColumnRoles.Name) ? [KnownColumnRoles.Name] : [])
             is not { } list
         )
             return null;
         var headings = list.Headings.ToArray();
         foreach (
-            var role in new[] { BallotColumnRoles.Name, BallotColumnRoles.Group, BallotColumnRoles.AppointedBy }.Where(role =>
+            var role in new[] { KnownColumnRoles.Name, KnownColumnRoles.Group, KnownColumnRoles.AppointedBy }.Where(role =>
                 list.Column(role) < 0
             )
         )
         {
-            var usual = BallotColumnRoles
-                .Candidates(role, headings.Select(heading => new BallotColumn(heading, 0, _ => "")))
+            var usual = KnownColumnRoles
+                .Candidates(role, headings.Select(heading => new BallotColumnValues(heading, 0, _ => "")))
                 .FirstOrDefault();
             var at =
                 usual is not null ? Array.IndexOf(headings, usual.Heading)
-                : role == BallotColumnRoles.Name ? 0
+                : role == KnownColumnRoles.Name ? 0
                 : -1;
             if (at < 0)
                 continue;
@@ -249,29 +249,29 @@ internal sealed class RecountFileLoader(IEnumerable<TableInputFile> files, IEnum
         if (heading.Length == 0 || table.Column(heading) < 0)
             return -1;
         var isUnsure = HasConvertedBallots || table.File == NameOf(Ballots);
-        if (WeightHeading is null && isUnsure && !BallotColumnRoles.IsHeadingOf(BallotColumnRoles.Weight, heading))
+        if (WeightHeading is null && isUnsure && !KnownColumnRoles.IsHeadingOf(KnownColumnRoles.Weight, heading))
         {
             WeightHeading = heading;
             Diagnostics.Error(
                 "APP887",
                 new(table.File, table.HeadingLine, 1, 1),
                 $"Does \"{heading}\" say how many votes each member has?",
-                repair: VoteReadingOptions.ColumnOrNone(BallotColumnRoles.Weight, heading)
+                repair: VoteReadingOptions.ColumnOrNone(KnownColumnRoles.Weight, heading)
             );
         }
         Notices.Add($"In {table.File}, weight is \"{heading}\".");
         return table.Column(heading);
 
         bool MayHaveWeights(string heading, int at) =>
-            (BallotColumnRoles.MayBeOfWeights(heading) || BallotColumnRoles.IsHeadingOf(BallotColumnRoles.Weight, heading))
+            (KnownColumnRoles.MayBeOfWeights(heading) || KnownColumnRoles.IsHeadingOf(KnownColumnRoles.Weight, heading))
             && table.Rows.Any(row => BallotGrid.Figure(row.Cells[at]) is not null);
     }
 
     private TableRowContext Open(TableText table, IEnumerable<string> headings)
     {
         var columns = headings.ToDictionary(h => h, table.Column);
-        if (columns.GetValueOrDefault(BallotColumnRoles.Weight) < 0 && table != _converted)
-            columns[BallotColumnRoles.Weight] = FindWeights(table);
+        if (columns.GetValueOrDefault(KnownColumnRoles.Weight) < 0 && table != _converted)
+            columns[KnownColumnRoles.Weight] = FindWeights(table);
         // A column of this name without any figure is the user's own, such as how much a vote mattered.
         if (
             columns.GetValueOrDefault("weight", -1) is >= 0 and var weight

@@ -75,13 +75,13 @@ internal sealed record VoteReadingOptions
         {
             Columns = Columns.SetItems(
                 from said in columns.Select(text => text.Split('=', 2, StringSplitOptions.TrimEntries))
-                select said is [var role, var heading] && BallotColumnRoles.Chosen.Contains(role.ToLowerInvariant())
+                select said is [var role, var heading] && KnownColumnRoles.Chosen.Contains(role.ToLowerInvariant())
                     ? KeyValuePair.Create(role.ToLowerInvariant(), heading)
                     : throw new VoteChoiceException(
-                        $"Write a column as ROLE=HEADING, such as name=Councillor. The roles are {Writing.List(BallotColumnRoles.Chosen)}."
+                        $"Write a column as ROLE=HEADING, such as name=Councillor. The roles are {Writing.List(KnownColumnRoles.Chosen)}."
                     ) into chosen
                 group chosen.Value by chosen.Key into same
-                select KeyValuePair.Create(same.Key, same.Key == BallotColumnRoles.Note ? string.Join(" + ", same) : same.Last())
+                select KeyValuePair.Create(same.Key, same.Key == KnownColumnRoles.Note ? string.Join(" + ", same) : same.Last())
             ),
         };
 
@@ -147,7 +147,7 @@ internal sealed record VoteReadingOptions
     public bool Names(string heading) =>
         Columns
             .Values.SelectMany(chosen => chosen.Split('+').Append(chosen))
-            .Any(chosen => chosen.Length > 0 && BallotColumnRoles.KeyOf(chosen) == BallotColumnRoles.KeyOf(heading));
+            .Any(chosen => chosen.Length > 0 && KnownColumnRoles.KeyOf(chosen) == KnownColumnRoles.KeyOf(heading));
 
     public MajorityRule RuleFor(params string[] texts) =>
         Rules

@@ -26,9 +26,9 @@ internal sealed record BallotGrid(RawSheet Sheet, List<int> Rows, List<int> Colu
     public static BallotGrid? OfCodes(RawSheet sheet, SideWords words, VoteReadingOptions choices) =>
         Of(
             sheet,
-            cell => words.IsSide(cell) || BallotColumn.IsCode(cell, 2),
+            cell => words.IsSide(cell) || BallotColumnValues.IsCode(cell, 2),
             column => sheet.Rows.Skip(1).Select((_, row) => sheet[row + 1, column]).Distinct().Count() <= MostCodes,
-            heading => BallotColumnRoles.IsKnown(heading) || choices.Names(heading)
+            heading => KnownColumnRoles.IsKnown(heading) || choices.Names(heading)
         );
 
     /// <summary>A dated row for each decision, such as an interest rate, with the figure that each member wanted.</summary>
@@ -49,7 +49,7 @@ internal sealed record BallotGrid(RawSheet Sheet, List<int> Rows, List<int> Colu
         rows.RemoveAll(row => Figure(sheet[row, decision]) is null || columns.TrueForAll(column => sheet[row, column].Length == 0));
         // What was decided is what somebody wanted.
         var wanted = rows.Count(row => columns.Exists(column => AreSame(sheet[row, column], sheet[row, decision])));
-        return 10 * wanted > 9 * rows.Count && Headed(sheet, rows, columns, BallotColumnRoles.IsKnown) is { } grid
+        return 10 * wanted > 9 * rows.Count && Headed(sheet, rows, columns, KnownColumnRoles.IsKnown) is { } grid
             ? grid with
             {
                 Decision = decision,
@@ -59,11 +59,11 @@ internal sealed record BallotGrid(RawSheet Sheet, List<int> Rows, List<int> Colu
         bool IsDecision(int column) =>
             Enumerable
                 .Range(0, rows[0])
-                .Select(row => BallotColumnRoles.KeyOf(sheet[row, column]))
-                .Append(BallotColumnRoles.KeyOf(BallotColumn.Named("", column)))
+                .Select(row => KnownColumnRoles.KeyOf(sheet[row, column]))
+                .Append(KnownColumnRoles.KeyOf(BallotColumnValues.Named("", column)))
                 .Any(key =>
-                    choices.Columns.GetValueOrDefault(BallotColumnRoles.Result) is { Length: > 0 } chosen
-                        ? key == BallotColumnRoles.KeyOf(chosen)
+                    choices.Columns.GetValueOrDefault(KnownColumnRoles.Result) is { Length: > 0 } chosen
+                        ? key == KnownColumnRoles.KeyOf(chosen)
                         : Array.Exists(Decisions, word => key.EndsWith(word, StringComparison.Ordinal))
                 );
     }
@@ -87,10 +87,10 @@ internal sealed record BallotGrid(RawSheet Sheet, List<int> Rows, List<int> Colu
             .Where(row => !IsAmongBallots(row))
             .Select(row => Sheet[row, column])
             .Where(cell => cell.Any(char.IsLetter));
-        return BallotColumn.Named(
+        return BallotColumnValues.Named(
             column == Decision ? above.LastOrDefault("")
                 : Sheet[HeadingRow, column] is { Length: > 0 } heading ? heading
-                : above.LastOrDefault(BallotColumnRoles.IsKnown, hasLowerHeadings ? Sheet[Rows[0] - 1, column] : ""),
+                : above.LastOrDefault(KnownColumnRoles.IsKnown, hasLowerHeadings ? Sheet[Rows[0] - 1, column] : ""),
             column
         );
     }
@@ -122,17 +122,17 @@ internal sealed record BallotGrid(RawSheet Sheet, List<int> Rows, List<int> Colu
             [
                 .. Enumerable
                     .Range(HeadingRow + 1, Rows[0] - HeadingRow - 1)
-                    .Where(row => !BallotColumnRoles.IsKnown(LabelOf(row)) && Columns.Exists(column => words.IsSide(Sheet[row, column]))),
+                    .Where(row => !KnownColumnRoles.IsKnown(LabelOf(row)) && Columns.Exists(column => words.IsSide(Sheet[row, column]))),
                 .. Rows,
             ],
         };
 
     // Above yes and no, any other usual heading is a name: Ward, Day, Bill.
     private static bool IsYesOrNoOfAVote(string heading) =>
-        BallotColumnRoles.KeyOf(heading) == "unanimous"
+        KnownColumnRoles.KeyOf(heading) == "unanimous"
         || Array.Exists(
-            [BallotColumnRoles.Result, BallotColumnRoles.Side, "holder_side", "casting_vote"],
-            role => BallotColumnRoles.IsHeadingOf(role, heading)
+            [KnownColumnRoles.Result, KnownColumnRoles.Side, "holder_side", "casting_vote"],
+            role => KnownColumnRoles.IsHeadingOf(role, heading)
         );
 
     private static string Label(RawSheet sheet, int row, List<int> columns) =>
@@ -174,14 +174,14 @@ internal sealed record BallotGrid(RawSheet Sheet, List<int> Rows, List<int> Colu
         {
             var label = Label(sheet, row, columns);
             if (
-                (BallotColumnRoles.IsHeadingOf(BallotColumnRoles.Result, label) && !startsWithResults)
-                || BallotColumnRoles.KeyOf(label) is "total" or "totals"
+                (KnownColumnRoles.IsHeadingOf(KnownColumnRoles.Result, label) && !startsWithResults)
+                || KnownColumnRoles.KeyOf(label) is "total" or "totals"
             )
                 return false;
             return Cells(row).Any(isBallot)
                 || (
                     label.Length > 0
-                    && !BallotColumnRoles.IsKnown(label)
+                    && !KnownColumnRoles.IsKnown(label)
                     && Cells(row).Any(cell => cell.Any(char.IsLetter) && VoteWords.IsCarried(cell) is null)
                 );
         }
@@ -199,7 +199,7 @@ internal sealed record BallotGrid(RawSheet Sheet, List<int> Rows, List<int> Colu
                     AreMost(Cells(row)),
                     AreMost(Cells(row).Where(cell => !DateNormaliser.IsDay(cell))),
                     IsLabelled(row) || AreMost(Cells(row).Distinct()),
-                    BallotColumnRoles.IsHeadingOf(BallotColumnRoles.Name, Label(sheet, row, columns))
+                    KnownColumnRoles.IsHeadingOf(KnownColumnRoles.Name, Label(sheet, row, columns))
                 )
             );
         var named = columns.FindAll(column => sheet[headings, column].Length > 0 && !isOtherHeading(sheet[headings, column]));
@@ -210,7 +210,7 @@ internal sealed record BallotGrid(RawSheet Sheet, List<int> Rows, List<int> Colu
         bool AreMost(IEnumerable<string> cells) => 10 * cells.Count() >= 8 * columns.Count;
 
         bool IsLabelled(int row) =>
-            BallotColumnRoles.IsHeadingOf(BallotColumnRoles.Vote, Label(sheet, row, columns))
-            || BallotColumnRoles.IsHeadingOf(BallotColumnRoles.Name, Label(sheet, row, columns));
+            KnownColumnRoles.IsHeadingOf(KnownColumnRoles.Vote, Label(sheet, row, columns))
+            || KnownColumnRoles.IsHeadingOf(KnownColumnRoles.Name, Label(sheet, row, columns));
     }
 }

@@ -38,7 +38,7 @@ internal sealed class BallotGridMerger
     public static List<BallotList> OfOneBody(List<BallotList> found, VoteReadingOptions choices)
     {
         var grids = found.FindAll(list =>
-            list.VoteOf is not null && list.IsGuess == found[0].IsGuess && !list.Taken.ContainsKey(BallotColumnRoles.Result)
+            list.VoteOf is not null && list.IsGuess == found[0].IsGuess && !list.Taken.ContainsKey(KnownColumnRoles.Result)
         );
         if (grids.Count < 2 || grids[0] != found[0])
             return found[..1];
@@ -63,20 +63,20 @@ internal sealed class BallotGridMerger
             .Columns.Where(chosen => chosen.Value.Length > 0 && grid.Find(chosen.Value) is null)
             .Aggregate(choices, (rest, chosen) => rest.WithoutColumn(chosen.Key));
 
-    private static bool IsDated(BallotList grid) => grid.Taken.ContainsKey(BallotColumnRoles.Date);
+    private static bool IsDated(BallotList grid) => grid.Taken.ContainsKey(KnownColumnRoles.Date);
 
     private static HashSet<string> MembersOf(BallotList grid) =>
-        [.. grid.Taken.GetValueOrDefault(BallotColumnRoles.Name)?.Values().Keys.Select(PersonNameNormaliser.Key) ?? []];
+        [.. grid.Taken.GetValueOrDefault(KnownColumnRoles.Name)?.Values().Keys.Select(PersonNameNormaliser.Key) ?? []];
 
     // A sheet of key votes repeats those of the years. Without dates, "Motion 1" may be another vote on each sheet, and has no key.
     private static string KeyOf(BallotList part, IEnumerable<int> rows)
     {
-        var title = Cell(BallotColumnRoles.Vote, rows.First()) + Cell(BallotColumnRoles.Description, rows.First());
+        var title = Cell(KnownColumnRoles.Vote, rows.First()) + Cell(KnownColumnRoles.Description, rows.First());
         if (!IsDated(part) && (title.Length == 0 || title.Any(char.IsAsciiDigit)))
             return "";
-        var ballots = rows.Select(row => $"{Cell(BallotColumnRoles.Name, row)} {Cell(BallotColumnRoles.Side, row)}")
+        var ballots = rows.Select(row => $"{Cell(KnownColumnRoles.Name, row)} {Cell(KnownColumnRoles.Side, row)}")
             .Order(StringComparer.Ordinal);
-        return string.Join('\n', [title, Cell(BallotColumnRoles.Date, rows.First()), .. ballots]);
+        return string.Join('\n', [title, Cell(KnownColumnRoles.Date, rows.First()), .. ballots]);
 
         string Cell(string role, int row) => part.Taken.GetValueOrDefault(role)?[row] ?? "";
     }
@@ -90,7 +90,7 @@ internal sealed class BallotGridMerger
             rows.AddRange(sheet.Rows.Select(row => (starts[^1] + row.Line, row.Cells)));
         }
         var labels = RawSheet.Labels(sheets);
-        var file = new BallotColumn("file", _ballots.Count, i => labels[_ballots[i].Part], ColumnSubject.Votes);
+        var file = new BallotColumnValues("file", _ballots.Count, i => labels[_ballots[i].Part], ColumnSubject.Votes);
         var keys = _parts.SelectMany(part => part.Columns).Select(column => column.Key).Distinct();
         var list = new BallotList(
             RawSheet.MadeOf(sheets, rows),
@@ -117,10 +117,10 @@ internal sealed class BallotGridMerger
         return list;
     }
 
-    private BallotColumn Across(Func<BallotList, BallotColumn?> columnOf)
+    private BallotColumnValues Across(Func<BallotList, BallotColumnValues?> columnOf)
     {
         var columns = _parts.Select(columnOf).ToList();
-        var first = columns.OfType<BallotColumn>().First();
+        var first = columns.OfType<BallotColumnValues>().First();
         return new(first.Heading, _ballots.Count, i => columns[_ballots[i].Part]?[_ballots[i].Row] ?? "", first.Subject);
     }
 }

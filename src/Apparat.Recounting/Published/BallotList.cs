@@ -17,13 +17,13 @@ internal sealed class BallotList(RawSheet sheet, string layout, int count, Func<
     public int Count => count;
 
     /// <summary>All that the user can choose from.</summary>
-    public List<BallotColumn> Columns { get; init; } = [];
+    public List<BallotColumnValues> Columns { get; init; } = [];
 
-    /// <summary>By <see cref="BallotColumnRoles"/>.</summary>
-    public Dictionary<string, BallotColumn> Taken { get; } = [];
+    /// <summary>By <see cref="KnownColumnRoles"/>.</summary>
+    public Dictionary<string, BallotColumnValues> Taken { get; } = [];
 
     /// <summary>Columns that have no role of their own, but went into one.</summary>
-    public HashSet<BallotColumn> Used { get; } = [];
+    public HashSet<BallotColumnValues> Used { get; } = [];
 
     /// <summary>How it was understood, a sentence or two at a time.</summary>
     public List<string> Reading { get; } = [$"{sheet.Said} has {layout}."];
@@ -49,7 +49,7 @@ internal sealed class BallotList(RawSheet sheet, string layout, int count, Func<
     /// <summary>What the user must settle before anything is counted.</summary>
     public (string Message, string Repair)? Question { get; set; }
 
-    public IEnumerable<BallotColumn> Unused => Columns.Except(Taken.Values.SelectMany(c => c.Parts.Append(c))).Except(Used);
+    public IEnumerable<BallotColumnValues> Unused => Columns.Except(Taken.Values.SelectMany(c => c.Parts.Append(c))).Except(Used);
 
     public string[] Headings => VoteOf is null && HasHeadings ? sheet.Rows[^(count + 1)].Cells : [];
 
@@ -65,9 +65,9 @@ internal sealed class BallotList(RawSheet sheet, string layout, int count, Func<
     }
 
     /// <summary>By its heading. "Name + State" makes one column of two.</summary>
-    public BallotColumn? Find(string heading) =>
+    public BallotColumnValues? Find(string heading) =>
         Columns.Find(c => c.Heading == heading)
-        ?? Columns.Find(c => c.Key == BallotColumnRoles.KeyOf(heading))
+        ?? Columns.Find(c => c.Key == KnownColumnRoles.KeyOf(heading))
         ?? (
             heading.Split('+', 2, StringSplitOptions.TrimEntries) is [var a, var b] && (Find(a), Find(b)) is ({ } first, { } rest)
                 ? Join(" ", [first, .. rest.Parts.DefaultIfEmpty(rest)])
@@ -75,7 +75,7 @@ internal sealed class BallotList(RawSheet sheet, string layout, int count, Func<
         );
 
     /// <summary>One column with the filled cells of several.</summary>
-    public BallotColumn Join(string between, params BallotColumn[] parts)
+    public BallotColumnValues Join(string between, params BallotColumnValues[] parts)
     {
         // A long list repeats its cells, and keeps one copy of each.
         var known = new HashSet<string>();
@@ -91,10 +91,10 @@ internal sealed class BallotList(RawSheet sheet, string layout, int count, Func<
     }
 
     /// <summary>Takes each side for a figure that the member wanted, such as an interest rate.</summary>
-    public void CompareWith(BallotColumn decision)
+    public void CompareWith(BallotColumnValues decision)
     {
-        var wanted = Taken[BallotColumnRoles.Note] = Taken[BallotColumnRoles.Side];
-        Taken[BallotColumnRoles.Side] = new(
+        var wanted = Taken[KnownColumnRoles.Note] = Taken[KnownColumnRoles.Side];
+        Taken[KnownColumnRoles.Side] = new(
             "",
             count,
             i =>
@@ -103,15 +103,15 @@ internal sealed class BallotList(RawSheet sheet, string layout, int count, Func<
                 : CellValueParser.IsMissing(wanted[i]) || VoteWords.SideOf(wanted[i]) is Side.Absent or Side.Abstain ? wanted[i]
                 : "against"
         );
-        Taken.TryAdd(BallotColumnRoles.Vote, new("", count, i => $"{decision.Heading} {decision[i]}"));
-        Taken[BallotColumnRoles.Result] = new("", count, _ => "carried");
+        Taken.TryAdd(KnownColumnRoles.Vote, new("", count, i => $"{decision.Heading} {decision[i]}"));
+        Taken[KnownColumnRoles.Result] = new("", count, _ => "carried");
         Used.Add(decision);
         Reading.Add($"Each cell is what a member wanted. It counts as for if it equals \"{decision.Heading}\", and else as against.");
     }
 
     /// <summary>Gives a role to what is worked out from some columns.</summary>
-    public void Derive(string role, Func<int, string> cell, params BallotColumn[] from) => Taken[role] = Derived(cell, from);
+    public void Derive(string role, Func<int, string> cell, params BallotColumnValues[] from) => Taken[role] = Derived(cell, from);
 
-    private BallotColumn Derived(Func<int, string> cell, BallotColumn[] from) =>
+    private BallotColumnValues Derived(Func<int, string> cell, BallotColumnValues[] from) =>
         new(string.Join(" + ", from.Select(c => c.Heading)), count, cell) { Parts = from };
 }

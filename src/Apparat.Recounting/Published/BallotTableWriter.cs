@@ -13,15 +13,15 @@ internal sealed class BallotTableWriter
 
     private static readonly string[] OfTheVote =
     [
-        BallotColumnRoles.Vote,
-        BallotColumnRoles.Date,
-        BallotColumnRoles.Description,
-        BallotColumnRoles.Body,
+        KnownColumnRoles.Vote,
+        KnownColumnRoles.Date,
+        KnownColumnRoles.Description,
+        KnownColumnRoles.Body,
     ];
 
     private readonly BallotList _list;
     private readonly SideWords _words;
-    private readonly BallotColumn _sides;
+    private readonly BallotColumnValues _sides;
     private readonly Dictionary<string, string> _days = [];
     private readonly Func<int, string> _name;
     private readonly int[] _rows;
@@ -29,8 +29,8 @@ internal sealed class BallotTableWriter
 
     public BallotTableWriter(BallotList list, SideWords words)
     {
-        (_list, _words, _sides, _name) = (list, words, list.Taken[BallotColumnRoles.Side], Members(list));
-        var (name, isDated) = (list.Taken[BallotColumnRoles.Name], list.Taken.ContainsKey(BallotColumnRoles.Date));
+        (_list, _words, _sides, _name) = (list, words, list.Taken[KnownColumnRoles.Side], Members(list));
+        var (name, isDated) = (list.Taken[KnownColumnRoles.Name], list.Taken.ContainsKey(KnownColumnRoles.Date));
         var ballots = Enumerable
             .Range(0, list.Count)
             .Where(row => SideOf(row) is not null)
@@ -42,10 +42,10 @@ internal sealed class BallotTableWriter
         if (_days.Keys.Any(DateNormaliser.HasShortYear))
             list.Notices.Add("Years with two digits are taken to lie between 1950 and 2049.");
         var groups = _rows
-            .Select(row => (Name: _name(row), Group: Cell(BallotColumnRoles.Group, row)))
+            .Select(row => (Name: _name(row), Group: Cell(KnownColumnRoles.Group, row)))
             .Distinct()
             .CountBy(seat => seat.Name);
-        if (list.Taken.ContainsKey(BallotColumnRoles.Group) && groups.FirstOrDefault(member => member.Value > 1).Key is { } changer)
+        if (list.Taken.ContainsKey(KnownColumnRoles.Group) && groups.FirstOrDefault(member => member.Value > 1).Key is { } changer)
             list.Notices.Add(
                 $"Some members change their group, such as {changer}. Each ballot counts for the group beside it. An empty cell changes nothing."
             );
@@ -61,8 +61,8 @@ internal sealed class BallotTableWriter
         if (_days.Keys.FirstOrDefault(cell => !CellValueParser.IsMissing(cell) && !DateNormaliser.IsDate(cell)) is { } noDate)
             return Refuse(
                 "APP120",
-                _rows.First(row => Cell(BallotColumnRoles.Date, row) == noDate),
-                $"\"{noDate}\"{(_list.Taken[BallotColumnRoles.Date].Heading is [_, ..] heading ? $" under \"{heading}\"" : "")} is not a date.",
+                _rows.First(row => Cell(KnownColumnRoles.Date, row) == noDate),
+                $"\"{noDate}\"{(_list.Taken[KnownColumnRoles.Date].Heading is [_, ..] heading ? $" under \"{heading}\"" : "")} is not a date.",
                 "Write it like 2023-06-30. If another column has the dates, put its heading after the = of this option. To go without dates, add it as it is:\n--column date="
             );
         var (votes, repeats) = (_identity.Votes, _identity.Repeats);
@@ -87,7 +87,7 @@ internal sealed class BallotTableWriter
                 return Refuse(
                     "APP883",
                     _rows[other],
-                    _list.Taken[BallotColumnRoles.Name].Heading is [_, ..] names
+                    _list.Taken[KnownColumnRoles.Name].Heading is [_, ..] names
                         ? $"{example} The names are taken from \"{names}\"."
                         : example,
                     repair
@@ -105,8 +105,8 @@ internal sealed class BallotTableWriter
         CheckTotals(kept);
         ImmutableArray<string> headings =
         [
-            .. BallotColumnRoles.Chosen.Where(role =>
-                role == BallotColumnRoles.Vote || (role != BallotColumnRoles.MemberId && _list.Taken.ContainsKey(role))
+            .. KnownColumnRoles.Chosen.Where(role =>
+                role == KnownColumnRoles.Vote || (role != KnownColumnRoles.MemberId && _list.Taken.ContainsKey(role))
             ),
         ];
         var ofVotes = OfVotes(kept);
@@ -128,19 +128,19 @@ internal sealed class BallotTableWriter
     // Namesakes with different ids are different people.
     private static Func<int, string> Members(BallotList list)
     {
-        var name = list.Taken[BallotColumnRoles.Name];
-        if (list.Taken.GetValueOrDefault(BallotColumnRoles.MemberId) is not { } id)
+        var name = list.Taken[KnownColumnRoles.Name];
+        if (list.Taken.GetValueOrDefault(KnownColumnRoles.MemberId) is not { } id)
             return row => name[row];
         var people = Enumerable
             .Range(0, list.Count)
-            .Select(row => (Name: name[row], Id: BallotColumn.Code(id[row])))
+            .Select(row => (Name: name[row], Id: BallotColumnValues.Code(id[row])))
             .Distinct()
             .Where(p => p.Id.Length > 0)
             .ToList();
         var names = people.GroupBy(p => p.Id).ToDictionary(p => p.Key, p => p.Last().Name);
         var shared = names.Values.CountBy(PersonNameNormaliser.Key).Where(n => n.Value > 1).Select(n => n.Key).ToHashSet();
         names = names.ToDictionary(p => p.Key, p => shared.Contains(PersonNameNormaliser.Key(p.Value)) ? $"{p.Value} ({p.Key})" : p.Value);
-        return row => names.GetValueOrDefault(BallotColumn.Code(id[row])) ?? name[row];
+        return row => names.GetValueOrDefault(BallotColumnValues.Code(id[row])) ?? name[row];
     }
 
     private Side? SideOf(int row) => _words.Of(_sides[row]).Side;
@@ -148,7 +148,7 @@ internal sealed class BallotTableWriter
     private string Cell(string role, int row) => _list.Taken.GetValueOrDefault(role)?[row] ?? "";
 
     private string Day(int row) =>
-        Cell(BallotColumnRoles.Date, row) is var cell && _days.TryGetValue(cell, out var day)
+        Cell(KnownColumnRoles.Date, row) is var cell && _days.TryGetValue(cell, out var day)
             ? day
             : _days[cell] = DateNormaliser.Plain(cell);
 
@@ -159,9 +159,9 @@ internal sealed class BallotTableWriter
         var (at, column) = (Array.IndexOf(OfTheVote, role), _list.Taken.GetValueOrDefault(role));
         return role switch
         {
-            BallotColumnRoles.Name => i => _name(_rows[i]),
-            BallotColumnRoles.Side => i => sides[SideOf(_rows[i])!.Value],
-            BallotColumnRoles.Result => i =>
+            KnownColumnRoles.Name => i => _name(_rows[i]),
+            KnownColumnRoles.Side => i => sides[SideOf(_rows[i])!.Value],
+            KnownColumnRoles.Result => i =>
                 _words.Of(column![_rows[i]]) switch
                 {
                     { Side: Side.For, Text.Length: > 2 } => "carried",
@@ -180,10 +180,10 @@ internal sealed class BallotTableWriter
         foreach (var i in kept.DistinctBy(i => _identity.Votes[i]))
         {
             var (row, file) = (_rows[i], Path.GetFileNameWithoutExtension(_list.Sheet.File.Name));
-            var (day, body, description) = (Day(row), Cell(BallotColumnRoles.Body, row), Cell(BallotColumnRoles.Description, row));
+            var (day, body, description) = (Day(row), Cell(KnownColumnRoles.Body, row), Cell(KnownColumnRoles.Description, row));
             var stem = new[]
             {
-                BallotColumn.Code(Cell(BallotColumnRoles.Vote, row)),
+                BallotColumnValues.Code(Cell(KnownColumnRoles.Vote, row)),
                 description,
                 day.Length > 0 ? $"Vote of {day}" : file,
             }.First(text => text.Length > 0);
@@ -209,13 +209,13 @@ internal sealed class BallotTableWriter
     private void CheckTotals(List<int> kept)
     {
         if (
-            !_list.Taken.ContainsKey(BallotColumnRoles.Yes)
-            || !_list.Taken.ContainsKey(BallotColumnRoles.No)
-            || _list.Taken.ContainsKey(BallotColumnRoles.Weight)
+            !_list.Taken.ContainsKey(KnownColumnRoles.Yes)
+            || !_list.Taken.ContainsKey(KnownColumnRoles.No)
+            || _list.Taken.ContainsKey(KnownColumnRoles.Weight)
         )
             return;
         var wrong = kept.GroupBy(i => _identity.Votes[i], i => _rows[i])
-            .Where(rows => Differs(rows, BallotColumnRoles.Yes, Side.For) || Differs(rows, BallotColumnRoles.No, Side.Against))
+            .Where(rows => Differs(rows, KnownColumnRoles.Yes, Side.For) || Differs(rows, KnownColumnRoles.No, Side.Against))
             .ToList();
         if (wrong.Count > 0)
             _list.Notices.Add(

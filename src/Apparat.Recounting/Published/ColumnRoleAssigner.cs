@@ -17,7 +17,7 @@ internal sealed class ColumnRoleAssigner(BallotList list, VoteReadingOptions cho
     private static readonly string[] OfVotes = "motion bill item case resolution title subject question division proposal roll".Split(' ');
 
     public static bool MayBeTheDate(string heading) =>
-        BallotColumnRoles.KeyOf(heading) is var key
+        KnownColumnRoles.KeyOf(heading) is var key
         && key is not ("from" or "to" or "start" or "end")
         && !Array.Exists(OtherDates, key.Contains);
 
@@ -35,39 +35,39 @@ internal sealed class ColumnRoleAssigner(BallotList list, VoteReadingOptions cho
                     heading,
                     list.Columns.Select(c => c.Heading)
                 );
-            else if (role != BallotColumnRoles.Result || !list.Used.Contains(column))
+            else if (role != KnownColumnRoles.Result || !list.Used.Contains(column))
                 list.Taken[role] = column;
         }
         // Whole numbers could be codes.
-        var decision = choices.Columns.GetValueOrDefault(BallotColumnRoles.Side) is [_, ..]
-            ? list.Taken.GetValueOrDefault(BallotColumnRoles.Result)
+        var decision = choices.Columns.GetValueOrDefault(KnownColumnRoles.Side) is [_, ..]
+            ? list.Taken.GetValueOrDefault(KnownColumnRoles.Result)
             : null;
         if (decision?.Sample.Exists(cell => BallotGrid.Figure(cell) % 1 > 0) == true)
             list.CompareWith(decision);
-        foreach (var role in BallotColumnRoles.All.Where(IsOpen))
-            Take(role, BallotColumnRoles.Candidates(role, list.Unused).FirstOrDefault(column => Suits(role, column)));
+        foreach (var role in KnownColumnRoles.All.Where(IsOpen))
+            Take(role, KnownColumnRoles.Candidates(role, list.Unused).FirstOrDefault(column => Suits(role, column)));
         JoinNames();
         JoinDescriptions();
         // Without a usual heading.
         TakeDate();
-        Take(BallotColumnRoles.Body, list.Unused.FirstOrDefault(HasChambers));
-        TakeFirst(BallotColumnRoles.Result, c => c.IsMostly(IsResultInWords));
+        Take(KnownColumnRoles.Body, list.Unused.FirstOrDefault(HasChambers));
+        TakeFirst(KnownColumnRoles.Result, c => c.IsMostly(IsResultInWords));
         TakeFirst(
-            BallotColumnRoles.Vote,
+            KnownColumnRoles.Vote,
             c =>
                 (IsOfVotes(c) || (c.Subject == ColumnSubject.Votes && (HasWords(c) || c.Key == "columna")))
-                && Suits(BallotColumnRoles.Vote, c)
+                && Suits(KnownColumnRoles.Vote, c)
         );
         TakeFirst(
-            BallotColumnRoles.Name,
+            KnownColumnRoles.Name,
             c => c.Subject == ColumnSubject.Members ? HasWords(c) : c.Key.EndsWith("name", StringComparison.Ordinal) && !IsOfVotes(c)
         );
-        if (!list.Taken.ContainsKey(BallotColumnRoles.Name))
-            TakeFirst(BallotColumnRoles.MemberId, IsIdOfMembers);
+        if (!list.Taken.ContainsKey(KnownColumnRoles.Name))
+            TakeFirst(KnownColumnRoles.MemberId, IsIdOfMembers);
         if (
-            IsOpen(BallotColumnRoles.Name)
-            && list.Taken.TryGetValue(BallotColumnRoles.MemberId, out var id)
-            && list.Taken.TryAdd(BallotColumnRoles.Name, id)
+            IsOpen(KnownColumnRoles.Name)
+            && list.Taken.TryGetValue(KnownColumnRoles.MemberId, out var id)
+            && list.Taken.TryAdd(KnownColumnRoles.Name, id)
         )
             list.Notices.Add("The members have only ids. If another file has their names, give the folder with both.");
         CompareResults();
@@ -75,21 +75,21 @@ internal sealed class ColumnRoleAssigner(BallotList list, VoteReadingOptions cho
     }
 
     // Any heading of members, with "id" before or after it.
-    private static bool IsIdOfMembers(BallotColumn column) =>
+    private static bool IsIdOfMembers(BallotColumnValues column) =>
         column.Key switch
         {
-            ['i', 'd', .. var rest] => BallotColumnRoles.IsHeadingOf(BallotColumnRoles.Name, rest),
-            [.. var rest, 'i', 'd'] => BallotColumnRoles.IsHeadingOf(BallotColumnRoles.Name, rest),
+            ['i', 'd', .. var rest] => KnownColumnRoles.IsHeadingOf(KnownColumnRoles.Name, rest),
+            [.. var rest, 'i', 'd'] => KnownColumnRoles.IsHeadingOf(KnownColumnRoles.Name, rest),
             _ => false,
         };
 
-    private static bool IsOfVotes(BallotColumn column) => Array.Exists(OfVotes, column.Key.Contains);
+    private static bool IsOfVotes(BallotColumnValues column) => Array.Exists(OfVotes, column.Key.Contains);
 
     // Two chambers vote on a bill apart, although one column has all their ballots.
-    private static bool HasChambers(BallotColumn column) =>
+    private static bool HasChambers(BallotColumnValues column) =>
         column.Subject != ColumnSubject.Votes
         && column.Sample.Distinct().ToList() is [_, _] both
-        && (column.Key is "chamber" or "body" || both.TrueForAll(cell => Array.Exists(Chambers, BallotColumnRoles.KeyOf(cell).Contains)));
+        && (column.Key is "chamber" or "body" || both.TrueForAll(cell => Array.Exists(Chambers, KnownColumnRoles.KeyOf(cell).Contains)));
 
     private static bool IsResultInWords(string cell) =>
         cell.Length is > 1 and < LongestResult
@@ -97,7 +97,7 @@ internal sealed class ColumnRoleAssigner(BallotList list, VoteReadingOptions cho
         && VoteWords.IsCarried(cell) is not null
         && !bool.TryParse(cell, out _);
 
-    private static bool HasDates(BallotColumn column) =>
+    private static bool HasDates(BallotColumnValues column) =>
         column.IsMostly(
             Array.Exists(["date", "datum", "fecha", "data"], column.Key.EndsWith) ? DateNormaliser.IsDate : DateNormaliser.IsDay
         );
@@ -105,27 +105,27 @@ internal sealed class ColumnRoleAssigner(BallotList list, VoteReadingOptions cho
     // Of several, only a heading that speaks of the vote or the meeting is evidence.
     private void TakeDate()
     {
-        var dates = Free(BallotColumnRoles.Date).Where(c => MayBeTheDate(c.Heading) && HasDates(c)).ToList();
+        var dates = Free(KnownColumnRoles.Date).Where(c => MayBeTheDate(c.Heading) && HasDates(c)).ToList();
         if (dates.FindAll(c => Array.Exists(OwnDates, c.Key.Contains)) is [_, ..] own)
             dates = own;
         if (dates.Skip(1).Any(c => Enumerable.Range(0, list.Count).Any(row => c[row] != dates[0][row])))
-            Ask(BallotColumnRoles.Date, "Several columns could have the date of the vote", dates);
+            Ask(KnownColumnRoles.Date, "Several columns could have the date of the vote", dates);
         Take(
-            BallotColumnRoles.Date,
-            dates.FirstOrDefault() ?? Free(BallotColumnRoles.Date).FirstOrDefault(c => c.Key == "year" && c.IsMostly(DateNormaliser.IsDate))
+            KnownColumnRoles.Date,
+            dates.FirstOrDefault() ?? Free(KnownColumnRoles.Date).FirstOrDefault(c => c.Key == "year" && c.IsMostly(DateNormaliser.IsDate))
         );
     }
 
     private void CompareResults()
     {
         if (
-            choices.Columns.ContainsKey(BallotColumnRoles.Result)
-            || list.Taken.GetValueOrDefault(BallotColumnRoles.Result) is not { } taken
+            choices.Columns.ContainsKey(KnownColumnRoles.Result)
+            || list.Taken.GetValueOrDefault(KnownColumnRoles.Result) is not { } taken
             || !list.Columns.Contains(taken)
         )
             return;
         foreach (
-            var other in BallotColumnRoles.Candidates(BallotColumnRoles.Result, list.Unused).Where(c => Suits(BallotColumnRoles.Result, c))
+            var other in KnownColumnRoles.Candidates(KnownColumnRoles.Result, list.Unused).Where(c => Suits(KnownColumnRoles.Result, c))
         )
         {
             var row = Enumerable
@@ -134,7 +134,7 @@ internal sealed class ColumnRoleAssigner(BallotList list, VoteReadingOptions cho
                 .FirstOrDefault(i => VoteWords.IsCarried(taken[i]) is { } carried && VoteWords.IsCarried(other[i]) == !carried, -1);
             if (row >= 0)
                 Ask(
-                    BallotColumnRoles.Result,
+                    KnownColumnRoles.Result,
                     Invariant($"Line {list.LineOf(row)} has two results, \"{taken[row]}\" and \"{other[row]}\", in these columns"),
                     [taken, other]
                 );
@@ -144,9 +144,9 @@ internal sealed class ColumnRoleAssigner(BallotList list, VoteReadingOptions cho
     // An id that nearly always goes with the name may be that of the member, or of the seat.
     private void CompareIds()
     {
-        if (list.Taken.GetValueOrDefault(BallotColumnRoles.Name) is not { } name)
+        if (list.Taken.GetValueOrDefault(KnownColumnRoles.Name) is not { } name)
             return;
-        foreach (var id in Free(BallotColumnRoles.MemberId).Where(c => c.Key is ['i', 'd', ..] or [.., 'i', 'd']))
+        foreach (var id in Free(KnownColumnRoles.MemberId).Where(c => c.Key is ['i', 'd', ..] or [.., 'i', 'd']))
         {
             var pairs = Enumerable
                 .Range(0, list.Count)
@@ -163,67 +163,67 @@ internal sealed class ColumnRoleAssigner(BallotList list, VoteReadingOptions cho
         }
     }
 
-    private void Ask(string role, string message, List<BallotColumn> columns) =>
+    private void Ask(string role, string message, List<BallotColumnValues> columns) =>
         list.Question ??= (
             $"{message}: {Writing.List(columns.Select(c => $"\"{c.Heading}\""))}.",
             $"Add the right one:{string.Concat(columns.Select(c => VoteReadingOptions.Typed("column", $"{role}={c.Heading}")))}"
         );
 
-    private static bool HasWords(BallotColumn column) => column.IsMostly(cell => cell.Any(char.IsLetter));
+    private static bool HasWords(BallotColumnValues column) => column.IsMostly(cell => cell.Any(char.IsLetter));
 
     private bool IsOpen(string role) => !list.Taken.ContainsKey(role) && !choices.Columns.ContainsKey(role);
 
-    private IEnumerable<BallotColumn> Free(string role) =>
-        IsOpen(role) ? list.Unused.Where(column => BallotColumnRoles.Fits(role, column)) : [];
+    private IEnumerable<BallotColumnValues> Free(string role) =>
+        IsOpen(role) ? list.Unused.Where(column => KnownColumnRoles.Fits(role, column)) : [];
 
-    private void TakeFirst(string role, Func<BallotColumn, bool> fits) => Take(role, Free(role).FirstOrDefault(fits));
+    private void TakeFirst(string role, Func<BallotColumnValues, bool> fits) => Take(role, Free(role).FirstOrDefault(fits));
 
-    private void Take(string role, BallotColumn? column)
+    private void Take(string role, BallotColumnValues? column)
     {
         if (column is not null && IsOpen(role))
             list.Taken[role] = column;
     }
 
-    private bool Suits(string role, BallotColumn column) =>
+    private bool Suits(string role, BallotColumnValues column) =>
         role switch
         {
-            BallotColumnRoles.Vote or BallotColumnRoles.Description when TellsOfSides(column) || TellsOfMembers(column) => false,
-            BallotColumnRoles.Description when BallotColumnRoles.IsKindOfMotion(column) => HasWords(column)
+            KnownColumnRoles.Vote or KnownColumnRoles.Description when TellsOfSides(column) || TellsOfMembers(column) => false,
+            KnownColumnRoles.Description when KnownColumnRoles.IsKindOfMotion(column) => HasWords(column)
                 && !column.IsMostly(cell => VoteWords.IsCarried(cell) is not null),
             // Merged cells leave most rows empty too, but never the first.
-            BallotColumnRoles.Vote
-            or BallotColumnRoles.Description when list is { VoteOf: null, Count: > 0 } && column[0].Length == 0 && !column.IsMostlyFilled =>
+            KnownColumnRoles.Vote
+            or KnownColumnRoles.Description when list is { VoteOf: null, Count: > 0 } && column[0].Length == 0 && !column.IsMostlyFilled =>
                 false,
             // An id of the row is none of the vote, and an id of the member neither.
-            BallotColumnRoles.Vote when list.VoteOf is null => column.Sample.Count > 0
+            KnownColumnRoles.Vote when list.VoteOf is null => column.Sample.Count > 0
                 && 2 * column.Values().Count <= list.Count + 1
                 && (column.Key != "id" || column.Subject == ColumnSubject.Votes),
-            BallotColumnRoles.Name => HasWords(column),
+            KnownColumnRoles.Name => HasWords(column),
             // Dates that cannot be read are an error at their place, and no reason to go without.
-            BallotColumnRoles.Date => HasDates(column) || (column.Key == BallotColumnRoles.Date && column.Sample.Count > 0),
-            BallotColumnRoles.Result => column.IsMostly(cell => VoteWords.IsCarried(cell) is not null),
-            BallotColumnRoles.Majority => column.Sample.Count > 0
+            KnownColumnRoles.Date => HasDates(column) || (column.Key == KnownColumnRoles.Date && column.Sample.Count > 0),
+            KnownColumnRoles.Result => column.IsMostly(cell => VoteWords.IsCarried(cell) is not null),
+            KnownColumnRoles.Majority => column.Sample.Count > 0
                 && column.Values().Keys.All(cell => CellValueParser.IsMissing(cell) || MajorityRule.Read(cell) is { Least.IsShare: true }),
-            BallotColumnRoles.Yes or BallotColumnRoles.No => column.IsMostly(cell => CellValueParser.Number(cell) is not null),
+            KnownColumnRoles.Yes or KnownColumnRoles.No => column.IsMostly(cell => CellValueParser.Number(cell) is not null),
             _ => column.Sample.Count > 0,
         };
 
     // The sides may stand there twice, in words and in codes.
-    private bool TellsOfSides(BallotColumn column) =>
+    private bool TellsOfSides(BallotColumnValues column) =>
         column.IsMostly(cell => cell.Length > 1 && VoteWords.SideOf(cell) is not null)
         || (
-            BallotColumnRoles.IsHeadingOf(BallotColumnRoles.Side, column.Heading)
-            && column.IsMostly(cell => BallotColumn.IsCode(cell, 2))
-            && RowsForEach(column, BallotColumnRoles.Side) > 0
+            KnownColumnRoles.IsHeadingOf(KnownColumnRoles.Side, column.Heading)
+            && column.IsMostly(cell => BallotColumnValues.IsCode(cell, 2))
+            && RowsForEach(column, KnownColumnRoles.Side) > 0
         );
 
     // Such as "Dr". Where each member has a single row, only a "title" can be meant so.
-    private bool TellsOfMembers(BallotColumn column) =>
-        RowsForEach(column, BallotColumnRoles.Name, BallotColumnRoles.FirstName, BallotColumnRoles.LastName, BallotColumnRoles.MemberId)
+    private bool TellsOfMembers(BallotColumnValues column) =>
+        RowsForEach(column, KnownColumnRoles.Name, KnownColumnRoles.FirstName, KnownColumnRoles.LastName, KnownColumnRoles.MemberId)
         >= (column.Key.StartsWith("tit", StringComparison.Ordinal) ? 1 : 2);
 
     // How many rows each value of some roles has, if the column changes with them and hardly otherwise. Else 0.
-    private int RowsForEach(BallotColumn column, params string[] roles)
+    private int RowsForEach(BallotColumnValues column, params string[] roles)
     {
         var (by, rows) = (
             roles.Select(list.Taken.GetValueOrDefault).ToList(),
@@ -241,22 +241,22 @@ internal sealed class ColumnRoleAssigner(BallotList list, VoteReadingOptions cho
     private void JoinDescriptions()
     {
         if (
-            choices.Columns.ContainsKey(BallotColumnRoles.Description)
-            || !list.Taken.TryGetValue(BallotColumnRoles.Description, out var first)
+            choices.Columns.ContainsKey(KnownColumnRoles.Description)
+            || !list.Taken.TryGetValue(KnownColumnRoles.Description, out var first)
             || !list.Columns.Contains(first)
         )
             return;
-        BallotColumn[] all =
+        BallotColumnValues[] all =
         [
-            .. BallotColumnRoles
-                .Candidates(BallotColumnRoles.Description, list.Unused)
-                .Where(c => Suits(BallotColumnRoles.Description, c))
+            .. KnownColumnRoles
+                .Candidates(KnownColumnRoles.Description, list.Unused)
+                .Where(c => Suits(KnownColumnRoles.Description, c))
                 .Prepend(first)
-                .OrderByDescending(BallotColumnRoles.IsKindOfMotion),
+                .OrderByDescending(KnownColumnRoles.IsKindOfMotion),
         ];
         if (all.Length > 1)
             list.Derive(
-                BallotColumnRoles.Description,
+                KnownColumnRoles.Description,
                 row => string.Join(", ", all.Select(c => c[row]).Where(text => text.Length > 0).Distinct()),
                 all
             );
@@ -266,24 +266,24 @@ internal sealed class ColumnRoleAssigner(BallotList list, VoteReadingOptions cho
     private void JoinNames()
     {
         var (first, last, name) = (
-            Remove(BallotColumnRoles.FirstName),
-            Remove(BallotColumnRoles.LastName),
-            list.Taken.GetValueOrDefault(BallotColumnRoles.Name)
+            Remove(KnownColumnRoles.FirstName),
+            Remove(KnownColumnRoles.LastName),
+            list.Taken.GetValueOrDefault(KnownColumnRoles.Name)
         );
-        if (choices.Columns.ContainsKey(BallotColumnRoles.Name) || name is { Heading: "" })
+        if (choices.Columns.ContainsKey(KnownColumnRoles.Name) || name is { Heading: "" })
             return;
         if (name is not null && (first ?? (name.IsMostly(cell => cell.Contains(' ')) ? null : last)) is { } half && !IsMostlyIn(half))
             (first, last) = (first ?? name, last ?? name);
 
         if (first is null || last is null)
-            Take(BallotColumnRoles.Name, last);
+            Take(KnownColumnRoles.Name, last);
         else
-            list.Taken[BallotColumnRoles.Name] = list.Join(" ", first, last);
+            list.Taken[KnownColumnRoles.Name] = list.Join(" ", first, last);
 
-        bool IsMostlyIn(BallotColumn part) =>
+        bool IsMostlyIn(BallotColumnValues part) =>
             2 * Enumerable.Range(0, list.Count).Count(row => name[row].Contains(part[row], StringComparison.OrdinalIgnoreCase))
             > list.Count;
 
-        BallotColumn? Remove(string role) => list.Taken.Remove(role, out var column) ? column : null;
+        BallotColumnValues? Remove(string role) => list.Taken.Remove(role, out var column) ? column : null;
     }
 }

@@ -22,7 +22,7 @@ internal static partial class DateNormaliser
 
     /// <summary>For a cell that is known to be a date, which a spreadsheet may keep as a number of five digits. 3/7 and 03/07 become the same.</summary>
     public static string Plain(string cell) =>
-        BallotColumn.Code(cell) is { Length: 5 } number && DateText.Meant(number) is { } day
+        BallotColumnValues.Code(cell) is { Length: 5 } number && DateText.Meant(number) is { } day
             ? DateText.Iso(day)
             : string.Join('/', Written(cell).Split('/').Select(part => part is [>= '1' and <= '9'] ? $"0{part}" : part));
 
@@ -46,5 +46,5 @@ internal static partial class DateNormaliser
     }
 
     private static string Bare(string cell) =>
-        Compact.Replace(WeekdayOrTime.Replace(BallotColumn.Code(cell), ""), "${year}-${month}-${day}");
+        Compact.Replace(WeekdayOrTime.Replace(BallotColumnValues.Code(cell), ""), "${year}-${month}-${day}");
 }

@@ -42,7 +42,7 @@ internal sealed class GridLayout
                 row != grid.HeadingRow
                 && !grid.IsAmongBallots(row)
                 && grid.Columns.Count(column => _sheet[row, column].Length > 0)
-                    > (grid.LabelOf(row).Length > 0 && BallotColumnRoles.IsKnown(grid.LabelOf(row)) ? 0 : 1)
+                    > (grid.LabelOf(row).Length > 0 && KnownColumnRoles.IsKnown(grid.LabelOf(row)) ? 0 : 1)
             select (grid.LabelOf(row) is { Length: > 0 } label ? label : Invariant($"row {_sheet.Rows[row].Line}"), row),
         ];
     }
@@ -58,13 +58,13 @@ internal sealed class GridLayout
         if (HasVotesInRows(choices) is not { } inRows)
             return null;
         var count = _cells.Count;
-        var beside = _beside.ConvertAll(b => new BallotColumn(
+        var beside = _beside.ConvertAll(b => new BallotColumnValues(
             b.Heading,
             count,
             i => _sheet[_cells[i].Row, b.At],
             inRows ? ColumnSubject.Votes : ColumnSubject.Members
         ));
-        var across = _across.Select(a => new BallotColumn(
+        var across = _across.Select(a => new BallotColumnValues(
             a.Heading,
             count,
             i => _sheet[a.At, _cells[i].Column],
@@ -80,23 +80,19 @@ internal sealed class GridLayout
             _grid.Columns.Count <= MostListed && inRows ? $": {Writing.List(Names)}" : $", from \"{Names.First()}\" to \"{Names.Last()}\"";
         var list = new BallotList(_sheet, $"{layout}{listed}", count, i => _sheet.Rows[_cells[i].Row].Line)
         {
-            Columns = [.. beside, .. across, .. empty.Select(heading => new BallotColumn(heading, count, _ => ""))],
+            Columns = [.. beside, .. across, .. empty.Select(heading => new BallotColumnValues(heading, count, _ => ""))],
             Lines = below.Except(_shifted).Except(_across.Select(a => a.At)).Select(row => _sheet.Rows[row].Line),
             VoteOf = i => inRows ? _cells[i].Row : _cells[i].Column,
             Taken =
             {
-                [inRows ? BallotColumnRoles.Name : BallotColumnRoles.Vote] = new(
-                    "",
-                    count,
-                    i => _sheet[_grid.HeadingRow, _cells[i].Column]
-                ),
-                [BallotColumnRoles.Side] = new("", count, i => _sheet[_cells[i].Row, _cells[i].Column]),
+                [inRows ? KnownColumnRoles.Name : KnownColumnRoles.Vote] = new("", count, i => _sheet[_grid.HeadingRow, _cells[i].Column]),
+                [KnownColumnRoles.Side] = new("", count, i => _sheet[_cells[i].Row, _cells[i].Column]),
             },
         };
         if (!inRows && AreDated(Names) && !_across.Exists(a => IsDateRow(a.At)))
         {
             var days = Names.Distinct().ToDictionary(name => name, DateNormaliser.In);
-            list.Taken[BallotColumnRoles.Date] = new("", count, i => days[_sheet[_grid.HeadingRow, _cells[i].Column]]);
+            list.Taken[KnownColumnRoles.Date] = new("", count, i => days[_sheet[_grid.HeadingRow, _cells[i].Column]]);
         }
         list.Report("Left out", "row", "whose cells are shifted to the right", _shifted.Select(row => _sheet.Rows[row].Line));
         if (_grid.Decision is { } at)
@@ -139,7 +135,7 @@ internal sealed class GridLayout
             let heading = _sheet[_grid.HeadingRow, column]
             where
                 3 * block.Count() <= blocks.Max(other => other.Count())
-                || heading.Split(' ', '_').Any(word => BallotColumnRoles.IsHeadingOf(BallotColumnRoles.Result, word))
+                || heading.Split(' ', '_').Any(word => KnownColumnRoles.IsHeadingOf(KnownColumnRoles.Result, word))
             select heading;
     }
 
@@ -147,7 +143,7 @@ internal sealed class GridLayout
         NonPersonRowWords.In(label) is var words
         && (
             NonPersonRowWords.OnlyCount(words)
-            || words.Any(word => word is "position" or "recommendation" || BallotColumnRoles.IsHeadingOf(BallotColumnRoles.Result, word))
+            || words.Any(word => word is "position" or "recommendation" || KnownColumnRoles.IsHeadingOf(KnownColumnRoles.Result, word))
         );
 
     private bool HasOtherHeadings(int row) =>
@@ -164,7 +160,7 @@ internal sealed class GridLayout
     private bool IsDateRow(int row) =>
         Most(
             _grid.Columns.Select(column => _sheet[row, column]),
-            BallotColumnRoles.IsHeadingOf(BallotColumnRoles.Date, _grid.LabelOf(row)) ? DateNormaliser.IsDate : DateNormaliser.IsDay
+            KnownColumnRoles.IsHeadingOf(KnownColumnRoles.Date, _grid.LabelOf(row)) ? DateNormaliser.IsDate : DateNormaliser.IsDay
         );
 
     private IEnumerable<string> Cells(int column) => _grid.Rows.Select(row => _sheet[row, column]);
@@ -174,21 +170,21 @@ internal sealed class GridLayout
     {
         bool IsChosen(string role) =>
             _beside.Exists(b =>
-                BallotColumnRoles.KeyOf(b.Heading) == BallotColumnRoles.KeyOf(choices.Columns.GetValueOrDefault(role, "?").Split('+')[0])
-                && BallotColumnRoles.KeyOf(b.Heading).Length > 0
+                KnownColumnRoles.KeyOf(b.Heading) == KnownColumnRoles.KeyOf(choices.Columns.GetValueOrDefault(role, "?").Split('+')[0])
+                && KnownColumnRoles.KeyOf(b.Heading).Length > 0
             );
-        bool Has(params string[] roles) => _beside.Exists(b => Array.Exists(roles, role => BallotColumnRoles.IsHeadingOf(role, b.Heading)));
+        bool Has(params string[] roles) => _beside.Exists(b => Array.Exists(roles, role => KnownColumnRoles.IsHeadingOf(role, b.Heading)));
         bool HasFigures(IEnumerable<string> cells) => Most(cells, cell => cell.Any(char.IsAsciiDigit));
 
-        if (IsChosen(BallotColumnRoles.Name) != IsChosen(BallotColumnRoles.Vote))
-            return IsChosen(BallotColumnRoles.Vote);
+        if (IsChosen(KnownColumnRoles.Name) != IsChosen(KnownColumnRoles.Vote))
+            return IsChosen(KnownColumnRoles.Vote);
         if (
             _grid.Decision is not null
             || _beside.Exists(b =>
                 ColumnRoleAssigner.MayBeTheDate(b.Heading)
                 && Most(
                     Cells(b.At),
-                    BallotColumnRoles.IsHeadingOf(BallotColumnRoles.Date, b.Heading) ? DateNormaliser.IsDate : DateNormaliser.IsDay
+                    KnownColumnRoles.IsHeadingOf(KnownColumnRoles.Date, b.Heading) ? DateNormaliser.IsDate : DateNormaliser.IsDay
                 )
             )
         )
@@ -196,20 +192,20 @@ internal sealed class GridLayout
         if (
             AreDated(Names)
             || _across.Exists(a => ColumnRoleAssigner.MayBeTheDate(a.Heading) && IsDateRow(a.At))
-            || Has(BallotColumnRoles.Name, BallotColumnRoles.LastName, BallotColumnRoles.Group, BallotColumnRoles.MemberId)
+            || Has(KnownColumnRoles.Name, KnownColumnRoles.LastName, KnownColumnRoles.Group, KnownColumnRoles.MemberId)
         )
             return false;
         if (
             _beside.Exists(b =>
-                BallotColumnRoles.IsHeadingOf(BallotColumnRoles.Vote, b.Heading)
-                && BallotColumnRoles.KeyOf(b.Heading) is not ("id" or "title" or "titel" or "vote" or "division")
+                KnownColumnRoles.IsHeadingOf(KnownColumnRoles.Vote, b.Heading)
+                && KnownColumnRoles.KeyOf(b.Heading) is not ("id" or "title" or "titel" or "vote" or "division")
             )
         )
             return true;
         if (_beside.Count == 0)
-            return choices.Columns.ContainsKey(BallotColumnRoles.Vote) ? true : null;
+            return choices.Columns.ContainsKey(KnownColumnRoles.Vote) ? true : null;
         if (HasFigures(Names))
             return HasFigures(Cells(_beside[0].At)) ? null : false;
-        return Has(BallotColumnRoles.Vote, BallotColumnRoles.Result) || HasFigures(Cells(_beside[0].At)) ? true : null;
+        return Has(KnownColumnRoles.Vote, KnownColumnRoles.Result) || HasFigures(Cells(_beside[0].At)) ? true : null;
     }
 }

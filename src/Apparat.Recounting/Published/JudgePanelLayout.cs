@@ -5,8 +5,8 @@ internal static class JudgePanelLayout
 {
     public static BallotList? In(BallotList table)
     {
-        var places = Numbered(BallotColumnRoles.Name)
-            .Join(Numbered(BallotColumnRoles.Side), NumberOf, NumberOf, (name, side) => (Name: name, Side: side))
+        var places = Numbered(KnownColumnRoles.Name)
+            .Join(Numbered(KnownColumnRoles.Side), NumberOf, NumberOf, (name, side) => (Name: name, Side: side))
             .ToList();
         if (places.Count < 2 || places.DistinctBy(place => NumberOf(place.Name)).Count() < places.Count)
             return null;
@@ -22,21 +22,21 @@ internal static class JudgePanelLayout
             [
                 .. table
                     .Columns.Except(places.SelectMany(place => new[] { place.Name, place.Side }))
-                    .Select(c => new BallotColumn(c.Heading, count, i => c[i / size], ColumnSubject.Votes)),
+                    .Select(c => new BallotColumnValues(c.Heading, count, i => c[i / size], ColumnSubject.Votes)),
             ],
             VoteOf = i => i / size,
             Taken =
             {
-                [BallotColumnRoles.Name] = new("", count, i => places[i % size].Name[i / size]),
-                [BallotColumnRoles.Side] = new("", count, i => places[i % size].Side[i / size]),
+                [KnownColumnRoles.Name] = new("", count, i => places[i % size].Name[i / size]),
+                [KnownColumnRoles.Side] = new("", count, i => places[i % size].Side[i / size]),
             },
         };
 
-        IEnumerable<BallotColumn> Numbered(string role) =>
+        IEnumerable<BallotColumnValues> Numbered(string role) =>
             table.Columns.Where(c =>
-                NumberOf(c).Length > 0 && BallotColumnRoles.IsHeadingOf(role, string.Concat(c.Key.Where(char.IsLetter)))
+                NumberOf(c).Length > 0 && KnownColumnRoles.IsHeadingOf(role, string.Concat(c.Key.Where(char.IsLetter)))
             );
     }
 
-    private static string NumberOf(BallotColumn column) => string.Concat(column.Key.Where(char.IsAsciiDigit));
+    private static string NumberOf(BallotColumnValues column) => string.Concat(column.Key.Where(char.IsAsciiDigit));
 }

@@ -15,12 +15,12 @@ internal sealed class ListLayout(RawSheet sheet, VoteReadingOptions choices, Sid
 
     /// <summary>Whether each member has several rows. Its figures and codes are then no grid, unless the user names the votes.</summary>
     public bool RepeatsMembers =>
-        Who is { Sample: var names } && 2 * names.Distinct().Count() < names.Count && Chosen(BallotColumnRoles.Vote) is null;
+        Who is { Sample: var names } && 2 * names.Distinct().Count() < names.Count && Chosen(KnownColumnRoles.Vote) is null;
 
-    private BallotColumn? Who =>
-        Chosen(BallotColumnRoles.Name)
-        ?? new[] { BallotColumnRoles.Name, BallotColumnRoles.LastName, BallotColumnRoles.MemberId }
-            .SelectMany(role => BallotColumnRoles.Candidates(role, Table.Columns))
+    private BallotColumnValues? Who =>
+        Chosen(KnownColumnRoles.Name)
+        ?? new[] { KnownColumnRoles.Name, KnownColumnRoles.LastName, KnownColumnRoles.MemberId }
+            .SelectMany(role => KnownColumnRoles.Candidates(role, Table.Columns))
             .FirstOrDefault();
 
     /// <summary>Null unless a column names members, and one has sides.</summary>
@@ -28,23 +28,23 @@ internal sealed class ListLayout(RawSheet sheet, VoteReadingOptions choices, Sid
     {
         var who = Who;
         var withSides = Table.Columns.FindAll(c => c.IsMostly(words.IsSide));
-        var usual = BallotColumnRoles.Candidates(BallotColumnRoles.Side, Table.Columns).ToList();
+        var usual = KnownColumnRoles.Candidates(KnownColumnRoles.Side, Table.Columns).ToList();
         var others = withSides.FindAll(c =>
-            !BallotColumnRoles.IsKnown(c.Heading)
+            !KnownColumnRoles.IsKnown(c.Heading)
             || words.IsSide(c.Heading)
             || (withSides.Count == 1 && c.Sample.Exists(cell => VoteWords.IsCarried(cell) is null))
         );
         // A yes or no under "Decision" is more often the result than a side.
         var side =
-            Chosen(BallotColumnRoles.Side)
-            ?? usual.Find(c => withSides.Contains(c) && !BallotColumnRoles.IsHeadingOf(BallotColumnRoles.Result, c.Heading))
+            Chosen(KnownColumnRoles.Side)
+            ?? usual.Find(c => withSides.Contains(c) && !KnownColumnRoles.IsHeadingOf(KnownColumnRoles.Result, c.Heading))
             ?? usual.Find(c => withSides.Contains(c) || (who is not null && HasCodes(c)));
         // A grid has several columns of sides, and names each member or mover only now and then.
         var isGrid = others.Count > 1 && (side is null || others.Count > MostCodes || who?.Sample.Distinct().Count() == who?.Sample.Count);
-        if (Chosen(BallotColumnRoles.Side) is null && isGrid)
+        if (Chosen(KnownColumnRoles.Side) is null && isGrid)
             return null;
         if ((side ?? (others is [var only] ? only : null)) is { } found)
-            Table.Taken[BallotColumnRoles.Side] = found;
+            Table.Taken[KnownColumnRoles.Side] = found;
         else if (who is null || !HasMarks(who))
             return null;
         // Codes under "position" or "value" may be anything.
@@ -55,23 +55,23 @@ internal sealed class ListLayout(RawSheet sheet, VoteReadingOptions choices, Sid
         return Table;
     }
 
-    private static bool HasCodes(BallotColumn column) =>
-        column.Sample.Distinct().Count() <= MostCodes && column.IsMostly(cell => BallotColumn.IsCode(cell, LongestCode));
+    private static bool HasCodes(BallotColumnValues column) =>
+        column.Sample.Distinct().Count() <= MostCodes && column.IsMostly(cell => BallotColumnValues.IsCode(cell, LongestCode));
 
-    private BallotColumn? Chosen(string role) =>
+    private BallotColumnValues? Chosen(string role) =>
         choices.Columns.GetValueOrDefault(role) is { Length: > 0 } heading ? Table.Find(heading) : null;
 
     private BallotList Read()
     {
-        var headings = sheet.HeadingRow(h => BallotColumnRoles.IsKnown(h) || choices.Columns.ContainsValue(h));
+        var headings = sheet.HeadingRow(h => KnownColumnRoles.IsKnown(h) || choices.Columns.ContainsValue(h));
         var (columns, cells, isHeaded) = (sheet.ColumnsBelow(headings), sheet.Rows[headings].Cells, true);
         // That row is a ballot if it has a side above a column of sides, or a code that comes again below it.
-        var ballot = columns.Exists(c => BallotColumnRoles.IsHeadingOf(BallotColumnRoles.Name, c.Heading) && !c.Sample.Contains(c.Heading))
+        var ballot = columns.Exists(c => KnownColumnRoles.IsHeadingOf(KnownColumnRoles.Name, c.Heading) && !c.Sample.Contains(c.Heading))
             ? null
             : columns.Find(c =>
                 words.IsSide(c.Heading)
                     ? c.IsMostly(words.IsSide)
-                    : !cells.Any(BallotColumnRoles.IsKnown) && HasCodes(c) && c.Sample.Contains(c.Heading)
+                    : !cells.Any(KnownColumnRoles.IsKnown) && HasCodes(c) && c.Sample.Contains(c.Heading)
             );
         if (ballot is not null && Array.IndexOf(cells, ballot.Heading) is >= 0 and var at)
         {
@@ -93,7 +93,7 @@ internal sealed class ListLayout(RawSheet sheet, VoteReadingOptions choices, Sid
     }
 
     // A column for each side, with a 1 or an x in one of them.
-    private bool HasMarks(BallotColumn who)
+    private bool HasMarks(BallotColumnValues who)
     {
         var marked = Table.Columns.FindAll(c =>
             words.IsSide(c.Heading) && (c.Sample.Count == 0 || c.IsMostly(cell => IsMark(cell) is not null))
@@ -102,7 +102,7 @@ internal sealed class ListLayout(RawSheet sheet, VoteReadingOptions choices, Sid
             return false;
         // A row without a name has totals. Any other odd cell is asked about, as an unknown side.
         Table.Derive(
-            BallotColumnRoles.Side,
+            KnownColumnRoles.Side,
             row =>
                 who[row].Length == 0
                     ? ""
@@ -116,7 +116,7 @@ internal sealed class ListLayout(RawSheet sheet, VoteReadingOptions choices, Sid
 
         static bool? IsMark(string cell) =>
             cell is "x" or "X" ? true
-            : CellValueParser.YesOrNo(BallotColumn.Code(cell)) is { } said ? said == 1
+            : CellValueParser.YesOrNo(BallotColumnValues.Code(cell)) is { } said ? said == 1
             : CellValueParser.IsMissing(cell) ? false
             : null;
     }

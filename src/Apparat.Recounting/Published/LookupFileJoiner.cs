@@ -8,7 +8,7 @@ internal static class LookupFileJoiner
     /// <summary>Whether the other sheet has one row for nearly every ballot, so that its columns were added.</summary>
     public static bool Add(BallotList list, RawSheet other)
     {
-        var headings = other.HeadingRow(h => BallotColumnRoles.IsKnown(h) || list.Find(h) is not null);
+        var headings = other.HeadingRow(h => KnownColumnRoles.IsKnown(h) || list.Find(h) is not null);
         var theirs = other.ColumnsBelow(headings);
         var own = list.Columns.FindAll(c => c.Subject == ColumnSubject.Anything);
         var keys = own.Join(theirs, c => c.Key, c => c.Key, (a, b) => (Own: a, Theirs: b)).Where(k => k.Own.Key != "id").ToList();
@@ -18,7 +18,7 @@ internal static class LookupFileJoiner
             && own.Find(c =>
                 c.Key.Length > 2
                 && c.Key.EndsWith("id", StringComparison.Ordinal)
-                && BallotColumnRoles.KeyOf(Path.GetFileName(other.File.Name)).StartsWith(c.Key[..^2], StringComparison.Ordinal)
+                && KnownColumnRoles.KeyOf(Path.GetFileName(other.File.Name)).StartsWith(c.Key[..^2], StringComparison.Ordinal)
             )
                 is { } pointer
         )
@@ -33,17 +33,17 @@ internal static class LookupFileJoiner
         if (10L * found.Count(row => row >= 0) < 9L * list.Count)
             return false;
         var subject = keys.Exists(k =>
-            BallotColumnRoles.IsHeadingOf(BallotColumnRoles.MemberId, k.Own.Heading)
-            || BallotColumnRoles.IsHeadingOf(BallotColumnRoles.Name, k.Own.Key is [.. var who, 'i', 'd'] ? who : k.Own.Key)
+            KnownColumnRoles.IsHeadingOf(KnownColumnRoles.MemberId, k.Own.Heading)
+            || KnownColumnRoles.IsHeadingOf(KnownColumnRoles.Name, k.Own.Key is [.. var who, 'i', 'd'] ? who : k.Own.Key)
         )
             ? ColumnSubject.Members
             : ColumnSubject.Votes;
         list.Columns.AddRange(
             theirs
                 .Except(keys.Select(k => k.Theirs))
-                .Select(c => new BallotColumn(c.Heading, list.Count, row => found[row] < 0 ? "" : c[found[row]], subject))
+                .Select(c => new BallotColumnValues(c.Heading, list.Count, row => found[row] < 0 ? "" : c[found[row]], subject))
         );
-        list.Used.UnionWith(keys.Select(k => k.Own).Where(c => !BallotColumnRoles.IsKnown(c.Heading)));
+        list.Used.UnionWith(keys.Select(k => k.Own).Where(c => !KnownColumnRoles.IsKnown(c.Heading)));
         list.Reading.Add($"{other.Said} says more of the {(subject == ColumnSubject.Members ? "members" : "votes")}.");
         return true;
 
@@ -58,5 +58,5 @@ internal static class LookupFileJoiner
         && sheet.Rows[0].Cells.Intersect(ballots.Rows[0].Cells).Count() is > 0 and var shared
         && 2 * shared <= ballots.Width;
 
-    private static string Key(IEnumerable<string> cells) => string.Join('\n', cells.Select(BallotColumn.Code));
+    private static string Key(IEnumerable<string> cells) => string.Join('\n', cells.Select(BallotColumnValues.Code));
 }

@@ -58,14 +58,14 @@ internal static partial class NamesPerSideLayout
             [
                 .. table
                     .Columns.Except(sides)
-                    .Select(c => new BallotColumn(c.Heading, ballots.Count, i => c[ballots[i].Row], ColumnSubject.Votes)),
+                    .Select(c => new BallotColumnValues(c.Heading, ballots.Count, i => c[ballots[i].Row], ColumnSubject.Votes)),
             ],
             VoteOf = i => ballots[i].Row,
             Lines = table.Lines.Except(unnamed.Select(table.LineOf)),
             Taken =
             {
-                [BallotColumnRoles.Name] = new("", ballots.Count, i => ballots[i].Name),
-                [BallotColumnRoles.Side] = new("", ballots.Count, i => ballots[i].Side),
+                [KnownColumnRoles.Name] = new("", ballots.Count, i => ballots[i].Name),
+                [KnownColumnRoles.Side] = new("", ballots.Count, i => ballots[i].Side),
             },
         };
         list.Report("Left out", "vote", "with \"all\" or \"unanimous\" in place of names", unnamed.Order().Select(table.LineOf));
@@ -73,7 +73,7 @@ internal static partial class NamesPerSideLayout
     }
 
     /// <summary>The column that names those against, in a table that has no ballots.</summary>
-    public static BallotColumn? FindDissenters(BallotList table)
+    public static BallotColumnValues? FindDissenters(BallotList table)
     {
         var lists = table.Columns.FindAll(c => c.IsMostly(cell => cell.Any(char.IsLetter) && VoteWords.SideOf(cell) is null));
         return lists.Exists(c => HasWord(c, word => VoteWords.SideOf(word) == Side.For))
@@ -86,7 +86,7 @@ internal static partial class NamesPerSideLayout
                 )
             );
 
-        static bool HasWord(BallotColumn column, Func<string, bool> fits) => NonPersonRowWords.In(column.Heading).Any(fits);
+        static bool HasWord(BallotColumnValues column, Func<string, bool> fits) => NonPersonRowWords.In(column.Heading).Any(fits);
     }
 
     // "Councillors Roe and Lee (2)" has a title before the first name, and a total after the last.
@@ -100,7 +100,7 @@ internal static partial class NamesPerSideLayout
             .ToList();
         return string.Join(
             ' ',
-            words is [var title, [_, _, _, ..], ..] && BallotColumnRoles.IsHeadingOf(BallotColumnRoles.Name, title.TrimEnd('.', 's'))
+            words is [var title, [_, _, _, ..], ..] && KnownColumnRoles.IsHeadingOf(KnownColumnRoles.Name, title.TrimEnd('.', 's'))
                 ? words.Skip(1)
                 : words
         );

@@ -19,7 +19,7 @@ internal sealed class SideWords(VoteReadingOptions choices)
     public bool IsSide(string cell) => cell.Length is > 0 and < 40 && Of(cell).Side is not null and not Side.Unknown;
 
     /// <summary>All words of a column, the commonest first.</summary>
-    public List<SideWord> In(BallotColumn sides)
+    public List<SideWord> In(BallotColumnValues sides)
     {
         var words = sides
             .Values()
@@ -35,19 +35,23 @@ internal sealed class SideWords(VoteReadingOptions choices)
     }
 
     /// <summary>Takes 1 as for and 0 as against, if there is no other code, and "NA" shows that 0 is not for the absent.</summary>
-    public bool TakeOnesAndZeros(BallotColumn sides)
+    public bool TakeOnesAndZeros(BallotColumnValues sides)
     {
         var cells = sides.Values().Keys.Where(cell => cell.Length > 0).ToLookup(CellValueParser.IsMissing);
-        if (!choices.Sides.IsEmpty || !cells.Contains(true) || !cells[false].Select(BallotColumn.Code).ToHashSet().SetEquals(["0", "1"]))
+        if (
+            !choices.Sides.IsEmpty
+            || !cells.Contains(true)
+            || !cells[false].Select(BallotColumnValues.Code).ToHashSet().SetEquals(["0", "1"])
+        )
             return false;
         foreach (var cell in cells[false])
-            _known[cell] = new(cell, true, BallotColumn.Code(cell) == "1" ? Side.For : Side.Against);
+            _known[cell] = new(cell, true, BallotColumnValues.Code(cell) == "1" ? Side.For : Side.Against);
         return true;
     }
 
     public SideWord Of(string cell) =>
         _known.TryGetValue(cell, out var word) ? word
-        : choices.Sides.TryGetValue(cell, out var side) || choices.Sides.TryGetValue(BallotColumn.Code(cell), out side)
+        : choices.Sides.TryGetValue(cell, out var side) || choices.Sides.TryGetValue(BallotColumnValues.Code(cell), out side)
             ? _known[cell] = new(cell, true, side)
         : (cell == "?" ? Side.Unknown : VoteWords.SideOf(cell)) is { } usual ? _known[cell] = new(cell, true, usual)
         : _known[cell] = new(cell, IsNoBallot(cell), null);

@@ -19,15 +19,15 @@ internal sealed class UnusedColumnChecker(BallotList list, VoteReadingOptions ch
     public void Settle()
     {
         foreach (
-            var column in BallotColumnRoles
-                .Candidates(BallotColumnRoles.Result, Free(BallotColumnRoles.Result))
+            var column in KnownColumnRoles
+                .Candidates(KnownColumnRoles.Result, Free(KnownColumnRoles.Result))
                 .Where(c => c.Key.Contains("result") || c.Key.Contains("outcome"))
                 .ToList()
         )
             SettleResult(column);
         SettleRule();
-        if (Free(BallotColumnRoles.Weight).FirstOrDefault(MayHaveWeights) is { } weights)
-            Ask(BallotColumnRoles.Weight, weights, "how many votes each member has");
+        if (Free(KnownColumnRoles.Weight).FirstOrDefault(MayHaveWeights) is { } weights)
+            Ask(KnownColumnRoles.Weight, weights, "how many votes each member has");
         FindErrors();
     }
 
@@ -40,13 +40,13 @@ internal sealed class UnusedColumnChecker(BallotList list, VoteReadingOptions ch
 
     private bool IsOpen(string role) => !list.Taken.ContainsKey(role) && !choices.Columns.ContainsKey(role);
 
-    private IEnumerable<BallotColumn> Free(string role) =>
-        IsOpen(role) ? list.Unused.Where(column => BallotColumnRoles.Fits(role, column)) : [];
+    private IEnumerable<BallotColumnValues> Free(string role) =>
+        IsOpen(role) ? list.Unused.Where(column => KnownColumnRoles.Fits(role, column)) : [];
 
-    private void SettleResult(BallotColumn column)
+    private void SettleResult(BallotColumnValues column)
     {
         if (
-            !IsOpen(BallotColumnRoles.Result)
+            !IsOpen(KnownColumnRoles.Result)
             || column.Sample.Distinct().Where(cell => cell.Any(char.IsLetter)).ToList() is not [var first, ..] words
         )
             return;
@@ -57,7 +57,7 @@ internal sealed class UnusedColumnChecker(BallotList list, VoteReadingOptions ch
                 || word.Contains("veto", StringComparison.OrdinalIgnoreCase)
             )
         )
-            list.Taken[BallotColumnRoles.Result] = column;
+            list.Taken[KnownColumnRoles.Result] = column;
         else
             list.Notices.Add(
                 $"Left out: the column \"{column.Heading}\", because words such as {TableOmissions.Quote(first)} say neither carried nor lost."
@@ -67,8 +67,8 @@ internal sealed class UnusedColumnChecker(BallotList list, VoteReadingOptions ch
     private void SettleRule()
     {
         // A rule may also stand under "Vote type", which is part of the description.
-        var kinds = list.Columns.Where(column => IsOpen(BallotColumnRoles.Majority) && BallotColumnRoles.IsKindOfMotion(column));
-        foreach (var column in Free(BallotColumnRoles.Majority).Union(kinds).Where(column => column.Sample.Exists(IsLikeARule)).ToList())
+        var kinds = list.Columns.Where(column => IsOpen(KnownColumnRoles.Majority) && KnownColumnRoles.IsKindOfMotion(column));
+        foreach (var column in Free(KnownColumnRoles.Majority).Union(kinds).Where(column => column.Sample.Exists(IsLikeARule)).ToList())
         {
             // Where the user has given a rule for all votes, it answers the question.
             if (
@@ -76,24 +76,24 @@ internal sealed class UnusedColumnChecker(BallotList list, VoteReadingOptions ch
                 && choices.Rules.All(rule => !column.Sample.Contains(rule.Words, StringComparer.OrdinalIgnoreCase))
             )
                 continue;
-            if (BallotColumnRoles.IsHeadingOf(BallotColumnRoles.Majority, column.Heading))
-                list.Taken.TryAdd(BallotColumnRoles.Majority, column);
+            if (KnownColumnRoles.IsHeadingOf(KnownColumnRoles.Majority, column.Heading))
+                list.Taken.TryAdd(KnownColumnRoles.Majority, column);
             else if (
                 column.IsMostly(cell =>
                     IsLikeARule(cell) || cell.ToLowerInvariant() is "simple" or "majority" or "ordinary" or "ordinary resolution"
                 )
             )
-                Ask(BallotColumnRoles.Majority, column, "what each motion needed");
+                Ask(KnownColumnRoles.Majority, column, "what each motion needed");
         }
     }
 
     // The total of a vote is the same for all its members, while a weight stays with its member.
-    private bool MayHaveWeights(BallotColumn column)
+    private bool MayHaveWeights(BallotColumnValues column)
     {
         if (
-            !BallotColumnRoles.MayBeOfWeights(column.Heading)
+            !KnownColumnRoles.MayBeOfWeights(column.Heading)
             || !column.IsMostly(cell => BallotGrid.Figure(cell) is not null)
-            || list.Taken.GetValueOrDefault(BallotColumnRoles.Name) is not { } name
+            || list.Taken.GetValueOrDefault(KnownColumnRoles.Name) is not { } name
         )
             return false;
         var pairs = Enumerable.Range(0, Math.Min(list.Count, RowsCompared)).Select(row => (Name: name[row], Cell: column[row])).ToHashSet();
@@ -105,21 +105,17 @@ internal sealed class UnusedColumnChecker(BallotList list, VoteReadingOptions ch
         // In a grid, a member all of whose formulas have failed looks like no member.
         if (
             list.VoteOf is not null
-            && list.Unused.FirstOrDefault(c => !BallotColumnRoles.IsKnown(c.Heading) && c.IsMostly(CellError.Is)) is { } failed
+            && list.Unused.FirstOrDefault(c => !KnownColumnRoles.IsKnown(c.Heading) && c.IsMostly(CellError.Is)) is { } failed
         )
             Refuse(failed, $" If that column has no ballots, add:{VoteReadingOptions.Typed("column", $"note={failed.Heading}")}");
         foreach (
-            var role in new[]
-            {
-                BallotColumnRoles.Name,
-                BallotColumnRoles.Group,
-                BallotColumnRoles.AppointedBy,
-                BallotColumnRoles.Body,
-            }.Where(list.Taken.ContainsKey)
+            var role in new[] { KnownColumnRoles.Name, KnownColumnRoles.Group, KnownColumnRoles.AppointedBy, KnownColumnRoles.Body }.Where(
+                list.Taken.ContainsKey
+            )
         )
             Refuse(list.Taken[role], "");
 
-        void Refuse(BallotColumn column, string otherRepair)
+        void Refuse(BallotColumnValues column, string otherRepair)
         {
             if (
                 Enumerable
@@ -135,6 +131,6 @@ internal sealed class UnusedColumnChecker(BallotList list, VoteReadingOptions ch
         }
     }
 
-    private void Ask(string role, BallotColumn column, string what) =>
+    private void Ask(string role, BallotColumnValues column, string what) =>
         list.Question ??= ($"Does \"{column.Heading}\" say {what}?", VoteReadingOptions.ColumnOrNone(role, column.Heading));
 }

@@ -50,12 +50,12 @@ internal sealed class VoteFilesImporter(RecountFileLoader folder, VoteReadingOpt
     /// <exception cref="VoteChoiceException">A choice does not fit the files.</exception>
     public VotingRecord? Read(Scenario? scenario)
     {
-        folder.WeightHeading = _choices.Columns.GetValueOrDefault(BallotColumnRoles.Weight);
+        folder.WeightHeading = _choices.Columns.GetValueOrDefault(KnownColumnRoles.Weight);
         var isOfMembers =
             folder.WeightHeading is [_, ..] weights
             && folder.Files.Any(file => file.Is(RecountFileLoader.Members) && HasOwnForm(file))
             && folder.HasColumns(RecountFileLoader.Members, weights);
-        _choices = isOfMembers ? _choices.WithoutColumn(BallotColumnRoles.Weight) : _choices;
+        _choices = isOfMembers ? _choices.WithoutColumn(KnownColumnRoles.Weight) : _choices;
         if (_choices.Columns.IsEmpty && folder.HasColumns(RecountFileLoader.Ballots, "vote", "name", "side"))
             return VoteReader.Read(folder, scenario, _choices) is { } own
                 ? own with
@@ -79,7 +79,7 @@ internal sealed class VoteFilesImporter(RecountFileLoader folder, VoteReadingOpt
         // Of several tables with the same headings, each tells of a part only.
         var passedOver = sheets
             .Except([list.Sheet, .. list.Sheet.Parts])
-            .GroupBy(sheet => string.Join('\n', sheet.Rows[sheet.HeadingRow(BallotColumnRoles.IsKnown)].Cells))
+            .GroupBy(sheet => string.Join('\n', sheet.Rows[sheet.HeadingRow(KnownColumnRoles.IsKnown)].Cells))
             .Where(same => same.Count() > 1 || !LookupFileJoiner.Add(list, same.First()))
             .SelectMany(same => same)
             .ToList();
@@ -134,7 +134,10 @@ internal sealed class VoteFilesImporter(RecountFileLoader folder, VoteReadingOpt
         {
             list.Report("Read although hidden", "row", $"of {sheet.Said}", sheet.Look.HiddenLines.Order());
             list.Report("Read although crossed out", "cell", $"of {sheet.Said}", sheet.Look.CrossedOut.Select(cell => cell.Line).Order());
-            if (sheet.Look.HiddenColumns.Where(at => at < sheet.Width).Select(at => BallotColumn.Named("", at)).ToList() is [_, ..] hidden)
+            if (
+                sheet.Look.HiddenColumns.Where(at => at < sheet.Width).Select(at => BallotColumnValues.Named("", at)).ToList()
+                is [_, ..] hidden
+            )
                 list.Notices.Add($"Read although hidden: {TableOmissions.Some(hidden)} of {sheet.Said}.");
         }
         if (folder.HiddenSheets.Count > 0)
@@ -171,14 +174,14 @@ internal sealed class VoteFilesImporter(RecountFileLoader folder, VoteReadingOpt
             : Writing.List(all, conjunction);
 
     // Names are many and have letters, while sides are few.
-    private static string Choose(string role, IEnumerable<BallotColumn> columns) =>
+    private static string Choose(string role, IEnumerable<BallotColumnValues> columns) =>
         "Add the right one, such as:"
         + string.Concat(
             columns
                 .Where(c => c.Sample.Count > 0)
-                .OrderByDescending(c => (BallotColumnRoles.IsHeadingOf(role, c.Heading), BallotColumnRoles.Fits(role, c)))
+                .OrderByDescending(c => (KnownColumnRoles.IsHeadingOf(role, c.Heading), KnownColumnRoles.Fits(role, c)))
                 .ThenBy(c =>
-                    role == BallotColumnRoles.Name
+                    role == KnownColumnRoles.Name
                         ? -c.Sample.Distinct().Count(cell => cell.Any(char.IsLetter))
                         : c.Sample.Distinct().Skip(2).Count()
                 )
@@ -264,10 +267,10 @@ internal sealed class VoteFilesImporter(RecountFileLoader folder, VoteReadingOpt
         BallotList? Together(List<BallotList> lists) =>
             lists[0].VoteOf is null ? Layout(RawSheet.Stacked(lists)) : BallotGridMerger.Of(lists);
         bool TakesSides(BallotList list) =>
-            list.Taken.GetValueOrDefault(BallotColumnRoles.Side)?.Sample.Exists(cell => _words.Of(cell).Side is Side.For) ?? true;
+            list.Taken.GetValueOrDefault(KnownColumnRoles.Side)?.Sample.Exists(cell => _words.Of(cell).Side is Side.For) ?? true;
         // Files that were typed one by one differ in capitals, plurals and empty columns.
         static string KindOf(BallotList list) =>
-            string.Join('\n', list.Headings.Select(heading => BallotColumnRoles.KeyOf(heading).TrimEnd('s'))).TrimEnd();
+            string.Join('\n', list.Headings.Select(heading => KnownColumnRoles.KeyOf(heading).TrimEnd('s'))).TrimEnd();
     }
 
     private void AskForLayout(RawSheet sheet)
@@ -283,7 +286,7 @@ internal sealed class VoteFilesImporter(RecountFileLoader folder, VoteReadingOpt
             grid is null
                 ? (
                     "Apparat finds no ballots here. It needs a row for each ballot, or a grid of votes and members.",
-                    $"Explain unusual words for sides, as in --side \"affirm=for,reverse=against\", or name their column. If they are figures, such as rates, also name the decided one with --column result=HEADING. {Choose(BallotColumnRoles.Side, rows.Table.Columns)}"
+                    $"Explain unusual words for sides, as in --side \"affirm=for,reverse=against\", or name their column. If they are figures, such as rates, also name the decided one with --column result=HEADING. {Choose(KnownColumnRoles.Side, rows.Table.Columns)}"
                 )
             : new GridLayout(grid).Headings.FirstOrDefault() is { } first
                 ? (
@@ -331,16 +334,16 @@ internal sealed class VoteFilesImporter(RecountFileLoader folder, VoteReadingOpt
     private bool IsSettled(BallotList list)
     {
         var (sheet, headings) = (list.Sheet, list.Sheet.Rows[0].Line);
-        var hasNoMembers = list.IsGuess && (list.VoteOf is not null || !list.Taken.ContainsKey(BallotColumnRoles.Name));
+        var hasNoMembers = list.IsGuess && (list.VoteOf is not null || !list.Taken.ContainsKey(KnownColumnRoles.Name));
         if (hasNoMembers && NamesOnlyDissenters(list))
             return false;
         if (
             list.Taken.Any(t =>
-                t is { Key: BallotColumnRoles.Name or BallotColumnRoles.Vote, Value.Heading: "" } && t.Value.IsMostly(_words.IsSide)
+                t is { Key: KnownColumnRoles.Name or KnownColumnRoles.Vote, Value.Heading: "" } && t.Value.IsMostly(_words.IsSide)
             )
         )
             return Ask(sheet, headings, "This grid has no row of headings.", "Add a first row that names the members or the votes.");
-        foreach (var (role, what) in new[] { (BallotColumnRoles.Name, "names the members"), (BallotColumnRoles.Side, "has the sides") })
+        foreach (var (role, what) in new[] { (KnownColumnRoles.Name, "names the members"), (KnownColumnRoles.Side, "has the sides") })
         {
             if (!list.Taken.ContainsKey(role))
                 return Ask(
@@ -359,8 +362,8 @@ internal sealed class VoteFilesImporter(RecountFileLoader folder, VoteReadingOpt
             && sheet.Rows.TakeLast(list.Count).FirstOrDefault(r => r.Cells.Skip(width).Any(c => c.Length > 0)) is (> 0 and var line, _)
         )
             return Ask(sheet, line, "This row has more cells than the table has columns.", "Put text that contains a comma in quotes.");
-        var sides = list.Taken[BallotColumnRoles.Side];
-        if (sides.IsMostly(cell => BallotColumn.Code(cell) is "0" or "1") && _words.TakeOnesAndZeros(sides))
+        var sides = list.Taken[KnownColumnRoles.Side];
+        if (sides.IsMostly(cell => BallotColumnValues.Code(cell) is "0" or "1") && _words.TakeOnesAndZeros(sides))
             list.Notices.Add("Apparat takes 1 as for, and 0 as against. If that is wrong, add --side \"1=against,0=for\".");
         Words.AddRange(_words.In(sides));
         if (Words.FindAll(word => !word.IsKnown).ConvertAll(word => word.Text) is not [var open, ..] unknown)
@@ -370,7 +373,7 @@ internal sealed class VoteFilesImporter(RecountFileLoader folder, VoteReadingOpt
             return Ask(
                 sheet,
                 list.LineOf(first),
-                $"The cell with the side of {list.Taken[BallotColumnRoles.Name][first]} has {CellError.Describe(open)}.",
+                $"The cell with the side of {list.Taken[KnownColumnRoles.Name][first]} has {CellError.Describe(open)}.",
                 $"{CellError.Repair} To count such sides as unknown, add:{VoteReadingOptions.Typed("side", $"{open}=unknown")}"
             );
         return Ask(
@@ -384,7 +387,7 @@ internal sealed class VoteFilesImporter(RecountFileLoader folder, VoteReadingOpt
                 ),
             "Add this, with for, against, abstain, absent or none in place of unknown:"
                 + string.Concat(
-                    unknown.Take(MostListed).Select(word => VoteReadingOptions.Typed("side", $"{BallotColumn.Code(word)}=unknown"))
+                    unknown.Take(MostListed).Select(word => VoteReadingOptions.Typed("side", $"{BallotColumnValues.Code(word)}=unknown"))
                 )
         );
     }
@@ -408,7 +411,7 @@ internal sealed class VoteFilesImporter(RecountFileLoader folder, VoteReadingOpt
         foreach (var line in list.Reading)
             yield return line;
         yield return $"That gives {Writing.Count(record.Votes.Length, "vote")} of {Writing.Count(record.Memberships.DistinctBy(m => m.Member).Count(), "member")}.";
-        var roles = BallotColumnRoles.Chosen.Where(role => list.Taken.GetValueOrDefault(role) is { Heading.Length: > 0 }).ToList();
+        var roles = KnownColumnRoles.Chosen.Where(role => list.Taken.GetValueOrDefault(role) is { Heading.Length: > 0 }).ToList();
         if (roles.Count > 0)
             yield return $"Columns: {string.Join(", ", roles.Select(role => $"{role} is \"{list.Taken[role].Heading}\""))}.";
         var sides = Words

@@ -16,7 +16,7 @@ internal sealed class VoteRowGrouper
     {
         _rows = rows;
         _members = Numbered(i => member(rows[i]));
-        var (vote, body) = (list.Taken.GetValueOrDefault(BallotColumnRoles.Vote), list.Taken.GetValueOrDefault(BallotColumnRoles.Body));
+        var (vote, body) = (list.Taken.GetValueOrDefault(KnownColumnRoles.Vote), list.Taken.GetValueOrDefault(KnownColumnRoles.Body));
         var (keys, above) = (new Dictionary<string, string>(), (Title: "", Day: ""));
         Votes = list.VoteOf is { } known
             ? Numbered(i => (known(rows[i]), body?[rows[i]]))
@@ -24,13 +24,13 @@ internal sealed class VoteRowGrouper
         Repeats = FindRepeats();
         if (list.VoteOf is not null)
             return;
-        var ofMembers = new[] { BallotColumnRoles.Name, BallotColumnRoles.Side, BallotColumnRoles.MemberId, BallotColumnRoles.Group }
+        var ofMembers = new[] { KnownColumnRoles.Name, KnownColumnRoles.Side, KnownColumnRoles.MemberId, KnownColumnRoles.Group }
             .Select(list.Taken.GetValueOrDefault)
-            .OfType<BallotColumn>()
+            .OfType<BallotColumnValues>()
             .SelectMany(c => c.Parts.Append(c));
         // Two files may have the same vote. The sheets of a workbook without dates are mostly its meetings or years.
         var mayOverlap =
-            list.Sheet.Parts is [var part, ..] && (part.File != list.Sheet.File || list.Taken.ContainsKey(BallotColumnRoles.Date));
+            list.Sheet.Parts is [var part, ..] && (part.File != list.Sheet.File || list.Taken.ContainsKey(KnownColumnRoles.Date));
         var columns = list.Columns.Skip(mayOverlap ? 1 : 0).Except(ofMembers).Where(c => c.Subject != ColumnSubject.Members).ToList();
         while (Repeats.Select(r => Votes[r.Again]).ToHashSet() is { Count: > 0 } mixed && Parting(columns, mixed) is { } column)
         {
@@ -45,7 +45,10 @@ internal sealed class VoteRowGrouper
         {
             var title = vote?[row] ?? "";
             if (title.Length > 0 || day(row) != above.Day)
-                above = (keys.TryGetValue(title, out var key) ? key : keys[title] = VoteReader.KeyOf(BallotColumn.Code(title)), day(row));
+                above = (
+                    keys.TryGetValue(title, out var key) ? key : keys[title] = VoteReader.KeyOf(BallotColumnValues.Code(title)),
+                    day(row)
+                );
             return above.Title;
         }
     }
@@ -54,7 +57,7 @@ internal sealed class VoteRowGrouper
     public int[] Votes { get; private set; }
 
     /// <summary>The columns that were needed beside title, day and body.</summary>
-    public List<BallotColumn> Further { get; } = [];
+    public List<BallotColumnValues> Further { get; } = [];
 
     /// <summary>The ballots of members who have an earlier one in the same vote, as places in <see cref="Votes"/>.</summary>
     public List<(int First, int Again)> Repeats { get; private set; }
@@ -92,7 +95,7 @@ internal sealed class VoteRowGrouper
     }
 
     // A column of the vote parts the repeated ballots without making more votes than they show. A column of the row or the member makes more.
-    private BallotColumn? Parting(List<BallotColumn> columns, HashSet<int> mixed)
+    private BallotColumnValues? Parting(List<BallotColumnValues> columns, HashSet<int> mixed)
     {
         var ballots = Enumerable.Range(0, _rows.Length).Where(i => mixed.Contains(Votes[i])).ToList();
         var before = Count(_ => "");

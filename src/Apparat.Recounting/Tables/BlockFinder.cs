@@ -125,12 +125,12 @@ internal sealed class BlockFinder(RawSheet sheet, Func<string, string?> roleOf)
             foreach (var at in groups)
                 yield return new(
                     sheet,
-                    [ColumnAt(at, "Name") with { Role = BallotColumnRoles.Name }],
+                    [ColumnAt(at, "Name") with { Role = KnownColumnRoles.Name }],
                     rows.FindAll(row => sheet[row, at].Length > 0)
                 )
                 {
                     Title = headings[at],
-                    Label = BallotColumn.Letters(at),
+                    Label = BallotColumnValues.Letters(at),
                 };
             yield break;
         }
@@ -146,7 +146,7 @@ internal sealed class BlockFinder(RawSheet sheet, Func<string, string?> roleOf)
             yield return new(sheet, columns, rows.FindAll(row => places.Exists(at => sheet[row, at].Length > 0)))
             {
                 Title = starts.Count > 1 ? TitleBeside(headingRow, places) : title,
-                Label = starts.Count > 1 ? BallotColumn.Letters(from) : "",
+                Label = starts.Count > 1 ? BallotColumnValues.Letters(from) : "",
                 OverlongLines = headingRow == NoHeadings ? [] : Overlong(rows, sheet.Rows[headingRow].Cells.Length),
             };
         }
@@ -186,7 +186,12 @@ internal sealed class BlockFinder(RawSheet sheet, Func<string, string?> roleOf)
     }
 
     private PeopleColumn ColumnAt(int at, string heading) =>
-        new(at, BallotColumn.Named(heading, at), RoleOf(BallotColumn.Named(heading, at)), sheet.Look.HiddenColumns.Contains(at));
+        new(
+            at,
+            BallotColumnValues.Named(heading, at),
+            RoleOf(BallotColumnValues.Named(heading, at)),
+            sheet.Look.HiddenColumns.Contains(at)
+        );
 
     private HashSet<int> Overlong(List<int> rows, int width) =>
         [
@@ -224,7 +229,7 @@ internal sealed class BlockFinder(RawSheet sheet, Func<string, string?> roleOf)
     private List<int> StartsSideBySide(List<string> headings, List<int> rows)
     {
         var keys = headings.ConvertAll(heading =>
-            BallotColumnRoles.KeyOf(heading is [.. var stem, '.' or '_' or ' ', >= '1' and <= '9'] ? stem : heading)
+            KnownColumnRoles.KeyOf(heading is [.. var stem, '.' or '_' or ' ', >= '1' and <= '9'] ? stem : heading)
         );
         foreach (var same in keys.Index().GroupBy(key => key.Item, key => key.Index).Where(same => same.Count() > 1))
         {
@@ -240,7 +245,7 @@ internal sealed class BlockFinder(RawSheet sheet, Func<string, string?> roleOf)
                 return [0, .. names.Zip(names.Skip(1), (before, at) => at - SameBefore(before, at))];
         }
         // Or they have other words for the same two things.
-        var named = Between(0, headings.Count - 1).Where(at => RoleOf(headings[at]) == BallotColumnRoles.Name).ToList();
+        var named = Between(0, headings.Count - 1).Where(at => RoleOf(headings[at]) == KnownColumnRoles.Name).ToList();
         var areAlike = named.Select(at => RoleOf(headings[at + 1])).Distinct().ToList() is [{ } next] && !TableBlock.IsOfNames(next);
         return areAlike && named.TrueForAll(HasNames) ? [0, .. named.Skip(1)] : [0];
 

@@ -94,7 +94,7 @@ internal sealed class PeopleTable
         );
 
     /// <param name="file">A workbook, or text with any separator.</param>
-    /// <param name="roleOf">What the column under a heading is for; null if it is not known. Names have their <see cref="BallotColumnRoles"/>.</param>
+    /// <param name="roleOf">What the column under a heading is for; null if it is not known. Names have their <see cref="KnownColumnRoles"/>.</param>
     /// <param name="choices">The answers to earlier questions.</param>
     /// <param name="cancel">Ends the reading.</param>
     public static PeopleTable Read(
@@ -107,7 +107,7 @@ internal sealed class PeopleTable
     /// <summary>Whether the user means this heading. "Online + In person" means two.</summary>
     public static bool IsChosen(string heading, string chosen) =>
         heading == chosen
-        || (BallotColumnRoles.KeyOf(heading) is [_, ..] key && chosen.Split(" + ").Any(part => BallotColumnRoles.KeyOf(part) == key));
+        || (KnownColumnRoles.KeyOf(heading) is [_, ..] key && chosen.Split(" + ").Any(part => KnownColumnRoles.KeyOf(part) == key));
 
     public static void ThrowFirstError(Diagnostics diagnostics)
     {
@@ -230,5 +230,5 @@ internal sealed class PeopleTable
     private IEnumerable<string> Filled(PeopleColumn column) => Rows.Select(row => row[column]).Where(cell => cell.Length > 0);
 
     private string ByLetter(PeopleColumn column) =>
-        BallotColumn.Named("", _blocks.First(block => block.Places.ContainsKey(column.Index)).Places[column.Index]);
+        BallotColumnValues.Named("", _blocks.First(block => block.Places.ContainsKey(column.Index)).Places[column.Index]);
 }

@@ -26,7 +26,7 @@ internal sealed class PeopleTableReader(Func<string, string?> roleOf, TableReadi
         if (sheets.Sum(sheet => sheet.LinesAbove) is > 0 and var above)
             _account.LeaveOut($"{Writing.Count(above, "line")} above the headings");
         foreach (var sheet in sheets.Where(sheet => sheet.ColumnsOfSums.Count > 0))
-            _account.LeaveOut($"columns {Writing.List(sheet.ColumnsOfSums.Select(BallotColumn.Letters))} (sums)");
+            _account.LeaveOut($"columns {Writing.List(sheet.ColumnsOfSums.Select(BallotColumnValues.Letters))} (sums)");
         var (blocks, columns) = (sheets.SelectMany(sheet => sheet.Blocks).ToList(), new List<PeopleColumn>());
         blocks.ForEach(block => block.AlignWith(columns));
         folder.Admits(file, 0, (long)columns.Count * sheets.Sum(sheet => sheet.Sheet.Rows.Count));
@@ -71,7 +71,7 @@ internal sealed class PeopleTableReader(Func<string, string?> roleOf, TableReadi
                 return role;
         }
         var usual = roleOf(heading);
-        var isReplaced = usual is not null && choices.Columns.ContainsKey(TableBlock.IsOfNames(usual) ? BallotColumnRoles.Name : usual);
+        var isReplaced = usual is not null && choices.Columns.ContainsKey(TableBlock.IsOfNames(usual) ? KnownColumnRoles.Name : usual);
         return isReplaced ? null : usual;
     }
 

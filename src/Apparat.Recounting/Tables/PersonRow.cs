@@ -43,8 +43,8 @@ internal sealed class PersonRow(TableBlock block, int line, string[] cells)
     /// <summary>Such as "B7".</summary>
     public string AddressOf(PeopleColumn column) =>
         block.Sheet.IsTurned
-            ? $"in column {BallotColumn.Letters(line - 1)}"
-            : Invariant($"{BallotColumn.Letters(block.Places[column.Index])}{line}");
+            ? $"in column {BallotColumnValues.Letters(line - 1)}"
+            : Invariant($"{BallotColumnValues.Letters(block.Places[column.Index])}{line}");
 
     /// <summary>The line in which a cell begins. Rows that share a merged cell have the same.</summary>
     public int FirstLineOf(PeopleColumn? column) =>

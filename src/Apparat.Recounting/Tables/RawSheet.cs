@@ -118,12 +118,12 @@ internal sealed record RawSheet(TableInputFile File, string Name, List<(int Line
             );
 
     /// <summary>Each column below a row. If that row has no headings, they are named by their letters.</summary>
-    public List<BallotColumn> ColumnsBelow(int headings, bool isHeaded = true) =>
+    public List<BallotColumnValues> ColumnsBelow(int headings, bool isHeaded = true) =>
         [
             .. Enumerable
                 .Range(0, Width)
-                .Select(at => new BallotColumn(
-                    BallotColumn.Named(isHeaded ? this[headings, at] : "", at),
+                .Select(at => new BallotColumnValues(
+                    BallotColumnValues.Named(isHeaded ? this[headings, at] : "", at),
                     Rows.Count - headings - 1,
                     row => this[headings + 1 + row, at]
                 ))
@@ -139,5 +139,5 @@ internal sealed record RawSheet(TableInputFile File, string Name, List<(int Line
         rows is [(_, [var first, _, ..] headings), _, _, ..]
         && rows.Skip(1).All(row => row.Cells.Length == headings.Length + 1 && row.Cells[^1].Length > 0)
         && rows.Skip(1).DistinctBy(row => row.Cells[0]).Count() == rows.Count - 1
-        && (!BallotColumnRoles.IsKnown(first) || rows[1].Cells[0] == "1");
+        && (!KnownColumnRoles.IsKnown(first) || rows[1].Cells[0] == "1");
 }

@@ -22,7 +22,7 @@ internal sealed class RowClassifier
     private readonly HashSet<int> _names;
     private readonly List<PersonRow> _peers;
     private readonly List<PersonRow> _people = [];
-    private readonly Shape _rareShapes;
+    private readonly RowLabelTraits _rareShapes;
     private readonly int _fewestDetails;
     private readonly int _lastWithDetails;
     private readonly int _afterLastGap;
@@ -40,15 +40,15 @@ internal sealed class RowClassifier
         if (_peers.Count == 0)
             _peers.AddRange(named.Take(RowsSampled));
         var shapes = _peers.ConvertAll(ShapeOf);
-        _rareShapes = Enum.GetValues<Shape>()
+        _rareShapes = Enum.GetValues<RowLabelTraits>()
             .Where(shape => 4 * shapes.Count(other => other.HasFlag(shape)) <= shapes.Count)
-            .Aggregate(Shape.None, (all, shape) => all | shape);
+            .Aggregate(RowLabelTraits.None, (all, shape) => all | shape);
         _fewestDetails = _peers.Select(row => Details(row).Count()).DefaultIfEmpty().Min();
         _lastWithDetails = rows.FindLastIndex(row => Details(row).Any());
     }
 
     [Flags]
-    private enum Shape
+    private enum RowLabelTraits
     {
         None = 0,
         OneWord = 1,
@@ -64,7 +64,7 @@ internal sealed class RowClassifier
         Thing = 1024,
     }
 
-    private bool OpensWithAThing => !Details(_rows[0]).Any() && ShapeOf(_rows[0]).HasFlag(Shape.Thing);
+    private bool OpensWithAThing => !Details(_rows[0]).Any() && ShapeOf(_rows[0]).HasFlag(RowLabelTraits.Thing);
 
     /// <summary>The kind of each row, in their order.</summary>
     public IEnumerable<RowKind> Kinds()
@@ -96,23 +96,26 @@ internal sealed class RowClassifier
 
     private static bool IsFigure(string cell) => cell == CellError.NotCalculated || cell is [>= '0' and <= '9' or '=', ..];
 
-    private static Shape ShapeOf(PersonRow row)
+    private static RowLabelTraits ShapeOf(PersonRow row)
     {
         var name = row.Label.Split(" (")[0];
         var words = name.Split(' ');
-        return If(words.Length == 1, Shape.OneWord)
-            | If(name.Any(char.IsUpper) && !name.Any(char.IsLower), Shape.Capitals)
-            | If(name.Any(char.IsDigit), Shape.Digits)
-            | If(words is [[>= 'A' and <= 'Z', ..], .., [>= 'a' and <= 'z', ..]], Shape.EndsInSmallLetters)
-            | If(name.Contains(':'), Shape.Colon)
-            | If(name is ['-' or '=' or '[' or '—' or '#', ..] or ['*', '*', ..], Shape.Ornament)
-            | If(row.IsBold, Shape.Bold)
-            | If(row.Block.Columns.Exists(column => row.Block.Sheet.Look.MergedAcross.Contains((row.Line, column.Index))), Shape.Merged)
-            | If(NonPersonRowWords.IsGroup(row.Label), Shape.Group)
-            | If(NonPersonRowWords.MayBeAThing(NonPersonRowWords.In(name)), Shape.Thing)
-            | If(NonPersonRowWords.IsRemark(row.Label), Shape.Remark);
+        return If(words.Length == 1, RowLabelTraits.OneWord)
+            | If(name.Any(char.IsUpper) && !name.Any(char.IsLower), RowLabelTraits.Capitals)
+            | If(name.Any(char.IsDigit), RowLabelTraits.Digits)
+            | If(words is [[>= 'A' and <= 'Z', ..], .., [>= 'a' and <= 'z', ..]], RowLabelTraits.EndsInSmallLetters)
+            | If(name.Contains(':'), RowLabelTraits.Colon)
+            | If(name is ['-' or '=' or '[' or '—' or '#', ..] or ['*', '*', ..], RowLabelTraits.Ornament)
+            | If(row.IsBold, RowLabelTraits.Bold)
+            | If(
+                row.Block.Columns.Exists(column => row.Block.Sheet.Look.MergedAcross.Contains((row.Line, column.Index))),
+                RowLabelTraits.Merged
+            )
+            | If(NonPersonRowWords.IsGroup(row.Label), RowLabelTraits.Group)
+            | If(NonPersonRowWords.MayBeAThing(NonPersonRowWords.In(name)), RowLabelTraits.Thing)
+            | If(NonPersonRowWords.IsRemark(row.Label), RowLabelTraits.Remark);
 
-        static Shape If(bool holds, Shape shape) => holds ? shape : Shape.None;
+        static RowLabelTraits If(bool holds, RowLabelTraits shape) => holds ? shape : RowLabelTraits.None;
     }
 
     private IEnumerable<string> Details(PersonRow row) => row.Cells.Where((cell, at) => cell.Length > 0 && !_names.Contains(at));
@@ -130,29 +133,29 @@ internal sealed class RowClassifier
             return RowKind.Person;
         if (row.Name.Length == 0 && words is [])
             return IsNearTheEnd(at) && AddsUp(row, _people) ? RowKind.Sum : RowKind.Person;
-        if (NonPersonRowWords.OnlyCount(words) && (NonPersonRowWords.MentionsASum(words) || odd.HasFlag(Shape.Digits)))
+        if (NonPersonRowWords.OnlyCount(words) && (NonPersonRowWords.MentionsASum(words) || odd.HasFlag(RowLabelTraits.Digits)))
             return RowKind.Sum;
-        if (text.EndsWith(':') || odd.HasFlag(Shape.Ornament))
+        if (text.EndsWith(':') || odd.HasFlag(RowLabelTraits.Ornament))
             return RowKind.Heading;
-        if ((odd & (Shape.Remark | Shape.Colon)) != Shape.None)
+        if ((odd & (RowLabelTraits.Remark | RowLabelTraits.Colon)) != RowLabelTraits.None)
             return RowKind.Remark;
-        var isTitle = at == 0 && _rows.Count > 1 && FollowsAGap(1) && odd != Shape.None;
-        var isInitial = text.Length == 1 && odd.HasFlag(Shape.OneWord);
-        if ((odd & (Shape.Group | Shape.Merged)) != Shape.None || row.Name.Length == 0 || isInitial || isTitle)
+        var isTitle = at == 0 && _rows.Count > 1 && FollowsAGap(1) && odd != RowLabelTraits.None;
+        var isInitial = text.Length == 1 && odd.HasFlag(RowLabelTraits.OneWord);
+        if ((odd & (RowLabelTraits.Group | RowLabelTraits.Merged)) != RowLabelTraits.None || row.Name.Length == 0 || isInitial || isTitle)
             return at == _rows.Count - 1 ? RowKind.Remark : RowKind.Heading;
         return ByWeakSigns(at, odd);
     }
 
     // An absent member has a name and nothing else too. One sign asks, and it takes more to decide.
-    private RowKind ByWeakSigns(int at, Shape odd)
+    private RowKind ByWeakSigns(int at, RowLabelTraits odd)
     {
         var isBare = _fewestDetails > 1;
         var isSetOff = FollowsAGap(at);
         // A list with sections opens with one, or sets them off. In any other, "Jo Ward" is a name.
         var mayHaveSections = isBare || isSetOff || _heading is not null || OpensWithAThing;
         if (!mayHaveSections && at < _rows.Count - 1)
-            odd &= ~Shape.Thing;
-        if (odd == Shape.None)
+            odd &= ~RowLabelTraits.Thing;
+        if (odd == RowLabelTraits.None)
             return (isSetOff && (isBare || (at > _lastWithDetails && _lastWithDetails >= 0))) || (isBare && at == 0)
                 ? RowKind.Doubtful
                 : RowKind.Person;
@@ -160,9 +163,9 @@ internal sealed class RowClassifier
         [
             isBare,
             isSetOff,
-            odd.HasFlag(Shape.Bold),
-            odd.HasFlag(Shape.Capitals),
-            (odd & ~(Shape.Bold | Shape.Capitals)) != Shape.None,
+            odd.HasFlag(RowLabelTraits.Bold),
+            odd.HasFlag(RowLabelTraits.Capitals),
+            (odd & ~(RowLabelTraits.Bold | RowLabelTraits.Capitals)) != RowLabelTraits.None,
         ];
         return signs.Count(sign => sign) > 1 && at < _lastWithDetails ? RowKind.Heading : RowKind.Doubtful;
     }
@@ -217,7 +220,7 @@ internal sealed class RowClassifier
 
     // One owner may have as many shares as all those above together.
     private RowKind OfNamedSum(int at) =>
-        (IsLast: at == _lastWithDetails, IsOdd: (ShapeOf(_rows[at]) & _rareShapes) != Shape.None) switch
+        (IsLast: at == _lastWithDetails, IsOdd: (ShapeOf(_rows[at]) & _rareShapes) != RowLabelTraits.None) switch
         {
             (true, true) => RowKind.Sum,
             (false, false) => RowKind.Person,
@@ -228,7 +231,10 @@ internal sealed class RowClassifier
     private RowKind OfClosingRow(int at)
     {
         var (row, odd) = (_rows[at], ShapeOf(_rows[at]) & _rareShapes);
-        var isSuspect = at >= _afterLastGap ? odd != Shape.None : (odd & (Shape.Remark | Shape.EndsInSmallLetters)) != Shape.None;
+        var isSuspect =
+            at >= _afterLastGap
+                ? odd != RowLabelTraits.None
+                : (odd & (RowLabelTraits.Remark | RowLabelTraits.EndsInSmallLetters)) != RowLabelTraits.None;
         return isSuspect && !_peers.Exists(peer => peer != row && Details(peer).Intersect(Details(row)).Any())
             ? RowKind.Doubtful
             : RowKind.Person;

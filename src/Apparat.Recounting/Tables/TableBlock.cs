@@ -29,8 +29,7 @@ internal sealed class TableBlock(RawSheet sheet, List<PeopleColumn> columns, Lis
 
     public IEnumerable<string> People => rows.Select(NameIn).Where(name => name.Length > 0);
 
-    public static bool IsOfNames(string? role) =>
-        role is BallotColumnRoles.Name or BallotColumnRoles.FirstName or BallotColumnRoles.LastName;
+    public static bool IsOfNames(string? role) => role is KnownColumnRoles.Name or KnownColumnRoles.FirstName or KnownColumnRoles.LastName;
 
     /// <summary>Whether cells are mostly words that differ from each other.</summary>
     public static bool AreLikeNames(IEnumerable<string> cells)
@@ -42,10 +41,10 @@ internal sealed class TableBlock(RawSheet sheet, List<PeopleColumn> columns, Lis
     /// <summary>Finds its columns among those of the whole table, by heading or else by role, and adds the others.</summary>
     public void AlignWith(List<PeopleColumn> all)
     {
-        var (byKey, byRole) = (all.ToLookup(column => BallotColumnRoles.KeyOf(column.Heading)), all.ToLookup(column => column.Role));
-        foreach (var own in columns.OrderByDescending(column => byKey.Contains(BallotColumnRoles.KeyOf(column.Heading))))
+        var (byKey, byRole) = (all.ToLookup(column => KnownColumnRoles.KeyOf(column.Heading)), all.ToLookup(column => column.Role));
+        foreach (var own in columns.OrderByDescending(column => byKey.Contains(KnownColumnRoles.KeyOf(column.Heading))))
         {
-            var alike = byKey[BallotColumnRoles.KeyOf(own.Heading)].Concat(own.Role is null ? [] : byRole[own.Role]);
+            var alike = byKey[KnownColumnRoles.KeyOf(own.Heading)].Concat(own.Role is null ? [] : byRole[own.Role]);
             var index = alike.FirstOrDefault(column => !Places.ContainsKey(column.Index))?.Index ?? all.Count;
             if (index == all.Count)
                 all.Add(own with { Index = index });
@@ -79,10 +78,10 @@ internal sealed class TableBlock(RawSheet sheet, List<PeopleColumn> columns, Lis
     private PeopleColumn?[] FindNames()
     {
         var (first, last) = (
-            columns.Find(c => c.Role == BallotColumnRoles.FirstName),
-            columns.Find(c => c.Role == BallotColumnRoles.LastName)
+            columns.Find(c => c.Role == KnownColumnRoles.FirstName),
+            columns.Find(c => c.Role == KnownColumnRoles.LastName)
         );
-        var whole = columns.Where(c => c.Role == BallotColumnRoles.Name).MaxBy(c => (AreLikeNames(Sample(c)), Sample(c).Any(IsWord)));
+        var whole = columns.Where(c => c.Role == KnownColumnRoles.Name).MaxBy(c => (AreLikeNames(Sample(c)), Sample(c).Any(IsWord)));
         if (first is not null && last is not null)
             return [first, last];
         if ((first ?? last) is not { } half)

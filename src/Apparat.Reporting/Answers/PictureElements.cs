@@ -35,7 +35,7 @@ internal static class PictureElements
                 )
                 : null,
             $"<line x1=\"{100 * share.Low}%\" x2=\"{100 * share.High}%\" y1=\"50%\" y2=\"50%\"/>",
-            $"</svg> <b>{CardWording.Percent(share)}</b>"
+            $"</svg> <b>{CardResultsWording.Percent(share)}</b>"
         );
 
     /// <summary>Facts with their sources, one step away.</summary>

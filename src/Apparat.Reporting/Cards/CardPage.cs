@@ -29,10 +29,10 @@ public static class CardPage
     )
     {
         ArgumentNullException.ThrowIfNull(table);
-        return new Writer(new CardWording(table, provisions ?? []), claims.IsDefault ? [] : claims).Page(colophon);
+        return new Writer(new CardResultsWording(table, provisions ?? []), claims.IsDefault ? [] : claims).Page(colophon);
     }
 
-    private sealed class Writer(CardWording t, ImmutableArray<JudgedClaim> claims)
+    private sealed class Writer(CardResultsWording t, ImmutableArray<JudgedClaim> claims)
     {
         private readonly StringBuilder _page = new();
         private int _tables;

@@ -16,7 +16,7 @@ public static class CardReport
     public static Report Of(CardTable table, ImmutableArray<string> colophon, ImmutableDictionary<string, string>? provisions = null)
     {
         ArgumentNullException.ThrowIfNull(table);
-        var t = new CardWording(table, provisions ?? []);
+        var t = new CardResultsWording(table, provisions ?? []);
         return new(
             table.Scenario.Question!.Text,
             [.. table.Judgement, .. t.Lead(), t.HowToRead],
@@ -53,7 +53,7 @@ public static class CardReport
     )
     {
         ArgumentNullException.ThrowIfNull(table);
-        var t = new CardWording(table, provisions ?? []);
+        var t = new CardResultsWording(table, provisions ?? []);
         var pair = table.Pair(first, second) ?? throw new ArgumentException("These two cards were not simulated.", nameof(second));
         return new(
             $"Which mattered more: {table.Cards[first].Name}, or {table.Cards[second].Name}?",
@@ -79,11 +79,11 @@ public static class CardReport
                                     (s, i) =>
                                         Cell.Row(
                                             i == 0 ? t.Happens : s,
-                                            CardWording.Share(pair.Off[i], first: false),
-                                            CardWording.Share(pair.Off[i], first: true),
+                                            CardResultsWording.Share(pair.Off[i], first: false),
+                                            CardResultsWording.Share(pair.Off[i], first: true),
                                             pair.Off[i].Difference,
-                                            CardWording.Share(pair.Alone[i], first: true),
-                                            CardWording.Share(pair.Alone[i], first: false),
+                                            CardResultsWording.Share(pair.Alone[i], first: true),
+                                            CardResultsWording.Share(pair.Alone[i], first: false),
                                             pair.Alone[i].Difference
                                         )
                                 ),
@@ -106,7 +106,7 @@ public static class CardReport
     }
 
     /// <summary>The table of every card alone and off alone.</summary>
-    internal static Table EachCard(CardWording t)
+    internal static Table EachCard(CardResultsWording t)
     {
         var late = t.Table.LateHeadline is not null;
         var branch = t.Table.Scenario.Question!.Branch;
@@ -123,9 +123,9 @@ public static class CardReport
                 .. t.Table.Effects.Select(e =>
                     Cell.Row([
                         t.Cards[e.Card].Name,
-                        CardWording.Without(e),
+                        CardResultsWording.Without(e),
                         e.Off[0].Difference,
-                        CardWording.Second(e),
+                        CardResultsWording.Second(e),
                         .. late ? new[] { e.Late is { } l ? (Cell)l.Difference : new Cell("over by then") } : [],
                     ])
                 ),
@@ -134,7 +134,7 @@ public static class CardReport
     }
 
     /// <summary>The table of what each card costs the holder at each stage.</summary>
-    internal static Table ByStageTable(CardWording t) =>
+    internal static Table ByStageTable(CardResultsWording t) =>
         new(
             $"How much less often {InText.Person(t.Holder)} defeats each group of rivals when one card is removed (percentage points; below 0, more often)",
             [new("card"), .. t.Table.Stages.Select(s => new TableColumn(s.Name, true))],
@@ -142,7 +142,7 @@ public static class CardReport
         );
 
     /// <summary>When each stage ended, in the record and in play, and which card led.</summary>
-    internal static Table StageTable(CardWording t) =>
+    internal static Table StageTable(CardResultsWording t) =>
         new(
             $"When each group of rivals was out for good, and which cards mattered most (% of runs with all cards on). {t.StartOutside}".TrimEnd(),
             [
@@ -159,7 +159,7 @@ public static class CardReport
                         Cell.Row(
                             s.Name,
                             Writing.List(s.People),
-                            CardWording.ReallyOut(s),
+                            CardResultsWording.ReallyOut(s),
                             t.Table[t.Table.AllOn] is { } all ? (Cell)all[i + 1] : "",
                             s.Median is { } m
                                 ? $"{Figures.Month(m)} ({Figures.Month(s.Early!.Value)} to {Figures.Month(s.Late!.Value)})"
@@ -171,7 +171,7 @@ public static class CardReport
         );
 
     /// <summary>Doubts, the limits of the question first.</summary>
-    internal static Section Doubts(CardWording t) =>
+    internal static Section Doubts(CardResultsWording t) =>
         new(
             "doubts",
             "Doubts",
@@ -185,11 +185,11 @@ public static class CardReport
         );
 
     // On a screen the three gravest; the page has them all.
-    private static Section InMind(CardWording t) =>
+    private static Section InMind(CardResultsWording t) =>
         new("in-mind", "Keep in mind", [new Items([.. Cautions(t).Take(3).Select(w => Writing.Capital(w.What))])]);
 
     // Each kind of caution is shown once.
-    private static IEnumerable<Warning> Cautions(CardWording t) =>
+    private static IEnumerable<Warning> Cautions(CardResultsWording t) =>
         Caution
             .AllFor(t.Table)
             .GroupBy(w => IsScope(w) ? w.What : w.Id)
@@ -197,6 +197,6 @@ public static class CardReport
 
     private static bool IsScope(Warning w) => w.Id == ScopeId;
 
-    private static ImmutableArray<Section> ByStage(CardWording t) =>
+    private static ImmutableArray<Section> ByStage(CardResultsWording t) =>
         t.Table.Stages.IsEmpty ? [] : [new("rivals", "Which card mattered against which rivals", [ByStageTable(t), StageTable(t)])];
 }

@@ -121,7 +121,7 @@ internal sealed class LessonHandouts(
         foreach (var answer in EssayPlan.TheAnswer(opening))
             yield return answer;
 
-        string Percent(int on) => wins(on) is { } share ? CardWording.Percent(share) : "an unknown share";
+        string Percent(int on) => wins(on) is { } share ? CardResultsWording.Percent(share) : "an unknown share";
 
         string Start(int step) => Figures.Count(Steps.Take(step).Sum(s => s.Minutes));
     }

@@ -10,20 +10,20 @@ internal static class ShortAnswer
     private const double HardlyEver = 0.05;
 
     /// <summary>The card that the question asks about: the one with the most powers of the office, or else the costliest.</summary>
-    private static CardEffect Asked(CardWording t) => t.ByCost.MaxBy(e => PowersIn(t, e))!;
+    private static CardEffect Asked(CardResultsWording t) => t.ByCost.MaxBy(e => PowersIn(t, e))!;
 
-    public static IEnumerable<string> Of(CardWording t)
+    public static IEnumerable<string> Of(CardResultsWording t)
     {
         if (t.Table[t.Table.AllOn]?[0] is not { } all || t.Table.Effects.IsEmpty)
             yield break;
         var (asked, holder) = (Asked(t), InText.Person(t.Holder));
         var effect = asked.Off[0].Difference;
-        var isNeeded = CardWording.Without(asked).High < Math.Min(HardlyEver, all.Low);
-        var fallsShort = effect.Low > 0 && CardWording.Second(asked).High < 0.5;
+        var isNeeded = CardResultsWording.Without(asked).High < Math.Min(HardlyEver, all.Low);
+        var fallsShort = effect.Low > 0 && CardResultsWording.Second(asked).High < 0.5;
         if (effect.Low > 0 && t.Cards[asked.Card].Worked is { Length: > 0 } worked)
             yield return worked;
         var wins =
-            !CardWording.IsClear(effect) ? "does not clearly win more or less often"
+            !CardResultsWording.IsClear(effect) ? "does not clearly win more or less often"
             : effect.Value < 0 ? "wins more often"
             : isNeeded ? "hardly ever wins"
             : "wins less often";
@@ -42,7 +42,7 @@ internal static class ShortAnswer
         string Named(CardEffect e) => $"\"{t.Cards[e.Card].Name}\"";
     }
 
-    private static int PowersIn(CardWording t, CardEffect card)
+    private static int PowersIn(CardResultsWording t, CardEffect card)
     {
         var scenario = t.Table.Scenario;
         var powers = scenario.Factors.Where(f => f.OfOffice).SelectMany(f => Struck(f.References[0].Change));

@@ -30,7 +30,7 @@ public static class ExplanationReport
                 .. opening.IsEmpty ? runs.Sections : Headed(runs, "endings"),
                 .. frame.Beliefs is { } beliefs ? Headed(beliefs, "beliefs") : [],
                 .. frame.Claims is { } ledger ? (Section[])[ClaimsSection.Of(ledger, frame.Companions?.Popular)] : [],
-                .. VotesSection.Of(scenario, frame) is { } votes ? (Section[])[votes] : [],
+                .. VoteResponsibilitySection.Of(scenario, frame) is { } votes ? (Section[])[votes] : [],
                 .. frame.Named.Length > 0 ? (Section[])[FurtherCommandsSection.Of(scenario, frame)] : [],
                 SourcesSection.Of(scenario),
             ],
@@ -48,20 +48,20 @@ public static class ExplanationReport
                 DoubtsSection.Of(wording),
                 EndingsSection.Of(wording),
                 CharterSection.Of(wording),
-                YearsSection.Of(wording),
-                .. frame.Companions is { Seats.IsEmpty: false } seats ? (Section[])[SeatsSection.Of(wording, seats.Seats)] : [],
+                OutcomeOverTimeSection.Of(wording),
+                .. frame.Companions is { Seats.IsEmpty: false } seats ? (Section[])[SupportersByBodySection.Of(wording, seats.Seats)] : [],
                 .. frame.Companions is { Decided: { } decided } turning
                     ? (Section[])[DecidedReport.Section(decided, turning.Acts, turning.MovesSearched, frame.Provisions)]
                 : frame.Companions is { IsComplete: true } ? [DecidedReport.LeftOut]
                 : [],
-                TimeWindowsSection.Of(wording),
+                PowersEffectByWindowSection.Of(wording),
                 .. FitSection.Of(answer),
                 OfficeOrManSection.Of(wording),
                 FactorSharesSection.Of(wording),
                 RivalsSection.Of(wording),
                 NecessitySection.Of(wording),
                 WhetherAndWhoSection.Of(wording),
-                ReplacementsSection.Of(wording),
+                PowerReplacementsSection.Of(wording),
                 .. frame.Companions is { Accounts: { } accounts }
                     ? (Section[])[AccountsReport.Section(accounts).WithClauses(frame.Companions.ProvisionsOfAccounts)]
                     : [],

@@ -41,7 +41,8 @@ internal sealed class Answerer(ScenarioDraft draft, CancellationToken cancel)
     {
         var asked = Completion.Of(inquiry);
         return Presented(
-            MeetingAnswers.To(asked, Rules) ?? CountVerdictChecker.Check(AnswerCandidates.Conclude(proposals, probabilities), asked, Rules),
+            TallyAndDeadlineAnswers.To(asked, Rules)
+                ?? CountVerdictChecker.Check(AnswerCandidates.Conclude(proposals, probabilities), asked, Rules),
             inquiry
         );
     }

@@ -80,7 +80,7 @@ internal sealed class PowerChanges(RoleNames names)
     // The page has no form for a formula, and takes a figure from it or none.
     private static bool IsFormula(PageFact fact, IEnumerable<ImportedSentence?> sentences) =>
         fact is { Question.Kind: AnswerKind.Amount, IsGiven: false }
-        && sentences.Any(sentence => sentence is not null && FigureReader.IsFormula(sentence.Tokens));
+        && sentences.Any(sentence => sentence is not null && RequiredCountReader.IsFormula(sentence.Tokens));
 
     // Seats that the reader added up from a list are too often wrong to be compared.
     private static bool IsCounted(PageFact fact) =>

@@ -55,7 +55,7 @@ internal sealed class Drafter
         page = page with { Seats = reader.SeatsOf(page) };
         scenario = drafter.InDocument(agreement.HasChanged ? drafter.ReadUsable(cancel) : scenario) with
         {
-            Checks = ReadingChecksBuilder.Of(page, names, drafter.sentences.Values, agreement).WithSeats(choices),
+            Checks = ScenarioReadingChecksBuilder.Of(page, names, drafter.sentences.Values, agreement).WithSeats(choices),
         };
         return new(document, choices, [.. drafter.bodies], [.. drafter.sentences.Values], drafter.law, scenario)
         {
@@ -65,7 +65,7 @@ internal sealed class Drafter
     }
 
     /// <summary>The rules of each sentence before anybody has answered a question.</summary>
-    public static ImmutableArray<StatedRule> StatedRules(ImportedDocument document, ImmutableDictionary<string, string> names)
+    public static ImmutableArray<RuleFoundInSentence> StatedRules(ImportedDocument document, ImmutableDictionary<string, string> names)
     {
         var unaided = new ImportChoices(DateOnly.FromDateTime(DateTime.UnixEpoch))
         {
@@ -81,7 +81,7 @@ internal sealed class Drafter
         [
             .. from sentence in document.Sentences.Where(s => !s.Clause.IsNote).Index()
             from rule in sentence.Item.Reading.Readings.Select(writer.Read).OfType<Rule>()
-            select new StatedRule(sentence.Index, rule.GetType(), [.. claims.Of(rule)]),
+            select new RuleFoundInSentence(sentence.Index, rule.GetType(), [.. claims.Of(rule)]),
         ];
     }
 

@@ -26,7 +26,7 @@ public static class Laws
 
     internal static LawProposal? Propose(List<ParsedText> sentences)
     {
-        if (LegalForm.Choose(sentences) is not var (id, sentence))
+        if (LegalFormPattern.Choose(sentences) is not var (id, sentence))
             return null;
         var quoted = sentence.Split(' ') is { Length: > MostQuoted } words ? $"{string.Join(' ', words[..MostQuoted])} …" : sentence;
         return new(All.Single(l => l.Id == id), $"The document says: “{quoted.TrimEnd('.')}”.") { Sentence = sentence };

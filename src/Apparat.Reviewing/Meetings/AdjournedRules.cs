@@ -13,7 +13,7 @@ internal sealed class AdjournedRules(RuleIndex rules, RuleSearch search)
     public IEnumerable<MeetingRule> FindAll() =>
         [
             search.Fill(
-                new(DecisionList.NoticeId, "Notice of the meeting", RulePart.Deadline),
+                new(DecisionList.NoticeId, "Notice of the meeting", MeetingRuleKind.Deadline),
                 [.. rules.Periods.Where(IsOnAdjourning).Take(1)]
             ),
             FindQuorum(),
@@ -31,7 +31,7 @@ internal sealed class AdjournedRules(RuleIndex rules, RuleSearch search)
             .MinBy(figure => !figure.IsSecondQuorum);
         if (own is null)
             return FirstQuorum with { Certainty = Certainty.PleaseCheck, IsCorrected = false, Row = null };
-        var rule = search.Fill(new(DecisionList.QuorumId, "Quorum", RulePart.Quorum), [own]);
+        var rule = search.Fill(new(DecisionList.QuorumId, "Quorum", MeetingRuleKind.Quorum), [own]);
         if (own is not { IsSecondQuorum: true, Amount: { IsShare: true } share })
             return rule;
         var readings = FirstQuorum

@@ -18,14 +18,14 @@ internal sealed class DeadlineSearch(RuleIndex rules, RuleSearch search)
     public static string IdOf(string? matter) =>
         matter is null ? "motions" : Array.Find(HandedIn, topic => topic.Subject.Name == matter).Id ?? $"{matter}-notice";
 
-    private bool IsOfThePage(StatedPeriod period) =>
+    private bool IsOfThePage(StatedLeadTime period) =>
         period.AsAnswer == rules.Page[NoticeDays].Answer.Value && rules.Answering(NoticeDays).Contains(period.Source);
 
     public IEnumerable<MeetingRule> FindAll()
     {
         var asked = search.About(InquiryKind.Notice, null);
         // Of two periods the shorter may be for a part of the notice only, so both stay.
-        StatedPeriod[] notice =
+        StatedLeadTime[] notice =
         [
             .. search
                 .FindPeriods(asked)
@@ -34,7 +34,7 @@ internal sealed class DeadlineSearch(RuleIndex rules, RuleSearch search)
                 .Take(1)
                 .SelectMany(same => same.DistinctBy(period => period.Least)),
         ];
-        yield return search.Fill(new(DecisionList.NoticeId, "Notice of the meeting", RulePart.Deadline), notice, asked);
+        yield return search.Fill(new(DecisionList.NoticeId, "Notice of the meeting", MeetingRuleKind.Deadline), notice, asked);
         var fit = new FigureFit(rules, asked);
         var others =
             from period in rules.Periods.Except(notice)
@@ -61,14 +61,14 @@ internal sealed class DeadlineSearch(RuleIndex rules, RuleSearch search)
                         same.Key.Id is "amendments" or "motions"
                             ? $"{same.Key.Title}, to be {(period.IsHandedIn ? "handed in" : "made known")}"
                             : same.Key.Title,
-                        RulePart.Deadline
+                        MeetingRuleKind.Deadline
                     ),
                     [period]
                 );
         }
 
         // Nominations go to the board or a committee, and are for the members' meeting all the same.
-        bool IsForThisMeeting(StatedPeriod period, string id) =>
+        bool IsForThisMeeting(StatedLeadTime period, string id) =>
             (
                 search.IsForThisBody(period)
                 || (asked.Forum == Forum.Members && id is "nominations" or "amendments" && period.Source.ForumScore > -1)
@@ -78,7 +78,7 @@ internal sealed class DeadlineSearch(RuleIndex rules, RuleSearch search)
             && period.Source.Words.Tokens.At(period.Place + 1 ?? 0) != "after";
     }
 
-    private static (string Id, string Title)? TopicOf(StatedPeriod period)
+    private static (string Id, string Title)? TopicOf(StatedLeadTime period)
     {
         var source = period.Source;
         if (IsOnProxyForms(source))
@@ -99,7 +99,7 @@ internal sealed class DeadlineSearch(RuleIndex rules, RuleSearch search)
             .Stems.Where((stem, at) => stem == StemTokenizer.Stem("proxy") && (at == 0 || sentence.Stems[at - 1] is not ("by" or "or")))
             .Any();
 
-    private static bool IsForSendingBallots(StatedPeriod period) =>
+    private static bool IsForSendingBallots(StatedLeadTime period) =>
         period.Source.OnCounting.Contains(MeetingPhrase.SendsBallots)
         && !period.IsHandedIn
         && !period.Source.Subjects.Contains(Subject.Notice);

@@ -70,7 +70,7 @@ internal sealed class DecisionList
             ? Rules.Page.Rulebook.On(Forum, "proxies") is { Ids: [SavedAnswer.No, ..] }
             : Rules.Page[MembersProxies] is { IsGiven: true, Answer.Value.Text: SavedAnswer.No };
 
-    public IEnumerable<MeetingRule> this[RulePart part] => _all.Where(rule => rule.Part == part);
+    public IEnumerable<MeetingRule> this[MeetingRuleKind part] => _all.Where(rule => rule.Part == part);
 
     /// <summary>Whether an id names a rule of the whole meeting, so that no decision can have it.</summary>
     public static bool IsOfMeeting(string id) =>
@@ -80,14 +80,14 @@ internal sealed class DecisionList
     public static string ConsentTo(string id) => $"{id}-consent";
 
     /// <summary>A quorum for one decision alone, as yet without a figure.</summary>
-    public static MeetingRule QuorumOf(MeetingRule decision) => new($"{decision.Id}-{QuorumId}", "Its own quorum", RulePart.Quorum);
+    public static MeetingRule QuorumOf(MeetingRule decision) => new($"{decision.Id}-{QuorumId}", "Its own quorum", MeetingRuleKind.Quorum);
 
     public MeetingRule? Find(string id) => _all.Find(rule => rule.Id.Equals(id, StringComparison.OrdinalIgnoreCase));
 
     public bool Knows(string id) => Open(id, part: null) is not null;
 
     /// <summary>The decision that a majority is for.</summary>
-    public DecisionRule Complete(MeetingRule majority) =>
+    public DecisionRequirements Complete(MeetingRule majority) =>
         new(
             majority,
             QuorumFor(majority),
@@ -110,7 +110,7 @@ internal sealed class DecisionList
             (InquiryKind.Quorum, not Subject.Adjourn) => QuorumFor(For(InquiryKind.Vote, matter)),
             (InquiryKind.Vote, _)
                 when (Find(matter?.Name ?? OrdinaryId) ?? (matter == Subject.Spend ? Find(OrdinaryId) : null))
-                    is { Part: RulePart.Majority } listed => listed,
+                    is { Part: MeetingRuleKind.Majority } listed => listed,
             (InquiryKind.Quorum, _)
                 when Forum == Forum.Members && Rules.Decisions(MeetingKind.Adjourned).Quorum is { IsGiven: true } second => second,
             (InquiryKind.Signatures, null) => Find(RequestId)!,
@@ -129,10 +129,10 @@ internal sealed class DecisionList
     {
         var part = asked.Purpose switch
         {
-            CountPurpose.Vote => RulePart.Majority,
-            CountPurpose.Quorum => RulePart.Quorum,
-            CountPurpose.Request => RulePart.Request,
-            _ => RulePart.Deadline,
+            CountPurpose.Vote => MeetingRuleKind.Majority,
+            CountPurpose.Quorum => MeetingRuleKind.Quorum,
+            CountPurpose.Request => MeetingRuleKind.Request,
+            _ => MeetingRuleKind.Deadline,
         };
         var listed = this[part]
             .Where(rule => figures.Take(1).Any(figure => rule.Figures.Any(figure.IsReadingOf)))
@@ -162,9 +162,9 @@ internal sealed class DecisionList
     {
         var isName = id.Length > 0 && id.All(c => char.IsLetterOrDigit(c) || c is '-' or '.');
         var rule =
-            Open(id, isName ? RuleWords.Read(new(Forum, id), words ?? "")?.Part : null)
+            Open(id, isName ? RuleRowTextFormat.Read(new(Forum, id), words ?? "")?.Part : null)
             ?? throw new ByLawException(
-                $"There is no rule \"{id}\". Use {Writing.List(_all.Select(known => known.Id), "or")}. A new one needs a name of letters and hyphens, and words such as {RuleWords.Examples(RulePart.Majority)}."
+                $"There is no rule \"{id}\". Use {Writing.List(_all.Select(known => known.Id), "or")}. A new one needs a name of letters and hyphens, and words such as {RuleRowTextFormat.Examples(MeetingRuleKind.Majority)}."
             );
         var (listed, isChanged) = (rule, (words, clause) is not (null, null));
         if (clause is not null)
@@ -172,16 +172,16 @@ internal sealed class DecisionList
             rule = _search.PointTo(rule, clause);
             rule = rule.Sources.IsEmpty ? rule with { Sources = [clause[0]] } : rule;
         }
-        var example = $"Write it as in {RuleWords.Examples(rule.Part)}, or \"{RuleWords.None}\".";
-        if (Forum == Forum.Members && rule.Part != RulePart.Deadline && words is not null && CountsTheBoard(words))
+        var example = $"Write it as in {RuleRowTextFormat.Examples(rule.Part)}, or \"{RuleRowTextFormat.None}\".";
+        if (Forum == Forum.Members && rule.Part != MeetingRuleKind.Deadline && words is not null && CountsTheBoard(words))
             throw new ByLawException(
                 $"Apparat cannot use \"{words}\" for {rule.Id}, since this meeting counts members and not {Rules.NameOf(Forum.Board)}. {example}"
             );
         if (words is null && !rule.HasFigure)
             throw new ByLawException($"Apparat found no figure for {rule.Id}{rule.Cited}. {example}");
-        words ??= RuleWords.Join(RuleWords.Of(rule, Forum), rule.Row?.Proviso);
+        words ??= RuleRowTextFormat.Join(RuleRowTextFormat.Of(rule, Forum), rule.Row?.Proviso);
         var row =
-            RuleWords.Read(new(Forum, rule.Id), rule.Part, words)
+            RuleRowTextFormat.Read(new(Forum, rule.Id), rule.Part, words)
             ?? throw new ByLawException(
                 $"Apparat cannot use \"{words}\" for {rule.Id}. {example} Put any further condition at the end, as in \", provided two officers are present\"."
             );
@@ -210,16 +210,16 @@ internal sealed class DecisionList
         };
 
     // The deadlines of a meeting are not those of its adjournment.
-    private bool HoldsHere(RuleRow general) => Kind != MeetingKind.Adjourned || general.Part != RulePart.Deadline;
+    private bool HoldsHere(RuleRow general) => Kind != MeetingKind.Adjourned || general.Part != MeetingRuleKind.Deadline;
 
     // A model that has read the whole body has given each of these its own row, or found that it is none.
     private static bool IsGuessBeside(ParsedModelRulebook reading, MeetingRule rule) =>
         rule switch
         {
             { Id: NoticeId or QuorumId or RequestId or OrdinaryId } => false,
-            { Part: RulePart.Majority } => !RuleSearch.CommonMatters.Contains(rule.Matter)
+            { Part: MeetingRuleKind.Majority } => !RuleSearch.CommonMatters.Contains(rule.Matter)
                 && rule.Sources.Any(s => reading.Cites(s.Passage)),
-            { Part: RulePart.Quorum } => rule.Sources.Any(s => reading.Cites(s.Passage)),
+            { Part: MeetingRuleKind.Quorum } => rule.Sources.Any(s => reading.Cites(s.Passage)),
             _ => true,
         };
 
@@ -228,7 +228,7 @@ internal sealed class DecisionList
     private static MeetingRule WithoutGuess(MeetingRule rule) =>
         rule switch
         {
-            { IsGiven: true } or { Part: not RulePart.Majority } or { Sources: [] } => rule,
+            { IsGiven: true } or { Part: not MeetingRuleKind.Majority } or { Sources: [] } => rule,
             { Id: OrdinaryId } => rule with { Readings = rule.Readings.Add(RuleSearch.PlainMajority) },
             { Matter: not Subject.Elect } when RuleSearch.CommonMatters.Contains(rule.Matter) => new(rule.Id, rule.Title, rule.Part),
             _ => rule,
@@ -259,7 +259,7 @@ internal sealed class DecisionList
     private MeetingRule? FindOwnNotice(Inquiry asked)
     {
         var (periods, id) = (_search.FindPeriods(asked), DeadlineSearch.IdOf(asked.Matter?.Name));
-        var isSecond = this[RulePart.Deadline]
+        var isSecond = this[MeetingRuleKind.Deadline]
             .Any(rule => rule.Id.StartsWith($"{id}-", StringComparison.Ordinal) && periods.Take(1).Any(rule.Figures.Contains));
         return !isSecond && Find(id) is { IsGiven: true, Times: [_, ..] } given ? given
             : periods is [] || (IsRead(asked.Matter?.Name) && !asked.Cues.Contains(Cue.HandsIn)) ? null
@@ -272,7 +272,7 @@ internal sealed class DecisionList
         var isOwnCase = (Kind, rule.Part) switch
         {
             (MeetingKind.Board, _) => false,
-            (_, RulePart.Deadline) or (MeetingKind.Adjourned, RulePart.Quorum) => true,
+            (_, MeetingRuleKind.Deadline) or (MeetingKind.Adjourned, MeetingRuleKind.Quorum) => true,
             (not MeetingKind.Annual, _) when rule.Id == QuorumId && mayBeOwnFigure => true,
             _ when rule.Id == QuorumId && rule.Sources.Take(1).Except(Rules.Answering(MembersQuorum)).Any() && rule.HasFigure => true,
             _ => rule.Key?.Case is not null || Unplaced.HasOwnCase(rule),
@@ -292,9 +292,9 @@ internal sealed class DecisionList
         };
 
     // The listed rule, or else a new one if it is known what that sets.
-    private MeetingRule? Open(string id, RulePart? part) =>
+    private MeetingRule? Open(string id, MeetingRuleKind? part) =>
         Find(id)
-        ?? this[RulePart.Majority].Select(QuorumOf).FirstOrDefault(rule => rule.Id == id)
+        ?? this[MeetingRuleKind.Majority].Select(QuorumOf).FirstOrDefault(rule => rule.Id == id)
         ?? (part is { } known ? new(id, Writing.Capital(id.Replace('-', ' ')), known) : null);
 
     private void ApplyAll(IEnumerable<RuleRow> rows)
@@ -340,8 +340,8 @@ internal sealed class DecisionList
     // A quorum that only says more about proxies begins with the same words.
     private bool Differ(MeetingRule read, MeetingRule given) =>
         read.Sources.SequenceEqual(given.Sources)
-        && RuleWords.Of(read, Forum) is [_, ..] words
-        && !RuleWords.Of(given, Forum).Any(own => words.Any(one => own.StartsWith(one, StringComparison.Ordinal)));
+        && RuleRowTextFormat.Of(read, Forum) is [_, ..] words
+        && !RuleRowTextFormat.Of(given, Forum).Any(own => words.Any(one => own.StartsWith(one, StringComparison.Ordinal)));
 
     private void Put(MeetingRule rule)
     {

@@ -11,7 +11,7 @@ internal sealed class MeetingPlanner(ResolvedMeetingRules rules, MeetingForm for
 
     private readonly DeadlineCalculator _deadlines = new(rules, form);
     private readonly VoteCounter _counter = new(rules, form);
-    private readonly ExceptionCheck _exceptions = new(form);
+    private readonly CountExceptionQuestioner _exceptions = new(form);
 
     private bool HasVotes => form.Tally is not { Yes: null, No: null, Candidates: [] };
 

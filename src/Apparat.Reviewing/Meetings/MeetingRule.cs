@@ -6,7 +6,7 @@ using Apparat.Reviewing.Page;
 namespace Apparat.Reviewing.Meetings;
 
 /// <summary>What a rule of a meeting sets.</summary>
-internal enum RulePart
+internal enum MeetingRuleKind
 {
     Deadline,
     Quorum,
@@ -25,13 +25,13 @@ internal sealed record LeadTime(NoticeLength Least, NoticeLength? Most)
 /// <param name="Quorum">Its own quorum, or else that of the meeting.</param>
 /// <param name="Notice">Its own notice, or else that of the meeting.</param>
 /// <param name="Consent">The sentence that makes it depend on somebody else, if any.</param>
-internal sealed record DecisionRule(MeetingRule Majority, MeetingRule Quorum, MeetingRule Notice, RuleSentence? Consent);
+internal sealed record DecisionRequirements(MeetingRule Majority, MeetingRule Quorum, MeetingRule Notice, RuleSentence? Consent);
 
 /// <summary>A deadline, quorum or majority as it was read, or as the user has corrected it.</summary>
 /// <param name="Id">"quorum", "amend".</param>
 /// <param name="Title">"Change the rules".</param>
 /// <param name="Part">What it sets.</param>
-internal sealed record MeetingRule(string Id, string Title, RulePart Part)
+internal sealed record MeetingRule(string Id, string Title, MeetingRuleKind Part)
 {
     /// <summary>The ways to take a quorum or a majority; empty if there is none, or its figure is not known.</summary>
     public ImmutableArray<CountReading> Readings { get; init; } = [];
@@ -71,28 +71,28 @@ internal sealed record MeetingRule(string Id, string Title, RulePart Part)
     /// <summary>Whether it is the deadline of a notice to the members, and not of something that they hand in.</summary>
     public bool IsSentOut =>
         Id == DecisionList.NoticeId
-        || Figures is [StatedPeriod { IsHandedIn: false } period, ..]
+        || Figures is [StatedLeadTime { IsHandedIn: false } period, ..]
             && (period.Source.Subjects.Contains(Subject.Notice) || period.Source.Says.Contains(StepPhrase.Summons));
 
     /// <summary>The periods of a deadline with their sentences, as long as the user has said they are.</summary>
-    public IEnumerable<StatedPeriod> Periods =>
+    public IEnumerable<StatedLeadTime> Periods =>
         this is { IsGiven: true, Sources: [var source, ..] }
             ? Times.Select(time =>
-                (Figures.FirstOrDefault() as StatedPeriod ?? new(source, time.Least, null)) with
+                (Figures.FirstOrDefault() as StatedLeadTime ?? new(source, time.Least, null)) with
                 {
                     Least = time.Least,
                     Most = time.Most,
                 }
             )
-            : Figures.OfType<StatedPeriod>();
+            : Figures.OfType<StatedLeadTime>();
 
     /// <summary>What it counts people for; null for a deadline.</summary>
     public CountPurpose? Purpose =>
         Part switch
         {
-            RulePart.Quorum => Asking.CountPurpose.Quorum,
-            RulePart.Majority => Asking.CountPurpose.Vote,
-            RulePart.Request => Asking.CountPurpose.Request,
+            MeetingRuleKind.Quorum => Asking.CountPurpose.Quorum,
+            MeetingRuleKind.Majority => Asking.CountPurpose.Vote,
+            MeetingRuleKind.Request => Asking.CountPurpose.Request,
             _ => null,
         };
 

@@ -15,14 +15,14 @@ internal sealed class MeetingRulesResolver(DecisionList book)
             book.Forum,
             AsDeadline(book.Find(DecisionList.NoticeId)!),
             [
-                .. book[RulePart.Deadline]
+                .. book[MeetingRuleKind.Deadline]
                     .Where(rule => !IsRemoved(rule))
                     .OrderByDescending(rule => rule.Times.Max(time => (int?)time.Least.Days.Least))
                     .Select(AsDeadline),
             ],
             AsThresholdRule(book.Find(DecisionList.RequestId)!),
             AsThresholdRule(book.Quorum),
-            [.. book[RulePart.Majority].Select(AsDecision)],
+            [.. book[MeetingRuleKind.Majority].Select(AsDecision)],
             FindTies(),
             FindProxies(),
             _document.Service is var (sentence, delay) ? new(Excerpt.Of(sentence), delay) : null,
@@ -119,11 +119,11 @@ internal sealed class MeetingRulesResolver(DecisionList book)
 
     private RuleView Show(MeetingRule rule)
     {
-        var readings = RuleWords.Of(rule, book.Forum);
+        var readings = RuleRowTextFormat.Of(rule, book.Forum);
         var words = (rule.HasFigure, rule.IsGiven, rule.Sources.IsEmpty) switch
         {
-            (true, _, _) => RuleWords.Join(readings, rule.Row?.Proviso),
-            (_, true, _) when rule.IsConfirmed || rule.Row is not null => RuleWords.None,
+            (true, _, _) => RuleRowTextFormat.Join(readings, rule.Row?.Proviso),
+            (_, true, _) when rule.IsConfirmed || rule.Row is not null => RuleRowTextFormat.None,
             (_, true, true) => "the document has no such rule",
             (_, _, true) => "Apparat found no rule",
             _ => "Apparat could not work out the figure",
@@ -133,7 +133,7 @@ internal sealed class MeetingRulesResolver(DecisionList book)
             : rule is { HasFigure: true, IsGiven: false, Sources: [] } ? "Apparat found no clause on this, and takes the usual rule."
             : rule.Row?.Caution ?? "";
         caution = rule.IsCorrected ? $"This is your correction. {caution}".TrimEnd() : caution;
-        if (rule is { Part: RulePart.Majority, HasFigure: true } && book.Complete(rule).Consent is { } consent)
+        if (rule is { Part: MeetingRuleKind.Majority, HasFigure: true } && book.Complete(rule).Consent is { } consent)
             caution = $"{caution} It may also need the consent of others: see {consent.Passage.Citation}.".TrimStart();
         return new(
             rule.Id,
@@ -143,7 +143,7 @@ internal sealed class MeetingRulesResolver(DecisionList book)
             [.. rule.Sources.Select(Excerpt.Of)],
             caution,
             rule.IsConfirmed,
-            RuleWords.Examples(rule.Part)
+            RuleRowTextFormat.Examples(rule.Part)
         )
         {
             Status = rule.IsGiven ? PageWording.Of(rule.Certainty) : RuleView.NotConfirmed,

@@ -32,7 +32,7 @@ internal sealed class RuleSearch(RuleIndex rules, Forum forum, Subject? occasion
         var (quorum, request) = (FindQuorum(), About(InquiryKind.Signatures, null));
         return
         [
-            Fill(new(DecisionList.RequestId, "Request for a meeting", RulePart.Request), FindCounts(request), request),
+            Fill(new(DecisionList.RequestId, "Request for a meeting", MeetingRuleKind.Request), FindCounts(request), request),
             .. isAdjourned ? new AdjournedRules(rules, this).FindAll() : new DeadlineSearch(rules, this).FindAll().Append(quorum),
             .. FindMajorities().SelectMany(majority => new[] { majority, FindOwnQuorum(majority, quorum) }).OfType<MeetingRule>(),
         ];
@@ -75,7 +75,7 @@ internal sealed class RuleSearch(RuleIndex rules, Forum forum, Subject? occasion
     }
 
     /// <summary>The likely periods. The page has that of the annual meeting, which holds for others only once it is confirmed.</summary>
-    public StatedPeriod[] FindPeriods(Inquiry asked)
+    public StatedLeadTime[] FindPeriods(Inquiry asked)
     {
         var fact = asked.FactOn(rules.Page, null);
         if (
@@ -158,7 +158,7 @@ internal sealed class RuleSearch(RuleIndex rules, Forum forum, Subject? occasion
     /// <summary>A rule with these figures. With what was asked for, it is given if that line of the page is.</summary>
     public MeetingRule Fill(MeetingRule rule, StatedFigure[] figures, Inquiry? asked = null)
     {
-        var (counts, periods) = (figures.OfType<StatedCount>().ToList(), figures.OfType<StatedPeriod>().ToList());
+        var (counts, periods) = (figures.OfType<StatedCount>().ToList(), figures.OfType<StatedLeadTime>().ToList());
         var further =
             from other in rules.Requirements
             where
@@ -196,7 +196,7 @@ internal sealed class RuleSearch(RuleIndex rules, Forum forum, Subject? occasion
     private IEnumerable<StatedCount> Quorums => rules.Requirements.Where(r => r is { Purpose: CountPurpose.Quorum, IsSecondQuorum: false });
 
     // The learned reader knows which sentences are on notice. The points tell the kinds of meeting apart, which it does badly.
-    private IEnumerable<StatedPeriod> RankPeriods(Inquiry asked, PageFact? fact)
+    private IEnumerable<StatedLeadTime> RankPeriods(Inquiry asked, PageFact? fact)
     {
         if (asked.Matter is not null || asked.Cues.Contains(Cue.HandsIn))
             return Rank(rules.Periods, asked, fact);
@@ -204,7 +204,7 @@ internal sealed class RuleSearch(RuleIndex rules, Forum forum, Subject? occasion
             ? ranked
             : FindNotices(DutyReader.Sure).Where(period => new FigureFit(rules, asked).OfOccasion(period.Source) >= 0);
 
-        IEnumerable<StatedPeriod> FindNotices(double least) =>
+        IEnumerable<StatedLeadTime> FindNotices(double least) =>
             rules.Periods.Where(period =>
                 rules.Duties.Fit(period.Source, forum, occasion) >= least
                 && rules.Duties.DutyOf(period) == Duty.Notice
@@ -241,7 +241,7 @@ internal sealed class RuleSearch(RuleIndex rules, Forum forum, Subject? occasion
     // The page has the general quorum. One for this very kind of meeting replaces it.
     private MeetingRule FindQuorum()
     {
-        var (asked, rule) = (About(InquiryKind.Quorum, null), new MeetingRule(DecisionList.QuorumId, "Quorum", RulePart.Quorum));
+        var (asked, rule) = (About(InquiryKind.Quorum, null), new MeetingRule(DecisionList.QuorumId, "Quorum", MeetingRuleKind.Quorum));
         var general = Fill(rule, FindCounts(asked), asked);
         var own = OfOneSentence(
             from r in Quorums
@@ -290,14 +290,14 @@ internal sealed class RuleSearch(RuleIndex rules, Forum forum, Subject? occasion
     {
         var asked = About(InquiryKind.Vote, matter);
         var title = matter is null ? "Ordinary motion" : Writing.Capital(InquiryWording.Aim(matter)!);
-        return Fill(new(matter?.Name ?? DecisionList.OrdinaryId, title, RulePart.Majority), FindCounts(asked), asked);
+        return Fill(new(matter?.Name ?? DecisionList.OrdinaryId, title, MeetingRuleKind.Majority), FindCounts(asked), asked);
     }
 
     private static MeetingRule Further(RuleSentence source) =>
         new(
             $"clause-{source.Passage.Id}",
             $"Under {source.Passage.Citation}{(source.Sentence.Heading is [_, ..] heading && !source.Passage.Citation.Contains(heading, StringComparison.Ordinal) ? $", {heading}" : "")}",
-            RulePart.Majority
+            MeetingRuleKind.Majority
         );
 
     // The user sees the clause and can point to another, so the likeliest one is enough.

@@ -95,7 +95,7 @@ internal sealed class UncitedFigureChecker(DecisionList list, RuleSearch search)
                 other.Sources.Contains(figure.Source)
                 && (
                     other.IsGiven
-                    || other.Part == RulePart.Quorum
+                    || other.Part == MeetingRuleKind.Quorum
                     || IsGeneral(other)
                     || figure.Source.About(other.Matter) >= RuleSearch.Clearly
                 )

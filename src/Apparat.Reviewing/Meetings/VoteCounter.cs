@@ -186,7 +186,7 @@ internal sealed class VoteCounter(ResolvedMeetingRules rules, MeetingForm form)
             }
             : result;
 
-    private string SayIf(CountedReading way) => $"With {RuleWords.Of(way.Reading, rules.Forum)}: {SayResult(way.Result)}.";
+    private string SayIf(CountedReading way) => $"With {RuleRowTextFormat.Of(way.Reading, rules.Forum)}: {SayResult(way.Result)}.";
 
     private string SayResult(CountResult result)
     {

@@ -32,10 +32,10 @@ internal sealed class VoteMinutesWriter(MeetingForm form, Forum forum)
         // A correction may mean that the clause is not the right one.
         var cited = decision.IsCorrected ? "" : Excerpt.Cite(decision.Clauses);
         // Of several readings with one result, the minutes need not choose.
-        if (RuleWords.Of(decision.Readings, [], forum).Length != 1)
+        if (RuleRowTextFormat.Of(decision.Readings, [], forum).Length != 1)
             return cited.Length == 0 ? "" : $"The vote was taken under {cited[2..^1]}.";
         var number = result.Needed is { } needed && reading.Tests[0].Amount.IsShare ? $", that is {Figure(needed)}" : "";
-        return $"It {(reading.IsRejection ? "" : "needed ")}{RuleWords.Of(reading, forum)}{number}{cited}.";
+        return $"It {(reading.IsRejection ? "" : "needed ")}{RuleRowTextFormat.Of(reading, forum)}{number}{cited}.";
     }
 
     private string OnMotion(CountVerdict verdict, CountResult result)

@@ -40,14 +40,14 @@ internal static class AnswerParser
         if (CanonicalAnswer.Parse(question, text) is { } value)
             return new(value, value.IsSilent ? [] : sentences);
         // A bare figure that is no short answer is out of range.
-        return text.Any(char.IsLetter) && RuleKey.Of(question) is { } key && RuleWords.Read(key, text) is { } row
+        return text.Any(char.IsLetter) && RuleKey.Of(question) is { } key && RuleRowTextFormat.Read(key, text) is { } row
             ? (row with { Sources = sentences }).AsAnswer
             : null;
     }
 
     /// <summary>What else may be typed, for the end of a message.</summary>
     public static string OrInWords(RuleQuestion question) =>
-        RuleKey.Of(question) is { } key ? $". Or say it in words: {RuleWords.Examples(key)}" : "";
+        RuleKey.Of(question) is { } key ? $". Or say it in words: {RuleRowTextFormat.Examples(key)}" : "";
 
     public static string[] RolesIn(CanonicalAnswer answer) => answer.IsSilent ? [] : answer.Text.Split('+');
 

@@ -97,9 +97,9 @@ internal static class AnswersFile
 
         static SavedAnswer? Row(Node key, SavedAnswer entry)
         {
-            if (key.Text == SeatRow.Key && SeatWords.Read(entry.Answer, name => new(AnswerRoles.Outside, name)) is null)
-                Refuse(key, $"\"{entry.Answer}\" does not say who fills the seats. Write it as in {SeatWords.Example}.");
-            else if (key.Text != SeatRow.Key && RuleKey.Parse(key.Text) is { } known && RuleWords.Read(known, entry.Answer) is null)
+            if (key.Text == SeatRow.Key && SeatRowTextFormat.Read(entry.Answer, name => new(AnswerRoles.Outside, name)) is null)
+                Refuse(key, $"\"{entry.Answer}\" does not say who fills the seats. Write it as in {SeatRowTextFormat.Example}.");
+            else if (key.Text != SeatRow.Key && RuleKey.Parse(key.Text) is { } known && RuleRowTextFormat.Read(known, entry.Answer) is null)
                 Refuse(
                     key,
                     $"\"{entry.Answer}\" is no rule for {key.Text}. Write it as \"apparat meeting\" shows it, or delete the entry."

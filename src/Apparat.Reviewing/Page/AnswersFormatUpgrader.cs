@@ -25,7 +25,7 @@ internal static class AnswersFormatUpgrader
         {
             if (RuleKey.Of(question) is not { } key || !rules.TryGetValue($"{key}", out var full))
                 continue;
-            var row = RuleWords.Read(key, full.Answer)!;
+            var row = RuleRowTextFormat.Read(key, full.Answer)!;
             if (!confirmed.TryGetValue(question.Id, out var brief) && HadShortAnswer(row, full))
                 rules = rules.Remove($"{key}").SetItem(Withdrawn + key, full);
             else if (brief?.Answer == row.AsAnswer!.Value.Text && AreOfOneTime(brief, full))
@@ -59,5 +59,5 @@ internal static class AnswersFormatUpgrader
 
     // The general quorum was saved as that of the annual meeting. It got a short answer too, if it had a figure and a clause.
     private static bool IsGeneral(SavedAnswer quorum, SavedAnswers old) =>
-        old.Confirmed.ContainsKey(MembersQuorum.Id) || quorum is { Quotes: [] } or { Answer: RuleWords.None };
+        old.Confirmed.ContainsKey(MembersQuorum.Id) || quorum is { Quotes: [] } or { Answer: RuleRowTextFormat.None };
 }

@@ -81,7 +81,7 @@ internal static class ConfirmationRanker
 
     private static IEnumerable<(ItemToConfirm Next, double Weight)> MayBeHidden(RulesPage page)
     {
-        var chances = ReadingChecksBuilder.MayHideAWeakPoint(page).ToLookup(one => one.Id, one => one.Chance);
+        var chances = ScenarioReadingChecksBuilder.MayHideAWeakPoint(page).ToLookup(one => one.Id, one => one.Chance);
         foreach (
             var fact in page.Facts.Where(fact =>
                 page.HasMembers || fact.Question.IsAbout(AnswerRoles.Board) || chances.Contains(fact.Question)

@@ -33,7 +33,7 @@ internal sealed class DraftSentenceUpdater(
     public RulesPage Reach(RulesPage page)
     {
         // Who amends must be settled before the notice and the consent that this needs.
-        var readings = new SentenceRuleCandidates(names, Rules, reader);
+        var readings = new SentenceRuleAnswerSource(names, Rules, reader);
         foreach (var question in RuleQuestion.All)
         {
             var claims = Claims(question);
@@ -63,13 +63,13 @@ internal sealed class DraftSentenceUpdater(
 
     private Rule? Read(string text) => _read.TryGetValue(text, out var rule) ? rule : _read[text] = _writer.Read(text) as Rule;
 
-    private List<ClaimedRule> Claims(RuleQuestion id) =>
+    private List<SentenceRuleWithAnswer> Claims(RuleQuestion id) =>
         [
             .. from sentence in sentences.Values
             from rule in sentence.Rules.Select(Read).OfType<Rule>()
             from claim in _claims.Of(rule)
             where claim.Question == id
-            select new ClaimedRule(sentence, rule, claim),
+            select new SentenceRuleWithAnswer(sentence, rule, claim),
         ];
 
     // The page knows of appeals only against an expulsion.
@@ -102,7 +102,7 @@ internal sealed class DraftSentenceUpdater(
                 continue;
             HasChanged = true;
             sentences[sentence.Source.Id] = sentence with { Rules = rules };
-            if (fact is { IsRoughlySure: false, IsCorrected: false } && !RuleClaim.IsTail(fact.Question))
+            if (fact is { IsRoughlySure: false, IsCorrected: false } && !PageAnswerOfRule.IsTail(fact.Question))
                 Displaced.AddRange(sentence.Rules.Except(rules).Select(rule => (sentence.Source.Id, rule)));
             // The readings show what each sentence says by itself. They lose what the page contradicts, and gain nothing from other sentences.
             foreach (var id in additions[sentence.Source.Id].Prepend(sentence.Source.Id))

@@ -3,7 +3,7 @@ using Apparat.ByLaws.Figures;
 namespace Apparat.Reviewing.Page;
 
 /// <summary>Takes back an answer of the built-in reader whose sentence gives its figure to something else, such as an age read as a term.</summary>
-internal sealed class MisreadFigureFilter(PassageIndex passages, ClauseDetailReader details)
+internal sealed class MisreadFigureFilter(PassageIndex passages, AnswerDetailReader details)
 {
     private const int Year = 12;
 
@@ -22,7 +22,7 @@ internal sealed class MisreadFigureFilter(PassageIndex passages, ClauseDetailRea
             BoardTerm => RareWordings.AgesIn(sentence.Tokens).Any(age => answer.Value == CanonicalAnswer.Of(age * Year)),
             NoticeDays => IsOnlyForDissolving(sentence),
             MembersQuorum or BoardQuorum => answer.Value.Text is "any" or "1" && RareWordings.FollowsAMissedQuorum(sentence.Tokens),
-            _ => question.Kind == AnswerKind.Vote && sentence.Tokens.At(0) == "quorum" && FigureReader.In(sentence.Tokens) is [_],
+            _ => question.Kind == AnswerKind.Vote && sentence.Tokens.At(0) == "quorum" && RequiredCountReader.In(sentence.Tokens) is [_],
         };
 
     private PageAnswer FindInstead(PageFact fact, Passage misread)
@@ -49,7 +49,7 @@ internal sealed class MisreadFigureFilter(PassageIndex passages, ClauseDetailRea
 
     private PageAnswer? ReadOnlyFigure(RuleQuestion question, Passage sentence) =>
         question.Kind is AnswerKind.Vote or AnswerKind.Amount
-        && FigureReader.In(sentence.Tokens) is [{ Count: { } count }]
+        && RequiredCountReader.In(sentence.Tokens) is [{ Count: { } count }]
         && CanonicalAnswer.Parse(question, count.Spelling.Text) is { } value
             ? details.AddTo(question, new(value, [sentence]))
             : null;

@@ -87,7 +87,7 @@ internal static class PageBodies
         );
 
     private static Body? Find(IReadOnlyList<Body> bodies, string name) =>
-        bodies.FirstOrDefault(body => body.Name == name) ?? bodies.FirstOrDefault(body => ClauseDetailReader.IsCalled(body, name));
+        bodies.FirstOrDefault(body => body.Name == name) ?? bodies.FirstOrDefault(body => AnswerDetailReader.IsCalled(body, name));
 
     private static bool GivesMembersAPart(RulesPage page) =>
         page[HasMembers].Answer.Value.Text == "yes"

@@ -20,7 +20,7 @@ internal sealed class PageToScenario(ScenarioToPage claims)
     );
 
     /// <summary>Whether a rule's own answer is, or is part of, that of the page.</summary>
-    public bool Agree(RuleClaim claim, RuleQuestion question, PageAnswer answer) =>
+    public bool Agree(PageAnswerOfRule claim, RuleQuestion question, PageAnswer answer) =>
         (question.Kind, answer.Value.Text) switch
         {
             (AnswerKind.Who, _) => NamesRole(answer.Value, claim.Answer),

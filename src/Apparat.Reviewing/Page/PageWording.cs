@@ -97,7 +97,7 @@ internal sealed class PageWording(RoleNames names)
             (HasMembers, _) => $"there are no voting members besides {Board}",
             (BoardSize, _) => $"there are {Seats(answer.Value)} voting seats on {Board}",
             (BoardChosenBy, _) when answer.Seats is { Groups.Length: > 1 } seats =>
-                $"the seats on {Board} are filled like this: {SeatWords.Of(seats, names)}",
+                $"the seats on {Board} are filled like this: {SeatRowTextFormat.Of(seats, names)}",
             (BoardChosenBy, _) => $"the seats on {Board} are filled by {Who(answer)}",
             (BoardTerm, "indefinite") => $"a term on {Board} has no fixed end",
             (BoardTerm, var months) => $"a term on {Board} lasts {QuantityWording.Months(AnswerParser.Whole(months)!.Value)}",
@@ -189,7 +189,7 @@ internal sealed class PageWording(RoleNames names)
         };
 
     private static string SayUncounted(PageAnswer answer) =>
-        FigureReader.FindUnclear([.. answer.Passages.SelectMany(p => p.Tokens)]) is { } slip
+        RequiredCountReader.FindUnclear([.. answer.Passages.SelectMany(p => p.Tokens)]) is { } slip
             ? $"“{slip.Text}”, where words and figures differ"
             : "a number that the clause gives by a formula";
 

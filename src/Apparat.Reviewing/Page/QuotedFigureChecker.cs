@@ -11,7 +11,7 @@ internal static class QuotedFigureChecker
     public static List<string> Against(RuleQuestion question, CanonicalAnswer answer, Token[] tokens)
     {
         var figures = tokens
-            .Where((token, at) => token.Symbol is not "majority" || !FigureReader.IsPartOfAnother(tokens, at))
+            .Where((token, at) => token.Symbol is not "majority" || !RequiredCountReader.IsPartOfAnother(tokens, at))
             .Select(token => (token.Text, Means: MeaningsOf(token, question.Kind)))
             .Where(f => f.Means.Length > 0)
             .ToList();

@@ -76,8 +76,8 @@ internal sealed class RivalSentences(
             rival.Probability >= Plain
             || (
                 RuleQuestion.Find(id) is { } question
-                && ReadingChecksBuilder.IsWeak(question, other)
-                && !ReadingChecksBuilder.IsWeak(question, AnswerParser.Of(question, saved.Answer))
+                && ScenarioReadingChecksBuilder.IsWeak(question, other)
+                && !ScenarioReadingChecksBuilder.IsWeak(question, AnswerParser.Of(question, saved.Answer))
             )
         );
 
@@ -96,7 +96,7 @@ internal sealed class RivalSentences(
         var stated = document.StatedRules(all.Names);
         var kinds = stated.Where(rule => question is null && own.Contains(passages[rule.Sentence])).Select(rule => rule.Kind).ToList();
         var loopholes = question is null
-            ? LoopholeStories.Behind(id)
+            ? SuspectedLoopholeStories.Behind(id)
             : LoopholeQuestionPicker.Facts.Where(f => f.Value == question).Select(f => f.Key);
         return
         [

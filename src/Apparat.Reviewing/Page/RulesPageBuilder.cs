@@ -27,7 +27,7 @@ internal sealed class RulesPageBuilder
     private readonly SavedAnswers _saved;
     private readonly LearnedReading _reading;
     private readonly PassageIndex _passages;
-    private readonly ClauseDetailReader _details;
+    private readonly AnswerDetailReader _details;
     private readonly ParsedModelRulebook? _model;
     private readonly List<string> _notices = [];
 
@@ -58,7 +58,7 @@ internal sealed class RulesPageBuilder
 
     /// <summary>Whether a name stands in a document. "Officers" and the like may also be what Apparat calls a body that has none.</summary>
     public static bool IsIn(ImportedDocument document, string name) =>
-        document.Reading.Bodies.Any(body => ClauseDetailReader.IsCalled(body, name))
+        document.Reading.Bodies.Any(body => AnswerDetailReader.IsCalled(body, name))
         || document.Sentences.Any(s => s.Text.Contains(name, StringComparison.OrdinalIgnoreCase))
         || AnswerRoles.Named.Any(role => document.ReadQuestions(null, CancellationToken.None).Names.Of(role) == name);
 
@@ -106,12 +106,12 @@ internal sealed class RulesPageBuilder
 
         // A yes holds for the sentences that were shown, whichever are the likeliest now.
         PageLoophole AsJudged(LoopholeReading read) =>
-            verdicts.Find(verdict => verdict.Key == LoopholeStories.KeyOf(read.Kind)) is { IsYes: true, Passages: [_, ..] shown }
+            verdicts.Find(verdict => verdict.Key == SuspectedLoopholeStories.KeyOf(read.Kind)) is { IsYes: true, Passages: [_, ..] shown }
                 ? new(read, shown) { IsConfirmed = true }
             : read.Kind == Loophole.Gatekeeping && _passages.With(RareWordings.MakesTheBoardAGate).FirstOrDefault() is { } gate
                 ? new(read with { Probability = Math.Max(read.Probability, OfPlainWords) }, [gate])
                 {
-                    IsPlain = !verdicts.Exists(verdict => verdict.Key == LoopholeStories.KeyOf(read.Kind)),
+                    IsPlain = !verdicts.Exists(verdict => verdict.Key == SuspectedLoopholeStories.KeyOf(read.Kind)),
                 }
             : new(read, [.. read.Sentences.Select(index => _passages[index])]);
 
@@ -137,14 +137,14 @@ internal sealed class RulesPageBuilder
         return named switch
         {
             [] => null,
-            [var only] => new([new(only.By, SeatAmount.Rest)], fact.Certainty) { Sources = fact.Answer.Passages },
+            [var only] => new([new(only.By, SeatCountQualifier.Rest)], fact.Certainty) { Sources = fact.Answer.Passages },
             _ => draft with { Groups = named },
         };
     }
 
     /// <summary>The seats as a person words them; null if the words are no groups of seats.</summary>
     public SeatRow? ReadSeats(string words) =>
-        SeatWords.Read(words, name => _model?.FillerCalled(name) ?? SeatReader.FillerOf(name)) is { } groups
+        SeatRowTextFormat.Read(words, name => _model?.FillerCalled(name) ?? SeatReader.FillerOf(name)) is { } groups
             ? new([.. groups], Certainty.Confirmed)
             : null;
 
@@ -171,7 +171,7 @@ internal sealed class RulesPageBuilder
             where name is not null && IsIn(_document, name)
             let own = _document.ReadQuestions(null, cancel).Names.Of(role)
             where !own.Equals(name, StringComparison.OrdinalIgnoreCase)
-            where !_document.Reading.Bodies.Any(body => ClauseDetailReader.IsCalled(body, own) && ClauseDetailReader.IsCalled(body, name))
+            where !_document.Reading.Bodies.Any(body => AnswerDetailReader.IsCalled(body, own) && AnswerDetailReader.IsCalled(body, name))
             select KeyValuePair.Create(role, name)
         ).ToImmutableDictionary();
 
@@ -206,7 +206,7 @@ internal sealed class RulesPageBuilder
     }
 
     private List<PageFact> Corrected(bool hasMembers) =>
-        new RareWordingCandidates(_passages, _details, _reading.Names, _document.Document.Title).AddTo(
+        new RareWordingAnswerSource(_passages, _details, _reading.Names, _document.Document.Title).AddTo(
             _reading.Answers.Select(AsRead).Select(Misplaced.Correct),
             hasMembers
         );
@@ -240,7 +240,7 @@ internal sealed class RulesPageBuilder
 
         // A sentence by which the board appoints new members gives it no seats.
         bool IsGraveRival(PageAnswer other) =>
-            ReadingChecksBuilder.MayChooseItself(read.Question, other)
+            ScenarioReadingChecksBuilder.MayChooseItself(read.Question, other)
             && !_reading.Answers.Any(a => a is { Question: AdmittedBy, Best.Sentence: { } at } && _passages[at].Id == other.Passages[0].Id);
     }
 
@@ -278,7 +278,7 @@ internal sealed class RulesPageBuilder
                     id,
                     own with
                     {
-                        Conditions = [.. own.Passages.Take(1).SelectMany(p => ClauseDetailReader.FindConditions(p.Tokens))],
+                        Conditions = [.. own.Passages.Take(1).SelectMany(p => AnswerDetailReader.FindConditions(p.Tokens))],
                     }
                 );
             }
@@ -292,7 +292,7 @@ internal sealed class RulesPageBuilder
 
     private RuleRow? ReadRow(string name, SavedAnswer saved)
     {
-        if (RuleKey.Parse(name) is not { } key || RuleWords.Read(key, saved.Answer) is not { } row)
+        if (RuleKey.Parse(name) is not { } key || RuleRowTextFormat.Read(key, saved.Answer) is not { } row)
         {
             _notices.Add(
                 name.StartsWith(AnswersFormatUpgrader.Withdrawn, StringComparison.Ordinal)

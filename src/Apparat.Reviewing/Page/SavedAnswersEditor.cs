@@ -62,7 +62,7 @@ internal static class SavedAnswersEditor
     public static SavedAnswers Seats(ScenarioDraft draft, SeatRow row)
     {
         var saved = draft.Choices.Answers.Without(BoardChosenBy);
-        var given = ReaderOf(draft).ToSave(SeatRow.Key, SeatWords.Of(row, draft.Page.Names), row.Sources);
+        var given = ReaderOf(draft).ToSave(SeatRow.Key, SeatRowTextFormat.Of(row, draft.Page.Names), row.Sources);
         return saved with { Rules = saved.Rules.SetItem(SeatRow.Key, given) };
     }
 

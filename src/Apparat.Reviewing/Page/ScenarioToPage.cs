@@ -10,7 +10,7 @@ namespace Apparat.Reviewing.Page;
 /// <summary>What a rule of a scenario answers to a question of the page.</summary>
 /// <param name="Question">The question.</param>
 /// <param name="Answer">The answer, spelt as on the page.</param>
-internal readonly record struct RuleClaim(RuleQuestion Question, string Answer)
+internal readonly record struct PageAnswerOfRule(RuleQuestion Question, string Answer)
 {
     /// <summary>Whether it comes from a condition on the rule, such as its notice, and not from the rule itself.</summary>
     public bool IsOfTail => IsTail(Question);
@@ -19,7 +19,7 @@ internal readonly record struct RuleClaim(RuleQuestion Question, string Answer)
 }
 
 /// <summary>A rule that the sentence reader found, with the index of its sentence.</summary>
-internal sealed record StatedRule(int Sentence, Type Kind, ImmutableArray<RuleClaim> Claims);
+internal sealed record RuleFoundInSentence(int Sentence, Type Kind, ImmutableArray<PageAnswerOfRule> Claims);
 
 /// <summary>Translates the rules of a scenario into answers of the page. <see cref="PageToScenario"/> goes the other way.</summary>
 internal sealed class ScenarioToPage(Charter charter, RoleNames names)
@@ -61,11 +61,11 @@ internal sealed class ScenarioToPage(Charter charter, RoleNames names)
             _ => [],
         };
 
-    public IEnumerable<RuleClaim> Of(Rule rule) =>
-        TargetsOf(rule).Select(target => Of(rule, target)).Append(OfHead(rule)).OfType<RuleClaim>().Concat(OfTails(rule)).Distinct();
+    public IEnumerable<PageAnswerOfRule> Of(Rule rule) =>
+        TargetsOf(rule).Select(target => Of(rule, target)).Append(OfHead(rule)).OfType<PageAnswerOfRule>().Concat(OfTails(rule)).Distinct();
 
     /// <summary>What a rule with targets says about one of them.</summary>
-    public RuleClaim? Of(Rule rule, OrganId target)
+    public PageAnswerOfRule? Of(Rule rule, OrganId target)
     {
         if (ActorOf(rule, target) is not { } actor)
             return null;
@@ -103,7 +103,7 @@ internal sealed class ScenarioToPage(Charter charter, RoleNames names)
 
     private bool Is(OrganId body, string role) => RoleOf(body) == role;
 
-    private RuleClaim? OfHead(Rule rule) =>
+    private PageAnswerOfRule? OfHead(Rule rule) =>
         rule switch
         {
             FillsVacancies r when Is(r.Target, AnswerRoles.Board) => new(VacancyFilledBy, RoleOf(r.Body)),
@@ -131,7 +131,7 @@ internal sealed class ScenarioToPage(Charter charter, RoleNames names)
             _ => null,
         };
 
-    private IEnumerable<RuleClaim> OfTails(Rule rule)
+    private IEnumerable<PageAnswerOfRule> OfTails(Rule rule)
     {
         var days = rule.TailOf<Notice>() is { } notice ? CanonicalAnswer.Of(notice.Days).Text : null;
         if (days is not null && rule is Convenes call && call.Targets.Any(body => Is(body, AnswerRoles.Members)))

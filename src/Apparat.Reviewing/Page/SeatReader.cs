@@ -36,19 +36,19 @@ internal sealed class SeatReader(ImportedDocument document, RoleNames names, Pas
             select (Group: seats, Source: passage)
         ).ToList();
         if (!found.Exists(one => one.Group.By.IsInsider) && SignOfMore(chosenBy, appointing) is { } sign)
-            found.Add((new(InsiderOf(sign), SeatAmount.Some), sign));
+            found.Add((new(InsiderOf(sign), SeatCountQualifier.Some), sign));
         // Several sentences often speak of the same seats. The one that counts most of them stands for all.
         var best = found.GroupBy(one => one.Group.By).Select(same => same.MaxBy(one => one.Group.Seats)).ToList();
         var groups = best.ConvertAll(one => one.Group);
-        var named = AnswerParser.RolesIn(chosenBy.Value).Select(role => new SeatFillingRole(role, NameOf(role, chosenBy))).ToList();
+        var named = AnswerParser.RolesIn(chosenBy.Value).Select(role => new SeatChooser(role, NameOf(role, chosenBy))).ToList();
         groups.AddRange(
-            named.Where(by => !groups.Exists(group => group.By.Role == by.Role)).Select(by => new SeatGroup(by, SeatAmount.Some))
+            named.Where(by => !groups.Exists(group => group.By.Role == by.Role)).Select(by => new SeatGroup(by, SeatCountQualifier.Some))
         );
-        var isRestTaken = groups.Exists(group => group.Amount == SeatAmount.Rest);
+        var isRestTaken = groups.Exists(group => group.Amount == SeatCountQualifier.Rest);
         return groups is []
             ? null
             : new(
-                [.. groups.Select(group => !isRestTaken && HasTheRest(group, named) ? new(group.By, SeatAmount.Rest) : group)],
+                [.. groups.Select(group => !isRestTaken && HasTheRest(group, named) ? new(group.By, SeatCountQualifier.Rest) : group)],
                 Certainty.PleaseCheck
             )
             {
@@ -57,7 +57,7 @@ internal sealed class SeatReader(ImportedDocument document, RoleNames names, Pas
     }
 
     /// <summary>Whom a person means by some words.</summary>
-    public SeatFillingRole FillerOf(string words)
+    public SeatChooser FillerOf(string words)
     {
         var role = Array.Find(AnswerRoles.Named, role => IsCalled(words, role) || IsCalled(words, names.Of(role)));
         // With a further word it is somebody else, as the Parish Committee is not the Committee.
@@ -74,8 +74,8 @@ internal sealed class SeatReader(ImportedDocument document, RoleNames names, Pas
     // A sentence by which those in office may fill seats, although it does not count them.
     private Passage? SignOfMore(PageAnswer chosenBy, PageLoophole appointing)
     {
-        var isKnown = AnswerParser.RolesIn(chosenBy.Value).Any(role => new SeatFillingRole(role, "").IsInsider);
-        return !isKnown && new AppointedSeatFinder(_reader, document.Sentences).Find() is { } appointment
+        var isKnown = AnswerParser.RolesIn(chosenBy.Value).Any(role => new SeatChooser(role, "").IsInsider);
+        return !isKnown && new IndirectBoardAppointmentFinder(_reader, document.Sentences).Find() is { } appointment
             ? passages.WithId(appointment.Id)
             : appointing.Passages.FirstOrDefault(sentence => appointing.Read.Probability >= Likely && GivesVotes(sentence.Tokens));
     }
@@ -94,12 +94,12 @@ internal sealed class SeatReader(ImportedDocument document, RoleNames names, Pas
     private static string[] Stems(string words) => [.. words.Split(' ').Select(Stemmer.Stem)];
 
     // Elections are often counted by the year, so the members' number says little of all their seats.
-    private static bool HasTheRest(SeatGroup group, List<SeatFillingRole> named) =>
+    private static bool HasTheRest(SeatGroup group, List<SeatChooser> named) =>
         named is [var only] && only.Role == group.By.Role
-            ? group.Amount == SeatAmount.Some || only.Role == AnswerRoles.Members
+            ? group.Amount == SeatCountQualifier.Some || only.Role == AnswerRoles.Members
             : group.By.Role == AnswerRoles.Members && named is not [_];
 
-    private SeatFillingRole InsiderOf(Passage sentence)
+    private SeatChooser InsiderOf(Passage sentence)
     {
         var terms = _reader.Read(sentence.Tokens);
         var isChair = ActorTargetGuess.In(terms).Any(act => act.Topic == "elect" && terms.At(act.Actor) == Term.Chair);
@@ -156,12 +156,16 @@ internal sealed class SeatReader(ImportedDocument document, RoleNames names, Pas
 
     private static bool IsCoopting(Term verb) => verb.Topic == "fill";
 
-    private static SeatGroup Count(SeatFillingRole by, Term[] people)
+    private static SeatGroup Count(SeatChooser by, Term[] people)
     {
         var beforeTheNoun = people.TakeWhile(term => term.Word is not (Term.Directors or Term.Board or Term.Members)).ToArray();
         var numbers = Array.FindAll(beforeTheNoun, term => term is { Word: Term.Number, Value: > 0 and <= CanonicalAnswer.MostSeats });
         if (numbers is [])
-            return new(by, beforeTheNoun.Has(Others) ? SeatAmount.Rest : SeatAmount.Some);
-        return new(by, beforeTheNoun.Has(Limits) ? SeatAmount.AtMost : SeatAmount.Exactly, numbers.Max(number => number.Value));
+            return new(by, beforeTheNoun.Has(Others) ? SeatCountQualifier.Rest : SeatCountQualifier.Some);
+        return new(
+            by,
+            beforeTheNoun.Has(Limits) ? SeatCountQualifier.AtMost : SeatCountQualifier.Exactly,
+            numbers.Max(number => number.Value)
+        );
     }
 }

@@ -13,7 +13,7 @@ internal static class UserVerdictApplier
         ("CAP008", AnswerRoles.Board, AdmittedBy, IsTheBoard),
         ("CAP012", AnswerRoles.Members, MembersAmend, null),
         ("CAP016", AnswerRoles.Board, BoardRemoves, null),
-        ("BAL001", AnswerRoles.Board, NominatedBy, answer => ReadingChecksBuilder.IsWeak(NominatedBy, answer)),
+        ("BAL001", AnswerRoles.Board, NominatedBy, answer => ScenarioReadingChecksBuilder.IsWeak(NominatedBy, answer)),
         ("TEN002", AnswerRoles.Board, BoardTerm, answer => answer.Text is "silent" or "indefinite"),
         ("MTG002", AnswerRoles.Members, MembersQuorum, answer => answer.Text == "any" || AnswerParser.Whole(answer.Text) is not null),
     ];
@@ -36,7 +36,7 @@ internal static class UserVerdictApplier
             var (key, fact) = ($"{rule}:{page.Names.Of(about)}", page[question]);
             if (!page.Verdicts.TryGetValue(key, out var isThere))
                 continue;
-            if (isThere && !ReadingChecksBuilder.IsWeak(question, fact.Answer.Value) && FindWeakRival(fact) is { } meant)
+            if (isThere && !ScenarioReadingChecksBuilder.IsWeak(question, fact.Answer.Value) && FindWeakRival(fact) is { } meant)
                 page = page.With(RuleResolver.Weigh(fact, new(meant, AnswerOrigin.Corrected)));
             else if (!isThere && isDenied is not null && (saved.Verdicts[key].Asked ?? question.Id) == question.Id)
                 page = page.With(RuleResolver.Strike(fact, answer => isDenied(answer.Value), AnswerOrigin.Corrected));
@@ -47,7 +47,9 @@ internal static class UserVerdictApplier
     private static PageAnswer? FindWeakRival(PageFact fact) =>
         fact
             .Others.Prepend(fact.Dispute)
-            .FirstOrDefault(other => other is { Passages.IsEmpty: false } && ReadingChecksBuilder.IsWeak(fact.Question, other.Value));
+            .FirstOrDefault(other =>
+                other is { Passages.IsEmpty: false } && ScenarioReadingChecksBuilder.IsWeak(fact.Question, other.Value)
+            );
 
     private static bool IsTheBoard(CanonicalAnswer answer) => answer.Text == AnswerRoles.Board;
 }

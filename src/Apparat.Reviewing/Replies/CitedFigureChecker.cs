@@ -20,7 +20,7 @@ internal static class CitedFigureChecker
             return OtherFigure;
         if (!row.Readings.SelectMany(reading => reading.Tests).All(test => HasAmount(words, test)))
             return OtherFigure;
-        return row is { Part: RulePart.Majority, Readings: [var only] } && HasOtherBase(words, only) ? OtherBase : "";
+        return row is { Part: MeetingRuleKind.Majority, Readings: [var only] } && HasOtherBase(words, only) ? OtherBase : "";
     }
 
     // "Any" and "all" can be said in many ways.

@@ -26,7 +26,7 @@ internal static class ModelReplyImporter
             !SavedModelRulebook.IsIn(lines)
             && lines.Exists(line => line.Text.StartsWith($"{AnswersFile.AnswersKey}:", StringComparison.Ordinal))
         )
-            return Questionnaire.Take(document, saved, "The reply", Encoding.UTF8.GetBytes(reply));
+            return ModelQuestionnaire.Take(document, saved, "The reply", Encoding.UTF8.GetBytes(reply));
         var reading = new ParsedModelRulebook(SavedModelRulebook.Of(lines, passages.Marks, model), passages);
         if (!reading.Blocks.Exists(block => block.Kind != BlockKind.Weak && block.Rows.Exists(row => !row.Sources.IsEmpty)))
             throw new ReplyException(

@@ -72,7 +72,7 @@ internal sealed class ParsedModelRulebook
     public string NameOf(string id) => Body(id)?.Name ?? Writing.Capital(id.Replace('-', ' '));
 
     /// <summary>The body with a name, as one who fills seats; null if there is none.</summary>
-    public SeatFillingRole? FillerCalled(string name) =>
+    public SeatChooser? FillerCalled(string name) =>
         Blocks.Find(block => block.Kind == BlockKind.Body && block.Name.Equals(name, StringComparison.OrdinalIgnoreCase)) is { } body
             ? new(RoleOf(body.Id), body.Name)
             : null;

@@ -125,12 +125,12 @@ internal sealed class ReplyAnswers(ParsedModelRulebook reading)
     private PageAnswer? Name(RuleQuestion question, List<string> ids, ImmutableArray<Passage> sources)
     {
         var bodies = ids.Except([Automatic], StringComparer.Ordinal)
-            .Select(id => new SeatFillingRole(reading.RoleOf(id), reading.NameOf(id)))
+            .Select(id => new SeatChooser(reading.RoleOf(id), reading.NameOf(id)))
             .ToList();
         return Say(question, string.Join('+', bodies.Select(body => body.Role)), sources) is { } answer
             ? answer with
             {
-                Named = SeatFillingRole.NamesOf(bodies),
+                Named = SeatChooser.NamesOf(bodies),
             }
             : null;
     }

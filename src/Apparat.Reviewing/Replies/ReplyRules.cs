@@ -34,16 +34,16 @@ internal sealed class ReplyRules(ParsedModelRulebook reading)
 
     private IEnumerable<RuleRow> OfBody(Forum forum, ReplyBlock body) =>
         [
-            .. Rule(new(forum, DecisionList.QuorumId), RulePart.Quorum, body, "quorum"),
-            .. Rule(new(forum, DecisionList.OrdinaryId), RulePart.Majority, body, "vote"),
-            .. Rule(new(forum, DecisionList.NoticeId), RulePart.Deadline, body, "notice"),
+            .. Rule(new(forum, DecisionList.QuorumId), MeetingRuleKind.Quorum, body, "quorum"),
+            .. Rule(new(forum, DecisionList.OrdinaryId), MeetingRuleKind.Majority, body, "vote"),
+            .. Rule(new(forum, DecisionList.NoticeId), MeetingRuleKind.Deadline, body, "notice"),
             .. Deadlines(forum, body, ""),
         ];
 
     // A way to fail that no count would ask about must not vanish in silence.
     private void LeaveOutUnasked(ReplyBlock? body, List<RuleRow> rows)
     {
-        var asked = rows.Where(row => row.Part != RulePart.Deadline).SelectMany(row => row.Exceptions).Select(one => one.Question);
+        var asked = rows.Where(row => row.Part != MeetingRuleKind.Deadline).SelectMany(row => row.Exceptions).Select(one => one.Question);
         foreach (var line in body?["fails"].ExceptBy(asked, row => row.Value, StringComparer.Ordinal) ?? [])
             reading.LeaveOut(body!, line, "it must name a row \"quorum\" or \"vote\" of its block");
     }
@@ -52,7 +52,7 @@ internal sealed class ReplyRules(ParsedModelRulebook reading)
         reading
             .Ways(forum == Forum.Board ? "call-board" : "call")
             .Where(block => forum == Forum.Board || block.By is [] || block.By.Contains(AnswerRoles.Members, StringComparer.Ordinal))
-            .SelectMany(block => Rule(new(forum, DecisionList.RequestId), RulePart.Request, block, "request"));
+            .SelectMany(block => Rule(new(forum, DecisionList.RequestId), MeetingRuleKind.Request, block, "request"));
 
     // A further way of the same body is a decision of its own, and an exception to the first.
     private IEnumerable<RuleRow> OfWays(Forum forum, List<ReplyBlock> ways, List<RuleRow> ordinary)
@@ -61,7 +61,7 @@ internal sealed class ReplyRules(ParsedModelRulebook reading)
         var rows = ways.SelectMany((way, at) => OfDecision(new(forum, at == 0 ? id : $"{id}-{at + 1}"), way, ordinary)).ToList();
         var others =
             from row in rows
-            where row is { Part: RulePart.Majority, Key.Case: null } && row.Key.Id != id
+            where row is { Part: MeetingRuleKind.Majority, Key.Case: null } && row.Key.Id != id
             select new RowException($"Is this the other way, “{row.Title}”?", row.Sources, row) { IsOtherWay = true };
         return rows.Select(row => row.Key.Id == id ? row with { Exceptions = [.. row.Exceptions, .. others] } : row);
     }
@@ -72,18 +72,18 @@ internal sealed class ReplyRules(ParsedModelRulebook reading)
         if (block.Row(name) is null && Acts.Contains(block.Id, StringComparer.Ordinal))
             return [];
         var inherited = Inherit(key, block, ordinary).ToList();
-        var votes = Rule(key, RulePart.Majority, block, name, inherited.Find(row => row.Key.Case is null));
+        var votes = Rule(key, MeetingRuleKind.Majority, block, name, inherited.Find(row => row.Key.Case is null));
         // After a line that could not be read, the ordinary majority would be a guess.
         if (block.IsDamaged)
             votes.RemoveAll(row => row.IsInherited);
         else if (votes.Exists(row => row.IsInherited))
             votes.AddRange(inherited.ExceptBy(votes.ConvertAll(row => row.Key), row => row.Key));
-        var quorums = Rule(key with { Id = $"{key.Id}-{DecisionList.QuorumId}" }, RulePart.Quorum, block, "quorum");
+        var quorums = Rule(key with { Id = $"{key.Id}-{DecisionList.QuorumId}" }, MeetingRuleKind.Quorum, block, "quorum");
         // A quorum for one case alone leaves that of the meeting in force, so the count asks for the case.
         if (block.Row("quorum") is { Case: [_, ..] } && quorums.RemoveAll(row => row.Key.Case is null) > 0)
             votes = votes.ConvertAll(row => row with { Exceptions = [.. row.Exceptions, .. CasesOf(block["quorum"], key.Body)] });
         var title = Writing.Capital(block.Name);
-        var notices = Rule(key with { Id = DeadlineSearch.IdOf(key.Id) }, RulePart.Deadline, block, "notice");
+        var notices = Rule(key with { Id = DeadlineSearch.IdOf(key.Id) }, MeetingRuleKind.Deadline, block, "notice");
         return
         [
             .. votes.Select(row => WithConditions(row with { Title = title }, block)),
@@ -99,7 +99,7 @@ internal sealed class ReplyRules(ParsedModelRulebook reading)
     // A general majority may be meant for motions only, so an election may also go to the most votes.
     private static IEnumerable<RuleRow> Inherit(RuleKey key, ReplyBlock block, List<RuleRow> ordinary)
     {
-        var usual = new RuleRow(key, RulePart.Majority)
+        var usual = new RuleRow(key, MeetingRuleKind.Majority)
         {
             Readings = [RuleSearch.PlainMajority],
             Certainty = Certainty.ReadByModel,
@@ -141,7 +141,7 @@ internal sealed class ReplyRules(ParsedModelRulebook reading)
 
     // The count after the comma of "needs: board, 2/3 of present".
     private static RuleRow? VoteIn(ReplyRow needs, RuleKey key) =>
-        needs.Value.Split(',', 2) is [_, var count] ? Read(key, RulePart.Majority, needs with { Value = count.Trim() }) : null;
+        needs.Value.Split(',', 2) is [_, var count] ? Read(key, MeetingRuleKind.Majority, needs with { Value = count.Trim() }) : null;
 
     // The vote of a body that must agree to the decision of another.
     private IEnumerable<RuleRow> ConsentTo(Forum forum, ReplyBlock block) =>
@@ -160,7 +160,9 @@ internal sealed class ReplyRules(ParsedModelRulebook reading)
         {
             var words = ParsedText.Of(due.Case).Words.Where(word => word.All(char.IsAsciiLetterOrDigit)).Take(3).DefaultIfEmpty("papers");
             var id = string.Join('-', words) is var own && own is "nominations" or "proxies" ? own : prefix + own;
-            if (ReadOrLeaveOut(new(forum, DecisionList.IsOfMeeting(id) ? $"{id}-due" : id), RulePart.Deadline, block, due) is { } row)
+            if (
+                ReadOrLeaveOut(new(forum, DecisionList.IsOfMeeting(id) ? $"{id}-due" : id), MeetingRuleKind.Deadline, block, due) is { } row
+            )
                 yield return row with
                 {
                     Title = prefix.Length == 0 ? Writing.Capital(due.Case) : $"{Writing.Capital(block.Name)}: {due.Case}",
@@ -170,7 +172,7 @@ internal sealed class ReplyRules(ParsedModelRulebook reading)
 
     // A row for a kind of meeting gets a key of its own. A row for any other case is an exception to the general one,
     // or to the usual one if the block has no general row.
-    private List<RuleRow> Rule(RuleKey key, RulePart part, ReplyBlock block, string name, RuleRow? usual = null)
+    private List<RuleRow> Rule(RuleKey key, MeetingRuleKind part, ReplyBlock block, string name, RuleRow? usual = null)
     {
         var read = (
             from line in block[name].ToList()
@@ -188,7 +190,7 @@ internal sealed class ReplyRules(ParsedModelRulebook reading)
             .Concat(own)
             .Select(row => row with { Exceptions = [.. row.Exceptions, .. cases, .. Unless(block, name)] })
             .ToList();
-        return part == RulePart.Deadline ? [.. rows, .. others.Skip(1).Select((one, at) => Further(one.Row, one.Case, at))] : rows;
+        return part == MeetingRuleKind.Deadline ? [.. rows, .. others.Skip(1).Select((one, at) => Further(one.Row, one.Case, at))] : rows;
     }
 
     private static string AskFor(string situation, RuleRow row) =>
@@ -240,7 +242,7 @@ internal sealed class ReplyRules(ParsedModelRulebook reading)
             _ => null,
         };
 
-    private RuleRow? ReadOrLeaveOut(RuleKey key, RulePart part, ReplyBlock block, ReplyRow line)
+    private RuleRow? ReadOrLeaveOut(RuleKey key, MeetingRuleKind part, ReplyBlock block, ReplyRow line)
     {
         var row = Read(key, part, line);
         if (row is null)
@@ -248,12 +250,15 @@ internal sealed class ReplyRules(ParsedModelRulebook reading)
         return row;
     }
 
-    private static string GrammarOf(RulePart part) => part == RulePart.Deadline ? "PERIOD" : "COUNT";
+    private static string GrammarOf(MeetingRuleKind part) => part == MeetingRuleKind.Deadline ? "PERIOD" : "COUNT";
 
-    private static RuleRow? Read(RuleKey key, RulePart part, ReplyRow line)
+    private static RuleRow? Read(RuleKey key, MeetingRuleKind part, ReplyRow line)
     {
-        var words = line.Key == "rejected" ? RuleWords.AsRejection(line.Value) : line.Value;
-        if (line.Sources.IsEmpty || (RuleWords.Read(key, part, words) ?? RuleWords.Read(key, part, $"{words} of unstated")) is not { } row)
+        var words = line.Key == "rejected" ? RuleRowTextFormat.AsRejection(line.Value) : line.Value;
+        if (
+            line.Sources.IsEmpty
+            || (RuleRowTextFormat.Read(key, part, words) ?? RuleRowTextFormat.Read(key, part, $"{words} of unstated")) is not { } row
+        )
             return null;
         row = row with { Sources = line.Sources, Certainty = Certainty.ReadByModel };
         return row with { Caution = CitedFigureChecker.Doubt(row) };

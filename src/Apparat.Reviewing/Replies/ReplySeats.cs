@@ -10,7 +10,7 @@ internal static class ReplySeats
     {
         if (reading.Body(AnswerRoles.Board) is not { } board || board["filled"].ToList() is not [_, ..] rows)
             return null;
-        var groups = rows.ConvertAll(row => row.Sources.IsEmpty ? null : SeatWords.Read(row.Value, FillerOf));
+        var groups = rows.ConvertAll(row => row.Sources.IsEmpty ? null : SeatRowTextFormat.Read(row.Value, FillerOf));
         foreach (var (row, _) in rows.Zip(groups).Where(pair => pair.Second is null))
             reading.LeaveOut(board, row, "it needs a number, \"by\", an id and its sentence");
         return groups.Contains(null)
@@ -20,7 +20,7 @@ internal static class ReplySeats
                 Sources = [.. rows.SelectMany(row => row.Sources).Distinct()],
             };
 
-        SeatFillingRole FillerOf(string words)
+        SeatChooser FillerOf(string words)
         {
             var id = words.Split(' ')[0].ToLowerInvariant();
             return new(reading.RoleOf(id), reading.NameOf(id));

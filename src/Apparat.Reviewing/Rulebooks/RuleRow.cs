@@ -27,7 +27,7 @@ internal sealed record RowCondition(string Text, ImmutableArray<Passage> Sources
 }
 
 /// <summary>One rule with its exact figure and its sentences. Without a figure, it says that there is no such rule.</summary>
-internal sealed record RuleRow(RuleKey Key, RulePart Part)
+internal sealed record RuleRow(RuleKey Key, MeetingRuleKind Part)
 {
     /// <summary>The ways to take a quorum, a majority or a request.</summary>
     public ImmutableArray<CountReading> Readings { get; init; } = [];
@@ -55,7 +55,7 @@ internal sealed record RuleRow(RuleKey Key, RulePart Part)
             : Exceptions.Add(
                 new($"Does this condition fail: “{Proviso}”?", Sources)
                 {
-                    Outcome = Part == RulePart.Quorum ? CountVerdict.NoQuorum : CountVerdict.Lost,
+                    Outcome = Part == MeetingRuleKind.Quorum ? CountVerdict.NoQuorum : CountVerdict.Lost,
                 }
             );
 
@@ -70,7 +70,8 @@ internal sealed record RuleRow(RuleKey Key, RulePart Part)
     public bool HasFigure => !Readings.IsEmpty || !Times.IsEmpty;
 
     /// <summary>As it is shown, typed and saved.</summary>
-    public string Words => HasFigure ? RuleWords.Join(RuleWords.Of(Readings, Times, Key.Body), Proviso) : RuleWords.None;
+    public string Words =>
+        HasFigure ? RuleRowTextFormat.Join(RuleRowTextFormat.Of(Readings, Times, Key.Body), Proviso) : RuleRowTextFormat.None;
 
     /// <summary>The row as a line of the page; null if the page does not ask for it.</summary>
     public PageAnswer? AsAnswer =>

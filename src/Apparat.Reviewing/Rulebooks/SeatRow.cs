@@ -3,23 +3,23 @@ using Apparat.Reviewing.Page;
 namespace Apparat.Reviewing.Rulebooks;
 
 /// <summary>Who fills some seats: a role of the page, and its name in the document.</summary>
-internal sealed record SeatFillingRole(string Role, string Name)
+internal sealed record SeatChooser(string Role, string Name)
 {
     /// <summary>Those who sit because they hold another office.</summary>
-    public static SeatFillingRole ByOffice { get; } = new("ex officio", "ex officio");
+    public static SeatChooser ByOffice { get; } = new("ex officio", "ex officio");
 
     /// <summary>Whether it is one of those who govern.</summary>
     public bool IsInsider => Role is AnswerRoles.Board or AnswerRoles.Chair or AnswerRoles.Officer;
 
     /// <summary>The names of the roles that have none on the page.</summary>
-    public static ImmutableDictionary<string, string> NamesOf(IEnumerable<SeatFillingRole> all) =>
+    public static ImmutableDictionary<string, string> NamesOf(IEnumerable<SeatChooser> all) =>
         all.Where(one => !AnswerRoles.Named.Contains(one.Role, StringComparer.Ordinal))
             .DistinctBy(one => one.Role)
             .ToImmutableDictionary(one => one.Role, one => one.Name);
 }
 
 /// <summary>How the number of a group of seats is meant.</summary>
-internal enum SeatAmount
+internal enum SeatCountQualifier
 {
     Exactly,
     AtMost,
@@ -32,10 +32,10 @@ internal enum SeatAmount
 }
 
 /// <summary>The voting seats that one body fills. Its number counts only if it is exact or a limit.</summary>
-internal sealed record SeatGroup(SeatFillingRole By, SeatAmount Amount, int Seats = 0)
+internal sealed record SeatGroup(SeatChooser By, SeatCountQualifier Amount, int Seats = 0)
 {
     /// <summary>Who must confirm its choice, if anybody.</summary>
-    public SeatFillingRole? Consent { get; init; }
+    public SeatChooser? Consent { get; init; }
 }
 
 /// <summary>Who fills the seats of the board.</summary>
@@ -51,14 +51,14 @@ internal sealed record SeatRow(ImmutableArray<SeatGroup> Groups, Certainty Certa
 
     /// <summary>As a line of the page; null if the page has no answer for it.</summary>
     public PageAnswer? AsAnswer =>
-        Groups.Select(group => group.By).Where(by => by != SeatFillingRole.ByOffice).ToList() is [_, ..] fillers && !Sources.IsEmpty
+        Groups.Select(group => group.By).Where(by => by != SeatChooser.ByOffice).ToList() is [_, ..] fillers && !Sources.IsEmpty
             ? new(AnswerParser.Of(BoardChosenBy, string.Join('+', fillers.Select(by => by.Role))), Sources)
             {
-                Named = SeatFillingRole.NamesOf(fillers),
+                Named = SeatChooser.NamesOf(fillers),
                 Seats = this,
             }
             : null;
 
     /// <summary>The seats of all groups, if each has an exact number.</summary>
-    public int? Sum => Groups.All(group => group.Amount == SeatAmount.Exactly) ? Groups.Sum(group => group.Seats) : null;
+    public int? Sum => Groups.All(group => group.Amount == SeatCountQualifier.Exactly) ? Groups.Sum(group => group.Seats) : null;
 }

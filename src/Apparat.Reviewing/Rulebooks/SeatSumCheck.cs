@@ -9,7 +9,7 @@ internal sealed class SeatSumCheck
     public SeatSumCheck(SeatRow row, (int? Least, int? Most) size)
     {
         var counted = row.Groups.Sum(group => group.Seats);
-        var open = row.Groups.Where(group => group.Amount is SeatAmount.Rest or SeatAmount.Some).ToList();
+        var open = row.Groups.Where(group => group.Amount is SeatCountQualifier.Rest or SeatCountQualifier.Some).ToList();
         Total =
             open is [] ? Math.Max(counted, size.Least ?? 0)
             : size.Most > counted ? size.Most
@@ -17,10 +17,10 @@ internal sealed class SeatSumCheck
         IsFixed = open is [] ? row.Sum is not null : size.Least == size.Most;
         Excess = Math.Max(
             0,
-            row.Groups.Where(group => group.Amount == SeatAmount.Exactly).Sum(group => group.Seats) - (size.Most ?? int.MaxValue)
+            row.Groups.Where(group => group.Amount == SeatCountQualifier.Exactly).Sum(group => group.Seats) - (size.Most ?? int.MaxValue)
         );
         var rest =
-            open.DistinctBy(group => group.By).Count() == 1 && open.Exists(group => group.Amount == SeatAmount.Rest)
+            open.DistinctBy(group => group.By).Count() == 1 && open.Exists(group => group.Amount == SeatCountQualifier.Rest)
                 ? Total - counted
                 : null;
         Shares =
@@ -66,10 +66,10 @@ internal sealed class SeatSumCheck
     private static bool IsUnchecked(SeatGroup group) => group.Consent is null or { IsInsider: true };
 
     /// <summary>All seats of one filler; null if their number is not known.</summary>
-    internal sealed record Share(SeatFillingRole By, int? Seats, ImmutableArray<SeatGroup> Groups)
+    internal sealed record Share(SeatChooser By, int? Seats, ImmutableArray<SeatGroup> Groups)
     {
-        public bool HasTheRest => Groups.Any(group => group.Amount == SeatAmount.Rest);
+        public bool HasTheRest => Groups.Any(group => group.Amount == SeatCountQualifier.Rest);
 
-        public bool IsLimit => Groups.Any(group => group.Amount == SeatAmount.AtMost);
+        public bool IsLimit => Groups.Any(group => group.Amount == SeatCountQualifier.AtMost);
     }
 }

@@ -229,7 +229,7 @@ internal static class EntrenchmentStories
         };
     }
 
-    public static bool IsBare(Majority majority) => BareMajority.Includes(majority);
+    public static bool IsBare(Majority majority) => BareMajorityThreshold.Includes(majority);
 
     // A seat that falls vacant after missed meetings is another way to lose it, and no condition on a removal.
     private static ImmutableArray<CitedSentence> Conditions(ReviewContext rules, Clause removal) =>

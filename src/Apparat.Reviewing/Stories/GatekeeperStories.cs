@@ -45,7 +45,7 @@ internal static class GatekeeperStories
         Concern Tell(Loophole kind, string actor, RuleQuestion fact, ByLawTopic topic, string? subject = null)
         {
             var sentences = rules.Doubts.SentencesFor(fact).Union(rules.Document.On(topic).OrderBy(s => !s.IsOpen));
-            return LoopholeStories.Tell(rules, board, kind, actor, sentences).Concern with { Subject = subject };
+            return SuspectedLoopholeStories.Tell(rules, board, kind, actor, sentences).Concern with { Subject = subject };
         }
     }
 

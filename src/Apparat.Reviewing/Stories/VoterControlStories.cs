@@ -289,7 +289,8 @@ internal static class VoterControlStories
         (rules.Doubts.Has(MembersQuorum) ? rules.Doubts.Answer(MembersQuorum) : null) switch
         {
             "silent" or "any" => "These rules ask for no number of people at an ordinary meeting.",
-            { } quorum when AnswerParser.Whole(quorum) is > 1 and <= ReadingChecksBuilder.SmallQuorum => $"The quorum is only {quorum}.",
+            { } quorum when AnswerParser.Whole(quorum) is > 1 and <= ScenarioReadingChecksBuilder.SmallQuorum =>
+                $"The quorum is only {quorum}.",
             _ => null,
         };
 

@@ -18,7 +18,7 @@ internal sealed class DueDocumentBusiness(
     SeatTable seats,
     MeetingSchedule sittings,
     DocumentStates papers,
-    PartlyKnownDocuments hearsay,
+    DocumentsHeardInPart hearsay,
     WorldEdit editor,
     MotionVoteRunner floor,
     MoverSelector agenda,

@@ -12,7 +12,7 @@ internal sealed class MotionMenu(
     Clock clock,
     RandomDraws draws,
     ProvisionCompliance compliance,
-    MotionTally tally,
+    MotionForecastAndTally tally,
     MotionVoteRunner floor,
     MeetingSchedule sittings,
     MatterQuorumChecker matterQuorums,

@@ -22,7 +22,7 @@ internal sealed class PetitionCollector(
     SeatTable seats,
     MeetingSchedule sittings,
     OrdinaryMemberCounts rolls,
-    MotionTally tally,
+    MotionForecastAndTally tally,
     MotionMenu menu,
     MotionsOnNotice motionsOnNotice,
     Situation scene

@@ -14,7 +14,7 @@ internal sealed class SeatEditor(
     RunJournal journal,
     ProvisionCompliance compliance,
     SeatTable seats,
-    PersonDependenceCache dependences,
+    LeaderPowerOverPersons dependences,
     TieEditor tieBook,
     TenureHazards tenures,
     ServiceHistory service,

@@ -4,7 +4,7 @@ using Apparat.Simulation.Compilation;
 namespace Apparat.Simulation.Documents;
 
 /// <summary>What electors who vote as one know: the documents that most of them know, and in full if most know them so.</summary>
-internal sealed class ElectorKnowledge(CompiledScenario compiled, PartlyKnownDocuments hearsay)
+internal sealed class ElectorKnowledge(CompiledScenario compiled, DocumentsHeardInPart hearsay)
 {
     private readonly int[] _knowing = new int[2 * (compiled.HeadCount + 1) * compiled.Scenario.Documents.Length];
     private readonly int[] _inFull = new int[2 * (compiled.HeadCount + 1) * compiled.Scenario.Documents.Length];

@@ -13,7 +13,7 @@ internal sealed class ConfirmationVotes(
     ProvisionCompliance compliance,
     RulesInForce rulebook,
     MeetingSchedule sittings,
-    MotionTally tally
+    MotionForecastAndTally tally
 )
 {
     private readonly (SeatConfirmation Effect, CompiledRule Rule)[][] _confirming = compiled.EffectsBy<SeatConfirmation>(c => c.Organ);

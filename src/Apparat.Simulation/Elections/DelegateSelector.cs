@@ -18,7 +18,7 @@ internal sealed class DelegateSelector(
     LoyaltyTable loyalties,
     ElectorClasses electorClasses,
     BranchMembership membership,
-    PartlyKnownDocuments hearsay
+    DocumentsHeardInPart hearsay
 )
 {
     private static readonly Purpose Delegates = Purpose.Of("delegates");

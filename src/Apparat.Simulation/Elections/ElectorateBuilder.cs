@@ -21,7 +21,7 @@ internal sealed class ElectorateBuilder(
     ElectorClasses electorClasses,
     BranchMembership membership,
     OrdinaryMemberCounts rolls,
-    PartlyKnownDocuments hearsay,
+    DocumentsHeardInPart hearsay,
     ElectorKnowledge commonKnowledge,
     AssembledVoters gathering,
     Func<int, VoterTable> newVoters

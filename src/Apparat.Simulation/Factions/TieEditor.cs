@@ -17,7 +17,7 @@ internal sealed class TieEditor(
     LoyaltyTable loyalties,
     ElectorClasses electorClasses,
     BranchMembership membership,
-    PersonDependenceCache dependences,
+    LeaderPowerOverPersons dependences,
     ConflictMemory struggle,
     OpinionDynamics opinions,
     Situation scene

@@ -382,14 +382,14 @@ internal sealed class SimulationState
     public OrdinaryMemberCounts Rolls { get; }
 
     public DocumentStates Papers { get; }
-    public PartlyKnownDocuments Hearsay { get; }
+    public DocumentsHeardInPart Hearsay { get; }
     public PostscriptAppender Postscripts { get; }
     public ElectorKnowledge CommonKnowledge { get; }
 
-    public OrganDependenceTable DependenceTable { get; }
-    public PersonDependenceCache Dependences { get; }
+    public LeaderPowerOverOrgans DependenceTable { get; }
+    public LeaderPowerOverPersons Dependences { get; }
     public ConflictMemory Struggle { get; }
-    public Precedents Precedents { get; }
+    public SettledQuestionsAndBans Precedents { get; }
     public FounderAuthority Founders { get; }
     public AllianceSlateShares SharedLists { get; }
     public OpinionDynamics Opinions { get; }
@@ -405,13 +405,13 @@ internal sealed class SimulationState
     public InterimSeats Caretakers { get; }
     public PersonalTerms PersonalTerms { get; }
     public AgeLimitRetirements Retirements { get; }
-    public NaturalTurnover NaturalTurnover { get; }
+    public TurnoverAndDismissals NaturalTurnover { get; }
 
     public SeatEditor SeatEditor { get; }
     public BodyResizer BodySizes { get; }
-    public RunEditor Editor { get; }
+    public MotionAndEventApplier Editor { get; }
     public MotionDryRun DryRun { get; }
-    public HeadRoutine HeadRoutine { get; }
+    public LeaderActionsWithoutMotion HeadRoutine { get; }
 
     public LeaderSides Sides { get; }
     public OffenceLedger Sanctions { get; }
@@ -423,10 +423,10 @@ internal sealed class SimulationState
     public ClauseLeanings ClauseLeanings { get; }
     public MatterQuorumChecker MatterQuorums { get; }
     public Recusals Recusals { get; }
-    public MotionTally Tally { get; }
+    public MotionForecastAndTally Tally { get; }
     public VetoResolver Vetoes { get; }
     public SeatPromises Promises { get; }
-    public Referendums Referendums { get; }
+    public RepealReferendums Referendums { get; }
     public MotionVoteRunner Floor { get; }
 
     public MeetingConvener Convocation { get; }

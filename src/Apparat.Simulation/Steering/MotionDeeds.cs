@@ -15,7 +15,7 @@ internal sealed class MotionDeeds(
     RulesInForce rulebook,
     MeetingSchedule sittings,
     DeedTracker deeds,
-    MotionTally tally,
+    MotionForecastAndTally tally,
     MotionVoteRunner floor,
     MoverSelector agenda,
     PetitionCollector petitions,

@@ -88,7 +88,7 @@ internal sealed class LeaderSides(
                 : 0;
         var policy = scene.Policy(move.Object);
         var lead = Math.Sign(move.Position - policy) * (scene.Position(leader, move.Object) - move.Position);
-        return Math.Abs(lead) >= Precedents.WorthAFight ? Math.Sign(lead) : 0;
+        return Math.Abs(lead) >= SettledQuestionsAndBans.WorthAFight ? Math.Sign(lead) : 0;
     }
 
     private double Leaning(PersonId from, PersonId to) =>

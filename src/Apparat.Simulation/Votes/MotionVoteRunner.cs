@@ -12,7 +12,7 @@ namespace Apparat.Simulation.Votes;
 internal sealed class MotionVoteRunner(
     CompiledScenario compiled,
     DeedTracker deeds,
-    Precedents precedents,
+    SettledQuestionsAndBans precedents,
     FounderAuthority founders,
     OffenceLedger sanctions,
     AllianceState blocs,
@@ -25,11 +25,11 @@ internal sealed class MotionVoteRunner(
     WorldEdit editor,
     LeaderSides sides,
     AssembledVoters gathering,
-    MotionTally tally,
+    MotionForecastAndTally tally,
     VetoResolver vetoes,
     SeatPromises promises,
     CandidateFinder candidates,
-    Referendums referendums,
+    RepealReferendums referendums,
     Situation scene
 )
 {

@@ -24,7 +24,7 @@ internal sealed class SeatPromises(
     TieEditor tieBook,
     SeatEditor seatEditor,
     AssembledVoters gathering,
-    MotionTally tally,
+    MotionForecastAndTally tally,
     RunEligibility eligibility,
     CandidateFinder candidates,
     Situation scene

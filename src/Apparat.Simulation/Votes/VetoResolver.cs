@@ -19,7 +19,7 @@ internal sealed class VetoResolver(
     Population population,
     ActingOfficerResolver officers,
     MeetingSchedule sittings,
-    MotionTally tally
+    MotionForecastAndTally tally
 )
 {
     private static readonly Purpose Stopping = Purpose.Of("veto");

@@ -15,7 +15,7 @@ internal sealed class VoterTable(
     Population population,
     SeatTable seats,
     LoyaltyTable loyalties,
-    PersonDependenceCache dependences,
+    LeaderPowerOverPersons dependences,
     MotionStakes stakes,
     Situation scene,
     int most

@@ -43,7 +43,7 @@ internal sealed class ChangeEffectWording(Scenario scenario, RunOutcomes before,
     public ChangeView View(string command)
     {
         var counts = Count(fates => fates[_holder] == RunOutcomes.Wins);
-        var (first, second) = (CardWording.Share(counts, first: true), CardWording.Share(counts, first: false));
+        var (first, second) = (CardResultsWording.Share(counts, first: true), CardResultsWording.Share(counts, first: false));
         var wins = Share($"{Holder} wins", counts);
         ShareView[] seats = [.. _names.Select((name, i) => Share(name, Count(fates => fates[i] != RunOutcomes.Out)))];
         var exactly = $"With nothing changed, {Holder} wins {Figures.InHundredNamed(first)}.";
@@ -80,7 +80,7 @@ internal sealed class ChangeEffectWording(Scenario scenario, RunOutcomes before,
             $"On average, {Holder}'s supporters end up with {Mean(after)} of {scenario.Charter[scenario.Question!.DecisiveBody].NameInText}";
         if (IsUnchanged)
             yield return $"{holds}.";
-        else if (CardWording.IsClear(change.Estimate) && Mean(before) != Mean(after))
+        else if (CardResultsWording.IsClear(change.Estimate) && Mean(before) != Mean(after))
             yield return $"{holds} instead of {Mean(before)}.";
 
         string Mean(RunOutcomes endings) => FormattableString.Invariant($"{endings.Support.Take(_runs).Average() / 10:0}%");
@@ -115,14 +115,14 @@ internal sealed class ChangeEffectWording(Scenario scenario, RunOutcomes before,
 
     private static ShareView Share(string name, PairedCounts counts)
     {
-        var (first, second) = (CardWording.Share(counts, first: true), CardWording.Share(counts, first: false));
+        var (first, second) = (CardResultsWording.Share(counts, first: true), CardResultsWording.Share(counts, first: false));
         return new(
             name,
             first.Value,
             second.Value,
-            CardWording.Percent(first),
-            CardWording.Percent(second),
-            counts.Runs >= RunOutcomes.FewestToJudge && CardWording.IsClear(counts.Difference)
+            CardResultsWording.Percent(first),
+            CardResultsWording.Percent(second),
+            counts.Runs >= RunOutcomes.FewestToJudge && CardResultsWording.IsClear(counts.Difference)
         );
     }
 }

@@ -36,7 +36,7 @@ internal sealed record EssayCall(string Scenario, string Name, byte[] Bytes) : C
         EssaySentence Sentence(MarkedSentence s) =>
             new(++number, s.Text, $"{s.Mark}", s.Sign, s.Heading, [.. s.Pronouns, .. s.Notes], [.. s.Facts.Select(citing.Of)]);
 
-        EssayCause Cause(WeighedCause c) =>
+        EssayCauseCoverage Cause(CauseTreatmentInEssay c) =>
             new(
                 c.Name,
                 $"{c.Use}",
@@ -73,7 +73,7 @@ internal sealed record EssayView(
     string[] NextSteps,
     string Summary,
     EssayParagraph[] Paragraphs,
-    EssayCause[] Causes,
+    EssayCauseCoverage[] Causes,
     string Text,
     string Request,
     bool IsReadByModel
@@ -83,4 +83,4 @@ internal sealed record EssayParagraph(EssaySentence[] Sentences);
 
 internal sealed record EssaySentence(int Number, string Text, string Mark, string Sign, string Heading, string[] Notes, Passage[] Facts);
 
-internal sealed record EssayCause(string Name, string Use, string Status, Passage[] Material);
+internal sealed record EssayCauseCoverage(string Name, string Use, string Status, Passage[] Material);

@@ -36,7 +36,7 @@ internal sealed record ExplanationCall(string Scenario) : ScenarioCall(Scenario)
             answer.Page(results, report, isOnSite: true).Article.ToString(),
             $"A run is one replay by the computer, from {Figures.Day(scenario.Calendar.From)} on, with assumed inputs. {new SimulationWording(results).Winning}",
             $"Who has a seat in {scenario.Charter[scenario.Question.Prize].NameInText} at the end (% of runs)",
-            [.. scenario.Cards.Select(c => new CardView(c.Name, c.Worked, c.Played, Facts(c.Evidence), Facts(c.Counter)))],
+            [.. scenario.Cards.Select(c => new MechanismCardView(c.Name, c.Worked, c.Played, Facts(c.Evidence), Facts(c.Counter)))],
             CardStudy.OneByOne(scenario.Cards.Length).ToDictionary(on => on, on => experiments.Try(new(Scenario, 0, CardsOn: on), cancel)),
             [.. menu.GroupBy(entry => entry.Group, entry => entry.Question).Select(group => new WhatIfGroup(group.Key, [.. group]))],
             menu.Select(entry => (entry.Question, Result: experiments.Try(new(Scenario, 0, entry.Question), cancel)))
@@ -63,7 +63,7 @@ internal sealed record ExplanationView(
     string Answer,
     string HowToRead,
     string SeatsTitle,
-    CardView[] Cards,
+    MechanismCardView[] Cards,
     Dictionary<int, ExperimentView> Settings,
     WhatIfGroup[] Menu,
     Dictionary<string, ExperimentView> WhatIfs,
@@ -77,4 +77,4 @@ internal sealed record ExplanationView(
 
 internal sealed record WhatIfGroup(string Heading, string[] Questions);
 
-internal sealed record CardView(string Name, string Worked, string Played, Passage[] Evidence, Passage[] Counter);
+internal sealed record MechanismCardView(string Name, string Worked, string Played, Passage[] Evidence, Passage[] Counter);

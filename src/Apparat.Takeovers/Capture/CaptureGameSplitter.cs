@@ -15,10 +15,10 @@ internal sealed class CaptureGameSplitter
     private readonly int[] _groupOf;
     private readonly bool[] _had;
     private readonly int[] _part;
-    private readonly Dictionary<(int, BlocScope), int> _free = [];
+    private readonly Dictionary<(int, FreeSeatScope), int> _free = [];
 
     // A bloc as its own group sees it, as those further down do, and with everything in it.
-    private enum BlocScope
+    private enum FreeSeatScope
     {
         Inside,
         Below,
@@ -71,7 +71,7 @@ internal sealed class CaptureGameSplitter
         _part = [.. Enumerable.Range(0, classes + (2 * blocs))];
         for (var b = 0; b < blocs; b++)
         {
-            foreach (var view in new[] { BlocScope.Inside, BlocScope.Below })
+            foreach (var view in new[] { FreeSeatScope.Inside, FreeSeatScope.Below })
             {
                 foreach (var c in next[classes + b] is null ? [] : Left(b, view))
                     Join(Place(b, view), c);
@@ -118,8 +118,8 @@ internal sealed class CaptureGameSplitter
             .SelectMany(g =>
                 g.Keys.Where(k => !k.Any(h => IsMet(h, g.Class))).SelectMany(k => k).Select(h => (h.Bloc, ViewOf(h.Bloc, g.Class)))
             )
-            .Concat(delegations.Select(d => (Bloc: d.By, BlocScope.Whole)))
-            .Concat(target.Select(h => (h.Bloc, BlocScope.Whole)))
+            .Concat(delegations.Select(d => (Bloc: d.By, FreeSeatScope.Whole)))
+            .Concat(target.Select(h => (h.Bloc, FreeSeatScope.Whole)))
             .Distinct()
             .Order()
             .ToList();
@@ -153,31 +153,31 @@ internal sealed class CaptureGameSplitter
                         }
                     ),
                 ],
-                [.. delegations.Select(d => d with { Class = place[d.Class], By = blocs[(d.By, BlocScope.Whole)] })]
+                [.. delegations.Select(d => d with { Class = place[d.Class], By = blocs[(d.By, FreeSeatScope.Whole)] })]
             ),
-            [.. target.Select(h => new Hurdle(blocs[(h.Bloc, BlocScope.Whole)], h.Quota))]
+            [.. target.Select(h => new Hurdle(blocs[(h.Bloc, FreeSeatScope.Whole)], h.Quota))]
         );
     }
 
     // The classes of a bloc that are not had anyway when its decision is asked for.
-    private IEnumerable<int> Left(int bloc, BlocScope view) => _game.Blocs[bloc].Classes.Where(c => !IsFree(bloc, c, view));
+    private IEnumerable<int> Left(int bloc, FreeSeatScope view) => _game.Blocs[bloc].Classes.Where(c => !IsFree(bloc, c, view));
 
-    private int Free(int bloc, BlocScope view)
+    private int Free(int bloc, FreeSeatScope view)
     {
         if (!_free.TryGetValue((bloc, view), out var free))
             _free[(bloc, view)] = free = _game.Blocs[bloc].Classes.Where(c => IsFree(bloc, c, view)).Sum(c => _game.Classes[c].Seats);
         return free;
     }
 
-    private bool IsFree(int bloc, int c, BlocScope view) =>
-        _had[c] && (view == BlocScope.Below || (view == BlocScope.Inside && _groupOf[c] != _groupOf[_game.Classes.Length + bloc]));
+    private bool IsFree(int bloc, int c, FreeSeatScope view) =>
+        _had[c] && (view == FreeSeatScope.Below || (view == FreeSeatScope.Inside && _groupOf[c] != _groupOf[_game.Classes.Length + bloc]));
 
-    private BlocScope ViewOf(int bloc, int by) =>
-        _groupOf[_game.Classes.Length + bloc] == _groupOf[by] ? BlocScope.Inside : BlocScope.Below;
+    private FreeSeatScope ViewOf(int bloc, int by) =>
+        _groupOf[_game.Classes.Length + bloc] == _groupOf[by] ? FreeSeatScope.Inside : FreeSeatScope.Below;
 
     private bool IsMet(Hurdle hurdle, int by) => Free(hurdle.Bloc, ViewOf(hurdle.Bloc, by)) >= hurdle.Quota;
 
-    private int Place(int bloc, BlocScope view) => _game.Classes.Length + (2 * bloc) + (view == BlocScope.Inside ? 0 : 1);
+    private int Place(int bloc, FreeSeatScope view) => _game.Classes.Length + (2 * bloc) + (view == FreeSeatScope.Inside ? 0 : 1);
 
     private int PartOf(int place)
     {

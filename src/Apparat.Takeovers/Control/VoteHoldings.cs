@@ -13,7 +13,7 @@ public sealed class VoteHoldings
     private VoteHoldings(Charter charter)
     {
         Charter = charter;
-        Order = new CharterOrder(charter);
+        Order = new CharterTieBreakOrder(charter);
         foreach (var (_, norm) in charter.Norms)
         {
             if (norm is not HoldingNorm h)
@@ -36,7 +36,7 @@ public sealed class VoteHoldings
     public Charter Charter { get; }
 
     /// <summary>The order in which organs are looked at.</summary>
-    internal CharterOrder Order { get; }
+    internal CharterTieBreakOrder Order { get; }
 
     /// <summary>Bodies whose votes are held, in the order of the charter.</summary>
     public ImmutableArray<OrganId> Bodies { get; }

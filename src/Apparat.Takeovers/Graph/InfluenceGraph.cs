@@ -6,7 +6,7 @@ namespace Apparat.Linting;
 public sealed class InfluenceGraph
 {
     private readonly int[] _nodeOf;
-    private readonly CharterOrder _order;
+    private readonly CharterTieBreakOrder _order;
     private readonly ILookup<OrganId, SelectionRule> _filling;
     private readonly Lazy<
         ImmutableArray<(ImmutableArray<SelectionBreakdown> Rules, ImmutableArray<(string Name, Influence Confirm)> Confirmers)>
@@ -18,7 +18,7 @@ public sealed class InfluenceGraph
     private InfluenceGraph(Charter charter)
     {
         Charter = charter;
-        _order = new CharterOrder(charter);
+        _order = new CharterTieBreakOrder(charter);
         Provisions = [.. ProvisionsWithHeads(_order.Charter)];
         // A body comes before its offices.
         var nodes = Organs.GroupBy(o => BodyOf(charter, o)).Select(n => n.OrderBy(o => o.Id != n.Key).Select(o => o.Id).ToImmutableArray());

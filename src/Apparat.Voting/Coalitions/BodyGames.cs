@@ -64,7 +64,11 @@ public static class BodyGames
     }
 
     // Rules under which the same majority decides and the same others must agree make one game.
-    private static (Majority Majority, ImmutableArray<ConsentingBody> Keys, string Text) WayOf(CharterOrder order, Rule rule, OrganId body)
+    private static (Majority Majority, ImmutableArray<ConsentingBody> Keys, string Text) WayOf(
+        CharterTieBreakOrder order,
+        Rule rule,
+        OrganId body
+    )
     {
         var (majority, keys) = (rule.By(body).Majority, ConsentingBodyFinder.Of(order, rule, body));
         return (majority, keys, $"{majority} {string.Join(' ', keys)}");

@@ -16,7 +16,7 @@ internal readonly record struct ConsentingBody(Decision By, bool AtOnce);
 internal static class ConsentingBodyFinder
 {
     /// <summary>Who must agree to what a body decides under a rule, each once.</summary>
-    public static ImmutableArray<ConsentingBody> Of(CharterOrder order, Rule rule, OrganId body)
+    public static ImmutableArray<ConsentingBody> Of(CharterTieBreakOrder order, Rule rule, OrganId body)
     {
         var tails = rule
             .Tails.Select(t => t.Assent is var (by, days) ? new ConsentingBody(by, days is null) : (ConsentingBody?)null)

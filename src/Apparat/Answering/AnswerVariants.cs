@@ -38,10 +38,10 @@ internal sealed class AnswerVariants
             .Average(l => (double?)l.Share.Mean);
         Main = From(null, Support is { } share ? Backed(share) : $"From {Figures.Day(scenario.Calendar.From)}", sizes.Pair);
         Later = question.Branch is { } day ? From(day, $"From the real seats of {Figures.Day(day)}", sizes.Branch) : null;
-        var backed = new ChangeLeaning(question.Holder, new Fixed(HighSupport));
+        var backed = new ChangeStartingLeaning(question.Holder, new Fixed(HighSupport));
         WellBacked =
             Support < HighSupport
-                ? new(Backed(HighSupport), Plan(backed), Plan(AmendmentCombiner.Join([backed, Main.Without.Change])))
+                ? new(Backed(HighSupport), Plan(backed), Plan(AmendmentListFlattener.Join([backed, Main.Without.Change])))
                 : null;
         Causes = scenario.Cards.IsEmpty
             ?

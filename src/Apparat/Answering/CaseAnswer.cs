@@ -38,7 +38,7 @@ internal sealed class CaseAnswer
         var (path, stem) = (Path.GetDirectoryName(file) ?? "", Path.GetFileNameWithoutExtension(file));
         var folder = new RecountFileLoader(path, scenario.Sources, cancel);
         // The game reports the mistakes of its story.
-        History = new(scenario, new RecountFileLoader(path, [], cancel).Yaml(SeatHistory.StoryFile));
+        History = new(scenario, new RecountFileLoader(path, [], cancel).Yaml(RecordedSeatHistory.StoryFile));
         _findings = new(_contest);
         _findings.Add("contenders left", History.Left);
         _findings.Add("veterans at the top", History.Veterans);
@@ -58,7 +58,7 @@ internal sealed class CaseAnswer
 
     public Recount? Votes { get; }
 
-    public SeatHistory History { get; }
+    public RecordedSeatHistory History { get; }
 
     /// <summary>The verdict, then its reasons. Empty if only the model can answer.</summary>
     public ImmutableArray<string> Opening { get; }
@@ -86,7 +86,7 @@ internal sealed class CaseAnswer
         return new("", "", [])
         {
             Claims = Claims.Of(_name),
-            Beliefs = saved is null ? null : new BeliefReport(saved.Table).Of(saved.Table.Versions[0]),
+            Beliefs = saved is null ? null : new OfficeEffectByBeliefReport(saved.Table).Of(saved.Table.Versions[0]),
         };
     }
 
@@ -108,13 +108,13 @@ internal sealed class CaseAnswer
         model.AddTo(_findings);
         ImmutableArray<PagePart> parts = [.. Parts(model), .. _name == ScenarioFile.StandardInput ? [] : new[] { Next(isOnSite) }];
         var holder = _scenario.Question!.Holder;
-        var picture = _chiefs is null ? null : new LeaderTenuresPicture(_chiefs, _scenario[holder].Name).Figure(_author.OnChiefs());
+        var picture = _chiefs is null ? null : new JoinedUnderLeadersPicture(_chiefs, _scenario[holder].Name).Figure(_author.OnChiefs());
         // The part on the votes has their names already.
         var sections = report.Sections.RemoveAll(s => s.Id == RecountReport.Names && _contest is not null);
         return new(report with { Sections = sections, Colophon = [.. Notices, .. report.Colophon] }, parts)
         {
             FirstPicture = picture,
-            Colour = SeatHistory.ColourOf(_scenario, holder),
+            Colour = RecordedSeatHistory.ColourOf(_scenario, holder),
         };
     }
 

@@ -62,9 +62,9 @@ internal sealed record RunOutcomes(string[] Fates, int[] Support, DeedCount[] De
         var nobody = Frequency.Of(Fates, fates => !fates.Contains(Wins, StringComparison.Ordinal));
         var holder = scenario.Cast.Contenders.IndexOf(scenario.Question!.Holder);
         var rivals = Ranked(scenario, (fates, at) => fates[at] == Wins && fates[holder] != Wins).FindAll(one => one.Wins.Count > 0);
-        var undecided = nobody.Count > 0 ? $" In {CardWording.Percent(nobody.Share)} of runs nobody wins." : "";
+        var undecided = nobody.Count > 0 ? $" In {CardResultsWording.Percent(nobody.Share)} of runs nobody wins." : "";
         return rivals is [var best, ..]
-            ? $"Of the rivals, {InText.Person(scenario[best.Contender].Name)} wins most often ({CardWording.Percent(best.Wins.Share)}).{undecided}"
+            ? $"Of the rivals, {InText.Person(scenario[best.Contender].Name)} wins most often ({CardResultsWording.Percent(best.Wins.Share)}).{undecided}"
             : $"No rival wins instead.{undecided}";
     }
 

@@ -142,7 +142,7 @@ internal sealed class SimulationWording(SimulationResults results)
                 $"<h3>How often {Holder} still wins without …</h3>",
                 Html.Each(causes, cause => Row(cause, cause.Name, holder, results.Wins(cause.Plan).Share)),
                 Html.If(whatIfs.Count > 0, Html.In("div", $"<h3>Who wins most often?</h3>", Html.Each(whatIfs, RowOfTheWinner))),
-                $"<figcaption>These runs start in {_trials.Scenario.Calendar.From.Year}. Grey is the drop from {CardWording.Percent(all)}. Lines are 95% intervals.</figcaption>"
+                $"<figcaption>These runs start in {_trials.Scenario.Calendar.From.Year}. Grey is the drop from {CardResultsWording.Percent(all)}. Lines are 95% intervals.</figcaption>"
             )
         );
 
@@ -161,7 +161,7 @@ internal sealed class SimulationWording(SimulationResults results)
         {
             var bar = PictureElements.Bar(label, wins, before: winner == holder ? all : null);
             var says = $"{trial.Played} {results.EndingsOf(trial.Plan).WhoWinsInstead(_trials.Scenario)}";
-            return $"<details name=\"trial\" class=\"{SeatHistory.ColourOf(_trials.Scenario, winner)}\"><summary>{bar}</summary><div class=\"opened\">{Hundred(wins)}<p>{says}</p></div></details>\n";
+            return $"<details name=\"trial\" class=\"{RecordedSeatHistory.ColourOf(_trials.Scenario, winner)}\"><summary>{bar}</summary><div class=\"opened\">{Hundred(wins)}<p>{says}</p></div></details>\n";
         }
     }
 
@@ -193,7 +193,7 @@ internal sealed class SimulationWording(SimulationResults results)
 
     private IEnumerable<ScenarioVariant> Reached(IEnumerable<ScenarioVariant> trials) => trials.Where(t => results.Has(t.Plan));
 
-    private string Percent(EnsemblePlan plan) => CardWording.Percent(results.Wins(plan).Share);
+    private string Percent(EnsemblePlan plan) => CardResultsWording.Percent(results.Wins(plan).Share);
 
     private static Html Hundred(Estimate share)
     {

@@ -69,7 +69,7 @@ internal static class FigureContext
             : null;
 
     private static IEnumerable<Token> Alike(Token[] text, Token figure) =>
-        text.Where((word, at) => AreAlike(word, figure) && !FigureReader.IsPartOfAnother(text, at));
+        text.Where((word, at) => AreAlike(word, figure) && !RequiredCountReader.IsPartOfAnother(text, at));
 
     // It reaches to the last comma or conjunction before each neighbour. Figures side by side, as in "10 or 20", share their words.
     private static Token[] PartOf(Token[] text, Token figure)

@@ -46,7 +46,11 @@ internal static class OverlookedRuleFinder
                         ? (count.LacksQuorum ? 4 : 1)
                         : 0
                 )
-                + (figures[sentence].Any(figure => figure is StatedPeriod) && count.Tests.Any(test => test.Test.Period is not null) ? 1 : 0)
+                + (
+                    figures[sentence].Any(figure => figure is StatedLeadTime) && count.Tests.Any(test => test.Test.Period is not null)
+                        ? 1
+                        : 0
+                )
                 + (sentence == rules.Service?.Source && count.Tests.Any(test => test.Test.Period is not null) ? 3 : 0)
                 + (
                     sentence.Cues.Contains(Cue.Defines)

@@ -123,17 +123,19 @@ internal sealed partial class QuotedCondition
     )]
     private static partial Regex Amount { get; }
 
-    private List<Token> Figures => FigureReader.In(Quotation.Tokens).FindAll(Quotation.Has);
+    private List<Token> Figures => RequiredCountReader.In(Quotation.Tokens).FindAll(Quotation.Has);
 
     // The quoted words that state its figure.
     private Token? Figure => Figures.Find(token => token.Counts.Any(IsStatedBy));
 
     // A share and a number of its sentences that make one figure: "10% or 20, whichever is fewer".
     private IEnumerable<RequiredCount> Pairs =>
-        FigureReader.In(Quotation.Tokens) is var all
+        RequiredCountReader.In(Quotation.Tokens) is var all
             ? all.Zip(all.Skip(1))
                 .Where(pair => pair.First == Figure || pair.Second == Figure)
-                .SelectMany(pair => FigureReader.Join(Quotation.Tokens, pair.First, pair.Second, Count!.Counted == MeetingNumber.Signed))
+                .SelectMany(pair =>
+                    RequiredCountReader.Join(Quotation.Tokens, pair.First, pair.Second, Count!.Counted == MeetingNumber.Signed)
+                )
             : [];
 
     /// <summary>Why it is only the assistant's reading; null if its quotation bears it out.</summary>
@@ -203,7 +205,7 @@ internal sealed partial class QuotedCondition
     private bool HasQuotedBase(Token figure) =>
         !(
             Count!.Of == MeetingNumber.Seats
-            && FigureReader
+            && RequiredCountReader
                 .PhraseAfter(Quotation.Tokens, figure)
                 .Take(8)
                 .Any(word => word.Has("office", "serving", "sitting", "filled", "seated", "occupied", "current", "currently", "remaining"))

@@ -40,7 +40,7 @@ internal static class QuotedMajorityBases
 
     // A share with the words that say of whom.
     private static Token[] Phrase(Token[] text, Token share) =>
-        FigureReader
+        RequiredCountReader
             .PhraseAfter(text, share)
             .Take(8)
             .TakeWhile(
@@ -57,7 +57,7 @@ internal static class QuotedMajorityBases
 
     // "A majority of the board" and "of the votes" are loosely said of any vote.
     private static bool HasSameBase(Token[] said, Token[] sentence, Token figure) =>
-        FigureReader.ReadBase(said, 0) is not { } whole
+        RequiredCountReader.ReadBase(said, 0) is not { } whole
         || (
             whole != MajorityBase.Present
             && !said.Has("all", "entire", "whole", "total", "full", "office", "member", "membership", "cast", "voting", "who")
@@ -79,14 +79,16 @@ internal static class QuotedMajorityBases
         sentence
             .Where((word, at) => word.Symbol == "quorum" && !sentence.Skip(at + 1).Take(2).Any(next => next.Symbol == "present"))
             .Any(word =>
-                FigureReader.In(sentence).Where(figure => figure.Count!.Amount.IsShare).MinBy(figure => Math.Abs(figure.Start - word.Start))
-                == share
+                RequiredCountReader
+                    .In(sentence)
+                    .Where(figure => figure.Count!.Amount.IsShare)
+                    .MinBy(figure => Math.Abs(figure.Start - word.Start)) == share
             );
 
     public static MajorityBase[] Of(Token[] sentence, Token share) =>
         share.Count!.Base is { } stated
             ? [stated]
-            : FigureReader
+            : RequiredCountReader
                 .PhraseAfter(sentence, share)
                 .SkipWhile(word => word.Symbol is "majority" or "affirmative" or "vote")
                 .ToArray() switch

@@ -41,7 +41,9 @@ internal static partial class UnsupportedFigureFinder
         [
             .. quotations
                 .Select(quotation => quotation.Tokens)
-                .SelectMany(words => words.Where((word, at) => word.Symbol != "majority" || !FigureReader.IsPartOfAnother(words, at))),
+                .SelectMany(words =>
+                    words.Where((word, at) => word.Symbol != "majority" || !RequiredCountReader.IsPartOfAnother(words, at))
+                ),
             .. worked,
         ];
         var misquoted = Quoted
@@ -60,8 +62,8 @@ internal static partial class UnsupportedFigureFinder
                 (token, at) =>
                     (
                         token.Start,
-                        End: !IsBorneOut(tokens, at, known) || CalendarWords.Differs(tokens, at, known) ? token.End
-                        : FigureReader.IsPartOfAnother(tokens, at) ? 0
+                        End: !IsBorneOut(tokens, at, known) || RateOrDateMismatchCheck.Differs(tokens, at, known) ? token.End
+                        : RequiredCountReader.IsPartOfAnother(tokens, at) ? 0
                         : QuotedMajorityBases.FindOther(tokens, token, quotations) is [.., var last] ? last.End
                         : IsMisplaced(tokens, at, quotations, worked) ? token.End
                         : 0
@@ -118,7 +120,7 @@ internal static partial class UnsupportedFigureFinder
             "unanimous" or "unanimously" or "unanimity" => known.Exists(k => IsSameShare(k) || k.Symbol is "all" or "every" or "consensus"),
             // "A majority of the board" is said of any body, and is wrong only against another share or a plurality.
             "majority" => token.Count is null
-                || FigureReader.IsPartOfAnother(tokens, at)
+                || RequiredCountReader.IsPartOfAnother(tokens, at)
                 || known.Exists(IsSameShare)
                 || !known.Exists(k =>
                     (k.Has("plurality") && !tokens.Any(word => word.Has("plurality", "not", "no", "without")))

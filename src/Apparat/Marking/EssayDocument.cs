@@ -44,7 +44,7 @@ internal sealed class EssayDocument
 
     /// <summary>The marks of the built-in reader.</summary>
     public MarkedEssay Mark(CancellationToken cancel) =>
-        _builtIn ??= RecountFigureAnnotator.AddTo(_claims.Mark(Paragraphs, cancel), _scenario, _claims.Scenario, cancel) with
+        _builtIn ??= CauseRecountAnnotator.AddTo(_claims.Mark(Paragraphs, cancel), _scenario, _claims.Scenario, cancel) with
         {
             Notices = [.. _notices],
         };

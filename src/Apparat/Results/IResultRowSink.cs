@@ -6,7 +6,7 @@ namespace Apparat.Results;
 internal interface IResultRowSink
 {
     /// <summary>Takes rows of a table; those of one table come in order, in groups of the same size but for the last.</summary>
-    Task Take(string table, ResultRows rows);
+    Task Take(string table, ResultRowBatch rows);
 }
 
 /// <summary>Gathers the rows of one table into groups.</summary>
@@ -15,9 +15,9 @@ internal sealed class ResultRowBuffer(string table, ImmutableArray<Column> colum
     /// <summary>Rows in a group: part of the format, since Parquet files show it.</summary>
     public const int Group = 8192;
 
-    private readonly ResultRows _rows = new(columns, Group);
+    private readonly ResultRowBatch _rows = new(columns, Group);
 
-    public ResultRows Rows => _rows;
+    public ResultRowBatch Rows => _rows;
 
     public string Table => table;
 

@@ -14,7 +14,7 @@ internal static class ParquetTable
             .CreateAsync(SchemaOf(columns), stream, new ParquetOptions { CompressionMethod = CompressionMethod.Snappy })
             .ConfigureAwait(false);
 
-    public static async Task Write(ParquetWriter writer, ParquetSchema schema, ResultRows rows)
+    public static async Task Write(ParquetWriter writer, ParquetSchema schema, ResultRowBatch rows)
     {
         using var group = writer.CreateRowGroup();
         for (var c = 0; c < rows.Columns.Length; c++)
@@ -39,7 +39,7 @@ internal static class ParquetTable
 
     /// <summary>Reads a file group by group; only one is held at a time, and it is reused.</summary>
     /// <exception cref="ResultException">The file cannot be read, or has other columns than are expected.</exception>
-    public static async IAsyncEnumerable<ResultRows> Read(
+    public static async IAsyncEnumerable<ResultRowBatch> Read(
         string file,
         ImmutableArray<Column> columns,
         [EnumeratorCancellation] CancellationToken cancel = default
@@ -50,13 +50,13 @@ internal static class ParquetTable
         var fields = reader.Schema.DataFields;
         if (!fields.Select(f => f.Name).SequenceEqual(columns.Select(c => c.Name)))
             throw Damaged(file, "its columns are not those of columns.json");
-        ResultRows? rows = null;
+        ResultRowBatch? rows = null;
         for (var g = 0; g < reader.RowGroupCount; g++)
         {
             using var group = reader.OpenRowGroupReader(g);
             var n = (int)group.RowCount;
             if (rows is null || rows.Capacity < n)
-                rows = new ResultRows(columns, Math.Max(1, n));
+                rows = new ResultRowBatch(columns, Math.Max(1, n));
             rows.Clear();
             for (var i = 0; i < n; i++)
                 rows.Add();
@@ -70,7 +70,7 @@ internal static class ParquetTable
         ParquetRowGroupReader group,
         DataField field,
         ColumnType type,
-        ResultRows rows,
+        ResultRowBatch rows,
         int c,
         string file,
         CancellationToken cancel

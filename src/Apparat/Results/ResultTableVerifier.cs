@@ -22,7 +22,7 @@ internal sealed class ResultTableVerifier(string folder, ResultColumns columns, 
             Differences.Add(what);
     }
 
-    public async Task Take(string table, ResultRows rows)
+    public async Task Take(string table, ResultRowBatch rows)
     {
         var files = await Open(table).ConfigureAwait(false);
         for (var row = 0; row < rows.Count; row++)
@@ -57,7 +57,7 @@ internal sealed class ResultTableVerifier(string folder, ResultColumns columns, 
         _open.Clear();
     }
 
-    private void Compare(string table, ResultRows played, int row, ResultRows kept, int at)
+    private void Compare(string table, ResultRowBatch played, int row, ResultRowBatch kept, int at)
     {
         for (var c = 0; c < played.Columns.Length; c++)
         {
@@ -75,7 +75,7 @@ internal sealed class ResultTableVerifier(string folder, ResultColumns columns, 
         }
     }
 
-    private void CompareLine(string table, ResultRows rows, int row, string? kept)
+    private void CompareLine(string table, ResultRowBatch rows, int row, string? kept)
     {
         var line = Line(plain: false);
         if (kept != line && (kept is null || kept != Line(plain: true)))
@@ -91,10 +91,10 @@ internal sealed class ResultTableVerifier(string folder, ResultColumns columns, 
         }
     }
 
-    private string Where(ResultRows rows, int row) =>
+    private string Where(ResultRowBatch rows, int row) =>
         Invariant($"{(columns.Keys > 1 ? $"point {rows.Number(0, row)}, " : "")}run {rows.Number(columns.Keys - 1, row)}");
 
-    private static string Cell(ResultRows rows, int column, int row)
+    private static string Cell(ResultRowBatch rows, int column, int row)
     {
         var text = new StringBuilder();
         rows.WriteCell(column, row, text);
@@ -120,14 +120,14 @@ internal sealed class ResultTableVerifier(string folder, ResultColumns columns, 
         );
     }
 
-    private sealed class SavedRowReader(IAsyncEnumerator<ResultRows> groups, StreamReader csv) : IAsyncDisposable
+    private sealed class SavedRowReader(IAsyncEnumerator<ResultRowBatch> groups, StreamReader csv) : IAsyncDisposable
     {
         private bool _started;
         private bool _ended;
 
         public StreamReader Csv => csv;
 
-        public ResultRows Rows => groups.Current;
+        public ResultRowBatch Rows => groups.Current;
 
         public int Row { get; private set; }
 

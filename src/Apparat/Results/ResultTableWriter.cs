@@ -16,7 +16,7 @@ internal sealed class ResultTableWriter(string folder) : IResultRowSink, IAsyncD
     /// <summary>Why the tables are not whole; null if they are.</summary>
     public Exception? Failure { get; private set; }
 
-    public async Task Take(string table, ResultRows rows)
+    public async Task Take(string table, ResultRowBatch rows)
     {
         if (Failure is null)
             await Try(() => Write(table, rows)).ConfigureAwait(false);
@@ -45,7 +45,7 @@ internal sealed class ResultTableWriter(string folder) : IResultRowSink, IAsyncD
         }
     }
 
-    private async Task Write(string table, ResultRows rows)
+    private async Task Write(string table, ResultRowBatch rows)
     {
         if (!_open.TryGetValue(table, out var files))
             _open[table] = files = await Start(table, rows).ConfigureAwait(false);
@@ -60,7 +60,7 @@ internal sealed class ResultTableWriter(string folder) : IResultRowSink, IAsyncD
         await files.Csv.WriteAsync(lines).ConfigureAwait(false);
     }
 
-    private async Task<OpenWriters> Start(string table, ResultRows rows)
+    private async Task<OpenWriters> Start(string table, ResultRowBatch rows)
     {
         var stream = File.Create(Path.Combine(folder, $"{table}.parquet"));
         var csv = new StreamWriter(Path.Combine(folder, $"{table}.csv"), append: false, new UTF8Encoding(false)) { NewLine = "\n" };

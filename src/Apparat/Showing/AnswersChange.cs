@@ -8,7 +8,7 @@ using Apparat.Reviewing.Page;
 namespace Apparat.Showing;
 
 /// <summary>The file as <c>apparat rules</c> saves it, and what to say of the parts of a reply that were left out.</summary>
-internal sealed record AnswersView(string File, string[] Refused);
+internal sealed record SavedAnswersFileView(string File, string[] Refused);
 
 /// <summary>A change to the saved answers. Exactly one property is set.</summary>
 internal sealed record AnswersChange
@@ -18,7 +18,7 @@ internal sealed record AnswersChange
 
     public GivenAnswer? Answer { get; init; }
 
-    public GivenVerdict? Verdict { get; init; }
+    public GivenWeakPointVerdict? Verdict { get; init; }
 
     public GivenRule? Rule { get; init; }
 
@@ -26,7 +26,7 @@ internal sealed record AnswersChange
     public string? Forget { get; init; }
 
     /// <summary>A file of answers, which replaces the present ones.</summary>
-    public GivenFile? File { get; init; }
+    public GivenAnswersFile? File { get; init; }
 
     /// <summary>The reply of a language model.</summary>
     public string? Reply { get; init; }
@@ -35,7 +35,7 @@ internal sealed record AnswersChange
         byLaws.With(Apply(byLaws, () => byLaws.Review(cancel), cancel).Answers, cancel);
 
     /// <summary>For a caller that keeps the file itself, and may have the review already.</summary>
-    public AnswersView ToFile(ByLawDocument byLaws, Func<ByLawReview> review, CancellationToken cancel)
+    public SavedAnswersFileView ToFile(ByLawDocument byLaws, Func<ByLawReview> review, CancellationToken cancel)
     {
         var (answers, remarks) = Apply(byLaws, review, cancel);
         return new(AnswersFile.Write(answers), [.. remarks]);
@@ -59,7 +59,7 @@ internal sealed record AnswersChange
             },
             { Answer: { } given } => SavedAnswersEditor.Answer(draft, given.Id, given.In(draft)),
             { Verdict: { } given } => SavedAnswersEditor.Verdict(draft, given.Among(review()), given.IsThere),
-            { Rule: { } given } => new TypedConfirmation(given.Id, given.Words, given.Clause).AddTo(byLaws, given.Kind, cancel),
+            { Rule: { } given } => new ConfirmedAnswerArgument(given.Id, given.Words, given.Clause).AddTo(byLaws, given.Kind, cancel),
             { Forget: { } id } => saved.Without(draft.Page[id].Question),
             { File: { } file } => AnswersFile.Read(file.Name, file.Bytes),
             _ => saved,
@@ -74,9 +74,9 @@ internal sealed record AnswersChange
             : throw new ByLawException($"The document does not name “{typed}”. Write the name as it stands there.");
 }
 
-internal sealed record GivenFile(string Name, byte[] Bytes);
+internal sealed record GivenAnswersFile(string Name, byte[] Bytes);
 
-/// <summary>A <see cref="TypedConfirmation"/>, with the meeting whose rule it is, if any.</summary>
+/// <summary>A <see cref="ConfirmedAnswerArgument"/>, with the meeting whose rule it is, if any.</summary>
 internal sealed record GivenRule(MeetingKind? Kind, string Id, string? Words = null, string? Clause = null);
 
 /// <summary>An answer to a question of the page, with the ids of the sentences that give it.</summary>
@@ -101,7 +101,7 @@ internal sealed record GivenAnswer(string Id, string Answer, string[] Sentences)
 }
 
 /// <summary>Whether the weak point behind the question with this key is there.</summary>
-internal sealed record GivenVerdict(string Key, bool IsThere)
+internal sealed record GivenWeakPointVerdict(string Key, bool IsThere)
 {
     public OpenQuestion Among(ByLawReview review) =>
         review.Questions.FirstOrDefault(open => open.Key == Key) ?? throw new ByLawException("This question is no longer open.");

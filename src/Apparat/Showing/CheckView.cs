@@ -13,8 +13,8 @@ internal sealed record CheckView(
     string Opening,
     SeatingView? Seats,
     bool IsReadByModel,
-    PointView[] Points,
-    PointView[] OtherModelPoints,
+    ReviewPointView[] Points,
+    ReviewPointView[] OtherModelPoints,
     string Rest,
     FindingView[] Findings,
     QuestionView[] Questions,
@@ -51,8 +51,12 @@ internal sealed record CheckView(
             $"{review.Opening} {review.NoPoint}".Trim(),
             review.Seats is { } seats ? new([.. seats.Drawn], seats.Words, seats.Question, [.. seats.Clauses], seats.Certainty) : null,
             review.IsReadByModel,
-            [.. review.Top.Select(PointView.Of)],
-            [.. review.ModelPoints.ExceptBy(review.Top.Select(point => point.Statement), point => point.Statement).Select(PointView.Of)],
+            [.. review.Top.Select(ReviewPointView.Of)],
+            [
+                .. review
+                    .ModelPoints.ExceptBy(review.Top.Select(point => point.Statement), point => point.Statement)
+                    .Select(ReviewPointView.Of),
+            ],
             review.Rest,
             [.. review.WeakPoints.Select(FindingView.Of)],
             [.. review.Questions.DistinctBy(open => open.Key).Select(QuestionView.Of)],
@@ -71,7 +75,7 @@ internal sealed record CheckView(
 internal sealed record SeatingView(SeatShare[] Shares, string Words, string Question, QuotedClause[] Clauses, string Certainty);
 
 /// <summary>A <see cref="ReviewPoint"/> with its story.</summary>
-internal sealed record PointView(
+internal sealed record ReviewPointView(
     string Key,
     Severity Severity,
     string Certainty,
@@ -83,7 +87,7 @@ internal sealed record PointView(
     StoryStep[] Steps
 )
 {
-    public static PointView Of(ReviewPoint point) =>
+    public static ReviewPointView Of(ReviewPoint point) =>
         new(
             point.Key,
             point.Severity,
@@ -105,7 +109,7 @@ internal sealed record FindingView(
     string Title,
     StoryStep[] Steps,
     QuotedClause[] Clauses,
-    DetailView[] Details
+    FindingDetailView[] Details
 )
 {
     public static FindingView Of(WeakPoint point) =>
@@ -116,11 +120,11 @@ internal sealed record FindingView(
             point.Title,
             [.. point.Steps],
             [.. point.Clauses],
-            [.. point.Details.Select(d => new DetailView(d.Label, d.Text))]
+            [.. point.Details.Select(d => new FindingDetailView(d.Label, d.Text))]
         );
 }
 
-internal sealed record DetailView(string Label, string Text);
+internal sealed record FindingDetailView(string Label, string Text);
 
 /// <summary>The motions against a finding, or why there is none.</summary>
 internal sealed record MotionsView(MotionView[] Drafted, string WhyNone);

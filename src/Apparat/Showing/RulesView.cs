@@ -7,7 +7,7 @@ using Apparat.Reviewing.Page;
 namespace Apparat.Showing;
 
 /// <summary>The rules on one page, with all that it takes to check each line.</summary>
-internal sealed record RulesView(NamesView Names, SectionView[] Sections, string Key, string[] Notices, ToSettleView[] ToSettle)
+internal sealed record RulesView(NamesView Names, RulesSheetSectionView[] Sections, string Key, string[] Notices, ToSettleView[] ToSettle)
 {
     public static RulesView Of(ScenarioDraft draft, ByLawReview review)
     {
@@ -18,7 +18,7 @@ internal sealed record RulesView(NamesView Names, SectionView[] Sections, string
                 sheet.WhoIsWho.Text,
                 sheet.WhoIsWho.Certainty,
                 [
-                    .. AnswerRoles.Named.Select(role => new RoleView(
+                    .. AnswerRoles.Named.Select(role => new RoleNameChoicesView(
                         role,
                         PageWording.QuestionOn(role),
                         [.. page.NameChoices[role]],
@@ -26,7 +26,12 @@ internal sealed record RulesView(NamesView Names, SectionView[] Sections, string
                     )),
                 ]
             ),
-            [.. sheet.Sections.Select(s => new SectionView(s.Title, [.. s.Lines.Select(line => FactView.Of(line, page, wording))]))],
+            [
+                .. sheet.Sections.Select(s => new RulesSheetSectionView(
+                    s.Title,
+                    [.. s.Lines.Select(line => RulesSheetLineView.Of(line, page, wording))]
+                )),
+            ],
             RulesSheet.Key,
             [.. page.Notices],
             [.. page.ToSettle(review).Select(next => new ToSettleView(next.Id, next.Severity))]
@@ -35,18 +40,18 @@ internal sealed record RulesView(NamesView Names, SectionView[] Sections, string
 }
 
 /// <summary>Who is who, in the order of <see cref="AnswerRoles.Named"/>.</summary>
-internal sealed record NamesView(string Text, string Certainty, RoleView[] Roles);
+internal sealed record NamesView(string Text, string Certainty, RoleNameChoicesView[] Roles);
 
 /// <summary>The names that a role may have, the present one first.</summary>
-internal sealed record RoleView(string Id, string Question, string[] Names, bool IsConfirmed);
+internal sealed record RoleNameChoicesView(string Id, string Question, string[] Names, bool IsConfirmed);
 
-internal sealed record SectionView(string Title, FactView[] Facts);
+internal sealed record RulesSheetSectionView(string Title, RulesSheetLineView[] Facts);
 
 /// <summary>A line of the page, or the key of a question that a yes or no settles, with the severity of what turns on it.</summary>
 internal sealed record ToSettleView(string Id, Severity Severity);
 
 /// <summary>A line of the page, with the likeliest clauses and answers.</summary>
-internal sealed record FactView(
+internal sealed record RulesSheetLineView(
     string Id,
     string Question,
     string Text,
@@ -54,11 +59,11 @@ internal sealed record FactView(
     string Certainty,
     bool IsSilent,
     QuotedClause[] Clauses,
-    ChoiceView[] Choices,
+    SuggestedAnswerView[] Choices,
     AnswerForm Form
 )
 {
-    public static FactView Of(SheetLine line, RulesPage page, PageWording wording)
+    public static RulesSheetLineView Of(SheetLine line, RulesPage page, PageWording wording)
     {
         var fact = page[line.Id];
         var passages = fact.Passages.Union(fact.Choices.SelectMany(choice => choice.Passages));
@@ -77,14 +82,20 @@ internal sealed record FactView(
                     IsVerbatim: true
                 )),
             ],
-            [.. fact.Choices.Select(a => new ChoiceView(a.Value.Text, wording.Say(fact.Question, a), [.. a.Passages.Select(p => p.Id)]))],
+            [
+                .. fact.Choices.Select(a => new SuggestedAnswerView(
+                    a.Value.Text,
+                    wording.Say(fact.Question, a),
+                    [.. a.Passages.Select(p => p.Id)]
+                )),
+            ],
             AnswerForm.Of(fact.Question, page.Names)
         );
     }
 }
 
 /// <summary>An answer that one click confirms, with the ids of the sentences that give it.</summary>
-internal sealed record ChoiceView(string Answer, string Text, string[] Sentences);
+internal sealed record SuggestedAnswerView(string Answer, string Text, string[] Sentences);
 
 /// <summary>An <see cref="OpenQuestion"/> without the linter's workings.</summary>
 internal sealed record QuestionView(string Key, Severity Severity, string Level, string Text, QuotedClause[] Clauses, string[] TurnsOn)

@@ -106,7 +106,7 @@ public sealed class NamedWordingFacts
         {
             PatternWording wording => [wording],
             Array array => array.Cast<object?>().SelectMany(Within),
-            TokenPattern or VerbFamily or VerbWordings or ITuple => value
+            TokenPattern or VerbFamily or VerbConstructionWordings or ITuple => value
                 .GetType()
                 .GetFields(Any | BindingFlags.Instance)
                 .SelectMany(field => Within(field.GetValue(value))),

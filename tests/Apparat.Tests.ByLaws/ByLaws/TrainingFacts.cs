@@ -94,7 +94,7 @@ public sealed class TrainingFacts : IDisposable
 
         Assert.Contains("among the first 1 in 20 documents", said.ToString(), StringComparison.Ordinal);
         using var file = File.OpenRead($"{_folder}/loopholes.gz");
-        Assert.Equal(21.0 / 25, LoopholeModel.Read(file).Gravities[(int)Loophole.Handful]);
+        Assert.Equal(21.0 / 25, LoopholeSentenceModel.Read(file).Gravities[(int)Loophole.Handful]);
     }
 
     [Fact]

@@ -150,7 +150,7 @@ public sealed class ModelServerFacts
     {
         using var taken = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
         taken.Bind(new IPEndPoint(IPAddress.Loopback, 0));
-        var model = new NamedModel("ollama/any", _ => $"{taken.LocalEndPoint}");
+        var model = new NamedModelClient("ollama/any", _ => $"{taken.LocalEndPoint}");
 
         var failure = await Assert.ThrowsAsync<LanguageModelException>(() => model.AskAsync(Request, progress: null, default));
 
@@ -268,7 +268,7 @@ public sealed class ModelServerFacts
     {
         var variables = model.Variables;
         variables["LLAMA_API_KEY"] = variables["OPENAI_API_KEY"] = Key;
-        return new NamedModel($"{provider}/{name}", variables.GetValueOrDefault) { Clock = _clock }.AskAsync(
+        return new NamedModelClient($"{provider}/{name}", variables.GetValueOrDefault) { Clock = _clock }.AskAsync(
             Request,
             progress: null,
             default

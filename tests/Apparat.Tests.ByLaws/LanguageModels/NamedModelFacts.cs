@@ -58,6 +58,6 @@ public sealed class NamedModelFacts
         }
     }
 
-    private static NamedModel Named(string name, params (string Name, string Value)[] variables) =>
+    private static NamedModelClient Named(string name, params (string Name, string Value)[] variables) =>
         new(name, variables.ToDictionary().GetValueOrDefault);
 }

@@ -79,14 +79,18 @@ public sealed class BeliefFacts : AtTheConsole
         var table = Council(Patronage, [New, New, New], named: true).Run(Seed, runs: 99);
 
         Assert.All(Enumerable.Range(0, Days.Length), vote => Assert.Equal(BeliefVerdict.TooFewRuns, table.Verdict(0, vote)));
-        Assert.Contains("too few for a verdict", new BeliefReport(table).HowItFits(table.Versions[0]), StringComparison.Ordinal);
+        Assert.Contains(
+            "too few for a verdict",
+            new OfficeEffectByBeliefReport(table).HowItFits(table.Versions[0]),
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
     public void Every_weighted_figure_has_its_unweighted_twin_and_its_effective_runs()
     {
         var table = Shipped();
-        var report = new BeliefReport(table);
+        var report = new OfficeEffectByBeliefReport(table);
 
         foreach (var version in report.WithPowers)
         {
@@ -174,7 +178,7 @@ public sealed class BeliefFacts : AtTheConsole
         Assert.Contains(says, said.Error, StringComparison.Ordinal);
     }
 
-    private static BeliefTable Shipped()
+    private static OfficeEffectByBelief Shipped()
     {
         var (saved, problem) = BeliefFile.Find(Flagship, Beliefs.Of(Recount.Load(Flagship)));
         Assert.True(saved is not null, problem);

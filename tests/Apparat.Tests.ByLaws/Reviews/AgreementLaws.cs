@@ -150,7 +150,7 @@ public sealed class AgreementLaws
         var tokens = Tokenizer.Read(clause);
         var figures = Array.FindAll(tokens, token => token.Count is not null);
 
-        Assert.Empty(FigureReader.Join(tokens, figures[0], figures[1], eitherWillDo: false));
+        Assert.Empty(RequiredCountReader.Join(tokens, figures[0], figures[1], eitherWillDo: false));
     }
 
     [Theory]

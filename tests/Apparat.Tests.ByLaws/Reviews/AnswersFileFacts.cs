@@ -195,7 +195,7 @@ public sealed class AnswersFileFacts : AtTheConsole
     {
         var reply = Encoding.UTF8.GetBytes($"answers:\n  {id}: {{answer: \"{answer}\", quote: \"{sentence}\"}}");
 
-        var (answers, refused) = Questionnaire.Take(Read(Text(sentence)), SavedAnswers.None, "reply", reply);
+        var (answers, refused) = ModelQuestionnaire.Take(Read(Text(sentence)), SavedAnswers.None, "reply", reply);
 
         Assert.Equal(says is null, answers.Suggested.ContainsKey(id));
         Assert.Equal(says is null ? [] : [$"reply:2: Refused. The answer for {id} is {answer}, but its quotation says “{says}”."], refused);

@@ -259,7 +259,7 @@ public sealed class CombinedAnswersFacts
             Probability = chance,
         };
 
-        Assert.Equal(counts, ReadingChecksBuilder.MayChooseItself(RuleQuestion.BoardChosenBy, other));
+        Assert.Equal(counts, ScenarioReadingChecksBuilder.MayChooseItself(RuleQuestion.BoardChosenBy, other));
     }
 
     [Fact]

@@ -228,7 +228,7 @@ public sealed class GivenAnswerFacts : AtTheConsole
 
     private static ScenarioDraft Replied(ScenarioDraft draft, string reply)
     {
-        var (answers, refused) = Questionnaire.Take(draft.Source, SavedAnswers.None, "reply.txt", Encoding.UTF8.GetBytes(reply));
+        var (answers, refused) = ModelQuestionnaire.Take(draft.Source, SavedAnswers.None, "reply.txt", Encoding.UTF8.GetBytes(reply));
         Assert.Empty(refused);
         return Import.Draft(draft.Source, draft.Choices with { Answers = answers });
     }

@@ -123,7 +123,7 @@ public sealed class LoopholeFacts : AtTheConsole
 
         Assert.Equal(
             5,
-            LoopholeScorer.All.Except(LoopholeQuestionPicker.Facts.Keys).Count(kind => asked.Contains(LoopholeStories.KeyOf(kind)))
+            LoopholeScorer.All.Except(LoopholeQuestionPicker.Facts.Keys).Count(kind => asked.Contains(SuspectedLoopholeStories.KeyOf(kind)))
         );
         Assert.Contains("CAP008:suspending", asked.Take(5));
         Assert.DoesNotContain("MTG005:staying", asked);
@@ -366,11 +366,11 @@ public sealed class LoopholeFacts : AtTheConsole
         var quorum = new PageFact(page["members_quorum"].Question, new(new("majority"), []), Certainty.PleaseCheck);
 
         Assert.Contains(
-            ReadingChecksBuilder.MayHideAWeakPoint(page.With(quorum with { Others = [Other("2")] })),
+            ScenarioReadingChecksBuilder.MayHideAWeakPoint(page.With(quorum with { Others = [Other("2")] })),
             one => one.Id == quorum.Question
         );
         Assert.DoesNotContain(
-            ReadingChecksBuilder.MayHideAWeakPoint(page.With(quorum with { Others = [Other("1/3")] })),
+            ScenarioReadingChecksBuilder.MayHideAWeakPoint(page.With(quorum with { Others = [Other("1/3")] })),
             one => one.Id == quorum.Question
         );
 

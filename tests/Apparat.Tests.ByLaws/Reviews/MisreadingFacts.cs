@@ -24,7 +24,7 @@ public sealed class MisreadingFacts
     [InlineData("ten (15%) of the members")]
     [InlineData("six (2/3) of the directors", "6", "two thirds")]
     public void A_share_in_brackets_repeats_a_number_only_if_both_agree(string words, params string[] figures) =>
-        Assert.Equal(figures, FigureReader.In(Tokenizer.Read(words)).Select(figure => figure.Count!.InWords));
+        Assert.Equal(figures, RequiredCountReader.In(Tokenizer.Read(words)).Select(figure => figure.Count!.InWords));
 
     [Fact]
     public void A_quorum_whose_words_and_digits_differ_has_no_figure()

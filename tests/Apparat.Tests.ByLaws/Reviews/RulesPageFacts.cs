@@ -188,7 +188,7 @@ public sealed class RulesPageFacts
             ```
             """;
 
-        var (answers, refused) = Questionnaire.Take(document, SavedAnswers.None, "reply.txt", Encoding.UTF8.GetBytes(Reply));
+        var (answers, refused) = ModelQuestionnaire.Take(document, SavedAnswers.None, "reply.txt", Encoding.UTF8.GetBytes(Reply));
         var page = Import.Draft(document, InventedByLaws.NoChoices with { Answers = Parsed(AnswersFile.Write(answers)) }).Page;
 
         Assert.StartsWith("reply.txt:6: Refused. The quotation for board_amends", Assert.Single(refused), StringComparison.Ordinal);
@@ -198,7 +198,7 @@ public sealed class RulesPageFacts
         Assert.True(page["board_amends"].Answer.Value.IsSilent);
         Assert.All(
             RuleQuestion.All,
-            q => Assert.NotNull(AnswersFile.Parse("form", Encoding.UTF8.GetBytes(Questionnaire.Text))["answers"]![q.Id])
+            q => Assert.NotNull(AnswersFile.Parse("form", Encoding.UTF8.GetBytes(ModelQuestionnaire.Text))["answers"]![q.Id])
         );
     }
 

@@ -34,7 +34,7 @@ public sealed class StepCountFacts
     [InlineData("9 out of 10 (90%) of the members", "90%")]
     [InlineData("ten (10%) of the members", "10%")]
     public void A_share_in_brackets_makes_only_its_own_number_a_percentage(string words, string share) =>
-        Assert.Equal([share], FigureReader.In(ParsedText.Of(words).Tokens).Select(figure => figure.Count!.Spelling.Text).Distinct());
+        Assert.Equal([share], RequiredCountReader.In(ParsedText.Of(words).Tokens).Select(figure => figure.Count!.Spelling.Text).Distinct());
 
     [Fact]
     public void The_quorum_for_a_merger_is_not_that_for_an_amendment_under_the_same_heading() =>

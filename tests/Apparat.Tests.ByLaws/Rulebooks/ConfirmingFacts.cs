@@ -247,6 +247,6 @@ public sealed class ConfirmingFacts : AtTheConsole
             HasKeyboard = true,
             ErrorIsScreen = true,
         };
-        return new(await new CommandLine(terminal).Run(args, TestContext.Current.CancellationToken), $"{output}", $"{error}");
+        return new(await new CommandLineRunner(terminal).Run(args, TestContext.Current.CancellationToken), $"{output}", $"{error}");
     }
 }

@@ -284,8 +284,8 @@ public sealed class ModelReadingFacts
         var key = new RuleKey(Forum.Members, "x");
 
         Assert.Equal(
-            RuleWords.Read(key, Enum.Parse<RulePart>(part), words)!.Words,
-            RuleWords.Read(key, Enum.Parse<RulePart>(part), brief)?.Words
+            RuleRowTextFormat.Read(key, Enum.Parse<MeetingRuleKind>(part), words)!.Words,
+            RuleRowTextFormat.Read(key, Enum.Parse<MeetingRuleKind>(part), brief)?.Words
         );
     }
 

@@ -113,7 +113,7 @@ public sealed class AnswersCallFacts
         Open($"{Rules[..Rules.IndexOf("4.", StringComparison.Ordinal)]}4. {Amending}\n\n5. Twenty percent of the members are a quorum.");
         Change(new() { Answer = new("members_amend", "majority", ["4"]) });
 
-        var motions = Ask(new MotionsCall(_open.Document, _open.Choices, _open.Today, "CAP012:Members")).Motions!;
+        var motions = Ask(new RemedyMotionsCall(_open.Document, _open.Choices, _open.Today, "CAP012:Members")).Motions!;
 
         Assert.Empty(motions.Drafted);
         Assert.Contains("other business", motions.WhyNone, StringComparison.Ordinal);
@@ -121,11 +121,12 @@ public sealed class AnswersCallFacts
 
     private void Open(string text) => _open = _open with { Document = new(text, "rules.txt", Encoding.UTF8.GetBytes(text)) };
 
-    private FactView Fact(string id) => Ask(_open).Check!.Rules.Sections.SelectMany(section => section.Facts).Single(f => f.Id == id);
+    private RulesSheetLineView Fact(string id) =>
+        Ask(_open).Check!.Rules.Sections.SelectMany(section => section.Facts).Single(f => f.Id == id);
 
     private Reply Change(AnswersChange change)
     {
-        var reply = Ask(new AnswersCall(_open.Document, _open.Choices, _open.Today, change));
+        var reply = Ask(new EditSavedAnswersCall(_open.Document, _open.Choices, _open.Today, change));
         _open = _open with { Choices = _open.Choices with { Answers = reply.Answers?.File ?? _open.Choices.Answers } };
         return reply;
     }

@@ -182,7 +182,7 @@ public sealed class CardFacts
                 "When a computer model replays the years from 2000 without \"one\", A hardly ever wins.",
                 "Of the others, \"two\" helps most.",
             ],
-            ShortAnswer.Of(new CardWording(Table(out _), []))
+            ShortAnswer.Of(new CardResultsWording(Table(out _), []))
         );
 
     [Fact]

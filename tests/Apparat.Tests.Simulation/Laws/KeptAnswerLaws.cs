@@ -169,7 +169,7 @@ public sealed class KeptAnswerLaws
         public void EndTurn(SimulationState world)
         {
             world.Compliance.StartLooking();
-            var anew = new PersonDependenceCache(world.Compiled, world.Draws, world.Compliance, world.Seats, world.NewDependenceTable());
+            var anew = new LeaderPowerOverPersons(world.Compiled, world.Draws, world.Compliance, world.Seats, world.NewDependenceTable());
             anew.Reset();
             var seated = new HashSet<int>();
             foreach (var person in world.TieBook.People)

@@ -254,7 +254,7 @@ public sealed class SeatFacts
 
         double Over(OrganId organ, int head) => Powers().Of(organ.Index)[head];
 
-        OrganDependenceTable Powers()
+        LeaderPowerOverOrgans Powers()
         {
             var table = w.NewDependenceTable();
             table.Fill();

@@ -73,6 +73,6 @@ internal static class SmallWorld
     public static double ChangeOf(this MotionDryRun run, int person) =>
         Enumerable.Range(0, run.Count).Where(i => run.Person(i) == person).Select(run.Change).SingleOrDefault();
 
-    public static OrganDependenceTable NewDependenceTable(this SimulationState w) =>
+    public static LeaderPowerOverOrgans NewDependenceTable(this SimulationState w) =>
         new(w.Compiled, w.Revision, w.Draws, w.Compliance, w.Rulebook, w.Population, w.Seats, w.Officers, w.Rolls, w.SharedLists);
 }

@@ -36,7 +36,12 @@ public sealed class GameFacts
     {
         var bytes = File.ReadAllBytes(Path.Combine(Golden.Root, "scenarios", "by-laws", name));
         Call OnDraft(GameLink game) =>
-            new DraftCall(new(name, name, game.Moves.Length == 0 ? bytes : null), new([], [], []), new(2027, 1, 1), new GameCall("", game));
+            new DraftedScenarioCall(
+                new(name, name, game.Moves.Length == 0 ? bytes : null),
+                new([], [], []),
+                new(2027, 1, 1),
+                new GameCall("", game)
+            );
 
         Assert.Equal([true, true, true], Ask(OnDraft(Link([1], ""))).Game!.Moments[0].People.Select(p => p.IsLeft));
         Assert.All(PlayThrough(OnDraft, [1]).View.Ending!.Careers, career => Assert.Null(career.Recorded));
@@ -224,7 +229,7 @@ public sealed class GameFacts
         int[][] Piles() => Ask(new GameCall("other", Link([0], "staff")) { Files = files }).Game!.Moments[^1].Piles;
         var before = Piles();
 
-        Assert.Single(Ask(new RehearsalCall("other", Link([0], "")) { Files = files }).Rehearsal!.Moves);
+        Assert.Single(Ask(new WarmUpRoundCall("other", Link([0], "")) { Files = files }).Rehearsal!.Moves);
         Assert.Equal(before, Piles());
     }
 

@@ -56,10 +56,10 @@ public sealed class EngineArchitecture
             [
                 "AllianceSlateShares",
                 "BranchMembership",
+                "DocumentsHeardInPart",
                 "ElectorClasses",
                 "LoyaltyTable",
                 "NewMemberCohorts",
-                "PartlyKnownDocuments",
                 "Population",
                 "ProvisionCompliance",
                 "RunJournal",

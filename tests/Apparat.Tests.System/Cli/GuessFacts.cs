@@ -155,7 +155,7 @@ public sealed class GuessFacts : AtTheConsole
                 .SplitCommandLine(typed)
                 .Select(word => word.StartsWith("DIR/", StringComparison.Ordinal) ? Path(word[4..]) : word),
         ];
-        var program = new CommandLine(NewTerminal());
+        var program = new CommandLineRunner(NewTerminal());
         return program.Guesses(args, program.Make().Parse(args), default);
     }
 }

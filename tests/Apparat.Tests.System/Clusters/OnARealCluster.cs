@@ -10,7 +10,7 @@ public sealed class OnARealCluster : IClassFixture<TestCluster>, IDisposable
     private const string Jury = "known-answers/condorcet-jury";
     private static readonly string[] Slurm = ["--cluster", "slurm"];
     private static readonly string[] ShortRun = ["run", Jury, "--runs", "400", "--no-files", .. Slurm];
-    private static readonly string[] Program = ["dotnet", typeof(CommandLine).Assembly.Location];
+    private static readonly string[] Program = ["dotnet", typeof(CommandLineRunner).Assembly.Location];
     private readonly TestCluster _cluster;
     private readonly DirectoryInfo _folder;
 

@@ -14,7 +14,7 @@ public sealed class OnRealServers
     public async Task A_request_is_read_whole_or_refused_and_a_reply_is_whole_or_refused(string provider)
     {
         await using var server = await RealServer.Start(provider);
-        var model = new NamedModel($"{provider}/tiny", AddressesOf(server));
+        var model = new NamedModelClient($"{provider}/tiny", AddressesOf(server));
         // More than the 4,096 tokens to which Ollama would shorten it.
         var request = Bytes(6000);
 
@@ -43,10 +43,10 @@ public sealed class OnRealServers
     // One long word: Apparat's own estimates let it pass, so any refusal is the server's.
     private static string Bytes(int count) => new('a', count);
 
-    private static Task<LanguageModelException> Failure(NamedModel model, string request) =>
+    private static Task<LanguageModelException> Failure(NamedModelClient model, string request) =>
         Assert.ThrowsAsync<LanguageModelException>(() => model.AskAsync(request, progress: null, default));
 
-    private static async Task<long> TokensRead(string provider, NamedModel model, string request)
+    private static async Task<long> TokensRead(string provider, NamedModelClient model, string request)
     {
         using var client = Provider
             .All.Single(one => one.Name == provider)

@@ -25,7 +25,7 @@ internal static class JudgeTrainer
     /// <param name="finder">Reads the texts.</param>
     /// <param name="essays">Essays with errors.</param>
     /// <param name="prose">Real texts without errors, which show how a true sentence can resemble a false one.</param>
-    public static void Train(FactFinder finder, List<LabelledEssay> essays, List<LabelledEssay> prose)
+    public static void Train(ClauseFactChecker finder, List<LabelledEssay> essays, List<LabelledEssay> prose)
     {
         var none = new ErrorNeuralNetwork(new() { [ErrorNeuralNetwork.Bias] = [1], [ErrorNeuralNetwork.Output] = [-10] });
         var random = new Random(1);
@@ -47,10 +47,10 @@ internal static class JudgeTrainer
         }
     }
 
-    public static List<ReadSentence> Read(FactFinder finder, IEnumerable<LabelledEssay> essays) =>
+    public static List<ReadSentence> Read(ClauseFactChecker finder, IEnumerable<LabelledEssay> essays) =>
         [.. essays.SelectMany(e => e.Read(finder))];
 
-    private static IEnumerable<LabelledEssay> LeftOut(FactFinder whole, FactFinder thinned, bool areTrue) =>
+    private static IEnumerable<LabelledEssay> LeftOut(ClauseFactChecker whole, ClauseFactChecker thinned, bool areTrue) =>
         from wording in whole.Wordings(areTrue).Except(thinned.Wordings(areTrue))
         select new LabelledEssay(wording, [($"{string.Concat(wording.Split('[', ']'))}.", areTrue ? "right" : "wrong")]);
 

@@ -22,7 +22,7 @@ internal sealed record LabelledEssay(string Name, (string Text, string Label)[] 
         ];
 
     /// <summary>The paragraphs of a plain text that name somebody of the case. All their sentences count as right.</summary>
-    public static IEnumerable<LabelledEssay> OfProse(string file, FactFinder finder) =>
+    public static IEnumerable<LabelledEssay> OfProse(string file, ClauseFactChecker finder) =>
         from paragraph in File.ReadAllText(file).Split("\n\n")
         where finder.People.Any(person => paragraph.Contains(person.Title, StringComparison.Ordinal))
         select new LabelledEssay(
@@ -30,9 +30,9 @@ internal sealed record LabelledEssay(string Name, (string Text, string Label)[] 
             [.. FactChecking.Reading.EssaySentenceSplitter.Of(paragraph).Select(sentence => (sentence, "right"))]
         );
 
-    public List<ReadSentence> Read(FactFinder finder)
+    public List<ReadSentence> Read(ClauseFactChecker finder)
     {
-        var reader = new SentenceReader(finder);
+        var reader = new SentenceSequenceChecker(finder);
         return [.. Sentences.Select(s => new ReadSentence(s.Text, s.Label, reader.Read(s.Text)))];
     }
 }

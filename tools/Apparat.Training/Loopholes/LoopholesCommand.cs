@@ -43,7 +43,7 @@ internal static class LoopholesCommand
     }
 
     /// <summary>The model, and for each document the scores of a model that never saw it.</summary>
-    private static (LoopholeModel Model, ILookup<int, double[]> HeldOut) Learn(
+    private static (LoopholeSentenceModel Model, ILookup<int, double[]> HeldOut) Learn(
         List<MarkedDocument> documents,
         IEnumerable<MarkedDocument> invented,
         Folds folds

@@ -1,6 +1,6 @@
 // The three things that a visitor can confirm: who is who, a line of the page, and a whole weak point.
 import { useState } from "preact/hooks";
-import type { AnswersChange, FactView, QuestionView, RoleView } from "../engine/calls";
+import type { AnswersChange, RulesSheetLineView, QuestionView, RoleNameChoicesView } from "../engine/calls";
 import { OtherAnswer } from "./OtherAnswer";
 import { quotes } from "./Quote";
 
@@ -10,7 +10,7 @@ export const whoIsWho = "who-is-who";
 /** Makes a change to the answers, and says whether it was accepted. */
 export type Settle = (change: AnswersChange) => Promise<boolean>;
 
-export function CheckNames({ roles, settle }: { roles: RoleView[]; settle: Settle }) {
+export function CheckNames({ roles, settle }: { roles: RoleNameChoicesView[]; settle: Settle }) {
   const [typed, setTyped] = useState<Record<number, string>>({});
   const names = roles.map((role, i) => typed[i] ?? role.names[0]!);
 
@@ -49,7 +49,7 @@ export function CheckNames({ roles, settle }: { roles: RoleView[]; settle: Settl
   );
 }
 
-export function CheckFact({ fact, settle }: { fact: FactView; settle: Settle }) {
+export function CheckFact({ fact, settle }: { fact: RulesSheetLineView; settle: Settle }) {
   const { id, clauses, choices } = fact;
   const [isTyping, setTyping] = useState(false);
   const cited = (sentences: string[]) => clauses.find((clause) => clause.id === sentences[0])?.citation;

@@ -1,6 +1,6 @@
 import { Fragment } from "preact";
 import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
-import type { CheckView, Choices, SentenceStatus, SentenceView } from "../engine/calls";
+import type { CheckView, VisitorImportChoices, SentenceStatus, SentenceView } from "../engine/calls";
 import { amendAddress } from "../shell/address";
 import { Reading, statusNames } from "./Reading";
 import { withEntry, type Session } from "./session";
@@ -10,7 +10,7 @@ const clausesPerPart = 200;
 
 interface Props {
   view: CheckView;
-  choices: Choices;
+  choices: VisitorImportChoices;
   choose: Session["choose"];
   selected?: string;
   onClose(): void;

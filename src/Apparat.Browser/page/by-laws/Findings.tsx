@@ -1,6 +1,6 @@
 import type { ComponentChildren } from "preact";
 import { useId } from "preact/hooks";
-import type { CheckView, FindingView, PointView } from "../engine/calls";
+import type { CheckView, FindingView, ReviewPointView } from "../engine/calls";
 import { amendAddress } from "../shell/address";
 import { BoardSeats } from "./BoardSeats";
 import { BodyMap } from "./BodyMap";
@@ -50,7 +50,17 @@ export function Findings({
   );
 }
 
-function Point({ point, settle, canFix, children }: { point: PointView; settle: Settle; canFix: boolean; children?: ComponentChildren }) {
+function Point({
+  point,
+  settle,
+  canFix,
+  children,
+}: {
+  point: ReviewPointView;
+  settle: Settle;
+  canFix: boolean;
+  children?: ComponentChildren;
+}) {
   const title = useId();
   const { key, check, certainty } = point;
   // The second half of a double click would judge the next point unseen.

@@ -1,11 +1,11 @@
 import { useContext, useId, useState } from "preact/hooks";
-import type { FactView, GivenAnswer, OptionView } from "../engine/calls";
+import type { RulesSheetLineView, GivenAnswer, OptionView } from "../engine/calls";
 import { OpenText } from "./Quote";
 
 const mostFound = 6;
 
 /** A form for any answer to a question, and for the sentence that gives it. */
-export function OtherAnswer({ fact, onAnswer }: { fact: FactView; onAnswer(answer: GivenAnswer): void }) {
+export function OtherAnswer({ fact, onAnswer }: { fact: RulesSheetLineView; onAnswer(answer: GivenAnswer): void }) {
   const { sentences } = useContext(OpenText);
   const group = useId();
   const [picked, setPicked] = useState<OptionView[]>([]);

@@ -1,12 +1,12 @@
 import { useState } from "preact/hooks";
-import type { PointView, SentenceStatus, SentenceView } from "../engine/calls";
+import type { ReviewPointView, SentenceStatus, SentenceView } from "../engine/calls";
 
 export const statusNames: Record<SentenceStatus, string> = { Read: "Read", Open: "Not understood", Aside: "Not about power" };
 
 interface Props {
   sentence: SentenceView;
   /** The points of the review that quote it. */
-  points: PointView[];
+  points: ReviewPointView[];
   /** The visitor's own reading. An empty one sets the sentence aside. */
   chosen?: string[];
   onChoose(readings?: string[]): void;
@@ -92,7 +92,7 @@ export function Reading({
   );
 }
 
-const WeakPoints = ({ points }: { points: PointView[] }) => (
+const WeakPoints = ({ points }: { points: ReviewPointView[] }) => (
   <>
     {points.map(({ key, statement, certainty }) => (
       <p key={key}>

@@ -1,11 +1,11 @@
 import { useLayoutEffect, useState } from "preact/hooks";
-import type { Choices, SettingsView, SizeView } from "../engine/calls";
+import type { VisitorImportChoices, SettingsView, SizeView } from "../engine/calls";
 import { quotes } from "./Quote";
 import { withEntry, type Session } from "./session";
 
 interface Props {
   settings: SettingsView;
-  choices: Choices;
+  choices: VisitorImportChoices;
   choose: Session["choose"];
   isBusy: boolean;
 }

@@ -1,5 +1,5 @@
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
-import type { AnswersChange, CheckView, Choices } from "../engine/calls";
+import type { AnswersChange, CheckView, VisitorImportChoices } from "../engine/calls";
 import { ask, type Version } from "../engine/engine";
 import type { Watch } from "../engine/transport";
 import { sendToSeats } from "../seats/list";
@@ -84,7 +84,8 @@ export function useSession(id: string | undefined, task: Task) {
       });
     },
     settle: (change: AnswersChange) => answer(() => change),
-    choose: (change: (now: Choices) => Partial<Choices>) => add((now) => ({ ...now, choices: { ...now.choices, ...change(now.choices) } })),
+    choose: (change: (now: VisitorImportChoices) => Partial<VisitorImportChoices>) =>
+      add((now) => ({ ...now, choices: { ...now.choices, ...change(now.choices) } })),
     replace: (version: Version) => add(() => version),
     undo: () => edit((work) => ({ ...work, at: Math.max(work.at - 1, 0) })),
     redo: () => edit((work) => ({ ...work, at: Math.min(work.at + 1, work.versions.length - 1) })),

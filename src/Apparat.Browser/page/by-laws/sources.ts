@@ -1,4 +1,4 @@
-import { mostBytes, type AnswersChange, type Choices } from "../engine/calls";
+import { mostBytes, type AnswersChange, type VisitorImportChoices } from "../engine/calls";
 import { ask, base64, type Source, type Version } from "../engine/engine";
 import type { Watch } from "../engine/transport";
 import coOpAnswers from "../../../../scenarios/by-laws/housing-co-op.confirmed.yaml";
@@ -45,7 +45,7 @@ export function exampleVersion(id: string): Version | undefined {
 export const isAnswers = (file: File) => /\.ya?ml$/i.test(file.name);
 
 /** A document under some choices. A file of answers that comes with it replaces the answers among them. */
-export async function versionOf(files: File[], choices: Choices, watch: Watch): Promise<Version> {
+export async function versionOf(files: File[], choices: VisitorImportChoices, watch: Watch): Promise<Version> {
   const [answers, second] = files.filter(isAnswers);
   if (second) throw new Error("Choose only one file of answers.");
   if (answers && files.length === 1) throw new Error(`Choose ${answers.name} together with the document that it answers.`);
@@ -76,7 +76,7 @@ async function opened(file: File): Promise<Source> {
   return { id: newId(), name: file.name, bytes };
 }
 
-export const noChoices: Choices = { readings: {}, sizes: {}, motions: [] };
+export const noChoices: VisitorImportChoices = { readings: {}, sizes: {}, motions: [] };
 
 /** The name of a file made from a document: "rules.docx" and "-report.html" give "rules-report.html". */
 export const nameAfter = (source: Source, ending: string) => `${source.name.replace(/\.[^.]*$/, "")}${ending}`;

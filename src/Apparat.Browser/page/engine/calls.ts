@@ -6,19 +6,19 @@ export type Call =
   | ({ call: "shelf" } & ShelfCall)
   | ({ call: "lobby" } & LobbyCall)
   | ({ call: "game" } & GameCall)
-  | ({ call: "rehearsal" } & RehearsalCall)
+  | ({ call: "rehearsal" } & WarmUpRoundCall)
   | ({ call: "replays" } & ReplaysCall)
   | ({ call: "otherwise" } & OtherwiseCall)
-  | ({ call: "voters" } & VotersCall)
-  | ({ call: "draft" } & DraftCall)
+  | ({ call: "voters" } & VoteReasonsCall)
+  | ({ call: "draft" } & DraftedScenarioCall)
   | ({ call: "check" } & CheckCall)
-  | ({ call: "answers" } & AnswersCall)
+  | ({ call: "answers" } & EditSavedAnswersCall)
   | ({ call: "ask" } & AskCall)
   | ({ call: "meeting" } & MeetingCall)
   | ({ call: "paper" } & PaperCall)
   | ({ call: "minutes" } & MinutesCall)
   | ({ call: "attendance" } & AttendanceCall)
-  | ({ call: "motions" } & MotionsCall)
+  | ({ call: "motions" } & RemedyMotionsCall)
   | ({ call: "changes" } & ChangesCall)
   | ({ call: "download" } & DownloadCall)
   | ({ call: "explanation" } & ExplanationCall)
@@ -46,7 +46,7 @@ export interface Reply {
   seats?: SeatsView;
   isSeatList?: boolean;
   check?: CheckView;
-  answers?: AnswersView;
+  answers?: SavedAnswersFileView;
   ask?: AskView;
   meeting?: MeetingView;
   paper?: string;
@@ -72,7 +72,7 @@ export interface GameCall {
   files?: Record<string, string>;
 }
 
-export interface RehearsalCall {
+export interface WarmUpRoundCall {
   game: GameLink;
   scenario: string;
   files?: Record<string, string>;
@@ -91,30 +91,30 @@ export interface OtherwiseCall {
   files?: Record<string, string>;
 }
 
-export interface VotersCall {
+export interface VoteReasonsCall {
   game: GameLink;
   vote: number;
   scenario: string;
   files?: Record<string, string>;
 }
 
-export interface DraftCall {
+export interface DraftedScenarioCall {
   inner: Call;
   document: SentDocument;
-  choices: Choices;
+  choices: VisitorImportChoices;
   today: string;
 }
 
 export interface CheckCall {
   document: SentDocument;
-  choices: Choices;
+  choices: VisitorImportChoices;
   today: string;
 }
 
-export interface AnswersCall {
+export interface EditSavedAnswersCall {
   change: AnswersChange;
   document: SentDocument;
-  choices: Choices;
+  choices: VisitorImportChoices;
   today: string;
 }
 
@@ -122,14 +122,14 @@ export interface AskCall {
   question?: string;
   form?: AskForm;
   document: SentDocument;
-  choices: Choices;
+  choices: VisitorImportChoices;
   today: string;
 }
 
 export interface MeetingCall {
   form: MeetingForm;
   document: SentDocument;
-  choices: Choices;
+  choices: VisitorImportChoices;
   today: string;
 }
 
@@ -137,14 +137,14 @@ export interface PaperCall {
   form: MeetingForm;
   paper: MeetingPaper;
   document: SentDocument;
-  choices: Choices;
+  choices: VisitorImportChoices;
   today: string;
 }
 
 export interface MinutesCall {
   votes: MeetingForm[];
   document: SentDocument;
-  choices: Choices;
+  choices: VisitorImportChoices;
   today: string;
 }
 
@@ -155,25 +155,25 @@ export interface AttendanceCall {
   day?: string;
 }
 
-export interface MotionsCall {
+export interface RemedyMotionsCall {
   finding: string;
   document: SentDocument;
-  choices: Choices;
+  choices: VisitorImportChoices;
   today: string;
 }
 
 export interface ChangesCall {
   earlierId: string;
-  earlierChoices: Choices;
+  earlierChoices: VisitorImportChoices;
   document: SentDocument;
-  choices: Choices;
+  choices: VisitorImportChoices;
   today: string;
 }
 
 export interface DownloadCall {
   kind: DownloadKind;
   document: SentDocument;
-  choices: Choices;
+  choices: VisitorImportChoices;
   today: string;
 }
 
@@ -230,9 +230,9 @@ export interface ShelfItem {
 
 export interface LobbyView {
   title: string;
-  starts: StartView[];
+  starts: StartingPointView[];
   note: string;
-  chairs: ChairView[];
+  chairs: PlayableContenderView[];
   bodies: BodyView[];
   rounds: RoundView[];
   forTeachers: string[];
@@ -242,14 +242,14 @@ export interface LobbyView {
 }
 
 export interface GameView {
-  moments: Moment[];
+  moments: BoardView[];
   shown: boolean[];
   glossary: string[];
   results: MoveResult[];
   moves: string[];
   meanwhile?: string;
-  closed?: ClosedCircle;
-  lead?: LeadView;
+  closed?: PowerCircleView;
+  lead?: RoundHeadlineView;
   unplayed: string[];
   next?: NextRound;
   ending?: EndingView;
@@ -281,7 +281,7 @@ export interface ExplanationView {
   answer: string;
   howToRead: string;
   seatsTitle: string;
-  cards: CardView[];
+  cards: MechanismCardView[];
   settings: Record<string, ExperimentView>;
   menu: WhatIfGroup[];
   whatIfs: Record<string, ExperimentView>;
@@ -310,7 +310,7 @@ export interface EssayView {
   nextSteps: string[];
   summary: string;
   paragraphs: EssayParagraph[];
-  causes: EssayCause[];
+  causes: EssayCauseCoverage[];
   text: string;
   request: string;
   isReadByModel: boolean;
@@ -321,9 +321,9 @@ export interface RecountView {
   reading: string[];
   sheets: string[];
   headings: string[];
-  columns: ColumnView[];
-  sides: SideView[];
-  members: MemberView[];
+  columns: ColumnRoleView[];
+  sides: VoteWordMeaningView[];
+  members: MemberAppointerView[];
   groups: string[];
   membersFile: string;
   answer: string;
@@ -343,8 +343,8 @@ export interface CheckView {
   opening: string;
   seats?: SeatingView;
   isReadByModel: boolean;
-  points: PointView[];
-  otherModelPoints: PointView[];
+  points: ReviewPointView[];
+  otherModelPoints: ReviewPointView[];
   rest: string;
   findings: FindingView[];
   questions: QuestionView[];
@@ -358,7 +358,7 @@ export interface CheckView {
   powers: PowerArrow[];
 }
 
-export interface AnswersView {
+export interface SavedAnswersFileView {
   file: string;
   refused: string[];
 }
@@ -423,7 +423,7 @@ export interface SentDocument {
   others?: SentDocument[];
 }
 
-export interface Choices {
+export interface VisitorImportChoices {
   readings: Record<string, string[]>;
   sizes: Record<string, number>;
   motions: MotionView[];
@@ -435,10 +435,10 @@ export interface Choices {
 export interface AnswersChange {
   names?: string[];
   answer?: GivenAnswer;
-  verdict?: GivenVerdict;
+  verdict?: GivenWeakPointVerdict;
   rule?: GivenRule;
   forget?: string;
-  file?: GivenFile;
+  file?: GivenAnswersFile;
   reply?: string;
 }
 
@@ -513,7 +513,7 @@ export interface SeatsForm {
   perYear?: number;
 }
 
-export interface StartView {
+export interface StartingPointView {
   when: string;
   lead: string;
   goal: string;
@@ -521,7 +521,7 @@ export interface StartView {
   fromRecord: boolean;
 }
 
-export interface ChairView {
+export interface PlayableContenderView {
   name: string;
   role: string;
   life: string;
@@ -548,7 +548,7 @@ export interface Edition {
   title: string;
 }
 
-export interface Moment {
+export interface BoardView {
   when: string;
   piles: number[][];
   firm: number[][];
@@ -565,12 +565,12 @@ export interface MoveResult {
   tone: Tone;
 }
 
-export interface ClosedCircle {
+export interface PowerCircleView {
   text: string;
-  stations: Station[];
+  stations: PowerCircleStepView[];
 }
 
-export interface LeadView {
+export interface RoundHeadlineView {
   headline: string;
   vote?: VoteView;
 }
@@ -622,7 +622,7 @@ export interface TableQuestionView {
   answers: TableAnswerView[];
 }
 
-export interface CardView {
+export interface MechanismCardView {
   name: string;
   worked: string;
   played: string;
@@ -669,24 +669,24 @@ export interface EssayParagraph {
   sentences: EssaySentence[];
 }
 
-export interface EssayCause {
+export interface EssayCauseCoverage {
   name: string;
   use: string;
   status: string;
   material: Passage[];
 }
 
-export interface ColumnView {
+export interface ColumnRoleView {
   role: string;
   heading?: string;
 }
 
-export interface SideView {
+export interface VoteWordMeaningView {
   word: string;
   side: string;
 }
 
-export interface MemberView {
+export interface MemberAppointerView {
   name: string;
   appointedBy: string;
 }
@@ -700,13 +700,13 @@ export interface SeatCountView {
   next?: NextAppointerView;
   appointers: string[];
   headings: string[];
-  columns: ColumnView[];
+  columns: ColumnRoleView[];
   hasCalendar: boolean;
 }
 
 export interface RulesView {
   names: NamesView;
-  sections: SectionView[];
+  sections: RulesSheetSectionView[];
   key: string;
   notices: string[];
   toSettle: ToSettleView[];
@@ -720,7 +720,7 @@ export interface SeatingView {
   certainty: string;
 }
 
-export interface PointView {
+export interface ReviewPointView {
   key: string;
   severity: Severity;
   certainty: string;
@@ -739,7 +739,7 @@ export interface FindingView {
   title: string;
   steps: StoryStep[];
   clauses: QuotedClause[];
-  details: DetailView[];
+  details: FindingDetailView[];
 }
 
 export interface QuestionView {
@@ -862,7 +862,7 @@ export interface GivenAnswer {
   sentences: string[];
 }
 
-export interface GivenVerdict {
+export interface GivenWeakPointVerdict {
   key: string;
   isThere: boolean;
 }
@@ -874,7 +874,7 @@ export interface GivenRule {
   clause?: string;
 }
 
-export interface GivenFile {
+export interface GivenAnswersFile {
   name: string;
   bytes: string;
 }
@@ -927,7 +927,7 @@ export interface NewsItem {
 
 export type Tone = "Plain" | "Good" | "Bad";
 
-export interface Station {
+export interface PowerCircleStepView {
   body: string;
   does: string;
   piles: number[];
@@ -954,8 +954,8 @@ export interface PlayerTurn {
 }
 
 export interface Career {
-  played: SeatLine;
-  recorded?: SeatLine;
+  played: SeatTimeline;
+  recorded?: SeatTimeline;
   fate?: SourcedText;
 }
 
@@ -964,7 +964,7 @@ export interface WhyView {
   aims: AimView[];
   question: string;
   reasons: string[];
-  stations: Station[];
+  stations: PowerCircleStepView[];
   tip: string;
 }
 
@@ -1042,12 +1042,12 @@ export interface NextAppointerView {
 export interface NamesView {
   text: string;
   certainty: string;
-  roles: RoleView[];
+  roles: RoleNameChoicesView[];
 }
 
-export interface SectionView {
+export interface RulesSheetSectionView {
   title: string;
-  facts: FactView[];
+  facts: RulesSheetLineView[];
 }
 
 export interface ToSettleView {
@@ -1072,7 +1072,7 @@ export interface StoryStep {
   seats?: SeatCount;
 }
 
-export interface DetailView {
+export interface FindingDetailView {
   label: string;
   text: string;
 }
@@ -1147,8 +1147,8 @@ export interface Prompt {
   options: PromptOption[];
 }
 
-export interface SeatLine {
-  stretches: Stretch[];
+export interface SeatTimeline {
+  stretches: TimelineSegment[];
   text: string;
 }
 
@@ -1161,14 +1161,14 @@ export interface SeatsOnDay {
   dots: string;
 }
 
-export interface RoleView {
+export interface RoleNameChoicesView {
   id: string;
   question: string;
   names: string[];
   isConfirmed: boolean;
 }
 
-export interface FactView {
+export interface RulesSheetLineView {
   id: string;
   question: string;
   text: string;
@@ -1176,7 +1176,7 @@ export interface FactView {
   certainty: string;
   isSilent: boolean;
   clauses: QuotedClause[];
-  choices: ChoiceView[];
+  choices: SuggestedAnswerView[];
   form: AnswerForm;
 }
 
@@ -1206,15 +1206,15 @@ export interface PromptOption {
   gain: string;
   price: string;
   odds?: Odds;
-  invites: Invitation[];
+  invites: OfferToOtherPlayer[];
 }
 
-export interface Stretch {
+export interface TimelineSegment {
   from: number;
   until: number;
 }
 
-export interface ChoiceView {
+export interface SuggestedAnswerView {
   answer: string;
   text: string;
   sentences: string[];
@@ -1235,7 +1235,7 @@ export interface Odds {
   text: string;
 }
 
-export interface Invitation {
+export interface OfferToOtherPlayer {
   person: number;
   prompt: Prompt;
 }

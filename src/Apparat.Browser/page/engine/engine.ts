@@ -1,4 +1,4 @@
-import type { Call, Choices, Reply, SentDocument } from "./calls";
+import type { Call, VisitorImportChoices, Reply, SentDocument } from "./calls";
 import { inBrowser } from "./in-browser";
 import { native } from "./native";
 import type { Request, Watch } from "./transport";
@@ -15,7 +15,7 @@ export interface Source {
 /** A document and what the visitor has decided about it. */
 export interface Version {
   source: Source;
-  choices: Choices;
+  choices: VisitorImportChoices;
 }
 
 /** From build.mjs: the calls of scenarios/site.json, each with its reply. */

@@ -1,4 +1,4 @@
-import type { EssayCause, EssayParagraph, EssaySentence, EssayView } from "../engine/calls";
+import type { EssayCauseCoverage, EssayParagraph, EssaySentence, EssayView } from "../engine/calls";
 import { Passages } from "./Passages";
 
 /** The next steps, the text with its marks, and the causes. */
@@ -76,7 +76,7 @@ const Note = ({ number, mark, sign, heading, notes, facts }: EssaySentence) => (
   </div>
 );
 
-const Cause = ({ name, use, status, material }: EssayCause) => (
+const Cause = ({ name, use, status, material }: EssayCauseCoverage) => (
   <div class={`card ${use}`}>
     <h3>{name}</h3>
     <p class="status">{status}</p>

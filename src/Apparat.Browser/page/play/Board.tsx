@@ -1,5 +1,5 @@
 import { useRef } from "preact/hooks";
-import type { BodyView, LobbyView, Moment } from "../engine/calls";
+import type { BodyView, LobbyView, BoardView } from "../engine/calls";
 import { Face } from "./Face";
 import { colourOf } from "./parts";
 import { restack, type Counter } from "./piles";
@@ -11,9 +11,9 @@ interface Props {
   players: number[];
   /** For each body, whether it is drawn yet. */
   shown: boolean[];
-  now: Moment;
+  now: BoardView;
   /** Gains and losses are shown since this moment. */
-  before?: Moment;
+  before?: BoardView;
   /** Leaves out the explanations. */
   isBrief: boolean;
 }
@@ -60,7 +60,7 @@ export function Board({ lobby, players, shown, now, before, isBrief }: Props) {
   );
 }
 
-function Arrows({ now, names }: { now: Moment; names: string[] }) {
+function Arrows({ now, names }: { now: BoardView; names: string[] }) {
   const arrows = now.people.flatMap(({ against }, from) => (against === undefined ? [] : [[from, against] as const]));
   const label = arrows.map(([from, to]) => `${names[from]} is against ${names[to]}.`).join(" ");
   return (

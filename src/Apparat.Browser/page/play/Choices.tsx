@@ -1,5 +1,5 @@
 import { useState } from "preact/hooks";
-import type { GameLink, Invitation, LobbyView, NextRound, PromptOption } from "../engine/calls";
+import type { GameLink, OfferToOtherPlayer, LobbyView, NextRound, PromptOption } from "../engine/calls";
 import { Chooser } from "./Chooser";
 import { Face } from "./Face";
 import { unasked } from "./link";
@@ -18,7 +18,7 @@ interface Props {
 interface Answer {
   person: number;
   option: PromptOption;
-  to?: Invitation;
+  to?: OfferToOtherPlayer;
 }
 
 /** Puts each player's dilemma, and then the offers between players. */

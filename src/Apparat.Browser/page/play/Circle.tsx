@@ -1,8 +1,8 @@
-import type { Station } from "../engine/calls";
+import type { PowerCircleStepView } from "../engine/calls";
 import { colourOf } from "./parts";
 
 /** The bodies that choose one another, clockwise from the top, each with the supporters that it had. */
-export function Circle({ stations }: { stations: Station[] }) {
+export function Circle({ stations }: { stations: PowerCircleStepView[] }) {
   const isClosed = !!stations.at(-1)!.does;
   const degrees = (step: number) => (360 * step) / stations.length;
   const place = (step: number) => ({ "--angle": `${degrees(step)}deg` });

@@ -1,5 +1,5 @@
 import { useEffect, useState } from "preact/hooks";
-import type { Career, GameLink, GameView, LobbyView, RoundView, SeatLine, WhyView } from "../engine/calls";
+import type { Career, GameLink, GameView, LobbyView, RoundView, SeatTimeline, WhyView } from "../engine/calls";
 import { isNative } from "../engine/engine";
 import { Aftermath } from "../explain/Aftermath";
 import { scenario as explained } from "../explain/explanation";
@@ -121,7 +121,7 @@ const Careers = ({ lobby, careers }: { lobby: LobbyView; careers: Career[] }) =>
   </section>
 );
 
-const Seat = ({ label, line }: { label: string; line: SeatLine }) => (
+const Seat = ({ label, line }: { label: string; line: SeatTimeline }) => (
   <div class="seat-line">
     {label}
     <span>

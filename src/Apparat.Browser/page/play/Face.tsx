@@ -1,8 +1,8 @@
-import type { ChairView } from "../engine/calls";
+import type { PlayableContenderView } from "../engine/calls";
 import { colourOf } from "./parts";
 
 /** A plain likeness, drawn by the engine. */
-export const Face = ({ chairs, person }: { chairs: ChairView[]; person: number }) => (
+export const Face = ({ chairs, person }: { chairs: PlayableContenderView[]; person: number }) => (
   <svg
     class="face"
     viewBox="0 0 64 64"

@@ -12,7 +12,8 @@ internal sealed class AppointerHistory
     private readonly Dictionary<int, HashSet<string>> _holdersOf = [];
     private readonly Dictionary<string, int> _openSpells = [];
 
-    private AppointerHistory(ListedBody body) => _held = body.Appointers.Where(AppointerNames.Appoints).ToDictionary(name => name, _ => 0);
+    private AppointerHistory(ListedBody body) =>
+        _held = body.Appointers.Where(AppointerNameClassifier.Appoints).ToDictionary(name => name, _ => 0);
 
     public List<MajoritySpell> Majorities { get; } = [];
 

@@ -14,8 +14,8 @@ internal sealed record NextAppointer(string Name, HashSet<string> Fills)
     public static NextAppointer? Of(BodySeats body, bool hasOneOffice, SeatOptions options, DateOnly day)
     {
         var sources = body.Listed.Appointers.ToList();
-        var appointers = sources.FindAll(AppointerNames.Appoints);
-        var people = appointers.Where(name => hasOneOffice || AppointerNames.IsPerson(name)).ToHashSet();
+        var appointers = sources.FindAll(AppointerNameClassifier.Appoints);
+        var people = appointers.Where(name => hasOneOffice || AppointerNameClassifier.IsPerson(name)).ToHashSet();
         var dated = body
             .Listed.Appointments.Where(a => a.From?.First <= day && people.Contains(a.AppointedBy))
             .OrderBy(a => a.Start.DayNumber)

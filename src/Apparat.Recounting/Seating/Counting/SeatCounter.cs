@@ -37,7 +37,7 @@ internal sealed class SeatCounter
             bodies.Add(
                 counter.Count(body) with
                 {
-                    Leaders = leaders is null ? [] : LeaderCounter.Count(body, leaders, counter._share, counter._day),
+                    Leaders = leaders is null ? [] : JoinedUnderLeaderCounter.Count(body, leaders, counter._share, counter._day),
                 }
             );
         }
@@ -105,7 +105,7 @@ internal sealed class SeatCounter
             IsIncomplete = isBygone && past is null,
             Foremost = _options.By is { } by
                 ? appointers.Find(a => a.AppointedBy == by) ?? new(by, 0) { HasOwnSeat = ownSeats.Contains(by) }
-                : appointers.Where(a => AppointerNames.Appoints(a.AppointedBy)).MaxBy(a => (a.Held, a.HasOwnSeat)),
+                : appointers.Where(a => AppointerNameClassifier.Appoints(a.AppointedBy)).MaxBy(a => (a.Held, a.HasOwnSeat)),
         };
         return isBygone || _list.NamesLeaders ? body : body with { Outlook = Outlook(body) };
     }

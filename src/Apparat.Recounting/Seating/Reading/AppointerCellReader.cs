@@ -21,7 +21,7 @@ internal sealed partial class AppointerCellReader(IEnumerable<string> cells)
     public IEnumerable<string> Alike =>
         from name in _spellings.Values
         from shorter in new[] { name.Split(' ', 2)[^1], name.Split(' ')[^1], CellTextReader.WithoutRemarks(name) }.Distinct()
-        where shorter != name && _alone.Contains(shorter) && AppointerNames.IsPerson(shorter)
+        where shorter != name && _alone.Contains(shorter) && AppointerNameClassifier.IsPerson(shorter)
         select $"\"{shorter}\" from \"{name}\"";
 
     /// <summary>In the order in which they appointed. Mostly one.</summary>
@@ -52,7 +52,7 @@ internal sealed partial class AppointerCellReader(IEnumerable<string> cells)
             return [];
         if (
             Tidy(Between.Split(cell)) is [_, _, ..] people
-            && people.TrueForAll(name => name.Length > 1 && name[0] != '(' && AppointerNames.IsPerson(name))
+            && people.TrueForAll(name => name.Length > 1 && name[0] != '(' && AppointerNameClassifier.IsPerson(name))
         )
             return people;
         var parts = Tidy(cell.Split([",", "\n", " and ", " & "], StringSplitOptions.None));
@@ -62,6 +62,6 @@ internal sealed partial class AppointerCellReader(IEnumerable<string> cells)
         var areTwo =
             parts.Count > 1
             && (parts.TrueForAll(_alone.Contains) || (parts.Exists(_alone.Contains) && parts.TrueForAll(name => name.Contains(' '))));
-        return areTwo && parts.TrueForAll(AppointerNames.IsPerson) ? parts : [whole];
+        return areTwo && parts.TrueForAll(AppointerNameClassifier.IsPerson) ? parts : [whole];
     }
 }

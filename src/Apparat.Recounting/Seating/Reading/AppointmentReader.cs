@@ -41,7 +41,7 @@ internal sealed class AppointmentReader(PeopleTable table, SeatOptions options, 
         if (MembersAreRulers(table))
             table = PeopleTable.Read(file, RoleAmongRulers, choices, cancel);
         if (table.Rows.TrueForAll(row => row.Name.Length == 0))
-            throw table.AskForColumn(BallotColumnRoles.Name, "Which column has the members' names?", table.Columns);
+            throw table.AskForColumn(KnownColumnRoles.Name, "Which column has the members' names?", table.Columns);
         return new AppointmentReader(table, options, cancel).Read(file.Name);
     }
 
@@ -54,7 +54,7 @@ internal sealed class AppointmentReader(PeopleTable table, SeatOptions options, 
         var table = PeopleTable.Read(
             file,
             RoleAmongRulers,
-            new([.. order, TableQuestionChoice.NoColumn(BallotColumnRoles.AppointedBy, "")]),
+            new([.. order, TableQuestionChoice.NoColumn(KnownColumnRoles.AppointedBy, "")]),
             cancel
         );
         return new AppointmentReader(table, new(options.Today) { Reading = [(SeatEndResolver.Option, SeatEndResolver.Left)] }, cancel).Read(
@@ -65,7 +65,7 @@ internal sealed class AppointmentReader(PeopleTable table, SeatOptions options, 
     private static string? RoleOf(string heading) => SeatColumnRoles.Of(heading).FirstOrDefault().Role;
 
     private static string? RoleAmongRulers(string heading) =>
-        RoleOf(heading) is SeatColumnRoles.Leader or SeatColumnRoles.Ruler ? BallotColumnRoles.Name : RoleOf(heading);
+        RoleOf(heading) is SeatColumnRoles.Leader or SeatColumnRoles.Ruler ? KnownColumnRoles.Name : RoleOf(heading);
 
     // "Governor" heads the members if nothing else does, and it comes first or another column has the appointers.
     private static bool MembersAreRulers(PeopleTable table) =>
@@ -89,7 +89,7 @@ internal sealed class AppointmentReader(PeopleTable table, SeatOptions options, 
             options.Today
         );
         var appointers = new AppointerCellReader(
-            blocks.SelectMany(block => table.Rows.Select(row => row[block.One(BallotColumnRoles.AppointedBy)]))
+            blocks.SelectMany(block => table.Rows.Select(row => row[block.One(KnownColumnRoles.AppointedBy)]))
         );
         var rows = blocks.SelectMany(block => RowsOf(block, new(block, dates, appointers, options), block == first)).ToList();
         var ends = new SeatEndResolver(
@@ -115,7 +115,7 @@ internal sealed class AppointmentReader(PeopleTable table, SeatOptions options, 
         return new(file, bodies)
         {
             LastDay = ends.ExportDay?.Last,
-            HasOneOffice = first.One(BallotColumnRoles.AppointedBy) is { } by && SeatColumnRoles.NamesOneOffice(by.Heading),
+            HasOneOffice = first.One(KnownColumnRoles.AppointedBy) is { } by && SeatColumnRoles.NamesOneOffice(by.Heading),
             NamesLeaders = first.One(SeatColumnRoles.Leader) is not null,
             Headings = table.Columns.ConvertAll(table.NameOf),
             Columns = [.. first.Taken.Select(pair => (pair.Role, table.NameOf(pair.Column)))],
@@ -207,7 +207,7 @@ internal sealed class AppointmentReader(PeopleTable table, SeatOptions options, 
     private IEnumerable<AppointmentRow> RowsOf(SeatColumns columns, AppointmentRowReader reader, bool isFirstBlock)
     {
         var rows = isFirstBlock ? table.Rows : table.Rows.FindAll(reader.HasStart);
-        foreach (var (row, body) in rows.Zip(BodyNames(rows, columns.All(BallotColumnRoles.Body))))
+        foreach (var (row, body) in rows.Zip(BodyNames(rows, columns.All(KnownColumnRoles.Body))))
         {
             cancel.ThrowIfCancellationRequested();
             foreach (var read in reader.Read(row, body))

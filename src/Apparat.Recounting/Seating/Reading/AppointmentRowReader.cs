@@ -32,7 +32,7 @@ internal sealed class AppointmentRowReader(SeatColumns columns, DateCellReader d
     private const int YearsToLeave = 15;
     private const int YearsOfTerm = 45;
 
-    private readonly PeopleColumn? _appointer = columns.One(BallotColumnRoles.AppointedBy) ?? columns.One(Leader);
+    private readonly PeopleColumn? _appointer = columns.One(KnownColumnRoles.AppointedBy) ?? columns.One(Leader);
     private readonly List<PeopleColumn> _ends = [.. columns.All(Until), .. columns.All(TermEnds)];
     private readonly bool _tellsWhoVotes =
         options.AgeLimit is null && columns.One(Eligible) is { } right && Has(right.Heading, "vote voting");
@@ -176,7 +176,7 @@ internal sealed class AppointmentRowReader(SeatColumns columns, DateCellReader d
 
     // Years of life, a middle name or a date of birth tell namesakes apart.
     private string PersonOf(PersonRow row) =>
-        row[columns.One(BallotColumnRoles.MemberId)] is var id && !CellTextReader.IsBlank(id)
+        row[columns.One(KnownColumnRoles.MemberId)] is var id && !CellTextReader.IsBlank(id)
             ? id
             : string.Join(
                 '|',

@@ -59,20 +59,20 @@ internal static class BodyColumnFinder
 
     private static TableException AskWhetherSeveral(PeopleTable table, List<PeopleColumn> columns) =>
         table.AskForColumn(
-            BallotColumnRoles.Body,
+            KnownColumnRoles.Body,
             "Does one of these columns name separate bodies, each with its own majority?",
             columns,
-            TableQuestionChoice.NoColumn(BallotColumnRoles.Body, "No, it is all one body")
+            TableQuestionChoice.NoColumn(KnownColumnRoles.Body, "No, it is all one body")
         );
 
     private static TableException AskWhetherFurther(PeopleTable table, PeopleColumn body, PeopleColumn place) =>
         table.AskForColumn(
-            BallotColumnRoles.Body,
+            KnownColumnRoles.Body,
             "Which columns name the body?",
             [body],
             new TableQuestionChoice(
                 TableReadingOptions.Column,
-                $"{BallotColumnRoles.Body}={place.Heading} + {body.Heading}",
+                $"{KnownColumnRoles.Body}={place.Heading} + {body.Heading}",
                 $"{place.Heading} and {body.Heading}"
             )
         );

@@ -91,7 +91,7 @@ internal sealed partial class DateCellReader(PeopleTable table, List<PeopleColum
 
     private static string Bare(string cell)
     {
-        var text = BallotColumn.Code(
+        var text = BallotColumnValues.Code(
             CellTextReader.WithoutRemarks(cell) is var outside && outside.Any(char.IsAsciiDigit) ? outside : CellTextReader.Plain(cell)
         );
         var isOneNumber = text.Length is 5 or 8 && text.All(char.IsAsciiDigit);

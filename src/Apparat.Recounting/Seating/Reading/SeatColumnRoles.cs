@@ -43,20 +43,20 @@ internal static partial class SeatColumnRoles
     private static readonly (string Role, string Headings)[] Usual =
     [
         (
-            BallotColumnRoles.Name,
+            KnownColumnRoles.Name,
             "full member boardmember appointee judge justice person trustee director commissioner councillor councilmember regent senator peer cardinal "
                 + "incumbent officeholder currentmember holder name names members nominee elector ambassador lord magistrate bishop official representative minister nom nombre nome naam"
         ),
-        (BallotColumnRoles.FirstName, "first given forename forenames fname memberfirst vorname"),
-        (BallotColumnRoles.LastName, "last surname family lname memberlast nachname"),
+        (KnownColumnRoles.FirstName, "first given forename forenames fname memberfirst vorname"),
+        (KnownColumnRoles.LastName, "last surname family lname memberlast nachname"),
         (MiddleName, "middle middleinitial middleorinitial suffix"),
-        (BallotColumnRoles.MemberId, "nid personid memberid judgeid justiceid bioguideid"),
+        (KnownColumnRoles.MemberId, "nid personid memberid judgeid justiceid bioguideid"),
         (
-            BallotColumnRoles.Body,
+            KnownColumnRoles.Body,
             "body court board boardcommission boardorcommission boardcommittee publicbody commission committee tribunal circuit council panel organ courtid"
         ),
         (
-            BallotColumnRoles.AppointedBy,
+            KnownColumnRoles.AppointedBy,
             "appointedby appointer appointor appointingauthority appointingbody apptby apptauthority appointmentauthority nominatedby nominator "
                 + "elevator creator electedby appointed appointment nominated"
         ),
@@ -121,19 +121,19 @@ internal static partial class SeatColumnRoles
     /// <summary>Those that the user may choose.</summary>
     public static ImmutableArray<string> Chosen { get; } =
     [
-        BallotColumnRoles.Name,
-        BallotColumnRoles.AppointedBy,
+        KnownColumnRoles.Name,
+        KnownColumnRoles.AppointedBy,
         From,
         Until,
         TermEnds,
         Service,
-        BallotColumnRoles.Body,
+        KnownColumnRoles.Body,
         Senior,
         Born,
         Status,
         Leader,
         ReappointedBy,
-        BallotColumnRoles.MemberId,
+        KnownColumnRoles.MemberId,
     ];
 
     [GeneratedRegex(@"\p{Lu}+(?!\p{Ll})|\p{Lu}?\p{Ll}+|#", RegexOptions.None, Timeout.Infinite)]
@@ -185,7 +185,7 @@ internal static partial class SeatColumnRoles
         if (namesAgent && Has(words, "reappoint") && !Has(words, "appoint"))
             yield return ReappointedBy;
         else if (namesAgent && Has(words, "appoint appt nominat creat elevat select chosen named designat propos recommend elect"))
-            yield return BallotColumnRoles.AppointedBy;
+            yield return KnownColumnRoles.AppointedBy;
         else if (
             words.Exists(word => word is "prime" || Rulers.Split(' ').Contains(word))
             && !Has(words, "type current vice status role categor government administration")

@@ -24,30 +24,30 @@ internal sealed class SeatColumns
         foreach (var role in table.Choices.Columns.Keys)
             Take(role, columns.Where(column => table.Candidates(role).Exists(chosen => IsSameInBlock(chosen, column))));
         TakeAppointer();
-        if (One(BallotColumnRoles.AppointedBy) is { } by && HasDaysWithNames(by))
+        if (One(KnownColumnRoles.AppointedBy) is { } by && HasDaysWithNames(by))
             Take(From, [by]);
         TakeDates();
-        if (Lacks(BallotColumnRoles.AppointedBy, Leader) && One(From) is { } starts && HasDaysWithNames(starts))
+        if (Lacks(KnownColumnRoles.AppointedBy, Leader) && One(From) is { } starts && HasDaysWithNames(starts))
             throw table.AskForColumn(
-                BallotColumnRoles.AppointedBy,
+                KnownColumnRoles.AppointedBy,
                 "Do the words after these dates say who appointed each member?",
                 [starts],
-                TableQuestionChoice.NoColumn(BallotColumnRoles.AppointedBy, "No")
+                TableQuestionChoice.NoColumn(KnownColumnRoles.AppointedBy, "No")
             );
-        foreach (var role in new[] { ReappointedBy, BallotColumnRoles.MemberId, Current, Former, Eligible })
+        foreach (var role in new[] { ReappointedBy, KnownColumnRoles.MemberId, Current, Former, Eligible })
             Take(role, Fitting(role).Take(1));
         Take(Status, Fitting(Status));
         Take(Title, Fitting(Title));
         Take(MiddleName, Fitting(MiddleName));
         Take(Born, Fitting(Born).Take(1));
         Take(
-            BallotColumnRoles.Body,
+            KnownColumnRoles.Body,
             BodyColumnFinder.Find(
                 table,
-                [.. Fitting(BallotColumnRoles.Body)],
+                [.. Fitting(KnownColumnRoles.Body)],
                 [.. Fitting(Place)],
                 [.. Free],
-                One(BallotColumnRoles.AppointedBy)
+                One(KnownColumnRoles.AppointedBy)
             )
         );
         if (needsBirths && One(Born) is null)
@@ -105,16 +105,16 @@ internal sealed class SeatColumns
                 TableQuestionChoice.NoColumn(From, "None of them")
             );
         var hinting = Free.Where(column => HasWords(column) && MayNameAppointers(column)).ToList();
-        if (hinting.Count > 0 && Lacks(BallotColumnRoles.AppointedBy, Leader))
+        if (hinting.Count > 0 && Lacks(KnownColumnRoles.AppointedBy, Leader))
             throw _table.AskForColumn(
-                BallotColumnRoles.AppointedBy,
+                KnownColumnRoles.AppointedBy,
                 "Does a column say who appointed each member?",
                 hinting,
-                TableQuestionChoice.NoColumn(BallotColumnRoles.AppointedBy, "None of them")
+                TableQuestionChoice.NoColumn(KnownColumnRoles.AppointedBy, "None of them")
             );
-        if (Lacks(BallotColumnRoles.AppointedBy, Leader, From, Until, TermEnds, Service))
+        if (Lacks(KnownColumnRoles.AppointedBy, Leader, From, Until, TermEnds, Service))
             throw _table.AskForColumn(
-                BallotColumnRoles.AppointedBy,
+                KnownColumnRoles.AppointedBy,
                 "No heading says who appointed each member, as \"Appointed by\" would.",
                 Free.Where(HasWords)
             );
@@ -157,17 +157,17 @@ internal sealed class SeatColumns
 
     private void TakeAppointer()
     {
-        var named = Fitting(BallotColumnRoles.AppointedBy).ToList();
+        var named = Fitting(KnownColumnRoles.AppointedBy).ToList();
         var saysBy = named.FindAll(column => Has(column.Heading, "by appointing nominating"));
         if (
-            !_taken.ContainsKey(BallotColumnRoles.AppointedBy)
+            !_taken.ContainsKey(KnownColumnRoles.AppointedBy)
             && saysBy is [var one, var other, ..]
             && _table.Rows.Exists(row => row[one] != row[other])
         )
-            throw _table.AskForColumn(BallotColumnRoles.AppointedBy, "Which column names the one to whom a member owes the seat?", saysBy);
+            throw _table.AskForColumn(KnownColumnRoles.AppointedBy, "Which column names the one to whom a member owes the seat?", saysBy);
         var namesLeaders = _taken.GetValueOrDefault(Leader) is [_, ..];
-        Take(BallotColumnRoles.AppointedBy, saysBy.Concat(named).Concat(Fitting(Ruler)).Take(namesLeaders ? 0 : 1));
-        Take(Leader, Fitting(Leader).Take(One(BallotColumnRoles.AppointedBy) is null ? 1 : 0));
+        Take(KnownColumnRoles.AppointedBy, saysBy.Concat(named).Concat(Fitting(Ruler)).Take(namesLeaders ? 0 : 1));
+        Take(Leader, Fitting(Leader).Take(One(KnownColumnRoles.AppointedBy) is null ? 1 : 0));
     }
 
     private void TakeDates()
@@ -218,14 +218,14 @@ internal sealed class SeatColumns
 
     // "created_at" is the day on which the row was entered.
     private bool BearsOutGuess(string role, PeopleColumn column) =>
-        !IsDated(role) || (HasDates(column) && BallotColumnRoles.KeyOf(column.Heading) is not ("createdat" or "createddate"));
+        !IsDated(role) || (HasDates(column) && KnownColumnRoles.KeyOf(column.Heading) is not ("createdat" or "createddate"));
 
     private bool CellsFit(string role, PeopleColumn column) =>
         role switch
         {
             Current or Former or Eligible => Mostly(column, cell => CellTextReader.YesOrNo(cell) is not null),
-            BallotColumnRoles.MemberId or MiddleName => true,
-            BallotColumnRoles.AppointedBy when Has(column.Heading, "by") => Sample(column).Count > 0,
+            KnownColumnRoles.MemberId or MiddleName => true,
+            KnownColumnRoles.AppointedBy when Has(column.Heading, "by") => Sample(column).Count > 0,
             _ when IsDated(role) || role == Edition => Sample(column).Exists(DateCellReader.HasDate),
             _ => HasWords(column),
         };

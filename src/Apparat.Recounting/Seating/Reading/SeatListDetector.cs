@@ -17,7 +17,7 @@ internal static class SeatListDetector
         var sheets = RawSheet.In(file, new([file], [], cancel) { Limits = TableLimits.OfPeople }).FindAll(sheet => sheet.Rows.Count > 1);
 
         var tables = sheets.ConvertAll(sheet =>
-            sheet.ColumnsBelow(sheet.HeadingRow(heading => SeatColumnRoles.Of(heading).Any() || BallotColumnRoles.IsKnown(heading)))
+            sheet.ColumnsBelow(sheet.HeadingRow(heading => SeatColumnRoles.Of(heading).Any() || KnownColumnRoles.IsKnown(heading)))
         );
         return tables.Exists(TellsOfSeats) && !tables.Exists(HasBallots);
     }
@@ -32,27 +32,27 @@ internal static class SeatListDetector
         return file.IsWorkbook ? null : TableInputFile.Of(file.Name, bytes[..Math.Max(0, Array.LastIndexOf(bytes, (byte)'\n'))]);
     }
 
-    private static bool TellsOfSeats(List<BallotColumn> columns)
+    private static bool TellsOfSeats(List<BallotColumnValues> columns)
     {
         var hasTerms = IsDated(SeatColumnRoles.TermEnds) || (IsDated(SeatColumnRoles.From) && With(SeatColumnRoles.Until).Any());
         var hasPeriods = With(SeatColumnRoles.Service).Any(column => column.IsMostly(DateCellReader.IsPeriod));
-        var hasAppointers = With(BallotColumnRoles.AppointedBy).Any(column => column.IsMostlyFilled);
+        var hasAppointers = With(KnownColumnRoles.AppointedBy).Any(column => column.IsMostlyFilled);
         return columns.Count(column => column.IsMostlyFilled && SeatColumnRoles.Of(column.Heading).Any()) > 1
             && (hasTerms || hasPeriods || hasAppointers);
 
-        IEnumerable<BallotColumn> With(string role) =>
+        IEnumerable<BallotColumnValues> With(string role) =>
             columns.Where(column => SeatColumnRoles.Of(column.Heading).Any(fit => fit.Role == role));
 
         bool IsDated(string role) => With(role).Any(column => column.IsMostly(DateCellReader.HasDate));
     }
 
     // "Died" may be yes or no, too.
-    private static bool HasBallots(List<BallotColumn> columns)
+    private static bool HasBallots(List<BallotColumnValues> columns)
     {
         var strange = columns.FindAll(column => !SeatColumnRoles.Of(column.Heading).Any());
         var sides = strange.Count(column => column.IsMostly(cell => VoteWords.SideOf(cell) is not null || cell is "0" or "1"));
         var hasSideHeading = columns.Exists(column =>
-            BallotColumnRoles.IsHeadingOf(BallotColumnRoles.Side, column.Heading)
+            KnownColumnRoles.IsHeadingOf(KnownColumnRoles.Side, column.Heading)
             && column.IsMostly(cell => VoteWords.SideOf(cell) is not null)
         );
         return hasSideHeading || 4 * sides >= columns.Count;

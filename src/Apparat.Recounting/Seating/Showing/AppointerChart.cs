@@ -32,7 +32,7 @@ internal sealed class AppointerChart
             .Where(spell => spell.TippedBy is not null)
             .Select(spell => spell.AppointedBy)
             .Reverse();
-        var present = body.Appointers.Select(a => a.AppointedBy).Where(AppointerNames.Appoints).ToList();
+        var present = body.Appointers.Select(a => a.AppointedBy).Where(AppointerNameClassifier.Appoints).ToList();
         string?[] names = [body.Outlook?.By, body.Foremost?.AppointedBy, .. present.Take(Colours / 2), .. formerMajorities, .. present];
         return names.OfType<string>().Distinct().Take(Colours).Index().ToDictionary(name => name.Item, name => $"person-{name.Index}");
     }

@@ -15,7 +15,7 @@ internal static class ListReadingNotes
     {
         var rows = answer.Bodies.SelectMany(body => body.Listed.Appointments).ToList();
         var body = answer.Bodies is [{ Name: [_, ..] name }] ? $" {name}" : "";
-        var by = answer.List.Columns.Find(column => column.Role == BallotColumnRoles.AppointedBy).Heading is { } heading
+        var by = answer.List.Columns.Find(column => column.Role == KnownColumnRoles.AppointedBy).Heading is { } heading
             ? $" from the column \"{heading}\""
             : "";
         var lastDay = answer.List.LastDay == answer.On ? ", the list's last day, which it gives as the end of all who sat then" : "";

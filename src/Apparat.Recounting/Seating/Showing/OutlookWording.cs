@@ -81,7 +81,7 @@ internal static class OutlookWording
             return "before leaving";
         var fills = body.Outlook!.Succeeds.Append(body.Outlook.By).ToHashSet();
         var hasRivalSeatsDue = body.Members.Any(m =>
-            m.TermEnds is not null && !fills.Contains(m.AppointedBy) && AppointerNames.Appoints(m.AppointedBy)
+            m.TermEnds is not null && !fills.Contains(m.AppointedBy) && AppointerNameClassifier.Appoints(m.AppointedBy)
         );
         return hasRivalSeatsDue ? "without filling other appointers' seats" : "with the seats that are due";
     }

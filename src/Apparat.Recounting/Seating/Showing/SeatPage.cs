@@ -30,8 +30,8 @@ internal sealed class SeatPage(SeatAnswer answer)
     public Html Closing =>
         Html.In(
             "div",
-            answer.Bodies is [var body] ? Listing(SeatListing.Majorities(answer, body)) : null,
-            Html.Each(SeatListing.Terms(answer), listing => Listing(listing)),
+            answer.Bodies is [var body] ? Listing(MajorityAndTermListing.Majorities(answer, body)) : null,
+            Html.Each(MajorityAndTermListing.Terms(answer), listing => Listing(listing)),
             Html.If(
                 answer.Bodies.Any(b => b.Foremost is not null) && !answer.List.NamesLeaders,
                 $"<p class=\"aside\">{OutlookWording.NoLoyalty} A recount of their votes shows whether they do.</p>"
@@ -70,7 +70,7 @@ internal sealed class SeatPage(SeatAnswer answer)
 
     private static Html Row(string label, Html dots, string text) => $"<div><b>{label}</b>{dots}<span>{text}</span></div>\n";
 
-    private static Html? Listing(SeatListing listing, int most = SeatListing.MostShown) =>
+    private static Html? Listing(MajorityAndTermListing listing, int most = MajorityAndTermListing.MostShown) =>
         Html.If(listing.Rows.Count > 0, Html.In("section", $"<h2>{listing.Heading}</h2>", Folded(listing.Rows, most, Pairs)));
 
     private static Html Pairs(List<(string Label, string Text)> rows) =>
@@ -83,13 +83,13 @@ internal sealed class SeatPage(SeatAnswer answer)
 
     private Html Counts(BodySeats body)
     {
-        var (bars, palette) = (SeatListing.Bars(body), AppointerChart.Palette(body));
+        var (bars, palette) = (MajorityAndTermListing.Bars(body), AppointerChart.Palette(body));
         var longest = bars.Select(bar => bar.Seats).DefaultIfEmpty().Max();
         var caption = answer.List.NamesLeaders ? "Joined under" : "Appointed by";
         var figure = Html.In("figure.bars", $"<figcaption>{caption}</figcaption>", Folded(bars, MostBars, some => Html.Each(some, Bar)));
         return $"{Html.If(bars.Count > 0, figure)}{(body.Leaders.Count > 0 ? Leaders(body) : null)}";
 
-        Html Bar(SeatBar bar)
+        Html Bar(AppointerSeatCountBar bar)
         {
             var kind = bar.Kind == SeatDots.Held ? palette.GetValueOrDefault(bar.Label, SeatDots.Other) : bar.Kind;
             return $"<div><span>{bar.Label}</span> <b>{bar.Figure}</b>{Dots(longest, 0, (kind, bar.Seats))}</div>\n";
@@ -98,7 +98,7 @@ internal sealed class SeatPage(SeatAnswer answer)
 
     private Html Leaders(BodySeats body)
     {
-        var (chart, listing) = (AppointerChart.OfLeaders(body, answer.On), SeatListing.Leaders(answer, body));
+        var (chart, listing) = (AppointerChart.OfLeaders(body, answer.On), MajorityAndTermListing.Leaders(answer, body));
         return $"<figure>{chart.Key("half")}{chart.Draw(listing.Heading)}</figure>{Listing(listing, MostBars)}";
     }
 

@@ -21,7 +21,7 @@ internal sealed class SeatTerminalText(SeatAnswer answer, int width, bool inFull
             Body(body);
         else
             Bodies();
-        foreach (var listing in SeatListing.Terms(answer))
+        foreach (var listing in MajorityAndTermListing.Terms(answer))
             Listing(listing);
         if (answer.Bodies.Any(b => b.Foremost is not null) && !answer.List.NamesLeaders)
             Paragraph($"{OutlookWording.NoLoyalty} To see whether they do, use apparat recount.");
@@ -59,15 +59,15 @@ internal sealed class SeatTerminalText(SeatAnswer answer, int width, bool inFull
 
     private void Body(BodySeats body)
     {
-        if (SeatListing.Bars(body) is [_, ..] bars)
+        if (MajorityAndTermListing.Bars(body) is [_, ..] bars)
         {
             var (longest, digits) = (bars.Max(bar => bar.Seats), bars.Max(bar => bar.Figure.Length));
             var rows = bars.ConvertAll(bar => (bar.Label, $"{bar.Figure.PadLeft(digits)}  {Dots(longest, (bar.Kind, bar.Seats))}"));
             Listing(new((answer.List.NamesLeaders ? "Joined under" : "Appointed by") + OnScale(longest), rows), MostCounts);
         }
-        Listing(SeatListing.Leaders(answer, body), MostCounts);
+        Listing(MajorityAndTermListing.Leaders(answer, body), MostCounts);
         Paragraph(string.Join(' ', ListReadingNotes.Brief(answer)));
-        Listing(SeatListing.Majorities(answer, body));
+        Listing(MajorityAndTermListing.Majorities(answer, body));
         if (body.Outlook is not { } outlook)
             return;
         Course(body, outlook);
@@ -101,7 +101,7 @@ internal sealed class SeatTerminalText(SeatAnswer answer, int width, bool inFull
         Row("  ", string.Join("   ", SeatDots.Key(outlook).Select(key => $"{Sign(key.Kind)} {key.Means}")) + OnScale(body.Size));
     }
 
-    private void Listing(SeatListing listing, int most = SeatListing.MostShown)
+    private void Listing(MajorityAndTermListing listing, int most = MajorityAndTermListing.MostShown)
     {
         if (listing.Rows.Count == 0)
             return;

@@ -81,7 +81,7 @@ internal static class SeatVerdictWording
             return $"{first.AppointedBy} and {Range(first)} {(first.AtMost == 1 ? "appointee" : "appointees")} are {share}.";
         if (answer.List.NamesLeaders)
             return $"{share} joined under {first.AppointedBy}.";
-        var tied = body.Appointers.Where(a => Range(a) == held).Select(a => a.AppointedBy).Where(AppointerNames.Appoints).ToList();
+        var tied = body.Appointers.Where(a => Range(a) == held).Select(a => a.AppointedBy).Where(AppointerNameClassifier.Appoints).ToList();
         if (answer.Options.By is not null || tied.Count < 2)
             return $"{first.AppointedBy} appointed {share}.";
         return tied.Count > MostTied ? $"Nobody appointed more than {share}." : $"{Writing.List(tied)} each appointed {share}.";

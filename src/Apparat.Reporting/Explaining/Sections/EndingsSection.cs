@@ -37,7 +37,7 @@ internal static class EndingsSection
 
     private static ImmutableArray<Cell> Row(WindowAnswer window, string powers, RunEndings e) =>
         [
-            TimeWindowsSection.Name(window),
+            PowersEffectByWindowSection.Name(window),
             powers,
             e.Wins,
             e.Stalemates,

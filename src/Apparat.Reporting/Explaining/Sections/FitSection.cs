@@ -45,6 +45,6 @@ internal static class FitSection
         );
 
         static ImmutableArray<Cell> Row(WindowAnswer window, string inputs, Difference d) =>
-            [TimeWindowsSection.Name(window), inputs, d.First, d.Second, d.Change];
+            [PowersEffectByWindowSection.Name(window), inputs, d.First, d.Second, d.Change];
     }
 }

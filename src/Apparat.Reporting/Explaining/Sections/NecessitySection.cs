@@ -32,7 +32,7 @@ internal static class NecessitySection
                 {
                     var n = w.PowersStruck.Necessity;
                     return Cell.Row(
-                        TimeWindowsSection.Name(w),
+                        PowersEffectByWindowSection.Name(w),
                         n.NecessaryUndefined is { } why ? new Cell(why) : n.Necessary,
                         Between(n.NecessaryBounds),
                         n.SufficientUndefined is { } whyNot ? new Cell(whyNot) : n.Sufficient,
@@ -50,7 +50,7 @@ internal static class NecessitySection
         yield return new Paragraph(
             "How strongly would people call the powers a cause? Two psychological models estimate this. One is the counterfactual effect size, from -100 to 100 (Quillien and Lucas 2023). The other is necessity-sufficiency strength, from 0 to 100 (Icard, Kominsky and Knobe 2017). Both depend on how normal the cause seems to people, so the table shows three cases. They describe how people judge, not what happened."
         );
-        yield return Judgement([.. t.Answer.Windows.Select(w => (TimeWindowsSection.Name(w), w.PowersStruck.Counts))]);
+        yield return Judgement([.. t.Answer.Windows.Select(w => (PowersEffectByWindowSection.Name(w), w.PowersStruck.Counts))]);
         yield return new Paragraph(
             "Something can be necessary for a rare outcome and still be far from enough. Always read both numbers together."
         );

@@ -17,7 +17,8 @@ internal static class WhetherAndWhoSection
             [
                 .. t.Answer.Windows.SelectMany(w =>
                     w.WhetherAndWho.Select(
-                        (x, i) => Cell.Row(TimeWindowsSection.Name(w), World(w, i, x.World), x.Someone, x.Subject, x.SubjectGivenSomeone)
+                        (x, i) =>
+                            Cell.Row(PowersEffectByWindowSection.Name(w), World(w, i, x.World), x.Someone, x.Subject, x.SubjectGivenSomeone)
                     )
                 ),
             ]

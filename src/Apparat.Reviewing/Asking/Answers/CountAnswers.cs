@@ -18,25 +18,25 @@ internal static class CountAnswers
             _ when rule.Readings.Any(reading => reading.Tests.Any(test => test.AtMost)) => new($"{place} also limits the votes against."),
             _ when rule.Readings[0].IsRejection => WeighRejection(inquiry, new QuestionVoteCounter(rules, inquiry).Of(rule)),
             // Such a number is mostly part of something else, as in "one delegate each of two thirds of the clubs".
-            { Amount: { IsShare: false, Number: 1 or 2 } } few when rule is { Part: RulePart.Quorum, IsGiven: false } => new(
+            { Amount: { IsShare: false, Number: 1 or 2 } } few when rule is { Part: MeetingRuleKind.Quorum, IsGiven: false } => new(
                 $"Apparat read a quorum of only {few.InWords}{rule.Cited}, and doubts it. Read the clause."
             ),
             { Amount: { IsShare: true } share } small
-                when rule is { Part: RulePart.Majority, IsGiven: false } && 2L * share.Number < share.OutOf => new(
+                when rule is { Part: MeetingRuleKind.Majority, IsGiven: false } && 2L * share.Number < share.OutOf => new(
                 $"Apparat read a majority of only {small.InWords}{rule.Cited}, and doubts it. Read the clause."
             ),
             var count => Weigh(
                 inquiry,
-                $"{place} asks for {(rule.Part == RulePart.Majority ? count.AsVote : count.InWords)}",
+                $"{place} asks for {(rule.Part == MeetingRuleKind.Majority ? count.AsVote : count.InWords)}",
                 new QuestionVoteCounter(rules, inquiry).Of(rule)
             ),
         };
-        if ((answer.Verdict, rule) is (RuleAnswer.Yes, { Part: RulePart.Quorum, Sources: [var source, ..] }))
+        if ((answer.Verdict, rule) is (RuleAnswer.Yes, { Part: MeetingRuleKind.Quorum, Sources: [var source, ..] }))
             answer = WithOfficers(answer, inquiry, source, rules);
         return (answer with { CountedBy = (rule, inquiry) }).RestingOn(rule.Sources.Concat(answer.Grounds), rule.Certainty);
     }
 
-    private static RuleAnswer WeighRejection(Inquiry inquiry, List<VoteSum> ways)
+    private static RuleAnswer WeighRejection(Inquiry inquiry, List<NeededAndActualCount> ways)
     {
         if (ways.Find(way => way.Missing is not null)?.Missing is { } missing)
             return new($"It passes unless enough vote against. {InquiryWording.AskFor(missing, inquiry.Forum)}") { Missing = missing };
@@ -50,7 +50,7 @@ internal static class CountAnswers
         };
     }
 
-    private static RuleAnswer Weigh(Inquiry inquiry, string demand, List<VoteSum> ways)
+    private static RuleAnswer Weigh(Inquiry inquiry, string demand, List<NeededAndActualCount> ways)
     {
         if (ways.Find(way => way.Missing is not null)?.Missing is { } missing)
             return Asks(missing);

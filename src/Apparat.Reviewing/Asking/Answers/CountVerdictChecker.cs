@@ -39,7 +39,10 @@ internal static class CountVerdictChecker
             (rule, answer) = (null, new($"Apparat found no majority for this decision. Read {own.Passage.Citation}.") { Grounds = [own] });
         }
         answer = CheckClause(answer, rules);
-        if (asked is { Kind: InquiryKind.Vote, WantsNumber: false, Unplaced: [] } && NumberReading.Contradiction(asked.Counts) is null)
+        if (
+            asked is { Kind: InquiryKind.Vote, WantsNumber: false, Unplaced: [] }
+            && NumberMeaningAssignment.Contradiction(asked.Counts) is null
+        )
             answer = new VoteValidity(rules, asked, rule).Check(answer);
         if (answer.Verdict is { } verdict && FindUnused(asked, verdict, rules) is { } doubt)
             answer = Withhold(answer, doubt);
@@ -79,7 +82,7 @@ internal static class CountVerdictChecker
             };
         if (
             verdict == RuleAnswer.Yes
-            && rule.Part == RulePart.Deadline
+            && rule.Part == MeetingRuleKind.Deadline
             && rules.Service is (var service, { } delay)
             && rule.Times.Any(time => asked.Notice?.Days.Least - delay.Days.Least < time.Least.Days.Least)
         )
@@ -87,7 +90,7 @@ internal static class CountVerdictChecker
         if (rule.Sources.Take(1).SelectMany(source => rules.Around(source, Reach)).FirstOrDefault(BearsOnAbsence) is { } absence)
             return Withhold(answer, $"{Writing.Capital(absence.Passage.Citation)} has a rule on those who are away or leave.", absence);
         if (
-            (verdict, rule.Part, asked.Matter) is (RuleAnswer.No, RulePart.Quorum, Subject.Adjourn)
+            (verdict, rule.Part, asked.Matter) is (RuleAnswer.No, MeetingRuleKind.Quorum, Subject.Adjourn)
             && rule.Figures is not [StatedCount { IsSecondQuorum: true }, ..]
             && rule.Count?.Spelling == rules.Decisions(asked).Quorum.Count?.Spelling
         )

@@ -4,7 +4,7 @@ namespace Apparat.Reviewing.Asking;
 internal static class DualOfficeRulings
 {
     /// <summary>A rule for just these offices beats the general one, and a rule for another pair says nothing.</summary>
-    public static IEnumerable<Ruling> RulingsOn(Inquiry inquiry, RuleIndex rules)
+    public static IEnumerable<SentenceRuling> RulingsOn(Inquiry inquiry, RuleIndex rules)
     {
         var asked = NamedPartyReader.Offices(inquiry.Stems);
         var found = (
@@ -17,7 +17,7 @@ internal static class DualOfficeRulings
         var own = found.FindAll(rule => asked.Count > 1 && rule.Named.IsSupersetOf(asked));
         return from rule in own.Count > 0 ? own : found.FindAll(rule => rule.Named.Count < 2 && rule.Named.IsSubsetOf(asked))
             let isExcepted = IsUnclear(asked, rule.Named) ? null : IsExcepted(asked, rule.Exception)
-            let ruling = Ruling.Of(rule.Norm.Source, rule.Norm.Force == Force.Allows ? !isExcepted : isExcepted)
+            let ruling = SentenceRuling.Of(rule.Norm.Source, rule.Norm.Force == Force.Allows ? !isExcepted : isExcepted)
             select rule.Exception is [] || NamedPartyReader.Offices(rule.Exception).Count > 0 ? ruling : ruling.UnlessExcepted();
     }
 

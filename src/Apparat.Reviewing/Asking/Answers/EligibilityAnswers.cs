@@ -32,30 +32,37 @@ internal static class EligibilityAnswers
             from norm in sentence.Norms
             where
                 right.IsGovernedBy(norm.Stems) && (right != MemberRight.Office || NamedPartyReader.IsOfOffice(norm.Subject, inquiry.Asking))
-            from ruling in AmountAnswers.On(norm, inquiry).Append(On(norm, has, lacks, inquiry))
+            from ruling in QuantityAnswers.On(norm, inquiry).Append(On(norm, has, lacks, inquiry))
             select ruling;
         var kinds = new MemberKindRulings(inquiry, rules);
         var admissions = right == MemberRight.Join ? kinds.Admissions([.. has, .. Traits(inquiry.Story).Except(lacks)]) : [];
-        return Ruling.Together([.. kinds.Denials(right, has), .. byNorms, .. admissions]);
+        return SentenceRuling.Together([.. kinds.Denials(right, has), .. byNorms, .. admissions]);
 
         IEnumerable<string> Implied(string prefix) => Entries(inquiry.Stems, prefix).Select(name => Is + name[prefix.Length..]);
     }
 
-    private static Ruling? On(ModalClause norm, HashSet<string> has, HashSet<string> lacks, Inquiry inquiry)
+    private static SentenceRuling? On(ModalClause norm, HashSet<string> has, HashSet<string> lacks, Inquiry inquiry)
     {
         var (named, demanded) = (Traits(norm.Main), Traits(Demand(norm)));
         var isPlain = norm is { Proviso: [], IsQualified: false };
         if (norm.Force == Force.Waives)
             return lacks.Overlaps(named) ? new(norm.Source, true, "does not ask for that") : null;
         if (isPlain && OffersChoice(norm) && has.Overlaps(demanded))
-            return Ruling.Of(norm.Source, true);
+            return SentenceRuling.Of(norm.Source, true);
         if (lacks.Overlaps(demanded))
             return new(norm.Source, MayHaveOtherWay(norm, inquiry) ? null : false, "sets a condition that is not met");
         return norm.Force switch
         {
-            Force.Forbids when AppliesTo(norm, has) => Ruling.Of(norm, MemberKindRulings.IsWhole(norm.Stems) ? false : null, inquiry),
+            Force.Forbids when AppliesTo(norm, has) => SentenceRuling.Of(
+                norm,
+                MemberKindRulings.IsWhole(norm.Stems) ? false : null,
+                inquiry
+            ),
             // A student is not yet "a full-time student".
-            Force.Requires when HasKind([.. has.Intersect(demanded)]) && !StatedAmount.In(norm.Stems).Any() => Ruling.Of(norm.Source, null),
+            Force.Requires when HasKind([.. has.Intersect(demanded)]) && !StatedQuantity.In(norm.Stems).Any() => SentenceRuling.Of(
+                norm.Source,
+                null
+            ),
             Force.Reserves when IsForOtherKind(norm, named, has) => new(norm.Source, isPlain ? false : null, "keeps that for others")
             {
                 IsPlain = true,

@@ -32,7 +32,7 @@ internal static class HeuristicAnswers
     }
 
     public static RuleAnswer? By(MeetingRule rule, Inquiry inquiry, RuleIndex rules) =>
-        rule.Part == RulePart.Deadline ? NoticeAnswers.By(rule, inquiry, rules) : CountAnswers.By(rule, inquiry, rules);
+        rule.Part == MeetingRuleKind.Deadline ? NoticeAnswers.By(rule, inquiry, rules) : CountAnswers.By(rule, inquiry, rules);
 
     public static RuleAnswer None(Inquiry inquiry, RuleIndex rules) =>
         new(rules.Closest(inquiry, double.Epsilon).Any() ? NoAnswer : NoPassage);
@@ -46,16 +46,16 @@ internal static class HeuristicAnswers
             ("term", TermLimitAnswers.To(inquiry, rules)),
             ("permission", PermissionAnswers.To(inquiry, rules)),
             ("right", EligibilityAnswers.To(inquiry, rules)),
-            ("limit", AmountAnswers.WithinLimit(inquiry, rules)),
-            ("many", AmountAnswers.HowMany(inquiry, rules)),
-            ("more", AmountAnswers.HowManyMore(inquiry, rules)),
+            ("limit", QuantityAnswers.WithinLimit(inquiry, rules)),
+            ("many", QuantityAnswers.HowMany(inquiry, rules)),
+            ("more", QuantityAnswers.HowManyMore(inquiry, rules)),
         ];
         return all.Where(one => one.Answer is not null).Select(one => (one.Kind, one.Answer!));
     }
 
     /// <summary>Null unless there is a plain reason to call the document silent.</summary>
     public static RuleAnswer? Silence(Inquiry inquiry, RuleIndex rules) =>
-        PageAnswers.Silence(inquiry, rules) ?? WithoutWords(inquiry, rules) ?? AmountAnswers.NoSum(inquiry, rules);
+        PageAnswers.Silence(inquiry, rules) ?? WithoutWords(inquiry, rules) ?? QuantityAnswers.NoSum(inquiry, rules);
 
     /// <summary>Null unless it is on a known subject, and the document has none of the words for that.</summary>
     public static RuleAnswer? WithoutWords(Inquiry inquiry, RuleIndex rules)
@@ -84,7 +84,7 @@ internal static class HeuristicAnswers
     {
         if (inquiry.Purpose is not null && answer.Verdict != RuleAnswer.Silent)
         {
-            if (NumberReading.Contradiction(inquiry.Counts) is { } problem)
+            if (NumberMeaningAssignment.Contradiction(inquiry.Counts) is { } problem)
                 return answer with { Text = $"These numbers do not fit: {problem}.", Verdict = null, Arithmetic = [] };
             if (!inquiry.Unplaced.IsEmpty && answer.CountedBy is not null)
                 return answer with { Text = InquiryWording.Unplaced(inquiry), Verdict = null, Arithmetic = [] };

@@ -14,16 +14,16 @@ internal sealed class MemberKindRulings(Inquiry inquiry, RuleIndex rules)
     /// <summary>"Affiliates pay less, but have no vote", "all except affiliate members may vote".</summary>
     /// <param name="right">What is asked for.</param>
     /// <param name="traits">What the question says that somebody is.</param>
-    public IEnumerable<Ruling> Denials(MemberRight right, HashSet<string> traits)
+    public IEnumerable<SentenceRuling> Denials(MemberRight right, HashSet<string> traits)
     {
         var kinds = traits.Where(TellsApart).ToList();
         return from sentence in Closest
             where Denied(right, sentence.Stems).Any(words => kinds.Intersect(words).Any() && !words.Any(stem => stem is "non" or "if"))
-            select new Ruling(sentence, IsWhole(sentence.Stems) ? false : null, "denies it to such a person");
+            select new SentenceRuling(sentence, IsWhole(sentence.Stems) ? false : null, "denies it to such a person");
     }
 
     /// <summary>"Membership is open to staff and alumni". A sentence nearby that shuts somebody out leaves the question open.</summary>
-    public IEnumerable<Ruling> Admissions(HashSet<string> traits) =>
+    public IEnumerable<SentenceRuling> Admissions(HashSet<string> traits) =>
         from sentence in Closest
         let said = PhraseList.Permissions.NamesIn(sentence.Stems)
         // A student may be one of another school.
@@ -35,7 +35,7 @@ internal sealed class MemberKindRulings(Inquiry inquiry, RuleIndex rules)
             sentence.Measures is []
             && (said.Contains(PermissionPhrase.AdmitsAll) || (said.Contains(PermissionPhrase.Admits) && traits.Overlaps(named)))
         let isOpen = sentence.Stems.Any(stem => stem is "not" or "must" or "only") || rules.Around(sentence, 2).Any(ShutsOut)
-        select new Ruling(sentence, isOpen ? null : true, "admits such a person, on the conditions that it names");
+        select new SentenceRuling(sentence, isOpen ? null : true, "admits such a person, on the conditions that it names");
 
     private static bool ShutsOut(RuleSentence sentence) =>
         PhraseList.Permissions.StartOf(PermissionPhrase.ShutsOut, sentence.Stems) is not null;

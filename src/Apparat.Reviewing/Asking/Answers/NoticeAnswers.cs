@@ -86,9 +86,9 @@ internal static class NoticeAnswers
     }
 
     // A change of the rules often has two deadlines, one to hand it in and one to send it out. To meet one of them is not yet to be in time.
-    private static IEnumerable<StatedPeriod> Further(Inquiry inquiry, MeetingRule rule, RuleIndex rules) =>
+    private static IEnumerable<StatedLeadTime> Further(Inquiry inquiry, MeetingRule rule, RuleIndex rules) =>
         inquiry is { Matter: { } matter, Notice: { } given, WantsNumber: false }
-        && !rule.Figures.All(period => period is StatedPeriod { IsHandedIn: true } && inquiry.Cues.Contains(Cue.HandsIn))
+        && !rule.Figures.All(period => period is StatedLeadTime { IsHandedIn: true } && inquiry.Cues.Contains(Cue.HandsIn))
         && rule.Times.All(period => IsEnough(period, given, inquiry.MeetingDay) == true)
             ? rules.Periods.Where(period =>
                 !rule.Figures.Contains(period) && period.Source.AboutMatter(matter) >= 0.7 && period.ForumScore * inquiry.ForumScore > -1
@@ -102,7 +102,7 @@ internal static class NoticeAnswers
                 .Closest(inquiry, Near)
                 .Except(rules.Periods.Select(period => period.Source))
                 .FirstOrDefault(p =>
-                    StatedAmount
+                    StatedQuantity
                         .In(p.Stems)
                         .Any(m =>
                             m.Unit is "day" or "week"

@@ -81,7 +81,8 @@ internal static class PageAnswers
         var namesQuorum = inquiry.Stems is [] || PhraseList.Subjects.NamesIn(inquiry.Stems).Contains(Subject.Quorum);
         var facts = (inquiry.Kind, inquiry.Matter) switch
         {
-            (InquiryKind.Quorum, _) when !inquiry.Unplaced.IsEmpty || NumberReading.Contradiction(inquiry.Counts) is not null => [],
+            (InquiryKind.Quorum, _) when !inquiry.Unplaced.IsEmpty || NumberMeaningAssignment.Contradiction(inquiry.Counts) is not null =>
+            [],
             (InquiryKind.Quorum, _) when namesQuorum || (isOfMeeting && ClueScores.In(inquiry.Stems)[Clue.Quorum] > 0) => Line(
                 CountPurpose.Quorum
             ),

@@ -19,32 +19,32 @@ internal static class PermissionAnswers
             );
         return things
             .Select(thing =>
-                Ruling.Together(
+                SentenceRuling.Together(
                     thing == PermissionPhrase.AsksTwoOffices ? DualOfficeRulings.RulingsOn(inquiry, rules) : On(thing, inquiry, rules)
                 )
             )
             .FirstOrDefault(answer => answer is not null);
     }
 
-    private static IEnumerable<Ruling> On(PermissionPhrase thing, Inquiry inquiry, RuleIndex rules) =>
+    private static IEnumerable<SentenceRuling> On(PermissionPhrase thing, Inquiry inquiry, RuleIndex rules) =>
         from sentence in rules.Closest(inquiry, 0)
         where IsOfTheSame(thing, inquiry, sentence) && Says(thing, sentence.Stems) is not null
         select RulingOf(sentence, thing, inquiry);
 
-    private static Ruling RulingOf(RuleSentence sentence, PermissionPhrase thing, Inquiry inquiry)
+    private static SentenceRuling RulingOf(RuleSentence sentence, PermissionPhrase thing, Inquiry inquiry)
     {
         var allows = Says(thing, sentence.Stems);
         if (thing == PermissionPhrase.AsksCasting && sentence.Excepted.Overlaps(inquiry.Subjects.Intersect(DecisionSubjects.All)))
             return new(sentence, false, "leaves out this case") { IsPlain = true };
         if (thing == PermissionPhrase.AsksCasting && MayLeaveOut(sentence, inquiry))
-            return Ruling.Of(sentence, allows: null);
+            return SentenceRuling.Of(sentence, allows: null);
         // The exception to "no other business" is the business of the notice, and the condition of a casting vote is the tie.
         if (thing is PermissionPhrase.AsksOtherBusiness or PermissionPhrase.AsksCasting or PermissionPhrase.AsksPlurality)
-            return Ruling.Of(sentence, allows);
+            return SentenceRuling.Of(sentence, allows);
         // "Directors serve without pay, except that they may be repaid" has two norms, and only one is on pay.
         if (Array.Find(sentence.Norms, norm => Says(thing, norm.Stems) is not null) is { } own)
-            return Ruling.Of(own, own.Force != Force.Forbids && Says(thing, own.Stems) == true, inquiry);
-        return Ruling.Of(sentence, sentence.Cues.Overlaps([Cue.Exception, Cue.Approval]) ? null : allows);
+            return SentenceRuling.Of(own, own.Force != Force.Forbids && Says(thing, own.Stems) == true, inquiry);
+        return SentenceRuling.Of(sentence, sentence.Cues.Overlaps([Cue.Exception, Cue.Approval]) ? null : allows);
     }
 
     // The words that set a case apart run to the next comma. A ballot is mostly an election.

@@ -7,7 +7,7 @@ namespace Apparat.Reviewing.Asking;
 /// <param name="Needed">The fewest who are enough.</param>
 /// <param name="Had">How many there were; null if the question does not say.</param>
 /// <param name="Sum">The arithmetic.</param>
-internal sealed record VoteSum(int Needed, int? Had, string Sum)
+internal sealed record NeededAndActualCount(int Needed, int? Had, string Sum)
 {
     /// <summary>The number that the question must give before this reading can be worked out.</summary>
     public Counted? Missing { get; init; }
@@ -64,16 +64,16 @@ internal sealed class QuestionVoteCounter(RuleIndex rules, Inquiry inquiry)
     public MeetingTally OnForm => Told with { Members = inquiry[Counted.Eligible] ?? InOffice, Signed = null };
 
     // Somebody who gives the numbers for a vote in the room does not ask about the postal ballot that the same sentence allows.
-    public List<VoteSum> Of(MeetingRule rule)
+    public List<NeededAndActualCount> Of(MeetingRule rule)
     {
         var all = rule.Readings.Where(reading => !reading.Tests.IsEmpty).GroupBy(reading => reading.Figure, Of).ToList();
         var counted = all.FindAll(ways => ways.TrueForAll(way => way.Missing is null));
         return [.. (counted.Count > 0 ? counted : all).SelectMany(ways => ways).Distinct()];
     }
 
-    private List<VoteSum> Of(StatedCount? rule, IEnumerable<CountReading> readings)
+    private List<NeededAndActualCount> Of(StatedCount? rule, IEnumerable<CountReading> readings)
     {
-        List<(bool IsOfAll, VoteSum Sum)> ways =
+        List<(bool IsOfAll, NeededAndActualCount Sum)> ways =
         [
             .. from reading in readings.SelectMany(reading => reading.Settle(Proxies > 0))
             from numbers in Numbers(rule)
@@ -100,7 +100,7 @@ internal sealed class QuestionVoteCounter(RuleIndex rules, Inquiry inquiry)
     private bool IsSeats(int members) =>
         inquiry[Counted.Vacant] > 0 && (inquiry[Counted.Seats] ?? AnswerParser.Whole(rules.Page[BoardSize].Answer.Value.Text)) == members;
 
-    private VoteSum Work(CountReading reading, TallyReading way)
+    private NeededAndActualCount Work(CountReading reading, TallyReading way)
     {
         var tests = reading.Tests.Select(test => MeetingCount.Apply(test, way.Tally, NameOf(test, way))).ToList();
         var (first, had) = (reading.Tests[0], inquiry.WantsNumber ? null : tests[0].Had);

@@ -62,7 +62,7 @@ internal sealed class RivalRules(MeetingRule chosen, Inquiry asked, RuleIndex ru
 
     // Different parts of a document may take different majorities to change.
     private bool IsOnSameMatter(StatedCount other) =>
-        chosen is { IsGiven: false, Part: RulePart.Majority }
+        chosen is { IsGiven: false, Part: MeetingRuleKind.Majority }
         && other.Amount is { IsShare: true }
         && DecisionSubjects.Grave.Contains(asked.Matter)
         && other.Source.About(asked.Matter) == 1

@@ -63,7 +63,7 @@ public sealed record RuleAnswer(string Text, string? Verdict = null)
     /// <summary>Whether it holds whatever other sentence is closer, as an "only" does, or the lack of any sum of money.</summary>
     internal bool IsPlain { get; init; }
 
-    /// <summary>The first words of its <see cref="Ruling.Reason"/>, if it comes from a ruling.</summary>
+    /// <summary>The first words of its <see cref="SentenceRuling.Reason"/>, if it comes from a ruling.</summary>
     internal string Reason { get; init; } = "";
 
     /// <summary>The sentences that it rests on, from which <see cref="Clauses"/> is made.</summary>

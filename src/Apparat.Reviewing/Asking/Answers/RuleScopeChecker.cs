@@ -22,7 +22,7 @@ internal static class RuleScopeChecker
     public static bool IsForeign(MeetingRule rule, Inquiry asked, RuleIndex rules)
     {
         if (
-            rule is not { Part: RulePart.Majority, IsGiven: false, Figures: [{ Source: var source } figure, ..] }
+            rule is not { Part: MeetingRuleKind.Majority, IsGiven: false, Figures: [{ Source: var source } figure, ..] }
             || HeuristicAnswers.FindRule(asked, rules).Sources.Contains(source)
         )
             return false;
@@ -50,7 +50,7 @@ internal static class RuleScopeChecker
 
     /// <summary>The one majority that names what is decided, such as "the Minister". A rule for all business gives way to it.</summary>
     public static MeetingRule? FindSpecial(MeetingRule rule, Inquiry asked, RuleIndex rules) =>
-        rule is { Part: RulePart.Majority, Sources: [var general, ..] }
+        rule is { Part: MeetingRuleKind.Majority, Sources: [var general, ..] }
         && (!rule.IsGiven || rule.Id == DecisionList.OrdinaryId)
         && general.Cues.Contains(Cue.AnyBusiness)
         && !general.Subjects.Contains(asked.Matter)
@@ -67,7 +67,7 @@ internal static class RuleScopeChecker
     /// <summary>A second period of notice in the sentence of a rule, unless the question names the case of the first.</summary>
     public static MeetingRule? FindPeriodBeside(MeetingRule rule, Inquiry asked, RuleIndex rules) =>
         (
-            from own in rule.Figures.OfType<StatedPeriod>().Take(1)
+            from own in rule.Figures.OfType<StatedLeadTime>().Take(1)
             where !rule.IsGiven && !asked.WantsNumber
             from other in rules.Periods
             where other.Source == own.Source && other.IsHandedIn == own.IsHandedIn && !rule.Figures.Contains(other)

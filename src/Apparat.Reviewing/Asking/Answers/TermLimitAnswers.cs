@@ -13,20 +13,20 @@ internal static class TermLimitAnswers
             where !sentence.IsOfCommittee && (sentence.Subjects.Contains(Subject.Limit) || sentence.Subjects.Contains(Subject.Term))
             from norm in sentence.Norms
             where NamedPartyReader.IsOfOffice(norm.Main, inquiry.Stems)
-            from limit in StatedAmount.In(norm.Stems).Select(measure => LongestService(measure, norm)).OfType<StatedAmount>()
+            from limit in StatedQuantity.In(norm.Stems).Select(measure => LongestService(measure, norm)).OfType<StatedQuantity>()
             select (Norm: norm, Limit: limit)
         ).ToList();
         if (limits.Count == 0)
-            return Ruling.Together(WithoutFigure(inquiry, rules));
+            return SentenceRuling.Together(WithoutFigure(inquiry, rules));
         // Where a term is one year, members count years and the document counts terms.
         var isYearly = rules.Page[BoardTerm].Answer.Value.Text == "12";
         // A limit for the very office replaces the general one.
         var own = limits.FindAll(found => asked.Overlaps(NamedPartyReader.Offices(found.Norm.Main)));
-        return Ruling.Together((own.Count > 0 ? own : limits).Select(found => On(found.Norm, found.Limit, inquiry, isYearly)));
+        return SentenceRuling.Together((own.Count > 0 ? own : limits).Select(found => On(found.Norm, found.Limit, inquiry, isYearly)));
     }
 
     // "Nobody may serve three terms in a row" allows two.
-    private static StatedAmount? LongestService(StatedAmount measure, ModalClause norm) =>
+    private static StatedQuantity? LongestService(StatedQuantity measure, ModalClause norm) =>
         (measure.Unit, measure.CuesIn(norm.Stems)) switch
         {
             ("term" or "year", var cues) when cues.Contains(Cue.LongestService) => measure,
@@ -40,7 +40,7 @@ internal static class TermLimitAnswers
         };
 
     // "Is eligible for re-election" shows only that a second term is allowed. Further terms may have a limit that was not understood.
-    private static IEnumerable<Ruling> WithoutFigure(Inquiry inquiry, RuleIndex rules) =>
+    private static IEnumerable<SentenceRuling> WithoutFigure(Inquiry inquiry, RuleIndex rules) =>
         from sentence in rules.Closest(inquiry, SentenceRelevance.Close)
         let said = PhraseList.Permissions.NamesIn(sentence.Stems)
         where
@@ -52,9 +52,9 @@ internal static class TermLimitAnswers
         : (bool?)null
         let hasCondition = sentence.Cues.Overlaps([Cue.Unless, Cue.LeavesOut])
             || sentence.Measures.Any(m => m is { Unit: "term", Value: > 1 })
-        select Ruling.Of(sentence, hasCondition ? null : allows);
+        select SentenceRuling.Of(sentence, hasCondition ? null : allows);
 
-    private static Ruling? On(ModalClause norm, StatedAmount limit, Inquiry inquiry, bool isYearly)
+    private static SentenceRuling? On(ModalClause norm, StatedQuantity limit, Inquiry inquiry, bool isYearly)
     {
         if ((Wanted(inquiry, limit.Unit) ?? (isYearly ? Wanted(inquiry, "year") : null)) is not { } wanted)
             return null;
@@ -76,7 +76,7 @@ internal static class TermLimitAnswers
         inquiry.Measures.Where(measure => measure.Unit == unit).ToList() switch
         {
             [_, { IsOrdinal: true } next] => next.Value,
-            [var only] when StatedAmount.In(inquiry.Asking).Any(measure => measure.IsOrdinal) => only.Value
+            [var only] when StatedQuantity.In(inquiry.Asking).Any(measure => measure.IsOrdinal) => only.Value
                 + (inquiry.Asking.Contains("after") ? 1 : 0),
             // "Two more" names no unit, so it was not read.
             [_] when inquiry.Asking.Contains("mor") && !inquiry.Asking.Contains("1") => null,

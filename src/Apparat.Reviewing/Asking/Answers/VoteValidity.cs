@@ -3,14 +3,14 @@ using Apparat.Reviewing.Meetings;
 
 namespace Apparat.Reviewing.Asking;
 
-/// <summary>Holds a counted vote against the rest of its <see cref="DecisionRule"/>: the quorum, the notice and the consent of others.</summary>
+/// <summary>Holds a counted vote against the rest of its <see cref="DecisionRequirements"/>: the quorum, the notice and the consent of others.</summary>
 internal sealed class VoteValidity
 {
     public const string NoQuorumTested = "Apparat has not checked the quorum.";
 
     private readonly RuleIndex _rules;
     private readonly Inquiry _asked;
-    private readonly DecisionRule _decision;
+    private readonly DecisionRequirements _decision;
 
     public VoteValidity(RuleIndex rules, Inquiry asked, MeetingRule? majority)
     {

@@ -53,7 +53,7 @@ internal sealed class DutyReader(RuleIndex rules)
             );
 
     /// <summary>What is due by a period; null if it is for something else, such as how long a voter must have been a member.</summary>
-    public Duty? DutyOf(StatedPeriod period)
+    public Duty? DutyOf(StatedLeadTime period)
     {
         var odds = this[period.Source];
         var likeliest = new[] { Duty.Notice, Duty.HandIn, Duty.Warn, Duty.Voting }.MaxBy(duty => odds[duty]);

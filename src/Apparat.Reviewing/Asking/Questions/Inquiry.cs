@@ -150,7 +150,7 @@ internal sealed record Inquiry(InquiryKind Kind, Forum Forum, Subject? Matter)
     /// <summary>The words for what somebody is said not to be, have or have done.</summary>
     public string[] Lacks { get; init; } = [];
 
-    public StatedAmount[] Measures { get; init; } = [];
+    public StatedQuantity[] Measures { get; init; } = [];
 
     /// <summary>Says which of its numbers is not the user's; null if all are.</summary>
     public string? Assumed { get; init; }
@@ -160,7 +160,7 @@ internal sealed record Inquiry(InquiryKind Kind, Forum Forum, Subject? Matter)
 
     /// <summary>What "how many" counts.</summary>
     public string? AskedUnit =>
-        Array.FindIndex(Asking, stem => stem is "many" or "fewest") is >= 0 and var at ? StatedAmount.NounAfter(Asking, at)
+        Array.FindIndex(Asking, stem => stem is "many" or "fewest") is >= 0 and var at ? StatedQuantity.NounAfter(Asking, at)
         : Asking is [.., "in", "year" or "month" or "day", _] ? Asking[^2]
         : null;
 

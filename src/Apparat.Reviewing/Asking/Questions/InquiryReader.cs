@@ -20,7 +20,7 @@ internal static class InquiryReader
     {
         var time = new DateAndPeriodReader(question.Replace('–', '-'), today);
         var (read, stems) = (Words(question, time, names), WithBoard(time.Rest, names));
-        var election = new CandidateReader(question, stems, AskingPart(stems));
+        var election = new CandidateTotalsReader(question, stems, AskingPart(stems));
         var (tallies, clues) = (NumberMeaningReader.In(election.Rest), ClueScores.In(stems));
         if (!election.Totals.IsEmpty && !read.WantsNumber)
             return As(InquiryKind.Vote, With(read, tallies[0]), clues) with
@@ -73,12 +73,12 @@ internal static class InquiryReader
             Actor = ActorAndTraitReader.Actor(WithBoard(asking, names)),
             Has = ActorAndTraitReader.Has(story, asking),
             Lacks = ActorAndTraitReader.Lacks(story),
-            Measures = [.. StatedAmount.In(ParsedText.Of(question).Stems)],
+            Measures = [.. StatedQuantity.In(ParsedText.Of(question).Stems)],
             Subjects = [.. subjects],
             Cues = [.. cues.Where(cue => !cue.Name.StartsWith("ask-", StringComparison.Ordinal)), .. asks],
             WantsNumber = asks.Overlaps([Cue.AskNumber, Cue.AskTime]) && !asks.Contains(Cue.AskMore),
             IsTurned = asks.Contains(Cue.AskFault) && asking is not [.., "or", "not", _],
-            Share = FigureReader.In(ParsedText.Of(question).Tokens) is [{ Symbol: Token.Share, Count: var share }] ? share : null,
+            Share = RequiredCountReader.In(ParsedText.Of(question).Tokens) is [{ Symbol: Token.Share, Count: var share }] ? share : null,
             Notice = time.Period,
             MeetingDay = time.MeetingDay,
         };
@@ -167,7 +167,7 @@ internal static class InquiryReader
     private static bool IsOfCounts(InquiryKind kind) => kind is InquiryKind.Quorum or InquiryKind.Vote or InquiryKind.Signatures;
 
     // "Was that enough?" needs the number that is to be enough, and "how many?" cannot have it.
-    private static double Fit(InquiryKind kind, Inquiry read, NumberReading tally)
+    private static double Fit(InquiryKind kind, Inquiry read, NumberMeaningAssignment tally)
     {
         (Counted[] Had, Counted[] Stray) counts = kind switch
         {
@@ -197,7 +197,7 @@ internal static class InquiryReader
     }
 
     // Further counts follow from words such as "the rest".
-    private static Inquiry With(Inquiry read, NumberReading tally)
+    private static Inquiry With(Inquiry read, NumberMeaningAssignment tally)
     {
         read = read with { Counts = tally.Counts, Unplaced = tally.Doubtful, Unused = tally.Unused, Changes = tally.Changes };
         if (read.OnCounting.Contains(MeetingPhrase.AllCame) && !read.WantsNumber)

@@ -31,9 +31,9 @@ internal static class NumberMeaningReader
 
     /// <summary>The likely ways, the best first.</summary>
     /// <param name="stems">The question, without its dates and lengths of time.</param>
-    public static List<NumberReading> In(string[] stems)
+    public static List<NumberMeaningAssignment> In(string[] stems)
     {
-        List<NumberReading> tallies = [new(ImmutableSortedDictionary<Counted, int>.Empty, [], [], 0)];
+        List<NumberMeaningAssignment> tallies = [new(ImmutableSortedDictionary<Counted, int>.Empty, [], [], 0)];
         if (OfficersPresent(stems) is > 1 and var named)
             return [tallies[0].With(Counted.Present, named, ForNames)];
         foreach (var (index, at) in Enumerable.Range(0, stems.Length).Where(at => ValueAt(stems, at) is not null).Index())
@@ -51,7 +51,7 @@ internal static class NumberMeaningReader
             [
                 .. tallies
                     .SelectMany(tally => Place(tally, number, meanings).Concat(Adjust(tally, number)))
-                    .OfType<NumberReading>()
+                    .OfType<NumberMeaningAssignment>()
                     .OrderByDescending(t => t.Points)
                     .Take(MostTallies),
             ];
@@ -59,7 +59,11 @@ internal static class NumberMeaningReader
         return [.. tallies.Select(AddArithmetic).OrderByDescending(t => t.Points)];
     }
 
-    private static IEnumerable<NumberReading?> Place(NumberReading tally, Numeral numeral, List<(Counted? What, double Points)> meanings)
+    private static IEnumerable<NumberMeaningAssignment?> Place(
+        NumberMeaningAssignment tally,
+        Numeral numeral,
+        List<(Counted? What, double Points)> meanings
+    )
     {
         var (number, isPart) = (numeral.Value, numeral.Says.Contains(MeetingPhrase.IsPart));
         yield return tally with
@@ -96,7 +100,7 @@ internal static class NumberMeaningReader
     }
 
     // A number may also correct an earlier one: "but three have no vote", "15 of them members", "two left", "four more came".
-    private static IEnumerable<NumberReading?> Adjust(NumberReading tally, Numeral numeral)
+    private static IEnumerable<NumberMeaningAssignment?> Adjust(NumberMeaningAssignment tally, Numeral numeral)
     {
         var (number, clues, of) = (numeral.Value, numeral.Clues, numeral.Clues[Counted.Proxies] > 0 ? Counted.Proxies : tally.Last);
         if (clues[Clue.Barred] > 0)
@@ -122,7 +126,7 @@ internal static class NumberMeaningReader
     }
 
     // A number that only sums up others, as "so 85 in all" does, needs no meaning of its own.
-    private static NumberReading AddArithmetic(NumberReading tally)
+    private static NumberMeaningAssignment AddArithmetic(NumberMeaningAssignment tally)
     {
         int?[] sums =
         [
@@ -132,7 +136,7 @@ internal static class NumberMeaningReader
         ];
         var unplaced = tally.Unplaced.RemoveAll(number => sums.Contains(number));
         var points =
-            NumberReading.Contradiction(tally.Counts) is not null ? ForContradiction
+            NumberMeaningAssignment.Contradiction(tally.Counts) is not null ? ForContradiction
             : tally.AddsUp ? ForAddingUp
             : 0;
         return tally with

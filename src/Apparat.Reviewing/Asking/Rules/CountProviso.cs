@@ -35,7 +35,7 @@ internal sealed record CountProviso(string Words, bool CanSave = true, bool CanS
             .Append(figure)
             .OfType<StatedFigure>();
         // In "if two thirds agree" the condition is the figure itself. A quorum has its own test.
-        var own = ClauseDetailReader
+        var own = AnswerDetailReader
             .FindConditions(source.Passage.Tokens)
             .Select(ParsedText.Of)
             .Where(words => !counted.Any(one => Has(words.Tokens, one)));
@@ -54,7 +54,7 @@ internal sealed record CountProviso(string Words, bool CanSave = true, bool CanS
                 !says.Contains(MeetingPhrase.Harmless)
                 || Array.Exists(
                     words.Tokens,
-                    token => token.Count?.Amount.IsShare == true || (figure is StatedPeriod && token.Period is not null)
+                    token => token.Count?.Amount.IsShare == true || (figure is StatedLeadTime && token.Period is not null)
                 )
             select new CountProviso($"“{words.Text}”", CanSave: says.Contains(MeetingPhrase.Excepts)) { Stems = words.Stems };
         var named =
@@ -85,5 +85,5 @@ internal sealed record CountProviso(string Words, bool CanSave = true, bool CanS
     }
 
     private static bool Has(Token[] tokens, StatedFigure figure) =>
-        tokens.Any(token => figure is StatedPeriod period ? token.Period == period.Least : token.Count?.Spelling == figure.AsAnswer);
+        tokens.Any(token => figure is StatedLeadTime period ? token.Period == period.Least : token.Count?.Spelling == figure.AsAnswer);
 }

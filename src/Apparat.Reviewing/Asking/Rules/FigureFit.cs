@@ -26,7 +26,7 @@ internal sealed class FigureFit(RuleIndex rules, Inquiry inquiry)
             StatedCount { Purpose: CountPurpose.Request } => AsRequest(figure.Source),
             // A quorum needs no further sign to count.
             StatedCount => AsGeneral(figure.Source) + 2,
-            _ => AsNotice((StatedPeriod)figure),
+            _ => AsNotice((StatedLeadTime)figure),
         };
 
     /// <summary>For being about the same body. The other body costs more than the same one gains.</summary>
@@ -87,7 +87,7 @@ internal sealed class FigureFit(RuleIndex rules, Inquiry inquiry)
             : 2;
     }
 
-    private double AsNotice(StatedPeriod period)
+    private double AsNotice(StatedLeadTime period)
     {
         var sentence = period.Source;
         var ofTelling = (1.5 * sentence.About(Subject.Notice)) + (sentence.Stems.Contains("meet") ? 0.5 : 0);

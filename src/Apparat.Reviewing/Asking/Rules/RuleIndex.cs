@@ -59,7 +59,7 @@ internal sealed class RuleIndex
 
     public StatedCount[] Requirements => field ??= [.. All.SelectMany(new StatedCountReader(this).In)];
 
-    public StatedPeriod[] Periods => field ??= [.. All.SelectMany(StatedPeriod.In)];
+    public StatedLeadTime[] Periods => field ??= [.. All.SelectMany(StatedLeadTime.In)];
 
     /// <summary>When a notice counts as given; null if the document does not say.</summary>
     public NoticeService? Service => field ??= NoticeService.AsRead(this) ?? NoticeService.In(this);

@@ -53,11 +53,11 @@ internal sealed class RuleSentence(ImportedSentence sentence, Passage passage, S
     /// <summary>What it says that matters to a count.</summary>
     public IReadOnlySet<MeetingPhrase> OnCounting => Words.Find(PhraseList.Meetings);
 
-    public bool HasFormula => FigureReader.IsFormula(Words.Tokens);
+    public bool HasFormula => RequiredCountReader.IsFormula(Words.Tokens);
 
     public ModalClause[] Norms => field ??= [.. ModalClause.In(this)];
 
-    public StatedAmount[] Measures => field ??= [.. StatedAmount.In(Stems)];
+    public StatedQuantity[] Measures => field ??= [.. StatedQuantity.In(Stems)];
 
     /// <summary>Its words and subjects as the search knows them.</summary>
     public HashSet<string> OwnKeys => field ??= [.. PassageSearch.KeysOf(Stems, Subjects)];

@@ -6,7 +6,7 @@ using Term = Apparat.ByLaws.Questions.Text.Term;
 
 namespace Apparat.Reviewing.Asking;
 
-/// <summary>Says what the figures of a sentence are for, and whom they count. <see cref="FigureReader"/> has read them.</summary>
+/// <summary>Says what the figures of a sentence are for, and whom they count. <see cref="RequiredCountReader"/> has read them.</summary>
 internal sealed class StatedCountReader(RuleIndex rules)
 {
     private const int LongestPhrase = 20;
@@ -69,7 +69,7 @@ internal sealed class StatedCountReader(RuleIndex rules)
         var (before, next) = (tokens[Math.Max(0, at - 3)..at], tokens[(at + 1)..Math.Min(tokens.Length, at + 5)]);
         return tokens[at].Symbol switch
         {
-            _ when FigureReader.IsPartOfAnother(tokens, at) => false,
+            _ when RequiredCountReader.IsPartOfAnother(tokens, at) => false,
             "majority" or Token.Share or "unanimous" or "unanimously" or "unanimity" => true,
             "consensus" => sentence.Subjects.Overlaps([Subject.Amend, Subject.Remove, Subject.Expel, Subject.Dissolve]),
             "special" => next.At(0) == "resolution",
@@ -210,7 +210,7 @@ internal sealed class StatedCountReader(RuleIndex rules)
             first.Count.Amount.IsShare ? first : second,
             first.Purpose == CountPurpose.Vote ? second.Purpose : first.Purpose
         );
-        var counts = FigureReader.Join(one.Sentence, one.Token, other.Token, eitherWillDo: purpose == CountPurpose.Request);
+        var counts = RequiredCountReader.Join(one.Sentence, one.Token, other.Token, eitherWillDo: purpose == CountPurpose.Request);
         // Beside a majority, a bare "or" and a number start something else.
         return purpose == CountPurpose.Vote && counts.DistinctBy(count => count.TakesFewer).Count() > 1
             ? []

@@ -5,7 +5,7 @@ using Apparat.Reviewing.Page;
 namespace Apparat.Reviewing.Asking;
 
 /// <summary>A period, and what is due by it.</summary>
-internal readonly record struct DutyDeadline(StatedPeriod Period, Duty Duty);
+internal readonly record struct DutyDeadline(StatedLeadTime Period, Duty Duty);
 
 /// <summary>The periods that hold for one decision, and not for all business. One that is confirmed or sure stands for all of its duty.</summary>
 internal sealed class DecisionDeadlines(DecisionSentences vote)
@@ -65,12 +65,12 @@ internal sealed class DecisionDeadlines(DecisionSentences vote)
 
     private IEnumerable<MeetingRule> ConfirmedFor(IEnumerable<Subject> kinds) =>
         kinds
-            .SelectMany(kind => _rules.Decisions(vote.Asked.Forum, kind)[RulePart.Deadline])
+            .SelectMany(kind => _rules.Decisions(vote.Asked.Forum, kind)[MeetingRuleKind.Deadline])
             .Where(rule => rule is { IsGiven: true, Id: not DecisionList.NoticeId });
 
     private bool IsOwnNotice(MeetingRule rule) => rule.Id == $"{vote.Asked.Matter?.Name}-{DecisionList.NoticeId}";
 
-    private Duty? DutyOf(StatedPeriod period, MeetingRule? confirmed) =>
+    private Duty? DutyOf(StatedLeadTime period, MeetingRule? confirmed) =>
         (_rules.Duties.DutyOf(period), confirmed) switch
         {
             (_, not null) when vote.Scope == ProcedureScope.Call && vote.Power.Contains(period.Source) => Duty.HandIn,
@@ -79,7 +79,7 @@ internal sealed class DecisionDeadlines(DecisionSentences vote)
             var (read, _) => read,
         };
 
-    private bool IsSure(StatedPeriod period) =>
+    private bool IsSure(StatedLeadTime period) =>
         vote.Scope == ProcedureScope.Amend
         && _rules.Page[AmendmentNotice].Certainty == Certainty.Sure
         && _rules.Answering(AmendmentNotice).Contains(period.Source);

@@ -105,7 +105,7 @@ internal sealed class DecisionSentences(RuleIndex rules, Inquiry asked, List<Rul
     /// <summary>The decisions of the body, at the kind of meeting that this one needs.</summary>
     public DecisionList Decisions => rules.Decisions(asked.Forum, OnlyMeeting);
 
-    public DecisionRule Decision => field ??= Decisions.Complete(Majority);
+    public DecisionRequirements Decision => field ??= Decisions.Complete(Majority);
 
     private List<RuleSentence> OtherPowers => field ??= [.. Powers.SelectMany(rules.Answering).Except(power)];
 

@@ -48,7 +48,7 @@ internal sealed class NoticeSteps(DecisionSentences vote, DecisionDeadlines own)
             yield return new(StepTiming.Ahead, "Give notice of the meeting and its business. Apparat found no period for that.");
     }
 
-    public string SayWhen(StatedPeriod period, string meeting = "") =>
+    public string SayWhen(StatedLeadTime period, string meeting = "") =>
         $"{period.InWords} before{meeting}"
         + (
             _asked.MeetingDay is { Year: >= NoticeAnswers.FirstYear } day && period.Least.Kind != DayKind.Own
@@ -56,7 +56,7 @@ internal sealed class NoticeSteps(DecisionSentences vote, DecisionDeadlines own)
                 : ""
         );
 
-    private ProcedureStep Announce(Duty duty, StatedPeriod longest)
+    private ProcedureStep Announce(Duty duty, StatedLeadTime longest)
     {
         var deed = duty switch
         {
@@ -77,13 +77,13 @@ internal sealed class NoticeSteps(DecisionSentences vote, DecisionDeadlines own)
     }
 
     // A longer notice of the proposal is often that of its meeting too, so the usual one gets no date.
-    private bool IsOvertaken(StatedPeriod usual) =>
+    private bool IsOvertaken(StatedLeadTime usual) =>
         Deadlines.Where(due => due.Duty == Duty.Notice).Max(due => (int?)due.Period.Least.Days.Least) is { } days
         && days > usual.Least.Days.Most
         && (usual.Most is not { } most || days < most.Days.Least);
 
-    private IEnumerable<StatedPeriod> ForAnyMotion(Subject kind) =>
-        from rule in _rules.Decisions(Forum.Members, kind)[RulePart.Deadline]
+    private IEnumerable<StatedLeadTime> ForAnyMotion(Subject kind) =>
+        from rule in _rules.Decisions(Forum.Members, kind)[MeetingRuleKind.Deadline]
         where rule.Id.StartsWith(DeadlineSearch.IdOf(null), StringComparison.Ordinal)
         from period in rule.Periods
         where
@@ -97,7 +97,7 @@ internal sealed class NoticeSteps(DecisionSentences vote, DecisionDeadlines own)
         where !Deadlines.Exists(due => due.Period.Least.Days.Least >= period.Least.Days.Least && due.Duty == Duty.Notice)
         select period;
 
-    private IEnumerable<StatedPeriod> ForMeeting(Subject kind) =>
+    private IEnumerable<StatedLeadTime> ForMeeting(Subject kind) =>
         from forum in vote.Forums
         let rule = _rules.Decisions(forum, kind).For(InquiryKind.Notice, null)
         from period in rule.Periods.Except(Deadlines.Select(due => due.Period))
@@ -111,7 +111,7 @@ internal sealed class NoticeSteps(DecisionSentences vote, DecisionDeadlines own)
         || !DecisionSubjects.Occasions.Any(other => sentence.About(other) > sentence.About(kind));
 
     // Kinds with the same period are said together. Regular meetings go by many names, so they are "any other".
-    private (StatedPeriod Period, string Meeting)[] ByKind(Func<Subject, IEnumerable<StatedPeriod>> find)
+    private (StatedLeadTime Period, string Meeting)[] ByKind(Func<Subject, IEnumerable<StatedLeadTime>> find)
     {
         var groups = (
             from kind in Kinds
@@ -133,7 +133,7 @@ internal sealed class NoticeSteps(DecisionSentences vote, DecisionDeadlines own)
         ];
     }
 
-    private ProcedureStep Step(Duty duty, string deed, params (StatedPeriod Period, string Meeting)[] periods)
+    private ProcedureStep Step(Duty duty, string deed, params (StatedLeadTime Period, string Meeting)[] periods)
     {
         var isSent = duty is Duty.Notice or Duty.Warn;
         RuleSentence[] delivery =

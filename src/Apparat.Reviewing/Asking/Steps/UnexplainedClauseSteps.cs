@@ -86,7 +86,7 @@ internal sealed class UnexplainedClauseSteps(
         };
 
     private IEnumerable<int> FindHurdles(RuleSentence sentence) =>
-        FigureReader
+        RequiredCountReader
             .In(sentence.Sentence.Parsed.Tokens)
             .Where(figure => !steps.Exists(step => States(step, figure.Count!, sentence)) && CountsPeople(figure, sentence))
             .Select(figure => PlaceOf(figure, sentence))

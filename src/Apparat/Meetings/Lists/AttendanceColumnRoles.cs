@@ -39,12 +39,12 @@ internal static class AttendanceColumnRoles
     private static readonly Dictionary<string, string> ByHeading = new (string Role, string Headings)[]
     {
         (
-            BallotColumnRoles.Name,
+            KnownColumnRoles.Name,
             "name names fullname member owner owners delegate director attendee person participant shareholder trustee councillor governor "
                 + "resident homeowner proprietor holder boardmember nom naam nombre nome mitglied eigentümer"
         ),
-        (BallotColumnRoles.FirstName, "firstname forename forenames givenname first vorname prénom"),
-        (BallotColumnRoles.LastName, "surname lastname familyname last nachname"),
+        (KnownColumnRoles.FirstName, "firstname forename forenames givenname first vorname prénom"),
+        (KnownColumnRoles.LastName, "surname lastname familyname last nachname"),
         (
             Present,
             "came appeared inout turnedup showedup atmeeting inperson inroom onsite in timein signed initials tick ispresent anwesend émargement présent presente aanwezig"
@@ -111,21 +111,21 @@ internal static class AttendanceColumnRoles
                 Occasion,
                 "agm egm sgm meeting mtg jan feb mar apr may jun jul aug sep sept oct nov dec january february march april june july august september october november december"
             ),
-            (BallotColumnRoles.FirstName, "first_name"),
-            (BallotColumnRoles.LastName, "last_name"),
-            (BallotColumnRoles.Name, "name membername ownername"),
+            (KnownColumnRoles.FirstName, "first_name"),
+            (KnownColumnRoles.LastName, "last_name"),
+            (KnownColumnRoles.Name, "name membername ownername"),
         ],
         ((string Role, string Words) one) => (one.Role, one.Words.Split(' ').Select(word => $"_{word}_").ToArray())
     );
 
     /// <summary>Those that the user may choose.</summary>
     public static string[] Chosen { get; } =
-    [BallotColumnRoles.Name, Present, Online, Absent, ProxyFor, Proxy, Guest, Status, MayVote, NoVote, Weight, Holding, Left, Day];
+    [KnownColumnRoles.Name, Present, Online, Absent, ProxyFor, Proxy, Guest, Status, MayVote, NoVote, Weight, Holding, Left, Day];
 
     /// <summary>"Present (y/n)" is "present".</summary>
     public static string? Of(string heading)
     {
-        if (ByHeading.TryGetValue(BallotColumnRoles.KeyOf(heading.Split('(')[0]), out var known))
+        if (ByHeading.TryGetValue(KnownColumnRoles.KeyOf(heading.Split('(')[0]), out var known))
             return known;
         var words = NonPersonRowWords.In(heading);
         var joined = $"_{string.Join('_', words)}_";

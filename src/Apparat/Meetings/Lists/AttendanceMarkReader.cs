@@ -102,7 +102,7 @@ internal sealed class AttendanceMarkReader
     public static bool Fits(PeopleTable table, PeopleColumn column) =>
         table.IsMostly(column, cell => Usual(cell) is not null && !DateNormaliser.IsDay(cell));
 
-    private static string KeyOf(string cell) => BallotColumn.Code(cell).Trim('\uFE0F', '.', '[', ']', ' ').ToLowerInvariant();
+    private static string KeyOf(string cell) => BallotColumnValues.Code(cell).Trim('\uFE0F', '.', '[', ']', ' ').ToLowerInvariant();
 
     // A formula that finds nothing shows midnight.
     private static bool IsTime(string cell)

@@ -139,7 +139,7 @@ internal sealed class PresenceReader
             all.RemoveAll(column => column.IsHidden);
         // Initials that everybody has belong to the names.
         all.RemoveAll(column =>
-            BallotColumnRoles.KeyOf(column.Heading) == "initials" && _table.Rows.TrueForAll(row => row[column].Length > 0)
+            KnownColumnRoles.KeyOf(column.Heading) == "initials" && _table.Rows.TrueForAll(row => row[column].Length > 0)
         );
         if (all.FindAll(IsOfTheDay) is [var today])
             return [today];
@@ -204,12 +204,12 @@ internal sealed class PresenceReader
             return
             [
                 .. _table.Unused.Where(column =>
-                    BallotColumnRoles.KeyOf(column.Heading) is "timestamp" or "time"
+                    KnownColumnRoles.KeyOf(column.Heading) is "timestamp" or "time"
                     && _table.IsFilled(column)
                     && _table.Values(column).DistinctBy(DateNormaliser.Plain).Count() == 1
                 ),
             ];
-        var hasNoHeading = marked[0].Heading == BallotColumn.Named("", marked[0].Index) && _table.Columns.Count == 2;
+        var hasNoHeading = marked[0].Heading == BallotColumnValues.Named("", marked[0].Index) && _table.Columns.Count == 2;
         if (hasNoHeading || marked is [{ Role: AttendanceColumnRoles.Status }])
             return marked;
         throw _table.AskForColumn(

@@ -117,7 +117,7 @@ internal sealed class ProxyCounter
     {
         var bare = Cells(
             holder,
-            _heldBy.Where(column => holder.IsHere && BallotColumnRoles.KeyOf(column.Heading) == AttendanceColumnRoles.Proxy)
+            _heldBy.Where(column => holder.IsHere && KnownColumnRoles.KeyOf(column.Heading) == AttendanceColumnRoles.Proxy)
         );
         var cells = Cells(holder, _heldFor)
             .Where(cell => MarkOf(cell) != AttendanceMark.No)

@@ -87,7 +87,7 @@ internal sealed class VotingStatusReader
             return all.FirstOrDefault();
         all.AddRange(
             _table.Unused.Where(column =>
-                column.Role is BallotColumnRoles.Name or AttendanceColumnRoles.Weight && _table.IsMostly(column, IsYesOrNo)
+                column.Role is KnownColumnRoles.Name or AttendanceColumnRoles.Weight && _table.IsMostly(column, IsYesOrNo)
             )
         );
         if (

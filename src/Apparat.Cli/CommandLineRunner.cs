@@ -1,0 +1,155 @@
+using System.CommandLine;
+using System.CommandLine.Help;
+using System.CommandLine.Invocation;
+using Apparat.Cli.Guessing;
+using Apparat.Documents;
+using Apparat.Language.Files;
+using Apparat.Linting;
+using Apparat.Reviewing.Page;
+
+namespace Apparat.Cli;
+
+/// <summary>Runs the command that was typed. Each exception has its exit code and says what to do.</summary>
+internal sealed class CommandLineRunner(Terminal terminal)
+{
+    public const string Program = "apparat";
+    private const int HelpWidth = 110;
+
+    private readonly Option<string[]> _words = VocabularyPluginOption.Make();
+    private readonly IReadOnlyList<ListedCommand> _commands = CommandCatalogue.Make(terminal);
+
+    public Command Make() => Make(_commands);
+
+    // A line that names its command needs no other, unless that command tells of them all.
+    private Command MakeFor(string[] args) =>
+        args is [var name and not ("help" or "completion"), ..] && _commands.FirstOrDefault(listed => listed.Name == name) is { } named
+            ? Make([named])
+            : Make();
+
+    private Command Make(IEnumerable<ListedCommand> commands)
+    {
+        // A plain command, since a root command would take its name from whatever file started it.
+        var root = new Command(Program, "Apparat shows who can gain control of an organisation under its own rules.");
+        foreach (var listed in commands)
+            root.Subcommands.Add(listed.Command);
+        var help = new HelpOption();
+        help.Action = new HelpWithExamples(terminal, new HelpAction { MaxWidth = terminal.Fit(HelpWidth) }, _commands);
+        root.Options.Add(help);
+        root.Options.Add(new VersionCommand(terminal).AsOption());
+        root.Options.Add(AmbiguousDateOrNumberPrompt.ReadAs());
+        root.Options.Add(_words);
+        return root;
+    }
+
+    /// <summary>Runs a command; when cancelled it keeps what is finished, says so and gives 130.</summary>
+    public async Task<int> Run(string[] args, CancellationToken cancel = default)
+    {
+        var program = MakeFor(args);
+        if (args is [])
+        {
+            terminal.Prose(HelpWithExamples.FirstSteps(program));
+            return ExitCode.Done;
+        }
+        try
+        {
+            var parsed = program.Parse(args);
+            return Guesses(args, parsed, cancel) switch
+            {
+                [] => await Invoke(parsed, cancel),
+                [{ IsOnlyAdvice: false } guess] => await Invoke(Take(guess), cancel),
+                var several => Offer(several),
+            };
+        }
+        catch (ScenarioException e)
+        {
+            terminal.Say(e.Result, e.Result.Diagnostics);
+            return ExitCode.BadInput;
+        }
+        catch (Exception e)
+            when (e is BaselineException or DocumentException or OpenQuestionException or AnswersException or ReplyException)
+        {
+            terminal.Say($"apparat: {e.Message}");
+            return ExitCode.BadInput;
+        }
+        catch (Recounting.Tables.TableException e)
+        {
+            terminal.SayAll($"apparat: {e.WithOptions}".Split('\n').Select(Terminal.Clean));
+            return ExitCode.BadInput;
+        }
+        catch (ResultException e)
+        {
+            terminal.Say($"apparat: {e.Message}");
+            return e.Damaged ? ExitCode.BadInput : ExitCode.WrongUse;
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException or UsageException or ByLawException)
+        {
+            terminal.Say($"apparat: {e.Message}");
+            return ExitCode.WrongUse;
+        }
+        catch (OperationCanceledException)
+        {
+            terminal.Say("apparat: cancelled.");
+            return ExitCode.Cancelled;
+        }
+        catch (Exception e)
+        {
+            terminal.Say(CrashReporter.Tell(e, args));
+            return ExitCode.Ours;
+        }
+    }
+
+    /// <summary>What a line may mean that cannot work as it was typed.</summary>
+    public List<GuessedCommandLine> Guesses(string[] args, ParseResult parsed, CancellationToken cancel)
+    {
+        var asksForHelpOrVersion = parsed.Action is not (null or ParseErrorAction) && parsed.Action != parsed.CommandResult.Command.Action;
+        var hasResponseFile = args.Any(word => word.StartsWith('@'));
+        return asksForHelpOrVersion || hasResponseFile
+            ? []
+            : new CommandGuesser(terminal, _commands, parsed, TypedCommandLine.Of(args, parsed), cancel).Guesses();
+    }
+
+    private ParseResult Take(GuessedCommandLine guess)
+    {
+        terminal.Say($"Taken as: {guess.Line}\n");
+        terminal.Files.KeepsEarlierOutput = true;
+        return Make().Parse(guess.Words);
+    }
+
+    private int Offer(List<GuessedCommandLine> guesses)
+    {
+        terminal.Say(guesses is [_] ? "apparat: Did you mean this?" : "apparat: Did you mean one of these?");
+        foreach (var guess in guesses)
+            terminal.Say(guess.Title is null ? $"  {guess.Line}" : $"  {guess.Line}\n      {guess.Title}");
+        return ExitCode.WrongUse;
+    }
+
+    private async Task<int> Invoke(ParseResult parsed, CancellationToken cancel)
+    {
+        if (parsed.Action is not HelpWithExamples && UsageErrorWording.Of(parsed) is [_, ..] faults)
+        {
+            terminal.SayAll(faults.Select(fault => $"apparat: {fault}"));
+            terminal.Say(UsageErrorWording.Advice(parsed));
+            return ExitCode.WrongUse;
+        }
+        ReadingChoices.Current = AmbiguousDateOrNumberPrompt.Of(
+            terminal,
+            parsed.GetValue<string[]>("--read-as") ?? [],
+            tells: parsed.CommandResult.Command.Name != CheckCommand.Name
+        );
+        terminal.Files.Protect(parsed);
+        VocabularyPluginOption.Add(parsed.GetValue(_words) ?? []);
+        return await parsed.InvokeAsync(
+            new InvocationConfiguration
+            {
+                Output = terminal.Output,
+                Error = terminal.Error,
+                EnableDefaultExceptionHandler = false,
+                ProcessTerminationTimeout = null,
+            },
+            cancel
+        );
+    }
+}
+
+/// <summary>Something asked for that cannot be done as asked, with what to do instead.</summary>
+internal sealed class UsageException(string message) : Exception(message);

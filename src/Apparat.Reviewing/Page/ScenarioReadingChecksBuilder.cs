@@ -1,0 +1,115 @@
+using System.Collections.Immutable;
+using Apparat.Importing;
+using Apparat.Model.Scenarios;
+using Apparat.Reviewing.Stories;
+
+namespace Apparat.Reviewing.Page;
+
+/// <summary>What a scenario keeps of the page, so that its saved file gets the same findings and questions as its document.</summary>
+internal static class ScenarioReadingChecksBuilder
+{
+    /// <summary>A less likely answer is worth a question in a review from this probability on.</summary>
+    private const double Plausible = 0.25;
+
+    /// <summary>A board that amends alone is the gravest of these, and the reader overlooks it most often.</summary>
+    private const double PlausibleOfAmending = 0.15;
+
+    /// <summary>From this one on it is worth a key of somebody who is checking the page anyway.</summary>
+    private const double Conceivable = 0.06;
+
+    /// <summary>So few members are easily outnumbered.</summary>
+    public const int SmallQuorum = 15;
+
+    /// <summary>The answers that are weak points by themselves.</summary>
+    private static readonly (RuleQuestion Id, Func<CanonicalAnswer, bool> IsWeak)[] WeakAnswers =
+    [
+        (BoardChosenBy, answer => answer.Text == AnswerRoles.Board),
+        (ExpelledBy, answer => answer.Names(AnswerRoles.Board) && !answer.Names(AnswerRoles.Members)),
+        (BoardAmends, answer => !answer.IsSilent),
+        (MembersAmend, answer => answer.Text is "majority" or "yes"),
+        (BoardRemoves, answer => answer.Text is "majority"),
+        (NominatedBy, answer => !answer.IsSilent && !answer.Names(AnswerRoles.Members)),
+    ];
+
+    /// <summary>The answers that are weak points together with others.</summary>
+    private static readonly (RuleQuestion Id, Func<CanonicalAnswer, bool> IsWeak)[] RiskyAnswers =
+    [
+        (AdmittedBy, answer => answer.Names(AnswerRoles.Board)),
+        (AdmittedBy, answer => answer.Text == "automatic"),
+        (MembersQuorum, answer => answer.Text is "silent" or "any" || AnswerParser.Whole(answer.Text) <= SmallQuorum),
+        (BoardTerm, answer => answer.Text is "silent" or "indefinite"),
+        (MembersRemove, answer => answer.IsSilent),
+        (MembersCallMeeting, answer => answer.IsSilent),
+    ];
+
+    public static bool IsWeak(RuleQuestion id, CanonicalAnswer answer) => WeakAnswers.Any(weak => weak.Id == id && weak.IsWeak(answer));
+
+    /// <summary>Whether a less likely answer shows that the board may choose itself. That is too grave to pass over, so no other answer is sure beside it.</summary>
+    public static bool MayChooseItself(RuleQuestion id, PageAnswer other) =>
+        id == BoardChosenBy
+        && other is { Value.Text: AnswerRoles.Board, Probability: >= Conceivable, Passages: [var sentence, ..] }
+        && RareWordings.LetsTheBoardChoose(sentence.Tokens);
+
+    /// <summary>The answers that may be wrong in favour of the document, so that a weak point raises no question.</summary>
+    public static IEnumerable<(RuleQuestion Id, double Chance)> MayHideAWeakPoint(RulesPage page) =>
+        from weak in WeakAnswers.Concat(page.HasMembers ? RiskyAnswers : [])
+        let fact = page[weak.Id]
+        let chance = fact.Others.Where(other => weak.IsWeak(other.Value)).Sum(other => other.Probability)
+        where !fact.IsGiven && !weak.IsWeak(fact.Answer.Value) && chance >= Conceivable
+        select (fact.Question, chance);
+
+    public static ReadingChecks Of(RulesPage page, RoleNames names, IEnumerable<DraftSentence> sentences, DraftSentenceUpdater agreement)
+    {
+        var chosen = sentences.Where(s => s.IsChosen && !s.Readings.IsEmpty).Select(s => KeyValuePair.Create(s.Source.Id, SavedAnswer.Yes));
+        var verdicts = page.Verdicts.Select(v => KeyValuePair.Create(v.Key, v.Value ? SavedAnswer.Yes : SavedAnswer.No));
+        var others =
+            from weak in WeakAnswers
+            let fact = page[weak.Id]
+            let answers = fact.Others.Where(other => weak.IsWeak(other.Value) && !other.Passages.IsEmpty).ToList()
+            where (fact.Certainty == Certainty.PleaseCheck || fact.Dispute is not null) && !weak.IsWeak(fact.Answer.Value)
+            let isPlausible = answers.Sum(a => a.Probability) >= (fact.Question == BoardAmends ? PlausibleOfAmending : Plausible)
+            let likeliest = answers.Take(1).Where(other => isPlausible || MayChooseItself(fact.Question, other))
+            from answer in likeliest.Append(fact.Dispute).OfType<PageAnswer>()
+            where weak.IsWeak(answer.Value) && !answer.Passages.IsEmpty
+            let rule = agreement.Write(fact.Question, answer)
+            where rule is not null
+            select (answer.Passages[0].Id, Rule: rule);
+        return new(names.Board, names.Members, names.Chair)
+        {
+            Sure = Those(fact => fact is { Certainty: Certainty.Sure or Certainty.ReadByModel, Dispute: null, Answer.IsLimited: false })
+                .SetItems(SeatsIf(Certainty.ReadByModel))
+                .SetItems(
+                    page.Loopholes.Where(one => one.IsPlain)
+                        .Select(one => KeyValuePair.Create(SuspectedLoopholeStories.KeyOf(one.Kind), SavedAnswer.Yes))
+                ),
+            RoughlySure = Those(fact => fact is { Certainty: Certainty.PleaseCheck, IsRoughlySure: true }),
+            Confirmed = Those(fact => fact.Certainty == Certainty.Confirmed)
+                .SetItems(SeatsIf(Certainty.Confirmed))
+                .SetItems(chosen)
+                .SetItems(verdicts),
+            MayMean = others
+                .Union(agreement.Displaced)
+                .GroupBy(other => other.Id, other => other.Rule)
+                .ToImmutableDictionary(clause => clause.Key, clause => clause.ToImmutableArray()),
+            Loopholes = LoopholeQuestionPicker.WorthAsking(page),
+            IsLittleUnderstood = !page.CanBeJudged,
+        };
+
+        KeyValuePair<string, string>[] SeatsIf(Certainty certainty) =>
+            page.Seats?.Certainty == certainty && BoardSeatingBuilder.Of(page) is { Majority: [_, ..] }
+                ? [new(InsiderMajorityStory.Key, SavedAnswer.Yes)]
+                : [];
+
+        ImmutableDictionary<string, string> Those(Func<PageFact, bool> which) =>
+            page.Facts.Where(which).ToImmutableDictionary(fact => fact.Id, fact => fact.Answer.Value.Text);
+    }
+
+    /// <summary>A size that the user gave the board is as good as a confirmed one.</summary>
+    public static ReadingChecks WithSeats(this ReadingChecks checks, ImportChoices choices) =>
+        choices.Sizes.TryGetValue(checks.Board, out var seats)
+            ? checks with
+            {
+                Confirmed = checks.Confirmed.SetItem(BoardSize.Id, CanonicalAnswer.Of(seats).Text),
+            }
+            : checks;
+}

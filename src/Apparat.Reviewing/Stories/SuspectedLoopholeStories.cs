@@ -1,0 +1,376 @@
+using System.Globalization;
+using Apparat.Linting.Reviews;
+using Apparat.Linting.Rules;
+using Apparat.Model;
+using Apparat.Reviewing.Page;
+using Apparat.Vocabulary;
+
+namespace Apparat.Reviewing.Stories;
+
+/// <summary>Stories of the loopholes that the learned reader suspects. Each quotes its sentences, and is a question until it gets a yes.</summary>
+internal static class SuspectedLoopholeStories
+{
+    private static readonly Dictionary<Loophole, Story> Stories = new()
+    {
+        [Loophole.Postponing] = new(
+            "MTG005",
+            "{0} can put off an election",
+            "If they expect to lose, they stay until the vote is held.",
+            "Does it cover the meeting that elects?",
+            "Say how long an election may be put off, and let the members hold it themselves after that."
+        ),
+        [Loophole.Extending] = new(
+            "MTG005",
+            "{0} can extend a term without an election",
+            "If they expect to lose, they simply stay on.",
+            "Can they decide that alone?",
+            "Let only those who elect extend a term."
+        ),
+        [Loophole.Staying] = new(
+            "MTG005",
+            "those in office stay in power for as long as nobody is chosen to follow them",
+            "If the election is late or fails, they keep their places.",
+            "Can that go on without end?",
+            "Limit how long they stay on, and let the members hold the election themselves.",
+            Severity.Note
+        ),
+        [Loophole.Unlimited] = new(
+            "TEN002",
+            "some seats never come up for election",
+            "Anyone who gets such a seat keeps its vote without having to stand again.",
+            "Does that seat carry a vote?",
+            "Give every seat with a vote a term.",
+            AlsoToldAs: ["TEN002"]
+        ),
+        [Loophole.Founder] = new(
+            "TEN002",
+            "a founder or developer has a post or a power without an election",
+            "The members cannot vote them out.",
+            "Does the clause still apply?",
+            "Let them stand for election like anybody else, or end their special place on a fixed day."
+        ),
+        [Loophole.Share] = new(
+            "CAP011",
+            "a special share or class has powers that other members lack",
+            "Its holders can use them against the wishes of the others.",
+            "Does it carry a veto, extra votes or seats?",
+            "Say who holds those powers and how they end, and limit them to named matters."
+        ),
+        [Loophole.Adviser] = new(
+            "CAP017",
+            "an unelected person has power over those who govern",
+            "They can use it against the wishes of the members, who cannot vote them out.",
+            "Can they appoint, remove or overrule anybody?",
+            "Limit that person to advice, or let the members overrule and replace them."
+        ),
+        [Loophole.Appointing] = new(
+            "CAP005",
+            "those in office can put unelected people on {1}",
+            "Friends who get those seats add to their majority.",
+            "Do those people have a vote there?",
+            "Give a vote only to people whom the members elected, or limit the appointed seats to a few.",
+            AlsoToldAs: ["CAP001", "CAP005"]
+        ),
+        [Loophole.Successor] = new(
+            "CAP002",
+            "{0} can choose who governs next",
+            "They can hand each place to an ally.",
+            "Is their choice final?",
+            "Let the members choose every successor.",
+            AlsoToldAs: ["CAP001", "CAP002"]
+        ),
+        [Loophole.Purging] = new(
+            "CAP006",
+            "{0} can unseat a colleague without a vote of the members",
+            "They can use that against a colleague who disagrees, if they have the votes and grounds.",
+            "Can they take away an elected seat for good?",
+            "Let the members confirm each removal.",
+            AlsoToldAs: ["CAP016", "CAP006:dismissing"]
+        ),
+        [Loophole.Removing] = new(
+            "CAP017",
+            "one person can remove or suspend an opponent",
+            "No vote is needed.",
+            "Can they act alone?",
+            "Require a vote, and give an appeal to the members.",
+            AlsoToldAs: ["CAP017"]
+        ),
+        [Loophole.Deciding] = new(
+            "CAP017",
+            "one person or a few officers can decide in place of {1}",
+            "If they expect to lose a vote, they can settle the matter themselves.",
+            "Does it cover more than routine business?",
+            "List what they may decide, and let each decision lapse unless the governing body confirms it."
+        ),
+        [Loophole.Veto] = new(
+            "CAP011",
+            "one person can veto a decision that most others want",
+            "If they lose a vote, they can block the result.",
+            "Is it more than a casting vote?",
+            "Make sure that a second vote can overrule the veto, and allow none on elections or removals."
+        ),
+        [Loophole.Interpreting] = new(
+            "TEN004",
+            "{0} can decide what these rules mean",
+            "In a dispute with critics, they choose the reading that suits them.",
+            "Is theirs the last word?",
+            "Let the members overrule such a decision.",
+            Severity.Note
+        ),
+        [Loophole.Rulemaking] = new(
+            "CAP007",
+            "{0} can make or waive some rules without the members",
+            "They can set rules that suit them.",
+            "Do those rules bind the members?",
+            "Let such rules lapse unless the members approve them, and allow none on elections or the right to vote.",
+            Severity.Note
+        ),
+        [Loophole.Provisional] = new(
+            "CAP007",
+            "{0} can change the rules for the time being without the members",
+            "They act under the new rule until the members decide on it.",
+            "Does the change apply before the members vote?",
+            "Let an amendment take effect only when the members have approved it."
+        ),
+        [Loophole.Amending] = new(
+            "CAP007",
+            "{0} can change these rules without the members",
+            "That includes the rules that limit them.",
+            "Is their vote all that it takes?",
+            "Let an amendment take effect only when the members have approved it.",
+            AlsoToldAs: ["CAP007"]
+        ),
+        [Loophole.Gatekeeping] = new(
+            "CAP011",
+            "{0} can keep a proposal of the members from a vote",
+            "If the members want to limit their power, they can refuse their backing.",
+            "Does every such proposal need their backing?",
+            "Let a number of members put a proposal to the vote, and leave the decision to the members.",
+            AlsoToldAs: ["CAP011:amending", "INF003", "PRF007"]
+        ),
+        [Loophole.Advisory] = new(
+            "CAP011",
+            "{0} can set aside some votes of the members",
+            "If they lose such a vote, they need not follow it.",
+            "Does it cover votes that matter?",
+            "Make the decisions of the members binding."
+        ),
+        [Loophole.Criteria] = new(
+            "CAP008",
+            "{0} can set the terms of membership",
+            "Before an election they can set terms that suit their friends and not their critics.",
+            "Can those terms change who may vote?",
+            "Put the conditions for voting into these rules, so that only an amendment can change them."
+        ),
+        [Loophole.Admitting] = new(
+            "CAP008",
+            "{0} can choose the voters by deciding who may join",
+            "They can turn away likely opponents.",
+            "Can they refuse an applicant who qualifies?",
+            "List the conditions for joining, and let a refused applicant appeal to the members.",
+            AlsoToldAs: ["CAP008"]
+        ),
+        [Loophole.Standing] = new(
+            "CAP008",
+            "{0} can decide which members may vote",
+            "Before a vote they can use that for friends or against critics.",
+            "Is their decision final?",
+            "List what a member must do to keep their vote, and give an appeal to the members."
+        ),
+        [Loophole.Suspending] = new(
+            "CAP008",
+            "{0} can suspend a member",
+            "Shortly before a vote they can use that against a critic.",
+            "Does a suspended member lose their vote?",
+            "Limit how long that lasts, and let the person vote and stand until the members have heard an appeal."
+        ),
+        [Loophole.Expelling] = new(
+            "CAP003",
+            "{0} can expel a member",
+            "Shortly before a vote they can use that against a critic.",
+            "Does it take effect before the members have had a say?",
+            "Give an appeal to the members, and let the person keep their vote until it is decided.",
+            AlsoToldAs: ["CAP003"]
+        ),
+        [Loophole.Appealing] = new(
+            "CAP003",
+            "an opponent can be kept from voting although there is an appeal",
+            "A critic who is expelled or suspended before a vote has no say until the appeal is decided.",
+            "Does the penalty apply at once?",
+            "Let the person keep their vote until the appeal has failed."
+        ),
+        [Loophole.Newcomers] = new(
+            "CAP009",
+            "a group of newcomers could join and sway a vote",
+            "They can join just before it, and outnumber the members who usually come.",
+            "Can they join without approval and vote straight away?",
+            "Make new members wait before they vote.",
+            AlsoToldAs: ["CAP009"]
+        ),
+        [Loophole.Nominators] = new(
+            "BAL001",
+            "those in office have a hand in who is nominated",
+            "They can favour their allies over any challenger.",
+            "Is it harder to stand without their backing?",
+            "Let the members elect a nominating committee, and put other candidates on the ballot on equal terms."
+        ),
+        [Loophole.Vetting] = new(
+            "BAL001",
+            "{0} can limit who stands for election",
+            "That can keep a challenger off the ballot.",
+            "Does that apply to every candidate?",
+            "Let every voting member stand, or list the grounds for a refusal and give an appeal before the vote.",
+            AlsoToldAs: ["BAL001"]
+        ),
+        [Loophole.Running] = new(
+            "BAL002",
+            "those in office run the election, or choose who does",
+            "In a close race, a few doubtful rulings or ballots settle who wins.",
+            "Is that their choice alone?",
+            "Let the members choose people who are not candidates to run the election.",
+            AlsoToldAs: ["BAL002"]
+        ),
+        [Loophole.Procedure] = new(
+            "BAL001",
+            "{0} can set the rules for an election or a vote",
+            "They can set rules that suit their own side.",
+            "Can they set those rules alone?",
+            "Put the rules for elections into this document, or have the members approve them."
+        ),
+        [Loophole.Calling] = new(
+            "BAL003",
+            "{0} can call the members together at very short notice",
+            "They can tell their friends early, while others hear of it too late.",
+            "Can such a meeting elect, remove or amend?",
+            "Require at least ten days' notice of any election, removal or amendment."
+        ),
+        [Loophole.Handful] = new(
+            "MTG002",
+            "a meeting of the members can take some decisions with only a handful of people",
+            "If most stay away, the few who come decide for all.",
+            "Can such a meeting elect, remove or amend?",
+            "Set a quorum that those in office cannot fill alone, at least for elections, removals and amendments.",
+            AlsoToldAs: ["MTG002", "MTG003", "GAP004"]
+        ),
+        [Loophole.Blocking] = new(
+            "TEN005",
+            "a minority can block an election or a removal",
+            "They need only vote no or stay away, even if most people want a change.",
+            "Is this the only way?",
+            "Let a majority elect, and two thirds of the votes cast remove.",
+            AlsoToldAs: ["TEN005"]
+        ),
+    };
+
+    public static string KeyOf(Loophole kind) => $"{Stories[kind].Rule}:{kind.Id()}";
+
+    /// <summary>The loopholes that a weak point or a question of the review is about.</summary>
+    public static IEnumerable<Loophole> Behind(string key) =>
+        LoopholeScorer.All.Where(kind => KeyOf(kind) == key).ToList() is [_] own
+            ? own
+            : LoopholeScorer.All.Where(kind =>
+                Stories[kind].AlsoToldAs?.Any(start => key.StartsWith(start, StringComparison.Ordinal)) == true
+            );
+
+    /// <summary>The same for all weak points that a reader would take for one.</summary>
+    public static string FamilyOf(string key) =>
+        Behind(key)
+            .Select(kind =>
+                KeyOf(
+                    kind switch
+                    {
+                        Loophole.Suspending or Loophole.Appealing => Loophole.Expelling,
+                        Loophole.Appointing => Loophole.Successor,
+                        Loophole.Vetting => Loophole.Nominators,
+                        _ => kind,
+                    }
+                )
+            )
+            .LastOrDefault(key.Split(':')[0]);
+
+    /// <summary>The sentences that may open a loophole, the likeliest first.</summary>
+    public static IEnumerable<CitedSentence> SentencesOf(ReviewContext rules, Loophole kind) =>
+        (rules.Scenario.Checks?.Loopholes.GetValueOrDefault(kind.Id(), []) ?? []).SelectMany(id =>
+            rules.Source.Sentences.Where(s => s.Id == id)
+        );
+
+    /// <summary>The story of a loophole with the id of its lint rule, for somebody who is said to have the power.</summary>
+    public static (string Rule, Concern Concern) Tell(
+        ReviewContext rules,
+        OrganId board,
+        Loophole kind,
+        string actor,
+        IEnumerable<CitedSentence> sentences
+    )
+    {
+        var story = Stories[kind];
+        var concern = new Concern(board, story.Severity, string.Format(CultureInfo.InvariantCulture, story.Title, actor, rules.The(board)))
+        {
+            Subject = kind.Id(),
+            // It fails no check, but it is worth a committee's time.
+            Gravity = kind == Loophole.Interpreting ? Concern.OfCommon / 2 : null,
+            Steps = [rules.Step(story.Step, board, rules.Members ?? board)],
+            Sentences = [.. sentences.Take(QuotationPicker.Most)],
+            Question = story.Question,
+            Advice = story.Advice,
+        };
+        return (story.Rule, concern);
+    }
+
+    /// <summary>Each comes with the id of the lint rule under which it is reported.</summary>
+    /// <param name="rules">The rules under review.</param>
+    /// <param name="board">Their main governing body.</param>
+    /// <param name="told">The other concerns. A loophole that one of them tells is left out, but after a yes only if that one is stated.</param>
+    public static IEnumerable<(string Rule, Concern Concern)> Of(ReviewContext rules, OrganId board, List<ConcernWithEvidence> told)
+    {
+        var others = told.Where(other => !other.Concern.IsCommon && !IsAnotherMatter(other, board))
+            .Select(other => (other.Key, other.IsQuestion))
+            .Concat(rules.Findings.Where(f => f.Rule is ProofreadingRule).Select(f => (Key: f.Rule.Id, IsQuestion: false)))
+            .SelectMany(other => Behind(other.Key), (other, kind) => (Kind: kind, other.IsQuestion))
+            .ToLookup(other => other.Kind, other => other.IsQuestion);
+        return from kind in LoopholeScorer.All
+            where !others[kind].Any(isQuestion => !isQuestion || !rules.Doubts.IsConfirmed(KeyOf(kind)))
+            let sentences = SentencesOf(rules, kind)
+                .Union(kind == Loophole.Appointing ? Appointments(rules, board).Concat(SharedChoice(rules)) : [])
+                .ToList()
+            where sentences.Count > 0
+            select Tell(rules, board, kind, IsReadAsPowerOf(rules, board, sentences[0]) ? rules.The(board) : "those in office", sentences);
+    }
+
+    private static bool IsReadAsPowerOf(ReviewContext rules, OrganId body, CitedSentence sentence) =>
+        rules.Charter.Rules.Any(read => read.Clause.Id.Text == sentence.Id && read.Rule.Decider == body);
+
+    // The quorum of the board says nothing of that of the members, nor a minority's veto on newcomers of what the board may do.
+    private static bool IsAnotherMatter(ConcernWithEvidence other, OrganId board) =>
+        other.Key == "CAP008:minority" || (other.Key.StartsWith("MTG002", StringComparison.Ordinal) && other.Concern.Body == board);
+
+    // The sentences that were read as seats which the chair fills, or which the board fills beside those that others fill.
+    private static IEnumerable<CitedSentence> Appointments(ReviewContext rules, OrganId board) =>
+        from power in rules.Elections(board)
+        where rules.Doubts.IsChair(power.Holder) || (power.Holder == board && rules.Elections(board).Any(other => other.Holder != board))
+        where rules.Rule(power.Provision) is not FillsVacancies
+        from sentence in rules.Document.SentencesOf(rules.Clause(power.Provision)).Take(1)
+        where !ByLawTopic.Helpers.IsIn(sentence.Text)
+        select sentence;
+
+    // The page says that the members fill only some of the seats.
+    private static IEnumerable<CitedSentence> SharedChoice(ReviewContext rules) =>
+        rules.Doubts.Answer(BoardChosenBy)?.Split('+')
+            is [AnswerRoles.Members, AnswerRoles.Board or AnswerRoles.Chair or AnswerRoles.Officer, ..]
+            ? rules.Doubts.SentencesFor(BoardChosenBy)
+            : [];
+
+    /// <summary>
+    /// In its title, {0} is who acts and {1} the governing body. Its question asks what its sentence seldom says. The keys of the stories
+    /// that tell the same from the page or the scenario begin as one of <c>AlsoToldAs</c>.
+    /// </summary>
+    private sealed record Story(
+        string Rule,
+        string Title,
+        string Step,
+        string Question,
+        string Advice,
+        Severity Severity = Severity.Warning,
+        string[]? AlsoToldAs = null
+    );
+}

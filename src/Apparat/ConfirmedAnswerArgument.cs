@@ -1,0 +1,124 @@
+using System.Collections.Immutable;
+using Apparat.ByLaws.Questions;
+using Apparat.Importing;
+using Apparat.Reviewing.Asking;
+using Apparat.Reviewing.Meetings;
+using Apparat.Reviewing.Page;
+using Apparat.Reviewing.Rulebooks;
+
+namespace Apparat;
+
+/// <summary>What a user confirms, as <c>ID[=WORDS][@CLAUSE]</c>: a rule, a line of the page, a name or a weak point.</summary>
+/// <param name="Id">What it is about. A body or a kind of meeting may stand before the id of a rule.</param>
+/// <param name="Words">The answer; null to take it as it stands.</param>
+/// <param name="Clause">The number of its clause or some of its words; null to keep the clause.</param>
+internal sealed record ConfirmedAnswerArgument(string Id, string? Words = null, string? Clause = null)
+{
+    private string? Name => Clause is null ? Words : $"{Words}@{Clause}";
+
+    public static ConfirmedAnswerArgument Parse(string text)
+    {
+        var parts = text.Split('@', 2, StringSplitOptions.TrimEntries);
+        var rule = parts[0].Split('=', 2, StringSplitOptions.TrimEntries);
+        return new(rule[0], rule.ElementAtOrDefault(1), parts.ElementAtOrDefault(1));
+    }
+
+    /// <exception cref="ByLawException">There is no such question, answer or clause.</exception>
+    public SavedAnswers AddTo(ByLawDocument byLaws, MeetingKind? meeting, CancellationToken cancel)
+    {
+        var draft = byLaws.Draft;
+        if (Id is SeatRow.Id or SeatRow.Key)
+            return SavedAnswersEditor.Seats(draft, ReadSeats(byLaws, cancel));
+        if (RuleKey.Parse(Id) is { } key)
+            return SavedAnswersEditor.Row(draft, ReadRow(byLaws.Index(cancel), key));
+        if (Id == AnswersFile.TitleKey)
+            return draft.Choices.Answers with { Title = Name is [_, ..] title ? title : null };
+        // At a meeting, "proxies" is a deadline and "chair" may be an election.
+        if (meeting is { } kind && !Id.AsSpan().ContainsAny('_', ':'))
+            return SavedAnswersEditor.Row(draft, ReadRow(byLaws.Index(cancel), kind, Id));
+        if (AnswerRoles.Named.Contains(Id))
+            return AddName(draft);
+        if (RuleQuestion.Find(Id) is { } question)
+            return SavedAnswersEditor.Answer(draft, Id, ReadAnswer(byLaws, draft.Page[question], cancel));
+        return !Id.Contains(':', StringComparison.Ordinal) && byLaws.Index(cancel).Decisions(MeetingKind.Annual).Knows(Id)
+            ? AddTo(byLaws, MeetingKind.Annual, cancel)
+            : AddVerdict(byLaws, cancel);
+    }
+
+    private RuleRow ReadRow(RuleIndex rules, RuleKey key)
+    {
+        var row = ReadRow(rules, key.Case ?? (key.Body == Forum.Board ? MeetingKind.Board : MeetingKind.Annual), key.Id);
+        return row.Part == MeetingRuleKind.Deadline ? row : row with { Key = row.Key with { Case = key.Case } };
+    }
+
+    private RuleRow ReadRow(RuleIndex rules, MeetingKind kind, string id) =>
+        rules.Decisions(kind).RowFor(id, Words, Clause is null ? null : rules.At(Clause));
+
+    private SeatRow ReadSeats(ByLawDocument byLaws, CancellationToken cancel)
+    {
+        var (draft, shown) = (byLaws.Draft, byLaws.Draft.Page.Seats);
+        var row =
+            (Words is null ? shown : new RulesPageBuilder(draft.Source, draft.Choices.Answers, cancel).ReadSeats(Words))
+            ?? throw new ByLawException($"Say who fills how many seats, as in {SeatRowTextFormat.Example}.");
+        ImmutableArray<Passage> sources = Clause is null
+            ? shown?.Sources ?? []
+            : [.. byLaws.Index(cancel).At(Clause).Select(s => s.Passage)];
+        return sources.IsEmpty
+            ? throw new ByLawException($"Which clause says so? Add its number or some of its words after @, as in {SeatRow.Id}={Words}@4.2")
+            : row with
+            {
+                Sources = sources,
+            };
+    }
+
+    private SavedAnswers AddName(ScenarioDraft draft) =>
+        Name is null
+        || draft.Page.NameChoices[Id].Contains(Name, StringComparer.Ordinal)
+        || (Name.Length > 0 && RulesPageBuilder.IsIn(draft.Source, Name))
+            ? SavedAnswersEditor.Name(draft, Id, Name ?? draft.Page.Names.Of(Id))
+            : throw new ByLawException($"The document does not name \"{Name}\". Write the name as it stands there.");
+
+    private SavedAnswers AddVerdict(ByLawDocument byLaws, CancellationToken cancel)
+    {
+        var open = byLaws.Review(cancel).Questions;
+        if (open.FirstOrDefault(q => q.Key.Equals(Id, StringComparison.OrdinalIgnoreCase)) is not { } question)
+            throw new ByLawException(
+                $"There is no open question \"{Id}\". Use one of: {string.Join(", ", [.. open.Select(q => q.Key), .. AnswerRoles.Named, .. RuleQuestion.All.Select(q => q.Id)])}."
+            );
+        return Words?.ToLowerInvariant() is (SavedAnswer.Yes or SavedAnswer.No) and var verdict
+            ? SavedAnswersEditor.Verdict(byLaws.Draft, question, verdict == SavedAnswer.Yes)
+            : throw new ByLawException($"Answer {Id} with =yes or =no. {question.Text}");
+    }
+
+    private PageAnswer ReadAnswer(ByLawDocument byLaws, PageFact fact, CancellationToken cancel)
+    {
+        if (this is { Words: null, Clause: null })
+            return fact.Answer;
+        var words = Words ?? fact.Answer.Row?.Words ?? fact.Answer.Value.Text;
+        var given =
+            AnswerParser.Read(
+                fact.Question,
+                words,
+                Clause is null ? fact.Answer.Passages : FindSentences(byLaws.Index(cancel), fact, Clause)
+            )
+            ?? throw new ByLawException(
+                $"\"{words}\" is no answer for {Id}. Write {AnswerParser.FormOf(fact.Question)}{AnswerParser.OrInWords(fact.Question)}."
+            );
+        if (Clause is not null || given is { Value.IsSilent: true } or { Row.Sources: [_, ..] })
+            return given;
+        var offered =
+            fact.Choices.Concat(fact.Others).FirstOrDefault(one => given.Row is null && one.Value == given.Value && !one.Passages.IsEmpty)
+            ?? throw new ByLawException(
+                $"Which clause says so? Add its number or some of its words after @, as in {Id}={words}@{fact.Passages.FirstOrDefault()?.Id ?? "4.2"}"
+            );
+        return offered.Row is null ? offered : given;
+    }
+
+    // A number may stand for several sentences; the one that the reader finds likeliest decides.
+    private static ImmutableArray<Passage> FindSentences(RuleIndex rules, PageFact fact, string place)
+    {
+        var sentences = rules.At(place);
+        var passages = sentences.ConvertAll(sentence => sentence.Passage);
+        return sentences[0].Sentence.Number == place ? [fact.Passages.Intersect(passages).FirstOrDefault(passages[0])] : [.. passages];
+    }
+}
