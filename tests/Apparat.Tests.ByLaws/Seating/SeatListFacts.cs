@@ -242,6 +242,19 @@ public sealed class SeatListFacts
     }
 
     [Fact]
+    public void On_a_board_that_two_offices_fill_a_mayor_follows_a_mayor()
+    {
+        var outlook = Count(
+            "Name,Appointed by,Since,Term ends|Ada,Mayor Holt,2009,2027|Bo,Mayor Holt,2010,2028|Cy,Mayor Holt,2011,2029"
+                + "|Di,Mayor Imrie,2014,2031|Ed,Mayor Imrie,2015,2031|Flo,Gov. Joss,2008,2027|Gus,Gov. Joss,2013,2027"
+        )
+            .Bodies[0]
+            .Outlook!;
+
+        Assert.Equal(("Mayor Imrie", "Mayor Holt", "2028"), (outlook.By, Assert.Single(outlook.Succeeds), outlook.Course.Majority?.On.Iso));
+    }
+
+    [Fact]
     public void A_name_after_each_day_is_the_appointer_if_the_user_says_so()
     {
         const string List = "Name,Since|Ada,3 May 2019[a] Imrie|Bo,4 June 2020 Imrie|Cy,1 May 2011 Holt";

@@ -25,6 +25,17 @@ internal static partial class AppointerNameClassifier
     )]
     private static partial Regex Office { get; }
 
+    [GeneratedRegex(
+        @"^(the )?((former|previous|acting) |ex-)?(?<office>gov(?=ernor|\b)|pres(?=ident|\b)|mayor\b|speaker\b|chair(?=man|woman|\b)|bishop\b|chief justice\b|prime minister\b)",
+        Options,
+        Timeout.Infinite
+    )]
+    private static partial Regex Title { get; }
+
+    /// <summary>A key for the office in a name such as "Gov. Pierce", if one person holds it at a time; otherwise null.</summary>
+    public static string? OfficeIn(string? name) =>
+        Title.Match(name ?? "").Groups["office"] is { Success: true } office ? office.Value.ToLowerInvariant() : null;
+
     /// <summary>Elected members and those who sit by office owe their seats to no appointer.</summary>
     public static bool Appoints(string name) => name.Length > 0 && !NoAppointment.IsMatch(name);
 
