@@ -26,7 +26,7 @@ internal sealed class StoreCommand(Terminal terminal)
         command.SetAction(parse =>
         {
             var store = Explain.Store(terminal.StoreFolder);
-            var before = store.Size;
+            var (before, meetingsBefore) = (store.Size, StoredMeeting.CountIn(store.Folder));
             if (parse.GetValue(clear))
             {
                 store.Clear();
@@ -43,18 +43,21 @@ internal sealed class StoreCommand(Terminal terminal)
                         ["bytes"] = bytes,
                         ["limit"] = store.Limit,
                         ["removed"] = before.Count - count,
+                        ["meetings"] = StoredMeeting.CountIn(store.Folder),
                     }
                 );
             else if (parse.GetValue(clear))
-                terminal.DataLine($"Removed {Told(before.Count, before.Bytes)} from {store.Folder}");
+                terminal.DataLine($"Removed {Told(before.Count, before.Bytes, meetingsBefore)} from {store.Folder}");
             else
                 terminal.DataLine(
-                    $"{Told(count, bytes)} in {store.Folder}\nThe limit is {store.Limit / Megabyte:0} MB; the runs not used for longest are deleted first. To delete all: apparat store --clear"
+                    $"{Told(count, bytes, meetingsBefore)} in {store.Folder}\nThe limit is {store.Limit / Megabyte:0} MB; the runs not used for longest are deleted first. To delete all: apparat store --clear"
                 );
             return ExitCode.Done;
         });
         return command;
     }
 
-    private static string Told(int count, long bytes) => $"{Writing.Count(count, "table")} of runs, {bytes / Megabyte:0.0} MB,";
+    private static string Told(int count, long bytes, int meetings) =>
+        $"{Writing.Count(count, "table")} of runs, {bytes / Megabyte:0.0} MB,"
+        + (meetings > 0 ? $" and the rules of {Writing.Count(meetings, "meeting")}" : "");
 }

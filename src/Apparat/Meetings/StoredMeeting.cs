@@ -16,6 +16,7 @@ namespace Apparat;
 internal sealed class StoredMeeting
 {
     private const string Extension = ".meeting";
+    private const int MostKept = 100;
 
     /// <summary>A type of each assembly that has a part in reading a document.</summary>
     private static readonly Type[] Readers =
@@ -30,6 +31,7 @@ internal sealed class StoredMeeting
         typeof(Scenario),
     ];
 
+    private readonly string _store;
     private readonly string[] _documents;
     private readonly MeetingKind _kind;
     private readonly string _file;
@@ -38,19 +40,17 @@ internal sealed class StoredMeeting
     /// <summary>Make it before the documents are opened, so that it can tell whether they change meanwhile.</summary>
     public StoredMeeting(string store, string[] documents, MeetingKind kind)
     {
-        (_documents, _kind) = (documents, kind);
-        _file = Path.Combine(store, DigestOf([$"{kind}", .. documents.Select(Path.GetFullPath)]) + Extension);
+        (_store, _documents, _kind) = (store, documents, kind);
+        _file = Path.Combine(FolderIn(store), DigestOf([$"{kind}", .. documents.Select(Path.GetFullPath)]) + Extension);
         _sourcesAtStart = DigestOfSources();
     }
 
     private string AnswersPath => AnswersFile.PathFor(_documents[0]);
 
+    public static int CountIn(string store) => FilesIn(store).Length;
+
     /// <summary>Removes every stored meeting; other files in the store stay.</summary>
-    public static void Clear(string store)
-    {
-        var files = Directory.Exists(store) ? Directory.GetFiles(store, $"*{Extension}") : [];
-        Array.ForEach(files, File.Delete);
-    }
+    public static void Clear(string store) => Prune(store, kept: 0);
 
     /// <summary>Null if none was stored, if it is damaged, or if anything that it came from has changed.</summary>
     public PreparedMeeting? Find()
@@ -65,6 +65,9 @@ internal sealed class StoredMeeting
     /// <summary>Stores the meeting of these documents as they were opened, if their files still say the same.</summary>
     public void Keep(ByLawDocument byLaws, CancellationToken cancel)
     {
+        // Pages that could not be read may be read next time, once another program is installed.
+        if (byLaws.Draft.Source.Document.Unread is not [])
+            return;
         if (_sourcesAtStart is null || TryRead(AnswersPath) is not { } answers || DigestOfSources() != _sourcesAtStart)
             return;
         try
@@ -72,27 +75,52 @@ internal sealed class StoredMeeting
             if (AnswersFile.Write(AnswersFile.Read(AnswersPath, answers)) != byLaws.Answers)
                 return;
             var json = JsonSerializer.Serialize(byLaws.PrepareMeeting(_kind, cancel), PreparedMeetingJson.Default.PreparedMeeting);
+            MakePrivateFolder(FolderIn(_store));
             WholeFile.Write(_file, stream => stream.Write(Encoding.UTF8.GetBytes($"{SealOf(answers, json)}\n{json}")), lasting: false);
+            Prune(_store, MostKept);
         }
-        catch (Exception e) when (e is IOException or AnswersException)
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException or AnswersException)
         {
             // Without an entry the next count is only slower.
         }
     }
 
+    private static string FolderIn(string store) => Path.Combine(store, "meetings");
+
+    private static FileInfo[] FilesIn(string store) =>
+        new DirectoryInfo(FolderIn(store)) is { Exists: true } folder ? folder.GetFiles($"*{Extension}") : [];
+
+    private static void Prune(string store, int kept)
+    {
+        foreach (var file in FilesIn(store).OrderByDescending(file => file.LastWriteTimeUtc).Skip(kept))
+            file.Delete();
+    }
+
+    // Entries quote clauses, which other users of the computer may have no right to read.
+    private static void MakePrivateFolder(string folder)
+    {
+        if (OperatingSystem.IsWindows())
+            Directory.CreateDirectory(folder);
+        else
+            Directory.CreateDirectory(folder, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
+    }
+
     // Ties an entry to what it came from, and shows any damage to it.
     private string SealOf(byte[] answers, string json) => DigestOf([Path.GetFileName(_file), _sourcesAtStart!, DigestOf(answers), json]);
 
-    // Of the program, the documents and their import. Null unless each document is a file that can be read twice.
+    // Of the program, the documents and their import. Null if a change to them could go unnoticed.
     private string? DigestOfSources()
     {
         var documents = Array.ConvertAll(_documents, TryRead);
         if (Array.Exists(documents, bytes => bytes is null))
             return null;
-        var import = ImportFolder.FindFor(_documents[0])?.Paths ?? [];
+        var import = ImportFolder.FindFor(_documents[0]);
+        // A scenario that was edited by hand may draw on any other file.
+        if (import?.IsEdited() == true)
+            return null;
         return DigestOf([
             .. Readers.Select(type => $"{type.Module.ModuleVersionId}"),
-            .. documents.Concat(import.Select(TryRead)).Select(bytes => DigestOf(bytes ?? [])),
+            .. documents.Concat(import?.Paths.Select(TryRead) ?? []).Select(bytes => DigestOf(bytes ?? [])),
         ]);
     }
 
@@ -101,9 +129,10 @@ internal sealed class StoredMeeting
     {
         try
         {
-            return file != AnswersFileStore.NoFile && !WholeFile.IsDevice(file) && new FileInfo(file) is { Exists: true, Length: > 0 }
-                ? ByLawDocument.ReadFile(file)
-                : null;
+            if (file == AnswersFileStore.NoFile || !File.Exists(file) || WholeFile.IsDevice(file))
+                return null;
+            var target = File.ResolveLinkTarget(Path.GetFullPath(file), returnFinalTarget: true) ?? new FileInfo(file);
+            return target is FileInfo { Exists: true, Length: > 0 } ? ByLawDocument.ReadFile(file) : null;
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {

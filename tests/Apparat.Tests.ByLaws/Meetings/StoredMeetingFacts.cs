@@ -9,7 +9,9 @@ public sealed class StoredMeetingFacts : AtTheConsole
 
     private string Document => Path("kites.md");
 
-    private string[] Entries => Directory.Exists(Path("store")) ? Directory.GetFiles(Path("store")) : [];
+    private string Folder => Path("store/meetings");
+
+    private string[] Entries => Directory.Exists(Folder) ? Directory.GetFiles(Folder) : [];
 
     private PreparedMeeting? Stored => new StoredMeeting(Path("store"), [Document], MeetingKind.Annual).Find();
 
@@ -100,14 +102,52 @@ public sealed class StoredMeetingFacts : AtTheConsole
     }
 
     [Fact]
-    public async Task Clearing_the_store_removes_it()
+    public async Task The_store_shows_it_and_clears_it()
     {
         await Confirm();
-        Assert.Single(Entries);
+        Assert.Equal(1, (int)(await Run("store", "--json")).Json["meetings"]!);
 
-        await Run("store", "--clear");
+        var cleared = await Run("store", "--clear");
 
+        Assert.Contains("the rules of 1 meeting", cleared.Out, StringComparison.Ordinal);
         Assert.Empty(Entries);
+    }
+
+    [Fact]
+    public async Task Other_users_cannot_read_its_quotations()
+    {
+        await Confirm();
+
+        if (OperatingSystem.IsWindows())
+            Assert.Skip("Windows has no such modes.");
+        else
+            Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute, File.GetUnixFileMode(Folder));
+    }
+
+    [Fact]
+    public async Task An_import_that_was_edited_by_hand_is_always_read()
+    {
+        await Confirm();
+        await Run("import", Document, "--out", Path("kites"), "--no-questions");
+        await File.AppendAllTextAsync(Path("kites/scenario.yaml"), "# Mine.\n", TestContext.Current.CancellationToken);
+
+        Assert.Equal(16, await VotesNeeded());
+        Assert.Null(Stored);
+    }
+
+    [Fact]
+    public void A_document_with_pages_that_were_not_read_is_not_stored()
+    {
+        var place = new StoredMeeting(Path("store"), [Write("kites.md", KiteClub.Text)], MeetingKind.Annual);
+        var whole = ByLawDocument.Open([Document]).Confirm("quorum=12@4").Save();
+        var source = whole.Draft.Source;
+        var inPart = source with { Document = source.Document with { Unread = [new("kites.md", [2], "Page 2 is a picture.")] } };
+
+        place.Keep(ByLawDocument.Of(inPart, whole.Draft.Choices, whole.Answers), TestContext.Current.CancellationToken);
+        Assert.Empty(Entries);
+
+        place.Keep(whole, TestContext.Current.CancellationToken);
+        Assert.Single(Entries);
     }
 
     [Fact]
