@@ -87,7 +87,7 @@ parts:
     says: >-
       Had his allies switched, he would have been outnumbered in {allies needed in Politburo} Politburo line-ups in
       {allies needed in Politburo: date}. Newcomers gained their vote after he became General Secretary.
-    source: "Sources: party documents and histories, named in each row. These are no ballots: a language model labelled the sides."
+    source: "Sources: party documents and histories, named in each row on the web page. These are not recorded votes: a language model labelled the sides, and no historian has checked them."
     if: [allies needed in Politburo > 50%, new members needed in Politburo against Bukharin = 100%]
   seats:
     heading: His opponents often lost their seats
