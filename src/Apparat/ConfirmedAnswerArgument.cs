@@ -104,6 +104,8 @@ internal sealed record ConfirmedAnswerArgument(string Id, string? Words = null, 
             ?? throw new ByLawException(
                 $"\"{words}\" is no answer for {Id}. Write {AnswerParser.FormOf(fact.Question)}{AnswerParser.OrInWords(fact.Question)}."
             );
+        if (Words is not null && given.Row is { } row)
+            TypedRuleChecker.EnsureAllHeeded(Words, row, byLaws.Draft.Page.Names);
         if (Clause is not null || given is { Value.IsSilent: true } or { Row.Sources: [_, ..] })
             return given;
         var offered =

@@ -86,6 +86,7 @@ internal sealed class MeetingOutput(Terminal terminal)
                 meeting.Decisions,
                 d => Json(d.Rule, ("quorum", d.Quorum is { } own ? Json(own) : null), ("needs", d.Needed))
             ),
+            ["settings"] = Terminal.List(meeting.Settings, rule => Json(rule)),
             ["count"] = Json(meeting.Count),
         };
 
@@ -158,6 +159,7 @@ internal sealed class MeetingOutput(Terminal terminal)
             if (quorum is not null)
                 Rule(quorum);
         }
+        Array.ForEach(meeting.Settings, rule => Rule(rule));
         if (decisions.Contains(true))
             Line($"No rule for this meeting: {string.Join(", ", decisions[true].Select(decision => decision.Rule.Id))}.", 2);
     }
@@ -167,6 +169,8 @@ internal sealed class MeetingOutput(Terminal terminal)
         Heading("The count", meeting.Count is null ? "add --for 18 --against 9, or --candidate Ada=17 for each" : "");
         Rule(decision.Rule, meeting.Count is null ? SayNeeded(decision.Needed) : "");
         Rule(decision.Quorum ?? meeting.Quorum);
+        // The rules of the count matter more than a deadline above it.
+        _unconfirmed = Array.Find([decision.Rule, decision.Quorum ?? meeting.Quorum], rule => !rule.IsConfirmed)?.Id ?? _unconfirmed;
         Result(meeting.Count);
         if (meeting.Count is { Minutes: [_, ..] minutes })
         {

@@ -70,11 +70,19 @@ internal sealed class DecisionList
             ? Rules.Page.Rulebook.On(Forum, "proxies") is { Ids: [SavedAnswer.No, ..] }
             : Rules.Page[MembersProxies] is { IsGiven: true, Answer.Value.Text: SavedAnswer.No };
 
+    /// <summary>The sentences on a tied vote: as a person has confirmed them, or else as they were read.</summary>
+    public IEnumerable<RuleSentence> OnTies => ConfirmedTie is { } tie ? tie.Sources : Rules.OnTies(Forum);
+
+    /// <summary>Whether a tied motion is lost, and nobody may break the tie.</summary>
+    public bool LosesTies => ConfirmedTie is { } tie ? tie.Row!.Value == TieSetting.Lost : Rules.LosesTies(Forum);
+
+    private MeetingRule? ConfirmedTie => this[MeetingRuleKind.Setting].FirstOrDefault(rule => rule.Id == TieSetting.Key);
+
     public IEnumerable<MeetingRule> this[MeetingRuleKind part] => _all.Where(rule => rule.Part == part);
 
     /// <summary>Whether an id names a rule of the whole meeting, so that no decision can have it.</summary>
     public static bool IsOfMeeting(string id) =>
-        id is NoticeId or RequestId or OrdinaryId || id.EndsWith(QuorumId, StringComparison.Ordinal);
+        id is NoticeId or RequestId or OrdinaryId || id.EndsWith(QuorumId, StringComparison.Ordinal) || MeetingSetting.Find(id) is not null;
 
     /// <summary>The id of the vote by which a body agrees to the decision of another.</summary>
     public static string ConsentTo(string id) => $"{id}-consent";
@@ -164,16 +172,16 @@ internal sealed class DecisionList
         var rule =
             Open(id, isName ? RuleRowTextFormat.Read(new(Forum, id), words ?? "")?.Part : null)
             ?? throw new ByLawException(
-                $"There is no rule \"{id}\". Use {Writing.List(_all.Select(known => known.Id), "or")}. A new one needs a name of letters and hyphens, and words such as {RuleRowTextFormat.Examples(MeetingRuleKind.Majority)}."
+                $"There is no rule \"{id}\". Use {Writing.List(_all.Select(known => known.Id), "or")}. A new one needs a name of letters and hyphens, and words such as {RuleRowTextFormat.Examples(id, MeetingRuleKind.Majority)}."
             );
-        var (listed, isChanged) = (rule, (words, clause) is not (null, null));
+        var (listed, isTyped, isChanged) = (rule, words is not null, (words, clause) is not (null, null));
         if (clause is not null)
         {
             rule = _search.PointTo(rule, clause);
             rule = rule.Sources.IsEmpty ? rule with { Sources = [clause[0]] } : rule;
         }
-        var example = $"Write it as in {RuleRowTextFormat.Examples(rule.Part)}, or \"{RuleRowTextFormat.None}\".";
-        if (Forum == Forum.Members && rule.Part != MeetingRuleKind.Deadline && words is not null && CountsTheBoard(words))
+        var example = $"Write it as in {RuleRowTextFormat.Examples(rule.Id, rule.Part)}, or \"{RuleRowTextFormat.None}\".";
+        if (Forum == Forum.Members && rule.Purpose is not null && words is not null && CountsTheBoard(words))
             throw new ByLawException(
                 $"Apparat cannot use \"{words}\" for {rule.Id}, since this meeting counts members and not {Rules.NameOf(Forum.Board)}. {example}"
             );
@@ -185,6 +193,10 @@ internal sealed class DecisionList
             ?? throw new ByLawException(
                 $"Apparat cannot use \"{words}\" for {rule.Id}. {example} Put any further condition at the end, as in \", provided two officers are present\"."
             );
+        if (row.Value is not null && rule.Sources.IsEmpty)
+            throw new ByLawException($"Which clause says so? Add its number or some of its words after @, as in {rule.Id}={words}@4.2");
+        if (isTyped)
+            TypedRuleChecker.EnsureAllHeeded(words, row, Rules.Page.Names);
         row = row with { Sources = [.. rule.Sources.Select(source => source.Passage)] };
         return row with { Key = KeyOf(listed, mayBeOwnFigure: isChanged && !IsStatedForAllMeetings(row, rule.Sources)) };
     }
@@ -295,6 +307,7 @@ internal sealed class DecisionList
     private MeetingRule? Open(string id, MeetingRuleKind? part) =>
         Find(id)
         ?? this[MeetingRuleKind.Majority].Select(QuorumOf).FirstOrDefault(rule => rule.Id == id)
+        ?? (MeetingSetting.Find(id) is { } setting ? new MeetingRule(setting.Id, setting.Title, MeetingRuleKind.Setting) : null)
         ?? (part is { } known ? new(id, Writing.Capital(id.Replace('-', ' ')), known) : null);
 
     private void ApplyAll(IEnumerable<RuleRow> rows)

@@ -89,6 +89,9 @@ public sealed record MeetingView(
     string OnTies
 )
 {
+    /// <summary>The other rules that a person has confirmed, such as that on ties.</summary>
+    public RuleView[] Settings { get; init; } = [];
+
     /// <summary>The signatures that force the meeting; null unless it is a special one, or some were counted.</summary>
     public RuleView? Request { get; init; }
 

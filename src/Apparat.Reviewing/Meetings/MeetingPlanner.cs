@@ -40,19 +40,25 @@ internal sealed class MeetingPlanner(ResolvedMeetingRules rules, MeetingForm for
             Array.ConvertAll(rules.Deadlines, _deadlines.Date),
             [.. _deadlines.Notes()],
             rules.Quorum.View,
-            isAnybodyCounted ? WithTheList(CountQuorum()) : null,
+            isAnybodyCounted ? Finish(CountQuorum()) : null,
             decisions,
-            HasVotes ? WithTheList(CountVote(decision)) : null,
+            HasVotes ? Finish(CountVote(decision)) : null,
             _counter.SayTie()
         )
         {
             Chosen = form is { Decision: null, Tally.Candidates: [] } ? null : decisions[Array.IndexOf(rules.Decisions, decision)],
+            Settings = Array.ConvertAll(rules.Settings, rule => rule.View),
             Request = form.Kind == MeetingKind.Special || form.Tally.Signed is not null ? rules.Request.View : null,
             Signatures = form.Tally.Signed is null ? null : _counter.CountSignatures(rules.Request.Usual),
         };
     }
 
-    private CountView WithTheList(CountView count) => count with { Notes = [.. count.Notes, .. form.OnTheList ?? []] };
+    private CountView Finish(CountView count)
+    {
+        foreach (var rule in rules.Settings)
+            count = MeetingSetting.Find(rule.View.Id)!.Apply(rule, form, count);
+        return count with { Notes = [.. count.Notes, .. form.OnTheList ?? []] };
+    }
 
     private CountView CountQuorum() => Check(_counter.CountQuorum(_exceptions.Settle(rules.Quorum)), rules.Quorum, _counter.CountQuorum);
 

@@ -12,6 +12,9 @@ internal enum MeetingRuleKind
     Quorum,
     Majority,
     Request,
+
+    /// <summary>That of a <see cref="MeetingSetting"/>.</summary>
+    Setting,
 }
 
 /// <summary>How long before a meeting something is due, at least and perhaps at most.</summary>
@@ -86,7 +89,7 @@ internal sealed record MeetingRule(string Id, string Title, MeetingRuleKind Part
             )
             : Figures.OfType<StatedLeadTime>();
 
-    /// <summary>What it counts people for; null for a deadline.</summary>
+    /// <summary>What it counts people for; null for a deadline or a setting.</summary>
     public CountPurpose? Purpose =>
         Part switch
         {
@@ -102,7 +105,7 @@ internal sealed record MeetingRule(string Id, string Title, MeetingRuleKind Part
     /// <summary>Whether it was given for the very matter of a question, and not only as a general rule.</summary>
     public bool IsGivenFor(Inquiry asked) => IsGiven && (Id == asked.Matter?.Name || Key?.Case == MeetingKind.Adjourned);
 
-    public bool HasFigure => !Readings.IsEmpty || !Times.IsEmpty;
+    public bool HasFigure => !Readings.IsEmpty || !Times.IsEmpty || Row?.Value is not null;
 
     /// <summary>" (clause 4)", or nothing.</summary>
     public string Cited => Sources.IsEmpty ? "" : $" ({Writing.List(Sources.Select(p => p.Passage.Citation).Distinct())})";

@@ -23,6 +23,7 @@ internal sealed class MeetingRulesResolver(DecisionList book)
             AsThresholdRule(book.Find(DecisionList.RequestId)!),
             AsThresholdRule(book.Quorum),
             [.. book[MeetingRuleKind.Majority].Select(AsDecision)],
+            [.. book[MeetingRuleKind.Setting].Where(rule => rule.HasFigure).Select(rule => new SettingRule(Show(rule), rule.Row!.Value!))],
             FindTies(),
             FindProxies(),
             _document.Service is var (sentence, delay) ? new(Excerpt.Of(sentence), delay) : null,
@@ -99,9 +100,9 @@ internal sealed class MeetingRulesResolver(DecisionList book)
 
     private TieRule FindTies() =>
         new(
-            _document.OnTies(book.Forum).Select(Excerpt.Of).FirstOrDefault(),
-            _document.LosesTies(book.Forum),
-            ExceptionsTo("tie", _document.Page.Rulebook.ExceptionsOn(book.Forum, "tie"), usual: null)
+            book.OnTies.Select(Excerpt.Of).FirstOrDefault(),
+            book.LosesTies,
+            ExceptionsTo(TieSetting.Key, _document.Page.Rulebook.ExceptionsOn(book.Forum, TieSetting.Key), usual: null)
         );
 
     private ProxyRule FindProxies() =>
@@ -143,7 +144,7 @@ internal sealed class MeetingRulesResolver(DecisionList book)
             [.. rule.Sources.Select(Excerpt.Of)],
             caution,
             rule.IsConfirmed,
-            RuleRowTextFormat.Examples(rule.Part)
+            RuleRowTextFormat.Examples(rule.Id, rule.Part)
         )
         {
             Status = rule.IsGiven ? PageWording.Of(rule.Certainty) : RuleView.NotConfirmed,

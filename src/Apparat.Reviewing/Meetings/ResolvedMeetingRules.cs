@@ -11,6 +11,7 @@ namespace Apparat.Reviewing.Meetings;
 /// <param name="Request">The signatures that force the meeting.</param>
 /// <param name="Quorum">The general quorum.</param>
 /// <param name="Decisions">Each kind of decision.</param>
+/// <param name="Settings">The other rules that a person has confirmed.</param>
 /// <param name="Ties">What holds if a vote is tied.</param>
 /// <param name="Proxies">What holds for proxies.</param>
 /// <param name="Delivery">When a notice counts as given; null if the document does not say.</param>
@@ -23,6 +24,7 @@ internal sealed record ResolvedMeetingRules(
     ThresholdRule Request,
     ThresholdRule Quorum,
     ResolvedDecision[] Decisions,
+    SettingRule[] Settings,
     TieRule Ties,
     ProxyRule Proxies,
     DeliveryRule? Delivery,
@@ -81,6 +83,11 @@ internal sealed record RuleException(
     CountVerdict? Outcome,
     RuleException[]? OfOtherWay
 );
+
+/// <summary>A confirmed <see cref="MeetingSetting"/>.</summary>
+/// <param name="View">The rule as it is shown.</param>
+/// <param name="Value">What <see cref="MeetingSetting.Read"/> gave.</param>
+internal sealed record SettingRule(RuleView View, string Value);
 
 /// <summary>What holds if a vote is tied.</summary>
 /// <param name="Clause">The sentence on ties, if there is one.</param>

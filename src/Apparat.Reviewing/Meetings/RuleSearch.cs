@@ -41,6 +41,8 @@ internal sealed class RuleSearch(RuleIndex rules, Forum forum, Subject? occasion
     /// <summary>A rule with the figures of other sentences.</summary>
     public MeetingRule PointTo(MeetingRule rule, List<RuleSentence> sentences)
     {
+        if (rule.Part == MeetingRuleKind.Setting)
+            return rule with { Sources = [.. sentences] };
         if (rule.Purpose is not { } purpose)
             return Fill(rule, [.. rules.Periods.Where(period => sentences.Contains(period.Source))]);
 

@@ -24,6 +24,8 @@ internal sealed class UncitedFigureChecker(DecisionList list, RuleSearch search)
     /// <summary>The other sentences that a rule most likely comes from.</summary>
     public IEnumerable<RuleSentence> OfferFor(MeetingRule rule)
     {
+        if (rule.Part == MeetingRuleKind.Setting)
+            return [];
         IEnumerable<StatedFigure> figures = rule.Purpose is null
             ? _rules.Periods
             : _rules.Requirements.Where(figure => figure.Purpose == rule.Purpose);

@@ -35,6 +35,9 @@ internal sealed record RuleRow(RuleKey Key, MeetingRuleKind Part)
     /// <summary>The same for a deadline.</summary>
     public ImmutableArray<LeadTime> Times { get; init; } = [];
 
+    /// <summary>The value of a <see cref="MeetingSetting"/>; null for any other row.</summary>
+    public string? Value { get; init; }
+
     public ImmutableArray<Passage> Sources { get; init; } = [];
 
     /// <summary>Who gave it: a person or a language model.</summary>
@@ -67,11 +70,11 @@ internal sealed record RuleRow(RuleKey Key, MeetingRuleKind Part)
     /// <summary>What speaks against a model's row; mostly empty.</summary>
     public string Caution { get; init; } = "";
 
-    public bool HasFigure => !Readings.IsEmpty || !Times.IsEmpty;
+    public bool HasFigure => !Readings.IsEmpty || !Times.IsEmpty || Value is not null;
 
     /// <summary>As it is shown, typed and saved.</summary>
     public string Words =>
-        HasFigure ? RuleRowTextFormat.Join(RuleRowTextFormat.Of(Readings, Times, Key.Body), Proviso) : RuleRowTextFormat.None;
+        Value ?? (HasFigure ? RuleRowTextFormat.Join(RuleRowTextFormat.Of(Readings, Times, Key.Body), Proviso) : RuleRowTextFormat.None);
 
     /// <summary>The row as a line of the page; null if the page does not ask for it.</summary>
     public PageAnswer? AsAnswer =>

@@ -17,7 +17,7 @@ internal static partial class RuleRowTextFormat
     private const string Reject = " vote against";
     private const int LongestPeriod = 1000;
 
-    // Words that narrow a figure or turn it round. No count has room for them, and a rule is never confirmed in part.
+    // Words that narrow a figure or turn it round. No count has room for them.
     private static readonly string[] Conditions =
     [
         .. "against dissent oppose opposition object unless except if including excluding whom which disinterested independent calling petitioner signatory"
@@ -43,11 +43,14 @@ internal static partial class RuleRowTextFormat
     public static string Join(string[] readings, string? proviso) =>
         string.Join(Or, readings) + (proviso is [_, ..] ? $", provided {proviso}" : "");
 
+    public static string WithoutProviso(string words) => Provided.Replace(words, "");
+
     /// <summary>The rule that a motion passes unless so many are against it.</summary>
     public static string AsRejection(string count) => $"{Unless}{count}{Reject}";
 
     /// <summary>Each of its readings.</summary>
-    public static string[] Of(MeetingRule rule, Forum forum) => Of(rule.Readings, rule.Times, forum);
+    public static string[] Of(MeetingRule rule, Forum forum) =>
+        rule.Row?.Value is { } value ? [value] : Of(rule.Readings, rule.Times, forum);
 
     public static string[] Of(IEnumerable<CountReading> readings, IEnumerable<LeadTime> times, Forum forum) =>
         [.. readings.Select(reading => Of(reading, forum)).Concat(times.Select(time => time.InWords)).Distinct()];
@@ -59,9 +62,10 @@ internal static partial class RuleRowTextFormat
         : string.Join(" and ", reading.Tests.Select(test => Of(test, forum, reading.IsOpenOnProxies)));
 
     /// <summary>What to type, for a message.</summary>
-    public static string Examples(MeetingRuleKind part) =>
+    public static string Examples(string id, MeetingRuleKind part) =>
         part switch
         {
+            MeetingRuleKind.Setting => MeetingSetting.Find(id)!.Examples,
             MeetingRuleKind.Deadline => "\"21 days\", \"14 clear days\", \"5 working days\" or \"10 days and at most 60 days\"",
             MeetingRuleKind.Request => "\"20 members\" or \"10% of the members\"",
             MeetingRuleKind.Quorum =>
@@ -75,6 +79,8 @@ internal static partial class RuleRowTextFormat
     /// <summary>The same where it is known what the rule sets.</summary>
     public static RuleRow? Read(RuleKey key, MeetingRuleKind part, string words)
     {
+        if (part == MeetingRuleKind.Setting && !IsNone(words))
+            return MeetingSetting.Find(key.Id)!.Read(words) is { } value ? new(key, part) { Value = value } : null;
         if (part is MeetingRuleKind.Quorum or MeetingRuleKind.Majority && Provided.Match(words) is { Success: true } provided)
             return Read(key, part, words[..provided.Index]) is { HasFigure: true } row
                 ? row with
@@ -92,7 +98,7 @@ internal static partial class RuleRowTextFormat
             : new(key, part) { Times = [.. times.OfType<LeadTime>()], Readings = [.. readings.OfType<CountReading>()] };
     }
 
-    public static string Examples(RuleKey key) => Examples(PartOf(key.Id, ""));
+    public static string Examples(RuleKey key) => Examples(key.Id, PartOf(key.Id, ""));
 
     // Under an id of the user's own, the words decide.
     private static MeetingRuleKind PartOf(string id, string words) =>
@@ -100,6 +106,7 @@ internal static partial class RuleRowTextFormat
         {
             DecisionList.RequestId => MeetingRuleKind.Request,
             DecisionList.NoticeId => MeetingRuleKind.Deadline,
+            _ when MeetingSetting.Find(id) is { } setting && (IsNone(words) || setting.Read(words) is not null) => MeetingRuleKind.Setting,
             _ when id.EndsWith(DecisionList.QuorumId, StringComparison.Ordinal) => MeetingRuleKind.Quorum,
             _ when id == DecisionList.OrdinaryId || RuleSearch.CommonMatters.Contains(Subject.Find(id)) => MeetingRuleKind.Majority,
             _ => IsNone(words) || IsPeriod(ParsedText.Of(words).Tokens) ? MeetingRuleKind.Deadline : MeetingRuleKind.Majority,

@@ -66,6 +66,32 @@ public sealed class ConfirmingFacts : AtTheConsole
         Assert.Matches(@"(?s)\(clause 5\) \[not confirmed\].*\(clause 6\)\]", await File.ReadAllTextAsync(Path("n.txt")));
     }
 
+    [Fact]
+    public void The_notice_says_when_another_deadline_needs_it_sooner()
+    {
+        MeetingForm form = new(MeetingKind.Annual, new(), [], new(2027, 4, 20));
+        var byLaws = Open(Notice, Amending);
+
+        Assert.DoesNotContain("earliest", MeetingNoticeWriter.Write(byLaws.Meeting(form), form), StringComparison.Ordinal);
+        Assert.EndsWith(
+            "send it by 20 March 2027]\n",
+            MeetingNoticeWriter.Write(byLaws.Confirm("amendments=30 days@6", MeetingKind.Annual).Meeting(form), form),
+            StringComparison.Ordinal
+        );
+    }
+
+    [Fact]
+    public async Task The_hint_after_a_count_names_a_rule_of_that_count()
+    {
+        var said = await Run([
+            "meeting",
+            Write("r.md", Rowers.Text(Quorum, Notice, Amending)),
+            .. "--on 2027-04-20 --decision amend --for 19 --against 1".Split(' '),
+        ]);
+
+        Assert.Contains("If a rule is right, add --confirm amend.", said.Out, StringComparison.Ordinal);
+    }
+
     [Theory]
     [InlineData("19:30", "DTSTART:20270420T193000")]
     [InlineData("7.30 p.m.", "DTSTART:20270420T193000")]

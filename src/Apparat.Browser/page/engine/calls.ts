@@ -385,6 +385,7 @@ export interface MeetingView {
   decisions: DecisionView[];
   count?: CountView;
   onTies: string;
+  settings: RuleView[];
   request?: RuleView;
   signatures?: CountView;
   chosen?: DecisionView;

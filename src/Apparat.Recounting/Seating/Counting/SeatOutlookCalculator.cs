@@ -48,7 +48,8 @@ internal sealed class SeatOutlookCalculator
             SeatRemedyKind.Cap => Walk(Due(), mostHeld: _ownSeats + number),
             SeatRemedyKind.Election => Walk(Due(), mostHeld: _ownSeats),
             SeatRemedyKind.Longer => Walk(Due(extraYears: number)),
-            _ => Walk(Staggered(Due(), perYear: number)),
+            SeatRemedyKind.Staggered => Walk(Staggered(Due(), perYear: number)),
+            _ => throw new ArgumentOutOfRangeException(nameof(kind)),
         };
 
     private static List<DueSeat> Staggered(IEnumerable<DueSeat> due, int perYear)

@@ -56,7 +56,8 @@ internal static class OutlookWording
             SeatRemedyKind.Cap => $"{outlook.By} appoints at most {remedy.Number}{(outlook.HasOwnSeat ? " of the others" : "")}",
             SeatRemedyKind.Election => "Each seat is elected as its term ends",
             SeatRemedyKind.Longer => $"Running terms last {Writing.Count(remedy.Number, "year")} longer",
-            _ => $"Terms are staggered to {Writing.Count(remedy.Number, "seat")} a year",
+            SeatRemedyKind.Staggered => $"Terms are staggered to {Writing.Count(remedy.Number, "seat")} a year",
+            _ => throw new ArgumentOutOfRangeException(nameof(remedy)),
         };
 
     public static string Result(SeatCourse course, SeatAnswer answer) =>

@@ -39,10 +39,10 @@ internal sealed class VoteValidity
             || _asked[Counted.For] is not { } votes
             || votes != _asked[Counted.Against]
             || _asked.OnCounting.Contains(MeetingPhrase.CastAgainst)
-            || _rules.LosesTies(_asked.Forum)
+            || _rules.Decisions(_asked).LosesTies
             || _rules
-                .OnTies(_asked.Forum)
-                .FirstOrDefault(p => !PhraseList.Permissions.NamesIn(p.Stems).Contains(PermissionPhrase.ForbidsCasting))
+                .Decisions(_asked)
+                .OnTies.FirstOrDefault(p => !PhraseList.Permissions.NamesIn(p.Stems).Contains(PermissionPhrase.ForbidsCasting))
                 is not { } tie
         )
             return answer;

@@ -69,14 +69,15 @@ internal sealed class RuleIndex
 
     /// <summary>The sentences on a tied vote that are not plainly about the other body.</summary>
     public IEnumerable<RuleSentence> OnTies(Forum forum) =>
-        Page.Rulebook.On(forum, "tie") is { } read
+        Page.Rulebook.On(forum, TieSetting.Key) is { } read
             ? Of(read.Sources)
             : All.Where(p =>
                 p.Subjects.Contains(Subject.Tie) && (forum == Forum.Unknown || p.ForumScore * (forum == Forum.Board ? -1 : 1) >= 0)
             );
 
     /// <summary>Whether the document says that a tied motion is lost, and lets nobody break the tie.</summary>
-    public bool LosesTies(Forum forum) => Page.Rulebook.On(forum, "tie") is { } read ? read.Ids is ["fails"] : SaysTiesAreLost(forum);
+    public bool LosesTies(Forum forum) =>
+        Page.Rulebook.On(forum, TieSetting.Key) is { } read ? read.Ids is ["fails"] : SaysTiesAreLost(forum);
 
     private bool SaysTiesAreLost(Forum forum) =>
         OnTies(forum).Where(p => !p.Subjects.Contains(Subject.Elect)).ToList() is [_, ..] clauses

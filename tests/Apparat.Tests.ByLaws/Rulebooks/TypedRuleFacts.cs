@@ -1,0 +1,35 @@
+namespace Apparat.Tests;
+
+/// <summary>A typed rule is taken whole, or refused.</summary>
+public sealed class TypedRuleFacts
+{
+    [Theory]
+    [InlineData("amend=two thirds of the votes cast in person@8", "in person")]
+    [InlineData("amend=two thirds of the votes cast by secret ballot@8", "secret")]
+    [InlineData("amend=two thirds of those present at consecutive meetings@8", "consecutive")]
+    [InlineData("amend=two thirds of those present in each class@8", "each")]
+    [InlineData("amend=two thirds of those present with the consent of the Committee@8", "consent")]
+    [InlineData("members_amend=two thirds of those present by secret ballot@8", "secret")]
+    [InlineData("quorum=12 members and the President@4", "President")]
+    [InlineData("quorum=12 members throughout the meeting@4", "throughout")]
+    [InlineData("notice=14 days by registered post@6", "by")]
+    public void Words_that_no_count_would_heed_are_refused(string typed, string word) =>
+        Assert.Contains(
+            $"\"{word}\"",
+            Assert.Throws<ByLawException>(() => KiteClub.Unread.Confirm(typed)).Message,
+            StringComparison.Ordinal
+        );
+
+    [Theory]
+    [InlineData("amend=a two-thirds vote of the members present and voting@8", "two thirds of the votes cast")]
+    [InlineData("amend=two thirds of the parishioners present@8", "two thirds of those present")]
+    [InlineData("amend=at least 75% of all members in good standing@8", "of all members")]
+    [InlineData("amend=two thirds of those present in person@8", "two thirds of those present in person")]
+    [InlineData("amend=two thirds of those present in person or by proxy@8", "two thirds of those present")]
+    [InlineData("amend=two thirds of the votes cast, provided the ballot is secret@8", "provided the ballot is secret")]
+    [InlineData("board quorum=a majority of the Committee members in office@12", "a majority of those in office")]
+    [InlineData("quorum=not less than twelve (12) members entitled to vote@4", "12 members")]
+    [InlineData("notice=at least 14 clear days' written notice before the meeting@6", "at least 14 clear days")]
+    public void Everyday_words_for_the_same_figure_are_taken(string typed, string saved) =>
+        Assert.Contains(saved, KiteClub.Unread.Confirm(typed).Answers, StringComparison.Ordinal);
+}
