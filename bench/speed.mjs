@@ -1,5 +1,6 @@
 // Prints docs/speed.md for the tool as a release installs it and as a clone does. Leave the computer alone meanwhile.
-// Usage: node bench/speed.mjs FROM-RELEASE FROM-CLONE [EARLIER]. With an earlier version, the ratios to it go to standard error.
+// Usage: node bench/speed.mjs FROM-RELEASE FROM-CLONE [EARLIER].
+// With an earlier version, installed from a clone, the ratios to it go to standard error.
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { cpus, tmpdir } from "node:os";
@@ -17,6 +18,7 @@ const ballots = (vote) =>
 const inputs = {
   "rules.md": twentyPages(),
   "door.csv": `name,present\n${lines(10_000, (i) => `Owner ${i},${i % 2 ? "yes" : "no"}`)}`,
+  "board.csv": `Name,Appointed by,Term ends\n${lines(5_000, (i) => `Member ${i},Chair ${i % 3},${2030 + (i % 9)}-06-30`)}`,
   "essay.txt": lines(100, (i) => `Stalin used his office to place ${i + 2} allies before he defeated Trotsky in 1927.\n`),
   "million.csv": `Motion,Date,Councillor,Party,Vote\n${lines(10_000, (vote) => ballots(vote).trimEnd())}`,
 };
@@ -24,46 +26,52 @@ for (const [name, text] of Object.entries(inputs)) writeFileSync(join(cwd, name)
 
 const flagship = "history/bolshevik-party";
 const jobs = [
-  { command: "lint rules.md --fail-on never", times: 7, isCompared: true },
+  { command: "lint rules.md --fail-on never" },
   { command: "rules rules.md" },
   { command: 'ask rules.md "How do we amend?"' },
   { command: "import rules.md --out out --no-questions" },
   { command: "meeting rules.md --list door.csv" },
+  {
+    command: "meeting rules.md --members 60 --present 30 --decision amend --for 18 --against 6",
+    after: 'meeting rules.md --confirm quorum --confirm "amend=two thirds of those present"',
+  },
+  { command: "seats board.csv", isNew: true },
   { command: `explain ${flagship}` },
   { command: `tell ${flagship}` },
   { command: `claims ${flagship} --essay essay.txt` },
   { command: "recount votes/high-court-of-australia" },
-  { command: 'recount million.csv --by "Party 1"' },
-  { command: `run ${flagship} --runs 10000 --threads 1 --no-files`, times: 1, isCompared: true },
-  { command: "run known-answers/moran-board --runs 30000 --threads 1 --no-files", times: 1, isCompared: true },
+  { command: 'recount million.csv --by "Party 1"', times: 3 },
+  { command: `run ${flagship} --runs 1000 --threads 1 --no-files`, times: 3 },
+  { command: "run known-answers/moran-board --runs 10000 --threads 1 --no-files", times: 3 },
 ];
 
-function seconds(program, command) {
-  for (const made of ["store", "out"]) rmSync(join(cwd, made), { recursive: true, force: true });
+function seconds(program, { command, after }) {
+  for (const made of ["store", "out", "rules.answers.yaml"]) rmSync(join(cwd, made), { recursive: true, force: true });
+  const run = (words) => execFileSync("sh", ["-c", `APPARAT_STORE=store "$0" ${words} `, program], { cwd, stdio: "pipe" });
+  if (after) run(after);
   const start = performance.now();
-
-  execFileSync("sh", ["-c", `APPARAT_STORE=store "$0" ${command} `, program], { cwd, stdio: "pipe" });
+  run(command);
   return (performance.now() - start) / 1000;
 }
 
 // The programs take turns, since a shared computer changes its pace.
-function row({ command, times = 3, isCompared }) {
-  const timed = programs.slice(0, isCompared ? 3 : 2);
-  const rounds = Array.from({ length: times }, () => timed.map((program) => seconds(program, command)));
+function row(job) {
+  const { command, after, times = 7, isNew } = job;
+  const timed = programs.slice(0, isNew ? 2 : 3);
+  const rounds = Array.from({ length: times }, () => timed.map((program) => seconds(program, job)));
   const [release, clone, earlier] = timed.map((_, p) => rounds.map((round) => round[p]).sort((a, b) => a - b)[times >> 1]);
-  if (earlier)
-    console.error(`${command}: ${(release / earlier).toFixed(2)} and ${(clone / earlier).toFixed(2)} of ${earlier.toFixed(1)} s`);
-  return `| \`${command}\` | ${release.toFixed(1)} | ${clone.toFixed(1)} |`;
+  if (earlier) console.error(`${command}: ${(clone / earlier).toFixed(2)} of ${earlier.toFixed(1)} s`);
+  return `| \`${command}\`${after ? ", with saved rules" : ""} | ${release.toFixed(1)} | ${clone.toFixed(1)} |`;
 }
 
 console.log(`# Speed
 
-Seconds by the clock, for the tool [installed](install.md) in two ways. Each is a median, but the two long simulations ran once. The computer had ${cpus().length} threads of this processor: ${cpus()[0].model}.
+Seconds by the clock, for the tool [installed](install.md) in two ways. Each is a median. The computer had ${cpus().length} threads of this processor: ${cpus()[0].model}.
 
 | command | from a release | from a clone |
 | --- | ---: | ---: |
 ${jobs.map(row).join("\n")}
 
-The inputs are made up: by-laws of 20 pages, a list of 10,000 members, an essay of 1,500 words, and a million ballots. [The site, clusters and the limits](development/performance.md) have their own page. This one is written by:
+The inputs are made up: by-laws of 20 pages, lists of 10,000 members and of 5,000 seats, an essay of 1,500 words, and a million ballots. [The site, clusters and the limits](development/performance.md) have their own page. This one is written by:
 
     node bench/speed.mjs out/from-release/apparat out/from-clone/apparat >docs/speed.md`);
