@@ -16,7 +16,7 @@ internal sealed class SensitivityCommand(Terminal terminal)
         var result = SharedOptions.Text(
             "--result",
             "NAME",
-            "What to explain: an outcome or measure such as wins(Ada), or a column. By default the main outcome, or a table's last column."
+            "What to explain: an outcome or measure such as wins(Ada), or a column. By default the main outcome, or a table's column called result, or else its last."
         );
         var inputs = SharedOptions.Text("--inputs", "A,B,C", "Study only these inputs or columns.");
         var command = new Command(

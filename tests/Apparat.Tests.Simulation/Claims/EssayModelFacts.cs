@@ -78,6 +78,18 @@ public sealed class EssayModelFacts : AtTheConsole
     }
 
     [Fact]
+    public async Task A_folder_names_a_page_that_it_saves_beside_an_earlier_one()
+    {
+        var folder = Class("anna");
+        await Run("claims", folder);
+        Write("class/anna.txt", $"{SampleEssay.Text}\nThis is the second draft.");
+
+        var said = await Run("claims", folder);
+
+        Assert.Contains("Its page is anna.txt-2.html", said.Error, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task A_folder_stops_when_the_same_call_fails_twice()
     {
         using var model = Serve(_ => StandInReply.Error(401, "No key"));
