@@ -105,7 +105,7 @@ internal sealed record ConfirmedAnswerArgument(string Id, string? Words = null, 
                 $"\"{words}\" is no answer for {Id}. Write {AnswerParser.FormOf(fact.Question)}{AnswerParser.OrInWords(fact.Question)}."
             );
         if (Words is not null && given.Row is { } row)
-            TypedRuleChecker.EnsureAllHeeded(Words, row, byLaws.Draft.Page.Names);
+            new TypedRuleChecker(row, byLaws.Draft.Page).EnsureItHas(Words);
         if (Clause is not null || given is { Value.IsSilent: true } or { Row.Sources: [_, ..] })
             return given;
         var offered =

@@ -71,7 +71,8 @@ internal sealed class DecisionList
             : Rules.Page[MembersProxies] is { IsGiven: true, Answer.Value.Text: SavedAnswer.No };
 
     /// <summary>The sentences on a tied vote: as a person has confirmed them, or else as they were read.</summary>
-    public IEnumerable<RuleSentence> OnTies => ConfirmedTie is { } tie ? tie.Sources : Rules.OnTies(Forum);
+    public IEnumerable<RuleSentence> OnTies =>
+        ConfirmedTie is { } tie ? tie.Sources.OrderBy(sentence => !sentence.Subjects.Contains(Subject.Tie)) : Rules.OnTies(Forum);
 
     /// <summary>Whether a tied motion is lost, and nobody may break the tie.</summary>
     public bool LosesTies => ConfirmedTie is { } tie ? tie.Row!.Value == TieSetting.Lost : Rules.LosesTies(Forum);
@@ -191,12 +192,12 @@ internal sealed class DecisionList
         var row =
             RuleRowTextFormat.Read(new(Forum, rule.Id), rule.Part, words)
             ?? throw new ByLawException(
-                $"Apparat cannot use \"{words}\" for {rule.Id}. {example} Put any further condition at the end, as in \", provided two officers are present\"."
+                $"Apparat cannot use \"{words}\" for {rule.Id}. {example}{RuleRowTextFormat.HintOnProviso(rule.Part)}"
             );
         if (row.Value is not null && rule.Sources.IsEmpty)
             throw new ByLawException($"Which clause says so? Add its number or some of its words after @, as in {rule.Id}={words}@4.2");
         if (isTyped)
-            TypedRuleChecker.EnsureAllHeeded(words, row, Rules.Page.Names);
+            new TypedRuleChecker(row, Rules.Page).EnsureItHas(words);
         row = row with { Sources = [.. rule.Sources.Select(source => source.Passage)] };
         return row with { Key = KeyOf(listed, mayBeOwnFigure: isChanged && !IsStatedForAllMeetings(row, rule.Sources)) };
     }

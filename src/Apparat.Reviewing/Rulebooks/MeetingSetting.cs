@@ -21,7 +21,7 @@ internal abstract partial class MeetingSetting
     /// <summary>"On a tie".</summary>
     public abstract string Title { get; }
 
-    /// <summary>What to type, for a message.</summary>
+    /// <summary>Values to type, each in double quotes, to follow "Write it as in". A test tries each.</summary>
     public abstract string Examples { get; }
 
     public static MeetingSetting? Find(string id) =>
@@ -30,6 +30,6 @@ internal abstract partial class MeetingSetting
     /// <summary>The value as it is shown and saved, which must read as itself; null if the typed words are no such rule.</summary>
     public abstract string? Read(string typed);
 
-    /// <summary>A count at the door or of a vote, as it stands under this rule.</summary>
+    /// <summary>A count at the door or of a vote, as it stands under this rule. A count shows the rule only if this adds a note.</summary>
     public abstract CountView Apply(SettingRule rule, MeetingForm form, CountView count);
 }

@@ -43,6 +43,15 @@ internal static partial class RuleRowTextFormat
     public static string Join(string[] readings, string? proviso) =>
         string.Join(Or, readings) + (proviso is [_, ..] ? $", provided {proviso}" : "");
 
+    /// <summary>How to add a condition, for the end of a message; empty where a rule can have none.</summary>
+    public static string HintOnProviso(MeetingRuleKind part) =>
+        part is MeetingRuleKind.Quorum or MeetingRuleKind.Majority
+            ? " Put any further condition at the end, as in \", provided two officers are present\"."
+            : "";
+
+    public static bool LeavesOutProxies(string[] stems) =>
+        Has(stems, "proxy") ? Has(stems, "excluding", "not", "no", "without") : Has(stems, "person", "personally");
+
     public static string WithoutProviso(string words) => Provided.Replace(words, "");
 
     /// <summary>The rule that a motion passes unless so many are against it.</summary>
@@ -111,6 +120,8 @@ internal static partial class RuleRowTextFormat
             _ when id == DecisionList.OrdinaryId || RuleSearch.CommonMatters.Contains(Subject.Find(id)) => MeetingRuleKind.Majority,
             _ => IsNone(words) || IsPeriod(ParsedText.Of(words).Tokens) ? MeetingRuleKind.Deadline : MeetingRuleKind.Majority,
         };
+
+    private static bool Has(string[] stems, params string[] any) => any.Select(StemTokenizer.Stem).Any(stems.Contains);
 
     private static bool IsNone(string words) => words.Trim().Equals(None, StringComparison.OrdinalIgnoreCase);
 
@@ -192,14 +203,14 @@ internal static partial class RuleRowTextFormat
             ? null
             : new([.. tests.OfType<CountTest>()])
             {
-                IsOpenOnProxies = part == MeetingRuleKind.Quorum && !stems.Any(stem => stem is "person" or "proxy"),
+                IsOpenOnProxies = part == MeetingRuleKind.Quorum && !Has(stems, "person", "personally", "proxy"),
             };
     }
 
     private static CountTest? ReadTest(string words, MeetingRuleKind part)
     {
         var (tokens, stems) = (ParsedText.Of(words).Tokens, ParsedText.Of(words).Stems);
-        bool Has(params string[] any) => any.Select(StemTokenizer.Stem).Any(stems.Contains);
+        bool Has(params string[] any) => RuleRowTextFormat.Has(stems, any);
         if (
             part == MeetingRuleKind.Majority
             && tokens is [{ Symbol: "atmost" }, { Symbol: Token.Number } most, ..]
@@ -241,7 +252,7 @@ internal static partial class RuleRowTextFormat
             || (count.Amount.IsShare && count.Amount.Number > count.Amount.OutOf)
         )
             return null;
-        var present = (Has("proxy") ? Has("excluding", "not", "no") : Has("person")) ? MeetingNumber.InPerson : MeetingNumber.Present;
+        var present = LeavesOutProxies(stems) ? MeetingNumber.InPerson : MeetingNumber.Present;
         var all = Has("seat") ? MeetingNumber.Seats : MeetingNumber.Members;
         if (part == MeetingRuleKind.Request)
             return CountTest.From(count, MeetingNumber.Signed, count.Base == MajorityBase.Present ? present : all);

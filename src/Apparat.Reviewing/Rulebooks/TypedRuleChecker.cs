@@ -1,77 +1,82 @@
+using Apparat.Reviewing.Asking;
 using Apparat.Reviewing.Meetings;
+using Apparat.Reviewing.Page;
 
 namespace Apparat.Reviewing.Rulebooks;
 
-/// <summary>Finds the words of a typed rule that no count would heed, so that a rule is never confirmed in part.</summary>
-internal static class TypedRuleChecker
+/// <summary>Holds a typed rule against the row that was read from it, so that a rule is never confirmed in part.</summary>
+internal sealed class TypedRuleChecker(RuleRow row, RulesPage page)
 {
-    private const string Linking =
-        "a an the of and or nor but is are be must shall it than not no at least most more less fewer minimum maximum";
+    private const string Everywhere =
+        "a an the of and or nor but is are be must shall it than not no at least less fewer minimum to in "
+        + "written meeting annual general agm";
 
-    private const string OfPeriods = "notice written advance ahead before prior to meeting between within calendar earlier later in";
+    private const string InPeriods = "notice advance ahead before prior between calendar later date day";
 
-    private const string OfFigures =
-        "whichever greater lesser larger smaller higher lower plus minus one rounded up down simple absolute half majority any anyone whoever";
+    private const string InCeilings = "most more maximum within earlier";
 
-    private const string OfVotes =
-        "vote votes voting voted cast valid validly ballots affirmative in favour favor for against passes adopted carried unless "
-        + "dissenting object objects reject rejects to abstention abstentions abstaining excluding including counting counted with without "
-        + "signature signatures sign signed by from highest number plurality wins";
+    private const string InCounts =
+        "most more maximum whichever greater lesser larger smaller higher lower plus minus one rounded up down simple absolute "
+        + "half majority any anyone whoever vote voting voted cast valid validly ballots affirmative favour favor for against "
+        + "passes adopted carried unless dissenting object reject abstention abstaining excluding including counting with without "
+        + "signature sign request by from highest number plurality wins all those who other entire whole total full fully current "
+        + "member membership people person personally present attending represented proxy seats office serving sitting then vacancy "
+        + "eligible entitled good standing paid paid-up financial owner unit lot shareholder shares delegate "
+        + "constitute form quorum motion rules by-laws";
 
-    private const string OfPeople =
-        "all those who other others entire whole total full member members membership people persons present attending attend represented "
-        + "person proxy proxies seats office serving sitting then vacancy vacancies eligible entitled good standing "
-        + "director directors trustee trustees board committee council owner owners unit units lot lots shareholder shareholders shares "
-        + "delegate delegates quorum meeting general motion rules by-laws";
+    private const string OfTheBoard = "board committee council director trustee";
 
-    private static readonly HashSet<string> InDeadlines = StemsOf(Linking, OfPeriods);
-    private static readonly HashSet<string> InCounts = StemsOf(Linking, OfFigures, OfVotes, OfPeople);
+    private bool IsDeadline => row.Part == MeetingRuleKind.Deadline;
 
-    /// <summary>Refuses a rule with such words.</summary>
-    /// <param name="typed">The rule.</param>
-    /// <param name="row">What was read from it.</param>
-    /// <param name="names">What the document calls its board and its members.</param>
-    /// <exception cref="ByLawException">The row would leave some of the words out.</exception>
-    public static void EnsureAllHeeded(string typed, RuleRow row, RoleNames names)
+    // A meeting of the members counts no board, but it may vote on one.
+    private bool MayNameTheBoard => row.Key.Body == Forum.Board || !page.HasMembers || row.Key.Id is "elect" or "remove";
+
+    /// <exception cref="ByLawException">The row leaves some of the words out.</exception>
+    public void EnsureItHas(string typed)
     {
-        if (
-            row is not { HasFigure: true, Value: null }
-            || FindUnheeded(RuleRowTextFormat.WithoutProviso(typed), row, names) is not { } word
-        )
+        if (row is not { HasFigure: true, Value: null })
             return;
-        var repair = row.Part is MeetingRuleKind.Quorum or MeetingRuleKind.Majority
-            ? " If it is a condition, add it at the end, as in \", provided the vote is secret\"."
-            : "";
+        var (words, read) = (RuleRowTextFormat.WithoutProviso(typed), RuleRowTextFormat.WithoutProviso(row.Words));
+        if ((FindLostFigure(words, read) ?? FindLostBanOnProxies(words) ?? FindUnknownWords(words, read)) is not { } lost)
+            return;
         throw new ByLawException(
-            $"Apparat cannot count by \"{word}\". Without that, the rule is \"{(row with { Proviso = "" }).Words}\": type this if it is right.{repair}"
+            $"Apparat cannot count by \"{lost}\". It would save only \"{read}\"; type that if it is right.{RuleRowTextFormat.HintOnProviso(row.Part)}"
         );
     }
 
-    private static string? FindUnheeded(string typed, RuleRow row, RoleNames names)
-    {
-        if (
-            row.Part == MeetingRuleKind.Majority
-            && SaysInPerson(typed)
-            && !row.Readings.SelectMany(reading => reading.Tests).Any(IsInPerson)
-        )
-            return "in person";
-        var known = row.Part == MeetingRuleKind.Deadline ? InDeadlines : InCounts;
-        var own = StemsOf(names.Board, names.Members, row.Words, row.Key.Id);
-        var words = ParsedText
-            .Of(typed)
-            .Tokens.Where(token => token is { Count: null, Period: null } && char.IsLetter(token.Text[0]))
-            .ToList();
-        // The first plural of a head count names the people, whatever they are called.
-        var people = row.Part == MeetingRuleKind.Deadline ? null : words.Find(word => word.IsPlural);
-        return words.Find(word => word != people && !ParsedText.Of(word.Text).Stems.All(IsKnown))?.Text;
+    private static string? FindLostFigure(string words, string read) =>
+        FiguresIn(words).Skip(FiguresIn(read).Count()).FirstOrDefault()?.Text;
 
-        bool IsKnown(string stem) => known.Contains(stem) || own.Contains(stem) || !char.IsLetter(stem[0]);
+    private static IEnumerable<Token> FiguresIn(string text) => ParsedText.Of(text).Tokens.Where(IsFigure);
+
+    private static bool IsFigure(Token token) => token is not { Count: null, Period: null };
+
+    private string? FindLostBanOnProxies(string words)
+    {
+        var tests = row.Readings.SelectMany(reading => reading.Tests);
+        var isHeeded = tests.Any(test => test.Counted == MeetingNumber.InPerson || test.Of == MeetingNumber.InPerson);
+        return !IsDeadline && RuleRowTextFormat.LeavesOutProxies(ParsedText.Of(words).Stems) && !isHeeded ? "in person" : null;
     }
 
-    private static bool SaysInPerson(string typed) =>
-        typed.Contains("in person", StringComparison.OrdinalIgnoreCase) && !typed.Contains("prox", StringComparison.OrdinalIgnoreCase);
+    // From the first word that is neither a figure nor usual beside one, up to the next comma.
+    private string? FindUnknownWords(string words, string read)
+    {
+        HashSet<string> known = [.. KnownWords().Append(read).SelectMany(text => ParsedText.Of(text).Stems)];
+        var others = Array.FindAll(ParsedText.Of(words).Tokens, token => !IsFigure(token) && char.IsLetter(token.Text[0]));
+        // The first plural of a head count names the people, whatever they are called.
+        var people = IsDeadline ? null : Array.Find(others, word => word.IsPlural);
+        var unknown = Array.Find(others, word => word != people && !ParsedText.Of(word.Text).Stems.All(IsKnown));
+        return unknown?.Source[unknown.Start..].Split(',')[0].Trim();
 
-    private static bool IsInPerson(CountTest test) => test.Of == MeetingNumber.InPerson;
+        bool IsKnown(string stem) => known.Contains(stem) || !char.IsLetter(stem[0]);
+    }
 
-    private static HashSet<string> StemsOf(params string[] texts) => [.. texts.SelectMany(text => ParsedText.Of(text).Stems)];
+    private IEnumerable<string> KnownWords()
+    {
+        yield return $"{Everywhere} {row.Key.Id} {page.Names.Members} {(IsDeadline ? InPeriods : InCounts)}";
+        if (row.Times.Any(time => time.Most is not null))
+            yield return InCeilings;
+        if (MayNameTheBoard)
+            yield return $"{OfTheBoard} {page.Names.Board}";
+    }
 }

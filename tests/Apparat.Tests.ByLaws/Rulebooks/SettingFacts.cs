@@ -38,6 +38,9 @@ public sealed class SettingFacts
     [Theory]
     [InlineData("tie=lost@7", null, CountVerdict.Lost)]
     [InlineData("tie=lost@7", true, CountVerdict.Open)]
+    [InlineData("tie=motion fails@7", false, CountVerdict.Open)]
+    [InlineData("tie=the chair has no casting vote@7", null, CountVerdict.Lost)]
+    [InlineData("tie=chair has a second or casting vote@11", true, CountVerdict.Carried)]
     [InlineData("tie=casting vote@11", null, CountVerdict.Tied)]
     [InlineData("tie=casting vote@11", true, CountVerdict.Carried)]
     [InlineData("special tie=lost@7", null, CountVerdict.Tied)]
@@ -55,6 +58,27 @@ public sealed class SettingFacts
         var count = Kites.Confirm(rule).Meeting(new(MeetingKind.Annual, level, [], Decision: "ordinary", CastingVote: castingVote)).Count!;
 
         Assert.Equal(verdict, count.Verdict);
+    }
+
+    [Fact]
+    public void A_majority_that_a_tie_meets_gives_no_verdict_against_the_rule_on_ties() =>
+        Assert.Equal(
+            CountVerdict.Open,
+            Kites
+                .Confirm("tie=lost@7")
+                .Confirm("ordinary=at least half of the votes cast@7")
+                .Count(MeetingKind.Annual, "ordinary", 20, 10, 10)
+                .Verdict
+        );
+
+    [Theory]
+    [InlineData("The Club promotes racial equality.", false)]
+    [InlineData("On an equality of votes the Chair decides.", true)]
+    public void Only_an_equality_of_votes_is_a_tie(string sentence, bool isQuoted)
+    {
+        var byLaws = KiteClub.Open(Rowers.Text(sentence));
+
+        Assert.Equal(isQuoted, byLaws.Meeting(new(MeetingKind.Annual, new(), [])).OnTies.Contains(sentence, StringComparison.Ordinal));
     }
 
     [Fact]

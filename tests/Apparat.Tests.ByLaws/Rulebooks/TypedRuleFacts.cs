@@ -12,17 +12,33 @@ public sealed class TypedRuleFacts
     [InlineData("members_amend=two thirds of those present by secret ballot@8", "secret")]
     [InlineData("quorum=12 members and the President@4", "President")]
     [InlineData("quorum=12 members throughout the meeting@4", "throughout")]
-    [InlineData("notice=14 days by registered post@6", "by")]
+    [InlineData("notice=14 days by registered post@6", "by registered post")]
+    [InlineData("elect=the most votes and a majority of the votes cast@2", "majority")]
+    [InlineData("elect=the most votes, with at least 10 votes@2", "10")]
+    [InlineData("notice=no more than 30 days before the meeting@6", "no more than")]
+    [InlineData("notice=within 30 days@6", "within")]
+    [InlineData("amend=two thirds of the members present and a majority of the Committee@8", "Committee")]
+    [InlineData("quorum=15 members and the Committee@4", "Committee")]
+    [InlineData("amend=two thirds of the votes cast, excluding proxies@8", "in person")]
+    [InlineData("amend=two thirds of the votes cast on a show of hands@8", "on a show of hands")]
     public void Words_that_no_count_would_heed_are_refused(string typed, string word) =>
-        Assert.Contains(
-            $"\"{word}\"",
-            Assert.Throws<ByLawException>(() => KiteClub.Unread.Confirm(typed)).Message,
-            StringComparison.Ordinal
+        Assert.Matches(
+            $"^Apparat cannot count by \"[^\"]*{word}",
+            Assert.Throws<ByLawException>(() => KiteClub.Unread.Confirm(typed)).Message
         );
 
     [Theory]
     [InlineData("amend=a two-thirds vote of the members present and voting@8", "two thirds of the votes cast")]
     [InlineData("amend=two thirds of the parishioners present@8", "two thirds of those present")]
+    [InlineData("notice=21 days before the AGM@6", "at least 21 days")]
+    [InlineData("notice=no later than 21 days before the date of the meeting@6", "at least 21 days")]
+    [InlineData("notice=not less than 10 nor more than 60 days@6", "at least 10 days and at most 60 days")]
+    [InlineData("quorum=15 paid-up members constitute a quorum@4", "15 members")]
+    [InlineData("quorum=10 per cent of the current membership@4", "of the members")]
+    [InlineData("quorum=15 members personally present@4", "15 members, in person")]
+    [InlineData("quorum=half of the members plus one@4", "half of the members plus 1")]
+    [InlineData("request=written request of 20 members@4", "20 members")]
+    [InlineData("amend=two thirds of those present and voting at the AGM@8", "two thirds of the votes cast")]
     [InlineData("amend=at least 75% of all members in good standing@8", "of all members")]
     [InlineData("amend=two thirds of those present in person@8", "two thirds of those present in person")]
     [InlineData("amend=two thirds of those present in person or by proxy@8", "two thirds of those present")]

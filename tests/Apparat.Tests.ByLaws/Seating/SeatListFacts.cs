@@ -246,7 +246,7 @@ public sealed class SeatListFacts
     {
         var outlook = Count(
             "Name,Appointed by,Since,Term ends|Ada,Mayor Holt,2009,2027|Bo,Mayor Holt,2010,2028|Cy,Mayor Holt,2011,2029"
-                + "|Di,Mayor Imrie,2014,2031|Ed,Mayor Imrie,2015,2031|Flo,Gov. Joss,2008,2027|Gus,Gov. Joss,2013,2027"
+                + "|Di,Mayor Imrie,2014,2031|Ed,Mayor Imrie,2015,2031|Flo,Gov. Joss,2008,2027|Gus,Senator Kay,2013,2027"
         )
             .Bodies[0]
             .Outlook!;

@@ -18,7 +18,7 @@ internal sealed record NextAppointer(string Name, HashSet<string> Fills)
         var people = appointers.Where(name => hasOneOffice || AppointerNameClassifier.IsPerson(name)).ToHashSet();
         // A mayor follows a mayor, and not a governor.
         if (!hasOneOffice && AppointerNameClassifier.OfficeIn(options.By ?? body.Foremost?.AppointedBy) is { } office)
-            people.RemoveWhere(person => AppointerNameClassifier.OfficeIn(person) is { } other && other != office);
+            people.RemoveWhere(person => AppointerNameClassifier.OfficeIn(person) != office);
         var dated = body
             .Listed.Appointments.Where(a => a.From?.First <= day && people.Contains(a.AppointedBy))
             .OrderBy(a => a.Start.DayNumber)
