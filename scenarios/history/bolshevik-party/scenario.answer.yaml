@@ -87,7 +87,7 @@ parts:
     says: >-
       Had his allies switched, he would have been outnumbered in {allies needed in Politburo} Politburo line-ups in
       {allies needed in Politburo: date}. Newcomers gained their vote after he became General Secretary.
-    source: "Sources: party documents and histories, named in each row on the web page. These are not recorded votes: a language model labelled the sides, and no historian has checked them."
+    source: "Sources: party documents and histories. These are not recorded votes: a language model labelled the sides."
     if: [allies needed in Politburo > 50%, new members needed in Politburo against Bukharin = 100%]
   seats:
     heading: His opponents often lost their seats
