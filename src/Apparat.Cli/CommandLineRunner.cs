@@ -3,6 +3,7 @@ using System.CommandLine.Help;
 using System.CommandLine.Invocation;
 using Apparat.Cli.Guessing;
 using Apparat.Documents;
+using Apparat.Files.Tables;
 using Apparat.Language.Files;
 using Apparat.Linting;
 using Apparat.Reviewing.Page;
@@ -71,7 +72,7 @@ internal sealed class CommandLineRunner(Terminal terminal)
             terminal.Say($"apparat: {e.Message}");
             return ExitCode.BadInput;
         }
-        catch (Recounting.Tables.TableException e)
+        catch (TableException e)
         {
             terminal.SayAll($"apparat: {e.WithOptions}".Split('\n').Select(Terminal.Clean));
             return ExitCode.BadInput;

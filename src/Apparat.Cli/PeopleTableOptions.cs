@@ -1,7 +1,6 @@
 using System.CommandLine;
 using Apparat.English;
-using Apparat.Recounting.Evidence;
-using Apparat.Recounting.Tables;
+using Apparat.Files.Tables;
 
 namespace Apparat.Cli;
 

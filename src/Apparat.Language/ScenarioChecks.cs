@@ -52,8 +52,8 @@ internal static class ScenarioChecks
 
     private static void Undecided(BindingContext context, Scenario s)
     {
-        foreach (var (refusal, span) in context.Diagnostics.Undecided.Where(u => !u.Refusal.StandsIn!(s)))
-            context.Diagnostics.Refuse(refusal, span);
+        foreach (var (error, _) in context.Diagnostics.Undecided.Where(u => !u.StandsIn(s)))
+            context.Diagnostics.Add(error);
     }
 
     private static void Seats(BindingContext context, Scenario s)

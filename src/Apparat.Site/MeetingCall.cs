@@ -1,6 +1,5 @@
-using Apparat.MemberLists;
-using Apparat.Recounting.Evidence;
-using Apparat.Recounting.Tables;
+using Apparat.Files.Tables;
+using Apparat.Recounting.Attendance;
 using Apparat.Reviewing.Meetings;
 using Apparat.Tallying;
 

@@ -1,7 +1,7 @@
 using Apparat.English;
+using Apparat.Files.Tables;
 using Apparat.Recounting.Evidence;
 using Apparat.Recounting.Seating;
-using Apparat.Recounting.Tables;
 
 namespace Apparat.Site;
 

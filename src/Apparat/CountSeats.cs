@@ -1,7 +1,7 @@
 using System.Diagnostics.CodeAnalysis;
+using Apparat.Files.Tables;
 using Apparat.Recounting.Evidence;
 using Apparat.Recounting.Seating;
-using Apparat.Recounting.Tables;
 
 namespace Apparat;
 

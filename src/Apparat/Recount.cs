@@ -1,4 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
+using Apparat.Files.Tables;
 using Apparat.Language;
 using Apparat.Model;
 using Apparat.Recounting.Answers;
@@ -146,7 +147,7 @@ public sealed class Recount
         }
         if (folder is null && TableInputFile.At(name).IsTable)
             throw new FileNotFoundException($"There is no file \"{name}\".");
-        var files = folder is null ? [] : (HasBallots(folder) ? TableInputFile.In(folder) : TableInputFile.Below(folder)).ToList();
+        var files = folder is null ? [] : (HasBallots(folder) ? TableInputFile.In(folder) : RecountFileLoader.FilesBelow(folder)).ToList();
         var isScenario =
             files.Exists(file => file.Is(ScenarioReader.MainFile))
             && !(HasBallots(folder!) && files.Exists(file => file.Is(RecountFileLoader.Members)));

@@ -1,6 +1,6 @@
 using Apparat.Cli.Importing;
 using Apparat.Documents;
-using Apparat.Recounting.Evidence;
+using Apparat.Files.Tables;
 
 namespace Apparat.Cli.Assisting;
 

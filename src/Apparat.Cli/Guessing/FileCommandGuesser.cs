@@ -2,8 +2,8 @@ using Apparat.Cli.Converting;
 using Apparat.Cli.Importing;
 using Apparat.Cli.Marking;
 using Apparat.Documents;
+using Apparat.Files.Tables;
 using Apparat.Marking;
-using Apparat.Recounting.Evidence;
 using Apparat.Recounting.Seating;
 
 namespace Apparat.Cli.Guessing;
@@ -19,7 +19,7 @@ internal sealed class FileCommandGuesser(Terminal terminal, IReadOnlyList<Shippe
 
     /// <summary>A pipe has no length, and can be read only once.</summary>
     public static bool IsListOfMembers(string word, CancellationToken cancel) =>
-        TableInputFile.At(word).IsTable
+        TableInputFile.At(word) is { IsTable: true } or { IsWorkbook: true }
         && File.Exists(word)
         && new FileInfo(word).Length > 0
         && SeatListDetector.AreIn(TableInputFile.At(word), cancel);

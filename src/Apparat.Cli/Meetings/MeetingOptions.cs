@@ -1,8 +1,8 @@
 using System.CommandLine;
 using System.Globalization;
 using Apparat.Cli.Importing;
-using Apparat.MemberLists;
-using Apparat.Recounting.Tables;
+using Apparat.Files.Tables;
+using Apparat.Recounting.Attendance;
 using Apparat.Reviewing.Meetings;
 using Apparat.Tallying;
 

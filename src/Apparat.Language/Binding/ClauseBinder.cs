@@ -147,7 +147,7 @@ internal static class ClauseBinder
         var organs = context.Names.Organs;
         if (!said.IsDeclared(organs))
         {
-            context.Diagnostics.Refuse(IdiomRefusal.Undeclared(organs[said.Organ.Index].Name, said.Field(organs)), place.Span);
+            context.Diagnostics.Add(IdiomRefusal.Undeclared(organs[said.Organ.Index].Name, said.Field(organs)).At(place.Span));
         }
         return grammar.ReadBack(said);
     }

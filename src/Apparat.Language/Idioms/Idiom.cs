@@ -36,6 +36,8 @@ internal sealed record IdiomRefusal(string Message, string Expected, string Repa
     /// <summary>Whether the sentence can stand after all among the other clauses, which are known only once all are read; null if it never can.</summary>
     public Func<Scenario, bool>? StandsIn { get; init; }
 
+    public Diagnostic At(SourceSpan span) => new("APP330", Severity.Error, span, Message, Expected, Repair);
+
     /// <summary>A clause may repeat what the organs declare, and this one says something else.</summary>
     public static IdiomRefusal Undeclared(string organ, string fields) =>
         new(

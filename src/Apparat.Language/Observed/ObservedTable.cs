@@ -1,5 +1,6 @@
 using Apparat.English;
 using Apparat.Language.Files;
+using Apparat.Language.Sentences;
 using Apparat.Model.Observing;
 using Row = (int Line, string[] Cells);
 
@@ -120,7 +121,7 @@ public sealed class ObservedTable
             return Moment(first, row, column);
         if (_table.Number(row, column, _diagnostics) is not { } text)
             return null;
-        var (number, part) = (CellValueParser.Number(text), CellValueParser.PartOfWhole(text));
+        var (number, part) = (CellValueParser.Number(text), QuantitySyntax.PartOfWhole(text));
         var (value, expected) = target.Kind switch
         {
             TargetKind.YesOrNo when isGuess => (CellValueParser.YesOrNo(text) ?? number, "yes, no or a probability such as 30%"),

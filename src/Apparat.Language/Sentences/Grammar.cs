@@ -190,10 +190,10 @@ internal sealed class Grammar
         {
             if (refusal.StandsIn is null || readings.Count != 1)
             {
-                diagnostics.Refuse(refusal, Place(node, offset, text.Length));
+                diagnostics.Add(refusal.At(Place(node, offset, text.Length)));
                 return null;
             }
-            diagnostics.Undecided.Add((refusal, Place(node, offset, text.Length)));
+            diagnostics.Undecided.Add((refusal.At(Place(node, offset, text.Length)), refusal.StandsIn));
             return readings.First();
         }
         if (readings.Count > 1)

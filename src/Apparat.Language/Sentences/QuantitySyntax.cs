@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Globalization;
 using System.Reflection;
 using Apparat.English;
+using Apparat.Language.Files;
 
 namespace Apparat.Language.Sentences;
 
@@ -158,4 +159,13 @@ internal static class QuantitySyntax
             (a, b) = (b, a % b);
         return new(number / a, of / a);
     }
+
+    /// <summary>"4 of 7", "4 out of 7" or "4/7".</summary>
+    public static (int Part, int Whole)? PartOfWhole(string text) =>
+        PlainText.Keyword(text).Split(["out of", "of", "/"], StringSplitOptions.TrimEntries) is [var first, var second]
+        && TryWhole(first, out var part)
+        && TryWhole(second, out var whole)
+        && whole >= Math.Max(1, part)
+            ? (part, whole)
+            : null;
 }

@@ -1,7 +1,7 @@
+using Apparat.Files.Tables;
 using Apparat.Recounting.Counting;
 using Apparat.Recounting.Evidence;
 using Apparat.Recounting.Seating;
-using Apparat.Recounting.Tables;
 using Apparat.Reporting;
 
 namespace Apparat.Recounting.Answers;

@@ -1,18 +1,16 @@
 using System.Collections.Frozen;
-using System.Text;
-using System.Text.Unicode;
-using Apparat.English;
+using Apparat.Files.Tables;
 using Apparat.Language;
 using Apparat.Language.Binding;
 using Apparat.Language.Files;
 using Apparat.Model;
 using Apparat.Recounting.Published;
-using Apparat.Recounting.Tables;
 
 namespace Apparat.Recounting.Evidence;
 
 /// <summary>Opens the files of a recount, and collects what is wrong with them.</summary>
 internal sealed class RecountFileLoader(IEnumerable<TableInputFile> files, IEnumerable<Source> otherWorks, CancellationToken cancel)
+    : TableLoader(cancel)
 {
     public const string Members = "members.csv";
     public const string Ballots = "ballots.csv";
@@ -22,10 +20,7 @@ internal sealed class RecountFileLoader(IEnumerable<TableInputFile> files, IEnum
     public const string Before = "before";
     public const string Works = "sources.bib";
 
-    private const string OtherLetters = " On the command line, you can name its encoding instead: --encoding windows-1250.";
-
     private readonly List<TableInputFile> _files = [.. files];
-    private readonly Dictionary<TableInputFile, string?> _texts = [];
     private readonly Dictionary<string, TableRowContext?> _open = [];
     private ILookup<string, Source>? _works;
     private TableText? _converted;
@@ -33,20 +28,8 @@ internal sealed class RecountFileLoader(IEnumerable<TableInputFile> files, IEnum
     public RecountFileLoader(string folder, IEnumerable<Source> otherWorks, CancellationToken cancel)
         : this(TableInputFile.In(folder), otherWorks, cancel) { }
 
-    /// <inheritdoc cref="VoteReadingOptions.Encoding"/>
-    public Encoding? Encoding { get; init; }
-
-    public TableLimits Limits { get; init; } = TableLimits.OfVotes;
-
     /// <summary>The heading of the members' weights, once the user has named it or was asked about it; empty for none.</summary>
     public string? WeightHeading { get; set; }
-
-    public CancellationToken Cancel => cancel;
-
-    /// <summary>The sheets that were not read because their workbook hides them.</summary>
-    public List<string> HiddenSheets { get; } = [];
-
-    public Diagnostics Diagnostics { get; } = new();
 
     public Dictionary<string, ImmutableArray<string>> Lines { get; } = new();
 
@@ -62,6 +45,15 @@ internal sealed class RecountFileLoader(IEnumerable<TableInputFile> files, IEnum
 
     public bool IsInOwnForm => NameOf(Ballots).Equals(Ballots, StringComparison.OrdinalIgnoreCase);
 
+    /// <summary>The files of a folder with the tables of its subfolders, since a publisher may keep one for each year or vote.</summary>
+    public static IEnumerable<TableInputFile> FilesBelow(string folder) =>
+        from path in Directory
+            .EnumerateFiles(folder, "*", new EnumerationOptions { RecurseSubdirectories = true, MaxRecursionDepth = 3 })
+            .Order(StringComparer.Ordinal)
+        let name = Path.GetRelativePath(folder, path).Replace('\\', '/')
+        where !name.Contains('/') || (TableInputFile.At(path).IsTable && !name.StartsWith($"{Before}/", StringComparison.Ordinal))
+        select new TableInputFile(name, TableInputFile.At(path).Open);
+
     public bool Has(string table) => Find(table) is not null;
 
     public bool HasColumns(string table, params string[] headings) =>
@@ -76,9 +68,6 @@ internal sealed class RecountFileLoader(IEnumerable<TableInputFile> files, IEnum
         _converted = ballots;
     }
 
-    /// <summary>Lets go of a file's text. It is read again if it is needed.</summary>
-    public void Forget(TableInputFile file) => _texts.Remove(file);
-
     /// <summary>A table as messages name it.</summary>
     public string NameOf(string table) => (table == Ballots ? _converted?.File : null) ?? Find(table)?.Name ?? table;
 
@@ -89,7 +78,7 @@ internal sealed class RecountFileLoader(IEnumerable<TableInputFile> files, IEnum
             _open[table] = open = Read(table, needed) is { } text ? Open(text, needed.Union([.. optional, "source", "note"])) : null;
         foreach (var row in (open?.Text.Rows ?? []).TakeWhile(_ => !Diagnostics.AreClosed))
         {
-            cancel.ThrowIfCancellationRequested();
+            Cancel.ThrowIfCancellationRequested();
             yield return new(open!, row);
         }
     }
@@ -116,56 +105,7 @@ internal sealed class RecountFileLoader(IEnumerable<TableInputFile> files, IEnum
         return yaml.Root;
     }
 
-    /// <summary>Null, with an error, if the file is no text or too large.</summary>
-    public string? Text(TableInputFile file) =>
-        _texts.TryGetValue(file, out var text)
-            ? text
-            : _texts[file] = file.IsWorkbook && file.Is(Members) ? MembersAsText(file) : Decode(file);
-
-    /// <summary>Null, with an error, if the file is too large.</summary>
-    public byte[]? Bytes(TableInputFile file)
-    {
-        using var stream = file.Open();
-        var length = stream.CanSeek ? stream.Length : 0;
-        if (length <= Limits.Bytes)
-        {
-            // A buffer that grows takes four times the room.
-            var bytes = length > 0 ? new BinaryReader(stream).ReadBytes((int)length) : InputFile.Read(stream, Limits.Bytes);
-            if (bytes.Length <= Limits.Bytes)
-                return bytes;
-        }
-        RefuseAsTooLarge(file, $"is larger than {Limits.Bytes >> 20} MB");
-        return null;
-    }
-
-    /// <summary>False, with an error, if a file has too many rows or cells.</summary>
-    public bool Admits(TableInputFile file, long rows, long cells)
-    {
-        cancel.ThrowIfCancellationRequested();
-        if (rows <= Limits.Rows && cells <= Limits.Cells)
-            return true;
-        RefuseAsTooLarge(
-            file,
-            $"has more than {(rows > Limits.Rows ? Writing.Count(Limits.Rows, "row") : Writing.Count(Limits.Cells, "cell"))}"
-        );
-        return false;
-    }
-
-    public void RefuseAsTooLarge(TableInputFile file, string excess) =>
-        Diagnostics.Error("APP101", new(file.Name, 1, 1, 1), $"This file {excess}, the most that {Limits.Purpose}.", repair: Limits.Repair);
-
-    private string? Decode(TableInputFile file)
-    {
-        if (Bytes(file) is not { } bytes)
-            return null;
-        var isUnicode = Encoding is null || bytes is [0xFF, 0xFE, ..] or [0xFE, 0xFF, ..] || Utf8.IsValid(bytes);
-        return TextFile.OfAnySize(
-            file.Name,
-            isUnicode ? bytes : Encoding.Convert(Encoding!, Encoding.UTF8, bytes),
-            Diagnostics,
-            OtherLetters
-        );
-    }
+    protected override string? Decode(TableInputFile file) => file.IsWorkbook && file.Is(Members) ? MembersAsText(file) : base.Decode(file);
 
     // The people of a workbook as CSV, each in their own line.
     private string? MembersAsText(TableInputFile file)
@@ -176,7 +116,7 @@ internal sealed class RecountFileLoader(IEnumerable<TableInputFile> files, IEnum
                 file,
                 heading => KnownColumnRoles.All.FirstOrDefault(role => KnownColumnRoles.IsHeadingOf(role, heading)),
                 TableReadingOptions.None,
-                cancel
+                Cancel
             );
             if (list.LeftOut.Length > 0)
                 Notices.Add($"{list.Source}: {list.LeftOut}");
@@ -264,7 +204,7 @@ internal sealed class RecountFileLoader(IEnumerable<TableInputFile> files, IEnum
 
         bool MayHaveWeights(string heading, int at) =>
             (KnownColumnRoles.MayBeOfWeights(heading) || KnownColumnRoles.IsHeadingOf(KnownColumnRoles.Weight, heading))
-            && table.Rows.Any(row => BallotGrid.Figure(row.Cells[at]) is not null);
+            && table.Rows.Any(row => CellValueParser.Figure(row.Cells[at]) is not null);
     }
 
     private TableRowContext Open(TableText table, IEnumerable<string> headings)

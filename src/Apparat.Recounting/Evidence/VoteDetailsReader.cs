@@ -1,3 +1,5 @@
+using Apparat.Files.Tables;
+
 namespace Apparat.Recounting.Evidence;
 
 /// <summary>Reads what a row says of a vote as a whole, and fills in the rest from the user's choices.</summary>
@@ -97,7 +99,7 @@ internal sealed class VoteDetailsReader(RecountFileLoader folder, RosterReader r
                 "APP881",
                 "majority",
                 $"Apparat cannot read the majority \"{words}\".",
-                $"Write it like one of these: {MajorityRule.Examples}. Or say what it means, as in:{VoteReadingOptions.Typed("majority", $"{words}=two thirds")}"
+                $"Write it like one of these: {MajorityRule.Examples}. Or say what it means, as in:{ShellOption.Typed("majority", $"{words}=two thirds")}"
             );
         return rule ?? MajorityRule.Simple;
     }

@@ -2,6 +2,7 @@ using System.Diagnostics.CodeAnalysis;
 using System.Globalization;
 using System.Text;
 using Apparat.English;
+using Apparat.Files.Tables;
 using Apparat.Language;
 using Apparat.Recounting.Published;
 
@@ -57,15 +58,9 @@ internal sealed record VoteReadingOptions
             Encoding = Encoding,
         };
 
-    /// <summary>An option as a shell takes it, on a line of its own so that it is not broken.</summary>
-    public static string Typed(string option, string value) =>
-        value.AsSpan().ContainsAny("\"$`!\\")
-            ? $"\n--{option} '{value.Replace("'", "'\\''", StringComparison.Ordinal)}'"
-            : $"\n--{option} \"{value}\"";
-
     /// <summary>The repair for a column that may or may not have a role.</summary>
     public static string ColumnOrNone(string role, string heading) =>
-        $"If so, add the first of these, and if not the second:{Typed("column", $"{role}={heading}")}{Typed("column", $"{role}=")}";
+        $"If so, add the first of these, and if not the second:{ShellOption.Typed("column", $"{role}={heading}")}{ShellOption.Typed("column", $"{role}=")}";
 
     public VoteReadingOptions WithoutColumn(string role) => this with { Columns = Columns.Remove(role) };
 
@@ -147,7 +142,7 @@ internal sealed record VoteReadingOptions
     public bool Names(string heading) =>
         Columns
             .Values.SelectMany(chosen => chosen.Split('+').Append(chosen))
-            .Any(chosen => chosen.Length > 0 && KnownColumnRoles.KeyOf(chosen) == KnownColumnRoles.KeyOf(heading));
+            .Any(chosen => chosen.Length > 0 && ColumnHeading.KeyOf(chosen) == ColumnHeading.KeyOf(heading));
 
     public MajorityRule RuleFor(params string[] texts) =>
         Rules

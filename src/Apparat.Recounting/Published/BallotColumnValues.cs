@@ -1,3 +1,6 @@
+using Apparat.Files.Tables;
+using Apparat.Language.Files;
+
 namespace Apparat.Recounting.Published;
 
 /// <summary>What a column can tell of.</summary>
@@ -15,7 +18,7 @@ internal sealed class BallotColumnValues(string heading, int count, Func<int, st
 
     public string Heading => heading;
 
-    public string Key { get; } = KnownColumnRoles.KeyOf(heading);
+    public string Key { get; } = ColumnHeading.KeyOf(heading);
 
     public ColumnSubject Subject => subject;
 
@@ -35,27 +38,16 @@ internal sealed class BallotColumnValues(string heading, int count, Func<int, st
 
     public string this[int row] => cell(row);
 
-    /// <summary>A heading on one line, or "column C" if there is none.</summary>
-    public static string Named(string heading, int at) =>
-        heading.Length > 0
-            ? string.Join(' ', heading.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries))
-            : $"column {Letters(at)}";
-
-    /// <summary>A code or an id without the ".0" that data tools add to whole numbers.</summary>
-    public static string Code(string cell) => cell.EndsWith(".0", StringComparison.Ordinal) && cell.Length > 2 ? cell[..^2] : cell;
-
     /// <summary>Whether a cell is short enough for a code, or a spreadsheet's true or false.</summary>
     public static bool IsCode(string cell, int longest) =>
-        (Code(cell).Length is > 0 and var length && length <= longest) || bool.TryParse(cell, out _);
+        (CellValueParser.Code(cell).Length is > 0 and var length && length <= longest) || bool.TryParse(cell, out _);
 
     /// <summary>Whether more than half of its cells that say anything pass a test.</summary>
     public bool IsMostly(Func<string, bool> passes)
     {
-        var said = Sample.CountBy(c => c).Where(c => !Language.Files.CellValueParser.IsMissing(c.Key)).ToList();
+        var said = Sample.CountBy(c => c).Where(c => !CellValueParser.IsMissing(c.Key)).ToList();
         return 2 * said.Where(c => passes(c.Key)).Sum(c => c.Value) > said.Sum(c => c.Value);
     }
 
     public Dictionary<string, int> Values() => Enumerable.Range(0, count).CountBy(cell).ToDictionary();
-
-    public static string Letters(int at) => $"{(at < 26 ? "" : Letters((at / 26) - 1))}{(char)('A' + (at % 26))}";
 }

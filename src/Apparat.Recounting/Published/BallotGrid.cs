@@ -1,6 +1,6 @@
+using Apparat.Files.Tables;
 using Apparat.Language.Files;
 using Apparat.Recounting.Evidence;
-using Apparat.Recounting.Tables;
 
 namespace Apparat.Recounting.Published;
 
@@ -41,12 +41,16 @@ internal sealed record BallotGrid(RawSheet Sheet, List<int> Rows, List<int> Colu
                 .Count(row => DateNormaliser.IsDay(sheet[row, column]))
         );
         var rows = Enumerable.Range(1, sheet.Rows.Count - 1).Where(row => DateNormaliser.IsDay(sheet[row, dates])).ToList();
-        var columns = all.FindAll(column => column != dates && IsMostly(sheet, rows, column, cell => Figure(cell) is not null));
+        var columns = all.FindAll(column =>
+            column != dates && IsMostly(sheet, rows, column, cell => CellValueParser.Figure(cell) is not null)
+        );
         if (rows.Count == 0 || columns.FindIndex(IsDecision) is not (>= 0 and var at))
             return null;
         var decision = columns[at];
         columns.RemoveAt(at);
-        rows.RemoveAll(row => Figure(sheet[row, decision]) is null || columns.TrueForAll(column => sheet[row, column].Length == 0));
+        rows.RemoveAll(row =>
+            CellValueParser.Figure(sheet[row, decision]) is null || columns.TrueForAll(column => sheet[row, column].Length == 0)
+        );
         // What was decided is what somebody wanted.
         var wanted = rows.Count(row => columns.Exists(column => AreSame(sheet[row, column], sheet[row, decision])));
         return 10 * wanted > 9 * rows.Count && Headed(sheet, rows, columns, KnownColumnRoles.IsKnown) is { } grid
@@ -59,20 +63,19 @@ internal sealed record BallotGrid(RawSheet Sheet, List<int> Rows, List<int> Colu
         bool IsDecision(int column) =>
             Enumerable
                 .Range(0, rows[0])
-                .Select(row => KnownColumnRoles.KeyOf(sheet[row, column]))
-                .Append(KnownColumnRoles.KeyOf(BallotColumnValues.Named("", column)))
+                .Select(row => ColumnHeading.KeyOf(sheet[row, column]))
+                .Append(ColumnHeading.KeyOf(ColumnHeading.Named("", column)))
                 .Any(key =>
                     choices.Columns.GetValueOrDefault(KnownColumnRoles.Result) is { Length: > 0 } chosen
-                        ? key == KnownColumnRoles.KeyOf(chosen)
+                        ? key == ColumnHeading.KeyOf(chosen)
                         : Array.Exists(Decisions, word => key.EndsWith(word, StringComparison.Ordinal))
                 );
     }
 
-    /// <summary>Figures are only compared with each other, so a comma can be taken for the decimal sign.</summary>
-    public static double? Figure(string cell) => CellValueParser.Number(cell.Replace(',', '.'));
-
     public static bool AreSame(string a, string b) =>
-        Figure(a) is { } x && Figure(b) is { } y && (Math.Abs(x - y) < 1e-9 || HasThousands(a, b) || HasThousands(b, a));
+        CellValueParser.Figure(a) is { } x
+        && CellValueParser.Figure(b) is { } y
+        && (Math.Abs(x - y) < 1e-9 || HasThousands(a, b) || HasThousands(b, a));
 
     private static bool HasThousands(string cell, string plain) => cell is [not '0', .., ',', _, _, _] && cell.Replace(",", "") == plain;
 
@@ -87,7 +90,7 @@ internal sealed record BallotGrid(RawSheet Sheet, List<int> Rows, List<int> Colu
             .Where(row => !IsAmongBallots(row))
             .Select(row => Sheet[row, column])
             .Where(cell => cell.Any(char.IsLetter));
-        return BallotColumnValues.Named(
+        return ColumnHeading.Named(
             column == Decision ? above.LastOrDefault("")
                 : Sheet[HeadingRow, column] is { Length: > 0 } heading ? heading
                 : above.LastOrDefault(KnownColumnRoles.IsKnown, hasLowerHeadings ? Sheet[Rows[0] - 1, column] : ""),
@@ -129,7 +132,7 @@ internal sealed record BallotGrid(RawSheet Sheet, List<int> Rows, List<int> Colu
 
     // Above yes and no, any other usual heading is a name: Ward, Day, Bill.
     private static bool IsYesOrNoOfAVote(string heading) =>
-        KnownColumnRoles.KeyOf(heading) == "unanimous"
+        ColumnHeading.KeyOf(heading) == "unanimous"
         || Array.Exists(
             [KnownColumnRoles.Result, KnownColumnRoles.Side, "holder_side", "casting_vote"],
             role => KnownColumnRoles.IsHeadingOf(role, heading)
@@ -175,7 +178,7 @@ internal sealed record BallotGrid(RawSheet Sheet, List<int> Rows, List<int> Colu
             var label = Label(sheet, row, columns);
             if (
                 (KnownColumnRoles.IsHeadingOf(KnownColumnRoles.Result, label) && !startsWithResults)
-                || KnownColumnRoles.KeyOf(label) is "total" or "totals"
+                || ColumnHeading.KeyOf(label) is "total" or "totals"
             )
                 return false;
             return Cells(row).Any(isBallot)

@@ -1,7 +1,7 @@
 using Apparat.English;
+using Apparat.Files.Tables;
 using Apparat.Language.Files;
 using Apparat.Recounting.Evidence;
-using Apparat.Recounting.Tables;
 
 namespace Apparat.Recounting.Published;
 
@@ -67,7 +67,7 @@ internal sealed class BallotList(RawSheet sheet, string layout, int count, Func<
     /// <summary>By its heading. "Name + State" makes one column of two.</summary>
     public BallotColumnValues? Find(string heading) =>
         Columns.Find(c => c.Heading == heading)
-        ?? Columns.Find(c => c.Key == KnownColumnRoles.KeyOf(heading))
+        ?? Columns.Find(c => c.Key == ColumnHeading.KeyOf(heading))
         ?? (
             heading.Split('+', 2, StringSplitOptions.TrimEntries) is [var a, var b] && (Find(a), Find(b)) is ({ } first, { } rest)
                 ? Join(" ", [first, .. rest.Parts.DefaultIfEmpty(rest)])
@@ -99,7 +99,7 @@ internal sealed class BallotList(RawSheet sheet, string layout, int count, Func<
             count,
             i =>
                 BallotGrid.AreSame(wanted[i], decision[i]) ? "for"
-                : BallotGrid.Figure(wanted[i]) is null && wanted[i].Any(char.IsDigit) ? wanted[i]
+                : CellValueParser.Figure(wanted[i]) is null && wanted[i].Any(char.IsDigit) ? wanted[i]
                 : CellValueParser.IsMissing(wanted[i]) || VoteWords.SideOf(wanted[i]) is Side.Absent or Side.Abstain ? wanted[i]
                 : "against"
         );

@@ -1,4 +1,5 @@
 using Apparat.English;
+using Apparat.Files.Tables;
 using Apparat.Language.Files;
 using Apparat.Recounting.Evidence;
 using Apparat.Recounting.Reports;
@@ -133,14 +134,14 @@ internal sealed class BallotTableWriter
             return row => name[row];
         var people = Enumerable
             .Range(0, list.Count)
-            .Select(row => (Name: name[row], Id: BallotColumnValues.Code(id[row])))
+            .Select(row => (Name: name[row], Id: CellValueParser.Code(id[row])))
             .Distinct()
             .Where(p => p.Id.Length > 0)
             .ToList();
         var names = people.GroupBy(p => p.Id).ToDictionary(p => p.Key, p => p.Last().Name);
         var shared = names.Values.CountBy(PersonNameNormaliser.Key).Where(n => n.Value > 1).Select(n => n.Key).ToHashSet();
         names = names.ToDictionary(p => p.Key, p => shared.Contains(PersonNameNormaliser.Key(p.Value)) ? $"{p.Value} ({p.Key})" : p.Value);
-        return row => names.GetValueOrDefault(BallotColumnValues.Code(id[row])) ?? name[row];
+        return row => names.GetValueOrDefault(CellValueParser.Code(id[row])) ?? name[row];
     }
 
     private Side? SideOf(int row) => _words.Of(_sides[row]).Side;
@@ -183,7 +184,7 @@ internal sealed class BallotTableWriter
             var (day, body, description) = (Day(row), Cell(KnownColumnRoles.Body, row), Cell(KnownColumnRoles.Description, row));
             var stem = new[]
             {
-                BallotColumnValues.Code(Cell(KnownColumnRoles.Vote, row)),
+                CellValueParser.Code(Cell(KnownColumnRoles.Vote, row)),
                 description,
                 day.Length > 0 ? $"Vote of {day}" : file,
             }.First(text => text.Length > 0);

@@ -1,4 +1,5 @@
 using Apparat.English;
+using Apparat.Files.Tables;
 using Apparat.Language.Files;
 using Apparat.Recounting.Evidence;
 
@@ -17,7 +18,7 @@ internal sealed class ColumnRoleAssigner(BallotList list, VoteReadingOptions cho
     private static readonly string[] OfVotes = "motion bill item case resolution title subject question division proposal roll".Split(' ');
 
     public static bool MayBeTheDate(string heading) =>
-        KnownColumnRoles.KeyOf(heading) is var key
+        ColumnHeading.KeyOf(heading) is var key
         && key is not ("from" or "to" or "start" or "end")
         && !Array.Exists(OtherDates, key.Contains);
 
@@ -42,7 +43,7 @@ internal sealed class ColumnRoleAssigner(BallotList list, VoteReadingOptions cho
         var decision = choices.Columns.GetValueOrDefault(KnownColumnRoles.Side) is [_, ..]
             ? list.Taken.GetValueOrDefault(KnownColumnRoles.Result)
             : null;
-        if (decision?.Sample.Exists(cell => BallotGrid.Figure(cell) % 1 > 0) == true)
+        if (decision?.Sample.Exists(cell => CellValueParser.Figure(cell) % 1 > 0) == true)
             list.CompareWith(decision);
         foreach (var role in KnownColumnRoles.All.Where(IsOpen))
             Take(role, KnownColumnRoles.Candidates(role, list.Unused).FirstOrDefault(column => Suits(role, column)));
@@ -89,7 +90,7 @@ internal sealed class ColumnRoleAssigner(BallotList list, VoteReadingOptions cho
     private static bool HasChambers(BallotColumnValues column) =>
         column.Subject != ColumnSubject.Votes
         && column.Sample.Distinct().ToList() is [_, _] both
-        && (column.Key is "chamber" or "body" || both.TrueForAll(cell => Array.Exists(Chambers, KnownColumnRoles.KeyOf(cell).Contains)));
+        && (column.Key is "chamber" or "body" || both.TrueForAll(cell => Array.Exists(Chambers, ColumnHeading.KeyOf(cell).Contains)));
 
     private static bool IsResultInWords(string cell) =>
         cell.Length is > 1 and < LongestResult
@@ -166,7 +167,7 @@ internal sealed class ColumnRoleAssigner(BallotList list, VoteReadingOptions cho
     private void Ask(string role, string message, List<BallotColumnValues> columns) =>
         list.Question ??= (
             $"{message}: {Writing.List(columns.Select(c => $"\"{c.Heading}\""))}.",
-            $"Add the right one:{string.Concat(columns.Select(c => VoteReadingOptions.Typed("column", $"{role}={c.Heading}")))}"
+            $"Add the right one:{string.Concat(columns.Select(c => ShellOption.Typed("column", $"{role}={c.Heading}")))}"
         );
 
     private static bool HasWords(BallotColumnValues column) => column.IsMostly(cell => cell.Any(char.IsLetter));

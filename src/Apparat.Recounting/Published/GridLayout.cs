@@ -1,6 +1,6 @@
 using Apparat.English;
+using Apparat.Files.Tables;
 using Apparat.Recounting.Evidence;
-using Apparat.Recounting.Tables;
 
 namespace Apparat.Recounting.Published;
 
@@ -170,8 +170,8 @@ internal sealed class GridLayout
     {
         bool IsChosen(string role) =>
             _beside.Exists(b =>
-                KnownColumnRoles.KeyOf(b.Heading) == KnownColumnRoles.KeyOf(choices.Columns.GetValueOrDefault(role, "?").Split('+')[0])
-                && KnownColumnRoles.KeyOf(b.Heading).Length > 0
+                ColumnHeading.KeyOf(b.Heading) == ColumnHeading.KeyOf(choices.Columns.GetValueOrDefault(role, "?").Split('+')[0])
+                && ColumnHeading.KeyOf(b.Heading).Length > 0
             );
         bool Has(params string[] roles) => _beside.Exists(b => Array.Exists(roles, role => KnownColumnRoles.IsHeadingOf(role, b.Heading)));
         bool HasFigures(IEnumerable<string> cells) => Most(cells, cell => cell.Any(char.IsAsciiDigit));
@@ -198,7 +198,7 @@ internal sealed class GridLayout
         if (
             _beside.Exists(b =>
                 KnownColumnRoles.IsHeadingOf(KnownColumnRoles.Vote, b.Heading)
-                && KnownColumnRoles.KeyOf(b.Heading) is not ("id" or "title" or "titel" or "vote" or "division")
+                && ColumnHeading.KeyOf(b.Heading) is not ("id" or "title" or "titel" or "vote" or "division")
             )
         )
             return true;

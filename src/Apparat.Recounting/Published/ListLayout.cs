@@ -1,6 +1,6 @@
+using Apparat.Files.Tables;
 using Apparat.Language.Files;
 using Apparat.Recounting.Evidence;
-using Apparat.Recounting.Tables;
 
 namespace Apparat.Recounting.Published;
 
@@ -116,7 +116,7 @@ internal sealed class ListLayout(RawSheet sheet, VoteReadingOptions choices, Sid
 
         static bool? IsMark(string cell) =>
             cell is "x" or "X" ? true
-            : CellValueParser.YesOrNo(BallotColumnValues.Code(cell)) is { } said ? said == 1
+            : CellValueParser.YesOrNo(CellValueParser.Code(cell)) is { } said ? said == 1
             : CellValueParser.IsMissing(cell) ? false
             : null;
     }

@@ -1,4 +1,5 @@
-using Apparat.Recounting.Tables;
+using Apparat.Files.Tables;
+using Apparat.Language.Files;
 
 namespace Apparat.Recounting.Published;
 
@@ -18,7 +19,7 @@ internal static class LookupFileJoiner
             && own.Find(c =>
                 c.Key.Length > 2
                 && c.Key.EndsWith("id", StringComparison.Ordinal)
-                && KnownColumnRoles.KeyOf(Path.GetFileName(other.File.Name)).StartsWith(c.Key[..^2], StringComparison.Ordinal)
+                && ColumnHeading.KeyOf(Path.GetFileName(other.File.Name)).StartsWith(c.Key[..^2], StringComparison.Ordinal)
             )
                 is { } pointer
         )
@@ -58,5 +59,5 @@ internal static class LookupFileJoiner
         && sheet.Rows[0].Cells.Intersect(ballots.Rows[0].Cells).Count() is > 0 and var shared
         && 2 * shared <= ballots.Width;
 
-    private static string Key(IEnumerable<string> cells) => string.Join('\n', cells.Select(BallotColumnValues.Code));
+    private static string Key(IEnumerable<string> cells) => string.Join('\n', cells.Select(CellValueParser.Code));
 }

@@ -1,6 +1,6 @@
+using Apparat.Files.Tables;
 using Apparat.Language.Files;
 using Apparat.Recounting.Evidence;
-using Apparat.Recounting.Tables;
 
 namespace Apparat.Recounting.Published;
 
@@ -38,20 +38,16 @@ internal sealed class SideWords(VoteReadingOptions choices)
     public bool TakeOnesAndZeros(BallotColumnValues sides)
     {
         var cells = sides.Values().Keys.Where(cell => cell.Length > 0).ToLookup(CellValueParser.IsMissing);
-        if (
-            !choices.Sides.IsEmpty
-            || !cells.Contains(true)
-            || !cells[false].Select(BallotColumnValues.Code).ToHashSet().SetEquals(["0", "1"])
-        )
+        if (!choices.Sides.IsEmpty || !cells.Contains(true) || !cells[false].Select(CellValueParser.Code).ToHashSet().SetEquals(["0", "1"]))
             return false;
         foreach (var cell in cells[false])
-            _known[cell] = new(cell, true, BallotColumnValues.Code(cell) == "1" ? Side.For : Side.Against);
+            _known[cell] = new(cell, true, CellValueParser.Code(cell) == "1" ? Side.For : Side.Against);
         return true;
     }
 
     public SideWord Of(string cell) =>
         _known.TryGetValue(cell, out var word) ? word
-        : choices.Sides.TryGetValue(cell, out var side) || choices.Sides.TryGetValue(BallotColumnValues.Code(cell), out side)
+        : choices.Sides.TryGetValue(cell, out var side) || choices.Sides.TryGetValue(CellValueParser.Code(cell), out side)
             ? _known[cell] = new(cell, true, side)
         : (cell == "?" ? Side.Unknown : VoteWords.SideOf(cell)) is { } usual ? _known[cell] = new(cell, true, usual)
         : _known[cell] = new(cell, IsNoBallot(cell), null);

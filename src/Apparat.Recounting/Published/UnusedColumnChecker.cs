@@ -1,6 +1,6 @@
+using Apparat.Files.Tables;
 using Apparat.Language.Files;
 using Apparat.Recounting.Evidence;
-using Apparat.Recounting.Tables;
 
 namespace Apparat.Recounting.Published;
 
@@ -92,7 +92,7 @@ internal sealed class UnusedColumnChecker(BallotList list, VoteReadingOptions ch
     {
         if (
             !KnownColumnRoles.MayBeOfWeights(column.Heading)
-            || !column.IsMostly(cell => BallotGrid.Figure(cell) is not null)
+            || !column.IsMostly(cell => CellValueParser.Figure(cell) is not null)
             || list.Taken.GetValueOrDefault(KnownColumnRoles.Name) is not { } name
         )
             return false;
@@ -107,7 +107,7 @@ internal sealed class UnusedColumnChecker(BallotList list, VoteReadingOptions ch
             list.VoteOf is not null
             && list.Unused.FirstOrDefault(c => !KnownColumnRoles.IsKnown(c.Heading) && c.IsMostly(CellError.Is)) is { } failed
         )
-            Refuse(failed, $" If that column has no ballots, add:{VoteReadingOptions.Typed("column", $"note={failed.Heading}")}");
+            Refuse(failed, $" If that column has no ballots, add:{ShellOption.Typed("column", $"note={failed.Heading}")}");
         foreach (
             var role in new[] { KnownColumnRoles.Name, KnownColumnRoles.Group, KnownColumnRoles.AppointedBy, KnownColumnRoles.Body }.Where(
                 list.Taken.ContainsKey

@@ -1,4 +1,5 @@
 using Apparat.English;
+using Apparat.Language.Files;
 using Apparat.Recounting.Evidence;
 
 namespace Apparat.Recounting.Published;
@@ -42,14 +43,14 @@ internal static class VoteDatabaseDecoder
         list.Reading.Add(
             "These are Voteview's columns. Code 1 is for, 6 against, and 7 and 8 are present without a side. Paired and announced votes count as absent, and the President's positions are left out."
         );
-        list.Derive(KnownColumnRoles.Vote, row => $"Roll {BallotColumnValues.Code(roll[row])}", roll);
+        list.Derive(KnownColumnRoles.Vote, row => $"Roll {CellValueParser.Code(roll[row])}", roll);
         list.Derive(
             KnownColumnRoles.Side,
             row =>
-                BallotColumnValues.Code(code[row]) switch
+                CellValueParser.Code(code[row]) switch
                 {
                     // Presidents have the ids from 99800 on, and no row in a chamber.
-                    _ when name[row].Length == 0 && BallotColumnValues.Code(id[row]) is ['9', '9', '8' or '9', _, _] => "",
+                    _ when name[row].Length == 0 && CellValueParser.Code(id[row]) is ['9', '9', '8' or '9', _, _] => "",
                     "0" => "",
                     "1" => "for",
                     "6" => "against",
@@ -69,7 +70,7 @@ internal static class VoteDatabaseDecoder
             list.Derive(
                 KnownColumnRoles.Group,
                 row =>
-                    BallotColumnValues.Code(party[row]) switch
+                    CellValueParser.Code(party[row]) switch
                     {
                         "100" => "Democrat",
                         "200" => "Republican",
@@ -84,20 +85,18 @@ internal static class VoteDatabaseDecoder
     {
         var (id, vote, majority, winner) = (list.Find("caseId")!, list.Find("vote")!, list.Find("majority")!, list.Find("partyWinning")!);
         var all = Enumerable.Range(0, list.Count);
-        var unclear = all.Where(row =>
-                BallotColumnValues.Code(vote[row]) == "8" || BallotColumnValues.Code(winner[row]) is not ("0" or "1")
-            )
+        var unclear = all.Where(row => CellValueParser.Code(vote[row]) == "8" || CellValueParser.Code(winner[row]) is not ("0" or "1"))
             .Select(row => id[row])
             .ToHashSet();
         list.Reading.Add("These are the columns of the SCDB. A justice is for if they sided with the petitioner.");
         if (unclear.Count > 0)
             list.Notices.Add($"Left out: {Writing.Count(unclear.Count, "case")} without a clear winner, or evenly divided.");
         (list.Taken[KnownColumnRoles.Vote], list.Taken[KnownColumnRoles.Name]) = (id, list.Find("justiceName")!);
-        list.Derive(KnownColumnRoles.Result, row => BallotColumnValues.Code(winner[row]) == "1" ? "carried" : "lost", winner);
+        list.Derive(KnownColumnRoles.Result, row => CellValueParser.Code(winner[row]) == "1" ? "carried" : "lost", winner);
         list.Derive(
             KnownColumnRoles.Side,
             row =>
-                (BallotColumnValues.Code(majority[row]), BallotColumnValues.Code(winner[row])) switch
+                (CellValueParser.Code(majority[row]), CellValueParser.Code(winner[row])) switch
                 {
                     _ when unclear.Contains(id[row]) => "",
                     ("2", "1") or ("1", "0") => "for",

@@ -1,8 +1,9 @@
 using Apparat.English;
+using Apparat.Files.Tables;
+using Apparat.Language.Files;
 using Apparat.Model;
 using Apparat.Recounting.Evidence;
 using Apparat.Recounting.Reports;
-using Apparat.Recounting.Tables;
 
 namespace Apparat.Recounting.Published;
 
@@ -68,7 +69,10 @@ internal sealed class VoteFilesImporter(RecountFileLoader folder, VoteReadingOpt
             files.FindAll(file => file.IsChosen) is [_, ..] chosen ? chosen
             : files.FindAll(file => file.Is(RecountFileLoader.Ballots)) is [_, ..] named ? named
             : files;
-        var sheets = files.SelectMany(file => RawSheet.In(file, folder)).Where(sheet => sheet.Rows.Count > 1).ToList();
+        var sheets = files
+            .SelectMany(file => RawSheet.In(file, folder, KnownColumnRoles.IsKnown))
+            .Where(sheet => sheet.Rows.Count > 1)
+            .ToList();
         if (
             folder.Diagnostics.HasErrors
             || HasTooManyBallots(sheets)
@@ -134,10 +138,7 @@ internal sealed class VoteFilesImporter(RecountFileLoader folder, VoteReadingOpt
         {
             list.Report("Read although hidden", "row", $"of {sheet.Said}", sheet.Look.HiddenLines.Order());
             list.Report("Read although crossed out", "cell", $"of {sheet.Said}", sheet.Look.CrossedOut.Select(cell => cell.Line).Order());
-            if (
-                sheet.Look.HiddenColumns.Where(at => at < sheet.Width).Select(at => BallotColumnValues.Named("", at)).ToList()
-                is [_, ..] hidden
-            )
+            if (sheet.Look.HiddenColumns.Where(at => at < sheet.Width).Select(at => ColumnHeading.Named("", at)).ToList() is [_, ..] hidden)
                 list.Notices.Add($"Read although hidden: {TableOmissions.Some(hidden)} of {sheet.Said}.");
         }
         if (folder.HiddenSheets.Count > 0)
@@ -186,7 +187,7 @@ internal sealed class VoteFilesImporter(RecountFileLoader folder, VoteReadingOpt
                         : c.Sample.Distinct().Skip(2).Count()
                 )
                 .Take(4)
-                .Select(c => VoteReadingOptions.Typed("column", $"{role}={c.Heading}"))
+                .Select(c => ShellOption.Typed("column", $"{role}={c.Heading}"))
         );
 
     // Publishers have files called members.csv and votes.csv too.
@@ -265,12 +266,12 @@ internal sealed class VoteFilesImporter(RecountFileLoader folder, VoteReadingOpt
         return null;
 
         BallotList? Together(List<BallotList> lists) =>
-            lists[0].VoteOf is null ? Layout(RawSheet.Stacked(lists)) : BallotGridMerger.Of(lists);
+            lists[0].VoteOf is null ? Layout(BallotSheets.Stacked(lists)) : BallotGridMerger.Of(lists);
         bool TakesSides(BallotList list) =>
             list.Taken.GetValueOrDefault(KnownColumnRoles.Side)?.Sample.Exists(cell => _words.Of(cell).Side is Side.For) ?? true;
         // Files that were typed one by one differ in capitals, plurals and empty columns.
         static string KindOf(BallotList list) =>
-            string.Join('\n', list.Headings.Select(heading => KnownColumnRoles.KeyOf(heading).TrimEnd('s'))).TrimEnd();
+            string.Join('\n', list.Headings.Select(heading => ColumnHeading.KeyOf(heading).TrimEnd('s'))).TrimEnd();
     }
 
     private void AskForLayout(RawSheet sheet)
@@ -291,7 +292,7 @@ internal sealed class VoteFilesImporter(RecountFileLoader folder, VoteReadingOpt
             : new GridLayout(grid).Headings.FirstOrDefault() is { } first
                 ? (
                     "Apparat cannot tell whether the rows of this grid are votes or members.",
-                    $"Add the right one:{VoteReadingOptions.Typed("column", $"vote={first}")}{VoteReadingOptions.Typed("column", $"name={first}")}"
+                    $"Add the right one:{ShellOption.Typed("column", $"vote={first}")}{ShellOption.Typed("column", $"name={first}")}"
                 )
             : (
                 "The rows of this grid have no names. If they are votes, say that no column names them.",
@@ -363,7 +364,7 @@ internal sealed class VoteFilesImporter(RecountFileLoader folder, VoteReadingOpt
         )
             return Ask(sheet, line, "This row has more cells than the table has columns.", "Put text that contains a comma in quotes.");
         var sides = list.Taken[KnownColumnRoles.Side];
-        if (sides.IsMostly(cell => BallotColumnValues.Code(cell) is "0" or "1") && _words.TakeOnesAndZeros(sides))
+        if (sides.IsMostly(cell => CellValueParser.Code(cell) is "0" or "1") && _words.TakeOnesAndZeros(sides))
             list.Notices.Add("Apparat takes 1 as for, and 0 as against. If that is wrong, add --side \"1=against,0=for\".");
         Words.AddRange(_words.In(sides));
         if (Words.FindAll(word => !word.IsKnown).ConvertAll(word => word.Text) is not [var open, ..] unknown)
@@ -374,7 +375,7 @@ internal sealed class VoteFilesImporter(RecountFileLoader folder, VoteReadingOpt
                 sheet,
                 list.LineOf(first),
                 $"The cell with the side of {list.Taken[KnownColumnRoles.Name][first]} has {CellError.Describe(open)}.",
-                $"{CellError.Repair} To count such sides as unknown, add:{VoteReadingOptions.Typed("side", $"{open}=unknown")}"
+                $"{CellError.Repair} To count such sides as unknown, add:{ShellOption.Typed("side", $"{open}=unknown")}"
             );
         return Ask(
             sheet,
@@ -386,9 +387,7 @@ internal sealed class VoteFilesImporter(RecountFileLoader folder, VoteReadingOpt
                         : $" As it reads the file, {list.Reading[0]} To take a column out, add --column note=HEADING. If a column lists the names on one side, add --side \"HEADING=for\"."
                 ),
             "Add this, with for, against, abstain, absent or none in place of unknown:"
-                + string.Concat(
-                    unknown.Take(MostListed).Select(word => VoteReadingOptions.Typed("side", $"{BallotColumnValues.Code(word)}=unknown"))
-                )
+                + string.Concat(unknown.Take(MostListed).Select(word => ShellOption.Typed("side", $"{CellValueParser.Code(word)}=unknown")))
         );
     }
 

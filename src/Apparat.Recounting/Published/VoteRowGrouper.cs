@@ -1,3 +1,4 @@
+using Apparat.Language.Files;
 using Apparat.Recounting.Evidence;
 
 namespace Apparat.Recounting.Published;
@@ -46,7 +47,7 @@ internal sealed class VoteRowGrouper
             var title = vote?[row] ?? "";
             if (title.Length > 0 || day(row) != above.Day)
                 above = (
-                    keys.TryGetValue(title, out var key) ? key : keys[title] = VoteReader.KeyOf(BallotColumnValues.Code(title)),
+                    keys.TryGetValue(title, out var key) ? key : keys[title] = VoteReader.KeyOf(CellValueParser.Code(title)),
                     day(row)
                 );
             return above.Title;

@@ -1,7 +1,7 @@
 using Apparat.English;
+using Apparat.Files.Tables;
 using Apparat.Recounting.Counting;
 using Apparat.Recounting.Evidence;
-using Apparat.Recounting.Tables;
 using Apparat.Reporting;
 using static Apparat.Recounting.Reports.RecountWording;
 

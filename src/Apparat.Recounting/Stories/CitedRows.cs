@@ -1,3 +1,4 @@
+using Apparat.Files.Tables;
 using Apparat.Language;
 using Apparat.Language.Files;
 using Apparat.Model;

@@ -1,7 +1,7 @@
 using Apparat.Cli;
-using Apparat.MemberLists;
+using Apparat.Files.Tables;
+using Apparat.Recounting.Attendance;
 using Apparat.Recounting.Evidence;
-using Apparat.Recounting.Tables;
 
 namespace Apparat.Tests;
 

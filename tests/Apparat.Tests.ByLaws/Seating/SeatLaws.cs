@@ -1,5 +1,5 @@
+using Apparat.Files.Tables;
 using Apparat.Linting;
-using Apparat.Recounting.Evidence;
 using Apparat.Recounting.Seating;
 
 namespace Apparat.Tests;

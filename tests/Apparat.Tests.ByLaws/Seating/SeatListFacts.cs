@@ -1,6 +1,6 @@
+using Apparat.Files.Tables;
 using Apparat.Recounting.Evidence;
 using Apparat.Recounting.Seating;
-using Apparat.Recounting.Tables;
 
 namespace Apparat.Tests;
 

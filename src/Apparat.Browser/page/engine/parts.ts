@@ -26,7 +26,7 @@ export function partsFor({ call, document, name, files }: Request): Part[] {
   const names = [name, document?.name, ...(document?.others ?? []).map((other) => other.name), ...Object.keys(files ?? {})].join("\n");
   const parts: Part[] = ["core"];
   if (!document || call === "draft") parts.push("history");
-  if (/\.(pdf|docx|odt|rtf|html?|xlsx?)$/im.test(names)) parts.push("formats");
+  if (/\.(pdf|docx|od[ts]|rtf|html?|xlsx?)$/im.test(names)) parts.push("formats");
   if (/\.pdf$/im.test(names)) parts.push("pdf");
   return parts;
 }

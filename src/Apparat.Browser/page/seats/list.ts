@@ -19,7 +19,7 @@ export async function listIn(file: File) {
 
 /** By-laws must not wait for the part of the engine that reads tables. */
 async function mayBeTable(file: File) {
-  if (file.name.includes(".")) return /\.(csv|tsv|xls[xm]?)$/i.test(file.name);
+  if (file.name.includes(".")) return /\.(csv|tsv|ods|xls[xm]?)$/i.test(file.name);
   const lines = (await file.slice(0, 5000).text()).trim().split("\n").slice(0, 3);
   return lines.length === 3 && ["\t", ",", ";", "|"].some((sign) => lines.every((line) => line.includes(sign)));
 }

@@ -1,7 +1,6 @@
 using System.Text.Json.Nodes;
-using Apparat.Recounting.Evidence;
+using Apparat.Files.Tables;
 using Apparat.Recounting.Seating;
-using Apparat.Recounting.Tables;
 
 namespace Apparat.Cli.Assisting;
 

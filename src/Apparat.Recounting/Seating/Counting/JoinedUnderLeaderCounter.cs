@@ -1,6 +1,6 @@
+using Apparat.Files.Tables;
 using Apparat.Language.Files;
 using Apparat.Model;
-using Apparat.Recounting.Tables;
 
 namespace Apparat.Recounting.Seating;
 

@@ -1,4 +1,4 @@
-using Apparat.Recounting.Tables;
+using Apparat.Files.Tables;
 
 namespace Apparat.Recounting.Seating;
 

@@ -1,7 +1,7 @@
 using Apparat.English;
+using Apparat.Files.Tables;
 using Apparat.Model;
 using Apparat.Recounting.Evidence;
-using Apparat.Recounting.Tables;
 
 namespace Apparat.Recounting.Seating;
 

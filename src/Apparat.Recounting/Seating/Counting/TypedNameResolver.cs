@@ -1,5 +1,5 @@
+using Apparat.Files.Tables;
 using Apparat.Language.Files;
-using Apparat.Recounting.Tables;
 
 namespace Apparat.Recounting.Seating;
 

@@ -1,7 +1,6 @@
+using Apparat.Files.Tables;
 using Apparat.Language.Files;
-using Apparat.Recounting.Evidence;
 using Apparat.Recounting.Published;
-using Apparat.Recounting.Tables;
 
 namespace Apparat.Recounting.Seating;
 

@@ -1,5 +1,5 @@
+using Apparat.Files.Tables;
 using Apparat.Recounting.Published;
-using Apparat.Recounting.Tables;
 using static Apparat.Recounting.Seating.SeatColumnRoles;
 
 namespace Apparat.Recounting.Seating;

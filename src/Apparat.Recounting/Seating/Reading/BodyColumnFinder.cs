@@ -1,5 +1,5 @@
+using Apparat.Files.Tables;
 using Apparat.Recounting.Published;
-using Apparat.Recounting.Tables;
 
 namespace Apparat.Recounting.Seating;
 

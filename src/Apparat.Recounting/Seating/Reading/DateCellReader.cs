@@ -1,8 +1,8 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 using Apparat.English;
-using Apparat.Recounting.Published;
-using Apparat.Recounting.Tables;
+using Apparat.Files.Tables;
+using Apparat.Language.Files;
 
 namespace Apparat.Recounting.Seating;
 
@@ -91,7 +91,7 @@ internal sealed partial class DateCellReader(PeopleTable table, List<PeopleColum
 
     private static string Bare(string cell)
     {
-        var text = BallotColumnValues.Code(
+        var text = CellValueParser.Code(
             CellTextReader.WithoutRemarks(cell) is var outside && outside.Any(char.IsAsciiDigit) ? outside : CellTextReader.Plain(cell)
         );
         var isOneNumber = text.Length is 5 or 8 && text.All(char.IsAsciiDigit);

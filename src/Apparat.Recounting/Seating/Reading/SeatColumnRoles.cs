@@ -36,86 +36,10 @@ internal static partial class SeatColumnRoles
     /// <summary>The rank of a heading that is not listed.</summary>
     public const int Guessed = 1000;
 
-    private const string Rulers =
-        "president pres governor gov primeminister pm premier pope mayor monarch king chancellor administration government";
-
-    // Headings without their filler words, the best of each role first. A heading may have two roles: its cells decide.
-    private static readonly (string Role, string Headings)[] Usual =
-    [
-        (
-            KnownColumnRoles.Name,
-            "full member boardmember appointee judge justice person trustee director commissioner councillor councilmember regent senator peer cardinal "
-                + "incumbent officeholder currentmember holder name names members nominee elector ambassador lord magistrate bishop official representative minister nom nombre nome naam"
-        ),
-        (KnownColumnRoles.FirstName, "first given forename forenames fname memberfirst vorname"),
-        (KnownColumnRoles.LastName, "last surname family lname memberlast nachname"),
-        (MiddleName, "middle middleinitial middleorinitial suffix"),
-        (KnownColumnRoles.MemberId, "nid personid memberid judgeid justiceid bioguideid"),
-        (
-            KnownColumnRoles.Body,
-            "body court board boardcommission boardorcommission boardcommittee publicbody commission committee tribunal circuit council panel organ courtid"
-        ),
-        (
-            KnownColumnRoles.AppointedBy,
-            "appointedby appointer appointor appointingauthority appointingbody apptby apptauthority appointmentauthority nominatedby nominator "
-                + "elevator creator electedby appointed appointment nominated"
-        ),
-        (ReappointedBy, "reappointedby"),
-        (Leader, "joinedunder under leader partyleader generalsecretary"),
-        (Ruler, Rulers),
-        (
-            From,
-            "from since oath judicialoathtaken oathtaken oathoffice sworn swearing tookoffice assumedoffice enteredoffice membersince joined "
-                + "start started begin began beginning commission commissioned firstappointed originalappointment initialappointment termstart "
-                + "termbegan termbegins effective appointed appointment appt consistory elevated elected confirmation confirmed nomination nominated"
-        ),
-        (Recess, "recessappointment"),
-        (Reappointed, "reappointed reappointment"),
-        (
-            Until,
-            "until to till left leftoffice end ended finish stop termination terminated serviceterminated resigned resignation retired retirement "
-                + "steppeddown ceased departure departed removed exit"
-        ),
-        (
-            TermEnds,
-            "exp termexp termexpires termexpiration termends termend termending ends endterm endcurrentterm appointeduntil through thru nextelection retires mandatoryretirement"
-        ),
-        (
-            Service,
-            "active activeservice service served tenure years yearsserved yearsactive yearsservice period dates office termservice termoffice term currentterm termdates mandate"
-        ),
-        (Senior, "seniorstatus senior seniorservice assumedseniorstatus emeritus emeritussince supernumerary"),
-        (Born, "born birth dob birthdate birthday"),
-        (Died, "died death dod"),
-        (Status, "status memberstatus membershipstatus appointmentstatus seatstatus currentstatus positionstatus votingstatus"),
-        (Current, "current iscurrent active isactive sitting serving currentlyserving incumbent"),
-        (Former, "former retired resigned senior seniorstatus emeritus deceased"),
-        (Eligible, "voting votingmember"),
-        (Title, "role position title seat post membertype type"),
-        (
-            Place,
-            "organisation organization agency entity institution company chamber authority department charity school state country city county jurisdiction region"
-        ),
-        (Edition, "year term session"),
-    ];
-
-    // A heading that is not listed has the first of these roles with which a word of it begins.
-    private static readonly (string Role, string Stems)[] Hints =
-    [
-        (Eligible, "eligib"),
-        (Born, "birth born"),
-        (Died, "death"),
-        (TermEnds, "expir mandatory compulsory scheduled projected retention reelection ends"),
-        (Until, "end until left leav terminat resign retire depart ceas vacat"),
-        (
-            From,
-            "start begin began since from join sworn oath appoint assum took enter commenc elevat creat consistory install invest induct summon introduc seated"
-        ),
-        (Service, "tenure term years serv period office"),
-    ];
-
+    private static readonly OrderedDictionary<string, string[]> Usual = UsualHeadings.Of("seats");
+    private static readonly OrderedDictionary<string, string[]> Hints = UsualHeadings.Of("seats by stem");
     private static readonly ILookup<string, (string Role, int Rank)> Listed = Usual
-        .SelectMany(usual => usual.Headings.Split(' ').Select((key, rank) => (Key: key, Entry: (usual.Role, rank))))
+        .SelectMany(usual => usual.Value.Select((key, rank) => (Key: key, Entry: (usual.Key, rank))))
         .ToLookup(pair => pair.Key, pair => pair.Entry);
 
     /// <summary>Those that the user may choose.</summary>
@@ -162,15 +86,17 @@ internal static partial class SeatColumnRoles
         role is From or Until or TermEnds or Service or Senior or Born or Died or Recess or Reappointed;
 
     public static bool NamesOneOffice(string heading) =>
-        Words(heading).Exists(word => word is "prime" or "advice" || Rulers.Split(' ').Contains(word));
+        Words(heading).Exists(word => word is "prime" or "advice" || Usual[Ruler].Contains(word));
 
     public static bool Has(string heading, string stems) => Has(Words(heading), stems);
 
     private static List<string> Words(string heading) =>
         [.. Word.Matches(CellTextReader.WithoutRemarks(heading)).Select(word => word.Value.ToLowerInvariant())];
 
-    private static bool Has(List<string> words, string stems) =>
-        stems.Split(' ').Any(stem => words.Exists(word => word.StartsWith(stem, StringComparison.Ordinal)));
+    private static bool Has(List<string> words, string stems) => Has(words, stems.Split(' '));
+
+    private static bool Has(List<string> words, string[] stems) =>
+        stems.Any(stem => words.Exists(word => word.StartsWith(stem, StringComparison.Ordinal)));
 
     private static IEnumerable<string> Guess(List<string> words)
     {
@@ -187,12 +113,12 @@ internal static partial class SeatColumnRoles
         else if (namesAgent && Has(words, "appoint appt nominat creat elevat select chosen named designat propos recommend elect"))
             yield return KnownColumnRoles.AppointedBy;
         else if (
-            words.Exists(word => word is "prime" || Rulers.Split(' ').Contains(word))
+            words.Exists(word => word is "prime" || Usual[Ruler].Contains(word))
             && !Has(words, "type current vice status role categor government administration")
         )
             yield return Ruler;
         var isOfAnotherPost = Has(words, "pres chair senior");
-        if (!isOfAnotherPost && Array.Find(Hints, hint => Has(words, hint.Stems)).Role is { } role)
+        if (!isOfAnotherPost && Hints.FirstOrDefault(hint => Has(words, hint.Value)).Key is { } role)
             yield return role == Until && words.Contains("term") ? TermEnds : role;
     }
 }

@@ -1,5 +1,5 @@
+using Apparat.Files.Tables;
 using Apparat.Recounting.Published;
-using Apparat.Recounting.Tables;
 using static Apparat.Recounting.Seating.SeatColumnRoles;
 
 namespace Apparat.Recounting.Seating;
@@ -218,7 +218,7 @@ internal sealed class SeatColumns
 
     // "created_at" is the day on which the row was entered.
     private bool BearsOutGuess(string role, PeopleColumn column) =>
-        !IsDated(role) || (HasDates(column) && KnownColumnRoles.KeyOf(column.Heading) is not ("createdat" or "createddate"));
+        !IsDated(role) || (HasDates(column) && ColumnHeading.KeyOf(column.Heading) is not ("createdat" or "createddate"));
 
     private bool CellsFit(string role, PeopleColumn column) =>
         role switch

@@ -1,5 +1,5 @@
 using Apparat.English;
-using Apparat.Recounting.Tables;
+using Apparat.Files.Tables;
 
 namespace Apparat.Recounting.Seating;
 

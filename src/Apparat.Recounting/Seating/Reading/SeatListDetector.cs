@@ -1,6 +1,6 @@
+using Apparat.Files.Tables;
 using Apparat.Recounting.Evidence;
 using Apparat.Recounting.Published;
-using Apparat.Recounting.Tables;
 
 namespace Apparat.Recounting.Seating;
 
@@ -14,7 +14,9 @@ internal static class SeatListDetector
     {
         if (Beginning(whole) is not { } file)
             return false;
-        var sheets = RawSheet.In(file, new([file], [], cancel) { Limits = TableLimits.OfPeople }).FindAll(sheet => sheet.Rows.Count > 1);
+        var sheets = RawSheet
+            .In(file, new(cancel) { Limits = TableLimits.OfPeople }, KnownColumnRoles.IsKnown)
+            .FindAll(sheet => sheet.Rows.Count > 1);
 
         var tables = sheets.ConvertAll(sheet =>
             sheet.ColumnsBelow(sheet.HeadingRow(heading => SeatColumnRoles.Of(heading).Any() || KnownColumnRoles.IsKnown(heading)))

@@ -1,0 +1,155 @@
+using System.IO.Compression;
+using System.Text;
+using System.Xml;
+
+namespace Apparat.Files.Tables;
+
+/// <summary>Reads the visible sheets of an .ods file, with each cell as text.</summary>
+internal sealed class OpenDocumentReader(XmlReader xml, TableInputFile file, TableLoader loader)
+{
+    private const string Table = "urn:oasis:names:tc:opendocument:xmlns:table:1.0";
+    private const string Office = "urn:oasis:names:tc:opendocument:xmlns:office:1.0";
+    private const string Style = "urn:oasis:names:tc:opendocument:xmlns:style:1.0";
+    private const int MostColumns = 16_384;
+
+    private readonly HashSet<string?> _hidingStyles = [];
+    private readonly HashSet<string?> _crossingStyles = [];
+    private long _rows;
+    private long _cellsBefore;
+
+    private bool IsHidden => xml["visibility", Table] is "collapse" or "filter";
+
+    /// <summary>None, with an error, if the file is no spreadsheet or too large.</summary>
+    public static List<RawSheet> Sheets(TableInputFile file, TableLoader loader)
+    {
+        if (loader.Bytes(file) is not { } bytes)
+            return [];
+        try
+        {
+            using var zip = new ZipArchive(new MemoryStream(bytes));
+            var content = zip.GetEntry("content.xml") ?? throw new InvalidDataException();
+            if (!loader.Admits(file, content.Length))
+                return [];
+            using var xml = XmlReader.Create(content.Open(), new() { CloseInput = true });
+            var sheets = new OpenDocumentReader(xml, file, loader).ReadSheets().ToList();
+            return loader.Diagnostics.HasErrors ? [] : sheets;
+        }
+        catch (Exception e) when (e is InvalidDataException or XmlException)
+        {
+            loader.Diagnostics.Error(
+                "APP887",
+                new(file.Name, 1, 1, 1),
+                "Apparat cannot open this as an OpenDocument spreadsheet. It may be damaged, have a password, or be another kind of file.",
+                repair: "Open it in a spreadsheet program, and save it as .ods or CSV."
+            );
+            return [];
+        }
+    }
+
+    private IEnumerable<RawSheet> ReadSheets()
+    {
+        xml.MoveToContent();
+        var style = "";
+        foreach (var element in Inside())
+        {
+            if (element == "style")
+                style = xml["name", Style] ?? "";
+            else if (element == "table-properties" && xml["display", Table] == "false")
+                _hidingStyles.Add(style);
+            else if (element == "text-properties" && xml["text-line-through-style", Style] is not (null or "none"))
+                _crossingStyles.Add(style);
+            else if (element == "table" && _hidingStyles.Contains(xml["style-name", Table]))
+                loader.HiddenSheets.Add(xml["name", Table] ?? "");
+            else if (element == "table")
+                yield return ReadSheet();
+        }
+    }
+
+    private RawSheet ReadSheet()
+    {
+        var (sheet, columns) = (new SheetBuilder { Name = xml["name", Table] ?? "" }, 0);
+        foreach (var element in Inside())
+        {
+            if (element == "table-row")
+                ReadRow(sheet);
+            if (element != "table-column")
+                continue;
+            var times = Math.Min(Times("number-columns-repeated"), MostColumns - columns);
+            sheet.Look.HiddenColumns.UnionWith(Enumerable.Range(columns, IsHidden ? times : 0));
+            columns += times;
+        }
+        _cellsBefore += (long)sheet.Rows.Count * sheet.Look.Width;
+        return sheet.ToSheet(file);
+    }
+
+    // A few bytes can repeat a cell a million times, so the limits are tested before it is added.
+    private void ReadRow(SheetBuilder sheet)
+    {
+        var (lines, isHidden, before) = (Times("number-rows-repeated"), IsHidden, sheet.Rows.Count);
+        foreach (var element in Inside().Where(name => name is "table-cell" or "covered-table-cell"))
+        {
+            var (times, rows) = (Times("number-columns-repeated"), Times("number-rows-spanned"));
+            if (Times("number-columns-spanned") > 1)
+                sheet.Look.MergedAcross.Add((sheet.Line, sheet.Column));
+            if (_crossingStyles.Contains(xml["style-name", Table]))
+                sheet.Look.CrossedOut.Add((sheet.Line, sheet.Column));
+            if (element != "table-cell" || ReadCell() is not [_, ..] text)
+            {
+                sheet.Skip(times);
+                continue;
+            }
+            long width = Math.Max(sheet.Look.Width, sheet.Column + times);
+            if (!loader.Admits(file, _rows + lines, _cellsBefore + ((before + lines) * width)))
+                return;
+            for (var i = 0; i < times; i++)
+                sheet.Add(text, rows);
+        }
+        sheet.EndRow(lines);
+        _rows += sheet.Rows.Count - before;
+        if (isHidden)
+            sheet.Look.HiddenLines.UnionWith(sheet.Rows.Skip(before).Select(row => row.Line));
+    }
+
+    // Dates and numbers are taken as they are stored, not as the language of the sheet shows them.
+    private string ReadCell()
+    {
+        var stored = xml["value-type", Office] switch
+        {
+            "date" => xml["date-value", Office]?.Replace("T00:00:00", "").Replace('T', ' '),
+            "float" or "currency" => xml["value", Office],
+            "boolean" => xml["boolean-value", Office],
+            null when xml["formula", Table] is not null && xml.IsEmptyElement => CellError.NotCalculated,
+            _ => null,
+        };
+        var (text, depth, isParagraph) = (new StringBuilder(), xml.Depth, false);
+        foreach (var element in Inside())
+        {
+            isParagraph = xml.Depth == depth + 1 ? element == "p" : isParagraph;
+            if (isParagraph)
+                text.Append(
+                    element switch
+                    {
+                        "p" or "line-break" => "\n",
+                        "s" or "tab" => " ",
+                        _ => xml.Value,
+                    }
+                );
+        }
+        var shown = CellText.Of(text.ToString().Trim());
+        return CellError.Is(shown) ? shown : stored ?? shown;
+    }
+
+    private int Times(string attribute) => SheetBuilder.Times(xml[attribute, Table]);
+
+    // Moves through all that the present element holds. Gives the name of each element, and an empty one for text.
+    private IEnumerable<string> Inside()
+    {
+        var (depth, isEmpty) = (xml.Depth, xml.IsEmptyElement);
+        while (!isEmpty && !loader.Diagnostics.HasErrors && xml.Read() && xml.Depth > depth)
+        {
+            loader.Cancel.ThrowIfCancellationRequested();
+            if (xml.NodeType != XmlNodeType.EndElement)
+                yield return xml.LocalName;
+        }
+    }
+}

@@ -1,0 +1,103 @@
+using AngleSharp.Html;
+using AngleSharp.Html.Parser;
+using AngleSharp.Html.Parser.Tokens;
+using AngleSharp.Text;
+
+namespace Apparat.Files.Tables;
+
+/// <summary>Reads each table of a saved web page as a sheet. No script runs and nothing is fetched.</summary>
+/// <remarks>It goes through the tags once. A tree of the page would take many times the file's size.</remarks>
+internal sealed class WebTableReader(TableInputFile file, TableLoader loader)
+{
+    private const int WidestCell = 1000;
+
+    private readonly List<WebTable> _tables = [];
+    private readonly Stack<WebTable> _open = [];
+    private (string Tag, int Depth) _hidden;
+    private long _cells;
+
+    /// <summary>None, with an error, if the tables are too large.</summary>
+    public static List<RawSheet> Sheets(TableInputFile file, string text, TableLoader loader)
+    {
+        var rows = Math.Max(Count("<tr>") + Count("<tr "), Count("<table"));
+        return loader.Admits(file, rows, 0) ? new WebTableReader(file, loader).Read(text) : [];
+
+        int Count(string tag) => text.AsSpan().Count(tag) + text.AsSpan().Count(tag.ToUpperInvariant());
+    }
+
+    // Footnote marks, and the keys by which a table is sorted.
+    private static bool IsUnseen(HtmlTagToken tag) =>
+        tag.Name is "script" or "style"
+        || (
+            tag.Name is "sup" or "span" or "div"
+            && (HasNoDisplay(tag) || tag.GetAttribute("class").Split(' ').Any(kind => kind is "reference" or "sortkey"))
+        );
+
+    private static bool HasNoDisplay(HtmlTagToken tag) =>
+        tag.GetAttribute("style").Replace(" ", "").Contains("display:none", StringComparison.OrdinalIgnoreCase);
+
+    private List<RawSheet> Read(string text)
+    {
+        using var source = new TextSource(text);
+        using var tokens = new HtmlTokenizer(source, HtmlEntityProvider.Resolver);
+        for (var token = tokens.Get(); token.Type != HtmlTokenType.EndOfFile; token = tokens.Get())
+        {
+            if (token is { Type: HtmlTokenType.StartTag, Name: "script" or "style" })
+                tokens.State = HtmlParseMode.Rawtext;
+            if (token is HtmlTagToken tag)
+                Take(tag, opens: token.Type == HtmlTokenType.StartTag);
+            else if (token.Type == HtmlTokenType.Character && _hidden.Depth == 0 && _open.TryPeek(out var table))
+                table.Write(token.Data.Replace('\n', ' '));
+            if (!loader.Admits(file, 0, _cells))
+                return [];
+        }
+        foreach (var unclosed in _open)
+            unclosed.EndRow();
+        var sheets = _tables.Select(table => table.Sheet.ToSheet(file)).Where(sheet => sheet.Rows.Count > 1).ToList();
+        return sheets is [var only] ? [only with { Name = "" }] : sheets;
+    }
+
+    private void Take(HtmlTagToken tag, bool opens)
+    {
+        if (_hidden.Depth > 0 && tag.Name is not ("table" or "tr" or "td" or "th"))
+        {
+            if (tag.Name == _hidden.Tag)
+                _hidden.Depth += opens ? 1 : -1;
+            return;
+        }
+        _hidden = opens && IsUnseen(tag) ? (tag.Name, 1) : default;
+        if (opens && tag.Name == "table")
+        {
+            _tables.Add(new() { Sheet = { Name = $"table {_tables.Count + 1}" } });
+            _open.Push(_tables[^1]);
+        }
+        else if (_open.TryPeek(out var table))
+        {
+            _cells -= table.Cells;
+            Take(tag, opens, table);
+            _cells += table.Cells;
+        }
+    }
+
+    private void Take(HtmlTagToken tag, bool opens, WebTable table)
+    {
+        switch (tag.Name)
+        {
+            case "table":
+                _open.Pop().EndRow();
+                break;
+            case "tr":
+                table.EndRow();
+                if (HasNoDisplay(tag))
+                    table.Sheet.Look.HiddenLines.Add(table.Sheet.Line);
+                break;
+            case "td" or "th" when opens:
+                var columns = Math.Min(WidestCell, SheetBuilder.Times(tag.GetAttribute("colspan")));
+                table.StartCell(isHeading: tag.Name == "th", SheetBuilder.Times(tag.GetAttribute("rowspan")), columns);
+                break;
+            case "br" or "p" or "div" or "li" or "hr":
+                table.Write("\n");
+                break;
+        }
+    }
+}
