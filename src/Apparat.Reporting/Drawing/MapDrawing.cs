@@ -171,30 +171,15 @@ internal sealed class MapDrawing(CharterMap map, SvgCanvas picture)
             picture.Text(x, y, type.Wrap(text, room), type);
     }
 
-    // Straight pieces with round corners.
     private void Route(Arrow arrow, Point[] corners)
     {
         var paint = arrow.InCircle ? new Paint(Colours.Vermilion, 3) : new Paint(Colours.Vermilion, 1.6, Dash: "5 4");
-        var bends = corners[1..^1].Select((at, i) => $"L{Near(at, corners[i])}Q{at} {Near(at, corners[i + 2])}");
-        picture.Path($"M{corners[0]}{string.Concat(bends)}L{corners[^1]}", paint);
-        Head(corners[^2], corners[^1], paint);
-
-        static Point Near(Point corner, Point other) => corner.Toward(other, Math.Min(10, corner.DistanceTo(other) / 2));
+        picture.Arrow(corners, paint);
     }
 
     private void Curve(Point start, Point leaving, Point arriving, Point end, Paint paint)
     {
         picture.Path($"M{start}C{leaving} {arriving} {end}", paint);
-        Head(arriving, end, paint);
-    }
-
-    private void Head(Point from, Point tip, Paint paint)
-    {
-        var back = tip.Toward(from, paint.Width > 2 ? 11 : 8);
-        var (dx, dy) = ((tip.X - back.X) / 2, (tip.Y - back.Y) / 2);
-        picture.Polygon(
-            [tip, new(back.X - dy, back.Y + dx), new(back.X + dy, back.Y - dx)],
-            new(Fill: paint.Stroke!, Opacity: paint.Opacity)
-        );
+        picture.Arrowhead(arriving, end, paint);
     }
 }

@@ -52,6 +52,23 @@ internal sealed class SvgCanvas(int width)
             paint
         );
 
+    /// <summary>Straight pieces with round corners, and a head at the end.</summary>
+    public void Arrow(Point[] corners, Paint paint)
+    {
+        var bends = corners[1..^1].Select((at, i) => $"L{Near(at, corners[i])}Q{at} {Near(at, corners[i + 2])}");
+        Path($"M{corners[0]}{string.Concat(bends)}L{corners[^1]}", paint);
+        Arrowhead(corners[^2], corners[^1], paint);
+
+        static Point Near(Point corner, Point other) => corner.Toward(other, Math.Min(10, corner.DistanceTo(other) / 2));
+    }
+
+    public void Arrowhead(Point from, Point tip, Paint paint)
+    {
+        var back = tip.Toward(from, paint.Width > 2 ? 11 : 8);
+        var (dx, dy) = ((tip.X - back.X) / 2, (tip.Y - back.Y) / 2);
+        Polygon([tip, new(back.X - dy, back.Y + dx), new(back.X + dy, back.Y - dx)], new(Fill: paint.Stroke!, Opacity: paint.Opacity));
+    }
+
     /// <summary>One line of text, with its middle at the height <paramref name="y"/>.</summary>
     public void Text(double x, double y, string text, TextStyle type)
     {

@@ -54,6 +54,22 @@ internal sealed record TextStyle(
         return lines;
     }
 
+    /// <summary>The same in at most so many lines. What does not fit ends in an ellipsis.</summary>
+    public List<string> Fit(string text, double width, int mostLines)
+    {
+        var lines = Wrap(text, width);
+        return [.. lines.Take(mostLines).Select((line, at) => Cut(at == mostLines - 1 ? string.Join(' ', lines[at..]) : line, width))];
+    }
+
+    /// <summary>One line no wider than that.</summary>
+    public string Cut(string text, double width)
+    {
+        var used = (double)Size;
+        return WidthOf(text) <= width
+            ? text
+            : $"{string.Concat(text.EnumerateRunes().TakeWhile(sign => (used += WidthOf($"{sign}")) <= width))}…";
+    }
+
     private static int WidthOf(Rune sign) =>
         sign.Value switch
         {
