@@ -82,6 +82,12 @@ internal sealed class CommandLineRunner(Terminal terminal)
             terminal.Say($"apparat: {e.Message}");
             return e.Damaged ? ExitCode.BadInput : ExitCode.WrongUse;
         }
+        catch (ByLawException question) when (question.Choices is not [])
+        {
+            terminal.Say(Terminal.Clean(question.Message));
+            terminal.SayAll(question.Choices.Select(choice => Terminal.Clean($"  --confirm {Importing.ImportSummary.Typed(choice.Rule)}")));
+            return ExitCode.BadInput;
+        }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or UsageException or ByLawException)
         {
             terminal.Say($"apparat: {e.Message}");

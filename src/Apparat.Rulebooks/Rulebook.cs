@@ -45,7 +45,7 @@ internal sealed record Rulebook(ImmutableArray<Row> Rows, ImmutableArray<Resolve
             {
                 Rows = [.. meeting.Rows.Select(powers.WithConfirmedConsent)],
             };
-        return new([.. powers.Merge()], [.. meetings]);
+        return WayConditions.AddTo(new([.. powers.Merge()], [.. meetings]));
     }
 
     /// <summary>What holds when a body meets. With null, no kind of meeting is named.</summary>
@@ -65,6 +65,10 @@ internal sealed record Rulebook(ImmutableArray<Row> Rows, ImmutableArray<Resolve
 
     public T? Find<T>(string body)
         where T : Row => Rows.OfType<T>().FirstOrDefault(row => row.Key.Body == body);
+
+    /// <summary>What is known of one way to a decision; null if nothing is.</summary>
+    public T? Find<T>(PowerRow power)
+        where T : WayRow => Rows.OfType<T>().FirstOrDefault(row => row.Body == power.Key.Body && row.Way == power.Way);
 
     /// <summary>Each way to a decision, by any body.</summary>
     public IEnumerable<PowerRow> Powers(string decision) => Rows.OfType<PowerRow>().Where(power => power.Id == decision);

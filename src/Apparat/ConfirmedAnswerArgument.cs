@@ -14,6 +14,9 @@ namespace Apparat;
 /// <param name="Clause">The number of its clause or some of its words; null to keep the clause.</param>
 internal sealed record ConfirmedAnswerArgument(string Id, string? Words = null, string? Clause = null)
 {
+    /// <summary>The id of the body that meets, if that is neither the members nor the board.</summary>
+    public string? Body { get; init; }
+
     private string? Name => Clause is null ? Words : $"{Words}@{Clause}";
 
     public static ConfirmedAnswerArgument Parse(string text)
@@ -27,49 +30,22 @@ internal sealed record ConfirmedAnswerArgument(string Id, string? Words = null, 
     public SavedAnswers AddTo(ByLawDocument byLaws, MeetingKind? meeting, CancellationToken cancel)
     {
         var draft = byLaws.Draft;
-        if (Id is RuleIds.Seats or SeatRow.OfBoard)
-            return SavedAnswersEditor.Seats(draft, ReadSeats(byLaws, cancel));
-        if (RuleKey.Parse(Id) is { } key)
-            return SavedAnswersEditor.Row(draft, ReadRow(byLaws.Index(cancel), key));
         if (Id == AnswersFile.TitleKey)
             return draft.Choices.Answers with { Title = Name is [_, ..] title ? title : null };
         // At a meeting, "proxies" is a deadline and "chair" may be an election.
-        if (meeting is { } kind && !Id.AsSpan().ContainsAny('_', ':'))
-            return SavedAnswersEditor.Row(draft, ReadRow(byLaws.Index(cancel), kind, Id));
+        if (meeting is not null && !Id.AsSpan().ContainsAny('_', ':'))
+            return SavedAnswersEditor.Row(draft, AsRow(byLaws.Index(cancel), meeting).Read());
         if (AnswerRoles.Named.Contains(Id))
             return AddName(draft);
         if (RuleQuestion.Find(Id) is { } question)
             return SavedAnswersEditor.Answer(draft, Id, ReadAnswer(byLaws, draft.Page[question], cancel));
-        return !Id.Contains(':', StringComparison.Ordinal) && new ConfirmedRowBuilder(byLaws.Index(cancel), MeetingKind.Annual).Knows(Id)
-            ? AddTo(byLaws, MeetingKind.Annual, cancel)
+        return !Id.Contains(':', StringComparison.Ordinal) && AsRow(byLaws.Index(cancel), meeting) is { IsRow: true } row
+            ? SavedAnswersEditor.Row(draft, row.Read())
             : AddVerdict(byLaws, cancel);
     }
 
-    private RuleRow ReadRow(RuleIndex rules, RuleKey key)
-    {
-        var row = ReadRow(rules, key.Case ?? (key.Body == BodyIds.Board ? MeetingKind.Board : MeetingKind.Annual), key.Id);
-        return row.Part == MeetingRuleKind.Deadline ? row : row with { Key = row.Key with { Case = key.Case } };
-    }
-
-    private RuleRow ReadRow(RuleIndex rules, MeetingKind kind, string id) =>
-        new ConfirmedRowBuilder(rules, kind).RowFor(id, Words, Clause is null ? null : rules.At(Clause));
-
-    private SeatRow ReadSeats(ByLawDocument byLaws, CancellationToken cancel)
-    {
-        var (draft, shown) = (byLaws.Draft, byLaws.Draft.Page.Seats);
-        var row =
-            (Words is null ? shown : draft.Page.Saved.ReadSeats(Words))
-            ?? throw new ByLawException($"Say who fills how many seats, as in {SeatRowTextFormat.Example}.");
-        var sources = Clause is null ? shown?.Sources ?? [] : [.. byLaws.Index(cancel).At(Clause).Select(s => s.Excerpt)];
-        return sources.IsEmpty
-            ? throw new ByLawException(
-                $"Which clause says so? Add its number or some of its words after @, as in {RuleIds.Seats}={Words}@4.2"
-            )
-            : row with
-            {
-                Sources = sources,
-            };
-    }
+    private RowConfirmer AsRow(RuleIndex rules, MeetingKind? meeting) =>
+        new(rules, Body is null ? rules.Decisions(meeting ?? MeetingKind.Annual) : rules.Book.Meeting(Body), new(Id, Words, Clause));
 
     private SavedAnswers AddName(ScenarioDraft draft) =>
         Name is null
@@ -99,13 +75,13 @@ internal sealed record ConfirmedAnswerArgument(string Id, string? Words = null, 
             AnswerParser.Read(
                 fact.Question,
                 words,
-                Clause is null ? fact.Answer.Passages : FindSentences(byLaws.Index(cancel), fact, Clause)
+                Clause is null ? fact.Answer.Passages : FindSentences(byLaws.Index(cancel), fact, Clause),
+                byLaws.Draft.Page.Saved.Context,
+                Clause
             )
             ?? throw new ByLawException(
                 $"\"{words}\" is no answer for {Id}. Write {AnswerParser.FormOf(fact.Question)}{AnswerParser.OrInWords(fact.Question)}."
             );
-        if (Words is not null && given.Row is { } row)
-            new TypedRuleChecker(row, byLaws.Draft.Page).EnsureItHas(Words);
         if (Clause is not null || given is { Value.IsSilent: true } or { Row.Sources: [_, ..] })
             return given;
         var offered =

@@ -22,6 +22,8 @@ internal sealed record ReplyAdviceLine(int Sentence, int Row, string Advice);
 /// <summary>The lines of a reply's last answer that have a form of the request. Nothing here is compared with the essay yet.</summary>
 internal sealed class EssayReply
 {
+    private const int LongestLine = 2_000;
+
     private static readonly char[] Wrapping = [' ', '"', '\'', '`', '.', '[', ']'];
 
     private readonly List<ReplyMarkLine> _marks = [];
@@ -30,7 +32,13 @@ internal sealed class EssayReply
     /// <exception cref="ReplyException">It is empty or too long.</exception>
     public EssayReply(string reply)
     {
-        string[] all = [.. ModelReplyCleaner.Lines(reply).Select(line => line.Text).Where(line => !ReplyReferences.IsOwnLine(line))];
+        string[] all =
+        [
+            .. ModelReplyCleaner
+                .Lines(reply, citesInBrackets: false)
+                .Select(line => line.Text)
+                .Where(line => line.Length <= LongestLine && !ReplyReferences.IsOwnLine(line)),
+        ];
         Code = all.Select(CodeIn).LastOrDefault(code => code is not null);
         Lines = [.. all[StartOfLastAnswer(all)..].Where(line => CodeIn(line) is null)];
         foreach (var fields in Lines.Select(FieldsOf))

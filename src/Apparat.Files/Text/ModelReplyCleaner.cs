@@ -15,11 +15,11 @@ internal static class ModelReplyCleaner
     /// <summary>Ten times the longest reply of the trials.</summary>
     public const int MostCharacters = 200_000;
 
-    private const int LongestLine = 2_000;
-
-    /// <summary>The lines that are not empty, without terminal codes, bullets, bold type and curly quotes.</summary>
+    /// <summary>The lines that are not empty, without terminal codes, bullets, bold type, curly quotes and <see cref="ChatMarks"/>.</summary>
+    /// <param name="reply">As it was handed over.</param>
+    /// <param name="citesInBrackets">Whether its request asked for numbers in brackets.</param>
     /// <exception cref="ReplyException">It is empty or too long.</exception>
-    public static List<ReplyLine> Lines(string reply)
+    public static List<ReplyLine> Lines(string reply, bool citesInBrackets = true)
     {
         if (reply.Length > MostCharacters)
             throw new ReplyException($"This reply has more than {MostCharacters:N0} characters. Copy only the model's last answer.");
@@ -28,15 +28,20 @@ internal static class ModelReplyCleaner
             .. PlainText
                 .Of(reply)
                 .Split('\n')
-                .Select((text, index) => new ReplyLine(index + 1, Bare(text)))
-                .Where(line => line.Text.Length is > 0 and <= LongestLine),
+                .Select((text, index) => new ReplyLine(index + 1, Bare(text, citesInBrackets)))
+                .Where(line => line.Text.Length > 0),
         ];
         return lines.Count > 0 ? lines : throw new ReplyException("This reply is empty. Copy the model's whole answer.");
     }
 
-    private static string Bare(string line)
+    /// <summary>The same for one line.</summary>
+    public static string Bare(string line, bool citesInBrackets = true)
     {
-        var typed = string.Concat(line.Select(Typed)).Replace("**", "", StringComparison.Ordinal).Trim().TrimStart('>', '#', ' ');
+        var typed = ChatMarks
+            .RemoveFrom(string.Concat(line.Select(Typed)), citesInBrackets)
+            .Replace("**", "", StringComparison.Ordinal)
+            .Trim()
+            .TrimStart('>', '#', ' ');
         return (typed is ['-' or '*' or '•', ' ', .. var item] ? item : typed).Trim('`', ' ');
     }
 

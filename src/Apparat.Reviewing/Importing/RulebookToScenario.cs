@@ -56,6 +56,13 @@ internal sealed class RulebookToScenario(Rulebook book, RulebookBodies bodies, C
     private WrittenRule WithNeeds(Rule rule, PowerRow power) =>
         new DecisionTails(charter, Find).AddTo(rule, power, book.Meeting(power.Key.Body).FindDecision(power.Way));
 
+    // These rows reach the rule as conditions of its power. The vocabulary has no words for the others.
+    private WrittenRule WithDetails(WrittenRule written, PowerRow power)
+    {
+        Row?[] details = [book.Find<FreeRow>(power), book.Find<ScopeRow>(power), book.Find<RepeatRow>(power), book.Find<ConsentRow>(power)];
+        return written with { Rows = [.. written.Rows, .. details.OfType<Row>()] };
+    }
+
     private OrganId? Find(string id) => ScenarioToPage.Named(charter, bodies.NameOf(id));
 
     private OrganId? Find(SeatChooser? by) => by is null ? null : ScenarioToPage.Named(charter, bodies.NameOf(by));
@@ -67,7 +74,7 @@ internal sealed class RulebookToScenario(Rulebook book, RulebookBodies bodies, C
         if (row is SeatRow seats)
             return seats.Groups.DistinctBy(group => group.By).Select(group => Fill(seats, group, body)).OfType<WrittenRule>();
         if (row is PowerRow power)
-            return RuleOf(power, body) is { } head ? [WithNeeds(head, power)] : [];
+            return RuleOf(power, body) is { } head ? [WithDetails(WithNeeds(head, power), power)] : [];
         var rule = row switch
         {
             RuleRow count => RuleOf(count, body),

@@ -35,19 +35,29 @@ internal static class AnswerParser
     public static CanonicalAnswer Of(RuleQuestion question, string text) => CanonicalAnswer.Parse(question, text)!.Value;
 
     /// <summary>What a user has typed: a short answer, or a rule in everyday words. Null if it is neither.</summary>
-    public static PageAnswer? Read(RuleQuestion question, string text, ImmutableArray<Passage> sentences)
+    /// <exception cref="ByLawException">The words begin like a rule, and lead to a question.</exception>
+    public static PageAnswer? Read(
+        RuleQuestion question,
+        string text,
+        ImmutableArray<Passage> sentences,
+        RowContext? context = null,
+        string? clause = null
+    )
     {
         if (CanonicalAnswer.Parse(question, text) is { } value)
             return new(value, value.IsSilent ? [] : sentences);
         // A bare figure that is no short answer is out of range.
-        return text.Any(char.IsLetter) && RuleKey.Of(question) is { } key && RuleRowTextFormat.Read(key, text) is { } row
-            ? row.AsAnswer(sentences)
+        if (!text.Any(char.IsLetter) || RuleKey.Of(question) is not { } key)
+            return null;
+        var read = RuleGrammar.Read(key, text, context);
+        return (read.Value ?? read.Beginning) is { } rule
+            ? new TypedRow(question.Id, text, clause).Require(read, RowWording.Examples(rule.Part)).AsAnswer(sentences)
             : null;
     }
 
     /// <summary>What else may be typed, for the end of a message.</summary>
     public static string OrInWords(RuleQuestion question) =>
-        RuleKey.Of(question) is { } key ? $". Or say it in words: {RuleRowTextFormat.Examples(key)}" : "";
+        RuleKey.Of(question) is { } key ? $". Or say it in words: {RowWording.Examples(RuleGrammar.PartsOf(key.Id)[0])}" : "";
 
     public static string[] RolesIn(CanonicalAnswer answer) => answer.IsSilent ? [] : answer.Text.Split('+');
 

@@ -101,17 +101,15 @@ internal static class AnswersFile
 
         static SavedAnswer? Row(Node key, SavedAnswer entry)
         {
-            if (key.Text == SeatRow.OfBoard && SeatRowTextFormat.Read(entry.Answer, name => new(AnswerRoles.Outside, name)) is null)
-                Refuse(key, $"\"{entry.Answer}\" does not say who fills the seats. Write it as in {SeatRowTextFormat.Example}.");
-            else if (
-                key.Text != SeatRow.OfBoard
-                && RuleKey.Parse(key.Text) is { } known
-                && RuleRowTextFormat.Read(known, entry.Answer) is null
+            // Words that are left over may be names from the document, so they are named only when that is at hand.
+            if (
+                RuleKey.Parse(key.Text) is { } known
+                && RowGrammar.Read(known, entry.Answer, RowContext.Usual) is { Value: null, Beginning: null }
             )
-                Refuse(
-                    key,
-                    $"\"{entry.Answer}\" is no rule for {key.Text}. Write it as \"apparat meeting\" shows it, or delete the entry."
-                );
+            {
+                var example = RowKind.Of(known) is { } kind ? $"in {TypedRow.ExamplesOf(kind)}" : "\"apparat meeting\" shows it";
+                Refuse(key, $"\"{entry.Answer}\" is no rule for {key.Text}. Write it as {example}, or delete the entry.");
+            }
             return entry;
         }
 

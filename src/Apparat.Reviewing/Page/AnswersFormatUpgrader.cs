@@ -24,7 +24,8 @@ internal static class AnswersFormatUpgrader
         {
             if (RuleKey.Of(question) is not { } key || !rules.TryGetValue($"{key}", out var full))
                 continue;
-            var row = RuleRowTextFormat.Read(key, full.Answer)!;
+            if (RuleGrammar.Read(key, full.Answer).Value is not { } row)
+                continue;
             if (!confirmed.TryGetValue(question.Id, out var brief) && HadShortAnswer(row, full))
                 rules = rules.Remove($"{key}").SetItem(Withdrawn + key, full);
             else if (brief?.Answer == row.AsAnswer([])!.Value.Text && AreOfOneTime(brief, full))

@@ -30,6 +30,7 @@ internal sealed class ReplyPageBuilder
         _answers = new(document, saved, _passages, _names)
         {
             FindRivals = () => mayHaveNewSentences ? new RulesPageBuilder(document.WithBuiltInReading(cancel), saved, cancel).Rivals : null,
+            OtherBodies = _reply.Rows.OfType<BodyRow>(),
             ChooserCalled = name => _reply.FillerCalled(name) ?? new SeatReader(document, _names, _passages).FillerOf(name),
         };
     }
@@ -54,7 +55,7 @@ internal sealed class ReplyPageBuilder
                     role => new[] { _names.Of(role), NameAsRead(role) }.Distinct().ToImmutableArray()
                 ),
                 Verdicts = verdicts.ToImmutableDictionary(verdict => verdict.Key, verdict => verdict.Value.IsYes),
-                Confirmed = [.. rows.Where(row => row.Key.Question is null), .. RowsOf(answers, Certainty.Confirmed)],
+                Confirmed = [.. rows.Where(row => row is not RuleRow || row.Key.Question is null), .. RowsOf(answers, Certainty.Confirmed)],
                 Reply = _reply,
                 Saved = _answers,
                 Loopholes = [.. LoopholeScorer.All.Select(AsJudged)],

@@ -6,6 +6,7 @@ namespace Apparat.Reviewing.Page;
 internal sealed class SavedAnswerReader(ImportedDocument document, SavedAnswers all, PassageIndex passages, RoleNames names)
 {
     private const int MostNamed = 3;
+    private const string AskForBody = ". Begin its name with members, board, annual, special, regular or adjourned.";
 
     /// <summary>Begins a mark that says which of several equal sentences was quoted.</summary>
     private const char Place = '@';
@@ -20,6 +21,21 @@ internal sealed class SavedAnswerReader(ImportedDocument document, SavedAnswers 
 
     /// <summary>Whom a name in a row of seats stands for.</summary>
     public required Func<string, SeatChooser> ChooserCalled { get; init; }
+
+    /// <summary>The bodies that a row may name: the three of the page, and those of a reply.</summary>
+    public RowContext Context =>
+        field ??= new([
+            .. AnswerRoles.Named.Select(role => new SeatChooser(role, names.Of(role))),
+            new(BodyIds.Automatic, BodyIds.Automatic),
+            .. OtherBodies.Where(body => !BodyIds.IsMain(body.Id)).Select(body => new SeatChooser(body.Role, body.Name) { Id = body.Id }),
+        ])
+        {
+            OtherBody = ChooserCalled,
+            Title = document.Document.Title,
+        };
+
+    /// <summary>Those that a reply has.</summary>
+    public IEnumerable<BodyRow> OtherBodies { get; init; } = [];
 
     /// <summary>The answers that no longer hold, a sentence each.</summary>
     public List<string> Notices { get; } = [];
@@ -39,12 +55,6 @@ internal sealed class SavedAnswerReader(ImportedDocument document, SavedAnswers 
             select (verdict.Key, (verdict.Value.Answer == SavedAnswer.Yes, shown.Value))
         ).ToDictionary();
 
-    /// <summary>The seats as a person words them; null if the words are no groups of seats.</summary>
-    public SeatRow? ReadSeats(string words) =>
-        SeatRowTextFormat.Read(words, ChooserCalled) is { } groups
-            ? new(BodyIds.Board, [.. groups]) { Certainty = Certainty.Confirmed }
-            : null;
-
     /// <summary>What to save of an answer, so that a later version of the document shows whether it still holds.</summary>
     public SavedAnswer ToSave(string id, string answer, ImmutableArray<Passage> sentences) =>
         new(answer, [.. sentences.Select(p => p.Quote)])
@@ -59,13 +69,28 @@ internal sealed class SavedAnswerReader(ImportedDocument document, SavedAnswers 
     // The rows, and the answers to the page with those that the rows give. Of a row and an answer that disagree, neither counts.
     public (ImmutableArray<Row> Rows, ImmutableDictionary<string, PageAnswer> Answers) ReadConfirmed()
     {
-        var (rows, answers) = (new List<RuleRow>(), Given(all.Confirmed));
-        if (all.Rules.TryGetValue(SeatRow.OfBoard, out var seats) && Placed(SeatRow.OfBoard, seats) is { } sources)
+        var (rows, answers) = (new List<Row>(), Given(all.Confirmed));
+        var saved = all.Rules.Select(entry => ReadRow(entry.Key, entry.Value)).OfType<Row>().ToList();
+        var added = saved
+            .SelectMany(BodiesIn)
+            .DistinctBy(body => body.Id)
+            .ExceptBy(Context.Bodies.Select(body => body.Id), body => body.Id)
+            .ToList();
+        var bodies = Context.Bodies.Select(body => body.Id).Concat(added.Select(body => body.Id)).ToList();
+        foreach (var stray in saved.FindAll(row => !bodies.Contains(row.Key.Body)))
         {
-            if ((ReadSeats(seats.Answer)! with { Sources = sources.Excerpts() }).AsAnswer(sources) is { } chosenBy)
-                answers = answers.SetItem(BoardChosenBy.Id, chosenBy);
+            Notices.Add(SayUnused($"{stray.Key}", AskForBody));
+            saved.Remove(stray);
         }
-        foreach (var row in all.Rules.Remove(SeatRow.OfBoard).Select(entry => ReadRow(entry.Key, entry.Value)).OfType<RuleRow>())
+        rows.AddRange(added);
+        foreach (var fact in saved.Where(row => row is not RuleRow))
+        {
+            if (fact is SeatRow { Body: BodyIds.Board } seats && seats.AsAnswer(passages.Of(seats.Sources)) is { } chosenBy)
+                answers = answers.SetItem(BoardChosenBy.Id, chosenBy);
+            else
+                rows.AddRange(fact is DecidersRow deciders ? deciders.AsPowers(bodies.Except([BodyIds.Automatic])) : [fact]);
+        }
+        foreach (var row in saved.OfType<RuleRow>())
         {
             if (row.Key.Question is { Id: var id } && row.AsAnswer(passages.Of(row.Sources)) is { } own)
             {
@@ -93,14 +118,51 @@ internal sealed class SavedAnswerReader(ImportedDocument document, SavedAnswers 
             one.Value != other.Value || (!one.Passages.IsEmpty && !other.Passages.IsEmpty && !one.Passages.Intersect(other.Passages).Any());
     }
 
-    private RuleRow? ReadRow(string name, SavedAnswer saved)
+    // A person may name a body that no reading has.
+    private static IEnumerable<BodyRow> BodiesIn(Row row) =>
+        from body in row switch
+        {
+            SeatRow seats => seats.Choosers.Concat(seats.Groups.Select(some => some.Consent).OfType<SeatChooser>()),
+            DecidersRow deciders => deciders.Bodies,
+            ConsentRow consent => consent.Bodies,
+            _ => [],
+        }
+        select new BodyRow(body.Id, body.Name)
+        {
+            Role = body.Role,
+            Sources = row.Sources,
+            Certainty = row.Certainty,
+        };
+
+    private static string SayUnused(string name, string reason) => $"The saved rule “{name}” is not used{reason}";
+
+    private Row? ReadRow(string name, SavedAnswer saved)
     {
-        if (RuleKey.Parse(name) is not { } key || RuleRowTextFormat.Read(key, saved.Answer) is not { } row)
+        if (RuleKey.Parse(name) is not { } key)
         {
             Notices.Add(
                 name.StartsWith(AnswersFormatUpgrader.Withdrawn, StringComparison.Ordinal)
-                    ? $"The saved rule “{name[AnswersFormatUpgrader.Withdrawn.Length..]}” is not used, since you took its answer back. Confirm it again, or delete it."
-                    : $"The saved rule “{name}” is not used. Begin its name with members, board, annual, special, regular or adjourned."
+                    ? SayUnused(
+                        name[AnswersFormatUpgrader.Withdrawn.Length..],
+                        ", since you took its answer back. Confirm it again, or delete it."
+                    )
+                    : SayUnused(name, AskForBody)
+            );
+            return null;
+        }
+        if (RuleNames.MistypedAs(key.Id) is { } meant)
+        {
+            Notices.Add(SayUnused(name, $". Did you mean “{key with { Id = meant }}”? Correct its name in the file."));
+            return null;
+        }
+        var read = RowGrammar.Read(key, saved.Answer, Context);
+        if (read.Value is not { } row)
+        {
+            Notices.Add(
+                SayUnused(
+                    name,
+                    $": Apparat cannot count by “{read.Unread}”. Put a further condition after “provided”, or confirm the rule again."
+                )
             );
             return null;
         }

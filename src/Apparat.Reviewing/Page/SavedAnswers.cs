@@ -43,12 +43,22 @@ internal sealed record SavedAnswers
     /// <summary>The keys of that file; null if it has none.</summary>
     public Node? Root { get; init; }
 
+    /// <summary>The name of the row that says the same as the answer to a question.</summary>
+    public static string RowOf(RuleQuestion question) =>
+        question switch
+        {
+            BoardChosenBy => SeatRow.OfBoard,
+            ChairChosenBy => $"{new RuleKey(BodyIds.Chair, RuleIds.Seats)}",
+            AmendmentConsent => $"{new ConsentRow(BodyIds.Members, RuleIds.Amend, []).Key}",
+            _ => $"{(AnswerRows.DecisionOf(question) is { } decision ? DecidersRow.KeyOf(decision) : AnswerRows.KeyOf(question))}",
+        };
+
     /// <summary>The same without the answer to a question, or the row that gave it.</summary>
     public SavedAnswers Without(RuleQuestion question) =>
         this with
         {
             Confirmed = Confirmed.Remove(question.Id),
-            Rules = Rules.Remove(question == BoardChosenBy ? SeatRow.OfBoard : $"{RuleKey.Of(question)}"),
+            Rules = Rules.Remove(RowOf(question)),
         };
 }
 

@@ -13,8 +13,9 @@ internal static class SavedAnswersEditor
         if (answer.Row is { } row)
             return Row(draft, row);
         if (answer.Seats is { } seats)
-            return Seats(draft, seats);
-        var saved = draft.Choices.Answers.Without(draft.Page[id].Question);
+            return Row(draft, seats);
+        var question = draft.Page[id].Question;
+        var saved = WithDecider(draft, draft.Choices.Answers.Without(question), RuleKey.Of(question), !answer.Value.IsSilent);
         var given = draft.Page.Saved.ToSave(id, answer.Value.Text, answer.Value.IsSilent ? [] : answer.Passages);
         var isFormula = draft.Page[id].Question.Kind == AnswerKind.Amount && answer is { Count: null, Value.IsSilent: false };
         return saved with
@@ -45,28 +46,40 @@ internal static class SavedAnswersEditor
     }
 
     /// <summary>A row of the rulebook. It replaces a shorter answer to the same question.</summary>
-    public static SavedAnswers Row(ScenarioDraft draft, RuleRow row)
+    public static SavedAnswers Row(ScenarioDraft draft, Row row)
     {
         var (saved, key) = (draft.Choices.Answers, $"{row.Key}");
-        if (row.Key.Question is { } question)
+        foreach (
+            var question in RuleQuestion.All.Where(question =>
+                SavedAnswers.RowOf(question) == key || Contradicts(row, draft.Page[question])
+            )
+        )
             saved = saved.Without(question) with { Suggested = saved.Suggested.Remove(question.Id) };
+        if (row is RuleRow { Key.Question: not null } rule)
+            saved = WithDecider(draft, saved, rule.Key, rule.HasFigure);
+        var words = row is SeatRow seats ? SeatRowTextFormat.Of(seats, draft.Page.Names) : FactWording.Of(row);
         return saved with
         {
             Rules = saved
                 .Rules.Remove(AnswersFormatUpgrader.Withdrawn + key)
-                .SetItem(key, draft.Page.Saved.ToSave(key, row.Words, new PassageIndex(draft.Source).Of(row.Sources))),
+                .SetItem(key, draft.Page.Saved.ToSave(key, words, new PassageIndex(draft.Source).Of(row.Sources))),
         };
     }
 
-    /// <summary>Who fills the seats of the board. It replaces the answer that only names them.</summary>
-    public static SavedAnswers Seats(ScenarioDraft draft, SeatRow row)
+    // Whether one body can amend or remove is also part of who can. The later answer holds.
+    private static bool Contradicts(Row row, PageFact fact) =>
+        row is DecidersRow deciders
+        && RuleKey.Of(fact.Question) is { } key
+        && key.Id == deciders.Decision
+        && fact.Answer.Value.IsSilent == deciders.Bodies.Any(body => body.Id == key.Body);
+
+    private static SavedAnswers WithDecider(ScenarioDraft draft, SavedAnswers saved, RuleKey? power, bool canDecide)
     {
-        var saved = draft.Choices.Answers.Without(BoardChosenBy);
-        var given = draft.Page.Saved.ToSave(
-            SeatRow.OfBoard,
-            SeatRowTextFormat.Of(row, draft.Page.Names),
-            new PassageIndex(draft.Source).Of(row.Sources)
-        );
-        return saved with { Rules = saved.Rules.SetItem(SeatRow.OfBoard, given) };
+        var (key, context) = (DecidersRow.KeyOf(power?.Id ?? ""), draft.Page.Saved.Context);
+        if (!saved.Rules.TryGetValue($"{key}", out var entry) || RowGrammar.Read(key, entry.Answer, context).Value is not DecidersRow named)
+            return saved;
+        var own = context.Bodies.Where(body => body.Id == power!.Body);
+        var words = FactWording.Of(named with { Bodies = [.. canDecide ? named.Bodies.Union(own) : named.Bodies.Except(own)] });
+        return saved with { Rules = saved.Rules.SetItem($"{key}", entry with { Answer = words }) };
     }
 }

@@ -12,7 +12,7 @@ internal static class CitedFigureChecker
     {
         Token[] words = [.. row.Sources.SelectMany(sentence => ParsedText.Of(sentence.Quote).Tokens)];
         var periods = row.Times.SelectMany(time => new[] { time.Least, time.Most }).OfType<NoticeLength>();
-        if (!periods.All(period => words.Any(word => word.Period == period)))
+        if (!periods.All(period => words.Any(word => word.Period == period || word.Value == period.Hours)))
             return OtherFigure;
         if (!row.Readings.SelectMany(reading => reading.Tests).All(test => HasAmount(words, test)))
             return OtherFigure;

@@ -9,7 +9,7 @@ namespace Apparat.Reviewing.Replies;
 /// <summary>Adds the reply of a language model to the saved answers. It replaces an earlier reply, and never a person's answer.</summary>
 internal static class ModelReplyImporter
 {
-    private const int MostNamed = 8;
+    private const int MostNamed = 40;
 
     /// <returns>The answers, and what to tell the user of the lines that were left out.</returns>
     /// <exception cref="ReplyException">It is no rulebook of this document.</exception>
@@ -22,16 +22,18 @@ internal static class ModelReplyImporter
         CancellationToken cancel
     )
     {
-        var (lines, passages) = (ModelReplyCleaner.Lines(reply), new PassageIndex(document));
+        var (lines, passages) = (
+            ReplyLineMender.Mend(ModelReplyCleaner.Lines(reply).Select(line => line.Text)),
+            new PassageIndex(document)
+        );
         if (
-            !SavedModelRulebook.IsIn(lines)
-            && lines.Exists(line => line.Text.StartsWith($"{AnswersFile.AnswersKey}:", StringComparison.Ordinal))
+            !SavedModelRulebook.IsIn(lines) && lines.Exists(line => line.StartsWith($"{AnswersFile.AnswersKey}:", StringComparison.Ordinal))
         )
             return ModelQuestionnaire.Take(document, saved, "The reply", Encoding.UTF8.GetBytes(reply));
         var reading = new ParsedModelRulebook(SavedModelRulebook.Of(lines, passages.Marks, model), passages);
-        if (!reading.Blocks.Exists(block => block.Kind != BlockKind.Weak && block.Rows.Exists(row => !row.Sources.IsEmpty)))
+        if (!reading.Blocks.Exists(block => block.Kind != BlockKind.Weak && block.Rows.Exists(row => row.IsCited)))
             throw new ReplyException(
-                "Apparat can read no rule in this rulebook. Give the request to the model again, or to a stronger one."
+                $"Apparat can read no rule in this rulebook.{string.Concat(reading.LeftOut.Take(1).Select(line => $" {line}"))} Copy it with the chat's copy button, or ask the model to write it again."
             );
         var noted = reading.Saved with { PassedOver = PassedOverSentences.Find(document, reading, cancel) };
         return (saved with { Reading = noted }, reading.LeftOut is [] ? [] : [AskForRepair(reading)]);
@@ -40,5 +42,5 @@ internal static class ModelReplyImporter
     private static string AskForRepair(ParsedModelRulebook reading) =>
         $"Apparat left out {Writing.Count(reading.LeftOut.Count, "line")} of the reply, and uses the rest. For a repair, send the model this:\n"
         + $"  Write RULEBOOK {RulebookRequest.CodeOf(reading.Saved.Sentences)} again in full, and mend these lines.\n"
-        + string.Join('\n', reading.LeftOut.Take(MostNamed).Select(line => $"  \"{line.Line}\": {line.Reason}."));
+        + string.Join('\n', reading.LeftOut.Take(MostNamed).Select(line => $"  {line}"));
 }

@@ -17,17 +17,27 @@ internal sealed class ParsedModelRulebook
     {
         (Saved, _parsed) = (saved, new(saved, passages));
         IsOfThisVersion = saved.Sentences.SequenceEqual(passages.Marks, StringComparer.Ordinal);
-        Blocks.ForEach(FindDeciders);
+        Context = new([.. BodyIdsInUse.Union([BodyIds.Chair]).Select(id => new SeatChooser(RoleOf(id), NameOf(id)) { Id = id })])
+        {
+            OtherBody = name => new(BodyIds.Outside, name.Contains(' ', StringComparison.Ordinal) ? name : NameOf(BodyIds.For(name))),
+            HasMembers = Body(BodyIds.Members) is not null,
+            IsReply = true,
+        };
+        Blocks.ForEach(FindBodies);
         // What only a weak point cites has no place among the rules.
         _cited = [.. Blocks.Where(block => block.Kind != BlockKind.Weak).SelectMany(block => block.Rows).SelectMany(row => row.Sources)];
         var rules = new ReplyRules(this);
-        Rows = [.. ReplyBodies.Of(this), .. rules.All(), .. rules.Powers()];
+        // The rules come last, so that they know every line that was left out.
+        Rows = [.. new ReplyFacts(this).OfBodies(), .. rules.Powers(), .. rules.All()];
         if (!passages.IsEnglish)
             Rows = [.. Rows.Select(CitedFigureChecker.Withdraw)];
         Points = [.. Blocks.Where(block => block.Kind == BlockKind.Weak).Select(PointOf).OfType<ReplyWeakPoint>()];
     }
 
     public SavedModelRulebook Saved { get; }
+
+    /// <summary>Its bodies, as its rows name them.</summary>
+    public RowContext Context { get; }
 
     public bool IsOfThisVersion { get; }
 
@@ -71,36 +81,74 @@ internal sealed class ParsedModelRulebook
 
     /// <summary>The body with a name, as one who fills seats; null if there is none.</summary>
     public SeatChooser? FillerCalled(string name) =>
-        Blocks.Find(block => block.Kind == BlockKind.Body && block.Name.Equals(name, StringComparison.OrdinalIgnoreCase)) is { } body
-            ? new(RoleOf(body.Id), body.Name)
-            : null;
+        Context.Bodies.FirstOrDefault(body => body.Name.Equals(name, StringComparison.OrdinalIgnoreCase));
 
     public void LeaveOut(ReplyBlock block, ReplyRow row, string reason)
     {
-        block.IsDamaged = true;
-        if (!LeftOut.Exists(known => known.Line == row.Line))
-            LeftOut.Add(new(row.Line, reason));
+        foreach (var lines in new[] { LeftOut, block.LeftOut }.Where(lines => !lines.Exists(known => known.Line == row.Line)))
+            lines.Add(new(row.Line, reason));
     }
 
-    // A model may give a body's name for its id. A decision by nobody who is known must not read as one that nobody has.
-    private void FindDeciders(ReplyBlock block)
+    /// <summary>The same with the words that a grammar left over, or else with what it expects.</summary>
+    public void LeaveOut<T>(ReplyBlock block, ReplyRow row, Parsed<T> read, string expected)
+        where T : class =>
+        LeaveOut(
+            block,
+            row,
+            read.Value is not null ? "it cites no sentence"
+                : read.Beginning is null ? expected
+                : $"\"{read.Unread}\" is left over"
+        );
+
+    private void FindBodies(ReplyBlock block)
     {
-        var bodies = Blocks.FindAll(body => body.Kind == BlockKind.Body);
-        foreach (var row in block["by"].ToList())
-        {
-            var named = bodies.Find(body => row.Value.Equals(body.Name, StringComparison.OrdinalIgnoreCase));
-            if (named is not null)
-                block.Rows[block.Rows.IndexOf(row)] = row with { Value = named.Id };
-            else if (
-                !row.Ids.Any(id =>
-                    id == BodyIds.Automatic || AnswerRoles.Named.Contains(id, StringComparer.Ordinal) || Body(id) is not null
-                )
+        var rows = block
+            .Rows.SelectMany(row =>
+                row.Key == "by" ? Deciders(block, row)
+                : row.Key == "needs" ? Consents(block, row)
+                : [row]
             )
-            {
-                block.Rows.Remove(row);
-                LeaveOut(block, row, "no BODY has that id");
-            }
-        }
+            .ToList();
+        block.Rows.Clear();
+        block.Rows.AddRange(rows);
+    }
+
+    // A decision by nobody who is known must not read as one that nobody has.
+    private List<ReplyRow> Deciders(ReplyBlock block, ReplyRow row)
+    {
+        var key = DecidersRow.KeyOf(block.Id);
+        var read = RowGrammar.Read(key, RowKind.Of(key)!, row.Value, Context);
+        if (
+            read.Value is DecidersRow { Bodies: var bodies }
+            && bodies.Any(body => body.Id == BodyIds.Automatic || Context.Bodies.Contains(body))
+        )
+            return [row with { Bodies = bodies }];
+        LeaveOut(block, row, read with { Value = null }, "no BODY has that id");
+        return [];
+    }
+
+    // "a and b or c, COUNT" gives one row for each consent that is needed.
+    private List<ReplyRow> Consents(ReplyBlock block, ReplyRow row)
+    {
+        var (words, consents) = (new WordCursor(row.Value), new List<ReplyRow>());
+        if (words.Try(() => words.Take("none|nobody") && words.Rest.Length == 0))
+            return [];
+        while (words.Try(Next) is { } bodies)
+            consents.Add(row with { Bodies = [.. bodies] });
+        if (consents is [])
+            LeaveOut(block, row, "it needs the id of a body");
+        if (consents is [] || words.Rest.Length == 0)
+            return consents;
+        var vote = RuleGrammar.Read(new(consents[^1].Ids[0], RuleIds.Ordinary), MeetingRuleKind.Majority, words.Rest, Context);
+        if (vote.Value is not null)
+            return [.. consents[..^1], consents[^1] with { Vote = words.Rest }];
+        LeaveOut(block, row, $"\"{vote.Unread}\" is left over");
+        return [];
+
+        List<SeatChooser>? Next() =>
+            consents is [] || words.Take("[,] and", "plus") ? words.TakeBodies(Context, "or|/|??")
+            : words.Take(",") && words.TakeKnownBody(Context) is { } known ? [known]
+            : null;
     }
 
     private static string SayLapsed(int lines) =>
@@ -109,7 +157,7 @@ internal sealed class ParsedModelRulebook
             : $"Have it read again: until then Apparat leaves out {Writing.Count(lines, "line")} of that reading.";
 
     private static ReplyWeakPoint? PointOf(ReplyBlock block) =>
-        block is { IsDamaged: false } && block.Row("how") is { } how
+        block.Row("how") is { } how
             ? new(block.Name.TrimEnd('.'), how.Value, block.Row("fix")?.Value ?? "", [.. how.Sources.Union(block.Sources)])
             : null;
 }

@@ -67,7 +67,7 @@ internal sealed class PassedOverSentences(ImmutableArray<string> lines, PassageI
         ImmutableArray<RuleRow> rivals =
         [
             .. from note in _notes[$"{row.Key}"]
-            let rival = RuleRowTextFormat.Read(row.Key, row.Part, note.Words)
+            let rival = RuleGrammar.Read(row.Key, row.Part, note.Words).Value
             where rival is not null
             select rival with
             {

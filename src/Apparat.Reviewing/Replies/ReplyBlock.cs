@@ -1,3 +1,4 @@
+using Apparat.English;
 using Apparat.Reviewing.Page;
 
 namespace Apparat.Reviewing.Replies;
@@ -17,14 +18,23 @@ internal enum BlockKind
 /// <param name="Sources">The sentences that it cites.</param>
 internal sealed record ReplyRow(string Line, string Key, string Case, string Value, ImmutableArray<Passage> Sources)
 {
-    /// <summary>The ids that its value names, as in "board or members". In other rows than "by", a comma ends them.</summary>
-    public string[] Ids =>
-        [
-            .. (Key == "by" ? Value : Value.Split(',')[0])
-                .ToLowerInvariant()
-                .Split(' ', ',', '+', '/')
-                .Except(["", "the", "or", "and", "??"]),
-        ];
+    /// <summary>Whether it has a citation. Its sentences may have been struck since.</summary>
+    public bool IsCited { get; init; }
+
+    /// <summary>Those whom a row "by" or "needs" names. Any one of them is enough.</summary>
+    public ImmutableArray<SeatChooser> Bodies { get; init; } = [];
+
+    /// <summary>The count after the comma of "needs: board, 2/3 of present"; otherwise empty.</summary>
+    public string Vote { get; init; } = "";
+
+    public string[] Ids => [.. Bodies.Select(body => body.Id)];
+
+    /// <summary>All of it in words, for people to read.</summary>
+    public RowCondition AsNote =>
+        new(
+            Writing.Capital(((Key, Case) is ("note", "") ? Value : $"{Key}{(Case.Length > 0 ? $" ({Case})" : "")}: {Value}").TrimEnd('.')),
+            Sources.Excerpts()
+        );
 }
 
 /// <summary>A body, a decision or a weak point of a model's rulebook, with its rows.</summary>
@@ -32,11 +42,14 @@ internal sealed record ReplyBlock(BlockKind Kind, string Id, string Name, Immuta
 {
     public List<ReplyRow> Rows { get; } = [];
 
+    /// <summary>Its lines that could not be read.</summary>
+    public List<LeftOutLine> LeftOut { get; } = [];
+
     /// <summary>Whether one of its lines was left out. Then nothing follows from a row that it lacks.</summary>
-    public bool IsDamaged { get; set; }
+    public bool IsDamaged => LeftOut.Count > 0;
 
     /// <summary>The ids of those who decide.</summary>
-    public string[] By => Row("by")?.Ids ?? [];
+    public string[] By => [.. this["by"].SelectMany(row => row.Ids).Distinct()];
 
     /// <summary>The sentences that give a decision to its body.</summary>
     public ImmutableArray<Passage> Grounds =>

@@ -4,20 +4,26 @@ using Apparat.Reviewing.Page;
 namespace Apparat.Reviewing.Replies;
 
 /// <summary>A line of a model's rulebook that does not count, and why.</summary>
-internal sealed record LeftOutLine(string Line, string Reason);
+internal sealed record LeftOutLine(string Line, string Reason)
+{
+    private const int MostShown = 200;
+
+    public string Shortened => Line.Length > MostShown ? $"{string.Concat(Line.EnumerateRunes().Take(MostShown))}…" : Line;
+
+    public override string ToString() => $"\"{Shortened}\": {Reason}.";
+}
 
 /// <summary>Cuts a model's rulebook into blocks and rows, and finds their sentences in the document as it is now.</summary>
 internal sealed partial class ReplyParser
 {
+    public const int LongestLine = 2_000;
     public const string Changed = "its clause has changed";
 
     private const RegexOptions Options = RegexOptions.IgnoreCase | RegexOptions.ExplicitCapture;
     private const int MostCited = 12;
 
     private static readonly HashSet<string> Keys = new(
-        "seats filled term limit voters quorum vote tie proxies notice delivery due by request within needs meetings rejected unless fails note how fix".Split(
-            ' '
-        ),
+        $"{ReplyLineMender.ValueKeys}|{ReplyLineMender.TextKeys}".Split('|'),
         StringComparer.OrdinalIgnoreCase
     );
 
@@ -32,7 +38,7 @@ internal sealed partial class ReplyParser
     public ReplyParser(SavedModelRulebook saved, PassageIndex passages)
     {
         (_saved, _passages, _now, _then) = (saved, passages, PlacesOf(passages.Marks), PlacesOf(saved.Sentences));
-        foreach (var line in saved.Lines)
+        foreach (var line in ReplyLineMender.Mend(saved.Lines))
             Read(line);
     }
 
@@ -59,6 +65,14 @@ internal sealed partial class ReplyParser
     [GeneratedRegex(@"(?<first>[0-9]{1,6})( ?- ?(?<last>[0-9]{1,6}))?", Options, Timeout.Infinite)]
     private static partial Regex Numbers { get; }
 
+    // A row that was joined to free text, with no citation between them.
+    [GeneratedRegex(
+        @"\s(quorum|vote|rejected|needs|notice|request|meetings|free|fails|unless) ?(\([^:]{0,200}\))?:",
+        Options,
+        Timeout.Infinite
+    )]
+    private static partial Regex JoinedRow { get; }
+
     private static ILookup<string, int> PlacesOf(ImmutableArray<string> marks) => marks.Index().ToLookup(m => m.Item, m => m.Index);
 
     private void Read(string line)
@@ -67,11 +81,18 @@ internal sealed partial class ReplyParser
         var isUnknown = cited.Exists(number => number < 1 || number > _saved.Sentences.Length);
         var places = isUnknown ? [] : cited.ConvertAll(Find);
         ImmutableArray<Passage> sources = [.. places.OfType<Passage>()];
-        if (Heading.Match(words) is { Success: true, Groups: var heading })
-        {
-            var kind = Enum.Parse<BlockKind>(heading["kind"].Value, ignoreCase: true);
-            Blocks.Add(_open = new(kind, heading["id"].Value.ToLowerInvariant().Replace('_', '-'), heading["name"].Value, sources));
-        }
+        if (line.Length > LongestLine)
+            LeaveOut(line, "it is too long", mayBeHeading: MayBeHeading(words));
+        else if (Heading.Match(words) is { Success: true, Groups: var heading })
+            Open(
+                new(
+                    Enum.Parse<BlockKind>(heading["kind"].Value, ignoreCase: true),
+                    heading["id"].Value.ToLowerInvariant().Replace('_', '-'),
+                    heading["name"].Value,
+                    sources
+                ),
+                line
+            );
         else if (Row.Match(words) is not { Success: true, Groups: var row })
             LeaveOut(line, "it is neither a heading nor a row", mayBeHeading: MayBeHeading(words));
         else if (!Keys.Contains(row["key"].Value))
@@ -81,15 +102,49 @@ internal sealed partial class ReplyParser
         else if (isUnknown || places.Contains(null))
             LeaveOut(line, isUnknown ? "the document has no sentence with that number" : Changed);
         else
-            _open.Rows.Add(new(line, row["key"].Value.ToLowerInvariant(), row["case"].Value.Trim(), row["value"].Value, sources));
+            Add(
+                _open,
+                new(line, row["key"].Value.ToLowerInvariant(), row["case"].Value.Trim(), row["value"].Value, sources)
+                {
+                    IsCited = cited.Count > 0,
+                }
+            );
     }
+
+    // A second block for one body goes on with the first.
+    private void Open(ReplyBlock block, string line)
+    {
+        _open = Blocks.Find(known => known.Kind == BlockKind.Body && (known.Kind, known.Id) == (block.Kind, block.Id));
+        if (_open is null)
+            Blocks.Add(_open = block);
+        if (block.Kind != BlockKind.Weak && JoinedRow.IsMatch(block.Name))
+            LeaveOut(line, "each row needs a line of its own");
+    }
+
+    private void Add(ReplyBlock block, ReplyRow row)
+    {
+        if (LacksHeading(block, row.Key))
+            LeaveOut(row.Line, "its heading is missing", mayBeHeading: true);
+        else if (block.Kind != BlockKind.Weak && JoinedRow.IsMatch(row.Value))
+            LeaveOut(row.Line, "each row needs a line of its own");
+        else
+            block.Rows.Add(row);
+    }
+
+    private static bool LacksHeading(ReplyBlock block, string key) =>
+        block.Kind switch
+        {
+            BlockKind.Weak => key is not ("how" or "fix" or "note"),
+            BlockKind.Body => key is "by" or "how",
+            _ => key is "filled" or "how" || (key == "by" && block.Row("by") is not null && block.Rows[^1].Key != "by"),
+        };
 
     private static bool MayBeHeading(string words) => words.Contains('=', StringComparison.Ordinal) || words.Take(4).All(char.IsUpper);
 
     private void LeaveOut(string line, string reason, bool mayBeHeading = false)
     {
         LeftOut.Add(new(line, reason));
-        _open?.IsDamaged = true;
+        _open?.LeftOut.Add(LeftOut[^1]);
         if (mayBeHeading)
             (_open, HasGaps) = (null, true);
     }

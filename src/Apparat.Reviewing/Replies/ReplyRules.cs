@@ -14,16 +14,32 @@ internal sealed class ReplyRules(ParsedModelRulebook reading)
     // These are no vote, unless the model gives them a majority.
     private static readonly string[] Acts = ["nominate", "call", "call-board"];
 
+    // Any other row of a decision stays with it as a note.
+    private static readonly string[] KeysOfDecisions =
+    [
+        "by",
+        "needs",
+        "vote",
+        "rejected",
+        "quorum",
+        "request",
+        "notice",
+        "due",
+        "unless",
+        "fails",
+        .. ReplyFacts.KindsOfWays.Select(ReplyFacts.KeyOf),
+    ];
+
     public IEnumerable<RuleRow> All() => reading.BodyIdsInUse.SelectMany(Of).DistinctBy(row => row.Key);
 
-    /// <summary>Who can take each decision, whether by a vote or not.</summary>
-    public IEnumerable<PowerRow> Powers() =>
+    /// <summary>Who can take each decision, whether by a vote or not, and what else is said of that power.</summary>
+    public IEnumerable<Row> Powers() =>
         from block in reading.Blocks
-        where block.Kind == BlockKind.Decision && !block.Grounds.IsEmpty
+        where block.Kind == BlockKind.Decision && (!block.Grounds.IsEmpty || block.Rows.Exists(row => row.IsCited))
         from body in block.By
         group block by new RuleKey(body, block.Id) into ways
         from way in ways.Index()
-        select WithConditions(
+        let power = WithConditions(
             new PowerRow(ways.Key)
             {
                 Way = WayId(way.Item.Id, way.Index),
@@ -33,23 +49,25 @@ internal sealed class ReplyRules(ParsedModelRulebook reading)
                 Exceptions = [.. Unless(way.Item, "vote")],
             },
             way.Item
-        );
+        )
+        from row in new ReplyFacts(reading).OfWay(way.Item, power.Key.Body, power.Way).Prepend(power)
+        select row;
 
     private static string WayId(string decision, int index) =>
         (RuleIds.IsOfMeeting(decision) ? $"{decision}-decision" : decision) + (index == 0 ? "" : $"-{index + 1}");
 
     // Words that name no outcome still give the clause to read.
-    private static IEnumerable<RuleRow> TieIn(ReplyBlock body)
+    private IEnumerable<RuleRow> TieIn(ReplyBlock body)
     {
-        if (body.Row(RuleIds.Tie) is not { Sources: [_, ..] } line)
+        if (body.Row(RuleIds.Tie) is not { } line)
             yield break;
-        var key = new RuleKey(body.Id, RuleIds.Tie);
-        yield return new(key, MeetingRuleKind.Tie)
+        var cases = body[RuleIds.Tie]
+            .Where(other => other != line && other.Case.Length > 0)
+            .Select(other => new RowException(AskFor(other.Case), other.Sources.Excerpts()));
+        var row = Read(new(body.Id, RuleIds.Tie), MeetingRuleKind.Tie, body, line);
+        yield return (line.Case.Length > 0 ? Narrow(row, line.Case) : row) with
         {
-            Tie = RuleRowTextFormat.Read(key, MeetingRuleKind.Tie, string.Join(' ', line.Ids))?.Tie,
-            Sources = line.Sources.Excerpts(),
-            Certainty = Certainty.ReadByModel,
-            Exceptions = [.. Unless(body, RuleIds.Tie).Where(exception => exception.Outcome is null)],
+            Exceptions = [.. Unless(body, RuleIds.Tie).Where(exception => exception.Outcome is null), .. cases],
         };
     }
 
@@ -62,7 +80,7 @@ internal sealed class ReplyRules(ParsedModelRulebook reading)
         var own = decisions.Where(block => block.By.Contains(who, StringComparer.Ordinal));
         return
         [
-            .. general,
+            .. general.Select(row => WithUnreadLines(row, reading.Body(who)!)),
             .. RequestFor(who),
             .. own.GroupBy(block => block.Id).SelectMany(ways => OfWays(who, [.. ways], ordinary)),
             .. decisions.SelectMany(block => ConsentTo(who, block)),
@@ -77,6 +95,20 @@ internal sealed class ReplyRules(ParsedModelRulebook reading)
             .. Deadlines(who, body, ""),
             .. TieIn(body),
         ];
+
+    // A line that is no row at all may have been meant to bear on any count of its block.
+    private static RuleRow WithUnreadLines(RuleRow row, ReplyBlock block) =>
+        row.Part is MeetingRuleKind.Quorum or MeetingRuleKind.Majority
+        && block.LeftOut.Find(line => block.Kind == BlockKind.Decision || !block.Rows.Exists(known => known.Line == line.Line))
+            is { } unread
+        && row.HasFigure
+            ? row with
+            {
+                Caution = $"{row.Caution} {SayUnread(unread)}".TrimStart(),
+            }
+            : row;
+
+    private static string SayUnread(LeftOutLine line) => $"Apparat could not read the model's line “{line.Shortened}”.";
 
     // A way to fail that no count would ask about must not vanish in silence.
     private void LeaveOutUnasked(ReplyBlock? body, List<RuleRow> rows)
@@ -112,11 +144,13 @@ internal sealed class ReplyRules(ParsedModelRulebook reading)
     {
         var name = block.Row("rejected") is null ? "vote" : "rejected";
         if (block.Row(name) is null && Acts.Contains(block.Id, StringComparer.Ordinal))
-            return [];
+            return block.Id == RuleIds.Nominate ? Preliminaries(key, block) : [];
+        if (name == "rejected" && block.Row("vote") is { } vote)
+            reading.LeaveOut(block, vote, "a block has \"vote\" or \"rejected\", not both");
         var inherited = Inherit(key, block, ordinary).ToList();
         var votes = Rule(key, MeetingRuleKind.Majority, block, name, inherited.Find(row => row.Key.Case is null));
-        // After a line that could not be read, the ordinary majority would be a guess.
-        if (block.IsDamaged)
+        // After a line that is no row, the ordinary majority would be a guess.
+        if (block.LeftOut.Exists(line => !block.Rows.Exists(known => known.Line == line.Line)))
             votes.RemoveAll(row => row.IsInherited);
         else if (votes.Exists(row => row.IsInherited))
             votes.AddRange(inherited.ExceptBy(votes.ConvertAll(row => row.Key), row => row.Key));
@@ -124,15 +158,25 @@ internal sealed class ReplyRules(ParsedModelRulebook reading)
         // A quorum for one case alone leaves that of the meeting in force, so the count asks for the case.
         if (block.Row("quorum") is { Case: [_, ..] } && quorums.RemoveAll(row => row.Key.Case is null) > 0)
             votes = votes.ConvertAll(row => row with { Exceptions = [.. row.Exceptions, .. CasesOf(block["quorum"], key.Body)] });
+        var before = Preliminaries(key, block);
+        return
+        [
+            .. votes.Select(row => WithUnreadLines(WithConditions(row with { Title = Writing.Capital(block.Name) }, block), block)),
+            .. quorums,
+            .. before,
+        ];
+    }
+
+    // The signatures and the deadlines of a decision.
+    private List<RuleRow> Preliminaries(RuleKey key, ReplyBlock block)
+    {
         var title = Writing.Capital(block.Name);
         var notices = Rule(key with { Id = RuleIds.NoticeOf(key.Id) }, MeetingRuleKind.Deadline, block, "notice");
         return
         [
-            .. votes.Select(row => WithConditions(row with { Title = title }, block)),
-            .. quorums,
             .. Rule(key with { Id = RuleIds.RequestOf(key.Id) }, MeetingRuleKind.Request, block, "request")
                 .Select(row => row with { Title = $"{title}: signatures" }),
-            .. notices.Select(row => row with { Title = $"{title}: notice", IsSentOut = true }),
+            .. notices.Select(row => row with { Title = $"{title}: notice", IsSentOut = block.Id != RuleIds.Nominate }),
             .. Deadlines(key.Body, block, $"{key.Id}-"),
         ];
     }
@@ -153,7 +197,7 @@ internal sealed class ReplyRules(ParsedModelRulebook reading)
             row with
             {
                 Key = key with { Case = row.Key.Case },
-                Readings = block.Id == "elect" ? row.Readings.Add(new()) : row.Readings,
+                Readings = block.Id is RuleIds.Elect or RuleIds.ElectChair && row.HasFigure ? row.Readings.Add(new()) : row.Readings,
                 Sources = [.. block.Grounds.Excerpts().Union(row.Sources)],
                 Exceptions = row.Key.Case is null ? row.Exceptions : [.. row.Exceptions, .. Unless(block, "vote")],
                 IsInherited = true,
@@ -164,7 +208,7 @@ internal sealed class ReplyRules(ParsedModelRulebook reading)
     private T WithConditions<T>(T row, ReplyBlock block)
         where T : Row
     {
-        var needed = block["needs"].Where(needs => needs.Ids is [_, ..]).ToList();
+        var needed = block["needs"].ToList();
         var consents = needed.Select(needs => new RowCondition(
             $"{Writing.Capital(NameIn(needs))} must agree too{InCase(needs)}",
             needs.Sources.Excerpts()
@@ -179,25 +223,23 @@ internal sealed class ReplyRules(ParsedModelRulebook reading)
             Outcome = CountVerdict.Lost,
             IsRefusal = true,
         });
-        var meetings = block["meetings"]
-            .Where(count => AnswerParser.Whole(count.Value) > 1)
-            .Select(count => new RowCondition($"It must pass at {count.Value} meetings", count.Sources.Excerpts(), ConditionKind.Meetings));
-        var notes = block["note"].Select(note => new RowCondition(Writing.Capital(note.Value.TrimEnd('.')), note.Sources.Excerpts()));
-        return row with { Conditions = [.. consents, .. meetings, .. notes], Exceptions = [.. row.Exceptions, .. refusals] };
+        var notes = block
+            .Rows.Where(line => !KeysOfDecisions.Contains(line.Key) || line is { Key: "by", Case: not "" })
+            .Select(line => line.AsNote);
+        return row with { Conditions = [.. consents, .. notes], Exceptions = [.. row.Exceptions, .. refusals] };
     }
 
     private static string InCase(ReplyRow line) => line.Case.Length > 0 ? $" (only for {line.Case})" : "";
 
-    private string NameIn(ReplyRow needs) => Writing.List(needs.Ids.Select(id => Organ.WithArticle(reading.NameOf(id))), "or");
+    private static string NameIn(ReplyRow needs) => Writing.List(needs.Bodies.Select(body => Organ.WithArticle(body.Name)), "or");
 
     private string AskForRefusal(ReplyRow needs) =>
         VoteIn(needs, new(needs.Ids[0], RuleIds.Ordinary)) is { } vote
             ? $"Was the consent of {NameIn(needs)}{InCase(needs)} refused? It takes {vote.Words}."
             : $"Was the consent of {NameIn(needs)}{InCase(needs)} refused?";
 
-    // The count after the comma of "needs: board, 2/3 of present".
-    private static RuleRow? VoteIn(ReplyRow needs, RuleKey key) =>
-        needs.Value.Split(',', 2) is [_, var count] ? Read(key, MeetingRuleKind.Majority, needs with { Value = count.Trim() }) : null;
+    private RuleRow? VoteIn(ReplyRow needs, RuleKey key) =>
+        RuleGrammar.Read(key, MeetingRuleKind.Majority, needs.Vote, reading.Context).Value is { } vote ? Cited(vote, needs) : null;
 
     // The vote of a body that must agree to the decision of another.
     private IEnumerable<RuleRow> ConsentTo(string who, ReplyBlock block) =>
@@ -216,11 +258,10 @@ internal sealed class ReplyRules(ParsedModelRulebook reading)
         {
             var words = ParsedText.Of(due.Case).Words.Where(word => word.All(char.IsAsciiLetterOrDigit)).Take(3).DefaultIfEmpty("papers");
             var id = string.Join('-', words) is var own && own is "nominations" or "proxies" ? own : prefix + own;
-            if (ReadOrLeaveOut(new(who, RuleIds.IsOfMeeting(id) ? $"{id}-due" : id), MeetingRuleKind.Deadline, block, due) is { } row)
-                yield return row with
-                {
-                    Title = prefix.Length == 0 ? Writing.Capital(due.Case) : $"{Writing.Capital(block.Name)}: {due.Case}",
-                };
+            yield return Read(new(who, RuleIds.IsOfMeeting(id) ? $"{id}-due" : id), MeetingRuleKind.Deadline, block, due) with
+            {
+                Title = prefix.Length == 0 ? Writing.Capital(due.Case) : $"{Writing.Capital(block.Name)}: {due.Case}",
+            };
         }
     }
 
@@ -230,16 +271,25 @@ internal sealed class ReplyRules(ParsedModelRulebook reading)
     {
         var read = (
             from line in block[name].ToList()
-            let row = ReadOrLeaveOut(key, part, block, line)
-            where row is not null
-            select (line.Case, Kinds: KindsIn(line.Case, key.Body), Row: row)
+            select (line.Case, Kinds: KindsIn(line.Case, key.Body), Row: Read(key, part, block, line))
         ).ToList();
         var others = read.Where(one => one.Kinds is []).OrderBy(one => one.Case.Length > 0).ToList();
         if (usual is not null && !others.Exists(one => one.Case.Length == 0))
             others.Insert(0, ("", [], usual));
         var cases = others.Skip(1).Select(one => new RowException(AskFor(one.Case, one.Row), one.Row.Sources, one.Row)).ToList();
         var general = others.Take(1).Select(one => one.Case.Length == 0 ? one.Row : Narrow(one.Row, one.Case));
-        var own = read.SelectMany(one => one.Kinds, (one, kind) => one.Row with { Key = key with { Case = kind } });
+        // Other bodies have one kind of meeting, but the search for control needs the notice of a special one.
+        var own =
+            from one in read
+            from kind in one.Kinds is [] && key.Id == RuleIds.Notice
+                ? KindsIn(one.Case, BodyIds.Members).FindAll(kind => kind == MeetingKind.Special)
+                : one.Kinds
+            group one.Row by kind into same
+            select same.First() with
+            {
+                Key = key with { Case = same.Key },
+                Exceptions = [.. same.Skip(1).Select(other => new RowException(AskFor("", other), other.Sources, other))],
+            };
         var rows = general
             .Concat(own)
             .Select(row => row with { Exceptions = [.. row.Exceptions, .. cases, .. Unless(block, name)] })
@@ -281,39 +331,31 @@ internal sealed class ReplyRules(ParsedModelRulebook reading)
 
     private static List<MeetingKind> KindsIn(string situation, string who)
     {
-        var words = ParsedText.Of(situation).Words.Except(["and", "or", "general", "meeting", "meetings"], StringComparer.Ordinal);
-        var kinds = words.Where(word => word.Any(char.IsLetterOrDigit)).Select(KindOf).ToList();
-        return who != BodyIds.Members || kinds.Contains(null) ? [] : [.. kinds.OfType<MeetingKind>()];
+        var words = new WordCursor(situation);
+        var kinds = words.TakeKindsOfMeeting();
+        return who == BodyIds.Members && words.Rest.Length == 0 ? kinds : [];
     }
 
-    private static MeetingKind? KindOf(string word) =>
-        word switch
-        {
-            "annual" or "agm" => MeetingKind.Annual,
-            "special" or "extraordinary" or "sgm" or "egm" => MeetingKind.Special,
-            "regular" or "ordinary" => MeetingKind.Regular,
-            "adjourned" or "reconvened" => MeetingKind.Adjourned,
-            _ => null,
-        };
-
-    private RuleRow? ReadOrLeaveOut(RuleKey key, MeetingRuleKind part, ReplyBlock block, ReplyRow line)
+    // A line that cannot be read gives a row without a figure, so that no other rule is counted in its place.
+    private RuleRow Read(RuleKey key, MeetingRuleKind part, ReplyBlock block, ReplyRow line)
     {
-        var row = Read(key, part, line);
-        if (row is null)
-            reading.LeaveOut(block, line, line.Sources.IsEmpty ? "it cites no sentence" : $"that is no {GrammarOf(part)}");
-        return row;
+        var words = line.Key == "rejected" ? string.Join(" ?? ", line.Value.Split("??").Select(RowWording.AsRejection)) : line.Value;
+        var read = RuleGrammar.Read(key, part, words, reading.Context);
+        if (line.IsCited && read.Value is { } row)
+            return Cited(row, line);
+        reading.LeaveOut(
+            block,
+            line,
+            read,
+            part == MeetingRuleKind.Tie
+                ? "write casting, fails or lot"
+                : $"that is no {(part == MeetingRuleKind.Deadline ? "PERIOD" : "COUNT")}"
+        );
+        return new(key, part) { Sources = line.Sources.Excerpts(), Caution = SayUnread(new(line.Line, "")) };
     }
 
-    private static string GrammarOf(MeetingRuleKind part) => part == MeetingRuleKind.Deadline ? "PERIOD" : "COUNT";
-
-    private static RuleRow? Read(RuleKey key, MeetingRuleKind part, ReplyRow line)
+    private static RuleRow Cited(RuleRow row, ReplyRow line)
     {
-        var words = line.Key == "rejected" ? RowWording.AsRejection(line.Value) : line.Value;
-        if (
-            line.Sources.IsEmpty
-            || (RuleRowTextFormat.Read(key, part, words) ?? RuleRowTextFormat.Read(key, part, $"{words} of unstated")) is not { } row
-        )
-            return null;
         row = row with { Sources = line.Sources.Excerpts(), Certainty = Certainty.ReadByModel };
         return row with { Caution = CitedFigureChecker.Doubt(row) };
     }

@@ -24,24 +24,27 @@ internal sealed partial record SavedModelRulebook(string Model, ImmutableArray<s
         && Lines.SequenceEqual(other.Lines, StringComparer.Ordinal)
         && Sentences.SequenceEqual(other.Sentences, StringComparer.Ordinal);
 
-    public static bool IsIn(IEnumerable<ReplyLine> reply) => reply.Any(line => Opening.IsMatch(line.Text));
+    public static bool IsIn(IEnumerable<string> reply) => reply.Any(line => Opening.IsMatch(line));
 
     /// <summary>The last rulebook of a reply, without the remarks around it.</summary>
     /// <exception cref="ReplyException">It has none, or that one is cut off or for another document.</exception>
-    public static SavedModelRulebook Of(List<ReplyLine> reply, ImmutableArray<string> sentences, string model)
+    public static SavedModelRulebook Of(List<string> reply, ImmutableArray<string> sentences, string model)
     {
-        var (start, code) = (reply.FindLastIndex(line => Opening.IsMatch(line.Text)), RulebookRequest.CodeOf(sentences));
+        var code = RulebookRequest.CodeOf(sentences);
+        // A remark after the end may name the rulebook again.
+        var lastBlock = reply.FindLastIndex(line => line.Contains('=', StringComparison.Ordinal));
+        var start = reply.FindLastIndex(lastBlock < 0 ? reply.Count - 1 : lastBlock, Opening.IsMatch);
         if (start < 0)
             throw new ReplyException($"This reply has no line \"RULEBOOK {code}\". Copy the model's whole answer, or ask it again.");
-        if (!Opening.Match(reply[start].Text).Groups["code"].Value.Equals(code, StringComparison.OrdinalIgnoreCase))
+        if (!Opening.Match(reply[start]).Groups["code"].Value.Equals(code, StringComparison.OrdinalIgnoreCase))
             throw new ReplyException(
                 $"This is no reply to the request for this version of the document. Give that request to the model, and copy its answer, which begins \"RULEBOOK {code}\"."
             );
-        var end = reply.FindIndex(start, line => line.Text.TrimEnd('.').Equals("END", StringComparison.OrdinalIgnoreCase));
+        var end = reply.FindIndex(start, line => line.TrimEnd('.').Equals("END", StringComparison.OrdinalIgnoreCase));
         if (end < 0)
             throw new ReplyException("This reply is cut off: it has no line \"END\". Copy all of it, or ask the model to write it again.");
         return end - start > MostLines
             ? throw new ReplyException($"This rulebook has more than {MostLines:N0} lines. Ask the model for a shorter one.")
-            : new(model, [.. reply[(start + 1)..end].Select(line => line.Text)], sentences);
+            : new(model, [.. reply[(start + 1)..end]], sentences);
     }
 }

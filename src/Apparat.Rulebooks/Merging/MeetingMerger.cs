@@ -58,7 +58,7 @@ internal sealed class MeetingMerger(string body, List<RuleRow> read, List<RuleRo
         if (row.Key.Case is null)
             return HoldsWithoutCase(row, held, rules.Kind);
         // What a person confirms without naming a meeting is meant for the annual one too.
-        if (row.Key.Case == rules.Kind)
+        if (row.Key.Case == (rules.Case ?? rules.Kind))
             return row.IsConfirmed || held is not { IsConfirmed: true } || (rules.Kind != MeetingKind.Annual && !row.IsInherited);
         // One sentence with one period often gives the notice of every general meeting.
         if (row.Key.Case == MeetingKind.Annual)

@@ -16,5 +16,9 @@ internal static class BodyIds
     /// <summary>Stands for a body where something happens without a decision.</summary>
     public const string Automatic = "automatic";
 
+    /// <summary>The id of a body that has only a name.</summary>
+    public static string For(string name) =>
+        string.Join('-', name.ToLowerInvariant().Split([' ', '_'], StringSplitOptions.RemoveEmptyEntries));
+
     public static bool IsMain(string id) => id is Members or Board or Chair;
 }

@@ -1,3 +1,5 @@
+using Apparat.Model;
+
 namespace Apparat.Rulebooks;
 
 /// <summary>A body or an office, with its name in the document. The row has the id of the body.</summary>
@@ -17,7 +19,32 @@ internal sealed record SizeRow(string Body, int? Least, int? Most) : Row(new Rul
 internal sealed record TermRow(string Body, int? Months) : Row(new RuleKey(Body, "term"));
 
 /// <summary>Whether the number of terms is limited, and to how many if that is known.</summary>
-internal sealed record TermLimitRow(string Body, bool IsLimited, int? Terms = null) : Row(new RuleKey(Body, "limit"));
+internal sealed record TermLimitRow(string Body, bool IsLimited, int? Terms = null) : Row(new RuleKey(Body, "limit"))
+{
+    /// <summary>The limit, where it is a length of service.</summary>
+    public int? Months { get; init; }
+}
+
+/// <summary>How many seats of each group come up every year: a number or a share.</summary>
+internal sealed record RetirementRow(string Body, Quantity Yearly) : Row(new RuleKey(Body, "retire"));
+
+/// <summary>Whether the members' elections give a minority its share of the seats.</summary>
+internal sealed record MethodRow(string Body, bool IsProportional) : Row(new RuleKey(Body, "method"));
+
+/// <summary>A row that is one length of time. Of a range it has the low end.</summary>
+internal interface IPeriodRow
+{
+    NoticeLength Length { get; }
+}
+
+/// <summary>The time from an election until its winners take office.</summary>
+internal sealed record LeadRow(string Body, NoticeLength Length) : Row(new RuleKey(Body, "lead")), IPeriodRow;
+
+/// <summary>The time before a new member may vote.</summary>
+internal sealed record WaitRow(string Body, NoticeLength Length) : Row(new RuleKey(Body, "wait")), IPeriodRow;
+
+/// <summary>The time between regular meetings.</summary>
+internal sealed record IntervalRow(string Body, NoticeLength Length) : Row(new RuleKey(Body, "meets")), IPeriodRow;
 
 /// <summary>Whether the absent may vote by proxy, and for how many one person may vote. Each is null if it is not known.</summary>
 internal sealed record ProxyRow(string Body, bool? AreAllowed, int? MostHeld = null) : Row(new RuleKey(Body, "proxies"));

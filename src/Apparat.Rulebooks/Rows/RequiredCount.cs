@@ -12,6 +12,9 @@ internal sealed record RequiredCount(Quantity Amount)
 
     public bool RoundsDown { get; init; }
 
+    /// <summary>A half is rounded up.</summary>
+    public bool RoundsToNearest { get; init; }
+
     /// <summary>The number in "a tenth or 20, whichever is fewer".</summary>
     public int? OrNumber { get; init; }
 
@@ -51,6 +54,11 @@ internal sealed record RequiredCount(Quantity Amount)
         : Plus < 0 && Amount.Number != Amount.OutOf ? $" less {-Plus}"
         : "";
 
+    private string Rounding =>
+        RoundsDown ? ", rounded down"
+        : RoundsToNearest ? ", rounded to the nearest"
+        : "";
+
     /// <summary>The fewest people who are enough out of so many.</summary>
     public int Needed(int size) => (int)Limit(size, step: 1, atMost: false);
 
@@ -70,6 +78,7 @@ internal sealed record RequiredCount(Quantity Amount)
                 : $"The rule asks for {part}.";
         var rounding =
             Amount.MoreThan || Amount.Number * size % (Amount.OutOf * step) == 0 ? ""
+            : RoundsToNearest ? ", rounded,"
             : RoundsDown || atMost ? ", rounded down,"
             : ", rounded up,";
         var sum = $"{Writing.Capital(Share)} of {Figure(size)} {ofWhom}{rounding} is {part}.";
@@ -83,7 +92,9 @@ internal sealed record RequiredCount(Quantity Amount)
 
     /// <summary>For a scenario, which has no sums: the share itself where that gives the same at this size, and otherwise the head count.</summary>
     public Quantity At(int size) =>
-        Amount.IsShare && Plus == 0 && !RoundsDown && (Amount.In(size) == Needed(size) || size == 0) ? Amount : new(Needed(size));
+        Amount.IsShare && Plus == 0 && !RoundsDown && !RoundsToNearest && (Amount.In(size) == Needed(size) || size == 0)
+            ? Amount
+            : new(Needed(size));
 
     /// <summary>The same in words with whom it counts: "one third of the members plus 1".</summary>
     public string Say(string people) =>
@@ -93,7 +104,7 @@ internal sealed record RequiredCount(Quantity Amount)
             { IsShare: false } => Writing.Count(Amount.Number, "member"),
             _ when OrNumber is { } number =>
                 $"{Writing.Count(number, "member")} or {Share} of them, whichever is {(TakesFewer ? "fewer" : "more")}",
-            _ => $"{Part} of {people}{Rest}{(RoundsDown ? ", rounded down" : "")}",
+            _ => $"{Part} of {people}{Rest}{Rounding}",
         };
 
     private decimal PartOf(decimal size, decimal step, bool atMost)
@@ -101,6 +112,7 @@ internal sealed record RequiredCount(Quantity Amount)
         var steps = (Amount.IsShare ? Amount.Number * size / Amount.OutOf : Amount.Number) / step;
         var part =
             RoundsDown ? Math.Floor(steps * step)
+            : RoundsToNearest ? Math.Round(steps * step, MidpointRounding.AwayFromZero)
             : atMost ? Math.Floor(steps) * step
             : (Amount.MoreThan ? Math.Floor(steps) + 1 : Math.Ceiling(steps)) * step;
         return Math.Max(atMost ? 0 : step, part + Plus);

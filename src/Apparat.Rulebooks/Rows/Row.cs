@@ -15,6 +15,17 @@ namespace Apparat.Rulebooks;
 [JsonDerivedType(typeof(SeatRow), "seats")]
 [JsonDerivedType(typeof(EntrenchmentRow), "entrenchment")]
 [JsonDerivedType(typeof(GapRow), "gap")]
+[JsonDerivedType(typeof(RetirementRow), "retirement")]
+[JsonDerivedType(typeof(MethodRow), "method")]
+[JsonDerivedType(typeof(LeadRow), "lead")]
+[JsonDerivedType(typeof(WaitRow), "wait")]
+[JsonDerivedType(typeof(IntervalRow), "interval")]
+[JsonDerivedType(typeof(FreeRow), "free")]
+[JsonDerivedType(typeof(ScopeRow), "scope")]
+[JsonDerivedType(typeof(OccasionRow), "occasion")]
+[JsonDerivedType(typeof(RepeatRow), "repeat")]
+[JsonDerivedType(typeof(WithinRow), "within")]
+[JsonDerivedType(typeof(ConsentRow), "consent")]
 internal abstract record Row(RuleKey Key)
 {
     public ImmutableArray<Excerpt> Sources { get; init; } = [];

@@ -12,6 +12,12 @@ internal enum ConditionKind
 
     /// <summary>The built-in reader saw a sentence by which others may have to agree.</summary>
     PossibleConsent,
+
+    /// <summary>Only some kinds of meeting can decide it.</summary>
+    Occasion,
+
+    /// <summary>It reaches only some seats, or cannot be used at will.</summary>
+    Limit,
 }
 
 /// <summary>What a decision needs besides its votes, as a sentence without a full stop.</summary>
@@ -19,6 +25,9 @@ internal sealed record RowCondition(string Text, ImmutableArray<Excerpt> Sources
 {
     /// <summary>For a consent, the ids of those who can give it.</summary>
     public ImmutableArray<string> Bodies { get; init; } = [];
+
+    /// <summary>For an occasion, the kinds of meeting.</summary>
+    public ImmutableArray<MeetingKind> Kinds { get; init; } = [];
 
     /// <summary>The one case in which it is needed; empty if it always is.</summary>
     public string Case { get; init; } = "";

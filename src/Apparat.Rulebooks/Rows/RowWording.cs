@@ -45,20 +45,20 @@ internal static class RowWording
         if (test.AtMost)
             return $"at most {test.Amount.Number} against";
         var (count, isVote) = (test.Required with { OrNumber = null }, test.Counted == MeetingNumber.Yes);
+        var isWeighted = test is { Counted: MeetingNumber.Present or MeetingNumber.InPerson, CountsHeads: false, Amount.Number: > 0 };
         var whom = (test.Of, test.LeavesOut > 0) switch
         {
             (MeetingNumber.Cast, _) => "the votes cast",
-            (MeetingNumber.Present, _) => "those present",
-            (MeetingNumber.InPerson, _) => "those present in person",
+            (MeetingNumber.Present, var others) => others ? "the others present" : "those present",
+            (MeetingNumber.InPerson, var others) => others ? "the others present in person" : "those present in person",
             (MeetingNumber.Seats, var others) => others ? "the other seats" : "all seats",
+            (_, var others) when isWeighted => others ? "the other votes" : "all votes",
             (_, true) => "the other members",
             _ when body != BodyIds.Members => "those in office",
-            _ => isVote || test.Counted == MeetingNumber.Signed ? "all members"
-            : test.CountsHeads ? "the members"
-            : "all votes",
+            _ => isVote || test.Counted == MeetingNumber.Signed ? "all members" : "the members",
         };
         var figure =
-            isVote && !test.Amount.IsShare
+            (isVote || isWeighted) && !test.Amount.IsShare
                 ? Writing.Count(test.Amount.Number, "vote")
                 : count.Say(whom).Replace("all of all", "all", StringComparison.Ordinal);
         var choice = test.OrNumber is { } number ? $" or {number}, whichever is {(test.TakesFewer ? "fewer" : "more")}" : "";

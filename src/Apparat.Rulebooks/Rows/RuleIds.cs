@@ -16,6 +16,7 @@ internal static class RuleIds
     public const string Written = "written";
     public const string Nominate = "nominate";
     public const string Vacancy = "vacancy";
+    public const string Add = "add";
     public const string Remove = "remove";
     public const string Admit = "admit";
     public const string Expel = "expel";
@@ -30,6 +31,14 @@ internal static class RuleIds
 
     /// <summary>The decisions that every meeting lists, with or without a rule.</summary>
     public static ImmutableArray<string> UsualDecisions { get; } = [Elect, Amend, Remove, Expel, Dissolve];
+
+    /// <summary>The decisions that mean the same in every rulebook.</summary>
+    public static ImmutableArray<string> KnownDecisions { get; } =
+    [.. UsualDecisions, ElectChair, RemoveChair, Nominate, Vacancy, Add, Admit, Appeal, Call, CallBoard, Written];
+
+    /// <summary>Whether an id names the signatures that one of those needs.</summary>
+    public static bool IsRequest(string id) =>
+        id.EndsWith(RequestOf(""), StringComparison.Ordinal) && KnownDecisions.Contains(id.Split('-')[0]);
 
     /// <summary>Whether an id names a rule of the whole meeting, so that no decision can have it.</summary>
     public static bool IsOfMeeting(string id) =>
@@ -62,6 +71,7 @@ internal static class RuleIds
             Elect => "Elect somebody",
             Amend => "Change the rules",
             Remove => "Remove somebody from office",
+            RemoveChair => "Remove the chair",
             Expel => "Expel a member",
             Dissolve => "Dissolve the organisation",
             _ when id.EndsWith($"-{Quorum}", StringComparison.Ordinal) => "Its own quorum",

@@ -16,6 +16,7 @@ internal sealed record RuleKey(string Body, string Id, MeetingKind? Case = null)
             ["special", var id] => new(BodyIds.Members, id, MeetingKind.Special),
             ["regular", var id] => new(BodyIds.Members, id, MeetingKind.Regular),
             ["adjourned", var id] => new(BodyIds.Members, id, MeetingKind.Adjourned),
+            [[_, ..] body, [_, ..] id] when !id.Contains(' ', StringComparison.Ordinal) => new(body, id),
             _ => null,
         };
 

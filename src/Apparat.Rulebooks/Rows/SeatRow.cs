@@ -8,6 +8,9 @@ internal sealed record SeatChooser(string Role, string Name)
     /// <summary>Those who sit because they hold another office.</summary>
     public static SeatChooser ByOffice { get; } = new("ex officio", "ex officio");
 
+    /// <summary>That of its body.</summary>
+    public string Id { get; init; } = BodyIds.IsMain(Role) ? Role : BodyIds.For(Name);
+
     /// <summary>Whether it is one of those who govern.</summary>
     public bool IsInsider => Role is BodyIds.Board or BodyIds.Chair or BodyIds.Officer;
 }
@@ -30,6 +33,9 @@ internal sealed record SeatGroup(SeatChooser By, SeatCountQualifier Amount, int 
 {
     /// <summary>Who must confirm its choice, if anybody.</summary>
     public SeatChooser? Consent { get; init; }
+
+    /// <summary>What these seats are called, such as "the officers"; mostly empty.</summary>
+    public string Label { get; init; } = "";
 
     /// <summary>Its own sentence, if that is known.</summary>
     public Excerpt? Source { get; init; }

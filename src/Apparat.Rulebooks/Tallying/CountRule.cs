@@ -52,6 +52,9 @@ public sealed record CountTest(MeetingNumber Counted, Quantity Amount, MeetingNu
     /// <summary>Whether a share is rounded down to a whole number. Otherwise a part of a vote short is too few.</summary>
     public bool RoundsDown { get; init; }
 
+    /// <summary>Whether a share is rounded to the nearest whole number, and a half up.</summary>
+    public bool RoundsToNearest { get; init; }
+
     /// <summary>The number in "a tenth or 20, whichever is fewer".</summary>
     public int? OrNumber { get; init; }
 
@@ -69,6 +72,7 @@ public sealed record CountTest(MeetingNumber Counted, Quantity Amount, MeetingNu
         {
             Plus = Plus,
             RoundsDown = RoundsDown,
+            RoundsToNearest = RoundsToNearest,
             OrNumber = OrNumber,
             TakesFewer = TakesFewer,
         };
@@ -86,6 +90,7 @@ public sealed record CountTest(MeetingNumber Counted, Quantity Amount, MeetingNu
         {
             Plus = count.Plus,
             RoundsDown = count.RoundsDown,
+            RoundsToNearest = count.RoundsToNearest,
             OrNumber = count.OrNumber,
             TakesFewer = count.TakesFewer,
         };

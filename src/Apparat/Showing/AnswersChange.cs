@@ -86,7 +86,13 @@ internal sealed record GivenAnswer(string Id, string Answer, string[] Sentences)
     {
         var question = draft.Page[Id].Question;
         var answer =
-            AnswerParser.Read(question, Answer, [.. Sentences.Select(new PassageIndex(draft.Source).WithId).OfType<Passage>()])
+            AnswerParser.Read(
+                question,
+                Answer,
+                [.. Sentences.Select(new PassageIndex(draft.Source).WithId).OfType<Passage>()],
+                draft.Page.Saved.Context,
+                Sentences.FirstOrDefault()
+            )
             ?? throw new ByLawException(
                 $"Apparat cannot use “{Answer}” here. It needs this: {AnswerForm.Of(question, draft.Page.Names).Figure}."
             );

@@ -174,7 +174,7 @@ public sealed class MeetingCommandFacts : AtTheConsole
 
     [Theory]
     [InlineData("--list", "name,present,proxy for\nAda,yes,Zed", "\"Zed\" gives a proxy, but is not on the list")]
-    [InlineData("--confirm", "amend=two thirds", "Write it as in \"two thirds of the votes cast\"")]
+    [InlineData("--confirm", "amend=plenty", "Write it as in \"two thirds of the votes cast\"")]
     [InlineData("--confirm", "amend@99", "no clause \"99\"")]
     [InlineData("--for", "12", "Say which decision")]
     [InlineData("--sheet", "by-laws.md", "is what this command reads")]
@@ -269,11 +269,11 @@ public sealed class MeetingCommandFacts : AtTheConsole
     [InlineData("7 or all members, whichever is fewer", "It takes 6,")]
     [InlineData("one third of the members, with a minimum of 4", "It takes 4,")]
     [InlineData("more members than half of all", "It takes 4,")]
-    [InlineData("a majority, including all officers", "cannot use")]
+    [InlineData("a majority, including all officers", "cannot count by \"including all officers\"")]
     [InlineData("5 members, excluding proxies", "5 members, in person.")]
-    [InlineData("3 directors and 5 members", "cannot use")]
-    [InlineData("all but 1 of the directors", "this meeting counts members")]
-    [InlineData("two thirds of the Committee and a majority of the members", "cannot use")]
+    [InlineData("3 directors and 5 members", "cannot count by \"directors and")]
+    [InlineData("all but 1 of the directors", "cannot count by \"directors\"")]
+    [InlineData("two thirds of the Committee and a majority of the members", "cannot count by \"of the Committee")]
     public async Task A_typed_quorum_is_taken_whole_or_refused(string words, string expected)
     {
         var said = await Run("meeting", Document, "--members", "6", "--present", "6", "--confirm", $"quorum={words}");
@@ -302,7 +302,7 @@ public sealed class MeetingCommandFacts : AtTheConsole
     }
 
     [Theory]
-    [InlineData("waive-notice=two thirds of those present")]
+    [InlineData("new waive-notice=two thirds of those present")]
     [InlineData("remove=two thirds of the votes cast to remove a director")]
     public async Task A_majority_may_speak_of_a_notice_or_a_director(string rule)
     {
@@ -314,7 +314,7 @@ public sealed class MeetingCommandFacts : AtTheConsole
     [Fact]
     public async Task A_typed_rule_that_counts_abstentions_in_favour_is_refused() =>
         Assert.Contains(
-            "cannot use",
+            "cannot count by \"as yes\"",
             (await Run("meeting", Document, "--confirm", "ordinary=a majority of the votes cast, abstentions count as yes")).Error
         );
 
@@ -419,9 +419,12 @@ public sealed class MeetingCommandFacts : AtTheConsole
     [Theory]
     [InlineData("amend=3/4 of the votes cast and a maximum of five dissenting votes", "Lost. At most 5 may be against.")]
     [InlineData("amend=3/4 of the votes cast and at most 6 against", "Carried.")]
-    [InlineData("amend=3/4 of the votes cast and at most 5 against unless the board objects", "cannot use")]
+    [InlineData(
+        "amend=3/4 of the votes cast and at most 5 against unless the board objects",
+        "cannot count by \"unless the board objects\""
+    )]
     [InlineData("amend=at most 50 votes", "cannot use")]
-    [InlineData("request=10% of the quorum", "cannot use")]
+    [InlineData("request=10% of the quorum", "cannot count by \"of the quorum\"")]
     [InlineData("notice=not less than 10 nor more than 60 days", "at least 10 days and at most 60 days")]
     public async Task A_typed_ceiling_is_never_taken_for_a_floor(string rule, string expected)
     {

@@ -3,7 +3,6 @@ using Apparat.Linting.Reviews;
 using Apparat.Reporting.Reviews;
 using Apparat.Reviewing.Asking;
 using Apparat.Reviewing.Meetings;
-using Apparat.Reviewing.Rulebooks;
 using Apparat.Tallying;
 using static Apparat.Reviewing.Meetings.MeetingKind;
 using static Apparat.Tests.KiteClub;
@@ -284,8 +283,8 @@ public sealed class ModelReadingFacts
         var key = new RuleKey(BodyIds.Members, "x");
 
         Assert.Equal(
-            RuleRowTextFormat.Read(key, Enum.Parse<MeetingRuleKind>(part), words)!.Words,
-            RuleRowTextFormat.Read(key, Enum.Parse<MeetingRuleKind>(part), brief)?.Words
+            RuleGrammar.Read(key, Enum.Parse<MeetingRuleKind>(part), words).Value!.Words,
+            RuleGrammar.Read(key, Enum.Parse<MeetingRuleKind>(part), brief).Value?.Words
         );
     }
 

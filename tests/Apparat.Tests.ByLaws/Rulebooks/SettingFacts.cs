@@ -23,7 +23,7 @@ public sealed class SettingFacts
 
     [Theory]
     [InlineData("tie=perhaps@11", "\"lost\" or \"casting vote\"")]
-    [InlineData("tie=lost", "Which clause says so?")]
+    [InlineData("tie=lost@99", "Give its number")]
     public void A_refusal_says_what_to_type(string typed, string repair) =>
         Assert.Contains(repair, Assert.Throws<ByLawException>(() => Kites.Confirm(typed)).Message, StringComparison.Ordinal);
 
@@ -88,7 +88,7 @@ public sealed class SettingFacts
         var byLaws = KiteClub.Open(
             KiteClub.Text,
             Kites
-                .Confirm("members knot=two thirds of those present@8")
+                .Confirm("new members knot=two thirds of those present@8")
                 .Answers.Replace("members knot", "members tie", StringComparison.Ordinal)
         );
 

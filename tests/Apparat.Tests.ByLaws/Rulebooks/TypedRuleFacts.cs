@@ -5,11 +5,10 @@ public sealed class TypedRuleFacts
 {
     [Theory]
     [InlineData("amend=two thirds of the votes cast in person@8", "in person")]
-    [InlineData("amend=two thirds of the votes cast by secret ballot@8", "secret")]
     [InlineData("amend=two thirds of those present at consecutive meetings@8", "consecutive")]
     [InlineData("amend=two thirds of those present in each class@8", "each")]
     [InlineData("amend=two thirds of those present with the consent of the Committee@8", "consent")]
-    [InlineData("members_amend=two thirds of those present by secret ballot@8", "secret")]
+    [InlineData("members_amend=two thirds of those present in each class@8", "each")]
     [InlineData("quorum=12 members and the President@4", "President")]
     [InlineData("quorum=12 members throughout the meeting@4", "throughout")]
     [InlineData("notice=14 days by registered post@6", "by registered post")]
@@ -19,11 +18,10 @@ public sealed class TypedRuleFacts
     [InlineData("notice=within 30 days@6", "within")]
     [InlineData("amend=two thirds of the members present and a majority of the Committee@8", "Committee")]
     [InlineData("quorum=15 members and the Committee@4", "Committee")]
-    [InlineData("amend=two thirds of the votes cast, excluding proxies@8", "in person")]
-    [InlineData("amend=two thirds of the votes cast on a show of hands@8", "on a show of hands")]
+    [InlineData("amend=two thirds of the votes cast, excluding proxies@8", "excluding proxies")]
     public void Words_that_no_count_would_heed_are_refused(string typed, string word) =>
         Assert.Matches(
-            $"^Apparat cannot count by \"[^\"]*{word}",
+            $"^Apparat cannot (count by|use) \"[^\"]*{word}",
             Assert.Throws<ByLawException>(() => KiteClub.Unread.Confirm(typed)).Message
         );
 
@@ -43,6 +41,8 @@ public sealed class TypedRuleFacts
     [InlineData("amend=two thirds of those present in person@8", "two thirds of those present in person")]
     [InlineData("amend=two thirds of those present in person or by proxy@8", "two thirds of those present")]
     [InlineData("amend=two thirds of the votes cast, provided the ballot is secret@8", "provided the ballot is secret")]
+    [InlineData("amend=two thirds of the votes cast by secret ballot@8", "provided the vote is by secret ballot")]
+    [InlineData("members_amend=two thirds of the votes cast on a show of hands@8", "provided the vote is by show of hands")]
     [InlineData("board quorum=a majority of the Committee members in office@12", "a majority of those in office")]
     [InlineData("quorum=not less than twelve (12) members entitled to vote@4", "12 members")]
     [InlineData("notice=at least 14 clear days' written notice before the meeting@6", "at least 14 clear days")]

@@ -1,0 +1,128 @@
+namespace Apparat.Rulebooks;
+
+/// <summary>Who fills how many seats: "up to 2 by the board, confirmed by the members; 1 ex officio; the members elect the rest".</summary>
+internal sealed class SeatGrammar(WordCursor words, RowContext context)
+{
+    public const int MostSeats = 10_000;
+
+    private const string Seats = $"[more|further] [{NameGrammar.BoardWords}] [seat|member|place|people|person]";
+    private const string Verbs = "elect|appoint|choose|pick|fill";
+
+    /// <summary>Null if no group stands here.</summary>
+    public List<SeatGroup>? Groups()
+    {
+        var groups = new List<SeatGroup>();
+        while (words.Try(() => groups.Count == 0 || words.Take("[;|,] [and|plus]") ? Group() : null) is { } group)
+            groups.Add(group);
+        return groups.Count > 0 ? groups : null;
+    }
+
+    /// <summary>The fewest and the most seats of a body: "7", "3-9", "3-", "up to 12".</summary>
+    public (int? Least, int? Most)? Size()
+    {
+        if (words.TakeAtMost() || words.Take("-"))
+            return Number() is { } limit ? (null, limit) : null;
+        var (isBetween, isOpen) = (words.Take("between"), words.TakeAtLeast());
+        if (Number() is not { } least)
+            return null;
+        var most = words.Try(() =>
+        {
+            var isLinked = words.Take(isBetween ? "and|to|-" : "to|-");
+            words.Take("[,] [and|but]");
+            return (isLinked || (isOpen && words.TakeAtMost())) && Number() is { } high && high >= least ? high : (int?)null;
+        });
+        return (least, most ?? (isOpen || words.Take($"or more {Seats}", "-|plus") ? null : least));
+    }
+
+    private int? Number()
+    {
+        var number = words.Try(() => words.TakeNumber() is >= 1 and <= MostSeats and var seats ? seats : (int?)null);
+        if (number is not null)
+            words.Take(Seats);
+        return number;
+    }
+
+    private SeatGroup? Group()
+    {
+        var group = words.Try(AmountFirst) ?? ChooserFirst();
+        while (group is not null && words.Try(() => WithRemark(group)) is { } longer)
+            group = longer;
+        return group;
+    }
+
+    private SeatGroup? AmountFirst()
+    {
+        if (Amount() is not var (amount, seats))
+            return null;
+        words.Take("are|is|sit");
+        if (TakeByOffice())
+            return new(words.Take("by") ? words.TakeBody(context) ?? SeatChooser.ByOffice : SeatChooser.ByOffice, amount, seats);
+        var isCoopted = words.Take("co opted", "coopted");
+        var by =
+            words.Take("[elected|appointed|chosen|picked|filled|named] by") ? words.TakeBody(context, mayHaveAnd: true)
+            : isCoopted ? context.Bodies.First(body => body.Id == BodyIds.Board)
+            : words.Take("elected at [the] agm") ? context.Bodies.First(body => body.Id == BodyIds.Members)
+            : null;
+        return by is null ? null : new(by, amount, seats);
+    }
+
+    private SeatGroup? ChooserFirst()
+    {
+        words.Take("the");
+        return
+            words.TakeKnownBody(context) is { } by
+            && words.Take($"[can|may] {Verbs}|coopt", "[can|may] co opt")
+            && Amount() is var (amount, seats)
+            ? new(by, amount, seats)
+            : null;
+    }
+
+    // Of "4 ?? 5 by the board", the larger holds.
+    private (SeatCountQualifier Amount, int Seats)? Amount()
+    {
+        var amount = OneAmount();
+        while (amount is { Seats: > 0 } first && words.Try(() => words.Take("??") ? OneAmount() : null) is { } other)
+            amount = other.Seats > first.Seats || other.Seats == 0 ? other : first;
+        return amount;
+    }
+
+    private (SeatCountQualifier Amount, int Seats)? OneAmount()
+    {
+        var isRest = words.Take("[all] [the] rest|other|remainder|remaining", "all");
+        if (words.Try(Size) is var (least, most))
+            return most is not { } seats
+                ? (SeatCountQualifier.Rest, 0)
+                : (least == most ? SeatCountQualifier.Exactly : SeatCountQualifier.AtMost, seats);
+        if (!isRest && !words.Take("some", "any [number]"))
+            return null;
+        words.Take(Seats);
+        return (isRest ? SeatCountQualifier.Rest : SeatCountQualifier.Some, 0);
+    }
+
+    private bool TakeByOffice() => words.Take("[by] ex officio", "by virtue of [an|their|his|her] office");
+
+    private SeatGroup? WithRemark(SeatGroup group)
+    {
+        words.Take(",");
+        var isInBrackets = words.Take("(");
+        var longer =
+            group.Consent is null && words.Take("[and] confirmed|approved|ratified by") ? WithConsent(group)
+            // Those who choose the holder of an office fill its seat.
+            : TakeByOffice() || (group.By.Id == BodyIds.Members && words.Take("at [the] agm", "at the annual [general] meeting")) ? group
+            : isInBrackets && group.Label.Length == 0 ? WithLabel(group)
+            : null;
+        return !isInBrackets || words.Take(")") ? longer : null;
+    }
+
+    private SeatGroup? WithConsent(SeatGroup group) =>
+        words.TakeBody(context, mayHaveAnd: true) is { } other ? group with { Consent = other } : null;
+
+    // Brackets may name the seats, as in "(the officers)". They may not take their votes away.
+    private SeatGroup? WithLabel(SeatGroup group)
+    {
+        var start = words.At;
+        while (words.Next.Length > 0 && !words.Sees("(|)|vote|voting|nonvoting|by|if|unless|only|not|no|??"))
+            words.At++;
+        return words.At > start ? group with { Label = words.Since(start) } : null;
+    }
+}

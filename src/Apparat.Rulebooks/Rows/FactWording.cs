@@ -1,0 +1,61 @@
+using Apparat.English;
+using Apparat.Model;
+
+namespace Apparat.Rulebooks;
+
+/// <summary>A row of any <see cref="RowKind"/> in words. What is shown can be typed back, and is what the file of answers holds.</summary>
+internal static class FactWording
+{
+    public static string Of(Row row) =>
+        row switch
+        {
+            RuleRow rule => rule.Words,
+            SizeRow { Least: null, Most: { } most } => $"up to {most}",
+            SizeRow { Least: { } least, Most: null } => $"at least {least}",
+            SizeRow { Least: { } least, Most: { } most } => least == most ? $"{most}" : $"{least} to {most}",
+            SeatRow seats => Of(seats, chooser => Organ.WithArticle(chooser.Name)),
+            TermRow { Months: { } months } => InMonths(months),
+            TermLimitRow { Terms: { } terms } => Writing.Count(terms, "term"),
+            TermLimitRow { Months: { } months } => InMonths(months),
+            RetirementRow retirement => new RequiredCount(retirement.Yearly).InWords,
+            MethodRow method => method.IsProportional ? "proportional" : "majority",
+            IPeriodRow { Length: { Count: > 0 } length } => length.Kind == DayKind.Months ? InMonths(length.Count) : $"{length}",
+            DeliveryRow { Delay: { } delay } => $"{delay}",
+            ProxyRow { MostHeld: { } most } => $"at most {most} each",
+            ProxyRow { AreAllowed: true } or FreeRow { IsFree: true } or TermLimitRow { IsLimited: true } => "yes",
+            ProxyRow { AreAllowed: false } or FreeRow => "no",
+            DecidersRow deciders => Join(deciders.Bodies.Select(NameOf), "or", "nobody"),
+            ConsentRow consent => Join(consent.Bodies.Select(NameOf), "and", "nobody"),
+            ScopeRow scope => Join(scope.Choosers, "and", "all"),
+            OccasionRow occasion => Join(occasion.Kinds.Select(kind => $"{kind}".ToLowerInvariant()), "or", "any"),
+            RepeatRow repeat => $"{repeat.Meetings}",
+            _ => RowWording.None,
+        };
+
+    public static string Of(SeatRow row, Func<SeatChooser, string> nameOf) =>
+        string.Join("; ", row.Groups.Select(group => Of(group, nameOf)));
+
+    private static string Of(SeatGroup group, Func<SeatChooser, string> nameOf)
+    {
+        var amount = group.Amount switch
+        {
+            SeatCountQualifier.Exactly => $"{group.Seats}",
+            SeatCountQualifier.AtMost => $"up to {group.Seats}",
+            SeatCountQualifier.Rest => "the rest",
+            _ => "some",
+        };
+        var by = group.By == SeatChooser.ByOffice ? group.By.Name : $"by {nameOf(group.By)}";
+        var label = group.Label.Length > 0 ? $" ({group.Label})" : "";
+        return $"{amount} {by}{label}{(group.Consent is { } consent ? $", confirmed by {nameOf(consent)}" : "")}";
+    }
+
+    private static string NameOf(SeatChooser body) => BodyIds.IsMain(body.Id) || body.Id == BodyIds.Automatic ? body.Id : body.Name;
+
+    private static string InMonths(int months) =>
+        months % NoticeLength.MonthsInAYear == 0
+            ? Writing.Count(months / NoticeLength.MonthsInAYear, "year")
+            : Writing.Count(months, "month");
+
+    private static string Join(IEnumerable<string> names, string link, string ifEmpty) =>
+        string.Join($" {link} ", names.DefaultIfEmpty(ifEmpty));
+}
