@@ -26,13 +26,19 @@ internal sealed record Rulebook(ImmutableArray<Row> Rows, ImmutableArray<Resolve
     /// <summary>Whether all of that reply could be used, and the model has seen every sentence.</summary>
     public bool IsComplete { get; init; }
 
+    /// <summary>What the built-in reader found around the clause of each decision.</summary>
+    public ImmutableArray<ProcedureRow> Procedures { get; init; } = [];
+
+    /// <summary>The rule of each <see cref="UnlistedRow"/>.</summary>
+    public ImmutableArray<RuleRow> Unlisted { get; init; } = [];
+
     [JsonIgnore]
     public IEnumerable<BodyRow> Bodies => Rows.OfType<BodyRow>().Where(body => body.Exists);
 
     /// <summary>Puts what a person has confirmed in place of what was read.</summary>
     public static Rulebook Merge(IReadOnlyList<Row> read, IReadOnlyList<Row> confirmed)
     {
-        var powers = new PowerMerger(read, confirmed);
+        var powers = new PowerMerger([.. read.Where(row => row is not (ProcedureRow or UnlistedRow))], confirmed);
         var meetings =
             from body in new[] { BodyIds.Members, BodyIds.Board }.Union(
                 read.Concat(confirmed).OfType<RuleRow>().Select(row => row.Key.Body)
@@ -45,7 +51,11 @@ internal sealed record Rulebook(ImmutableArray<Row> Rows, ImmutableArray<Resolve
             {
                 Rows = [.. meeting.Rows.Select(powers.WithConfirmedConsent)],
             };
-        return WayConditions.AddTo(new([.. powers.Merge()], [.. meetings]));
+        var book = WayConditions.AddTo(new Rulebook([.. powers.Merge()], [.. meetings]) { Unlisted = [.. read.OfType<UnlistedRow>().Select(row => row.Rule)] });
+        return book with
+        {
+            Procedures = [.. read.OfType<ProcedureRow>().Select(draft => new ProcedureMerger(book, draft).Merge()).OfType<ProcedureRow>()],
+        };
     }
 
     /// <summary>What holds when a body meets. With null, no kind of meeting is named.</summary>
@@ -57,6 +67,7 @@ internal sealed record Rulebook(ImmutableArray<Row> Rows, ImmutableArray<Resolve
         return own with
         {
             Title = Title,
+            Unlisted = Unlisted.RemoveAll(row => row.Key.Body != body),
             Proxies = Find<ProxyRow>(body),
             Delivery = Find<DeliveryRow>(body) ?? Find<DeliveryRow>(BodyIds.Members),
             Month = own.Kind == MeetingKind.Annual ? Find<MonthRow>(body) : null,

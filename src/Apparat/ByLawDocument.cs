@@ -208,8 +208,10 @@ public sealed class ByLawDocument
 
     internal RuleAnswer Ask(Inquiry inquiry, CancellationToken cancel) => Prepare(cancel).Answer(inquiry);
 
-    /// <summary>The page as it is printed. After a language model's reading, each decision is shown as its card.</summary>
-    internal RulesSheet RulesWithCards => Draft.Page.Rulebook is { } book ? DecisionSheet.AddCards(Rules, book) : Rules;
+    internal Rulebook Book => Draft.Page.Rulebook ?? Index(default).Book;
+
+    /// <summary>The page as it is printed, with a card for each decision.</summary>
+    internal RulesSheet RulesWithCards => DecisionSheet.AddCards(Rules, Book);
 
     internal RuleIndex Index(CancellationToken cancel) => Prepare(cancel).Rules;
 

@@ -96,9 +96,9 @@ internal sealed class RulesCommand
         if (byLaws.AnswersPath is not null && terminal.CanAsk && !parse.GetValue(noQuestions) && !parse.GetValue(json))
             byLaws = new UncertainRulesInterview(terminal, byLaws, cancel).Run();
 
-        var (draft, sheet, review) = (byLaws.Draft, byLaws.RulesWithCards, byLaws.Review(cancel));
+        var (sheet, review) = (byLaws.RulesWithCards, byLaws.Review(cancel));
         if (parse.GetValue(json))
-            terminal.Write(RulesJson.Of(draft, review));
+            terminal.Write(RulesJson.Of(byLaws, review));
         else
             terminal.Prose(
                 RulesTextOutput.Of(terminal, sheet, parse.GetValue(quotes))

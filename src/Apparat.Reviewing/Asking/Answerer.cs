@@ -38,10 +38,19 @@ internal sealed class Answerer(ScenarioDraft draft, CancellationToken cancel)
     {
         var asked = Completion.Of(inquiry);
         return Presented(
-            TallyAndDeadlineAnswers.To(asked, Rules) ?? Judge(AnswerCandidates.Conclude(proposals, probabilities), asked),
+            TallyAndDeadlineAnswers.To(asked, Rules)
+                ?? Judge(ByListedRow(asked) ?? AnswerCandidates.Conclude(proposals, probabilities), asked),
             inquiry
         );
     }
+
+    // A question that says no more than a form does leaves nothing to pick.
+    private RuleAnswer? ByListedRow(Inquiry asked) =>
+        asked is { IsPlain: true, Purpose: not null, Forum: not Forum.Unknown }
+        && HeuristicAnswers.To(asked, Rules) is { CountedBy.Rule: { HasFigure: true } row } answer
+        && Rules.Decisions(asked).Find(row.Id) is not null
+            ? answer
+            : null;
 
     // A proposal only picks the decision. The planner then counts by all of its rows.
     private RuleAnswer Judge(RuleAnswer proposal, Inquiry asked)
@@ -58,6 +67,7 @@ internal sealed class Answerer(ScenarioDraft draft, CancellationToken cancel)
 
     private RuleAnswer CountBy(RuleRow row, Inquiry asked, string? reservation)
     {
+        List<RuleRow> others = [];
         if (!Rules.Book.IsReadByModel)
         {
             var special =
@@ -68,7 +78,10 @@ internal sealed class Answerer(ScenarioDraft draft, CancellationToken cancel)
                 (row, reservation) = (special, null);
             else if (RuleScopeChecker.IsForeign(row, asked, Rules))
                 return WithoutMajority(row, asked);
-            row = RuleScopeChecker.Settle(row, asked, Rules);
+            var settled = RuleScopeChecker.Settle(row, asked, Rules);
+            if (!settled.IsGiven && !asked.IsPlain)
+                others = [.. RuleScopeChecker.NamedBy(asked, settled, Rules).Append(row).Where(other => !settled.HasFigureOf(other))];
+            row = settled;
         }
         // Where the question does not say who meets, the row does.
         var isOfBoard = row.Key.Body == BodyIds.Board || (!row.IsGiven && Rules.FiguresOf(row) is [{ ForumScore: < 0 }, ..]);
@@ -76,7 +89,10 @@ internal sealed class Answerer(ScenarioDraft draft, CancellationToken cancel)
             asked.Forum != Forum.Unknown ? asked.Forum
             : isOfBoard ? Forum.Board
             : Forum.Members;
-        return new PlannerAnswers(asked with { Forum = forum }, Rules).By(row).Reserved(reservation);
+        asked = asked with { Forum = forum };
+        if (row.Key.Body != Rules.Decisions(asked).Body && Rules.FiguresOf(row) is [var figure, ..])
+            row = DecisionPicker.RowOf(figure, row.Part, asked, Rules.Decisions(asked)) ?? row;
+        return new PlannerAnswers(asked, Rules).ByOneOf(row, others).Reserved(reservation);
     }
 
     private RuleAnswer WithoutMajority(RuleRow foreign, Inquiry asked)

@@ -12,8 +12,7 @@ internal sealed class BuiltInReader(RuleIndex rules, Forum forum, MeetingKind? k
 
     public static ImmutableArray<Row> Read(RuleIndex rules) =>
         [
-            .. Cases.Append(MeetingKind.Adjourned).SelectMany(kind => new BuiltInReader(rules, Forum.Members, kind).ReadMeeting()),
-            .. Cases.SelectMany(kind => new BuiltInReader(rules, Forum.Board, kind).ReadMeeting()),
+            .. ReadDecisions(rules),
             .. new Row?[]
             {
                 FindProxies(rules, Forum.Members),
@@ -32,6 +31,29 @@ internal sealed class BuiltInReader(RuleIndex rules, Forum forum, MeetingKind? k
                 && MayConcern(p, forum)
                 && (p.Cues.Contains(Cue.NoProxy) || p.OnCounting.Contains(MeetingPhrase.ProxyLimit))
         );
+
+    private static IEnumerable<Row> ReadDecisions(RuleIndex rules)
+    {
+        var drafts = new Rulebook(
+            [],
+            [
+                .. Cases.Append(MeetingKind.Adjourned).Select(kind => Meeting(Forum.Members, kind)),
+                .. Cases.Select(kind => Meeting(Forum.Board, kind)),
+            ]
+        );
+        drafts = drafts with { Unlisted = [.. Unlisted(Forum.Members), .. Unlisted(Forum.Board)] };
+        return
+        [
+            .. drafts.Meetings.SelectMany(meeting => meeting.Rows),
+            .. drafts.Unlisted.Select(rule => new UnlistedRow(rule)),
+            .. ProcedureReader.ReadAll(rules, drafts),
+        ];
+
+        ResolvedMeetingRules Meeting(Forum forum, MeetingKind? kind) =>
+            new(forum.BodyId, kind, [.. new BuiltInReader(rules, forum, kind).ReadMeeting()]);
+
+        IEnumerable<RuleRow> Unlisted(Forum forum) => new UnlistedRuleReader(rules, forum, drafts.Meeting(forum.BodyId).Quorum).Read();
+    }
 
     private static bool MayConcern(RuleSentence sentence, Forum forum) => sentence.ForumScore * (forum == Forum.Board ? -1 : 1) >= 0;
 
@@ -106,13 +128,18 @@ internal sealed class BuiltInReader(RuleIndex rules, Forum forum, MeetingKind? k
         var onMotions = Array.FindAll(all, p => !p.Subjects.Contains(Subject.Elect));
         var isLost =
             onMotions.Any(p => p.OnCounting.Contains(MeetingPhrase.TieLoses))
-            && onMotions.All(p =>
-                !p.Cues.Contains(Cue.Exception) && PhraseList.Permissions.NamesIn(p.Stems).Contains(PermissionPhrase.ForbidsCasting)
-            );
+            && onMotions.All(p => !p.Cues.Contains(Cue.Exception) && ForbidsCasting(p));
         return _search.Draft(RuleIds.Tie, MeetingRuleKind.Tie) with
         {
             Sources = [.. all.Select(p => p.Excerpt)],
             Tie = isLost ? TieOutcome.Lost : null,
+            HasCastingVote =
+                all.All(ForbidsCasting) ? false
+                : all.Any(p => p.OnCounting.Contains(MeetingPhrase.SecondVote) && !p.Cues.Contains(Cue.Exception)) ? true
+                : null,
         };
+
+        static bool ForbidsCasting(RuleSentence sentence) =>
+            PhraseList.Permissions.NamesIn(sentence.Stems).Contains(PermissionPhrase.ForbidsCasting);
     }
 }

@@ -30,7 +30,10 @@ internal sealed class DeadlineSearch(RuleIndex rules, RuleSearch search)
                 .Take(1)
                 .SelectMany(same => same.DistinctBy(period => period.Least)),
         ];
-        yield return search.Fill(search.Draft(RuleIds.Notice, MeetingRuleKind.Deadline), notice, asked);
+        yield return search.OrSentence(
+            search.Fill(search.Draft(RuleIds.Notice, MeetingRuleKind.Deadline), notice, asked),
+            p => Math.Min(search.FitToMeeting(p), rules.Duties[p][Duty.Notice]) >= DutyReader.Sure
+        );
         var fit = new FigureFit(rules, asked);
         var others =
             from period in rules.Periods.Except(notice)

@@ -133,7 +133,15 @@ internal sealed class RuleSearch(RuleIndex rules, Forum forum, Subject? occasion
             orderby !majority.Sources.Contains(quorum.Source.Excerpt)
             select quorum
         );
-        return own is [] ? null : Fill(Draft(RuleIds.QuorumOf(majority.Id), MeetingRuleKind.Quorum), own);
+        var rule = Draft(RuleIds.QuorumOf(majority.Id), MeetingRuleKind.Quorum);
+        if (own is [])
+            return !general.IsGiven && rules.Of(general).Any(p => p.Excepted.Contains(majority.Matter))
+                ? rule with
+                {
+                    Sources = general.Sources,
+                }
+                : null;
+        return Fill(rule, own);
     }
 
     private static bool IsOnlyOnRequest(RuleSentence sentence) =>
@@ -197,7 +205,12 @@ internal sealed class RuleSearch(RuleIndex rules, Forum forum, Subject? occasion
                 && (first.Subjects.Contains(Subject.Notice) || first.Says.Contains(StepPhrase.Summons)),
             Readings = counts.Exists(r => r.Count is null)
                 ? []
-                : [.. counts.SelectMany(r => StatedCountReadings.Of(r, rules, forum, rule.Matter))],
+                :
+                [
+                    .. counts.SelectMany(r =>
+                        StatedCountReadings.Of(r, rules, forum, rule.Matter ?? (rule.Id == RuleIds.Ordinary ? null : MatterOf(r.Source)))
+                    ),
+                ],
             Times = [.. periods.Select(period => period.Time).Distinct()],
             Sources =
             [
@@ -209,10 +222,11 @@ internal sealed class RuleSearch(RuleIndex rules, Forum forum, Subject? occasion
             Unread =
             [
                 .. figures
-                    .SelectMany(figure => ProvisoReader.Beside(figure.Source, figure, rules))
+                    .SelectMany(figure => rules.Provisos.Beside(figure.Source, figure))
                     .Concat(remarks.Select(words => new CountProviso(words, CanSave: false, CanSink: false)))
                     .DistinctBy(proviso => proviso.Words),
             ],
+            Doubts = counts is [var count, ..] ? [.. rules.Provisos.Around(count)] : [],
             Certainty = isFromThePage ? fact!.Certainty : Certainty.PleaseCheck,
         };
     }
@@ -278,8 +292,31 @@ internal sealed class RuleSearch(RuleIndex rules, Forum forum, Subject? occasion
             orderby about descending
             select r
         );
-        return own is [] || (general.IsGiven && occasion == Subject.Annual) ? general : Fill(rule, own);
+        return own is [] || (general.IsGiven && occasion == Subject.Annual) ? OrUncounted(general) : Fill(rule, own);
     }
+
+    // "Twice the size of the committee" has no figure to find.
+    private RuleRow OrUncounted(RuleRow quorum) =>
+        OrSentence(
+            quorum,
+            p =>
+                p.Says.Contains(StepPhrase.OwnQuorum)
+                && !rules.Requirements.Any(r => r.Source == p)
+                && FitToMeeting(p) >= DutyReader.Possible
+        );
+
+    /// <summary>A rule for which nothing was found cites the first sentence that passes a test.</summary>
+    public RuleRow OrSentence(RuleRow rule, Predicate<RuleSentence> test) =>
+        rule is { Sources: [], IsGiven: false } && Array.Find(rules.All, test) is { } sentence
+            ? rule with
+            {
+                Sources = [sentence.Excerpt],
+            }
+            : rule;
+
+    /// <summary>How likely a sentence holds for all business at this meeting.</summary>
+    public double FitToMeeting(RuleSentence sentence) =>
+        sentence.Says.Contains(StepPhrase.Aside) ? 0 : rules.Duties.Fit(sentence, forum, occasion);
 
     private List<RuleRow> FindMajorities()
     {
@@ -317,12 +354,11 @@ internal sealed class RuleSearch(RuleIndex rules, Forum forum, Subject? occasion
         return Fill(Draft(matter?.Name ?? RuleIds.Ordinary, MeetingRuleKind.Majority), FindCounts(asked), asked);
     }
 
-    private RuleRow Further(RuleSentence source) =>
-        Draft(
-            $"clause-{source.Passage.Id}",
-            MeetingRuleKind.Majority,
-            $"Under {source.Passage.Citation}{(source.Sentence.Heading is [_, ..] heading && !source.Passage.Citation.Contains(heading, StringComparison.Ordinal) ? $", {heading}" : "")}"
-        );
+    private RuleRow Further(RuleSentence source) => Draft($"clause-{source.Passage.Id}", MeetingRuleKind.Majority, TitleOf(source));
+
+    /// <summary>For a rule that is known only by its sentence.</summary>
+    public static string TitleOf(RuleSentence source) =>
+        $"Under {source.Passage.Citation}{(source.Sentence.Heading is [_, ..] heading && !source.Passage.Citation.Contains(heading, StringComparison.Ordinal) ? $", {heading}" : "")}";
 
     // The user sees the clause and can point to another, so the likeliest one is enough.
     private static T[] OfOneSentence<T>(IEnumerable<T> ranked)
@@ -391,7 +427,7 @@ internal sealed class RuleSearch(RuleIndex rules, Forum forum, Subject? occasion
                 {
                     Readings = own.Readings.Add(new()),
                     Sources = [.. own.Sources.Union([most.Excerpt])],
-                    Unread = [.. own.Unread.UnionBy(ProvisoReader.Beside(most, null, rules), proviso => proviso.Words)],
+                    Unread = [.. own.Unread.UnionBy(rules.Provisos.Beside(most, null), proviso => proviso.Words)],
                 }
             : own.Sources.IsEmpty
                 ? ordinary with
@@ -412,6 +448,10 @@ internal sealed class RuleSearch(RuleIndex rules, Forum forum, Subject? occasion
             }
             : rule;
     }
+
+    // Only these change whom a share is taken of.
+    private static Subject? MatterOf(RuleSentence sentence) =>
+        new[] { Subject.Unmet, Subject.Remove, Subject.Expel }.FirstOrNull(matter => sentence.AboutMatter(matter) >= Clearly);
 
     private static bool NamesMeeting(RuleSentence sentence) =>
         sentence.Before.Take(1).Append(sentence).SelectMany(p => p.Stems).Any(stem => PhraseList.Cues.Lists(Cue.AMeeting, stem));

@@ -20,9 +20,9 @@ internal static class DecisionSheet
 
     public static RulesSheet AddCards(RulesSheet sheet, Rulebook book)
     {
-        var ways = DecisionCard.WaysIn(book).ToList();
+        var cards = DecisionCard.AllIn(book).ToList();
         var replaced = ShortLines
-            .Where(one => ways.Exists(way => way.Id == one.Decision))
+            .Where(one => cards.Exists(card => card.Power.Id == one.Decision))
             .SelectMany(one => one.Lines)
             .Select(question => question.Id)
             .ToHashSet();
@@ -34,10 +34,7 @@ internal static class DecisionSheet
                 ),
             }
         );
-        return sheet with
-        {
-            Sections = [.. rest.Where(section => !section.Lines.IsEmpty), .. ways.Select(way => SectionOf(DecisionCard.Of(book, way)))],
-        };
+        return sheet with { Sections = [.. rest.Where(section => !section.Lines.IsEmpty), .. cards.Select(SectionOf)] };
     }
 
     private static SheetSection SectionOf(DecisionCard card)

@@ -45,7 +45,7 @@ internal sealed class CountSteps(DecisionCard card, MeetingForm form)
         {
             { HasFigure: true, Id: RuleIds.Quorum } => $"{have}: {SayHeads(quorum)}",
             { HasFigure: true } => $"{have} for this vote: {SayHeads(quorum)}",
-            { Sources: [_, ..], Caution: [_, ..] } => $"{have}. {quorum.Caution}",
+            { Sources: [_, ..] } and ({ Caution: [_, ..] } or { IsDraft: true }) => $"{have}. {quorum.Caution}".TrimEnd(),
             { IsGiven: true } => $"The rules set no quorum{whose}. Check your law.",
             _ => $"{(quorum.IsDraft ? "Apparat found" : "The reading has")} no quorum{whose}. Check the document and your law.",
         };
@@ -64,11 +64,17 @@ internal sealed class CountSteps(DecisionCard card, MeetingForm form)
             { IsInherited: true, Caution: "" } or { Id: RuleIds.Ordinary } => "The clause states no majority, and an ordinary motion needs",
             _ => "It needs",
         };
-        var needs = majority.HasFigure ? $"{opening} {SayVotes(majority, card.Quorum)}" : majority.Caution;
+        var needs = majority switch
+        {
+            { HasFigure: true } => $"{opening} {SayVotes(majority, card.Quorum)}",
+            { Places: [_, ..] } => "The clause asks for a special majority. Look up how your rules or your law define it.",
+            _ => card.IsDrafted ? "The clause states no majority." : majority.Caution,
+        };
+        var check = card.Power.Certainty == Certainty.PleaseCheck ? " Please check that against the clause." : "";
         var step = new ProcedureStep(
             StepTiming.AtTheVote,
-            $"Put it to {card.Decider}{where}. {needs}".TrimEnd(),
-            [.. card.Power.Sources, .. majority.Sources]
+            $"Put it to {card.Decider}{where}. {needs}{check}".TrimEnd(),
+            card.IsDrafted ? [card.Power.Sources[0], .. majority.Sources.Take(1)] : [.. card.Power.Sources, .. majority.Sources]
         )
         {
             Kind = StepKind.Vote,
@@ -94,6 +100,8 @@ internal sealed class CountSteps(DecisionCard card, MeetingForm form)
 
     private ProcedureStep WithVariants(ProcedureStep step, Func<RuleRow, string> say)
     {
+        foreach (var remark in card.Demands.Where(demand => demand.Kind == step.Kind && step.Clauses.Contains(demand.Sources[0])))
+            step = step with { Text = $"{step.Text} {remark.Text}" };
         foreach (var same in card.Variants.Where(one => one.Row.Part == step.Rule!.Part).GroupBy(one => say(one.Row)))
             step = step with
             {

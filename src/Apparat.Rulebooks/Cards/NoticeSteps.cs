@@ -15,7 +15,7 @@ internal sealed class NoticeSteps(DecisionCard card, MeetingForm form)
             yield return Step(StepKind.HandIn, "Hand in the proposal", motions);
         if (ByKind(card.Notices.Where(one => !IsOvertaken(one.Row))) is [_, ..] notices)
             yield return Step(StepKind.Notice, CallMeeting, notices);
-        else if (card.Notices is [var first, ..] && !card.Notices.Any(one => one.Row.HasFigure))
+        else if (card.Notices is [var first, ..] && !card.Notices.Any(one => one.Row.HasFigure) && IsWorthAStep(first.Row))
             yield return WithoutPeriod(first.Row);
     }
 
@@ -28,6 +28,10 @@ internal sealed class NoticeSteps(DecisionCard card, MeetingForm form)
     }
 
     private static LeadTime Longest(RuleRow deadline) => deadline.Times.MaxBy(time => time.Least.Days.Least)!;
+
+    // That no period was found says little beside a ballot or the decision's own deadline.
+    private bool IsWorthAStep(RuleRow blank) =>
+        blank is not { IsDraft: true, IsGiven: false, Sources: [] } || card is { Deadlines: [], IsByBallot: false };
 
     private ProcedureStep WithoutPeriod(RuleRow notice)
     {

@@ -30,6 +30,7 @@ internal enum StepKind
 
     /// <summary>The notice to the person concerned.</summary>
     Warning,
+    Hearing,
     Quorum,
     Vote,
     Consent,

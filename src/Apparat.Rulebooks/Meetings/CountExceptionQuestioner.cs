@@ -1,3 +1,5 @@
+using Apparat.English;
+
 namespace Apparat.Rulebooks;
 
 /// <summary>Puts the exceptions of the rules that a count uses to the user, as far as they could change its result.</summary>
@@ -33,6 +35,33 @@ internal sealed class CountExceptionQuestioner(MeetingForm form)
         return count;
     }
 
+    /// <summary>What the built-in reader could not weigh in a rule, as far as it bears on this vote. Nothing once the rule is given.</summary>
+    public IEnumerable<CountProviso> Unweighed(RuleRow rule) => rule.IsGiven ? [] : rule.Doubts.Concat(rule.Unread).Where(BearsOnVote);
+
+    /// <summary>No verdict while such words could turn it, until the user says that they do not.</summary>
+    public CountView CheckUnweighed(CountView count, RuleRow rule)
+    {
+        var isMet = count.Verdict is CountVerdict.Carried or CountVerdict.Elected or CountVerdict.Quorate;
+        var isMissed =
+            !isMet
+            && count.Verdict != CountVerdict.Open
+            && (rule.Part == MeetingRuleKind.Quorum) == (count.Verdict == CountVerdict.NoQuorum);
+        var words = Unweighed(rule)
+            .Where(proviso => (isMet && proviso.CanSink) || (isMissed && proviso.CanSave))
+            .Select(proviso => proviso.Words)
+            .ToList();
+        if (words is [])
+            return count;
+        var id = $"{rule.Id}-words";
+        var view = new ExceptionView(id, $"Does this change the result: {Writing.List(words, "or")}?", [.. rule.Sources], Applies(id));
+        return view.Applies is null
+            ? Withhold(count, view, $"That depends on a question. {Ask(view)}", [$"If not: {count.Text}", .. count.Sums]) with
+            {
+                Needed = count.Needed,
+            }
+            : Qualify(count, view);
+    }
+
     /// <summary>The same for the rule on ties, which has no figure.</summary>
     public CountView CheckTie(CountView count, RuleRow rule) => Numbered(rule).Select(one => one.View).Aggregate(count, Qualify);
 
@@ -41,6 +70,18 @@ internal sealed class CountExceptionQuestioner(MeetingForm form)
         Numbered(rule).FirstOrDefault(one => one.Exception.IsOtherWay && one.View.Applies == true) is { Exception.Instead: { } way } chosen
             ? Numbered(way).Prepend(chosen)
             : Numbered(rule);
+
+    // An exception that is made for other decisions does not.
+    private bool BearsOnVote(CountProviso proviso) =>
+        (proviso.Only is not { } circumstance || form.Circumstances.Contains(circumstance))
+        && (
+            !proviso.CanSave
+            || proviso.Matters.IsEmpty
+            || proviso.Matters.Contains(
+                form.Decision ?? (form.Tally.Candidates.IsEmpty ? RuleIds.Ordinary : RuleIds.Elect),
+                StringComparer.OrdinalIgnoreCase
+            )
+        );
 
     private bool? Applies(string id) =>
         form.Exceptions?.LastOrDefault(given => given.Id.Equals(id, StringComparison.OrdinalIgnoreCase))?.Applies;

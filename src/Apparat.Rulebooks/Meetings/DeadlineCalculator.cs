@@ -12,20 +12,15 @@ internal sealed class DeadlineCalculator(ResolvedMeetingRules rules, MeetingForm
             return new(rule.View, "");
         if (rule.Times.Any(time => time.Least.Kind == DayKind.Own))
             return new(rule.View, "Count those days in your own calendar.");
-        var delay = rule.IsSentOut ? rules.Delivery?.Delay : null;
-        var times = rule.Times.OrderBy(time => Safe(time.Least)).ToList();
-        var window = new SendingWindow(
-            Safe(times[0].Least),
-            Last(times[0].Least),
-            Last(times[^1].Least),
-            times.Max(time => time.Most is { } most ? Last(most) : (DateOnly?)null),
-            IsDelayed: delay is not null
-        );
+        var (window, times) = (WindowBefore(day, rule), rule.Times.OrderBy(Safe).ToList());
         var shorter = times
-            .Where(time => Safe(time.Least) > window.Safe)
-            .Select(time => $" If {time.Least} are enough, by {DateText.Said(Safe(time.Least))}.");
+            .Where(time => Safe(time) > window.Safe)
+            .Select(time => $" If {time.Least} are enough, by {DateText.Said(Safe(time))}.");
         var text = SayLastDay(window, times[0].Least) + SayFirstDay(window) + string.Concat(shorter);
-        var view = new DeadlineView(rule.View, text, window.Safe, window.Last, window.First < window.Safe ? window.First : null);
+        var view = new DeadlineView(rule.View, text, window.Safe, window.Last, window.First < window.Safe ? window.First : null)
+        {
+            Window = window,
+        };
         if (!rule.IsSentOut || form.Sent is not { } sent)
             return view;
         var fault = FaultOf(sent, window);
@@ -35,13 +30,16 @@ internal sealed class DeadlineCalculator(ResolvedMeetingRules rules, MeetingForm
             IsMissed = fault is not null,
         };
 
-        DateOnly Last(NoticeLength span) => DayCount.Before(day, span.Count, span.Kind, form.Holidays);
+        DateOnly Safe(LeadTime time) => SafeDay(day, time.Least, rule);
+    }
 
-        DateOnly Safe(NoticeLength span)
-        {
-            var due = DayCount.SafelyBefore(day, span.Count, span.Kind, form.Holidays);
-            return delay is var (count, kind) ? DayCount.Before(due, count, kind, form.Holidays) : due;
-        }
+    public (DateOnly First, DateOnly? Last) DaysAfter(DateOnly sent, RuleRow rule)
+    {
+        var days = Enumerable.Range(0, DateOnly.MaxValue.DayNumber - sent.DayNumber).Select(sent.AddDays);
+        return (
+            days.First(day => WindowBefore(day, rule).Last >= sent),
+            days.TakeWhile(day => WindowBefore(day, rule).First <= sent).Max(day => (DateOnly?)day)
+        );
     }
 
     /// <summary>Whether the period that the form gives is long enough, however the days are counted.</summary>
@@ -94,6 +92,32 @@ internal sealed class DeadlineCalculator(ResolvedMeetingRules rules, MeetingForm
                 : $"The dates allow {delay} for a notice to count as given. {clause.WithCitation}";
     }
 
+    private SendingWindow WindowBefore(DateOnly day, RuleRow rule)
+    {
+        var times = rule.Times.OrderBy(time => SafeDay(day, time.Least, rule)).ToList();
+        return new(
+            SafeDay(day, times[0].Least, rule),
+            LastDay(day, times[0].Least),
+            LastDay(day, times[^1].Least),
+            times.Max(time => time.Most is { } most ? FirstDay(day, most) : (DateOnly?)null),
+            IsDelayed: DelayOf(rule) is not null
+        );
+    }
+
+    private NoticeLength? DelayOf(RuleRow rule) => rule.IsSentOut ? rules.Delivery?.Delay : null;
+
+    private DateOnly LastDay(DateOnly day, NoticeLength least) => DayCount.Before(day, least.Count, least.Kind, form.Holidays);
+
+    // Two months from 30 November end on 30 January, although two months before the 31st is 30 November too.
+    private DateOnly FirstDay(DateOnly day, NoticeLength most) =>
+        LastDay(day, most) is var start && most.Kind == DayKind.Months && start.Day < day.Day ? start.AddDays(1) : start;
+
+    private DateOnly SafeDay(DateOnly day, NoticeLength least, RuleRow rule)
+    {
+        var due = DayCount.SafelyBefore(day, least.Count, least.Kind, form.Holidays);
+        return DelayOf(rule) is { } delay ? LastDay(due, delay) : due;
+    }
+
     private bool? Fits(NoticeLength given, LeadTime time) =>
         IsAtLeast(given, time.Least) & (time.Most is { } most ? IsAtLeast(most, given) : true);
 
@@ -137,12 +161,4 @@ internal sealed class DeadlineCalculator(ResolvedMeetingRules rules, MeetingForm
         sent <= window.Safe && !(sent < window.First) ? "in time"
         : sent <= window.Last && !window.IsDelayed ? "in time, unless your rules count clear days"
         : "perhaps not in time";
-
-    /// <summary>The days on which something may be sent.</summary>
-    /// <param name="Safe">The last day that is in time however the days are counted.</param>
-    /// <param name="Last">The last day if that day itself counts.</param>
-    /// <param name="LastOnAnyReading">The same by the shortest period that the rule may mean.</param>
-    /// <param name="First">The first day, if the rule has a longest period.</param>
-    /// <param name="IsDelayed">Whether it counts as given only some time after it was sent.</param>
-    private sealed record SendingWindow(DateOnly Safe, DateOnly Last, DateOnly LastOnAnyReading, DateOnly? First, bool IsDelayed);
 }

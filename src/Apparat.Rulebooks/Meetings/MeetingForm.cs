@@ -55,8 +55,7 @@ public sealed record MeetingForm(
     /// <summary>How long before the meeting the notice went out, where that is told in place of a day.</summary>
     internal NoticeLength? NoticeGiven { get; init; }
 
-    /// <summary>Whether those whom the clause of the quorum names were missing.</summary>
-    internal bool LacksCertainPeople { get; init; }
+    internal Circumstance[] Circumstances { get; init; } = [];
 }
 
 /// <summary>Whether an exception applies to this vote.</summary>
@@ -154,6 +153,8 @@ public sealed record DeadlineView(RuleView Rule, string Text, DateOnly? SafeDay 
 
     /// <summary>Whether the notice went out too early or too late on every reading.</summary>
     internal bool IsMissed { get; init; }
+
+    internal SendingWindow? Window { get; init; }
 }
 
 /// <summary>A kind of decision, its own quorum if it has one, and the votes that it takes of those who came.</summary>
@@ -194,9 +195,6 @@ public sealed record CountView(CountVerdict Verdict, string Text, string[] Sums)
 
     /// <summary>The number for lack of which the result is open.</summary>
     internal MeetingNumber? Missing { get; init; }
-
-    /// <summary>The parts of unconfirmed clauses that could turn the result.</summary>
-    internal CountProviso[] Unchecked { get; init; } = [];
 }
 
 /// <summary>A rule, and a sentence that no rule cites and that may hold in its place.</summary>

@@ -5,6 +5,8 @@ namespace Apparat.Rulebooks;
 /// <summary>The one judge of a vote. It works out a meeting, or one count of it, from its rules and its form.</summary>
 internal sealed class MeetingPlanner(ResolvedMeetingRules rules, MeetingForm form)
 {
+    public const string QuorumNotTested = "Apparat has not checked the quorum.";
+
     private const int FirstYear = 1900;
     private const int LastYear = 9000;
 
@@ -13,7 +15,7 @@ internal sealed class MeetingPlanner(ResolvedMeetingRules rules, MeetingForm for
     private readonly CountExceptionQuestioner _exceptions = new(form);
 
     /// <summary>Stands for the quorum where a count leaves that aside.</summary>
-    public RuleRow NoQuorum => new(new(rules.Body, RuleIds.Quorum), MeetingRuleKind.Quorum) { Certainty = Certainty.Confirmed };
+    private RuleRow NoQuorum => new(new(rules.Body, RuleIds.Quorum), MeetingRuleKind.Quorum) { Certainty = Certainty.Confirmed };
 
     private bool HasVotes => form.Tally is not { Yes: null, No: null, Candidates: [] };
 
@@ -31,10 +33,7 @@ internal sealed class MeetingPlanner(ResolvedMeetingRules rules, MeetingForm for
         if (form.Tally.Candidates.GroupBy(candidate => candidate.Name).FirstOrDefault(same => same.Count() > 1) is { } twice)
             throw new ByLawException($"Two candidates are called \"{twice.Key}\". Give each a name of their own.");
         var decision = Decision();
-        var decisions = Array.ConvertAll(
-            rules.Decisions,
-            one => new DecisionView(one.Majority.View, one.OwnQuorum?.View, _counter.SayNeeded(one))
-        );
+        var decisions = Array.ConvertAll(rules.Decisions, Show);
         var request = decision.Request ?? rules.Request;
         var isAnybodyCounted = form.Tally is not { Members: null, Present: null, Weights: null };
         return new(
@@ -51,7 +50,7 @@ internal sealed class MeetingPlanner(ResolvedMeetingRules rules, MeetingForm for
         {
             Chosen = form is { Decision: null, Tally.Candidates: [] }
                 ? null
-                : Array.Find(decisions, one => one.Rule.Id == decision.Majority.Id),
+                : Array.Find(decisions, one => one.Rule.Id == decision.Majority.Id) ?? Show(decision),
             Settings = rules.Ties is { IsConfirmed: true, HasFigure: true } ties ? [ties.View] : [],
             Request = form.Kind == MeetingKind.Special || form.Tally.Signed is not null ? request.View : null,
             Signatures = form.Tally.Signed is null ? null : Count(request),
@@ -59,7 +58,22 @@ internal sealed class MeetingPlanner(ResolvedMeetingRules rules, MeetingForm for
     }
 
     /// <summary>Whether a vote stands: its quorum, majority and notice, with their exceptions and rivals.</summary>
-    public CountView Count(ResolvedDecision decision) => CheckLostTie(CountVote(decision));
+    public CountView Count(ResolvedDecision decision)
+    {
+        if (decision.OwnQuorum is null && form.Circumstances.Contains(Circumstance.QuorumIsGranted))
+            return CountWithoutQuorum(decision);
+        var count = CheckLostTie(CountVote(decision));
+        if (count.Verdict != CountVerdict.NoQuorum || !form.Circumstances.Contains(Circumstance.MoreMayHaveCome))
+            return count;
+        var votes = CountWithoutQuorum(decision);
+        return votes.Verdict != CountVerdict.Carried
+            ? votes
+            : new(
+                CountVerdict.Open,
+                $"The majority is large enough, but if only those who voted were there, the meeting had no quorum{decision.Quorum.Cited}.",
+                count.Sums
+            );
+    }
 
     /// <summary>Whether one row is met, with its exceptions and rivals.</summary>
     public CountView Count(RuleRow rule) => Check(CountBy(_exceptions.Settle(rule)), rule, CountBy);
@@ -77,7 +91,22 @@ internal sealed class MeetingPlanner(ResolvedMeetingRules rules, MeetingForm for
         return door.Safe is { } needed && !door.Tests.Any(test => test.Test.AtMost) ? (int)Math.Max(needed, least ?? 0) : null;
     }
 
+    /// <summary>Why the figure of a rule may be another one; null if nothing says so.</summary>
+    public string? DoubtOnFigure(RuleRow rule) => _exceptions.Unweighed(rule).FirstOrDefault(proviso => proviso.ChangesFigure)?.Words;
+
     public DeadlineView Date(RuleRow deadline) => _deadlines.Date(deadline);
+
+    /// <summary>The first and the last day for a meeting whose notice goes out on a day. There is no last one without a longest period.</summary>
+    public (DateOnly First, DateOnly? Last) DaysAfter(DateOnly sent, RuleRow deadline) => _deadlines.DaysAfter(sent, deadline);
+
+    private CountView CountWithoutQuorum(ResolvedDecision decision)
+    {
+        var count = CheckLostTie(CountVote(decision with { Quorum = NoQuorum }));
+        return count with { Notes = [.. count.Notes, QuorumNotTested] };
+    }
+
+    private DecisionView Show(ResolvedDecision decision) =>
+        new(decision.Majority.View, decision.OwnQuorum?.View, _counter.SayNeeded(decision));
 
     private CountView Finish(CountView count) => count with { Notes = [.. count.Notes, .. form.OnTheList ?? []] };
 
@@ -126,18 +155,7 @@ internal sealed class MeetingPlanner(ResolvedMeetingRules rules, MeetingForm for
     }
 
     private CountView Check(CountView count, RuleRow rule, Func<RuleRow, CountView> countBy) =>
-        NoteUnread(_exceptions.Check(CheckRivals(count, rule, countBy), rule, countBy), rule);
-
-    private static CountView NoteUnread(CountView count, RuleRow rule)
-    {
-        var isMet = count.Verdict is CountVerdict.Carried or CountVerdict.Elected or CountVerdict.Quorate;
-        var isMissed =
-            !isMet
-            && count.Verdict != CountVerdict.Open
-            && (rule.Part == MeetingRuleKind.Quorum) == (count.Verdict == CountVerdict.NoQuorum);
-        var couldTurn = rule.Unread.Where(proviso => (isMet && proviso.CanSink) || (isMissed && proviso.CanSave));
-        return rule.IsGiven ? count : count with { Unchecked = [.. count.Unchecked, .. couldTurn] };
-    }
+        _exceptions.CheckUnweighed(_exceptions.Check(CheckRivals(count, rule, countBy), rule, countBy), rule);
 
     // No verdict while a figure that no rule cites would give another one.
     private static CountView CheckRivals(CountView count, RuleRow rule, Func<RuleRow, CountView> countBy)

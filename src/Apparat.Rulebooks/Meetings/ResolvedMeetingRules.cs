@@ -11,6 +11,9 @@ internal sealed record ResolvedMeetingRules(string Body, MeetingKind? Case, Immu
     /// <summary>That of the document.</summary>
     public string Title { get; init; } = "";
 
+    /// <summary>The further rules that a form can choose by their ids.</summary>
+    public ImmutableArray<RuleRow> Unlisted { get; init; } = [];
+
     public ProxyRow? Proxies { get; init; }
 
     public DeliveryRow? Delivery { get; init; }
@@ -50,13 +53,17 @@ internal sealed record ResolvedMeetingRules(string Body, MeetingKind? Case, Immu
 
     public RuleRow? Find(string id) => Rows.FirstOrDefault(row => row.Id.Equals(id, StringComparison.OrdinalIgnoreCase));
 
-    public ResolvedDecision? FindDecision(string id) => Find(id) is { Part: MeetingRuleKind.Majority } majority ? Complete(majority) : null;
+    /// <summary>The same, or else one of <see cref="Unlisted"/>.</summary>
+    public RuleRow? FindAny(string id) => Find(id) ?? Unlisted.FirstOrDefault(row => row.Id.Equals(id, StringComparison.OrdinalIgnoreCase));
+
+    public ResolvedDecision? FindDecision(string id) =>
+        FindAny(id) is { Part: MeetingRuleKind.Majority } majority ? Complete(majority) : null;
 
     /// <summary>The decision that a majority is for.</summary>
     public ResolvedDecision Complete(RuleRow majority)
     {
-        var quorum = Find(RuleIds.QuorumOf(majority.Id)) is { } own && (own.HasFigure || !own.IsGiven) ? own : Quorum;
-        var notice = OwnNotice(majority.Id, majority.DraftNotice ?? Find(majority.Id)?.DraftNotice) ?? Notice;
+        var quorum = FindAny(RuleIds.QuorumOf(majority.Id)) is { } own && (own.HasFigure || !own.IsGiven) ? own : Quorum;
+        var notice = OwnNotice(majority.Id, majority.DraftNotice) ?? Notice;
         return new(majority, quorum, notice)
         {
             Request = Find(RuleIds.RequestOf(majority.Id)),

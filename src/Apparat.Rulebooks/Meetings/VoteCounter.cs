@@ -184,7 +184,7 @@ internal sealed class VoteCounter(ResolvedMeetingRules rules, MeetingForm form)
         var figures = $"It takes {needed}{unit}, and you have {had}.";
         var (verdict, text) = ways.Select(way => way.Result.Verdict).Distinct().ToList() switch
         {
-            [CountVerdict.Quorate] when rule.NeedsCertainPeople && form.LacksCertainPeople => (
+            [CountVerdict.Quorate] when rule.NeedsCertainPeople && form.Circumstances.Contains(Circumstance.LacksCertainPeople) => (
                 CountVerdict.NoQuorum,
                 $"There is no quorum. The number is enough, but the clause also says who must be there{rule.Cited}."
             ),

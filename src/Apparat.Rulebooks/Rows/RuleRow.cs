@@ -64,6 +64,15 @@ internal sealed record RuleRow(RuleKey Key, MeetingRuleKind Part) : Row(Key)
     /// <summary>What its clauses also say, and no count looks at.</summary>
     public ImmutableArray<CountProviso> Unread { get; init; } = [];
 
+    /// <summary>What else the built-in reader has against it. A count names one only if that could turn its result.</summary>
+    public ImmutableArray<CountProviso> Doubts { get; init; } = [];
+
+    /// <summary>For a rule that no meeting lists, the decisions that its sentence speaks of, such as "nominate".</summary>
+    public ImmutableArray<string> Matters { get; init; } = [];
+
+    /// <summary>For a drafted rule on ties, whether somebody may break one; null if its words leave that open.</summary>
+    public bool? HasCastingVote { get; init; }
+
     /// <summary>The same rule by each sentence that bears on it and that no row cites.</summary>
     public ImmutableArray<RuleRow> Rivals { get; init; } = [];
 
@@ -99,4 +108,10 @@ internal sealed record RuleRow(RuleKey Key, MeetingRuleKind Part) : Row(Key)
     /// <summary>Whether it rests on the likeliest figure of another row.</summary>
     public bool HasFigureOf(RuleRow other) =>
         other.Places is [var first, ..] && Places.Any(own => (own.Sentence, own.Word) == (first.Sentence, first.Word));
+
+    /// <summary>Whether one of its tests has this figure.</summary>
+    public bool States(RequiredCount count) =>
+        Readings
+            .SelectMany(reading => reading.Tests)
+            .Any(test => test.Amount == count.Amount || (!count.Amount.IsShare && test.OrNumber == count.Amount.Number));
 }

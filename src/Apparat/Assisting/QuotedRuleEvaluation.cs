@@ -29,7 +29,7 @@ internal sealed class QuotedRuleEvaluation
         _count = Plan(Facts.Tally).Count(new ResolvedDecision(_majority, _quorum, NoOtherRules.Notice));
         Tests = Array.ConvertAll(
             tests,
-            test => (test.Period is { } period ? QuotedPeriodDates.Of(test, period, _given) : Say(test)) with { Doubt = test.Doubt(tests) }
+            test => (test.Period is { } period ? Say(test, period) : Say(test)) with { Doubt = test.Doubt(tests) }
         );
     }
 
@@ -113,6 +113,15 @@ internal sealed class QuotedRuleEvaluation
             Certainty = Certainty.ReadByModel,
         };
 
+    private static RuleRow RowOf(NoticeLength period, bool isLongest) =>
+        NoOtherRules.Notice with
+        {
+            Times = [isLongest ? new(new(0, DayKind.Plain), period) : new(period, null)],
+            Certainty = Certainty.ReadByModel,
+        };
+
+    private static string Said(DateOnly date) => $"{date.DayOfWeek} {DateText.Said(date)}";
+
     private static MeetingPlanner Plan(MeetingTally tally) => new(NoOtherRules, new(NoOtherRules.Kind, tally, []));
 
     private CountedTest CountAlone(CountTest test) =>
@@ -132,5 +141,26 @@ internal sealed class QuotedRuleEvaluation
             ? $" Counted: {RequiredCount.Figure(number)} ({CountFactTranslator.NameOf(test.Counted)}{proxies})."
             : "";
         return new(quoted, counted.Holds, sum.Trim() + had, null);
+    }
+
+    private EvaluatedCondition Say(QuotedCondition quoted, NoticeLength period)
+    {
+        var form = new MeetingForm(NoOtherRules.Kind, new(), _given.Days("holidays"), _given.Day("meeting"), Sent: _given.Day("sent"));
+        var (planner, row) = (new MeetingPlanner(NoOtherRules, form), RowOf(period, quoted.AtMost));
+        if (planner.Date(row) is not { Window: { } window } deadline)
+            return new(quoted, null, SayDayOf("the meeting") ?? $"The period is {period}.", null);
+        var sum =
+            $"With {period} before {Said(form.Day!.Value)}, the {(quoted.AtMost ? "first" : "last")} day to send is {Said(window.First ?? window.Last)}.";
+        // A longest period is as often a deadline after an event.
+        if (quoted.AtMost)
+            sum = $"{sum} {SayDayOf("what follows")}".TrimEnd();
+        else if (window.Safe != window.Last && !(form.Sent <= window.Safe) && !deadline.IsMissed)
+            sum += $" If neither that day nor the meeting's counts, it is {Said(window.Safe)}.";
+        return new(quoted, form.Sent is null ? null : !deadline.IsMissed, sum, null);
+
+        string? SayDayOf(string what) =>
+            form.Sent is { } sent && planner.DaysAfter(sent, row) is var (first, last)
+                ? $"With {period} from {Said(sent)}, the {(quoted.AtMost ? "last" : "first")} day for {what} is {Said(last ?? first)}."
+                : null;
     }
 }

@@ -1,6 +1,5 @@
 using System.Text.Json.Nodes;
 using Apparat.ByLaws.Questions;
-using Apparat.Importing;
 using Apparat.Linting.Reviews;
 using Apparat.Model;
 using Apparat.Reviewing.Page;
@@ -10,8 +9,9 @@ namespace Apparat.Showing;
 /// <summary>What <c>rules --json</c> prints.</summary>
 internal static class RulesJson
 {
-    public static JsonObject Of(ScenarioDraft draft, ByLawReview review)
+    public static JsonObject Of(ByLawDocument byLaws, ByLawReview review)
     {
+        var (draft, book) = (byLaws.Draft, byLaws.Book);
         var (page, wording) = (draft.Page, new PageWording(draft.Page.Names));
         return new()
         {
@@ -28,9 +28,7 @@ internal static class RulesJson
             },
             ["facts"] = JsonArrays.Of(page.Facts, fact => Fact(fact, wording)),
             ["seats"] = review.Seats is { } seats ? ReviewJson.Of(seats) : null,
-            ["decisions"] = page.Reply is null
-                ? null
-                : JsonArrays.Of(DecisionCard.WaysIn(page.Rulebook!), way => Card(DecisionCard.Of(page.Rulebook!, way))),
+            ["decisions"] = JsonArrays.Of(DecisionCard.AllIn(book), Card),
             ["check_first"] = JsonArrays.Of(page.ToSettle(review), next => next.Id),
         };
     }

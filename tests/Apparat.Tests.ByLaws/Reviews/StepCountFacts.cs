@@ -262,7 +262,7 @@ public sealed class StepCountFacts
             "members_call_meeting=9=Any nine members may demand",
             $"{answer}={rule}"
         );
-        var asked = Inquiry.About(InquiryKind.Steps, Procedure.ForumFor(Subject.Remove, Forum.Unknown, draft.Page), Subject.Remove);
+        var asked = Inquiry.About(InquiryKind.Steps, Forum.Unknown, Subject.Remove);
 
         Assert.Contains(Procedure.For(new(draft.Source, draft.Page), asked).Steps, s => s.Text.Contains(step, StringComparison.Ordinal));
     }

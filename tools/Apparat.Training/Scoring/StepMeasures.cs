@@ -28,10 +28,7 @@ internal static class StepMeasures
     private static IEnumerable<Outcome> Judge(LabelledProcedures document, ProcedureScope decision)
     {
         var (rules, matter) = (document.Rules, Subject.Find($"{decision}".ToLowerInvariant()));
-        var (forum, power, steps) = Procedure.For(
-            rules,
-            Inquiry.About(InquiryKind.Steps, Procedure.ForumFor(matter, Forum.Unknown, rules.Page), matter)
-        );
+        var (forum, power, steps) = Procedure.For(rules, Inquiry.About(InquiryKind.Steps, Forum.Unknown, matter));
         ProcedureScope[] meetings =
             decision == ProcedureScope.Call ? [ProcedureScope.Special]
             : forum == Forum.Board ? [ProcedureScope.BoardRegular, ProcedureScope.BoardSpecial]

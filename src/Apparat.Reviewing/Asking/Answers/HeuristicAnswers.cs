@@ -23,9 +23,7 @@ internal static class HeuristicAnswers
     /// <summary>The listed rule for the body, the meeting and the matter of a question.</summary>
     public static RuleRow FindRule(Inquiry inquiry, RuleIndex rules)
     {
-        var rule = rules.Book.IsReadByModel
-            ? DecisionPicker.RowFor(inquiry, rules)
-            : rules.Finder(inquiry).For(inquiry.Kind, inquiry.Matter, inquiry.Cues.Contains(Cue.HandsIn));
+        var rule = DecisionPicker.RowFor(inquiry, rules);
         return inquiry.Forum == Forum.Unknown && rule is { Sources: [], IsGiven: false }
             ? FindRule(inquiry with { Forum = Forum.Board }, rules)
             : rule;

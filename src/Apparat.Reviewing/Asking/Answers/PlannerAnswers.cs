@@ -6,15 +6,10 @@ namespace Apparat.Reviewing.Asking;
 /// <summary>Answers on quorums, votes, signatures and notice: <see cref="MeetingPlanner"/> gets the question as a form, and this words its result.</summary>
 internal sealed class PlannerAnswers(Inquiry asked, RuleIndex rules)
 {
-    public const string NoQuorumTested = "Apparat has not checked the quorum.";
-
     private readonly ResolvedMeetingRules _meeting = rules.Decisions(asked);
     private readonly QuestionForm _question = new(asked, rules);
-    private readonly DraftDoubts _doubts = new(asked, rules);
 
-    private bool HasNoTieBreak =>
-        _meeting.Ties.Tie is null
-        && rules.Of(_meeting.Ties).All(p => PhraseList.Permissions.NamesIn(p.Stems).Contains(PermissionPhrase.ForbidsCasting));
+    private bool HasNoTieBreak => _meeting.Ties is { Tie: null } and ({ Sources: [] } or { HasCastingVote: false });
 
     private bool WantsRule => asked.WantsNumber || asked is { Kind: InquiryKind.Notice, Notice: null };
 
@@ -28,7 +23,12 @@ internal sealed class PlannerAnswers(Inquiry asked, RuleIndex rules)
                 or { Part: MeetingRuleKind.Deadline, HasFigure: false }
         )
             return null;
-        var bare = row with { Rivals = [], Unread = row.NeedsCertainPeople ? [CountProviso.CertainPeople] : [] };
+        var bare = row with
+        {
+            Rivals = [],
+            Doubts = row.Doubts.RemoveAll(doubt => doubt.Only is not null),
+            Unread = row.NeedsCertainPeople ? [CountProviso.CertainPeople] : [],
+        };
         var planner = new MeetingPlanner(_meeting with { Delivery = null }, _question.For(row, _meeting) with { CastingVote = null });
         var answer = Refuse(row) ?? (WantsRule ? Require(planner, bare) : Say(planner.Count(bare), row, isTieLost: true));
         return (answer with { CountedBy = (row, asked) }).RestingOn(rules.Of(row), row.Certainty);
@@ -37,7 +37,6 @@ internal sealed class PlannerAnswers(Inquiry asked, RuleIndex rules)
     /// <summary>The answer by a row and all that goes with it.</summary>
     public RuleAnswer By(RuleRow row)
     {
-        row = _doubts.AddTo(row);
         var planner = new MeetingPlanner(_meeting, _question.For(row, _meeting));
         var answer =
             Refuse(row)
@@ -52,6 +51,23 @@ internal sealed class PlannerAnswers(Inquiry asked, RuleIndex rules)
         answer = HeuristicAnswers.Checked(answer with { CountedBy = (row, asked) }, asked);
         answer = answer with { Caveats = [.. answer.Caveats.Union(CautionsOn(row))] };
         return answer.RestingOn(rules.Of(deciding).Concat(answer.Grounds), deciding.Certainty);
+    }
+
+    /// <summary>The answer by a row, or a choice if the question may mean another one that gives another result.</summary>
+    public RuleAnswer ByOneOf(RuleRow likeliest, List<RuleRow> others)
+    {
+        var answer = By(likeliest);
+        var unlike = others
+            .DistinctBy(row => row.Id)
+            .Where(row => answer.Verdict is not null && (By(row).Verdict ?? answer.Verdict) != answer.Verdict)
+            .ToList();
+        return unlike is []
+            ? answer
+            : answer.Instead("That depends on which rule you mean.", null, unlike.SelectMany(row => rules.Of(row))) with
+            {
+                Arithmetic = [],
+                Choices = [.. unlike.Prepend(likeliest).Select(row => new DecisionChoice(row.Id, $"{row.Title}: {By(row).BareText}"))],
+            };
     }
 
     private IEnumerable<string> CautionsOn(RuleRow row)
@@ -74,7 +90,7 @@ internal sealed class PlannerAnswers(Inquiry asked, RuleIndex rules)
             );
         if (row.Part != MeetingRuleKind.Deadline && _question.For(row, _meeting).Tally.FindContradiction() is { } problem)
             return new($"These numbers do not fit: {problem}.");
-        return _doubts.OnFigure(row) is { } doubt ? new(doubt) : null;
+        return null;
     }
 
     private RuleAnswer Require(MeetingPlanner planner, RuleRow row)
@@ -85,40 +101,12 @@ internal sealed class PlannerAnswers(Inquiry asked, RuleIndex rules)
 
     private RuleAnswer Decide(MeetingPlanner planner, RuleRow majority)
     {
-        var decision = _doubts.Complete(majority);
-        var isQuorumGranted =
-            decision.OwnQuorum is null
-            && (asked.Matter == Subject.Unmet || (asked.Cues.Contains(Cue.HasQuorum) && !_question.TellsAttendance));
-        var withoutQuorum = decision with { Quorum = planner.NoQuorum };
-        var count = planner.Count(isQuorumGranted ? withoutQuorum : decision);
-        var answer = Say(count, majority) with { CountedBy = (count.Verdict == CountVerdict.NoQuorum ? decision.Quorum : majority, asked) };
-
-        // Some may have come and not voted.
-        var isTurnoutOpen =
-            count.Verdict == CountVerdict.NoQuorum
-            && !_question.TellsAttendance
-            && (decision.OwnQuorum is null || asked[Counted.Cast] is null);
-        if (isTurnoutOpen || (answer.Verdict is null && !decision.Quorum.IsGiven))
+        var decision = _meeting.Complete(majority);
+        var count = planner.Count(decision);
+        var answer = Say(count, majority) with
         {
-            var votes = Say(planner.Count(withoutQuorum), majority);
-            if (votes.Verdict == RuleAnswer.No || (isTurnoutOpen && votes.Verdict is null))
-                return votes with { Caveats = votes.Caveats.Add(NoQuorumTested) };
-            if (isTurnoutOpen)
-                return votes.Instead(
-                    $"The majority is large enough, but if only those who voted were there, the meeting had no quorum{decision.Quorum.Cited}.",
-                    null,
-                    rules.Of(decision.Quorum)
-                ) with
-                {
-                    Missing = Counted.Present,
-                };
-        }
-        answer = answer with
-        {
-            Caveats =
-            [
-                .. answer.Caveats.Except(decision.FurtherNeeds).Union(isQuorumGranted ? [NoQuorumTested] : CautionsOn(decision.Quorum)),
-            ],
+            CountedBy = (count.Verdict == CountVerdict.NoQuorum ? decision.Quorum : majority, asked),
+            Caveats = [.. count.Notes.Except(decision.FurtherNeeds).Union(CautionsOn(decision.Quorum))],
         };
         return count.Verdict == CountVerdict.Carried ? WithHarderDecisions(WithFurtherNeeds(answer, majority), planner) : answer;
     }
@@ -176,8 +164,7 @@ internal sealed class PlannerAnswers(Inquiry asked, RuleIndex rules)
                 ),
             ],
         };
-        if (verdict is not null && count.Unchecked is [var proviso, ..])
-            return answer.Withheld($"Apparat cannot check this: {proviso.Words}.");
+
         if (count.Verdict == CountVerdict.Tied && verdict is null)
             return answer.Instead($"{text} The rule on ties decides{_meeting.Ties.Cited}.", null, rules.Of(_meeting.Ties));
         return asked.Cues.Contains(Cue.AskMore) && row.Part != MeetingRuleKind.Deadline ? SayShortfall(answer, count, row) : answer;

@@ -22,9 +22,7 @@ internal static class RequirementWording
             return answer;
         if (row.Rivals.FirstOrDefault(other => (OfFigure(planner, other, asked).Verdict ?? answer.Verdict) != answer.Verdict) is { } rival)
             return answer.Instead($"{answer.Text} But if {rival.Sources[0].Citation} applies: {OfFigure(planner, rival, asked).Text}");
-        return !row.IsGiven && row.Unread.FirstOrDefault(one => one.ChangesFigure) is { } proviso
-            ? answer.Withheld($"Apparat cannot check this: {proviso.Words}.")
-            : answer;
+        return planner.DoubtOnFigure(row) is { } doubt ? answer.Withheld($"Apparat cannot check this: {doubt}.") : answer;
     }
 
     /// <summary>The rule in words, and the number that the question must add.</summary>

@@ -27,6 +27,9 @@ public sealed record RuleAnswer(string Text, string? Verdict = null)
     /// <summary>For a question on how to do something, each step with its clauses.</summary>
     public IEnumerable<string> Instructions => Steps.Select(step => step.Text);
 
+    /// <summary>If it is unclear which decision is meant, those to choose from.</summary>
+    internal ImmutableArray<DecisionChoice> Choices { get; init; } = [];
+
     /// <summary>The clauses, the deciding one first.</summary>
     public ImmutableArray<Excerpt> Clauses { get; init; } = [];
 
@@ -108,3 +111,6 @@ public sealed record RuleAnswer(string Text, string? Verdict = null)
         };
     }
 }
+
+/// <summary>A rule by its id, with what it takes or gives.</summary>
+internal sealed record DecisionChoice(string Id, string Text);

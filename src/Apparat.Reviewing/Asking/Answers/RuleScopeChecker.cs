@@ -6,6 +6,9 @@ internal static class RuleScopeChecker
     // A word that so few sentences have names one decision.
     private const int MostUses = 4;
 
+    // Below this, the product of two forum scores shows that one is the board's and the other the members'.
+    private const double OtherBody = -0.3;
+
     /// <summary>Whether a sentence has the matter or a rare word of the question, and the clause of a rule has not.</summary>
     public static bool NamesCase(RuleSentence sentence, Inquiry asked, RuleRow unlike, RuleIndex rules) =>
         !IsOnOtherMatter(sentence, asked)
@@ -54,8 +57,7 @@ internal static class RuleScopeChecker
         && (!rule.IsGiven || rule.Id == RuleIds.Ordinary)
         && general.Cues.Contains(Cue.AnyBusiness)
         && !general.Subjects.Contains(asked.Matter)
-        && rules.Finder(asked).Uncited.Against(rule, asked).Where(other => NamesCase(rules.Of(other)[0], asked, rule, rules)).ToList()
-            is [{ Readings: [{ Tests: [{ Amount.IsShare: true } test] }, ..] } special]
+        && NamedBy(asked, rule, rules).ToList() is [{ Readings: [{ Tests: [{ Amount.IsShare: true } test] }, ..] } special]
         && !rule.States(test.Required)
             ? special
             : null;
@@ -64,8 +66,7 @@ internal static class RuleScopeChecker
     public static RuleRow Settle(RuleRow chosen, Inquiry asked, RuleIndex rules)
     {
         var (listed, rows) = (HeuristicAnswers.FindRule(asked, rules), rules.Decisions(asked).Rows);
-        // A meeting weighs the rivals of a row only once there is something to count.
-        listed = asked.WantsNumber ? listed with { Rivals = [] } : listed;
+
         if (!listed.IsGiven && !rows.Any(row => row.HasFigureOf(listed)) && asked.Matter != Subject.Adjourn)
             return chosen;
         if (listed.HasFigureOf(chosen))
@@ -74,10 +75,17 @@ internal static class RuleScopeChecker
             chosen.IsGiven
             || rows.Any(row => row.HasFigureOf(chosen))
             || rules.Of(chosen).Take(1).Any(source => NamesCase(source, asked, listed, rules));
-        return isOtherDecision ? chosen
-            : listed.IsGiven ? listed
-            : listed with { Rivals = listed.Rivals.Add(chosen) };
+        return isOtherDecision ? chosen : listed;
     }
+
+    /// <summary>The other rows whose sentences name the very case of a question.</summary>
+    public static IEnumerable<RuleRow> NamedBy(Inquiry asked, RuleRow unlike, RuleIndex rules) =>
+        from figure in rules.Requirements.DistinctBy(figure => (figure.Source, figure.Place))
+        where figure.Purpose == unlike.Purpose && !figure.IsSecondQuorum && figure.ForumScore * asked.ForumScore > OtherBody
+        where asked.Ranks?[figure.Source] > SentenceRelevance.Possible && NamesCase(figure.Source, asked, unlike, rules)
+        let row = DecisionPicker.RowOf(figure, unlike.Part, asked, rules.Decisions(asked))
+        where row is not null
+        select row;
 
     public static bool IsOnOtherMatter(RuleSentence source, Inquiry asked) =>
         DecisionSubjects.Grave.Where(matter => source.About(matter) == 1).ToList() is [_, ..] own

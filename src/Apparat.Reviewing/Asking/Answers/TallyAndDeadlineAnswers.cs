@@ -87,12 +87,7 @@ internal static class TallyAndDeadlineAnswers
                 .ToList();
             var verdict = RuleAnswer.YesIf(named is [var one] ? count.Elected.Contains(one.Name) : count.Elected.Length > 0);
             var told = inquiry with { Unused = [.. inquiry.Unused, .. inquiry.Unplaced, .. new[] { inquiry[Counted.For] }.OfType<int>()] };
-            var doubt =
-                new UnusedFactFinder(told, rules).Against(verdict, rule)
-                ?? count
-                    .Unchecked.Where(proviso => proviso.BearsOn(inquiry))
-                    .Select(proviso => $"Apparat cannot check this: {proviso.Words}.")
-                    .FirstOrDefault();
+            var doubt = new UnusedFactFinder(told, rules).Against(verdict, rule);
             var answer = new RuleAnswer(Writing.Capital(count.Text));
             return doubt is not null ? answer.Withheld(doubt) with { Form = form }
                 : count.Verdict == CountVerdict.Open ? answer with { Form = form }
@@ -168,7 +163,7 @@ internal static class TallyAndDeadlineAnswers
             Caveats =
             [
                 .. rule.Unread.Select(proviso => $"Apparat cannot check this part of the clause: {proviso.Words}."),
-                .. form.Tally.Present is null ? [PlannerAnswers.NoQuorumTested] : count.Notes,
+                .. form.Tally.Present is null ? [MeetingPlanner.QuorumNotTested] : count.Notes,
             ],
         };
         return answer.RestingOn(rules.Of(rule), rule.Certainty);

@@ -192,11 +192,11 @@ internal sealed class AnswerCandidates(Inquiry inquiry, RuleIndex rules)
     private bool HasFigureFor(Inquiry reading, RuleSentence sentence) =>
         Array.Exists(rules.Requirements, rule => rule.Source == sentence && rule.Purpose == reading.Purpose);
 
-    // One answer for each figure, as if it were the only one. What is confirmed, or asked just as the page asks it, leaves no room for others.
+    // One answer for the row of each figure, as if it were the only one. What is confirmed, or asked just as the page asks it, leaves no room for others.
     private IEnumerable<ModelCandidate<RuleAnswer>> ByFigures(Inquiry reading)
     {
         var (listed, fit) = (HeuristicAnswers.FindRule(reading, rules), new FigureFit(rules, reading));
-        var fact = reading.FactOn(rules.Page, reading.Purpose);
+        var (fact, meeting) = (reading.FactOn(rules.Page, reading.Purpose), rules.Decisions(reading));
         StatedFigure[] likely = [.. rules.FiguresOf(listed)];
         IEnumerable<StatedFigure> stated = reading.Purpose is null ? rules.Periods : rules.Requirements;
         var others = stated
@@ -217,15 +217,9 @@ internal sealed class AnswerCandidates(Inquiry inquiry, RuleIndex rules)
         var special = figures.FindAll(figure => RuleScopeChecker.NamesCase(figure.Source, reading, listed, rules));
         foreach (var figure in figures)
         {
-            var alternatives = figures
-                .OfType<StatedCount>()
-                .Where(other =>
-                    other != figure && (other.IsReadingOf(figure) || (likely.Contains(other) && other.IsAlternativeTo(figure)))
-                );
-            StatedFigure[] together = figure is StatedCount rule
-                ? [rule with { Purpose = reading.Purpose!.Value }, .. alternatives]
-                : [figure];
-            if (new PlannerAnswers(reading, rules).Propose(rules.Finder(reading).With(together, reading)) is not { } answer)
+            var row =
+                likely.Contains(figure) && listed.Times.Length < 2 ? listed : DecisionPicker.RowOf(figure, listed.Part, reading, meeting);
+            if (row is null || new PlannerAnswers(reading, rules).Propose(row) is not { } answer)
                 continue;
             var isCited = fact?.Answer.Passages.Any(passage => passage.Id == figure.Source.Passage.Id) == true;
             var beside = figures

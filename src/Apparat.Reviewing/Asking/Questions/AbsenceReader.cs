@@ -13,17 +13,6 @@ internal sealed class AbsenceReader(Inquiry asked, RuleIndex rules)
         || NamedPartyReader.Offices(asked.Stems).Count > 0
         || asked.Stems.Any(stem => stem is "but" or "except" or "not" or "them" or "whom");
 
-    /// <summary>A sentence that asks for the presence of an officer who was away.</summary>
-    public RuleSentence? FindClauseOnAbsent() =>
-        _away.Count == 0
-            ? null
-            : Array.Find(
-                rules.All,
-                p =>
-                    p.Cues.Contains(Cue.Presence)
-                    && _away.Except([NamedPartyReader.Board]).Intersect(NamedPartyReader.Officials(p.Stems)).Any()
-            );
-
     /// <summary>Whether it shows that they were missing.</summary>
     public bool ShowsMissing(RuleRow quorum)
     {

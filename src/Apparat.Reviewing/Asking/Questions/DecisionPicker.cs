@@ -2,11 +2,9 @@ using Apparat.Reviewing.Meetings;
 
 namespace Apparat.Reviewing.Asking;
 
-/// <summary>Tells which body and which decision of a language model's rulebook a question is about, by their names.</summary>
+/// <summary>Tells which body and which decision of the rulebook a question is about, by their names.</summary>
 internal sealed class DecisionPicker(RuleIndex rules)
 {
-    private const string Written = "written";
-
     private readonly List<PowerRow> _ways = [.. DecisionCard.WaysIn(rules.Book)];
 
     /// <summary>The row that a settled question asks for. Routine business without a rule of its own has the general one.</summary>
@@ -17,31 +15,67 @@ internal sealed class DecisionPicker(RuleIndex rules)
             : rules.Decisions(asked);
         var id = asked.Way?.Way ?? asked.Matter?.Name ?? RuleIds.Ordinary;
         var isRoutine = asked.Way is null && DecisionSubjects.Routine.Contains(asked.Matter);
-        RuleRow?[] votes = [meeting.Find(id), meeting.Find(RuleIds.ConsentTo(id)), isRoutine ? meeting.Find(RuleIds.Ordinary) : null];
+        RuleRow?[] votes =
+        [
+            meeting.FindAny(id),
+            meeting.Find(RuleIds.ConsentTo(id)),
+            meeting.Find(id) is null && asked.Matter != Subject.Spend ? Unlisted(MeetingRuleKind.Majority) : null,
+            isRoutine ? meeting.Find(RuleIds.Ordinary) : null,
+        ];
         var decision = meeting.Complete(
-            Array.Find(votes, row => row is { Part: MeetingRuleKind.Majority, HasFigure: true }) ?? Blank(MeetingRuleKind.Majority)
+            Array.Find(votes, row => row is { Part: MeetingRuleKind.Majority, HasFigure: true })
+                ?? meeting.FindDecision(id)?.Majority
+                ?? Blank(MeetingRuleKind.Majority)
         );
         return asked.Kind switch
         {
             InquiryKind.Vote => decision.Majority,
             InquiryKind.Quorum => decision.Quorum,
             InquiryKind.Signatures when asked.Matter is null || asked.Subjects.Overlaps([Subject.Call, Subject.Special]) => decision.Request
+                ?? Unlisted(MeetingRuleKind.Request)
                 ?? meeting.Request,
-            InquiryKind.Signatures => decision.Request ?? Blank(MeetingRuleKind.Request),
+            InquiryKind.Signatures => decision.Request ?? Unlisted(MeetingRuleKind.Request) ?? Blank(MeetingRuleKind.Request),
             _ when asked.Subjects.Contains(Subject.Proxy) && meeting.Find("proxies") is { } proxies => proxies,
-            _ when !asked.Cues.Contains(Cue.HandsIn) => decision.Notice,
-            _ => decision.Due.FirstOrDefault()
-                ?? meeting.OwnNotice(id, draft: null)
-                ?? meeting.OwnNotice(decision: null, draft: null)
+            _ when !asked.Cues.Contains(Cue.HandsIn) => decision.Notice.Id != RuleIds.Notice
+                ? decision.Notice
+                : Due(id) ?? Unlisted(MeetingRuleKind.Deadline) ?? decision.Notice,
+            _ => decision.Due.Prepend(Due(id)).OfType<RuleRow>().MinBy(row => row.IsSentOut)
+                ?? Due(null)
                 ?? Blank(MeetingRuleKind.Deadline),
         };
+
+        RuleRow? Due(string? of) => meeting.Find(RuleIds.NoticeOf(of)) is { HasFigure: true } row ? row : null;
+
+        RuleRow? Unlisted(MeetingRuleKind part) =>
+            meeting.Unlisted.Where(row => row.Part == part && row.Matters.Contains(id)).MaxBy(row => asked.Ranks?[rules.Of(row)[0]] ?? 0)
+                is { } found
+                ? RowOf(rules.FiguresOf(found)[0], part, asked, meeting)
+                : null;
 
         RuleRow Blank(MeetingRuleKind part) => new(new(meeting.Body, id), part);
     }
 
+    /// <summary>The row that was read from a figure. That of one grave decision says nothing of another.</summary>
+    public static RuleRow? RowOf(StatedFigure figure, MeetingRuleKind part, Inquiry asked, ResolvedMeetingRules meeting) =>
+        meeting
+            .RestingOn(figure, part)
+            .Where(row => row.Matter == asked.Matter || !(row.IsInherited || DecisionSubjects.Grave.Contains(row.Matter)))
+            .Where(row => row.IsGiven || row.Times.Length < 2)
+            .MinBy(row => row.Id != asked.Matter?.Name);
+
     /// <summary>Whether the reading has made up its id, so that only its title tells what it is.</summary>
     public static bool IsUncommon(PowerRow way) =>
-        way.Id is not (RuleIds.Call or RuleIds.CallBoard or Written) && !DecisionSubjects.All.Contains(Subject.Find(way.Id));
+        way.Id is not (RuleIds.Call or RuleIds.CallBoard or RuleIds.Written or RuleIds.RemoveChair)
+        && !DecisionSubjects.All.Contains(Subject.Find(way.Id));
+
+    /// <summary>Null if both the members and the board can decide a matter.</summary>
+    public Forum? SoleDecider(Subject matter)
+    {
+        var bodies = _ways.Where(way => way.Id == matter.Name).Select(way => way.Key.Body).ToList();
+        return !bodies.Contains(BodyIds.Board) ? Forum.Members
+            : bodies.Contains(BodyIds.Members) ? null
+            : Forum.Board;
+    }
 
     public Inquiry Settle(Inquiry asked)
     {
@@ -76,7 +110,9 @@ internal sealed class DecisionPicker(RuleIndex rules)
     // A decision with a name of its own goes before a common one only if the question has all of that name.
     private List<PowerRow> WaysFor(Inquiry asked)
     {
-        var common = _ways.FindAll(way => way.Id == (asked.Matter == Subject.Unmet ? Written : asked.Matter?.Name));
+        var common = _ways.FindAll(way => RemovesNamedOfficer(way, asked)) is [_, ..] own
+            ? own
+            : _ways.FindAll(way => way.Id == (asked.Matter == Subject.Unmet ? RuleIds.Written : asked.Matter?.Name));
         var keys = PassageSearch.KeysIn(asked.Stems);
         var named =
             from way in _ways
@@ -87,6 +123,20 @@ internal sealed class DecisionPicker(RuleIndex rules)
             orderby shared descending
             select way.Id;
         return named.FirstOrDefault() is { } id ? _ways.FindAll(way => way.Id == id) : common;
+    }
+
+    private bool RemovesNamedOfficer(PowerRow way, Inquiry asked)
+    {
+        if (way.Id != RuleIds.RemoveChair || asked.Matter != Subject.Remove)
+            return false;
+        // An officer who is named before the verb is the one who asks or acts.
+        var whom = asked.Asking[(PhraseList.Subjects.StartOf(Subject.Remove, asked.Asking) ?? 0)..];
+        return PhraseList.Subjects.NamesIn(whom).Contains(Subject.Chair)
+            || ParsedText.Of(rules.Page.Names.Chair).Stems.All(whom.Contains)
+            || (
+                whom.Intersect(ParsedText.Of("officer treasurer secretary").Stems).Any()
+                && rules.Book.Procedures.Any(one => one.Key == way.Key && one.CoversOfficers)
+            );
     }
 
     // The reader of questions knows the board by its name already. Another body counts only if it meets or has this power.

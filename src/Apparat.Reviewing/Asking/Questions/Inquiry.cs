@@ -99,7 +99,7 @@ internal sealed record Inquiry(InquiryKind Kind, Forum Forum, Subject? Matter)
     /// <summary>The id of the body that it is about, if that is neither the members nor the board.</summary>
     public string? OtherBody { get; init; }
 
-    /// <summary>The decision of a language model's rulebook that it is about, if any.</summary>
+    /// <summary>The decision of the rulebook that it is about, if any.</summary>
     public PowerRow? Way { get; init; }
 
     /// <summary>The notice that was given.</summary>

@@ -10,7 +10,7 @@ internal sealed class InquiryCompleter(ScenarioDraft draft, RuleIndex rules)
     private DecisionPicker Picker => field ??= new(rules);
 
     public Inquiry Of(Inquiry inquiry) =>
-        WithSize(rules.Book.IsReadByModel ? Picker.Settle(inquiry) : Settled(inquiry)) with
+        WithSize(rules.Book.IsReadByModel || inquiry.Kind == InquiryKind.Steps ? Picker.Settle(inquiry) : Settled(inquiry)) with
         {
             Rivals = [.. inquiry.Rivals.Select(Of)],
         };
@@ -18,19 +18,8 @@ internal sealed class InquiryCompleter(ScenarioDraft draft, RuleIndex rules)
     // If only one body has the power, a question need not name it.
     private Inquiry Settled(Inquiry inquiry)
     {
-        Forum ForumFor(Forum asked) => Procedure.ForumFor(inquiry.Matter, asked, rules.Page);
-        var forum = (inquiry.Kind == InquiryKind.Steps ? Procedure.ForumForOfficer(rules, inquiry) : null) ?? ForumFor(inquiry.Forum);
         return inquiry switch
         {
-            // The numbers of one body are of no use for the steps of the other.
-            { Kind: InquiryKind.Steps }
-                when (inquiry.Forum != Forum.Unknown && forum != inquiry.Forum)
-                    || (forum == Forum.Board && inquiry[Counted.Members] > InquiryReader.LargestBoard) => inquiry with
-            {
-                Forum = forum,
-                Counts = inquiry.Counts.Clear(),
-            },
-            { Kind: InquiryKind.Steps } => inquiry with { Forum = forum },
             { Kind: InquiryKind.Other, WantsNumber: true, Counts.Count: 1 } when KindOfClosest(inquiry) is { } kind => inquiry with
             {
                 Kind = kind,
@@ -38,7 +27,7 @@ internal sealed class InquiryCompleter(ScenarioDraft draft, RuleIndex rules)
             },
             { Kind: InquiryKind.Signatures, Matter: Subject.Call } => inquiry with { Matter = null },
             { Kind: InquiryKind.Vote, Forum: Forum.Unknown, Matter: Subject.Amend or Subject.Remove or Subject.Expel }
-                when forum == ForumFor(Forum.Board) => inquiry with
+                when Picker.SoleDecider(inquiry.Matter.Value) is { } forum => inquiry with
             {
                 Forum = forum,
             },

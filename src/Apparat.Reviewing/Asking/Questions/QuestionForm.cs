@@ -6,9 +6,6 @@ namespace Apparat.Reviewing.Asking;
 /// <summary>Fills in the form of a meeting from a question. It counts nothing.</summary>
 internal sealed class QuestionForm(Inquiry asked, RuleIndex rules)
 {
-    /// <summary>Whether it says who came, and not only who voted.</summary>
-    public bool TellsAttendance => Told.Present is not null;
-
     /// <summary>The numbers as they were told. Proxies that the votes in the room leave out are added to their side.</summary>
     public MeetingTally Told =>
         field ??= new()
@@ -40,13 +37,12 @@ internal sealed class QuestionForm(Inquiry asked, RuleIndex rules)
             TallyFor(row),
             [],
             MeetingPlanner.CanPlan(asked.MeetingDay) ? asked.MeetingDay : null,
+            Decision: asked.Matter?.Name,
             CastingVote: CastingVote(meeting.Ties)
         )
         {
             NoticeGiven = TellsNotice ? asked.Notice : null,
-            LacksCertainPeople = new AbsenceReader(asked, rules).ShowsMissing(
-                row.Part == MeetingRuleKind.Majority ? meeting.Complete(row).Quorum : row
-            ),
+            Circumstances = [.. CircumstancesOf(row.Part == MeetingRuleKind.Majority ? meeting.Complete(row).Quorum : row)],
         };
 
     /// <summary>The form that the user can go on with; null if a meeting has no field for the question.</summary>
@@ -65,11 +61,27 @@ internal sealed class QuestionForm(Inquiry asked, RuleIndex rules)
                 meeting.Kind,
                 told,
                 [],
-                Decision: meeting.Find(row?.Id ?? asked.Matter?.Name ?? "")?.Id ?? RuleIds.Ordinary
+                Decision: meeting.FindAny(row?.Id ?? asked.Matter?.Name ?? "")?.Id ?? RuleIds.Ordinary
             ),
             { Kind: InquiryKind.Quorum } => new(meeting.Kind, told with { Yes = null, No = null, Abstain = null }, []),
             _ => null,
         };
+    }
+
+    private IEnumerable<Circumstance> CircumstancesOf(RuleRow quorum)
+    {
+        if (new AbsenceReader(asked, rules).ShowsMissing(quorum))
+            yield return Circumstance.LacksCertainPeople;
+        if (asked.Matter == Subject.Unmet || (asked.Cues.Contains(Cue.HasQuorum) && Told.Present is null))
+            yield return Circumstance.QuorumIsGranted;
+        if (Told.Present is null && (quorum.Id == RuleIds.Quorum || asked[Counted.Cast] is null))
+            yield return Circumstance.MoreMayHaveCome;
+        if (asked[Counted.Absent] > 0)
+            yield return Circumstance.SomeAreAbsent;
+        if (asked[Counted.Remote] > 0)
+            yield return Circumstance.SomeAreRemote;
+        if (asked.OnCounting.Contains(MeetingPhrase.SomeLeft))
+            yield return Circumstance.SomeLeft;
     }
 
     private MeetingTally TallyFor(RuleRow row)
@@ -99,9 +111,7 @@ internal sealed class QuestionForm(Inquiry asked, RuleIndex rules)
     {
         if (asked.OnCounting.Contains(MeetingPhrase.CastAgainst))
             return false;
-        var isAllowed = ties.IsGiven
-            ? ties.Tie == TieOutcome.CastingVote
-            : rules.Of(ties).Any(p => p.OnCounting.Contains(MeetingPhrase.SecondVote) && !p.Cues.Contains(Cue.Exception));
+        var isAllowed = ties.Tie == TieOutcome.CastingVote || ties.HasCastingVote == true;
         return isAllowed && ties.Tie != TieOutcome.Lost && asked.OnCounting.Contains(MeetingPhrase.CastFor) ? true : null;
     }
 

@@ -1,10 +1,15 @@
+using System.Collections.Concurrent;
+using Apparat.Reviewing.Meetings;
 using Apparat.Reviewing.Page;
 
 namespace Apparat.Reviewing.Asking;
 
 /// <summary>Finds what a clause says beside its figure.</summary>
-internal static class ProvisoReader
+internal sealed class ProvisoReader(RuleIndex rules)
 {
+    // So many sentences around a rule may say what becomes of it when people leave.
+    private const int Reach = 5;
+
     private static readonly (Cue Cue, CountPurpose? Purpose, CountProviso Proviso)[] Kinds =
     [
         (Cue.BySize, null, new("another figure for another size") { ChangesFigure = true }),
@@ -15,8 +20,13 @@ internal static class ProvisoReader
         (Cue.Twice, CountPurpose.Vote, new("a second vote", CanSave: false)),
     ];
 
+    private readonly ConcurrentDictionary<RuleSentence, ParsedText[]> _conditions = [];
+
+    private RuleSentence[] OnRemoteAttendance =>
+        field ??= Array.FindAll(rules.All, p => p.About(Subject.Remote) >= RuleSearch.Clearly && !p.Stems.Contains("not"));
+
     /// <summary>The conditions and exceptions of a sentence beside its figure, if it has one, and a next sentence that limits it.</summary>
-    public static IEnumerable<CountProviso> Beside(RuleSentence source, StatedFigure? figure, RuleIndex rules)
+    public IEnumerable<CountProviso> Beside(RuleSentence source, StatedFigure? figure)
     {
         var count = figure as StatedCount;
         var counted = rules
@@ -24,9 +34,8 @@ internal static class ProvisoReader
             .Append(figure)
             .OfType<StatedFigure>();
         // In "if two thirds agree" the condition is the figure itself. A quorum has its own test.
-        var own = AnswerDetailReader
-            .FindConditions(source.Passage.Tokens)
-            .Select(ParsedText.Of)
+        var own = _conditions
+            .GetOrAdd(source, sentence => [.. AnswerDetailReader.FindConditions(sentence.Passage.Tokens).Select(ParsedText.Of)])
             .Where(words => !counted.Any(one => Has(words.Tokens, one)));
         var next = rules
             .Around(source, 1)
@@ -55,22 +64,49 @@ internal static class ProvisoReader
         return quoted.Concat(named);
     }
 
-    /// <summary>False for an exception that is made for other matters.</summary>
-    public static bool BearsOn(this CountProviso proviso, Inquiry asked)
+    /// <summary>What speaks against a head count in its own size, and in the sentences around it.</summary>
+    public IEnumerable<CountProviso> Around(StatedCount count)
     {
-        var matters = proviso.Matters.Select(name => Subject.Find(name)!.Value).ToList();
-        return !proviso.CanSave
-            || matters.Count == 0
-            || asked.Subjects.Overlaps(matters)
-            || (matters is [Subject.Resolution] && asked.Subjects.Overlaps(DecisionSubjects.Grave));
+        if (IsOdd(count))
+            yield return new($"whether the figure is really {count.InWords}") { ChangesFigure = true };
+        foreach (var near in rules.Around(count.Source, Reach))
+        {
+            if (near.Cues.Contains(Cue.Uncounted))
+                yield return new(OnAbsent(near)) { ChangesFigure = true, Only = Circumstance.SomeAreAbsent };
+            if (near.OnCounting.Contains(MeetingPhrase.KeepsQuorum))
+                yield return new(OnAbsent(near), CanSink: false) { Only = Circumstance.SomeLeft };
+        }
+        if (
+            count.Purpose == CountPurpose.Quorum
+            && !OnRemoteAttendance.Any(p => p == count.Source || p.Cues.Overlaps([Cue.Presence, Cue.Joins]))
+        )
+            yield return new("whether those who take part from afar count", CanSave: false) { Only = Circumstance.SomeAreRemote };
+
+        static string OnAbsent(RuleSentence near) => $"the rule of {near.Passage.Citation} on those who are away or leave";
     }
+
+    private bool IsOdd(StatedCount count) =>
+        count switch
+        {
+            // Such a number is mostly part of something else, as in "one delegate each of two thirds of the clubs".
+            { Purpose: CountPurpose.Quorum, Amount: { IsShare: false, Number: 1 or 2 } } => true,
+            { Purpose: CountPurpose.Vote, IsRejection: false, Amount: { IsShare: true } share } => 2L * share.Number < share.OutOf,
+            { IsGiven: true, Amount.IsShare: false } => rules.Requirements.Any(other =>
+                other.Source == count.Source && other.Purpose == count.Purpose
+            ),
+            _ => false,
+        };
 
     private static bool Has(Token[] tokens, StatedFigure figure) =>
         tokens.Any(token => figure is StatedLeadTime period ? token.Period == period.Least : token.Count?.Spelling == figure.AsAnswer);
 
-    private static IEnumerable<string> MattersIn(ParsedText words) =>
-        PhraseList
-            .Subjects.NamesIn(words.Stems, everyday: false)
-            .Intersect([.. DecisionSubjects.All, Subject.Resolution])
+    // A special resolution is what the grave matters take.
+    private static IEnumerable<string> MattersIn(ParsedText words)
+    {
+        var named = PhraseList.Subjects.NamesIn(words.Stems, everyday: false);
+        return named
+            .Intersect(DecisionSubjects.All)
+            .Union(named.Contains(Subject.Resolution) ? DecisionSubjects.Grave : [])
             .Select(matter => matter.Name);
+    }
 }

@@ -25,16 +25,29 @@ internal static class RowSubjects
         /// <summary>The subject that its id names, such as "amend"; null if it names none.</summary>
         public Subject? Matter => Subject.Find(row.Id);
 
-        /// <summary>Whether one of its tests has this figure.</summary>
-        public bool States(RequiredCount count) =>
-            row
-                .Readings.SelectMany(reading => reading.Tests)
-                .Any(test => test.Amount == count.Amount || (!count.Amount.IsShare && test.OrNumber == count.Amount.Number));
-
         /// <summary>Whether it was given for the very matter of a question, and not only as a general rule.</summary>
         public bool IsGivenFor(Inquiry asked) =>
             row.IsGiven && (row.Id == asked.Matter?.Name || asked.Way is not null || row.Key.Case == MeetingKind.Adjourned);
     }
+
+    extension(CountPurpose purpose)
+    {
+        public MeetingRuleKind Part =>
+            purpose switch
+            {
+                CountPurpose.Vote => MeetingRuleKind.Majority,
+                CountPurpose.Quorum => MeetingRuleKind.Quorum,
+                _ => MeetingRuleKind.Request,
+            };
+    }
+
+    /// <summary>The rows that were read from a figure, the listed ones first.</summary>
+    public static IEnumerable<RuleRow> RestingOn(this ResolvedMeetingRules meeting, StatedFigure figure, MeetingRuleKind part) =>
+        meeting
+            .Rows.Concat(meeting.Unlisted)
+            .Where(row =>
+                row.Part == part && row.Places.Any(place => (place.Sentence, place.Word) == (figure.Source.Passage.Id, figure.Place))
+            );
 
     public static MeetingKind AsMeeting(this Subject occasion) => RuleSearch.KindOf(occasion)!.Value;
 }

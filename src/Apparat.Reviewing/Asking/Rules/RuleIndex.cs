@@ -53,6 +53,8 @@ internal sealed class RuleIndex
 
     public DutyReader Duties => field ??= new(this);
 
+    public ProvisoReader Provisos => field ??= new(this);
+
     public PassageSearch Search => field ??= new(All);
 
     public StatedCount[] Requirements => field ??= [.. All.SelectMany(new StatedCountReader(this).In)];
@@ -71,10 +73,6 @@ internal sealed class RuleIndex
     public ResolvedMeetingRules Decisions(Inquiry asked) =>
         asked.OtherBody is { } body ? Book.Meeting(body) : Decisions(asked.Forum, asked.Occasion);
 
-    public AskedRuleFinder Finder(Forum forum, Subject? occasion = null) => new(this, forum, occasion);
-
-    public AskedRuleFinder Finder(Inquiry asked) => Finder(asked.Forum, asked.Occasion);
-
     public ImmutableArray<RuleSentence> Of(Row row) => [.. Of(row.Sources)];
 
     public IEnumerable<RuleSentence> Of(IEnumerable<Excerpt> cited) =>
@@ -82,18 +80,6 @@ internal sealed class RuleIndex
 
     /// <summary>The figures that the built-in reader took a row from, the likeliest first.</summary>
     public ImmutableArray<StatedFigure> FiguresOf(RuleRow row) => [.. row.Places.SelectMany(place => FiguresAt(place, row))];
-
-    /// <summary>The periods of a deadline with their sentences, as long as a given row says they are.</summary>
-    public IEnumerable<StatedLeadTime> PeriodsOf(RuleRow row) =>
-        row.IsGiven && Of(row) is [var source, ..]
-            ? row.Times.Select(time =>
-                (FiguresOf(row).FirstOrDefault() as StatedLeadTime ?? new(source, time.Least, null)) with
-                {
-                    Least = time.Least,
-                    Most = time.Most,
-                }
-            )
-            : FiguresOf(row).OfType<StatedLeadTime>();
 
     public IEnumerable<RuleSentence> Of(PageAnswer answer) => Of(answer.Passages);
 

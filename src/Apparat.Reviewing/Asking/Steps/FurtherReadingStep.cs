@@ -15,32 +15,12 @@ internal static partial class FurtherReadingStep
     [GeneratedRegex(@"(?<=\S)\(\w{1,4}\)(?=”?$)|(?<=\d\.\d+)\.\d+$|, paragraph \d+", RegexOptions.None, Timeout.Infinite)]
     private static partial Regex LastPart { get; }
 
-    public static ProcedureStep Of(DecisionSentences vote, List<ProcedureStep> steps)
-    {
-        var rules = vote.Rules;
-        var general = rules
-            .All.Where(p => vote.FitToMeeting(p) >= DutyReader.Possible)
-            .ToLookup(p => Enum.GetValues<Duty>().MaxBy(duty => rules.Duties[p][duty]) is Duty.Vote or Duty.Voting);
-        (string Subject, IEnumerable<RuleSentence> Sentences)[] groups =
-        [
-            ("this decision", vote.Bearing),
-            ("the meeting", general[false]),
-            ("voting", general[true]),
-            ("rules of order", rules.All.Where(p => p.Says.Contains(StepPhrase.RulesOfOrder) && !p.IsFragment).Take(1)),
-        ];
-        return Of(rules, steps, vote.IsOfThirdBody ? groups[..1] : groups);
-    }
-
     /// <summary>Names those of some sentences that no step cites.</summary>
-    public static ProcedureStep Of(
-        RuleIndex rules,
-        List<ProcedureStep> steps,
-        params (string Subject, IEnumerable<RuleSentence> Sentences)[] groups
-    )
+    public static ProcedureStep Of(RuleIndex rules, List<ProcedureStep> steps, ImmutableArray<FurtherReading> groups)
     {
         var cited = rules.Of(steps.SelectMany(step => step.Clauses)).ToList();
         var all = groups
-            .SelectMany(group => group.Sentences.OrderBy(p => p.Index), (group, sentence) => (group.Subject, Sentence: sentence))
+            .SelectMany(group => rules.Of(group.Sources).OrderBy(p => p.Index), (group, sentence) => (group.Subject, Sentence: sentence))
             .ExceptBy(cited, one => one.Sentence)
             .Where(one => !one.Sentence.Sentence.Clause.Headings.Any(IsContents))
             .ToList();

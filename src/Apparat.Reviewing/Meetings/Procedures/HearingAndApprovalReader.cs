@@ -1,34 +1,35 @@
+using Apparat.Reviewing.Asking;
 using Apparat.Reviewing.Page;
 
-namespace Apparat.Reviewing.Asking;
+namespace Apparat.Reviewing.Meetings;
 
-/// <summary>The steps in which others have a say: the person concerned, an earlier meeting, and bodies that approve or hear an appeal.</summary>
-internal sealed class HearingAndApprovalSteps(DecisionSentences vote, NoticeSteps notices, List<ProcedureStep> steps)
+/// <summary>Finds where others have a say: the person concerned, an earlier meeting, and bodies that approve or hear an appeal.</summary>
+internal sealed class HearingAndApprovalReader(DecisionSentences vote, List<CardDeadline> deadlines, bool needsSignatures)
 {
     private readonly RuleIndex _rules = vote.Rules;
 
-    public IEnumerable<ProcedureStep> Find()
+    public IEnumerable<ClauseDemand> Find()
     {
         if (vote.Scope == ProcedureScope.Call)
             return [];
-        var others = Repeat().Concat(AskOtherBody()).Concat(Approve().Where(step => step.Clauses[0] != vote.SecondVote?.Excerpt));
+        var others = Repeat().Concat(AskOtherBody()).Concat(Approve().Where(demand => demand.Sources[0] != vote.SecondVote?.Excerpt));
         // No words are quoted twice.
         return
         [
             .. Propose(),
             .. Hear(),
-            .. others.DistinctBy(step => step.Text.Split('“', '”').ElementAtOrDefault(1) ?? step.Text),
+            .. others.DistinctBy(demand => demand.Text.Split('“', '”').ElementAtOrDefault(1) ?? demand.Text),
             .. Appeal(),
         ];
     }
 
-    private bool Has(StepKind kind) => steps.Exists(step => step.Kind == kind);
+    private bool Has(StepKind kind) => deadlines.Exists(due => due.Kind == kind);
 
     private RuleSentence? FindWarning() => Has(StepKind.Warning) ? null : vote.Find(Duty.Warn).FirstOrDefault();
 
-    private ProcedureStep[] Propose()
+    private ClauseDemand[] Propose()
     {
-        if (Has(StepKind.Signatures) || vote.IsOfThirdBody)
+        if (needsSignatures || vote.IsOfThirdBody)
             return [];
         if (vote.Proposers is [var first, ..])
             return [new(StepTiming.Proposal, $"Have it proposed{SayByWhom(first)}.", first.Excerpt)];
@@ -36,7 +37,7 @@ internal sealed class HearingAndApprovalSteps(DecisionSentences vote, NoticeStep
             vote.IsOusting
             && vote.Find(Duty.Propose).Except(vote.Power).FirstOrDefault(p => _rules.Duties[p][Duty.Propose] >= DutyReader.Likely)
                 is { } start
-            ? [new(StepTiming.Proposal, $"Have it proposed: {UnexplainedClauseSteps.Quote(start, StepPhrase.Proposing)}.", start.Excerpt)]
+            ? [new(StepTiming.Proposal, $"Have it proposed: {UnexplainedWordsReader.Quote(start, StepPhrase.Proposing)}.", start.Excerpt)]
             : [];
     }
 
@@ -45,17 +46,17 @@ internal sealed class HearingAndApprovalSteps(DecisionSentences vote, NoticeStep
         _rules.Page[AmendmentProposedBy].Answer.Value is var who
         && !proposing.Text.EndsWith(':')
         && (who.Names(AnswerRoles.Members) || who.Names(AnswerRoles.Committee))
-            ? $": {UnexplainedClauseSteps.Quote(proposing, StepPhrase.Proposing)}"
+            ? $": {UnexplainedWordsReader.Quote(proposing, StepPhrase.Proposing)}"
             : $" by {vote.Who(AmendmentProposedBy, "or")}";
 
-    private ProcedureStep[] Hear() =>
+    private ClauseDemand[] Hear() =>
         !vote.IsOusting ? []
         : vote.Find(Duty.Hearing).FirstOrDefault() is { } hearing ? [Hear(hearing)]
         : FindWarning() is { } warning && _rules.Duties[warning][Duty.Warn] > _rules.Duties[warning][Duty.Notice]
             ? [new(StepTiming.Ahead, "Notify the person concerned, as the clause says.", warning.Excerpt)]
         : [];
 
-    private ProcedureStep Hear(RuleSentence hearing)
+    private ClauseDemand Hear(RuleSentence hearing)
     {
         var isWarned = Has(StepKind.Warning);
         var period = Array.Find(
@@ -64,28 +65,29 @@ internal sealed class HearingAndApprovalSteps(DecisionSentences vote, NoticeStep
                 isWarned
                 && own.Source == hearing
                 && !hearing.Subjects.Contains(Subject.Notice)
-                && !steps.Exists(step => step.Periods.Contains(own.Least))
+                && !deadlines.Exists(due => due.Row.Times[0].Least == own.Least)
         );
-        var when = period is null ? "before the vote" : notices.SayWhen(DraftCardReader.RowOf(period, isSentOut: false));
+
         return new(
             StepTiming.Ahead,
-            $"{(isWarned ? "Let the person" : "Tell the person the grounds, and let them")} answer {when}.",
+            $"{(isWarned ? "Let the person" : "Tell the person the grounds, and let them")} answer{(period is null ? " before the vote." : "")}",
             [.. new[] { FindWarning(), hearing }.OfType<RuleSentence>().Distinct().Select(p => p.Excerpt)]
         )
         {
-            Periods = period is null ? [] : [period.Least],
+            Kind = StepKind.Hearing,
+            Period = period is null ? null : vote.RowOf(period, isSentOut: false),
         };
     }
 
     // The board drafts, and the members confirm or overturn.
-    private ProcedureStep[] AskOtherBody() =>
+    private ClauseDemand[] AskOtherBody() =>
         vote.SecondVote is { } part
             ?
             [
                 WithItsMeeting(
                     new(
                         vote.OtherForum == Forum.Board ? StepTiming.First : StepTiming.AfterTheVote,
-                        $"Check the role of {_rules.NameOf(vote.OtherForum)}: {UnexplainedClauseSteps.Quote(part, vote.OtherForum == Forum.Board ? [StepPhrase.Amending] : [StepPhrase.Overturn, StepPhrase.SecondSay])}.",
+                        $"Check the role of {_rules.NameOf(vote.OtherForum)}: {UnexplainedWordsReader.Quote(part, vote.OtherForum == Forum.Board ? [StepPhrase.Amending] : [StepPhrase.Overturn, StepPhrase.SecondSay])}.",
                         part.Excerpt
                     )
                 ),
@@ -93,16 +95,16 @@ internal sealed class HearingAndApprovalSteps(DecisionSentences vote, NoticeStep
             : [];
 
     // A vote of the other body is void without its own notice and quorum.
-    private ProcedureStep WithItsMeeting(ProcedureStep step) =>
-        _rules.Decisions(vote.OtherForum) is var other && other.Notice.Sources.Take(1).Concat(other.Quorum.Sources).ToList() is [_, ..] own
-            ? step with
+    private ClauseDemand WithItsMeeting(ClauseDemand demand) =>
+        vote.OtherMeeting is var other && other.Notice.Sources.Take(1).Concat(other.Quorum.Sources).ToList() is [_, ..] own
+            ? demand with
             {
-                Text = $"{step.Text} A meeting of {_rules.NameOf(vote.OtherForum)} needs its own notice and quorum.",
-                Clauses = [.. step.Clauses, .. own],
+                Text = $"{demand.Text} A meeting of {_rules.NameOf(vote.OtherForum)} needs its own notice and quorum.",
+                Sources = [.. demand.Sources, .. own],
             }
-            : step;
+            : demand;
 
-    private ProcedureStep[] Repeat() =>
+    private ClauseDemand[] Repeat() =>
         vote.Find(Duty.Twice)
             .Concat(vote.Core.Where(p => p.Says.Contains(StepPhrase.TwoMeetings)))
             .FirstOrDefault(p => !p.Subjects.Contains(Subject.Missed) && !p.Says.Contains(StepPhrase.Apology))
@@ -111,13 +113,13 @@ internal sealed class HearingAndApprovalSteps(DecisionSentences vote, NoticeStep
             [
                 new(
                     StepTiming.First,
-                    $"Allow for two meetings: {UnexplainedClauseSteps.Quote(twice, StepPhrase.TwoMeetings, StepPhrase.Meeting)}.",
+                    $"Allow for two meetings: {UnexplainedWordsReader.Quote(twice, StepPhrase.TwoMeetings, StepPhrase.Meeting)}.",
                     twice.Excerpt
                 ),
             ]
             : [];
 
-    private IEnumerable<ProcedureStep> Approve()
+    private IEnumerable<ClauseDemand> Approve()
     {
         var line = _rules.Page[AmendmentConsent];
         var onPage = _rules
@@ -135,11 +137,14 @@ internal sealed class HearingAndApprovalSteps(DecisionSentences vote, NoticeStep
             let isNamed = consent == onPage && !line.Answer.Value.Names("outside") && !_rules.Requirements.Any(r => r.Source == consent)
             let deed = isNamed
                 ? $"get the approval of {vote.Who(AmendmentConsent, "and")}"
-                : $"meet this condition: {UnexplainedClauseSteps.Quote(consent, StepPhrase.OthersApprove, StepPhrase.FurtherTest, StepPhrase.Approval)}"
-            let step = IsAfter(consent)
-                ? new ProcedureStep(StepTiming.AfterTheVote, $"After the vote, {deed}.", consent.Excerpt)
+                : $"meet this condition: {UnexplainedWordsReader.Quote(consent, StepPhrase.OthersApprove, StepPhrase.FurtherTest, StepPhrase.Approval)}"
+            let demand = IsAfter(consent)
+                ? new ClauseDemand(StepTiming.AfterTheVote, $"After the vote, {deed}.", consent.Excerpt)
                 : new(StepTiming.First, $"{English.Writing.Capital(deed)}.", consent.Excerpt)
-            select IsOfTheBoard(consent) ? WithItsMeeting(step) : step;
+            select (IsOfTheBoard(consent) ? WithItsMeeting(demand) : demand) with
+            {
+                Kind = StepKind.Consent,
+            };
 
         // The reader has seen few of these, and takes the deciding vote or its notice for one too.
         RuleSentence? FindApproval(Duty duty) =>
@@ -163,7 +168,7 @@ internal sealed class HearingAndApprovalSteps(DecisionSentences vote, NoticeStep
             );
     }
 
-    private ProcedureStep[] Appeal() =>
+    private ClauseDemand[] Appeal() =>
         vote.Scope == ProcedureScope.Expel && _rules.Answering(AppealTo) is [var appeal, ..]
             ?
             [

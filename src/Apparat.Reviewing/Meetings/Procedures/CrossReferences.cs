@@ -1,8 +1,9 @@
 using System.Text.RegularExpressions;
 using Apparat.Documents;
+using Apparat.Reviewing.Asking;
 using Apparat.Reviewing.Proofreading;
 
-namespace Apparat.Reviewing.Asking;
+namespace Apparat.Reviewing.Meetings;
 
 /// <summary>Follows words such as "in accordance with clauses 17 and 18".</summary>
 internal static partial class CrossReferences

@@ -1,14 +1,17 @@
+using Apparat.ByLaws.Questions.Text;
 using Apparat.English;
-using Apparat.Reviewing.Meetings;
+using Apparat.Reviewing.Asking;
 using Apparat.Reviewing.Page;
 
-namespace Apparat.Reviewing.Asking;
+namespace Apparat.Reviewing.Meetings;
 
 /// <summary>The sentences that bear on one kind of decision: those that the <see cref="DutyReader"/> gives it, and their neighbours.</summary>
 /// <param name="rules">The document.</param>
-/// <param name="asked">The matter, and who decides it.</param>
-/// <param name="power">The sentences that give the power.</param>
-internal sealed class DecisionSentences(RuleIndex rules, Inquiry asked, List<RuleSentence> power)
+/// <param name="drafts">What the built-in reader has found for each meeting.</param>
+/// <param name="fact">The answer that gives the power.</param>
+/// <param name="matter">What is decided.</param>
+/// <param name="forum">Who decides it.</param>
+internal sealed class DecisionSentences(RuleIndex rules, Rulebook drafts, PageFact fact, Subject matter, Forum forum)
 {
     private const int Reach = 12;
 
@@ -16,25 +19,62 @@ internal sealed class DecisionSentences(RuleIndex rules, Inquiry asked, List<Rul
 
     public RuleIndex Rules => rules;
 
-    public Inquiry Asked => asked;
+    public Forum Forum => forum;
 
-    public List<RuleSentence> Power => power;
+    public Subject Matter => matter;
 
-    public ProcedureScope Scope { get; } = Enum.Parse<ProcedureScope>(asked.Matter!.Value.Name, ignoreCase: true);
+    /// <summary>The sentences that give the power.</summary>
+    public List<RuleSentence> Power => field ??= rules.Answering(fact.Question);
+
+    public ProcedureScope Scope =>
+        matter switch
+        {
+            Subject.Amend => ProcedureScope.Amend,
+            Subject.Remove => ProcedureScope.Remove,
+            Subject.Expel => ProcedureScope.Expel,
+            _ => ProcedureScope.Call,
+        };
 
     public bool IsOusting => Scope is ProcedureScope.Remove or ProcedureScope.Expel;
 
     /// <summary>Whether both the board and the members may have a say.</summary>
-    public bool TakesBothBodies { get; init; }
+    public bool TakesBothBodies =>
+        Scope switch
+        {
+            ProcedureScope.Amend => !SoleAdopterChecker.IsPlain(rules.Page),
+            ProcedureScope.Call => false,
+            // The board's vote may only bring about a special meeting, and the members may only be able to ask for a vote of others.
+            _ when forum == Forum.Board => Power.Exists(p =>
+                p.Says.Contains(StepPhrase.SecondMeeting) && !p.Says.Contains(StepPhrase.EitherBody) && !p.Subjects.Contains(Subject.Appeal)
+            ),
+            _ => Power.TrueForAll(p => p.Says.Contains(StepPhrase.Petition) && !p.Says.Contains(StepPhrase.Decides)),
+        };
 
     /// <summary>The line of the page that gives the power.</summary>
-    public required PageFact Fact { get; init; }
+    public PageFact Fact => fact;
+
+    /// <summary>Whether this body has the power. The removal of the chair counts only with a clause of its own.</summary>
+    public bool IsAWay =>
+        Power.Count > 0
+        && (fact.Question.Kind != AnswerKind.Who || (IsOfThirdBody ? forum == Forum.Members : fact.Answer.Value.Names(forum.BodyId)))
+        && (fact.Question != ChairRemovedBy || (IsOfThirdBody ? Removals is [] && fact.IsRoughlySure : !Power.Intersect(Removals).Any()));
+
+    /// <summary>Whether the clause on removing the chair is also the only one for the other officers.</summary>
+    public bool CoversOfficers =>
+        fact.Question == ChairRemovedBy
+        && Power.Exists(p => p.Terms.Whole.Has(Term.Officer, Term.Officers, Term.Office) || !p.Terms.Whole.Has(Term.Chair))
+        && !Removals.Exists(p => p.Words.Tokens.Has("officer", "treasurer", "secretary"));
+
+    private List<RuleSentence> Removals =>
+        field ??= rules.Answering(forum == Forum.Board ? BoardRemoves : MembersRemove) is [_, ..] own
+            ? own
+            : rules.Answering(forum == Forum.Board ? MembersRemove : BoardRemoves);
 
     /// <summary>The sentences that lead to this vote, and not to that of another body.</summary>
     public List<RuleSentence> Core =>
         field ??= [
             .. rules.All.Where(p =>
-                power.Contains(p) || (Fit(p) >= (IsBeside(p) ? DutyReader.Possible : DutyReader.Sure) && IsOnTheWay(p))
+                Power.Contains(p) || (Fit(p) >= (IsBeside(p) ? DutyReader.Possible : DutyReader.Sure) && IsOnTheWay(p))
             ),
         ];
 
@@ -42,7 +82,7 @@ internal sealed class DecisionSentences(RuleIndex rules, Inquiry asked, List<Rul
     public IEnumerable<RuleSentence> Bearing =>
         rules
             .All.Where(p => Fit(p) >= DutyReader.Possible || (IsBeside(p) && !p.IsFragment && !IsAside(p) && !IsOnOtherDecision(p)))
-            .Concat(RuleQuestion.All.Where(q => q.Topic == asked.Matter?.Name).SelectMany(rules.Answering))
+            .Concat(RuleQuestion.All.Where(q => q.Topic == matter.Name).SelectMany(rules.Answering))
             .Concat(
                 rules
                     .All.Where(IsBeside)
@@ -53,17 +93,17 @@ internal sealed class DecisionSentences(RuleIndex rules, Inquiry asked, List<Rul
             );
 
     /// <summary>Whether the clause speaks of a ballot, and of no meeting.</summary>
-    public bool IsByBallot => Scope != ProcedureScope.Call && (AreOnBallot(power) || AreOnBallot(Core.FindAll(IsBeside)));
+    public bool IsByBallot => Scope != ProcedureScope.Call && (AreOnBallot(Power) || AreOnBallot(Core.FindAll(IsBeside)));
 
     /// <summary>Whose meeting it takes. A board may have to take its vote at a meeting of the members.</summary>
     public Forum[] Forums =>
         field ??=
             SecondVote is null
-            && (TakesBothBodies || (asked.Forum == Forum.Board && Scope == ProcedureScope.Amend && Core.Exists(p => p.ForumScore >= 1)))
+            && (TakesBothBodies || (forum == Forum.Board && Scope == ProcedureScope.Amend && Core.Exists(p => p.ForumScore >= 1)))
                 ? [Forum.Board, Forum.Members]
-                : [asked.Forum];
+                : [forum];
 
-    public Forum OtherForum => asked.Forum == Forum.Board ? Forum.Members : Forum.Board;
+    public Forum OtherForum => forum == Forum.Board ? Forum.Members : Forum.Board;
 
     /// <summary>The sentence that gives the other body its part in an amendment that neither can adopt alone; otherwise null.</summary>
     public RuleSentence? SecondVote =>
@@ -74,14 +114,11 @@ internal sealed class DecisionSentences(RuleIndex rules, Inquiry asked, List<Rul
     /// <summary>"annual", "special" or "regular" if the power names only that kind of meeting; otherwise null.</summary>
     public Subject? OnlyMeeting => Meetings is [var kind] ? kind : null;
 
-    /// <summary>The kinds of meeting at which the vote can be taken, or the one of them that was asked about; none if any will do.</summary>
+    /// <summary>The kinds of meeting at which the vote can be taken; none if any will do.</summary>
     public List<Subject> Meetings =>
-        asked.Occasion is { } kind && Scope != ProcedureScope.Call && (Allowed is [] || Allowed.Contains(kind)) ? [kind] : Allowed;
-
-    private List<Subject> Allowed =>
         field ??=
-            power.SelectMany(p => p.Subjects).Intersect(DecisionSubjects.Occasions).ToList() is var kinds
-            && power.Exists(p =>
+            Power.SelectMany(p => p.Subjects).Intersect(DecisionSubjects.Occasions).ToList() is var kinds
+            && Power.Exists(p =>
                 p.Says.Overlaps([StepPhrase.UntilMeeting, StepPhrase.AbsentVoters])
                 || p.Subjects.Contains(Subject.Appeal)
                 || (
@@ -97,46 +134,32 @@ internal sealed class DecisionSentences(RuleIndex rules, Inquiry asked, List<Rul
         field ??=
             Scope == ProcedureScope.Call ? [Subject.Special]
             : Meetings is [_, ..] named ? named
-            : asked.Forum == Forum.Board
-            || rules.All.Any(p => p.Subjects.Contains(Subject.Regular) && p.ForumScore >= 0)
-            || rules.Decisions(MeetingKind.Regular).Notice is { IsDraft: false, Key.Case: MeetingKind.Regular }
+            : forum == Forum.Board || rules.All.Any(p => p.Subjects.Contains(Subject.Regular) && p.ForumScore >= 0)
                 ? [Subject.Annual, Subject.Special, Subject.Regular]
             : [Subject.Annual, Subject.Special];
 
     /// <summary>The decisions of the body, at the kind of meeting that this one needs.</summary>
-    public ResolvedMeetingRules Decisions => rules.Decisions(asked.Forum, OnlyMeeting);
+    public ResolvedMeetingRules Meeting =>
+        field ??= drafts.Meeting(forum.BodyId, Scope == ProcedureScope.Call ? MeetingKind.Special : OnlyMeeting?.AsMeeting());
 
-    public AskedRuleFinder Finder => rules.Finder(asked.Forum, OnlyMeeting);
+    public ResolvedMeetingRules OtherMeeting => drafts.Meeting(OtherForum.BodyId);
 
-    public ResolvedDecision Decision => field ??= Decisions.Complete(Majority);
+    public RuleRow Quorum => Majority is { } majority ? Meeting.Complete(majority).Quorum : Meeting.Quorum;
 
-    private List<RuleSentence> OtherPowers => field ??= [.. Powers.SelectMany(rules.Answering).Except(power)];
+    private List<RuleSentence> OtherPowers => field ??= [.. Powers.SelectMany(rules.Answering).Except(Power)];
 
-    // The list has the removal of a director. That of an officer may have a clause of its own.
-    private RuleRow Majority
-    {
-        get
-        {
-            var listed = Finder.For(InquiryKind.Vote, Scope == ProcedureScope.Call ? null : asked.Matter);
-            if (Fact.Question != ChairRemovedBy || rules.Of(listed).Intersect(power).Any())
-                return listed;
-            List<RuleSentence> own =
-            [
-                .. power
-                    .Union(Find(Duty.Vote).Union(rules.Of(listed)).Where(IsBeside))
-                    .Where(p => rules.Requirements.Any(r => r.Source == p && r.Purpose == CountPurpose.Vote))
-                    .Take(1),
-            ];
-            return
-                rules.Of(listed).Intersect(own).Any()
-                || (own is [] && listed.IsGiven && rules.Of(listed).Intersect(power.SelectMany(p => CrossReferences.From(p, rules))).Any())
-                ? listed
-                : new RuleSearch(rules, asked.Forum, OnlyMeeting).PointTo(listed, own);
-        }
-    }
+    /// <summary>Null if nobody votes, or if the clause on removing the chair has no figure.</summary>
+    public RuleRow? Majority =>
+        field ??=
+            IsOfThirdBody ? null
+            : fact.Question == ChairRemovedBy ? FindMajorityOnChair()
+            : Meeting.Find(matter.Name);
 
     /// <summary>Whether somebody other than the members or the board decides.</summary>
-    public bool IsOfThirdBody => Procedure.IsOfThirdBody(Fact);
+    public bool IsOfThirdBody =>
+        fact is { Question.Kind: AnswerKind.Who, Answer.Value: var who }
+        && !who.Names(AnswerRoles.Members)
+        && !who.Names(AnswerRoles.Board);
 
     /// <summary>The sentences that say who may propose it.</summary>
     public List<RuleSentence> Proposers =>
@@ -159,27 +182,27 @@ internal sealed class DecisionSentences(RuleIndex rules, Inquiry asked, List<Rul
     public double FitToMeeting(RuleSentence sentence) =>
         sentence.Says.Contains(StepPhrase.Aside)
             ? 0
-            : Forums.Max(forum => rules.Duties.Fit(sentence, forum, Scope == ProcedureScope.Call ? Subject.Special : OnlyMeeting));
+            : Forums.Max(one => rules.Duties.Fit(sentence, one, Scope == ProcedureScope.Call ? Subject.Special : OnlyMeeting));
 
     /// <summary>False for the words of another way to the same end, and for those that stand with them.</summary>
     public bool IsOnTheWay(RuleSentence sentence) =>
         !OtherPowers.Contains(sentence)
         && !IsOnLapse(sentence)
         && (
-            power.Exists(own => RuleIndex.AreOneClause(own, sentence))
+            Power.Exists(own => RuleIndex.AreOneClause(own, sentence))
             || !OtherPowers.Exists(other =>
                 RuleIndex.AreOneClause(other, sentence)
                 || (
                     IsOusting
                     && !IsBeside(sentence)
-                    && Math.Abs(other.Index - sentence.Index) < Math.Min(Reach, Math.Abs(power[0].Index - sentence.Index) / 2)
+                    && Math.Abs(other.Index - sentence.Index) < Math.Min(Reach, Math.Abs(Power[0].Index - sentence.Index) / 2)
                 )
             )
         );
 
     /// <summary>Whether it stands in the clause of the power, or close to it under a heading on the matter.</summary>
     public bool IsBeside(RuleSentence sentence) =>
-        power.Exists(own =>
+        Power.Exists(own =>
             Math.Abs(sentence.Index - own.Index) <= Reach
             && (
                 ReferenceEquals(sentence.Sentence.Clause, own.Sentence.Clause)
@@ -188,7 +211,7 @@ internal sealed class DecisionSentences(RuleIndex rules, Inquiry asked, List<Rul
                     sentence.Terms.Section == own.Terms.Section
                     && (
                         Math.Abs(sentence.Index - own.Index) == 1
-                        || sentence.HeadingSubjects.Overlaps(IsOusting ? [Subject.Remove, Subject.Expel] : [asked.Matter!.Value])
+                        || sentence.HeadingSubjects.Overlaps(IsOusting ? [Subject.Remove, Subject.Expel] : [matter])
                     )
                 )
             )
@@ -203,10 +226,36 @@ internal sealed class DecisionSentences(RuleIndex rules, Inquiry asked, List<Rul
             ? 1
         : rules.Duties[sentence].OfAny(IsOusting && IsBeside(sentence) ? [ProcedureScope.Remove, ProcedureScope.Expel] : [Scope]);
 
+    /// <summary>A period as a deadline of this decision.</summary>
+    public RuleRow RowOf(StatedLeadTime period, bool isSentOut) =>
+        new(new(forum.BodyId, ""), MeetingRuleKind.Deadline)
+        {
+            Times = [period.Time],
+            Sources = [period.Source.Excerpt],
+            Places = [new(period.Source.Passage.Id, period.Place, null)],
+            IsSentOut = isSentOut,
+            IsDraft = true,
+        };
+
+    // A meeting lists the removal of a director. That of an officer may have a figure of its own, or refer to that one.
+    private RuleRow? FindMajorityOnChair()
+    {
+        var listed = Meeting.Find(RuleIds.Remove)!;
+        var own =
+            from sentence in Power.Union(Find(Duty.Vote).Union(rules.Of(listed)).Where(IsBeside))
+            from figure in rules.Requirements
+            where figure.Source == sentence && figure.Purpose == CountPurpose.Vote
+            from row in Meeting.RestingOn(figure, MeetingRuleKind.Majority)
+            where row.Id == listed.Id || row is { Matter: null, Id: not RuleIds.Ordinary }
+            select row;
+        return own.FirstOrDefault()
+            ?? (rules.Of(listed).Intersect(Power.SelectMany(p => CrossReferences.From(p, rules))).Any() ? listed : null);
+    }
+
     // The history of the rules, their end and the changing of other papers share the heading and the words of amendments.
     private bool IsAside(RuleSentence sentence) =>
         sentence.Says.Contains(StepPhrase.Aside)
-        || (sentence.Subjects.Contains(Subject.Dissolve) && !sentence.Subjects.Contains(asked.Matter))
+        || (sentence.Subjects.Contains(Subject.Dissolve) && !sentence.Subjects.Contains(matter))
         || (
             Scope == ProcedureScope.Amend
             && sentence
@@ -220,14 +269,14 @@ internal sealed class DecisionSentences(RuleIndex rules, Inquiry asked, List<Rul
     // In a plain list of clauses, the next one may be about anything.
     private bool IsOnOtherDecision(RuleSentence sentence) =>
         sentence.Subjects.Overlaps(RuleSearch.CommonMatters)
-        && sentence.About(asked.Matter) < RuleSearch.Clearly
-        && !power.Exists(own => RuleIndex.AreOneClause(own, sentence));
+        && sentence.About(matter) < RuleSearch.Clearly
+        && !Power.Exists(own => RuleIndex.AreOneClause(own, sentence));
 
     // Unpaid dues end a membership without a vote, and have their own warning.
     private bool IsOnLapse(RuleSentence sentence) =>
         Scope == ProcedureScope.Expel
         && sentence.Subjects.Contains(Subject.Arrears)
-        && !power.Exists(p => p.Subjects.Contains(Subject.Arrears));
+        && !Power.Exists(p => p.Subjects.Contains(Subject.Arrears));
 
     private static bool AreOnBallot(List<RuleSentence> sentences) =>
         sentences.Exists(p => p.Says.Contains(StepPhrase.Ballot)) && !sentences.Exists(p => p.Says.Contains(StepPhrase.Meeting));

@@ -1,0 +1,17 @@
+namespace Apparat.Rulebooks;
+
+/// <summary>What a form can tell of a meeting besides its numbers.</summary>
+internal enum Circumstance
+{
+    /// <summary>Those whom the clause of the quorum names were missing.</summary>
+    LacksCertainPeople,
+
+    /// <summary>The usual quorum was there, or does not matter.</summary>
+    QuorumIsGranted,
+
+    /// <summary>The number present is only that of those who voted.</summary>
+    MoreMayHaveCome,
+    SomeAreAbsent,
+    SomeLeft,
+    SomeAreRemote,
+}
