@@ -72,7 +72,7 @@ public static class LanguageModel
                 throw ModelFailureWording.Refusal(text);
             return _ending?.ToLowerInvariant() switch
             {
-                "stop" or "end_turn" => string.IsNullOrWhiteSpace(text) ? throw ModelFailureWording.EmptyReply() : text,
+                "stop" or "end_turn" or "eos" => string.IsNullOrWhiteSpace(text) ? throw ModelFailureWording.EmptyReply() : text,
                 "length" or "max_tokens" or "model_context_window_exceeded" => throw ModelFailureWording.CutOff(),
                 null => throw ModelFailureWording.BrokenOff(),
                 "refusal" => throw ModelFailureWording.Refusal(text),

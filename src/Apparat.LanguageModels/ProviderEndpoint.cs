@@ -1,7 +1,7 @@
 namespace Apparat.LanguageModels;
 
 /// <summary>Where the user's environment says that a provider answers, and with which key.</summary>
-/// <param name="Address">It ends with a slash.</param>
+/// <param name="Address">Its path ends with a slash. A query, such as Azure's version, goes with every request.</param>
 /// <param name="IsHosted">True for the address of a company's own service.</param>
 /// <param name="Key">The key, if one is set.</param>
 /// <param name="KeyVariable">The variable that holds the key, or would. Null if the provider takes none.</param>
@@ -41,6 +41,6 @@ internal sealed record ProviderEndpoint(Uri Address, bool IsHosted, ApiKey? Key,
             var named => named,
         };
         var path = given.AbsolutePath == "/" ? usual.AbsolutePath : $"{given.AbsolutePath.TrimEnd('/')}/";
-        return new UriBuilder(given.Scheme, host, hasScheme || namesPort ? given.Port : usual.Port, path).Uri;
+        return new UriBuilder(given.Scheme, host, hasScheme || namesPort ? given.Port : usual.Port, path, given.Query).Uri;
     }
 }

@@ -8,7 +8,14 @@ namespace Apparat.Tests;
 internal sealed record Received(string Path, string? Authorization, string Body);
 
 /// <summary>An HTTP response. Each header is a whole line, such as "Retry-After: 3".</summary>
-internal sealed record Response(int Status, string Body, params string[] Headers);
+internal sealed record Response(int Status, string Body, params string[] Headers)
+{
+    /// <summary>Whether it promises more bytes than it sends.</summary>
+    public bool IsUnfinished { get; init; }
+
+    /// <summary>Whether the connection stays open after them.</summary>
+    public bool StaysOpen { get; init; }
+}
 
 /// <summary>A small HTTP server on a free port of this computer. Where it is given no response, it keeps the client waiting.</summary>
 internal sealed class LoopbackServer : IDisposable
@@ -49,9 +56,11 @@ internal sealed class LoopbackServer : IDisposable
             await Task.Delay(Timeout.Infinite, _stop.Token);
             return;
         }
-        var length = Encoding.UTF8.GetByteCount(response.Body);
+        var length = Encoding.UTF8.GetByteCount(response.Body) + (response.IsUnfinished ? 1 : 0);
         string[] head = [$"HTTP/1.1 {response.Status} Status", $"Content-Length: {length}", "Connection: close", .. response.Headers];
         await stream.WriteAsync(Encoding.UTF8.GetBytes($"{string.Join("\r\n", head)}\r\n\r\n{response.Body}"), _stop.Token);
+        if (response.StaysOpen)
+            await Task.Delay(Timeout.Infinite, _stop.Token);
     }
 
     private async Task<Received> Receive(Stream stream)

@@ -84,7 +84,7 @@ internal sealed class StandInModel : IDisposable
         return _ => replies[Math.Min(Interlocked.Increment(ref given), replies.Length) - 1];
     }
 
-    private static bool IsChat(Received received) => received.Path is "/api/chat" or "/v1/chat/completions";
+    private static bool IsChat(Received received) => received.Path.Split('?')[0] is "/api/chat" or "/v1/chat/completions";
 
     private static string TextOf(Received chat) => (string)JsonNode.Parse(chat.Body)!["messages"]![0]!["content"]!;
 

@@ -8,6 +8,9 @@ namespace Apparat.LanguageModels.Servers;
 /// <summary>Speaks HTTP with one server, and with no other: it follows no redirect, and takes no proxy to this computer.</summary>
 internal sealed class ModelServerConnection(ProviderEndpoint endpoint, TimeProvider clock) : IDisposable
 {
+    public const string Stream = "stream";
+    public const string StreamOptions = "stream_options";
+
     // Ollama's description of a model is the longest honest answer, with some hundred kilobytes.
     private const int MostCharactersAtOnce = 4 << 20;
 
@@ -43,10 +46,15 @@ internal sealed class ModelServerConnection(ProviderEndpoint endpoint, TimeProvi
         return await Text(response, cancel);
     }
 
-    /// <summary>The lines of the answer to a POST, as they arrive.</summary>
+    /// <summary>The lines of the answer to a POST, as they arrive. If the server refuses to stream, its whole answer is one line.</summary>
     public async IAsyncEnumerable<string> Lines(string path, JsonObject body, [EnumeratorCancellation] CancellationToken cancel)
     {
         using var response = await Send(path, body, cancel);
+        if (!body.ContainsKey(Stream))
+        {
+            yield return (await Text(response, cancel)).Trim();
+            yield break;
+        }
         var line = new StringBuilder();
         await foreach (var piece in Pieces(response, cancel))
         {
@@ -64,21 +72,31 @@ internal sealed class ModelServerConnection(ProviderEndpoint endpoint, TimeProvi
 
     private async Task<HttpResponseMessage> Send(string path, JsonObject? body, CancellationToken cancel)
     {
-        for (var attempt = 1; ; attempt++)
+        for (var attempt = 1; ; )
         {
             var response = await SendOnce(path, body, cancel);
             if (response.IsSuccessStatusCode)
                 return response;
-            TimeSpan pause;
             using (response)
-                pause = RetryPolicy.PauseAfter(response, attempt, clock.GetUtcNow()) ?? throw await Failure(response, cancel);
-            await Task.Delay(pause, clock, cancel);
+            {
+                var error = ServerError.Parse(await Text(response, cancel));
+                if (
+                    response.StatusCode is HttpStatusCode.BadRequest or HttpStatusCode.UnprocessableContent
+                    && body is not null
+                    && DropRefusedField(body, error)
+                )
+                    continue;
+                var pause =
+                    RetryPolicy.PauseAfter(response, error, attempt++, clock.GetUtcNow())
+                    ?? throw Failure(response.StatusCode, error.Message);
+                await Task.Delay(pause, clock, cancel);
+            }
         }
     }
 
     private async Task<HttpResponseMessage> SendOnce(string path, JsonObject? body, CancellationToken cancel)
     {
-        using var request = new HttpRequestMessage(body is null ? HttpMethod.Get : HttpMethod.Post, path);
+        using var request = new HttpRequestMessage(body is null ? HttpMethod.Get : HttpMethod.Post, path + endpoint.Address.Query);
         if (body is not null)
             request.Content = new StringContent(body.ToJsonString(), Encoding.UTF8, "application/json");
         try
@@ -96,16 +114,30 @@ internal sealed class ModelServerConnection(ProviderEndpoint endpoint, TimeProvi
         }
     }
 
-    private async Task<LanguageModelException> Failure(HttpResponseMessage response, CancellationToken cancel)
+    // A request can do without these two. The options mean nothing without the stream.
+    private static bool DropRefusedField(JsonObject body, ServerError error)
     {
-        var said = ServerErrorParser.MessageIn(await Text(response, cancel));
-        return response.StatusCode == HttpStatusCode.Unauthorized && endpoint.KeyVariable is { } variable
-            ? new(
-                ModelFailure.KeyRefused,
-                $"The server wants a valid key (HTTP 401). Put it into the environment variable {variable}.",
-                said
-            )
-            : ModelFailureWording.OfServer(response.StatusCode, said);
+        if (error.Field == Stream && body.Remove(Stream))
+        {
+            body.Remove(StreamOptions);
+            return true;
+        }
+        return (error.Field == StreamOptions || error.Message.Contains(StreamOptions, StringComparison.Ordinal))
+            && body.Remove(StreamOptions);
+    }
+
+    private LanguageModelException Failure(HttpStatusCode status, string said)
+    {
+        if (status != HttpStatusCode.Unauthorized || endpoint.KeyVariable is not { } variable)
+            return ModelFailureWording.OfServer(status, said);
+        var azure = endpoint.Address.Query.Contains("api-version=", StringComparison.Ordinal)
+            ? " At Azure, use the address that ends in /openai/v1/."
+            : "";
+        return new(
+            ModelFailure.KeyRefused,
+            $"The server wants a valid key (HTTP 401). Put it into the environment variable {variable}.{azure}",
+            said
+        );
     }
 
     private static async Task<string> Text(HttpResponseMessage response, CancellationToken cancel)

@@ -43,7 +43,7 @@ internal sealed class OllamaClient(ModelServerConnection server, string model) :
     {
         var line = ServerJson.Read(json, ServerJson.Default.ChatLine);
         return line.Error is { } error
-            ? throw ModelFailureWording.OfServer(status: null, ServerErrorParser.MessageIn(error))
+            ? throw ModelFailureWording.OfServer(status: null, ServerError.Of(error).Message)
             : Update(line.Message?.Content, line.Message?.Thinking, line.DoneReason, line.PromptEvalCount);
     }
 

@@ -13,24 +13,35 @@ internal class OpenAiStyleClient(ModelServerConnection server, string model) : S
     {
         if (!Server.IsHosted && await Server.Look("..", cancel) == "Ollama is running")
             throw IsOllama();
-        return new() { ["stream_options"] = new JsonObject { ["include_usage"] = true } };
+        return new() { [ModelServerConnection.StreamOptions] = new JsonObject { ["include_usage"] = true } };
     }
 
     protected override ChatResponseUpdate Read(string json)
     {
         var chunk = ServerJson.Read(json, ServerJson.Default.Chunk);
-        if (chunk.Error is { } error)
-            throw ModelFailureWording.OfServer(status: null, ServerErrorParser.MessageIn(error));
+        var choice = chunk.Choices?.FirstOrDefault();
+        if ((chunk.Error ?? choice?.Error) is { } error)
+            throw ModelFailureWording.OfServer(status: null, ServerError.Of(error).Message);
         // A proxy may hide Ollama's greeting, but passes this on.
         if (chunk.SystemFingerprint == "fp_ollama")
             throw IsOllama();
-        var choice = chunk.Choices?.FirstOrDefault();
-        var delta = choice?.Delta;
-        var update = Update(delta?.Content, delta?.ReasoningContent, choice?.FinishReason, chunk.Usage?.PromptTokens);
+
+        var delta = choice?.Delta ?? choice?.Message;
+        var thought = delta?.ReasoningContent ?? string.Concat(Parts(delta?.Content, "thinking").Select(part => TextOf(part)));
+        var update = Update(TextOf(delta?.Content), thought, choice?.FinishReason, chunk.Usage?.PromptTokens);
         if (delta?.Refusal is [_, ..] refusal)
             update.Contents.Add(new ErrorContent(refusal) { ErrorCode = LanguageModel.RefusalCode });
         return update;
     }
+
+    // Mistral sends a list of texts and thoughts in place of one text.
+    private static string? TextOf(JsonElement? content) =>
+        content is { ValueKind: JsonValueKind.String } text ? text.GetString() : string.Concat(Parts(content, "text"));
+
+    private static IEnumerable<JsonElement> Parts(JsonElement? content, string name) =>
+        content is { ValueKind: JsonValueKind.Array } list
+            ? list.EnumerateArray().Select(part => ServerJson.Member(part, name)).OfType<JsonElement>()
+            : [];
 
     private LanguageModelException IsOllama() =>
         ModelFailureWording.SetUp(
@@ -39,9 +50,9 @@ internal class OpenAiStyleClient(ModelServerConnection server, string model) : S
 
     internal sealed record Chunk(Choice[]? Choices, Usage? Usage, string? SystemFingerprint, JsonElement? Error);
 
-    internal sealed record Choice(Delta? Delta, string? FinishReason);
+    internal sealed record Choice(Delta? Delta, Delta? Message, string? FinishReason, JsonElement? Error);
 
-    internal sealed record Delta(string? Content, string? ReasoningContent, string? Refusal);
+    internal sealed record Delta(JsonElement? Content, string? ReasoningContent, string? Refusal);
 
     internal sealed record Usage(long? PromptTokens);
 }

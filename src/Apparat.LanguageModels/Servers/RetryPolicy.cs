@@ -9,12 +9,12 @@ internal static class RetryPolicy
     private static readonly TimeSpan LongestPause = TimeSpan.FromMinutes(2);
 
     /// <summary>The pause before the next attempt, or null if there is to be none. The first attempt has the number 1.</summary>
-    public static TimeSpan? PauseAfter(HttpResponseMessage response, int attempt, DateTimeOffset now)
+    public static TimeSpan? PauseAfter(HttpResponseMessage response, ServerError error, int attempt, DateTimeOffset now)
     {
         var mayPass = (int)response.StatusCode is 408 or 409 or 429 or >= 500;
         if (!mayPass || attempt == MostAttempts)
             return null;
-        var pause = AskedFor(response, now) ?? TimeSpan.FromSeconds(1 << attempt);
+        var pause = AskedFor(response, now) ?? error.RetryDelay ?? TimeSpan.FromSeconds(1 << attempt);
         if (pause > LongestPause)
             return null;
         return pause < TimeSpan.Zero ? TimeSpan.Zero : pause;

@@ -18,4 +18,12 @@ internal sealed partial class ServerJson : JsonSerializerContext
 {
     public static T Read<T>(string json, JsonTypeInfo<T> type) =>
         JsonSerializer.Deserialize(json, type) ?? throw ModelFailureWording.NotUnderstood();
+
+    /// <summary>Null unless it is an object that has a value under this name.</summary>
+    public static JsonElement? Member(JsonElement? json, string name) =>
+        json is { ValueKind: JsonValueKind.Object } whole
+        && whole.TryGetProperty(name, out var member)
+        && member.ValueKind != JsonValueKind.Null
+            ? member
+            : null;
 }

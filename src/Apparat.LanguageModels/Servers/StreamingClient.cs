@@ -11,6 +11,7 @@ namespace Apparat.LanguageModels.Servers;
 internal abstract class StreamingClient(ModelServerConnection server, string model) : IChatClient
 {
     private const string EventPrefix = "data:";
+    private const string LastEvent = "[DONE]";
 
     protected ModelServerConnection Server => server;
 
@@ -27,12 +28,15 @@ internal abstract class StreamingClient(ModelServerConnection server, string mod
         var all = messages.ToList();
         var body = await Prepare(string.Concat(all.Select(message => message.Text)), cancellationToken);
         body["model"] = model;
-        body["stream"] = true;
+        body[ModelServerConnection.Stream] = true;
         body["messages"] = new JsonArray([.. all.Select(one => new JsonObject { ["role"] = one.Role.Value, ["content"] = one.Text })]);
         var hasJson = false;
         await foreach (var line in server.Lines(ChatPath, body, cancellationToken))
         {
             var json = line.StartsWith(EventPrefix, StringComparison.Ordinal) ? line[EventPrefix.Length..].TrimStart() : line;
+            // After this, a server may keep the connection open or drop it.
+            if (json.TrimEnd() == LastEvent)
+                break;
             if (!json.StartsWith('{'))
                 continue;
             hasJson = true;
