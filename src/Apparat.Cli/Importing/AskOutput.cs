@@ -26,6 +26,7 @@ internal static class AskOutput
             foreach (var clause in withQuotes ? step.Clauses : [])
                 Wrap($"{clause.Citation}: {clause.Shown}", "    > ", "    > ");
         }
+        Section("Choose one with --decision", AskView.ChoicesOf(answer).Select(choice => $"{choice.Text} [{choice.Id}]"));
         Section("Understood as", answer.Understood.Length > 0 && steps is [] ? [answer.Understood] : []);
         Section("Arithmetic", answer.Arithmetic);
         var clauses = steps is [] ? answer.Clauses : [];
@@ -67,6 +68,7 @@ internal static class AskOutput
             ["clauses"] = Terminal.List(answer.Clauses, clause => clause.Id),
             ["quotes"] = Terminal.List(answer.Clauses, clause => clause.Quote),
             ["form"] = answer.Form is { } form ? MeetingOptions.Spell(form) : null,
+            ["choices"] = Terminal.List(AskView.ChoicesOf(answer), choice => new JsonObject { ["id"] = choice.Id, ["text"] = choice.Text }),
             ["law"] = Terminal.List(answer.Law, section => section),
             ["confirmed"] = answer.IsConfirmed,
             ["caveats"] = Terminal.List(answer.Caveats, caveat => caveat),

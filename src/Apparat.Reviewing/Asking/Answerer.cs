@@ -79,7 +79,7 @@ internal sealed class Answerer(ScenarioDraft draft, CancellationToken cancel)
             else if (RuleScopeChecker.IsForeign(row, asked, Rules))
                 return WithoutMajority(row, asked);
             var settled = RuleScopeChecker.Settle(row, asked, Rules);
-            if (!settled.IsGiven && !asked.IsPlain)
+            if (settled is { Part: MeetingRuleKind.Majority, IsGiven: false } && !asked.IsPlain)
                 others = [.. RuleScopeChecker.NamedBy(asked, settled, Rules).Append(row).Where(other => !settled.HasFigureOf(other))];
             row = settled;
         }

@@ -368,7 +368,7 @@ internal sealed class RuleSearch(RuleIndex rules, Forum forum, Subject? occasion
     public static bool Decides(StatedCount vote) => !vote.Source.OnCounting.Contains(MeetingPhrase.Declares);
 
     // The search offers the nearest rule even if that is for another decision.
-    private static bool IsFor(Subject? matter, StatedCount vote)
+    private bool IsFor(Subject? matter, StatedCount vote)
     {
         // That all may agree in writing says nothing of a vote at a meeting.
         var isInWriting = vote.Amount is { Number: 1, OutOf: 1 } && vote.Source.Subjects.Contains(Subject.Unmet);
@@ -376,11 +376,18 @@ internal sealed class RuleSearch(RuleIndex rules, Forum forum, Subject? occasion
             return false;
         return matter switch
         {
-            null => MayDecideOrdinaryBusiness(vote),
+            null => MayDecideOrdinaryBusiness(vote) && !IsUnderOtherBody(vote.Source),
             Subject.Elect => MayDecideElections(vote),
             { } other => IsMainlyOn(other, vote.Source),
         };
     }
+
+    /// <summary>Under the heading of the board or a committee, "the members present" are its own.</summary>
+    public bool IsUnderOtherBody(RuleSentence sentence) =>
+        forum != Forum.Board
+        && sentence.ForumScore < Clearly
+        && sentence.Terms.LastHeading.Has(Term.Board, Term.BoardMeeting, Term.Committee)
+        && !sentence.Terms.LastHeading.Has(Term.GeneralMeeting, Term.Members);
 
     // It takes half or more. Any share but a plain majority must hold without exceptions.
     private static bool MayDecideOrdinaryBusiness(StatedCount vote) =>

@@ -79,7 +79,11 @@ internal sealed class UncitedFigureChecker(RuleIndex rules, ResolvedMeetingRules
         var isForAllBusiness =
             IsForAnyMatter(sentence) && (figure.Purpose == CountPurpose.Quorum || sentence.Cues.Contains(Cue.AnyBusiness));
         var hasOwnSentence = list.Kind == MeetingKind.Adjourned || rules.Of(rule).Any(IsForThisCase);
-        return !rule.IsConfirmed && !hasOwnSentence && isForAllBusiness && OccasionsOf(sentence) is not [_];
+        return !rule.IsConfirmed
+            && !hasOwnSentence
+            && isForAllBusiness
+            && !search.IsUnderOtherBody(sentence)
+            && OccasionsOf(sentence) is not [_];
     }
 
     /// <summary>Whether a sentence speaks of this kind of meeting alone.</summary>

@@ -59,7 +59,8 @@ internal sealed record DecisionCard(PowerRow Power, string Decider, ResolvedMeet
     public static DecisionCard Of(Rulebook book, PowerRow power, MeetingKind? kind = null) => new CardBuilder(book, power, kind).Build();
 
     /// <summary>The cards that can be shown.</summary>
-    public static IEnumerable<DecisionCard> AllIn(Rulebook book) => WaysIn(book).Select(way => Of(book, way)).Where(card => !card.IsGuess);
+    public static IEnumerable<DecisionCard> AllIn(Rulebook book) =>
+        WaysIn(book).DistinctBy(way => (way.Key.Body, way.Way)).Select(way => Of(book, way)).Where(card => !card.IsGuess);
 
     /// <summary>Each way to a decision that was given, or whose procedure was read. A given majority alone shows one too.</summary>
     public static IEnumerable<PowerRow> WaysIn(Rulebook book)
@@ -88,6 +89,8 @@ internal sealed record DecisionCard(PowerRow Power, string Decider, ResolvedMeet
             };
         return powers
             .Concat(voted.ExceptBy(powers.Select(power => (power.Key.Body, power.Way)), power => (power.Key.Body, power.Way)))
-            .Where(power => book.Meeting(power.Key.Body).Find(power.Way) is not { IsConfirmed: true, HasFigure: false, Sources: [] });
+            .Where(power =>
+                book.Meeting(power.Key.Body).Find(power.Way) is not { IsConfirmed: true, IsDraft: false, HasFigure: false, Sources: [] }
+            );
     }
 }

@@ -151,7 +151,13 @@ internal sealed class MeetingPlanner(ResolvedMeetingRules rules, MeetingForm for
         if (_counter.HasProxies && rules.BansProxies && count.Verdict != CountVerdict.NoQuorum)
             return new(CountVerdict.Open, "Your rules allow no proxies here. Count again without their votes.", []) { Notes = count.Notes };
         count = CheckNotice(count, decision);
-        return count.Verdict == CountVerdict.Carried ? count with { Notes = [.. decision.FurtherNeeds, .. count.Notes] } : count;
+        return count.Verdict == CountVerdict.Carried
+            ? count with
+            {
+                Notes = [.. decision.FurtherNeeds, .. count.Notes],
+                Minutes = count.Minutes + VoteMinutesWriter.MarkConditions(decision.Majority),
+            }
+            : count;
     }
 
     private CountView Check(CountView count, RuleRow rule, Func<RuleRow, CountView> countBy) =>

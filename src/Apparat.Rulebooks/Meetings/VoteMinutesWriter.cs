@@ -26,6 +26,14 @@ internal sealed class VoteMinutesWriter(MeetingForm form, string body)
         return doubts is [null, null] ? "" : $" [Not confirmed: {Writing.List(doubts.OfType<string>())}.]";
     }
 
+    /// <summary>What follows a carried motion if its rule has conditions that no count tests.</summary>
+    public static string MarkConditions(RuleRow majority) =>
+        string.Concat(
+            from condition in majority.Conditions
+            where condition.Kind is ConditionKind.Note or ConditionKind.Meetings
+            select $" [Not checked: {condition.Text}{Excerpt.Cite(condition.Sources)}.]"
+        );
+
     private string OnRule(RuleRow decision, CountReading reading, CountResult result)
     {
         // A correction may mean that the clause is not the right one.

@@ -26,7 +26,7 @@ internal sealed class ProcedureMerger(Rulebook book, ProcedureRow draft)
     {
         var majority = book.Meeting(draft.Key.Body).Find(draft.Way);
         if (
-            majority is { IsConfirmed: true, HasFigure: false, Sources: [] }
+            majority is { IsConfirmed: true, IsDraft: false, HasFigure: false, Sources: [] }
             || book.Rows.Any(row => row is GapRow { IsConfirmed: true } && row.Key == draft.Key)
         )
             return null;

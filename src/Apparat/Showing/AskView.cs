@@ -59,6 +59,7 @@ internal sealed record AskView(
     string Understood,
     string[] Arithmetic,
     StepView[] Steps,
+    RuleChoiceView[] Choices,
     QuotedClause[] Deciding,
     QuotedClause[] Related,
     string[] Law,
@@ -74,6 +75,7 @@ internal sealed record AskView(
             answer.Understood,
             [.. answer.Arithmetic],
             StepsOf(answer),
+            ChoicesOf(answer),
             [.. clauses.Take(answer.Deciding)],
             [.. clauses.Skip(answer.Deciding)],
             [.. answer.Law],
@@ -85,8 +87,13 @@ internal sealed record AskView(
     public static StepView[] StepsOf(RuleAnswer answer) =>
         [.. answer.Steps.Select(step => new StepView(step.Text, Quoted(step.Clauses), step.Due == StepTiming.Reading))];
 
+    public static RuleChoiceView[] ChoicesOf(RuleAnswer answer) =>
+        [.. answer.Choices.Select(choice => new RuleChoiceView(choice.Id, choice.Text))];
+
     private static QuotedClause[] Quoted(IEnumerable<Excerpt> clauses) =>
         [.. clauses.Select(clause => new QuotedClause(clause.Id, Writing.Capital(clause.Citation), clause.Quote, IsVerbatim: true))];
 }
+
+internal sealed record RuleChoiceView(string Id, string Text);
 
 internal sealed record StepView(string Text, QuotedClause[] Clauses, bool IsReading);

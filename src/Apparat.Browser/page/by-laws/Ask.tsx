@@ -62,7 +62,7 @@ export function Ask({ version }: { version: Version }) {
   );
 }
 
-function Answer({ text, steps, understood, arithmetic, deciding, related, law, caveats, form }: AskView) {
+function Answer({ text, steps, choices, understood, arithmetic, deciding, related, law, caveats, form }: AskView) {
   return (
     <div class="answer">
       <p>
@@ -76,6 +76,7 @@ function Answer({ text, steps, understood, arithmetic, deciding, related, law, c
           {quotes([...new Map(steps.flatMap((step) => step.clauses).map((clause) => [clause.id, clause])).values()])}
         </details>
       )}
+      <Remarks title="The decisions" texts={choices.map((choice) => choice.text)} />
       <Remarks title="Understood as" texts={understood ? [understood] : []} />
       <Remarks title="Arithmetic" texts={arithmetic} />
       {quotes(deciding)}

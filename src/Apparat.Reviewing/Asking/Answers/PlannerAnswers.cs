@@ -53,7 +53,7 @@ internal sealed class PlannerAnswers(Inquiry asked, RuleIndex rules)
         return answer.RestingOn(rules.Of(deciding).Concat(answer.Grounds), deciding.Certainty);
     }
 
-    /// <summary>The answer by a row, or a choice if the question may mean another one that gives another result.</summary>
+    /// <summary>The answer by a row, or a choice if the question may mean another decision that gives another result.</summary>
     public RuleAnswer ByOneOf(RuleRow likeliest, List<RuleRow> others)
     {
         var answer = By(likeliest);
@@ -63,7 +63,7 @@ internal sealed class PlannerAnswers(Inquiry asked, RuleIndex rules)
             .ToList();
         return unlike is []
             ? answer
-            : answer.Instead("That depends on which rule you mean.", null, unlike.SelectMany(row => rules.Of(row))) with
+            : answer.Instead("That depends on which decision you mean.", null, unlike.SelectMany(row => rules.Of(row))) with
             {
                 Arithmetic = [],
                 Choices = [.. unlike.Prepend(likeliest).Select(row => new DecisionChoice(row.Id, $"{row.Title}: {By(row).BareText}"))],

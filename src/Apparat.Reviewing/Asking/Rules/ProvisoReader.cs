@@ -57,7 +57,10 @@ internal sealed class ProvisoReader(RuleIndex rules)
             select new CountProviso($"“{words.Text}”", CanSave: says.Contains(MeetingPhrase.Excepts)) { Matters = [.. MattersIn(words)] };
         var named =
             from kind in Kinds
-            where count is not null && (kind.Purpose ?? count.Purpose) == count.Purpose && source.Cues.Contains(kind.Cue)
+            where
+                count is not null
+                && (kind.Purpose ?? count.Purpose) == count.Purpose
+                && (source.Cues.Contains(kind.Cue) || (kind.Cue == Cue.BySize && OpensWithSize(count)))
             where kind.Cue != Cue.Ceiling || count!.Count?.TakesFewer != true
             where kind.Cue != Cue.Blocks || !count!.IsRejection
             select kind.Proviso;
@@ -85,12 +88,30 @@ internal sealed class ProvisoReader(RuleIndex rules)
         static string OnAbsent(RuleSentence near) => $"the rule of {near.Passage.Citation} on those who are away or leave";
     }
 
+    // "While the club has fewer than 40 members, ...": a number of members that nobody has to reach.
+    private bool OpensWithSize(StatedCount count)
+    {
+        var tokens = count.Source.Words.Tokens;
+        var comma = Array.FindIndex(tokens, token => token.Symbol == ",");
+        return comma > 0
+            && comma < count.Place
+            && tokens[..comma]
+                .Index()
+                .Any(word =>
+                    word.Item is { Symbol: Token.Number, Value: > 2 }
+                    && tokens[word.Index..comma].Take(4).ToArray().Has("member")
+                    && !rules.Requirements.Any(other => other.Source == count.Source && other.Place == word.Index)
+                );
+    }
+
     private bool IsOdd(StatedCount count) =>
         count switch
         {
             // Such a number is mostly part of something else, as in "one delegate each of two thirds of the clubs".
             { Purpose: CountPurpose.Quorum, Amount: { IsShare: false, Number: 1 or 2 } } => true,
             { Purpose: CountPurpose.Vote, IsRejection: false, Amount: { IsShare: true } share } => 2L * share.Number < share.OutOf,
+            { Purpose: CountPurpose.Vote, Amount.IsShare: false, Place: > 0 and var at } => count.Source.Words.Tokens.At(at - 1)
+                == "atmost",
             { IsGiven: true, Amount.IsShare: false } => rules.Requirements.Any(other =>
                 other.Source == count.Source && other.Purpose == count.Purpose
             ),

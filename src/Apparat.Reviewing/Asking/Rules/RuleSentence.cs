@@ -129,7 +129,10 @@ internal sealed class RuleSentence(ImportedSentence sentence, Passage passage, S
 
     private HashSet<Subject> ExceptedSubjects()
     {
-        if (PhraseList.Cues.StartOf(Cue.LeavesOut, Stems) is not { } start)
+        var except = Array.Find(Words.Tokens, token => token.Symbol == "except") is { } word
+            ? Words.StemsBetween(null, word).Length
+            : (int?)null;
+        if ((PhraseList.Cues.StartOf(Cue.LeavesOut, Stems) ?? except) is not { } start)
             return [];
         var end =
             start

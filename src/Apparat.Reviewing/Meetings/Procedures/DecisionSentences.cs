@@ -66,9 +66,7 @@ internal sealed class DecisionSentences(RuleIndex rules, Rulebook drafts, PageFa
         && !Removals.Exists(p => p.Words.Tokens.Has("officer", "treasurer", "secretary"));
 
     private List<RuleSentence> Removals =>
-        field ??= rules.Answering(forum == Forum.Board ? BoardRemoves : MembersRemove) is [_, ..] own
-            ? own
-            : rules.Answering(forum == Forum.Board ? MembersRemove : BoardRemoves);
+        field ??= rules.Answering(MembersRemove) is [_, ..] byMembers ? byMembers : rules.Answering(BoardRemoves);
 
     /// <summary>The sentences that lead to this vote, and not to that of another body.</summary>
     public List<RuleSentence> Core =>
