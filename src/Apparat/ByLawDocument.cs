@@ -213,6 +213,22 @@ public sealed class ByLawDocument
     /// <summary>The page as it is printed, with a card for each decision.</summary>
     internal RulesSheet RulesWithCards => DecisionSheet.AddCards(Rules, Book);
 
+    /// <summary>Answers a question about the decision with this id.</summary>
+    /// <exception cref="ByLawException">There is no such decision.</exception>
+    internal RuleAnswer AskAbout(string decision, string question, DateOnly? meetingDay, CancellationToken cancel)
+    {
+        var inquiry = Apparat.MemberQuestions.Read(Draft, question);
+        return Prepare(cancel).Answer(inquiry with { MeetingDay = meetingDay ?? inquiry.MeetingDay }, decision);
+    }
+
+    /// <summary>What to give a language model so that it reads a question. It holds the document's whole text.</summary>
+    internal string RequestFor(string question, CancellationToken cancel) => Prepare(cancel).RequestFor(question).Text;
+
+    /// <summary>Answers a question by a language model's reply to <see cref="RequestFor"/>.</summary>
+    /// <exception cref="ReplyException">That cannot be used.</exception>
+    internal RuleAnswer AskByReply(string question, string reply, DateOnly? meetingDay, CancellationToken cancel) =>
+        Prepare(cancel).AnswerByReply(question, reply, meetingDay);
+
     internal RuleIndex Index(CancellationToken cancel) => Prepare(cancel).Rules;
 
     internal PreparedMeeting PrepareMeeting(MeetingKind kind, CancellationToken cancel)

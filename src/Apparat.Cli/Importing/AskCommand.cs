@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Apparat.English;
+using Apparat.Reviewing.Asking;
 
 namespace Apparat.Cli.Importing;
 
@@ -17,10 +18,15 @@ internal sealed class AskCommand(Terminal terminal)
         Description = "The day of the meeting, such as 2027-03-15. Deadlines are counted back from it.",
         HelpName = "DAY",
     };
+    private readonly Option<string?> decision = SharedOptions.Text(
+        "--decision",
+        "ID",
+        "The decision that you mean, such as amend. Apparat lists them if your words leave that unclear."
+    );
     private readonly Option<bool> quotes = SharedOptions.Flag("--quotes", "Show the document's own words under each step.");
     private readonly Option<bool> json = SharedOptions.Json();
     private readonly OrganisationFactOptions options = new();
-    private readonly ByLawLanguageModelReader model = new(terminal);
+    private readonly ByLawLanguageModelReader model = new(terminal, "by-laws and the question");
 
     public static Command Make(Terminal terminal)
     {
@@ -32,11 +38,13 @@ internal sealed class AskCommand(Terminal terminal)
         {
             own.words,
             own.meeting,
+            own.decision,
             own.quotes,
             own.json,
         };
         own.options.AddTo(command);
         own.model.Options.AddTo(command);
+        own.model.Options.AddCopyAndPasteTo(command);
         command.SetAction((parse, cancel) => Task.FromResult(own.Run(parse, cancel)));
         return command;
     }
@@ -53,20 +61,50 @@ internal sealed class AskCommand(Terminal terminal)
             return AskRecord(name, question, parse);
         var day = parse.GetValue(meeting) is { } text ? Day(meeting, text) : (DateOnly?)null;
 
-        var byLaws = model.Read(model.Loader(parse).Open(files, options.Read(parse), cancel), parse, cancel);
-        var answer = byLaws.Ask(question, day, cancel);
+        var (pasted, wantsRequest) = (model.Options.PastedReply(parse), model.Options.WantsRequest(parse));
+        if (parse.GetValue(decision) is not null && (pasted is not null || wantsRequest))
+            throw new UsageException("With --request and --reply, the language model chooses the decision. Leave out --decision.");
+        var loader = pasted is not null || wantsRequest ? new(terminal) { IsForModel = true } : model.Loader(parse);
+        var byLaws = model.Read(
+            loader.Open(files, options.Read(parse), cancel),
+            parse,
+            cancel,
+            sendsMore: model.Options.TypedModel(parse) is not null
+        );
+        var documents = string.Join(' ', files.Select(ImportSummary.Typed)) + (files.Length > 1 ? " --together" : "");
+        if (wantsRequest)
+            return PrintRequest(byLaws, question, documents, cancel);
+        var answer = pasted is null ? Answer(byLaws, question, day, parse, cancel) : byLaws.AskByReply(question, pasted, day, cancel);
         terminal.SayAll(byLaws.Notices);
         if (parse.GetValue(json))
             terminal.Write(AskOutput.Json(terminal, byLaws.Draft, question, answer));
         else
-            terminal.Prose(
-                AskOutput.Text(
-                    terminal,
-                    answer,
-                    string.Join(' ', files.Select(ImportSummary.Typed)) + (files.Length > 1 ? " --together" : ""),
-                    parse.GetValue(quotes)
-                )
-            );
+            terminal.Prose(AskOutput.Text(terminal, answer, documents, parse.GetValue(quotes)));
+        return ExitCode.Done;
+    }
+
+    // A question may be private, so a model that only the environment names never gets it.
+    private RuleAnswer Answer(ByLawDocument byLaws, string question, DateOnly? day, ParseResult parse, CancellationToken cancel)
+    {
+        if (parse.GetValue(decision) is { } id)
+            return byLaws.AskAbout(id, question, day, cancel);
+        if (model.Options.TypedModel(parse) is not { } name)
+            return byLaws.Ask(question, day, cancel);
+        var reply = model.Options.Ask(
+            name,
+            byLaws.RequestFor(question, cancel),
+            $"your question and {byLaws.Draft.Source.Document.FileName}",
+            cancel
+        );
+        return byLaws.AskByReply(question, reply, day, cancel);
+    }
+
+    private int PrintRequest(ByLawDocument byLaws, string question, string documents, CancellationToken cancel)
+    {
+        terminal.Data(byLaws.RequestFor(question, cancel));
+        terminal.Say("Give this to a language model, and save its reply. Then ask the same question with --reply reply.txt");
+        if (byLaws.ReadBy is null)
+            terminal.Say($"Counts are better if the model has read the rules first: apparat rules {documents} --request");
         return ExitCode.Done;
     }
 

@@ -3,9 +3,9 @@ using System.CommandLine;
 namespace Apparat.Cli.Importing;
 
 /// <summary>Lets a language model read by-laws, if the user names one or hands in its reply.</summary>
-internal sealed class ByLawLanguageModelReader(Terminal terminal)
+internal sealed class ByLawLanguageModelReader(Terminal terminal, string what = "by-laws")
 {
-    public LanguageModelOptions Options { get; } = new(terminal, "by-laws");
+    public LanguageModelOptions Options { get; } = new(terminal, what);
 
     /// <summary>True for a command whose job is to keep the reading. It sends nothing if it cannot; other commands only warn.</summary>
     public bool MustSave { get; init; }
@@ -18,14 +18,14 @@ internal sealed class ByLawLanguageModelReader(Terminal terminal)
     public const string OfferAfterRules = "A language model finds more. For the request to copy, add --request to that command.";
 
     /// <summary>The document with the reading of the model that is named, if any. An unchanged document is not sent twice.</summary>
-    public ByLawDocument Read(ByLawDocument byLaws, ParseResult parse, CancellationToken cancel)
+    public ByLawDocument Read(ByLawDocument byLaws, ParseResult parse, CancellationToken cancel, bool sendsMore = false)
     {
         if (Options.Model(parse) is not { } model)
             return byLaws;
         var name = byLaws.Draft.Source.Document.FileName;
         if (byLaws.ReadBy is not { } earlier || (earlier.Length > 0 && earlier != model))
             return Take(byLaws, Ask(byLaws, model, name, cancel), model, cancel);
-        terminal.Say($"Using the saved reading of {name}. Nothing was sent.");
+        terminal.Say($"Using the saved reading of {name}.{(sendsMore ? "" : " Nothing was sent.")}");
         return byLaws;
     }
 

@@ -62,6 +62,9 @@ internal sealed class LanguageModelOptions(Terminal terminal, string what)
         return name;
     }
 
+    /// <summary>The same, but only if it is named on the command line.</summary>
+    public string? TypedModel(ParseResult parse) => parse.GetValue(_model) is null ? null : Model(parse);
+
     /// <summary>Says what goes where, sends the request, and gives the reply.</summary>
     /// <exception cref="ReplyException">The model answered, but its reply cannot be used.</exception>
     /// <exception cref="UsageException">The model could not be asked.</exception>

@@ -18,7 +18,7 @@ internal sealed class Answerer(ScenarioDraft draft, CancellationToken cancel)
     public RuleAnswer Answer(Inquiry inquiry)
     {
         if (inquiry.Stems is [])
-            return Presented(Judge(HeuristicAnswers.To(Completion.Of(inquiry), Rules), Completion.Of(inquiry)), inquiry);
+            return Presented(Judge(HeuristicAnswers.To(Completion.Of(inquiry), Rules), Completion.Of(inquiry)), Completion.Of(inquiry));
         var (model, sentences) = (AskModel.Shipped, Sentences(inquiry));
         inquiry = inquiry.With(
             SentenceRelevance.Of(sentences.Select(choice => choice.Value), model.Ranking.Probabilities(sentences), Rules)
@@ -26,6 +26,23 @@ internal sealed class Answerer(ScenarioDraft draft, CancellationToken cancel)
         var proposals = Propose(inquiry);
         return Conclude(inquiry, proposals, model.Choosing.Probabilities(proposals));
     }
+
+    /// <summary>The answer for a decision that the user chose by its id.</summary>
+    /// <exception cref="ByLawException">There is no such decision.</exception>
+    public RuleAnswer Answer(Inquiry inquiry, string decision)
+    {
+        var asked = Completion.WithSize(Completion.Picker.Choose(decision, inquiry));
+        var proposal = HeuristicAnswers.To(asked, Rules);
+        return Presented(proposal.CountedBy is var (row, _) ? new PlannerAnswers(asked, Rules).By(row) : proposal, asked);
+    }
+
+    /// <summary>What to give a language model so that it reads a question.</summary>
+    public QuestionRequest RequestFor(string question) => new(draft, Rules, question);
+
+    /// <summary>The answer by its reply.</summary>
+    /// <exception cref="Language.Files.ReplyException">That cannot be used.</exception>
+    public RuleAnswer AnswerByReply(string question, string reply, DateOnly? meetingDay) =>
+        new ModelAnswers(new(reply, RequestFor(question).Code), Rules).Read(meetingDay, Completion);
 
     /// <summary>What the first model chooses from.</summary>
     public List<ModelCandidate<RuleSentence?>> Sentences(Inquiry inquiry) => new RelevanceFeatures(Completion.Of(inquiry), Rules).Choices();
@@ -40,7 +57,7 @@ internal sealed class Answerer(ScenarioDraft draft, CancellationToken cancel)
         return Presented(
             TallyAndDeadlineAnswers.To(asked, Rules)
                 ?? Judge(ByListedRow(asked) ?? AnswerCandidates.Conclude(proposals, probabilities), asked),
-            inquiry
+            asked
         );
     }
 
@@ -61,6 +78,12 @@ internal sealed class Answerer(ScenarioDraft draft, CancellationToken cancel)
                 Understood = proposal.Understood,
             }
             : proposal;
+        if (
+            answer is { Verdict: null or RuleAnswer.Silent, CountedBy: null, Steps: [], Grounds: [] }
+            && !DecisionSubjects.Grave.Contains(asked.Matter)
+            && (asked.Kind == InquiryKind.Vote || asked.Cues.Contains(Cue.AskSteps))
+        )
+            answer = answer with { Choices = [.. Completion.Picker.Offer()] };
         var form = new QuestionForm(answer.CountedBy?.Asked ?? asked, Rules);
         return answer.Verdict is null ? answer with { Form = form.Offer(answer.CountedBy?.Rule) } : answer;
     }
@@ -92,7 +115,11 @@ internal sealed class Answerer(ScenarioDraft draft, CancellationToken cancel)
         asked = asked with { Forum = forum };
         if (row.Key.Body != Rules.Decisions(asked).Body && Rules.FiguresOf(row) is [var figure, ..])
             row = DecisionPicker.RowOf(figure, row.Part, asked, Rules.Decisions(asked)) ?? row;
-        return new PlannerAnswers(asked, Rules).ByOneOf(row, others).Reserved(reservation);
+        var answers = new PlannerAnswers(asked, Rules);
+        var isUnnamed = row.Id == RuleIds.Ordinary && asked.Topics is not [] && others is [];
+        return (
+            isUnnamed ? answers.ByOrdinary(row, Completion.Picker.UncommonAt(Rules.Decisions(asked))) : answers.ByOneOf(row, others)
+        ).Reserved(reservation);
     }
 
     private RuleAnswer WithoutMajority(RuleRow foreign, Inquiry asked)
@@ -103,24 +130,18 @@ internal sealed class Answerer(ScenarioDraft draft, CancellationToken cancel)
         return new($"Apparat found no majority for this decision. Read {own.Passage.Citation}.") { Grounds = [own] };
     }
 
-    private RuleAnswer Presented(RuleAnswer answer, Inquiry inquiry)
+    private RuleAnswer Presented(RuleAnswer answer, Inquiry asked)
     {
-        var asked = Completion.Of(inquiry);
         // To "was it too late?", the yes of "yes, that is in time" would say the opposite.
         if (asked.IsTurned && answer.Verdict is RuleAnswer.Yes or RuleAnswer.No)
             answer = answer.Instead(answer.BareText);
         var ranked = answer.Grounds.Concat(Rules.Closest(asked, double.Epsilon));
         ImmutableArray<Excerpt> clauses = [.. ClauseQuoter.Of(ranked, Rules, Rules.Relevance(asked)).Take(MostClauses)];
-        string?[] caveats =
-        [
-            answer is { Arithmetic: [], Steps: [] } ? null : asked.Assumed,
-            .. answer.Caveats,
-            answer.Unconfirmed is { } reading ? $"This rests on {reading}, which you have not confirmed." : null,
-        ];
+
         return answer with
         {
             Understood = answer.Understood.Length > 0 ? answer.Understood : InquiryWording.Of(asked, Rules),
-            Caveats = [.. caveats.OfType<string>()],
+            Caveats = answer.CaveatsWith(asked.Assumed),
             Clauses = clauses,
             Deciding = clauses.Count(clause => answer.Grounds.Any(p => p.Passage.Id == clause.Id)),
             Law = [.. Law(asked)],

@@ -84,7 +84,8 @@ internal sealed class BuiltInReader(RuleIndex rules, Forum forum, MeetingKind? k
             yield return (row.Part == MeetingRuleKind.Majority ? WithNeeds(row) : row) with
             {
                 Readings = AsStated(row),
-                Rivals = [.. uncited.Against(row)],
+                Rivals = [.. uncited.Against(row), .. uncited.OtherPeriods(row)],
+                Doubts = [.. row.Doubts, .. uncited.LimitsOn(row)],
                 Others = [.. uncited.OfferFor(row)],
                 IsOwnCase =
                     row.Id == RuleIds.Notice

@@ -12,12 +12,28 @@ internal sealed class UncitedFigureChecker(RuleIndex rules, ResolvedMeetingRules
     /// <summary>The rule as each unplaced figure that bears on it would give it.</summary>
     public IEnumerable<RuleRow> Against(RuleRow rule) =>
         from figure in FiguresLike(rule)
-        where BearsOn(rule, figure) && !IsPlaced(figure, rule)
+        where (BearsOn(rule, figure) && !IsPlaced(figure, rule)) || IsSecondMajority(figure, rule)
         group figure by figure.Source into same
         select search.Fill(rule, [.. same]) with
         {
             IsOwnCase = IsGeneral(rule) && IsForThisCase(same.Key),
         };
+
+    /// <summary>The notice of the meeting by each other period of its sentence, unless its own stands beside the name of this meeting.</summary>
+    public IEnumerable<RuleRow> OtherPeriods(RuleRow rule) =>
+        from own in rule is { Id: RuleIds.Notice, IsGiven: false } ? rules.FiguresOf(rule).OfType<StatedLeadTime>().Take(1) : []
+        from period in rules.Periods
+        where (period.Source, period.IsHandedIn) == (own.Source, own.IsHandedIn) && !rule.Times.Contains(period.Time)
+        where !own.Nearby.Except(period.Nearby).Contains(PassageSearch.KeyOf(_occasion))
+        select search.Fill(rule, [period]);
+
+    /// <summary>Another sentence on a grave decision that sets an upper limit of votes, which the reader cannot count.</summary>
+    public IEnumerable<CountProviso> LimitsOn(RuleRow rule) =>
+        from sentence in DecisionSubjects.Grave.Contains(rule.Matter) ? rules.All : []
+        where
+            sentence.Subjects.Contains(rule.Matter) && sentence.Subjects.Contains(Subject.Vote) && !rule.Sources.Contains(sentence.Excerpt)
+        where sentence.Words.Tokens.Zip(sentence.Words.Tokens.Skip(1)).Any(pair => pair is ({ Symbol: "atmost" }, { Symbol: Token.Number }))
+        select new CountProviso($"the limit in {sentence.Passage.Citation}", CanSave: false);
 
     /// <summary>Whether the document has a figure of this sort for this kind of meeting alone, besides the answers of the page.</summary>
     public bool HasOwnCase(RuleRow rule) =>
@@ -107,6 +123,14 @@ internal sealed class UncitedFigureChecker(RuleIndex rules, ResolvedMeetingRules
                     || figure.Source.About(other.Matter) >= RuleSearch.Clearly
                 )
             );
+
+    // One of the two may be a turnout.
+    private bool IsSecondMajority(StatedCount figure, RuleRow rule) =>
+        rule is { Part: MeetingRuleKind.Majority, IsGiven: false }
+        && !IsGeneral(rule)
+        && !rule.IsInherited
+        && rule.Sources.Take(1).Contains(figure.Source.Excerpt)
+        && !list.RestingOn(figure, rule.Part).Any();
 
     private bool IsOnThePage(StatedCount figure) =>
         rules

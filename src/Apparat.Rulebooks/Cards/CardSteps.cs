@@ -23,7 +23,12 @@ internal static class CardSteps
 
     /// <summary>"the annual meeting", "a special meeting".</summary>
     public static string NameOf(MeetingKind kind) =>
-        $"{(kind == MeetingKind.Annual ? "the" : "a")} {kind.ToString().ToLowerInvariant()} meeting";
+        kind switch
+        {
+            MeetingKind.Annual => "the annual meeting",
+            MeetingKind.Adjourned => "an adjourned meeting",
+            _ => $"a {kind.ToString().ToLowerInvariant()} meeting",
+        };
 
     /// <summary>The question of an exception, and what follows from a yes.</summary>
     public static string Say(RowException exception) =>

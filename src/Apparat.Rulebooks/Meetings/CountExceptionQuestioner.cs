@@ -5,6 +5,21 @@ namespace Apparat.Rulebooks;
 /// <summary>Puts the exceptions of the rules that a count uses to the user, as far as they could change its result.</summary>
 internal sealed class CountExceptionQuestioner(MeetingForm form)
 {
+    /// <summary>Every question that a count by a rule may ask.</summary>
+    public static IEnumerable<ExceptionView> AllOf(RuleRow rule)
+    {
+        var blank = new CountExceptionQuestioner(new(MeetingKind.Annual, new(), [], Decision: rule.Id));
+        var words = blank.AskAbout(rule, blank.Unweighed(rule).Where(proviso => proviso.CanSave || proviso.CanSink));
+        return blank.Numbered(rule).Select(one => one.View).Append(words).OfType<ExceptionView>();
+    }
+
+    /// <summary>The exceptions of a rule that no answer has ruled out or put in its place.</summary>
+    public IEnumerable<RowException> StillOpen(RuleRow rule) =>
+        Numbered(rule)
+            .Take(rule.Exceptions.Length)
+            .Where(one => one.View.Applies is null || (one.View.Applies == true && one.Exception.Instead is null))
+            .Select(one => one.Exception);
+
     /// <summary>What a rule asks for, or what holds in its place by the user's answer.</summary>
     public RuleRow Settle(RuleRow rule) =>
         InForce(rule).Where(one => one.View.Applies == true).Select(one => one.Exception.Instead).LastOrDefault(row => row is not null)
@@ -46,14 +61,8 @@ internal sealed class CountExceptionQuestioner(MeetingForm form)
             !isMet
             && count.Verdict != CountVerdict.Open
             && (rule.Part == MeetingRuleKind.Quorum) == (count.Verdict == CountVerdict.NoQuorum);
-        var words = Unweighed(rule)
-            .Where(proviso => (isMet && proviso.CanSink) || (isMissed && proviso.CanSave))
-            .Select(proviso => proviso.Words)
-            .ToList();
-        if (words is [])
+        if (AskAbout(rule, Unweighed(rule).Where(proviso => (isMet && proviso.CanSink) || (isMissed && proviso.CanSave))) is not { } view)
             return count;
-        var id = $"{rule.Id}-words";
-        var view = new ExceptionView(id, $"Does this change the result: {Writing.List(words, "or")}?", [.. rule.Sources], Applies(id));
         return view.Applies is null
             ? Withhold(count, view, $"That depends on a question. {Ask(view)}", [$"If not: {count.Text}", .. count.Sums]) with
             {
@@ -70,6 +79,12 @@ internal sealed class CountExceptionQuestioner(MeetingForm form)
         Numbered(rule).FirstOrDefault(one => one.Exception.IsOtherWay && one.View.Applies == true) is { Exception.Instead: { } way } chosen
             ? Numbered(way).Prepend(chosen)
             : Numbered(rule);
+
+    private ExceptionView? AskAbout(RuleRow rule, IEnumerable<CountProviso> provisos)
+    {
+        var (id, words) = ($"{rule.Id}-words", provisos.Select(proviso => proviso.Words).ToList());
+        return words is [] ? null : new(id, $"Does this change the result: {Writing.List(words, "or")}?", [.. rule.Sources], Applies(id));
+    }
 
     // An exception that is made for other decisions does not.
     private bool BearsOnVote(CountProviso proviso) =>

@@ -79,7 +79,7 @@ internal sealed class MeetingPlanner(ResolvedMeetingRules rules, MeetingForm for
     public CountView Count(RuleRow rule) => Check(CountBy(_exceptions.Settle(rule)), rule, CountBy);
 
     /// <summary>What a quorum, a majority or a request takes. All who came are taken to vote.</summary>
-    public Requirement Require(RuleRow rule) => _counter.Require(_exceptions.Settle(rule));
+    public Requirement Require(RuleRow rule) => _counter.Require(rule);
 
     /// <summary>The smallest meeting that can decide; null if its quorum is not known.</summary>
     public int? FewestPresent(RuleRow quorum, RuleRow majority)
@@ -90,6 +90,9 @@ internal sealed class MeetingPlanner(ResolvedMeetingRules rules, MeetingForm for
         );
         return door.Safe is { } needed && !door.Tests.Any(test => test.Test.AtMost) ? (int)Math.Max(needed, least ?? 0) : null;
     }
+
+    /// <summary>A rule as the answers of the form leave it, with the exceptions that are not ruled out.</summary>
+    public RuleRow Settle(RuleRow rule) => _exceptions.Settle(rule) with { Exceptions = [.. _exceptions.StillOpen(rule)] };
 
     /// <summary>Why the figure of a rule may be another one; null if nothing says so.</summary>
     public string? DoubtOnFigure(RuleRow rule) => _exceptions.Unweighed(rule).FirstOrDefault(proviso => proviso.ChangesFigure)?.Words;
@@ -175,7 +178,7 @@ internal sealed class MeetingPlanner(ResolvedMeetingRules rules, MeetingForm for
                 continue;
             return new(
                 CountVerdict.Open,
-                $"That depends on whether this sentence applies. {sentence.WithCitation}",
+                $"That depends on whether {(rule.Sources.Contains(sentence) ? "the other figure of " : "")}this sentence applies. {sentence.WithCitation}",
                 [$"If it does: {other.Text}", $"If not: {count.Text}"]
             )
             {
@@ -193,7 +196,7 @@ internal sealed class MeetingPlanner(ResolvedMeetingRules rules, MeetingForm for
         RuleRow[] notices = [decision.Notice, rules.Notice];
         var missed = Array.Find(
             notices,
-            rule => Date(rule).IsMissed || (form.NoticeGiven is not null && Count(rule).Verdict == CountVerdict.Lost)
+            rule => Date(rule).IsMissed || (form.NoticeGiven is not null && Count(rule with { Unread = [] }).Verdict == CountVerdict.Lost)
         );
         var told = form.NoticeGiven is null ? null : Count(missed ?? decision.Notice);
         var doubt =

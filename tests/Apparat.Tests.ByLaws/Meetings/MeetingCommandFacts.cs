@@ -75,7 +75,7 @@ public sealed class MeetingCommandFacts : AtTheConsole
     )]
     [InlineData("--present 18 --proxies 4 --decision ordinary --for 20 --against 2", "open", "in person: No quorum")]
     [InlineData("--present 25 --decision dissolve --for 24 --against 1", "no_quorum", "It takes 30, and you have 25")]
-    [InlineData("--present 50 --decision clause-12 --for 47 --against 3", "lost", "80% of 60 members is 48")]
+    [InlineData("--present 50 --decision clause-12 --exception clause-12-words=no --for 47 --against 3", "lost", "80% of 60 members is 48")]
     [InlineData("--decision ordinary --for 9 --against 3", "carried", "The quorum was not tested")]
     [InlineData("--present 30 --candidate Ada=16 --candidate Bo=9 --candidate Cy=5", "elected", "Ada 16, Bo 9 and Cy 5. Ada was elected")]
     public async Task A_vote_is_counted_on_every_reading(string numbers, string verdict, string words)

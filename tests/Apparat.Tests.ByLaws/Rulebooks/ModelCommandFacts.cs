@@ -47,12 +47,12 @@ public sealed class ModelCommandFacts : AtTheConsole
         Variables = model.Variables;
 
         var first = await Run("lint", Document, "--llm", "ollama/any");
-        var again = await Run("ask", Document, "What is the quorum of a general meeting?", "--llm", "ollama/any", "--json");
+        var again = await Run("meeting", Document, "--members", "40", "--llm", "ollama/any", "--json");
         await File.AppendAllTextAsync(Document, "13. The Committee may fill a vacancy.\n");
         await Run("meeting", Document, "--llm", "ollama/any");
 
         Assert.Contains(model.Authority, first.Error);
-        Assert.Equal(12, (int?)again.Json["verdict"]);
+        Assert.Contains("The quorum is 12", again.Out);
         Assert.Equal(2, model.Requests.Count);
     }
 

@@ -65,7 +65,18 @@ internal static class InquiryWording
 
     /// <summary>"change the rules".</summary>
     public static string? AimOf(Inquiry inquiry) =>
-        inquiry.Way is { Title: [var first, .. var rest] } ? char.ToLowerInvariant(first) + rest : Aim(inquiry.Matter);
+        inquiry.Way switch
+        {
+            null => Aim(inquiry.Matter),
+            { Id: RuleIds.Ordinary } => null,
+            var way => AimOf(way),
+        };
+
+    public static string AimOf(Row decision)
+    {
+        var title = decision.Title is [var first, .. var rest] ? char.ToLowerInvariant(first) + rest : "";
+        return title.StartsWith("under ", StringComparison.Ordinal) ? $"decide {title}" : title;
+    }
 
     public static string? Aim(Subject? matter) =>
         matter switch

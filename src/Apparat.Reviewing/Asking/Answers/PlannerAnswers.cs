@@ -4,12 +4,13 @@ using Apparat.Reviewing.Meetings;
 namespace Apparat.Reviewing.Asking;
 
 /// <summary>Answers on quorums, votes, signatures and notice: <see cref="MeetingPlanner"/> gets the question as a form, and this words its result.</summary>
-internal sealed class PlannerAnswers(Inquiry asked, RuleIndex rules)
+internal sealed class PlannerAnswers(Inquiry asked, RuleIndex rules, ResolvedMeetingRules meeting, Func<RuleRow, MeetingForm> formFor)
 {
-    private readonly ResolvedMeetingRules _meeting = rules.Decisions(asked);
-    private readonly QuestionForm _question = new(asked, rules);
+    /// <summary>With the form that the words of the question give.</summary>
+    public PlannerAnswers(Inquiry asked, RuleIndex rules)
+        : this(asked, rules, rules.Decisions(asked), row => new QuestionForm(asked, rules).For(row, rules.Decisions(asked))) { }
 
-    private bool HasNoTieBreak => _meeting.Ties is { Tie: null } and ({ Sources: [] } or { HasCastingVote: false });
+    private bool HasNoTieBreak => meeting.Ties is { Tie: null } and ({ Sources: [] } or { HasCastingVote: false });
 
     private bool WantsRule => asked.WantsNumber || asked is { Kind: InquiryKind.Notice, Notice: null };
 
@@ -29,7 +30,7 @@ internal sealed class PlannerAnswers(Inquiry asked, RuleIndex rules)
             Doubts = row.Doubts.RemoveAll(doubt => doubt.Only is not null),
             Unread = row.NeedsCertainPeople ? [CountProviso.CertainPeople] : [],
         };
-        var planner = new MeetingPlanner(_meeting with { Delivery = null }, _question.For(row, _meeting) with { CastingVote = null });
+        var planner = new MeetingPlanner(meeting with { Delivery = null }, formFor(row) with { CastingVote = null });
         var answer = Refuse(row) ?? (WantsRule ? Require(planner, bare) : Say(planner.Count(bare), row, isTieLost: true));
         return (answer with { CountedBy = (row, asked) }).RestingOn(rules.Of(row), row.Certainty);
     }
@@ -37,7 +38,7 @@ internal sealed class PlannerAnswers(Inquiry asked, RuleIndex rules)
     /// <summary>The answer by a row and all that goes with it.</summary>
     public RuleAnswer By(RuleRow row)
     {
-        var planner = new MeetingPlanner(_meeting, _question.For(row, _meeting));
+        var planner = new MeetingPlanner(meeting, formFor(row));
         var answer =
             Refuse(row)
             ?? (
@@ -66,7 +67,7 @@ internal sealed class PlannerAnswers(Inquiry asked, RuleIndex rules)
             : answer.Instead("That depends on which decision you mean.", null, unlike.SelectMany(row => rules.Of(row))) with
             {
                 Arithmetic = [],
-                Choices = [.. unlike.Prepend(likeliest).Select(row => new DecisionChoice(row.Id, $"{row.Title}: {By(row).BareText}"))],
+                Choices = [.. unlike.Prepend(likeliest).Select(Offer)],
             };
     }
 
@@ -76,7 +77,7 @@ internal sealed class PlannerAnswers(Inquiry asked, RuleIndex rules)
             yield return row.Caution;
         if (row is { IsGiven: true, IsCorrected: false, Unread: [_, ..] })
             yield return $"Not counted, so check it yourself: {Writing.List(row.Unread.Select(proviso => proviso.Words))}.";
-        if (row.IsSentOut && _meeting.Delivery is { Sources: [var clause, ..] })
+        if (row.IsSentOut && meeting.Delivery is { Sources: [var clause, ..] })
             yield return $"{Writing.Capital(clause.Citation)} says when a notice counts as given.";
     }
 
@@ -88,51 +89,54 @@ internal sealed class PlannerAnswers(Inquiry asked, RuleIndex rules)
                     ? $"The rules set no such figure{row.Cited}."
                     : $"{Writing.Capital(row.Sources[0].Citation)} decides this, but Apparat could not work out its figure."
             );
-        if (row.Part != MeetingRuleKind.Deadline && _question.For(row, _meeting).Tally.FindContradiction() is { } problem)
+        if (row.Part != MeetingRuleKind.Deadline && formFor(row).Tally.FindContradiction() is { } problem)
             return new($"These numbers do not fit: {problem}.");
         return null;
     }
 
     private RuleAnswer Require(MeetingPlanner planner, RuleRow row)
     {
-        var answer = RequirementWording.Of(planner, row, asked);
-        return answer with { Grounds = [.. rules.Of(row.Exceptions.SelectMany(exception => exception.Sources))] };
+        var settled = planner.Settle(row);
+        return RequirementWording.Of(planner, settled, asked) with
+        {
+            Grounds = [.. rules.Of(settled.Sources.Concat(settled.Exceptions.SelectMany(exception => exception.Sources)))],
+        };
     }
 
     private RuleAnswer Decide(MeetingPlanner planner, RuleRow majority)
     {
-        var decision = _meeting.Complete(majority);
+        var decision = meeting.Complete(majority);
         var count = planner.Count(decision);
         var answer = Say(count, majority) with
         {
             CountedBy = (count.Verdict == CountVerdict.NoQuorum ? decision.Quorum : majority, asked),
             Caveats = [.. count.Notes.Except(decision.FurtherNeeds).Union(CautionsOn(decision.Quorum))],
         };
-        return count.Verdict == CountVerdict.Carried ? WithHarderDecisions(WithFurtherNeeds(answer, majority), planner) : answer;
+        return count.Verdict == CountVerdict.Carried ? WithFurtherNeeds(answer, majority) : answer;
     }
 
-    // A question may name a decision in other words than the rulebook does.
-    private RuleAnswer WithHarderDecisions(RuleAnswer answer, MeetingPlanner planner)
+    /// <summary>The answer by the ordinary majority, and beside a yes the decisions that take more. A question may name one in other words.</summary>
+    public RuleAnswer ByOrdinary(RuleRow ordinary, IEnumerable<RuleRow> others)
     {
-        if (!rules.Book.IsReadByModel || asked.Way is not null || asked.Topics is [])
-            return answer;
-        var harder = DecisionCard
-            .WaysIn(rules.Book)
-            .Where(way => way.Key.Body == _meeting.Body && DecisionPicker.IsUncommon(way))
-            .Where(way =>
-                _meeting.FindDecision(way.Way) is { } decision
-                && planner.Count(decision).Verdict is CountVerdict.Lost or CountVerdict.NoQuorum
-            )
-            .Select(way => $"to {InquiryWording.AimOf(asked with { Way = way })}{way.Cited}")
-            .ToList();
-        return harder is [] ? answer : answer with { Text = $"{answer.Text} That is not enough {Writing.List(harder, "or")}." };
+        var answer = By(ordinary);
+        var harder = others.Where(row => answer.Verdict == RuleAnswer.Yes && By(row).Verdict != RuleAnswer.Yes).ToList();
+        return harder is []
+            ? answer
+            : answer with
+            {
+                Text =
+                    $"{answer.Text} That is for an ordinary motion. Another rule holds {Writing.List(harder.Select(row => $"to {InquiryWording.AimOf(row)}{row.Cited}"), "or")}.",
+                Choices = [.. harder.Prepend(ordinary).Select(Offer)],
+            };
     }
+
+    private DecisionChoice Offer(RuleRow row) => new(row.Id, $"{row.Title}: {By(row).BareText}");
 
     private RuleAnswer WithFurtherNeeds(RuleAnswer answer, RuleRow majority)
     {
         foreach (var need in majority.Conditions.Where(condition => condition.Kind != ConditionKind.Consent))
             answer = answer.Instead($"{answer.Text} {need.Text}{Excerpt.Cite(need.Sources)}.", answer.Verdict, rules.Of(need.Sources));
-        return _question.For(majority, _meeting).NoticeGiven is null
+        return formFor(majority).NoticeGiven is null
             ? answer with
             {
                 Caveats = answer.Caveats.Add("Apparat has not checked the notice."),
@@ -166,7 +170,7 @@ internal sealed class PlannerAnswers(Inquiry asked, RuleIndex rules)
         };
 
         if (count.Verdict == CountVerdict.Tied && verdict is null)
-            return answer.Instead($"{text} The rule on ties decides{_meeting.Ties.Cited}.", null, rules.Of(_meeting.Ties));
+            return answer.Instead($"{text} The rule on ties decides{meeting.Ties.Cited}.", null, rules.Of(meeting.Ties));
         return asked.Cues.Contains(Cue.AskMore) && row.Part != MeetingRuleKind.Deadline ? SayShortfall(answer, count, row) : answer;
     }
 

@@ -80,6 +80,18 @@ public sealed record RuleAnswer(string Text, string? Verdict = null)
 
     internal static string YesIf(bool holds) => holds ? Yes : No;
 
+    /// <summary>Its caveats, after a number that was assumed and before whose reading it rests on.</summary>
+    internal ImmutableArray<string> CaveatsWith(string? assumed)
+    {
+        string?[] all =
+        [
+            this is { Arithmetic: [], Steps: [] } ? null : assumed,
+            .. Caveats,
+            Unconfirmed is { } reading ? $"This rests on {reading}, which you have not confirmed." : null,
+        ];
+        return [.. all.OfType<string>()];
+    }
+
     /// <summary>The same arithmetic with another conclusion, for which there may be a further sentence.</summary>
     internal RuleAnswer Instead(string text, string? verdict = null, params IEnumerable<RuleSentence> grounds) =>
         this with

@@ -77,6 +77,50 @@ internal sealed class DecisionPicker(RuleIndex rules)
             : Forum.Board;
     }
 
+    /// <summary>The decisions that a question may mean if its words name none, each with its vote.</summary>
+    public IEnumerable<DecisionChoice> Offer() =>
+        from card in DecisionCard.AllIn(rules.Book)
+        let vote = card.Majority is { HasFigure: true } majority ? $", by {RowWording.Briefly(majority)}" : ""
+        select new DecisionChoice(card.Power.Way, $"{card.Power.Title}: {card.Decider}{vote}{card.Power.Cited}.");
+
+    /// <summary>The majorities of a meeting that only their titles describe.</summary>
+    public IEnumerable<RuleRow> UncommonAt(ResolvedMeetingRules meeting) =>
+        _ways
+            .Where(way => way.Key.Body == meeting.Body && IsUncommon(way))
+            .Select(way => meeting.Find(way.Way))
+            .OfType<RuleRow>()
+            .Where(row => row is { HasFigure: true, IsInherited: false });
+
+    /// <summary>A question about the decision that the user chose by its id.</summary>
+    /// <exception cref="ByLawException">There is no such decision.</exception>
+    public Inquiry Choose(string id, Inquiry asked)
+    {
+        var voted =
+            from body in new[] { BodyIds.Members, BodyIds.Board }
+            let row = rules.Book.Meeting(body).FindDecision(id)?.Majority
+            where row is { HasFigure: true }
+            select new PowerRow(new(body, row.Id))
+            {
+                Title = row.Title,
+                Sources = row.Sources,
+                Certainty = row.Certainty,
+            };
+        var ways = _ways.Where(way => way.Way.Equals(id, StringComparison.OrdinalIgnoreCase)).Concat(voted).ToList();
+        var named = NamedBody(asked, ways) ?? asked.Forum.BodyId;
+        var chosen =
+            ways.MinBy(way => way.Key.Body != named)
+            ?? throw new ByLawException(
+                $"There is no decision \"{id}\". Choose {English.Writing.List(_ways.Select(way => way.Way).Prepend(RuleIds.Ordinary).Distinct(), "or")}."
+            );
+        return asked.Of(chosen.Key.Body) with
+        {
+            Way = chosen,
+            Matter = Subject.Find(chosen.Id),
+            Kind = asked.Kind == InquiryKind.Other ? InquiryKind.Steps : asked.Kind,
+            Rivals = [],
+        };
+    }
+
     public Inquiry Settle(Inquiry asked)
     {
         var ways = WaysFor(asked);
@@ -93,18 +137,7 @@ internal sealed class DecisionPicker(RuleIndex rules)
         var areNumbersOfOthers =
             asked.Kind == InquiryKind.Steps
             && ((body ?? decider) != decider || (decider == BodyIds.Board && asked[Counted.Members] > InquiryReader.LargestBoard));
-        return asked with
-        {
-            Way = way,
-            Forum = decider switch
-            {
-                null => Forum.Unknown,
-                BodyIds.Members => Forum.Members,
-                _ => Forum.Board,
-            },
-            OtherBody = decider is BodyIds.Members or BodyIds.Board ? null : decider,
-            Counts = areNumbersOfOthers ? asked.Counts.Clear() : asked.Counts,
-        };
+        return asked.Of(decider) with { Way = way, Counts = areNumbersOfOthers ? asked.Counts.Clear() : asked.Counts };
     }
 
     // A decision with a name of its own goes before a common one only if the question has all of that name.

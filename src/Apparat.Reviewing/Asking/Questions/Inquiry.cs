@@ -203,6 +203,23 @@ internal sealed record Inquiry(InquiryKind Kind, Forum Forum, Subject? Matter)
     public static Inquiry About(InquiryKind kind, Forum forum, Subject? matter, Subject? occasion = null) =>
         new(kind, forum, matter) { Subjects = [.. new[] { occasion, matter, SubjectOf(kind) }.OfType<Subject>()] };
 
+    /// <summary>The same for one row.</summary>
+    public static Inquiry For(RuleRow row) =>
+        new Inquiry(row.Purpose is { } purpose ? KindOf(purpose) : InquiryKind.Notice, Forum.Unknown, null).Of(row.Key.Body);
+
+    /// <summary>The same question about a body, by its id; with null, about none.</summary>
+    public Inquiry Of(string? body) =>
+        this with
+        {
+            Forum = body switch
+            {
+                null => Forum.Unknown,
+                BodyIds.Members => Forum.Members,
+                _ => Forum.Board,
+            },
+            OtherBody = body is BodyIds.Members or BodyIds.Board ? null : body,
+        };
+
     public static HashSet<string>[] TopicsIn(string[] stems) =>
         [
             .. PassageSearch

@@ -7,7 +7,7 @@ namespace Apparat.Reviewing.Asking;
 /// <summary>Adds to a question what it leaves out and the document settles.</summary>
 internal sealed class InquiryCompleter(ScenarioDraft draft, RuleIndex rules)
 {
-    private DecisionPicker Picker => field ??= new(rules);
+    public DecisionPicker Picker => field ??= new(rules);
 
     public Inquiry Of(Inquiry inquiry) =>
         WithSize(rules.Book.IsReadByModel || inquiry.Kind == InquiryKind.Steps ? Picker.Settle(inquiry) : Settled(inquiry)) with
@@ -42,7 +42,7 @@ internal sealed class InquiryCompleter(ScenarioDraft draft, RuleIndex rules)
             : null;
 
     // A size that the question leaves out may be among the user's settings, or fixed by the document.
-    private Inquiry WithSize(Inquiry inquiry)
+    public Inquiry WithSize(Inquiry inquiry)
     {
         if (
             inquiry.Kind is InquiryKind.Other or InquiryKind.Notice

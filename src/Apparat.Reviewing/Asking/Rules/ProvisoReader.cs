@@ -110,8 +110,7 @@ internal sealed class ProvisoReader(RuleIndex rules)
             // Such a number is mostly part of something else, as in "one delegate each of two thirds of the clubs".
             { Purpose: CountPurpose.Quorum, Amount: { IsShare: false, Number: 1 or 2 } } => true,
             { Purpose: CountPurpose.Vote, IsRejection: false, Amount: { IsShare: true } share } => 2L * share.Number < share.OutOf,
-            { Purpose: CountPurpose.Vote, Amount.IsShare: false, Place: > 0 and var at } => count.Source.Words.Tokens.At(at - 1)
-                == "atmost",
+
             { IsGiven: true, Amount.IsShare: false } => rules.Requirements.Any(other =>
                 other.Source == count.Source && other.Purpose == count.Purpose
             ),
