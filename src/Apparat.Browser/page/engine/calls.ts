@@ -368,6 +368,7 @@ export interface AskView {
   understood: string;
   arithmetic: string[];
   steps: StepView[];
+  choices: RuleChoiceView[];
   deciding: QuotedClause[];
   related: QuotedClause[];
   law: string[];
@@ -780,6 +781,11 @@ export interface StepView {
   text: string;
   clauses: QuotedClause[];
   isReading: boolean;
+}
+
+export interface RuleChoiceView {
+  id: string;
+  text: string;
 }
 
 export interface QuotedClause {
