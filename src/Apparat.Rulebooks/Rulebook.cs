@@ -51,7 +51,9 @@ internal sealed record Rulebook(ImmutableArray<Row> Rows, ImmutableArray<Resolve
             {
                 Rows = [.. meeting.Rows.Select(powers.WithConfirmedConsent)],
             };
-        var book = WayConditions.AddTo(new Rulebook([.. powers.Merge()], [.. meetings]) { Unlisted = [.. read.OfType<UnlistedRow>().Select(row => row.Rule)] });
+        var book = WayConditions.AddTo(
+            new Rulebook([.. powers.Merge()], [.. meetings]) { Unlisted = [.. read.OfType<UnlistedRow>().Select(row => row.Rule)] }
+        );
         return book with
         {
             Procedures = [.. read.OfType<ProcedureRow>().Select(draft => new ProcedureMerger(book, draft).Merge()).OfType<ProcedureRow>()],

@@ -77,10 +77,18 @@ internal sealed class CardBuilder
     private static int DaysOf(RuleRow deadline) => deadline.Times.Select(time => time.Least.Days.Least).DefaultIfEmpty().Max();
 
     // Empty if any will do.
-    private ImmutableArray<MeetingKind> FindAllowedKinds() =>
-        _power.Id == RuleIds.Call ? [MeetingKind.Special]
-        : _procedure is { IsTiedToKinds: true } ? _procedure.Kinds
-        : [];
+    private ImmutableArray<MeetingKind> FindAllowedKinds()
+    {
+        if (_power.Id == RuleIds.Call)
+            return [MeetingKind.Special];
+        if (
+            _power.Key.Body == BodyIds.Members
+            && _book.Meeting(BodyIds.Members).Find(_power.Way)?.Conditions.FirstOrDefault(one => one.Kind == ConditionKind.Occasion)
+                is { } occasion
+        )
+            return GeneralMeetings.RemoveAll(kind => _book.Meeting(BodyIds.Members, kind).Meets(occasion) == false);
+        return _procedure is { IsTiedToKinds: true } ? _procedure.Kinds : [];
+    }
 
     private bool IsHeld(string body, MeetingKind kind) =>
         _procedure?.Kinds.Contains(kind) != false

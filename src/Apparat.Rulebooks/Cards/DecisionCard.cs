@@ -65,6 +65,7 @@ internal sealed record DecisionCard(PowerRow Power, string Decider, ResolvedMeet
     /// <summary>Each way to a decision that was given, or whose procedure was read. A given majority alone shows one too.</summary>
     public static IEnumerable<PowerRow> WaysIn(Rulebook book)
     {
+        var given = book.Rows.OfType<PowerRow>().Where(power => power.IsGiven).ToList();
         var read = book.Procedures.Select(one => new PowerRow(one.Key)
         {
             Way = one.Way,
@@ -72,9 +73,13 @@ internal sealed record DecisionCard(PowerRow Power, string Decider, ResolvedMeet
             Sources = one.Sources,
             Certainty = one.Certainty,
             Caution = one.Caution,
+            Conditions = given.Find(power => power.Key == one.Key)?.Conditions ?? [],
         });
         // A person's short answer on who admits or nominates has nothing to put on a card.
-        var powers = read.Concat(book.Rows.OfType<PowerRow>().Where(power => power.IsGiven && book.IsReadByModel)).ToList();
+        var others = given.Where(power =>
+            book.IsReadByModel || (power.Id is RuleIds.Amend or RuleIds.Remove && !book.Procedures.Any(one => one.Key == power.Key))
+        );
+        var powers = read.Concat(others).ToList();
         var voted =
             from meeting in book.Meetings
             from row in meeting[MeetingRuleKind.Majority]

@@ -48,7 +48,7 @@ internal sealed class DeadlineCalculator(ResolvedMeetingRules rules, MeetingForm
         if (form.NoticeGiven is not { } given || rule.Times is not [var first, ..])
             return new(CountVerdict.Open, "Apparat has no period to test it by.", []);
         var clear =
-            given is { Kind: DayKind.Plain, Count: > 0 } && first.Least.Kind == DayKind.Clear
+            given is { Kind: DayKind.Plain, Count: > 0, Hours: null } && first.Least.Kind == DayKind.Clear
                 ? $", which leaves {new NoticeLength(given.Count - 1, DayKind.Clear)}"
                 : "";
         var mayArriveLate =
@@ -125,7 +125,9 @@ internal sealed class DeadlineCalculator(ResolvedMeetingRules rules, MeetingForm
     private bool? IsAtLeast(NoticeLength span, NoticeLength other)
     {
         if (span.Kind == other.Kind)
-            return span.Count >= other.Count;
+            return span.Count == other.Count ? (span.Hours ?? int.MaxValue) >= (other.Hours ?? int.MaxValue) : span.Count > other.Count;
+        // The hours beyond whole days make no further day.
+        span = span.Hours is null ? span : new(span.Count - 1, span.Kind);
         if (span.Days.Least >= other.Days.Most || span.Days.Most < other.Days.Least)
             return span.Days.Least >= other.Days.Most;
         return form.Day is { } day && span.Kind != DayKind.Own && other.Kind != DayKind.Own ? span.Before(day) <= other.Before(day) : null;

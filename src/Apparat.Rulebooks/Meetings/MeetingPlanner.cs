@@ -60,6 +60,8 @@ internal sealed class MeetingPlanner(ResolvedMeetingRules rules, MeetingForm for
     /// <summary>Whether a vote stands: its quorum, majority and notice, with their exceptions and rivals.</summary>
     public CountView Count(ResolvedDecision decision)
     {
+        if (decision.Majority.Conditions.FirstOrDefault(condition => rules.Meets(condition) == false) is { } occasion)
+            return OutOfOrder(decision, occasion);
         if (decision.OwnQuorum is null && form.Circumstances.Contains(Circumstance.QuorumIsGranted))
             return CountWithoutQuorum(decision);
         var count = CheckLostTie(CountVote(decision));
@@ -101,6 +103,20 @@ internal sealed class MeetingPlanner(ResolvedMeetingRules rules, MeetingForm for
 
     /// <summary>The first and the last day for a meeting whose notice goes out on a day. There is no last one without a longest period.</summary>
     public (DateOnly First, DateOnly? Last) DaysAfter(DateOnly sent, RuleRow deadline) => _deadlines.DaysAfter(sent, deadline);
+
+    private CountView OutOfOrder(ResolvedDecision decision, RowCondition occasion)
+    {
+        var reason = $"{occasion.Text}{Excerpt.Cite(occasion.Sources)}.";
+        return new(
+            form.Tally.Candidates.IsEmpty ? CountVerdict.Lost : CountVerdict.NobodyElected,
+            $"Not valid at this meeting, whatever the votes. {reason}",
+            []
+        )
+        {
+            Notes = [.. occasion.Sources.Select(clause => clause.WithCitation)],
+            Minutes = $"The vote was out of order. {reason}{VoteMinutesWriter.Mark(decision.Majority, NoQuorum, CountVerdict.Quorate)}",
+        };
+    }
 
     private CountView CountWithoutQuorum(ResolvedDecision decision)
     {
@@ -158,7 +174,7 @@ internal sealed class MeetingPlanner(ResolvedMeetingRules rules, MeetingForm for
             ? count with
             {
                 Notes = [.. decision.FurtherNeeds, .. count.Notes],
-                Minutes = count.Minutes + VoteMinutesWriter.MarkConditions(decision.Majority),
+                Minutes = count.Minutes + VoteMinutesWriter.MarkConditions(decision),
             }
             : count;
     }

@@ -16,9 +16,10 @@ internal sealed record ResolvedDecision(RuleRow Majority, RuleRow Quorum, RuleRo
 
     public Excerpt? Consent => Majority.Consent;
 
-    /// <summary>What it needs besides the votes, in sentences. A consent is not among them, since a count asks for it.</summary>
+    /// <summary>What it needs besides the votes. A consent is not among these, since a count asks for it, nor is a kind of meeting that is known.</summary>
+    public ImmutableArray<RowCondition> Untested { get; init; } = [];
+
+    /// <summary>The same in sentences.</summary>
     public IEnumerable<string> FurtherNeeds =>
-        from condition in Majority.Conditions
-        where condition.Kind != ConditionKind.Consent
-        select $"{condition.Text}. {condition.Sources.FirstOrDefault()?.WithCitation}".TrimEnd();
+        Untested.Select(condition => $"{condition.Text}. {condition.Sources.FirstOrDefault()?.WithCitation}".TrimEnd());
 }

@@ -66,6 +66,7 @@ internal sealed record ResolvedMeetingRules(string Body, MeetingKind? Case, Immu
         var notice = OwnNotice(majority.Id, majority.DraftNotice) ?? Notice;
         return new(majority, quorum, notice)
         {
+            Untested = majority.Conditions.RemoveAll(condition => condition.Kind == ConditionKind.Consent || Meets(condition) is not null),
             Request = Find(RuleIds.RequestOf(majority.Id)),
             Due =
             [
@@ -75,6 +76,12 @@ internal sealed record ResolvedMeetingRules(string Body, MeetingKind? Case, Immu
             ],
         };
     }
+
+    /// <summary>Whether it is a kind of meeting that a condition names; null if either leaves that open. The annual meeting is a regular one.</summary>
+    public bool? Meets(RowCondition condition) =>
+        condition.Kind == ConditionKind.Occasion && Case is { } kind and not MeetingKind.Adjourned
+            ? condition.Kinds.Contains(kind) || (kind == MeetingKind.Annual && condition.Kinds.Contains(MeetingKind.Regular))
+            : null;
 
     /// <summary>The deadline of a decision. A given one holds, unless the draft has found the decision's second deadline.</summary>
     public RuleRow? OwnNotice(string? decision, RuleRow? draft)

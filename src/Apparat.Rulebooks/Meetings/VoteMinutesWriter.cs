@@ -27,10 +27,10 @@ internal sealed class VoteMinutesWriter(MeetingForm form, string body)
     }
 
     /// <summary>What follows a carried motion if its rule has conditions that no count tests.</summary>
-    public static string MarkConditions(RuleRow majority) =>
+    public static string MarkConditions(ResolvedDecision decision) =>
         string.Concat(
-            from condition in majority.Conditions
-            where condition.Kind is ConditionKind.Note or ConditionKind.Meetings
+            from condition in decision.Untested
+            where condition.Kind != ConditionKind.PossibleConsent
             select $" [Not checked: {condition.Text}{Excerpt.Cite(condition.Sources)}.]"
         );
 

@@ -22,6 +22,7 @@ internal sealed record InventedRulebook(
 )
 {
     public const int Members = 100;
+    public const string OnlyAnnual = "at: annual";
 
     private static readonly Gen<InventedCount> Quorums = Gen.Select(
         Gen.Int[5, 45],
@@ -54,11 +55,12 @@ internal sealed record InventedRulebook(
             }
     );
 
-    private static readonly string[] AllHurdles =
+    public static readonly string[] AllHurdles =
     [
         "request: 13",
         "needs: board, 2/3 of present",
         "meetings: 2",
+        OnlyAnnual,
         "note: only after a reading aloud",
         "notice: 35 days",
         "due (wording): 42 days",

@@ -134,7 +134,7 @@ internal sealed class PlannerAnswers(Inquiry asked, RuleIndex rules, ResolvedMee
 
     private RuleAnswer WithFurtherNeeds(RuleAnswer answer, RuleRow majority)
     {
-        foreach (var need in majority.Conditions.Where(condition => condition.Kind != ConditionKind.Consent))
+        foreach (var need in meeting.Complete(majority).Untested)
             answer = answer.Instead($"{answer.Text} {need.Text}{Excerpt.Cite(need.Sources)}.", answer.Verdict, rules.Of(need.Sources));
         return formFor(majority).NoticeGiven is null
             ? answer with

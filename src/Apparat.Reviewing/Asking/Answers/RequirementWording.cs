@@ -72,6 +72,7 @@ internal static class RequirementWording
         var number = (row.Times, asked.AskedUnit) switch
         {
             _ when asked.MeetingDay is not null || asked.Asking.Contains("week") => null,
+            ([{ Least.Hours: { } hours }], var unit) => unit == "hour" ? $"{hours}" : null,
             ([{ Least: { Kind: DayKind.Plain, Count: var days } }], "hour") => $"{days * HoursOfDay}",
             ([{ Least: { Kind: not DayKind.Months, Count: var days } }], not ("hour" or "month")) => $"{days}",
             _ => null,

@@ -135,7 +135,9 @@ internal sealed class ModelAnswers(QuestionReply reply, RuleIndex rules)
         reply.Take("notice") switch
         {
             null => null,
-            var value when ParsedText.Of(value).Tokens is [{ Period: { Count: < 1000 } length }] => length,
+            var value
+                when RuleGrammar.Read(new(BodyIds.Members, RuleIds.Notice), MeetingRuleKind.Deadline, value).Value
+                    is { Times: [{ Least: var length, Most: null }] } => length,
             var value => throw reply.Refuse("notice", value, "a length of time such as 10 days"),
         };
 

@@ -71,7 +71,7 @@ internal sealed partial class DateAndPeriodReader
             "month" => new(count, DayKind.Months),
             "fortnight" => new(14 * count, kind),
             "week" => new(7 * count, kind),
-            "hour" => new(count / 24, kind),
+            "hour" => kind == DayKind.Plain ? NoticeLength.OfHours(count) : new(count / 24, kind),
             _ => new(count, kind),
         };
 
