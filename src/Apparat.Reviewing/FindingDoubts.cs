@@ -103,6 +103,12 @@ internal sealed class FindingDoubts(ReviewContext rules)
     public RequiredCount? CountBehind(string provision, OrganId about) =>
         _checks is not null && ClaimOf(provision, about) is var (id, _) && Has(id) ? CountFor(id) : null;
 
+    /// <summary>The sentences by which the row behind a provision leaves a part of its majority open.</summary>
+    public ImmutableArray<CitedSentence> Unsettled(string provision, OrganId about, OpenPart part) =>
+        !IsGiven(provision) && rules.Clause(provision).DefaultOf is null && ClaimOf(provision, about) is var (id, _) && _checks!.Unsettled.TryGetValue(UnsettledMajorities.KeyOf(id, part), out var clauses)
+            ? [.. rules.Source.Sentences.Where(sentence => clauses.Contains(sentence.Id))]
+            : [];
+
     /// <summary>The figure of an <see cref="Answer"/>, if it has one.</summary>
     public RequiredCount? CountFor(RuleQuestion id) =>
         ByLaws.Questions.CanonicalAnswer.Parse(id, Answer(id) ?? "") is { } answer ? RequiredCount.Of(answer) : null;

@@ -36,11 +36,10 @@ internal static class OtherReadingConcerns
 
     private static Scenario With(Scenario scenario, ScenarioToPage claims, RuleQuestion id, Clause place, Rule rule)
     {
-        var page = new PageToScenario(claims);
         var clauses = scenario.Charter.Clauses.Select(clause =>
         {
             var rest = clause
-                .Rules.Select(old => claims.Of(old).Any(claim => claim.Question == id) ? page.Without(old, id) : old)
+                .Rules.Select(old => claims.Of(old).Any(claim => claim.Question == id) ? claims.Without(old, id) : old)
                 .OfType<Rule>();
             return clause.Id == place.Id ? clause with { Rules = [.. rest, rule], Aside = null } : clause with { Rules = [.. rest] };
         });

@@ -51,7 +51,7 @@ internal sealed class SureFigures(ReviewContext rules)
     /// <summary>How many people must be present under a provision.</summary>
     public int? Quorum(string provision, QuorumNorm quorum) =>
         rules.Doubts.IsAssured(provision, quorum.Body)
-        && (Size(quorum.Of) is not null || !(quorum.Least.IsShare || HasTwoFigures(provision, quorum.Body)))
+        && (Size(quorum.Of) is not null || Count(provision, quorum.Body, quorum.Least) is { Amount.IsShare: false })
             ? quorum.Least.In(rules.Charter.SizeOf(quorum.Of))
             : null;
 
@@ -62,11 +62,12 @@ internal sealed class SureFigures(ReviewContext rules)
             ? all.Min()
             : null;
 
-    /// <summary>Whether the scenario has only what a provision comes to at its size, as of "20 members or 10%" or "a third plus one".</summary>
-    public bool HasTwoFigures(string provision, OrganId body) =>
-        rules.Doubts.CountBehind(provision, body) is { Amount.IsShare: true } count
-        && (
-            count.OrNumber is not null
-            || rules.Rule(provision) is Quorum { Least.Quantity.IsShare: false } or Requisitions { Who.Quantity.IsShare: false }
-        );
+    /// <summary>A quorum or request at any size; null if only what it comes to at this size is known, as of "a third plus one".</summary>
+    public RequiredCount? Count(string provision, OrganId body, Quantity written) =>
+        rules.Doubts.CountBehind(provision, body) switch
+        {
+            { OrNumber: not null } choice => choice,
+            { Amount.IsShare: true } when !written.IsShare => null,
+            _ => new(written),
+        };
 }

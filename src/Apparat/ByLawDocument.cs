@@ -208,7 +208,7 @@ public sealed class ByLawDocument
 
     internal RuleAnswer Ask(Inquiry inquiry, CancellationToken cancel) => Prepare(cancel).Answer(inquiry);
 
-    internal Rulebook Book => Draft.Page.Rulebook ?? Index(default).Book;
+    internal Rulebook Book => Draft.Page.Rulebook;
 
     /// <summary>The page as it is printed, with a card for each decision.</summary>
     internal RulesSheet RulesWithCards => DecisionSheet.AddCards(Rules, Book);
@@ -241,7 +241,7 @@ public sealed class ByLawDocument
             [.. Notices],
             UsesImport: !Draft.Choices.Earlier.IsEmpty,
             body is not null && Draft.Choices.Sizes.TryGetValue(body.Name, out var size) ? size : null,
-            (Draft.Page.Rulebook ?? Index(cancel).Book).Meeting(kind == MeetingKind.Board ? BodyIds.Board : BodyIds.Members, kind)
+            Draft.Page.Rulebook.Meeting(kind == MeetingKind.Board ? BodyIds.Board : BodyIds.Members, kind)
         );
     }
 

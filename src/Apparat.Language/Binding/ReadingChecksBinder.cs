@@ -18,6 +18,7 @@ internal static class ReadingChecksBinder
             Confirmed = Answers("confirmed"),
             MayMean = Lists("may mean"),
             Loopholes = Lists("loopholes"),
+            Unsettled = Lists("unsettled"),
             IsFromRows = context.Flag(checks["from rows"], "\"from rows\""),
             IsLittleUnderstood = context.Flag(checks["little understood"], "\"little understood\""),
         };

@@ -25,6 +25,9 @@ public sealed record ReadingChecks(string Board, string Members, string Chair)
     /// <summary>The ids of the clauses that may open a loophole, by its kind. With none, a guess of the page at that power raises no question.</summary>
     public ImmutableDictionary<string, ImmutableArray<string>> Loopholes { get; init; } = [];
 
+    /// <summary>The ids of the clauses that leave a majority open, by its question and what is open: "members_amend base".</summary>
+    public ImmutableDictionary<string, ImmutableArray<string>> Unsettled { get; init; } = [];
+
     /// <summary>Whether too little was understood to judge the rules.</summary>
     public bool IsLittleUnderstood { get; init; }
 

@@ -1,5 +1,6 @@
 using Apparat.Model;
 using Apparat.Reviewing;
+using Apparat.Reviewing.Page;
 using Apparat.Vocabulary;
 using Apparat.Vocabulary.Limits;
 using Apparat.Vocabulary.Powers;
@@ -13,6 +14,9 @@ namespace Apparat.Importing;
 /// </summary>
 internal sealed class DecisionTails(Charter charter, Func<string, OrganId?> find)
 {
+    /// <summary>The short answer for a special resolution that the document does not define.</summary>
+    public const string Special = "special";
+
     // The largest denominator that a scenario can write.
     private const int LargestBody = 10_000;
 
@@ -28,10 +32,10 @@ internal sealed class DecisionTails(Charter charter, Func<string, OrganId?> find
     public static Threshold? ThresholdOf(RuleRow row, Charter charter, OrganId body)
     {
         if (row.Readings is not [{ IsRejection: false, Tests: [var test, ..] }, ..])
-            return null;
+            return row.ShortAnswer == Special ? new(Threshold.Kind.ThreeQuarters) : null;
         var (count, size) = (test.Required, Math.Clamp(SizeOf(charter, body), 1, LargestBody));
         var share = count.At(size).IsShare ? count.Amount : CanonicalAnswer.Reduced(Math.Min(size, count.Needed(size)), size);
-        var of = test.Base switch
+        var of = (count.Amount.IsShare ? RowAnswers.CountsOf(row).First().Base ?? MajorityBase.Voting : test.Base) switch
         {
             MajorityBase.Voting => Threshold.Of.OfThoseVoting,
             MajorityBase.Present => Threshold.Of.OfThosePresent,
@@ -40,9 +44,11 @@ internal sealed class DecisionTails(Charter charter, Func<string, OrganId?> find
         return share.MoreThan ? new(Base: of, Above: new(share.Number, share.OutOf)) : new(Base: of, Least: new(share.Number, share.OutOf));
     }
 
-    /// <summary>What a row says beyond one figure.</summary>
+    /// <summary>What a row says beyond one figure. The doubts about a draft are kept with the checks instead.</summary>
     public static IEnumerable<string> Unsaid(RuleRow row)
     {
+        if (row.IsDraft)
+            return [];
         var hasOneFigure =
             row.Readings.All(reading => reading is { IsRejection: false, Tests.Length: <= 1 })
             && row.Readings.SelectMany(reading => reading.Tests).DistinctBy(test => test.Amount).Count() <= 1;
@@ -60,7 +66,7 @@ internal sealed class DecisionTails(Charter charter, Func<string, OrganId?> find
     public WrittenRule AddTo(Rule rule, PowerRow power, ResolvedDecision? decision)
     {
         var (rows, unsaid) = (new List<Row> { power }, ExceptionsOf(power).ToList());
-        foreach (var (row, tail) in decision is null ? [] : FiguresOf(decision, find(power.Key.Body)!.Value))
+        foreach (var (row, tail) in decision is null ? [] : FiguresOf(decision, find(power.Key.Body)!.Value).Where(one => IsOf(power, one.Row)))
         {
             if (TryAdd(tail))
                 rows.Add(row);
@@ -71,7 +77,9 @@ internal sealed class DecisionTails(Charter charter, Func<string, OrganId?> find
 
         foreach (var condition in power.Conditions)
         {
-            if (
+            if (condition.Kind == ConditionKind.Grounds)
+                rule = ProposedFix.With(rule, new Cause());
+            else if (
                 condition is not { Bodies: [var id], Case: "" }
                 || find(id) is not { } other
                 || other == rule.Decider
@@ -90,6 +98,12 @@ internal sealed class DecisionTails(Charter charter, Func<string, OrganId?> find
             return true;
         }
     }
+
+    // A guess from another sentence may be about another power. A quorum of its own only makes a finding more careful.
+    private static bool IsOf(PowerRow power, RuleRow figure) =>
+        figure is not { IsDraft: true, Certainty: Certainty.PleaseCheck }
+        || figure.Part == MeetingRuleKind.Quorum
+        || (figure.Part == MeetingRuleKind.Majority && figure.Sources.Intersect(power.Sources).Any());
 
     // An exception with a figure is another way. The usual one stays open beside it.
     private static IEnumerable<string> ExceptionsOf(Row row) =>
@@ -111,7 +125,7 @@ internal sealed class DecisionTails(Charter charter, Func<string, OrganId?> find
             yield return (decision.Notice, new Notice(days));
     }
 
-    private static bool Takes(Rule rule, Tail tail) =>
+    public static bool Takes(Rule rule, Tail tail) =>
         (tail, rule) switch
         {
             (Consent, _) when rule.TailOf<Consent>() is { } first => first == tail,

@@ -10,6 +10,9 @@ public sealed record ImportChoices(DateOnly From)
     /// <summary>The value of <see cref="Law"/> for by-laws that stand alone.</summary>
     public const string NoLaw = "none";
 
+    /// <summary>For a reading that no choice, law or day bears on.</summary>
+    internal static ImportChoices None { get; } = new(DateOnly.FromDateTime(DateTime.UnixEpoch)) { Law = NoLaw };
+
     /// <summary>What sentences mean, by their keys. An empty list sets a sentence aside.</summary>
     public ImmutableDictionary<string, ImmutableArray<string>> Sentences { get; init; } =
         ImmutableDictionary<string, ImmutableArray<string>>.Empty;

@@ -101,6 +101,10 @@ public sealed record ImportedDocument(
     internal ImportedDocument WithBuiltInReading(CancellationToken cancel) =>
         HasBuiltInReading ? this : With(ByLawReader.Read(Sources, cancel)) with { HasBuiltInReading = true };
 
+    /// <summary>The same sentences with some bodies, and no rule.</summary>
+    internal ImportedDocument WithoutRules(ImmutableArray<Body> bodies) =>
+        With(new(bodies, [], [.. Reading.Sentences.Select(_ => new SentenceReading(SentenceStatus.Aside))]));
+
     /// <summary>The same sentences with another reading.</summary>
     internal ImportedDocument With(DocumentReading reading)
     {

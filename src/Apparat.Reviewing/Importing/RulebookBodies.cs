@@ -6,7 +6,11 @@ using Apparat.Reviewing.Page;
 namespace Apparat.Importing;
 
 /// <summary>The bodies of a rulebook as a scenario declares them. Each group of seats with a known number is a part of its body.</summary>
-internal sealed class RulebookBodies(Rulebook book, RoleNames names, ImmutableDictionary<string, int> sizes)
+/// <param name="book">The rulebook.</param>
+/// <param name="names">Who is who.</param>
+/// <param name="sizes">Those that the user gave.</param>
+/// <param name="framed">The bodies that the frames name, with what no row says of them, such as how often they meet.</param>
+internal sealed class RulebookBodies(Rulebook book, RoleNames names, ImmutableDictionary<string, int> sizes, ImmutableArray<Body> framed)
 {
     /// <summary>As the scenario spells them.</summary>
     public RoleNames Names => AnswerRoles.NamesBy(NameOf);
@@ -14,32 +18,34 @@ internal sealed class RulebookBodies(Rulebook book, RoleNames names, ImmutableDi
     public ImmutableArray<Body> All()
     {
         var used = book
-            .Rows.Where(row => row is not GapRow)
-            .Concat(book.Meetings.SelectMany(meeting => meeting.Rows).Where(row => row is { IsGiven: true, HasFigure: true }))
+            .Rows.Where(row => row is not (GapRow or { IsDraft: true }))
+            .Concat(book.Meetings.SelectMany(meeting => meeting.Rows).Where(row => row is { IsDraft: false, IsGiven: true, HasFigure: true }))
             .Select(row => row.Key.Body);
         var choosers = book
-            .Rows.OfType<SeatRow>()
+            .Rows.OfType<SeatRow>().Where(seats => !seats.IsDraft)
             .SelectMany(seats => seats.Choosers.Concat(seats.Groups.Select(group => group.Consent).OfType<SeatChooser>()))
             .ToList();
         var ids = book
-            .Bodies.Select(body => body.Id)
-            .Union(used.Concat(choosers.Select(by => by.Role)).Where(id => BodyIds.IsMain(id) && book.Find<BodyRow>(id) is null))
+            .Bodies.Where(body => !body.IsDraft).Select(body => body.Id)
+            .Union(used.Concat(choosers.Select(by => by.Role)).Where(id => BodyIds.IsMain(id) && book.Find<BodyRow>(id) is null or { IsDraft: true, Exists: true }))
             .ToList();
         var others = choosers.Where(by => !BodyIds.IsMain(by.Role)).Select(by => new Body(NameOf(by), KindOf(by.Role)));
         return
         [
-            .. ids.SelectMany(id => PartsOf(id).Select(part => part.Body).Prepend(BodyOf(id)))
+            .. framed.Where(body => !ids.Exists(id => body.PartOf == NameOf(id) && PartsOf(id) is not [])).Concat(ids.SelectMany(id => PartsOf(id).Select(part => part.Body).Prepend(BodyOf(id))))
                 .Concat(others)
                 .DistinctBy(body => body.Name, StringComparer.OrdinalIgnoreCase),
         ];
     }
 
-    public string NameOf(string id) => Spell(BodyIds.IsMain(id) ? names.Of(id) : book.NameOf(id));
+    public string NameOf(string id) => Declared(BodyIds.IsMain(id) ? PageBodies.NamesIn(framed, names).Of(id) : book.NameOf(id));
 
-    public string NameOf(SeatChooser by) => BodyIds.IsMain(by.Role) ? NameOf(by.Role) : Spell(by.Name);
+    public string NameOf(SeatChooser by) => BodyIds.IsMain(by.Role) ? NameOf(by.Role) : Declared(by.Name);
 
     /// <summary>The name of the part that somebody fills; null if the body has no parts.</summary>
     public string? PartFilledBy(string id, SeatChooser by) => PartsOf(id).Find(part => part.By == by).Body?.Name;
+
+    private string Declared(string name) => PageBodies.Find(framed, name)?.Name ?? Spell(name);
 
     // A sentence of a scenario has its own use for punctuation.
     private static string Spell(string name)
@@ -73,7 +79,7 @@ internal sealed class RulebookBodies(Rulebook book, RoleNames names, ImmutableDi
 
     private List<(SeatChooser? By, Body Body)> PartsOf(string id)
     {
-        if (KindOf(book.RoleOf(id)) != BodyKind.Committee || book.Find<SeatRow>(id) is not { } row)
+        if (KindOf(book.RoleOf(id)) != BodyKind.Committee || book.Find<SeatRow>(id) is not { IsDraft: false } row)
             return [];
         var sum = new SeatSumCheck(row, sizes.TryGetValue(NameOf(id), out var given) ? (given, given) : SizeOf(id));
         if (sum.Shares.Length < 2 || !sum.Shares.All(share => share.Seats > 0))

@@ -9,12 +9,9 @@ namespace Apparat.Importing;
 /// <summary>Puts the rules that were written from a rulebook under the sentences that their rows cite. A row without a rule is listed as left out.</summary>
 internal static class RulebookReading
 {
-    public static ImmutableArray<SentenceReading> Of(ImportedDocument document, RulesPage page, RulebookBodies bodies, Scenario declared)
+    public static ImmutableArray<SentenceReading> Of(ImportedDocument document, RulesPage page, RulebookToScenario source, RulebookBodies bodies, Scenario declared)
     {
-        var (source, writer) = (
-            new RulebookToScenario(page.Rulebook!, bodies, declared.Charter),
-            new SentenceWriter(ActiveLexicon.Lexicon, declared)
-        );
+        var writer = new SentenceWriter(ActiveLexicon.Lexicon, declared);
         var (written, passages) = (source.Write().Where(one => one.Sentence is not null).ToList(), new PassageIndex(document));
         var rules = written.ToLookup(one => one.Sentence!.Id, one => writer.Write(one.Rule));
         var additions = written

@@ -8,9 +8,6 @@ using Apparat.Vocabulary.Powers;
 
 namespace Apparat.Importing;
 
-/// <summary>A rule of a scenario with the rows that it says, and the sentence under which it stands.</summary>
-internal sealed record WrittenRule(Rule Rule, Excerpt? Sentence, ImmutableArray<Row> Rows);
-
 /// <summary>Writes the rules of a scenario from a rulebook, with one case for each kind of row.</summary>
 /// <param name="book">The rulebook.</param>
 /// <param name="bodies">The names of its bodies.</param>
@@ -21,7 +18,7 @@ internal sealed class RulebookToScenario(Rulebook book, RulebookBodies bodies, C
     public IEnumerable<Row> Rows =>
         book.Rows.Concat(
             book.Meetings.SelectMany(meeting => meeting.Rows)
-                .Where(row => !row.IsInherited && !row.Sources.IsEmpty)
+                .Where(IsStated)
                 .DistinctBy(row => row.Key)
         );
 
@@ -33,28 +30,21 @@ internal sealed class RulebookToScenario(Rulebook book, RulebookBodies bodies, C
 
     public IEnumerable<WrittenRule> Write() => Rows.SelectMany(Write);
 
-    /// <summary>A rule that the frames have read, with all that the given rows say of its decision or quorum.</summary>
-    public Rule Complete(Rule rule)
-    {
-        var by = rule is Quorum quorum ? quorum.Body : rule.Decider;
-        if (by is null || (by != Board && !charter.HasCountedMembers(by.Value)))
-            return rule;
-        var body = by == Board ? BodyIds.Board : BodyIds.Members;
-        if (rule is Quorum)
-            return DecisionTails.Provided(rule, DecisionTails.Unsaid(book.Meeting(body).Quorum));
-        var decision = rule switch
-        {
-            Amends => RuleIds.Amend,
-            Dissolves => RuleIds.Dissolve,
-            Expels => RuleIds.Expel,
-            Dismisses removal when removal.Targets.Any(target => target == Board) => RuleIds.Remove,
-            _ => null,
-        };
-        return decision is null || Find(body) is null ? rule : WithNeeds(rule, new(new(body, decision))).Rule;
-    }
+    // Of the figures that the built-in reader only guesses, a scenario takes those that the page shows.
+    private static bool IsStated(RuleRow row) => !row.IsInherited && !row.Sources.IsEmpty && (!row.IsDraft || row.Key.Question is not null);
 
-    private WrittenRule WithNeeds(Rule rule, PowerRow power) =>
-        new DecisionTails(charter, Find).AddTo(rule, power, book.Meeting(power.Key.Body).FindDecision(power.Way));
+    private WrittenRule WithNeeds(Rule rule, PowerRow power)
+    {
+        var consent = book.Powers(RuleIds.ConsentTo(power.Id))
+            .Where(other => other is { IsShared: false, Certainty: not Certainty.PleaseCheck, Key.Body: not BodyIds.Members })
+            .Select(other => Find(other.Key.Body))
+            .FirstOrDefault(other => other != rule.Decider);
+        rule = rule is Amends && consent is { } body ? rule with { Tails = [new Consent(body)] } : rule;
+        var meeting = book.Meeting(power.Key.Body);
+        // The built-in reader lists an unusual majority under its clause.
+        var decision = meeting.FindDecision(power.Way) ?? Array.Find(meeting.Decisions, one => one.Majority is { IsDraft: true, IsInherited: false, Id: not RuleIds.Ordinary } && !RuleIds.UsualDecisions.Contains(one.Majority.Id) && one.Majority.Sources.Intersect(power.Sources).Any());
+        return new DecisionTails(charter, Find).AddTo(rule, power, decision);
+    }
 
     // These rows reach the rule as conditions of its power. The vocabulary has no words for the others.
     private WrittenRule WithDetails(WrittenRule written, PowerRow power)
@@ -63,13 +53,13 @@ internal sealed class RulebookToScenario(Rulebook book, RulebookBodies bodies, C
         return written with { Rows = [.. written.Rows, .. details.OfType<Row>()] };
     }
 
-    private OrganId? Find(string id) => ScenarioToPage.Named(charter, bodies.NameOf(id));
+    private OrganId? Find(string id) => id is BodyIds.Committee or BodyIds.Officer && book.Find<BodyRow>(id) is null ? null : ScenarioToPage.Named(charter, bodies.NameOf(id));
 
     private OrganId? Find(SeatChooser? by) => by is null ? null : ScenarioToPage.Named(charter, bodies.NameOf(by));
 
     private IEnumerable<WrittenRule> Write(Row row)
     {
-        if (Find(row.Key.Body) is not { } body)
+        if (row is SeatRow { IsDraft: true } or PowerRow { IsShared: true } || Find(row.Key.Body) is not { } body)
             return [];
         if (row is SeatRow seats)
             return seats.Groups.DistinctBy(group => group.By).Select(group => Fill(seats, group, body)).OfType<WrittenRule>();
@@ -101,15 +91,15 @@ internal sealed class RulebookToScenario(Rulebook book, RulebookBodies bodies, C
     private Rule? RuleOf(PowerRow power, OrganId by) =>
         (power.Id, Members, Board, Chair) switch
         {
-            (RuleIds.Elect, _, { } board, _) when book.Find<SeatRow>(BodyIds.Board) is null => Choice(by, board),
-            (RuleIds.ElectChair, _, _, { } chair) when book.Find<SeatRow>(BodyIds.Chair) is null => Choice(by, chair),
+            (RuleIds.Elect, _, { } board, _) when book.Find<SeatRow>(BodyIds.Board) is null or { IsDraft: true } => Choice(by, board),
+            (RuleIds.ElectChair, _, _, { } chair) when book.Find<SeatRow>(BodyIds.Chair) is null or { IsDraft: true } => Choice(by, chair),
             (RuleIds.Nominate, _, { } board, _) => new Nominates(by, board),
             (RuleIds.Vacancy, _, { } board, _) => new FillsVacancies(by, board),
             (RuleIds.Remove, _, { } board, _) => new Dismisses(by, [board]),
             (RuleIds.RemoveChair, _, _, { } chair) => new Dismisses(by, [chair]),
             (RuleIds.Admit, { } members, _, _) => new Admits(by, members),
             (RuleIds.Expel, { } members, _, _) => new Expels(by, [members]),
-            (RuleIds.Appeal, _, { } board, _) => new HearsAppeals(
+            (RuleIds.Appeal, _, { } board, _) when !power.IsDraft || book.Powers(RuleIds.Expel).Any() => new HearsAppeals(
                 by,
                 book.Powers(RuleIds.Expel).Select(way => Find(way.Key.Body)).FirstOrDefault(other => other != by) ?? board
             ),

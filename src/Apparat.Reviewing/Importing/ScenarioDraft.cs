@@ -34,7 +34,7 @@ public sealed record ScenarioDraft(
     /// <summary>The rules on one page. The scenario agrees with it.</summary>
     internal RulesPage Page
     {
-        get => field ??= RulesPage.Of(Source, Choices.Answers, CancellationToken.None);
+        get => field ??= Drafter.Draft(Source, Choices, CancellationToken.None).Page;
         init;
     }
 

@@ -32,7 +32,26 @@ internal sealed class AnswerRows(RoleNames names, ImmutableArray<Row> known)
         ?? new(BodyIds.Members, DecisionOf(question) ?? RuleIds.NoticeOf(RuleIds.Amend));
 
     public IEnumerable<Row> Of(RuleQuestion question, PageAnswer answer, Certainty certainty) =>
-        RowsOf(question, answer).Select(row => row with { Sources = answer.Passages.Excerpts(), Certainty = certainty });
+        RowsOf(question, answer).Select(row => Cite(row, answer, certainty));
+
+    /// <summary>The same for the built-in reader, which reads the exact figure of a short answer in its sentence.</summary>
+    public IEnumerable<Row> WithoutFigures(RuleQuestion question, PageAnswer answer, Certainty certainty) =>
+        answer is { Value.IsSilent: true, Row: null }
+            ? [new GapRow(KeyOf(question)) { Certainty = certainty }]
+            : Of(question, answer, certainty).Where(row => row is not RuleRow || answer.Row is not null);
+
+    private static Row Cite(Row row, PageAnswer answer, Certainty certainty)
+    {
+        var needsGrounds = row is PowerRow { Id: RuleIds.Remove or RuleIds.RemoveChair or RuleIds.Expel }
+            && answer.Passages.Any(sentence => RareWordings.NeedsGrounds(sentence.Tokens));
+        return row with
+        {
+            Sources = answer.Passages.Excerpts(),
+            Certainty = certainty,
+            Qualifiers = answer.Conditions,
+            Conditions = needsGrounds ? [new("It needs grounds", answer.Passages.Excerpts(), ConditionKind.Grounds)] : row.Conditions,
+        };
+    }
 
     private static Row? FactOf(RuleQuestion question, CanonicalAnswer answer, string members) =>
         (question, IsYes: answer.Text == SavedAnswer.Yes) switch
@@ -75,9 +94,12 @@ internal sealed class AnswerRows(RoleNames names, ImmutableArray<Row> known)
             );
         if (known.OfType<BodyRow>().Where(body => body.Role == role).Select(body => body.Id).Intersect(read).ToList() is [_, ..] bodies)
             return bodies.Select(body => new PowerRow(new(body, decision)));
-        return answer.Named.TryGetValue(role, out var name)
-            ? [new BodyRow(name, name) { Role = role }, new PowerRow(new(name, decision))]
-            : [new PowerRow(new(role, decision))];
+        // A clause on removal from the board covers the chair too, but gives no power of its own.
+        var power = new PowerRow(new(answer.Named.GetValueOrDefault(role, role), decision))
+        {
+            IsShared = role != AnswerParser.RolesIn(answer.Value)[0] || (decision == RuleIds.RemoveChair && !answer.Names(names.Chair)),
+        };
+        return answer.Named.TryGetValue(role, out var name) ? [new BodyRow(name, name) { Role = role }, power] : [power];
     }
 
     private static RuleRow MajorityOf(RuleKey key, PageAnswer answer) =>

@@ -57,13 +57,13 @@ internal static class ModelQuestionnaire
             );
         var (passages, refused) = (new PassageIndex(document), ImmutableArray.CreateBuilder<string>());
         var names = AnswersFile.NamesIn(root, Refuse);
-        if (names is not null && !RulesPageBuilder.IsIn(document, names.Board))
+        if (names is not null && !LearnedAnswers.IsIn(document, names.Board))
         {
             Refuse(root[AnswersFile.NamesKey]!, $"The document does not name “{names.Board}”.");
             names = null;
         }
         var answers = AnswersFile.AnswersIn(section, Refuse);
-        var reader = RulesPage.Of(document, saved, CancellationToken.None).Saved;
+        var reader = IRuleSource.For(document, ImportChoices.None with { Answers = saved }, CancellationToken.None).Given.Reader;
         foreach (var (id, answer) in answers)
         {
             var places = answer.Quotes.Select(quote => passages.Find(quote).FirstOrDefault()).ToList();

@@ -86,7 +86,7 @@ internal static class PageBodies
             Find(bodies, names.Chair)?.Name ?? names.Chair
         );
 
-    private static Body? Find(IReadOnlyList<Body> bodies, string name) =>
+    public static Body? Find(IReadOnlyList<Body> bodies, string name) =>
         bodies.FirstOrDefault(body => body.Name == name) ?? bodies.FirstOrDefault(body => AnswerDetailReader.IsCalled(body, name));
 
     private static bool GivesMembersAPart(RulesPage page) =>

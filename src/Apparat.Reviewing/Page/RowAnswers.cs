@@ -1,3 +1,4 @@
+using Apparat.Model;
 using Apparat.Reviewing.Asking;
 using Apparat.Reviewing.Meetings;
 
@@ -30,9 +31,10 @@ internal static class RowAnswers
     /// <summary>A row with its sentences as a line of the page; null if the page does not ask for it.</summary>
     public static PageAnswer? AsAnswer(this RuleRow row, ImmutableArray<Passage> sentences) =>
         row.Key.Question is { } question
-            ? new(Spell(row, question), row.HasFigure ? sentences : [])
+            ? new(Spell(row, question), row.HasFigure || row.ShortAnswer is not null ? sentences : [])
             {
-                Row = row with { Sources = sentences.Excerpts() },
+                Row = row is { IsDraft: true, Readings: not [{ IsRejection: true }, ..] } ? null : row with { Sources = sentences.Excerpts() },
+Conditions = row.Qualifiers,
                 Caution = row.Caution,
                 Counts = [.. CountsOf(row)],
                 KindOfDays = KindOfDays(row),
@@ -47,9 +49,10 @@ internal static class RowAnswers
             .SelectMany(reading => reading.Tests.Take(1))
             .Select(test => test.Required with { Base = test.Base })
             .ToList();
-        return counts.TrueForAll(count => count.Base == counts[0].Base)
-            ? counts
-            : counts.Select(count => count with { Base = null }).Distinct();
+        return counts.GroupBy(count => count with { Base = null }, count => count.Base).Select(same => same.Key with { Base = BaseOf([.. same.Distinct()]) });
+
+        // Of those present, a document may leave out those who abstain. It has still said whom it counts.
+        static MajorityBase? BaseOf(MajorityBase?[] bases) => bases is [_] or [MajorityBase.Present, MajorityBase.Voting] ? bases[0] : null;
     }
 
     private static string KindOfDays(RuleRow row) =>
@@ -65,7 +68,7 @@ internal static class RowAnswers
     private static CanonicalAnswer Spell(RuleRow row, RuleQuestion question)
     {
         if (!row.HasFigure)
-            return CanonicalAnswer.Silent;
+            return row.ShortAnswer is { } label ? new(label) : CanonicalAnswer.Silent;
         if (row.Times is [var time, ..])
             return CanonicalAnswer.Of(time.Least.NominalDays);
         return

@@ -1,6 +1,6 @@
 namespace Apparat.Reviewing.Page;
 
-/// <summary>Where an answer comes from. Of two answers to one question, the one that stands later here wins.</summary>
+/// <summary>Which part of the built-in reader gives an answer. Of two answers to one question, the one that stands later here wins.</summary>
 internal enum AnswerOrigin
 {
     /// <summary>The learned reader, where it is in doubt.</summary>
@@ -20,18 +20,12 @@ internal enum AnswerOrigin
 
     /// <summary>A rare wording, or the user's yes or no to a weak point.</summary>
     Corrected,
-
-    /// <summary>A reading that the user chose for a sentence.</summary>
-    Chosen,
-
-    /// <summary>An answer that the user confirmed.</summary>
-    Confirmed,
 }
 
-/// <summary>An answer that one of the readers, or the user, offers.</summary>
+/// <summary>An answer that one of those parts offers.</summary>
 internal sealed record OfferedAnswer(PageAnswer Answer, AnswerOrigin Origin, Certainty Certainty = Certainty.PleaseCheck);
 
-/// <summary>The only place that chooses between answers. It goes by their <see cref="AnswerOrigin"/>, and keeps the loser as a rival.</summary>
+/// <summary>Chooses among the built-in reader's answers. It goes by their <see cref="AnswerOrigin"/>, and keeps the loser as a rival.</summary>
 internal static class RuleResolver
 {
     private const double Likely = 0.8;
@@ -53,7 +47,7 @@ internal static class RuleResolver
     {
         var rest = held.Others.Prepend(held.Answer).Append(new(CanonicalAnswer.Silent, []));
         var next = rest.FirstOrDefault(other => !isDenied(other)) ?? held.Answer;
-        return held.Origin >= AnswerOrigin.Chosen ? held : Replace(held, new(next, origin));
+        return Replace(held, new(next, origin));
     }
 
     /// <summary>A language model outranks the built-in reader. Where that reader was sure of something else, the page says so.</summary>
@@ -64,6 +58,12 @@ internal static class RuleResolver
         var isDisputed = (unaided.IsRoughlySure && hasOtherGist) || (unaided.Certainty == Certainty.Sure && hasOtherFigure);
         return Replace(unaided, new(read, AnswerOrigin.Model, Certainty.ReadByModel)) with { Dispute = isDisputed ? unaided.Answer : null };
     }
+
+    /// <summary>A line as the rulebook gives it, with what else the reader has weighed for it.</summary>
+    public static PageFact WithOthers(PageFact line, PageFact read) =>
+        line.Answer.Value == read.Answer.Value && line.Certainty == read.Certainty
+            ? read with { Answer = line.Answer with { Probability = read.Answer.Probability } }
+            : Replace(read, new(line.Answer, AnswerOrigin.Frame, line.Certainty));
 
     private static PageFact WeighFrame(PageFact held, OfferedAnswer offered)
     {

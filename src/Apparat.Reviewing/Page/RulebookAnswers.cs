@@ -16,14 +16,14 @@ internal sealed class RulebookAnswers(Rulebook book, Func<Excerpt, Passage> sent
         var key = AnswerRows.KeyOf(question);
         var gap = book.Rows.OfType<GapRow>().FirstOrDefault(row => row.Key == key);
         var (answer, certainty) =
-            (gap is null ? Find(question, key) : null)
+            (gap is null or { IsDraft: true } ? Find(question, key) : null)
             ?? new(
                 new(CanonicalAnswer.Silent, []),
                 gap?.Certainty ?? (book.IsComplete && !NotRequested.Contains(question) ? Certainty.ReadByModel : Certainty.PleaseCheck)
             );
         return new(question, answer, certainty)
         {
-            Origin = certainty == Certainty.Confirmed ? AnswerOrigin.Confirmed : AnswerOrigin.Model,
+            Origin = book.IsReadByModel && certainty != Certainty.Confirmed ? AnswerOrigin.Model : AnswerOrigin.Learned,
             Passages = PassageIndex.FirstApart(answer.Passages),
         };
     }
@@ -36,16 +36,13 @@ internal sealed class RulebookAnswers(Rulebook book, Func<Excerpt, Passage> sent
             BoardSize => Say(book.Find<SizeRow>(key.Body), row => row.Least == row.Most ? $"{row.Least}" : $"{row.Least}-{row.Most}"),
             BoardTerm => Say(book.Find<TermRow>(key.Body), row => row.Months is { } months ? $"{months}" : question.OwnWord!),
             BoardTermLimit => Say(book.Find<TermLimitRow>(key.Body), row => YesIf(row.IsLimited)),
-            MembersProxies => Say(
-                book.Find<ProxyRow>(key.Body),
-                row => row.AreAllowed is { } yes ? YesIf(yes) : CanonicalAnswer.Silent.Text
-            ),
+            MembersProxies => book.Find<ProxyRow>(key.Body) is { AreAllowed: { } yes } proxies ? Say(proxies, _ => YesIf(yes)) : null,
             AmendmentLimits => Say(book.Find<EntrenchmentRow>(key.Body), row => YesIf(row.IsEntrenched)),
             BoardChosenBy => WhoFills(BodyIds.Board, key.Id),
             ChairChosenBy => WhoFills(BodyIds.Chair, key.Id),
             AmendmentConsent => Who(key.Id) ?? WhoAgrees(),
             AmendmentNotice => Say(
-                RuleAt(key) ?? RuleAt(key with { Body = BodyIds.Board }),
+                GivenAt(key) ?? GivenAt(key with { Body = BodyIds.Board }) ?? DraftedNoticeOfAmendment(),
                 row => row.Times is [var time, ..] ? $"{time.Least.NominalDays}" : CanonicalAnswer.Silent.Text
             ),
             { Kind: AnswerKind.Who } => Who(key.Id),
@@ -57,11 +54,19 @@ internal sealed class RulebookAnswers(Rulebook book, Func<Excerpt, Passage> sent
 
     private ImmutableArray<Passage> Sentences(IEnumerable<Excerpt> cited) => [.. cited.Distinct().Select(sentenceOf)];
 
-    // The page has the rule of the annual meeting, unless a person has confirmed one for meetings in general.
     private RuleRow? RuleAt(RuleKey key) =>
+        GivenAt(key) ?? (book.Meeting(key.Body, key.Case).Find(key.Id) is ({ Sources: [_, ..] } or { ShortAnswer: not null }) and var row && row!.Key == key ? row : null);
+
+    private RuleRow? DraftedNoticeOfAmendment() =>
+        book.Powers(RuleIds.Amend)
+            .Select(way => book.Meeting(way.Key.Body).FindDecision(way.Way)?.Notice)
+            .FirstOrDefault(notice => notice is { Id: not RuleIds.Notice });
+
+    // The page has the rule of the annual meeting, unless a person has confirmed one for meetings in general.
+    private RuleRow? GivenAt(RuleKey key) =>
         new[] { MeetingKind.Annual, MeetingKind.Special }
             .Select(kind => book.Meeting(key.Body, kind).Find(key.Id))
-            .Where(row => row is ({ IsGiven: true } or { Sources: [_, ..] }) and { Key.Case: not MeetingKind.Special })
+            .Where(row => row is ({ IsGiven: true } or { Sources: [_, ..] }) and { IsDraft: false, Key.Case: not MeetingKind.Special })
             .MaxBy(row => row!.Key == key && row.IsConfirmed);
 
     private Found Show(RuleRow row, RuleKey key) => new((row with { Key = key }).AsAnswer(Sentences(row.Sources))!, row.Certainty);
@@ -70,7 +75,7 @@ internal sealed class RulebookAnswers(Rulebook book, Func<Excerpt, Passage> sent
         where T : Row =>
         row is null
             ? null
-            : new(new(new(spell(row)), Sentences(row.Sources)) { Caution = row.Caution, Limits = [.. LimitsOf(row)] }, row.Certainty);
+            : new(new(new(spell(row)), Sentences(row.Sources)) { Caution = row.Caution, Conditions = row.Qualifiers, Limits = [.. LimitsOf(row)] }, row.Certainty);
 
     private Found? ByWhatVote(RuleKey key)
     {
@@ -85,14 +90,14 @@ internal sealed class RulebookAnswers(Rulebook book, Func<Excerpt, Passage> sent
         {
             null => Say(power, _ => SavedAnswer.Yes)! with { Certainty = Certainty.PleaseCheck },
             { IsInherited: true } => Say(power, _ => SavedAnswer.Yes)!,
-            { HasFigure: false } => Say(power, _ => "special")!,
+            { HasFigure: false } open => Say(power, _ => open.ShortAnswer ?? "special")!,
             var majority => Show(majority, key),
         };
         return vote with { Answer = vote.Answer with { Limits = [.. LimitsOf(power)] } };
     }
 
     private Found? WhoFills(string body, string decision) =>
-        book.Find<SeatRow>(body) is { } seats && seats.AsAnswer(Sentences(seats.Sources)) is { } answer
+        book.Find<SeatRow>(body) is { IsDraft: false } seats && seats.AsAnswer(Sentences(seats.Sources)) is { } answer
             ? new(answer, book.Powers(decision).Append<Row>(seats).Max(row => row.Certainty))
             : Who(decision);
 
@@ -101,7 +106,8 @@ internal sealed class RulebookAnswers(Rulebook book, Func<Excerpt, Passage> sent
             ? new(
                 Name(ways.Select(way => way.Key.Body), ways.SelectMany(way => way.Sources)) with
                 {
-                    Limits = [.. ways.SelectMany(LimitsOf).Distinct()],
+                    Conditions = ways[0].Qualifiers,
+Limits = [.. ways.SelectMany(LimitsOf).Distinct()],
                 },
                 ways.Min(way => way.Certainty)
             )
@@ -129,7 +135,7 @@ internal sealed class RulebookAnswers(Rulebook book, Func<Excerpt, Passage> sent
 
     private static IEnumerable<string> LimitsOf(Row row) =>
         row
-            .Conditions.Select(condition => condition.Text)
+            .Conditions.Where(condition => condition.Kind != ConditionKind.Grounds).Select(condition => condition.Text)
             .Concat(row.Exceptions.Where(one => !one.IsRefusal).Select(one => $"not if the answer is yes to “{one.Question}”"));
 
     private sealed record Found(PageAnswer Answer, Certainty Certainty);

@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using Apparat.English;
-using Apparat.Importing;
 using Apparat.Linting.Reviews;
 using Apparat.Reviewing.Asking;
 using Apparat.Reviewing.Replies;
@@ -26,19 +25,16 @@ internal sealed record RulesPage(string Title, RoleNames Names, Certainty NamesC
     public required ImmutableArray<string> OpenRoles { get; init; }
 
     /// <summary>Who fills the seats of the board; null if nothing is known of that.</summary>
-    public SeatRow? Seats { get; init; }
+    public SeatRow? Seats => Rulebook.Find<SeatRow>(BodyIds.Board);
 
     /// <summary>The user's yes or no to whole weak points, by their keys, as far as it holds for this version of the document.</summary>
     public ImmutableDictionary<string, bool> Verdicts { get; init; } = ImmutableDictionary<string, bool>.Empty;
 
-    /// <summary>The rows that a person has confirmed.</summary>
-    public required ImmutableArray<Row> Confirmed { get; init; }
-
     /// <summary>Null unless a language model has read the document.</summary>
     public ParsedModelRulebook? Reply { get; init; }
 
-    /// <summary>That reply with the confirmed rows; null likewise.</summary>
-    public Rulebook? Rulebook { get; init; }
+    /// <summary>What its lines are read from. It is empty while a source is still reading.</summary>
+    public Rulebook Rulebook { get; init; } = new([], []);
 
     /// <summary>What has placed the saved answers, and knows what to save of a new one.</summary>
     public required SavedAnswerReader Saved { get; init; }
@@ -59,12 +55,6 @@ internal sealed record RulesPage(string Title, RoleNames Names, Certainty NamesC
     public PageFact this[RuleQuestion question] => Facts[(int)question];
 
     public PageFact this[string id] => Facts.First(f => f.Id == id);
-
-    /// <summary>The page before any scenario is drafted. A model's reply takes the place of the built-in reader.</summary>
-    public static RulesPage Of(ImportedDocument document, SavedAnswers saved, CancellationToken cancel) =>
-        saved.Reading is null
-            ? new RulesPageBuilder(document.WithBuiltInReading(cancel), saved, cancel).Read(cancel)
-            : new ReplyPageBuilder(document, saved, cancel).Read();
 
     public RulesPage With(PageFact fact) => this with { Facts = Facts.SetItem((int)fact.Question, fact) };
 }
@@ -109,7 +99,7 @@ internal sealed record PageFact(RuleQuestion Question, PageAnswer Answer, Certai
     /// <summary>The chance that the true answer is of some sort. One that another reader has put first gets at least even odds.</summary>
     public double ChanceThat(Func<CanonicalAnswer, bool> holds)
     {
-        var isSettled = Origin >= AnswerOrigin.Chosen || (IsCorrected && Answer.Value.IsSilent);
+        var isSettled = Certainty == Certainty.Confirmed || (IsCorrected && Answer.Value.IsSilent);
         if (isSettled)
             return holds(Answer.Value) ? 1 : 0;
         if (Origin == AnswerOrigin.Model)

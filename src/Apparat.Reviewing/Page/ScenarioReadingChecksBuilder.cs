@@ -101,6 +101,7 @@ internal static class ScenarioReadingChecksBuilder
                 .GroupBy(other => other.Id, other => other.Rule)
                 .ToImmutableDictionary(clause => clause.Key, clause => clause.ToImmutableArray()),
             Loopholes = LoopholeQuestionPicker.WorthAsking(page),
+            Unsettled = UnsettledMajorities.In(page.Rulebook),
             IsFromRows = page.Reply is not null,
             IsLittleUnderstood = !page.CanBeJudged,
         };

@@ -21,7 +21,7 @@ internal readonly record struct PageAnswerOfRule(RuleQuestion Question, string A
 /// <summary>A rule that the sentence reader found, with the index of its sentence.</summary>
 internal sealed record RuleFoundInSentence(int Sentence, Type Kind, ImmutableArray<PageAnswerOfRule> Claims);
 
-/// <summary>Translates the rules of a scenario into answers of the page. <see cref="PageToScenario"/> goes the other way.</summary>
+/// <summary>Translates the rules of a scenario into answers of the page.</summary>
 internal sealed class ScenarioToPage(Charter charter, RoleNames names)
 {
     public Charter Charter => charter;
@@ -93,6 +93,57 @@ internal sealed class ScenarioToPage(Charter charter, RoleNames names)
                 ?.Voters,
             _ => rule.Decider,
         };
+
+    /// <summary>A rule without what it answers to one question; null if nothing is left.</summary>
+    public Rule? Without(Rule rule, RuleQuestion id)
+    {
+        ImmutableArray<OrganId> rest = [.. TargetsOf(rule).Where(target => Of(rule, target)?.Question != id)];
+        return rule switch
+        {
+            _ when id is NoticeDays or AmendmentNotice => rule with { Tails = rule.Tails.RemoveAll(tail => tail is Notice) },
+            _ when id == AmendmentConsent => rule with { Tails = rule.Tails.RemoveAll(tail => tail is Consent) },
+            _ when rest.IsEmpty => null,
+            Elects r => r with { Targets = rest },
+            Appoints r => r with { Targets = rest },
+            Dismisses r => r with { Targets = rest },
+            Recalls r => r with { Targets = rest },
+            ServesAtPleasure r => r with { Targets = rest },
+            ChoosersRemove r => r with { Targets = rest },
+            Expels r => r with { Targets = rest },
+            _ => null,
+        };
+    }
+
+    /// <summary>Whether a rule's own answer is, or is part of, that of the page.</summary>
+    public bool Agree(PageAnswerOfRule claim, RuleQuestion question, PageAnswer answer) =>
+        (question.Kind, answer.Value.Text) switch
+        {
+            (AnswerKind.Who, _) => NamesRole(answer.Value, claim.Answer),
+            (_, "silent") => false,
+            (AnswerKind.Amount, _) => HasAmount(question, answer, claim.Answer),
+            (AnswerKind.Vote, "special") => claim.Answer == "3/4",
+            (AnswerKind.Vote, "majority" or "1/2") => claim.Answer is "majority" or "yes",
+            (_, var text) => claim.Answer == text,
+        };
+
+    // A scenario has outsiders as an officer or a committee.
+    private static bool NamesRole(CanonicalAnswer answer, string role) =>
+        answer.Names(role) || (role is AnswerRoles.Officer or AnswerRoles.Committee && answer.Names("outside"));
+
+    // A rule may have the whole amount or one part of it: either figure of "10% or 20 members", or the two of "the board plus two".
+    private bool HasAmount(RuleQuestion question, PageAnswer answer, string claimed)
+    {
+        if (answer.Count is not { } count)
+            return false;
+        if (claimed == answer.Value.Text || claimed == new RequiredCount(count.At(SizeOf(question))).Spelling.Text)
+            return true;
+        if (count.OrNumber is { } number)
+            return AnswerParser.Whole(claimed) == number || CanonicalAnswer.QuantityIn(claimed) == count.Amount;
+        return AnswerParser.Whole(claimed) is { } heads
+            && (heads == Math.Abs(count.Plus) || heads + 1 == AnswerParser.Whole(answer.Value.Text));
+    }
+
+    private int SizeOf(RuleQuestion id) => (id.IsAbout(AnswerRoles.Board) ? Board : Members) is { } body ? charter.SeatsOf(body).Sum(part => charter[part].Voters) : 0;
 
     private static string VoteOf(Rule rule) =>
         rule.TailOf<Threshold>() is null ? "yes"

@@ -22,14 +22,13 @@ internal sealed class PassedOverSentences(ImmutableArray<string> lines, PassageI
     {
         if (document.Document.LanguageProblem is not null)
             return [];
-        var (read, passages) = (document.WithBuiltInReading(cancel), new PassageIndex(document));
-        var page = RulesPage.Of(read, SavedAnswers.None, cancel);
+        var (read, passages) = (new BuiltInReading(document, ImportChoices.None, cancel).Read(), new PassageIndex(document));
         var answers =
-            from fact in page.Facts
+            from fact in read.Page.Facts
             from sentence in fact.Answer.Passages.Take(1)
             select (Key: fact.Id, Words: fact.Answer.Value.Text, sentence.Id);
         var figures =
-            from row in BuiltInReader.Read(new(read, page, cancel)).OfType<RuleRow>()
+            from row in read.Rows.OfType<RuleRow>()
             where row is { Key.Case: null, Part: MeetingRuleKind.Quorum or MeetingRuleKind.Majority, IsInherited: false }
             from figure in row.Rivals.Prepend(row)
             where figure is { HasFigure: true, Sources: [_, ..] }

@@ -1,3 +1,4 @@
+using Apparat.Reviewing.Page;
 using Apparat.English;
 using Apparat.Linting;
 using Apparat.Model;
@@ -96,6 +97,7 @@ internal static class AmendingStories
         )
             return null;
         var raised = ProposedFix.With(rule, new Threshold(Threshold.Kind.TwoThirds, rule.TailOf<Threshold>()?.Base ?? default));
+        var higher = rules.Doubts.Unsettled(name, body, OpenPart.Rival);
         // The page does not ask what it takes to win an election.
         var (when, firstVote, change) = rules.IsDocument
             ? ("", "vote to amend these rules", "change the rules for elections")
@@ -116,18 +118,10 @@ internal static class AmendingStories
             Causes = [name],
             RestsOn = QuotationPurpose.Figure,
             // A clause without a figure leaves it to the ordinary majority, unless the document has a higher one for changes.
-            ShownBy = HasHigherMajority(rules, name) ? new([TopicPhrase.Half, TopicPhrase.Change]) : ByLawTopic.AnyChange,
+            ShownFrom = higher.IsEmpty || rules.Doubts.Unsettled(name, body, OpenPart.Figure).IsEmpty ? null : 1,
+            ShownBy = ByLawTopic.AnyChange,
             // Two thirds of another body may have to propose it first.
-            Unless =
-            [
-                .. rules
-                    .Document.Beside(rules.Clause(name), ByLawTopic.HigherHurdle)
-                    .Intersect(
-                        rules
-                            .Document.Beside(rules.Clause(name), ByLawTopic.Amending)
-                            .Union(rules.WordsOf(name).Where(s => ByLawTopic.AnyChange.IsIn(s)))
-                    ),
-            ],
+            Unless = higher,
             Needs =
                 !rules.IsFromRows && MayNeedTheBoard(rules, name, body) && rules.ElectedBy(body) is { } board
                     ? [new(AmendmentConsent, $"Can the members change the rules without the approval of {rules.The(board)}?")]
@@ -145,7 +139,7 @@ internal static class AmendingStories
     private static string SayEffectOfBareMajority(ReviewContext rules, string provision, OrganId members)
     {
         var unstated =
-            rules is { IsDocument: true, IsFromRows: false } && !ByLawTopic.Half.IsIn(rules.WordsOf(provision))
+            rules.Doubts.Unsettled(provision, members, OpenPart.Figure) is [_, ..]
                 ? "The rules ask for no higher majority. "
                 : "";
         var votes = rules.Seats(members, provision) is null ? "" : $"It takes {rules.Winners(members, provision)}. ";
@@ -181,18 +175,9 @@ internal static class AmendingStories
 
     /// <summary>Whether a majority is surely one of those who take part. "Two thirds of the members" may mean all of them.</summary>
     public static bool IsOfTurnout(ReviewContext rules, string provision, OrganId body) =>
-        (
-            rules.Rule(provision).By(body).Majority.Base == MajorityBase.Present
-            || rules.IsFromRows
-            || ByLawTopic.VotesCast.IsIn(rules.WordsOf(provision))
-        )
+        rules.Rule(provision).By(body).Majority.Base <= MajorityBase.Present
         && rules.Rule(provision).TailOf<OwnQuorum>() is null
-        && !ByLawTopic.OwnQuorum.IsIn(rules.WordsOf(provision))
-        && rules.Document.Beside(rules.Clause(provision), ByLawTopic.Turnout).IsEmpty;
-
-    private static bool HasHigherMajority(ReviewContext rules, string provision) =>
-        !rules.Document.Beside(rules.Clause(provision), ByLawTopic.HigherHurdle).IsEmpty
-        || !rules.Document.On(new([TopicPhrase.AnyChange, TopicPhrase.SecondHurdle])).IsEmpty;
+        && rules.Doubts.Unsettled(provision, body, OpenPart.Base).IsEmpty;
 
     private static bool MayNeedTheBoard(ReviewContext rules, string provision, OrganId body) =>
         rules

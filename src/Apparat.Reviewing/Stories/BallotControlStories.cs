@@ -149,7 +149,7 @@ internal static class BallotControlStories
     public static Concern? InWriting(ReviewContext rules, Finding finding)
     {
         var (name, rule, (body, _)) = rules.Norm<WrittenConsentNorm>(finding);
-        if (!rules.HasPower(body) || ByLawTopic.Unanimity.IsIn(rules.WordsOf(name)))
+        if (!rules.HasPower(body))
             return null;
         return new(body, Severity.Note, $"part of {rules.The(body)} can decide in writing, without hearing the rest")
         {

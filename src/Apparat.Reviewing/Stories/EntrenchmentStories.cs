@@ -1,3 +1,4 @@
+using Apparat.Reviewing.Page;
 using System.Collections.Immutable;
 using Apparat.English;
 using Apparat.Linting;
@@ -128,7 +129,7 @@ internal static class EntrenchmentStories
             ],
             Causes = [removals[0].Provision],
             RestsOn = QuotationPurpose.Figure,
-            ShownBy = ByLawTopic.Half,
+            ShownFrom = rules.Doubts.Unsettled(removals[0].Provision, body, OpenPart.Figure).IsEmpty ? null : 1,
             Gravity = rules.IsDocument && rules.AreMembers(body) ? Concern.OfUsual : null,
             Unless = [.. limits],
             Effect =

@@ -1,3 +1,4 @@
+using Apparat.Vocabulary;
 using Apparat.Model;
 using Apparat.Reviewing.Page;
 
@@ -58,7 +59,6 @@ internal static class GatekeeperStories
         && !RolesIn(rules, AppealTo).Contains(AnswerRoles.Members);
 
     private static bool MayBlackball(ReviewContext rules) =>
-        !rules.IsFromRows
-        && RolesIn(rules, AdmittedBy).Contains(AnswerRoles.Members)
-        && rules.Doubts.SentencesFor(AdmittedBy).Any(s => ByLawTopic.Supermajority.IsIn(s.Text));
+        RolesIn(rules, AdmittedBy).Contains(AnswerRoles.Members)
+        && rules.Charter.Rules.Any(one => one.Rule is Admits && !EntrenchmentStories.IsBare(ScenarioToPage.MajorityOf(one.Rule)));
 }

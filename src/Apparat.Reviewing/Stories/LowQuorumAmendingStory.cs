@@ -15,10 +15,9 @@ internal static class LowQuorumAmendingStory
     {
         if (
             !rules.AreMembers(body)
-            || rules.Charter.NormsOn<QuorumNorm>(body).FirstOrDefault(q => !q.Norm.Adjourned).Name is not { } quorum
-            || rules.Doubts.CountBehind(quorum, body) is not { } count
-            // The scenario does not keep the five of "a tenth plus five".
-            || (count.OrNumber is null && rules.Sure.HasTwoFigures(quorum, body))
+            || rules.Charter.NormsOn<QuorumNorm>(body).FirstOrDefault(q => !q.Norm.Adjourned) is not ({ } quorum, var norm)
+            || rules.Doubts.CountBehind(quorum, body) is null
+|| rules.Sure.Count(quorum, body, norm.Least) is not { } count
             || rules.Charter.ActsOf(body).FirstOrDefault(act => IsByThoseWhoCome(act.Rule, body)).Name is not { } amending
         )
             return null;
@@ -28,8 +27,7 @@ internal static class LowQuorumAmendingStory
             return null;
         var isPlain =
             AmendingStories.IsOfTurnout(rules, amending, body)
-            && !ByLawTopic.OneMatter.IsIn(rules.WordsOf(quorum))
-            && !MayAskForMore(rules, amending, quorum);
+            && !ByLawTopic.OneMatter.IsIn(rules.WordsOf(quorum));
         var isTenth = count is { OrNumber: null, Amount: { IsShare: true } share } && Usual * share.Number >= share.OutOf;
         var voters = majority is { } known ? $"{QuantityWording.ShareOf(known)} of them" : "they";
         return new(body, Severity.Warning, $"{(isBare ? "a simple majority at " : "")}a meeting of {few} can rewrite the rules")
@@ -55,14 +53,6 @@ internal static class LowQuorumAmendingStory
             Fix = isTenth ? null : QuorumStories.Usual(rules, body, quorum),
         };
     }
-
-    // A quorum for amendments may stand in the amending sentence, beside it, or beside the ordinary quorum.
-    private static bool MayAskForMore(ReviewContext rules, string amending, string quorum) =>
-        rules
-            .Document.Beside(rules.Clause(amending), ByLawTopic.Attendance)
-            .Union(rules.Document.On(ByLawTopic.Amending).Intersect(rules.Document.On(ByLawTopic.Attendance)))
-            .Except(rules.WordsOf(quorum))
-            .Any();
 
     private static bool IsByThoseWhoCome(Rule rule, OrganId body) =>
         rule is Amends

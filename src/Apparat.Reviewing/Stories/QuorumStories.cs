@@ -60,7 +60,7 @@ internal static class QuorumStories
         if (least > rules.Charter.UsuallyPresent(norm.Of))
             return TooHigh(rules, name, norm);
         var low =
-            size is null && rules.Sure.HasTwoFigures(name, body) ? "a small part of its"
+            size is null && rules.Sure.Count(name, body, norm.Least) is not { OrNumber: null } ? "a small part of its"
             : size is null && norm.Least.IsShare ? $"as few as {QuantityWording.Of(norm.Least)} of its"
             : finding.Severity == Severity.Note && (rules.AreMembers(body) || norm.Least.IsShare) ? $"as few as {least}"
             : null;
@@ -276,7 +276,7 @@ internal static class QuorumStories
     {
         var body = norm.Body;
         // A quorum of two thirds of the members is high at any turnout that Apparat could assume.
-        var isHigh = norm.Least.IsShare && 3 * norm.Least.Number >= 2 * norm.Least.OutOf && !rules.Sure.HasTwoFigures(name, body);
+        var isHigh = rules.Sure.Count(name, body, norm.Least) is { OrNumber: null, Amount: { IsShare: true } share } && 3 * share.Number >= 2 * share.OutOf;
         if ((rules.IsAssumed(norm.Of, AssumedFacts.Size) && !isHigh) || HasSecondMeeting(rules, body))
             return null;
         return new(body, Severity.Warning, $"low turnout can leave {rules.The(body)} unable to decide anything")

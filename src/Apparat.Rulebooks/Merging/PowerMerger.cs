@@ -72,6 +72,9 @@ internal sealed class PowerMerger(IReadOnlyList<Row> read, IReadOnlyList<Row> co
                     or
                     (RuleIds.ElectChair, BodyIds.Chair)
                 && !HasChoosers(seats, given.Id),
+            (_, GapRow) => given.Key == held.Key
+                || (given is PowerRow { Id: not (RuleIds.Amend or RuleIds.Remove) } && given.Id == held.Id),
+            (SeatRow { Body: BodyIds.Board }, PowerRow { Id: RuleIds.Elect, IsDraft: true }) => true,
             (PowerRow, PowerRow { Id: RuleIds.Amend or RuleIds.Remove } power) => given.Key == power.Key && power.Way == power.Id,
             (PowerRow or GapRow, PowerRow { Id: not (RuleIds.Amend or RuleIds.Remove) }) => given.Id == held.Id,
             _ => given.Key == held.Key && (given is GapRow || given.GetType() == held.GetType()),
@@ -89,7 +92,7 @@ internal sealed class PowerMerger(IReadOnlyList<Row> read, IReadOnlyList<Row> co
     private Row WithWhatWasRead(Row row) =>
         (row, read.FirstOrDefault(one => one.Key == row.Key && one.GetType() == row.GetType())) switch
         {
-            (PowerRow, { } same) when CitesDecision(row) => same with { Certainty = row.Certainty },
+            (PowerRow, { IsDraft: false } same) when CitesDecision(row) => same with { Certainty = row.Certainty },
             (ProxyRow own, ProxyRow same) when own.AreAllowed == same.AreAllowed => own with { MostHeld = same.MostHeld },
             (TermLimitRow own, TermLimitRow same) when own.IsLimited => own with { Terms = same.Terms },
             _ => row,

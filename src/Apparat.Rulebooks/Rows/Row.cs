@@ -34,6 +34,12 @@ internal abstract record Row(RuleKey Key)
 
     public Certainty Certainty { get; init; }
 
+    /// <summary>Whether the built-in reader found it. That reader drafts each kind of meeting by itself.</summary>
+    public bool IsDraft { get; init; }
+
+    /// <summary>The words of its sentence that set a condition which nobody has weighed.</summary>
+    public ImmutableArray<string> Qualifiers { get; init; } = [];
+
     /// <summary>What it is for: "Change the rules".</summary>
     public string Title
     {

@@ -4,6 +4,9 @@ internal enum ConditionKind
 {
     Note,
 
+    /// <summary>It cannot be taken at will.</summary>
+    Grounds,
+
     /// <summary>It must pass at several meetings.</summary>
     Meetings,
 

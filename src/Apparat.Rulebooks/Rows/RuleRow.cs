@@ -53,8 +53,8 @@ internal sealed record RuleRow(RuleKey Key, MeetingRuleKind Part) : Row(Key)
         init;
     }
 
-    /// <summary>Whether the built-in reader found it. That reader drafts each kind of meeting by itself.</summary>
-    public bool IsDraft { get; init; }
+    /// <summary>What files and JSON call a rule without a figure to count by, such as "special" for a special resolution.</summary>
+    public string? ShortAnswer { get; init; }
 
     /// <summary>Whether its sentence sets this kind of meeting apart, so that a rule for other meetings does not settle it.</summary>
     public bool IsOwnCase { get; init; }

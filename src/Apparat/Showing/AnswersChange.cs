@@ -69,7 +69,7 @@ internal sealed record AnswersChange
 
     private static string Named(ScenarioDraft draft, string typed) =>
         typed.Trim() is [_, ..] name
-        && (draft.Page.NameChoices.Values.Any(names => names.Contains(name)) || RulesPageBuilder.IsIn(draft.Source, name))
+        && (draft.Page.NameChoices.Values.Any(names => names.Contains(name)) || LearnedAnswers.IsIn(draft.Source, name))
             ? name
             : throw new ByLawException($"The document does not name “{typed}”. Write the name as it stands there.");
 }

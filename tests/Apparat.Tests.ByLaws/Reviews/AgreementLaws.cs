@@ -311,7 +311,7 @@ public sealed class AgreementLaws
         if (fact.Answer.Value.IsSilent)
             return !own.Any();
         return fact.Answer.Count is not { } count
-            || new PageToScenario(claims).Of(fact.Question, fact.Answer) is null
+            || (fact.Question == RuleQuestion.MembersRemove && claims.Board is null)
             || own.Any(rule =>
                 rule switch
                 {

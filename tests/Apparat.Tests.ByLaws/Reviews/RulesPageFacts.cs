@@ -109,15 +109,16 @@ public sealed class RulesPageFacts
         var (checks, charter) = (draft.Scenario.Checks!, draft.Scenario.Charter);
         var claims = new ScenarioToPage(charter, new(checks.Board, checks.Members, checks.Chair));
         var said = charter.Clauses.Where(c => c.DefaultOf is null).SelectMany(c => c.Rules).SelectMany(claims.Of).ToLookup(c => c.Question);
-        var rules = new PageToScenario(claims);
+        var bodies = new RulebookBodies(draft.Page.Rulebook, draft.Page.Names, [], [.. draft.Bodies.Select(body => body.Source)]);
+        var written = new RulebookToScenario(draft.Page.Rulebook, bodies, charter).Write().SelectMany(one => claims.Of(one.Rule)).ToLookup(c => c.Question);
 
         Assert.All(
             draft.Page.Facts.SelectMany(f => f.Passages).SelectMany(p => p.Quote.Split(" … ")),
             words => Assert.Contains(words, draft.Source.Sentences.Select(s => s.Text))
         );
         Assert.All(
-            draft.Page.Facts.Where(f => said.Contains(f.Question) || rules.Of(f.Question, f.Answer) is not null),
-            fact => Assert.Contains(said[fact.Question], claim => rules.Agree(claim, fact.Question, fact.Answer))
+            draft.Page.Facts.Where(f => said.Contains(f.Question) || written.Contains(f.Question)),
+            fact => Assert.Contains(said[fact.Question], claim => claims.Agree(claim, fact.Question, fact.Answer))
         );
     }
 

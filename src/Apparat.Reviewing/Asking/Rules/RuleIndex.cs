@@ -38,7 +38,7 @@ internal sealed class RuleIndex
 
     public RulesPage Page { get; }
 
-    public Rulebook Book => field ??= Page.Rulebook ?? Rulebook.Merge(BuiltInReader.Read(this), Page.Confirmed) with { Title = Page.Title };
+    public Rulebook Book => Page.Rulebook;
 
     /// <summary>Whether all of the document could be read. If not, nothing follows from its silence.</summary>
     public bool IsWhole { get; }

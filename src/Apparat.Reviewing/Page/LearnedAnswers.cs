@@ -6,8 +6,8 @@ using Apparat.Reviewing.Stories;
 
 namespace Apparat.Reviewing.Page;
 
-/// <summary>Makes the page from what the learned reader finds and what the user has confirmed. It does not run where a model's reply is saved.</summary>
-internal sealed class RulesPageBuilder
+/// <summary>What the learned reader answers to the questions of the page, mended by the rare wordings.</summary>
+internal sealed class LearnedAnswers
 {
     private const int FewestOffered = 3;
     private const int MostNames = 4;
@@ -20,10 +20,9 @@ internal sealed class RulesPageBuilder
     private readonly LearnedReading _reading;
     private readonly PassageIndex _passages;
     private readonly AnswerDetailReader _details;
-    private readonly SavedAnswerReader _answers;
     private readonly List<string> _notices = [];
 
-    public RulesPageBuilder(ImportedDocument document, SavedAnswers saved, CancellationToken cancel)
+    public LearnedAnswers(ImportedDocument document, SavedAnswers saved, CancellationToken cancel)
     {
         (_document, _saved, _passages) = (document, saved, new(document));
         foreach (var (role, name) in saved.Names.Where(named => !IsIn(document, named.Value)))
@@ -35,12 +34,9 @@ internal sealed class RulesPageBuilder
         var given = AnswerRoles.NamesBy(role => names.GetValueOrDefault(role) ?? document.ReadQuestions(null, cancel).Names.Of(role));
         _reading = document.ReadQuestions(names.IsEmpty ? null : given, cancel);
         _details = new(document.Reading.Bodies, _reading.Names);
-        _answers = new(document, _saved, _passages, _reading.Names)
-        {
-            FindRivals = () => Rivals,
-            ChooserCalled = name => SeatReader.FillerOf(name),
-        };
     }
+
+    public RoleNames Names => _reading.Names;
 
     public PassageIndex Passages => _passages;
 
@@ -48,7 +44,7 @@ internal sealed class RulesPageBuilder
 
     private List<PageFact> Unaided => field ??= Corrected(hasMembers: false);
 
-    private SeatReader SeatReader => field ??= new(_document, _reading.Names, _passages);
+    public SeatReader SeatReader => field ??= new(_document, _reading.Names, _passages);
 
     public RivalSentences Rivals => field ??= new(_document, _reading, _passages, Unaided, _saved);
 
@@ -60,7 +56,7 @@ internal sealed class RulesPageBuilder
             document.HasBuiltInReading && document.ReadQuestions(null, CancellationToken.None).Names.Of(role) == name
         );
 
-    public RulesPage Read(CancellationToken cancel)
+    public RulesPage Read(GivenAnswers given, CancellationToken cancel)
     {
         ImmutableArray<string> open = [.. AnswerRoles.Named.Where(role => !_saved.Names.ContainsKey(role))];
         var own = open.IsEmpty ? _reading : _document.ReadQuestions(null, cancel);
@@ -70,12 +66,10 @@ internal sealed class RulesPageBuilder
             open.IsEmpty ? Certainty.Confirmed
             : isSure ? Certainty.Sure
             : Certainty.PleaseCheck;
-        var (rows, confirmed) = _answers.ReadConfirmed();
-        var read = _answers.Given(_saved.Suggested.RemoveRange(confirmed.Keys));
+        var (confirmed, read, verdicts) = (given.Confirmed, given.Suggested, given.Verdicts);
         var members = confirmed.GetValueOrDefault(HasMembers.Id) ?? read.GetValueOrDefault(HasMembers.Id);
         var facts = members?.Value.Text == SavedAnswer.Yes ? Corrected(hasMembers: true) : Unaided;
-        var verdicts = _answers.ReadVerdicts();
-        RulesPage page = new(_saved.Title ?? NoticeTitle.WithOwner(_document), _reading.Names, certainty, [.. facts.Select(AsGiven)])
+        RulesPage page = new(_saved.Title ?? NoticeTitle.WithOwner(_document), _reading.Names, certainty, [.. facts.Select(WithSuggestion)])
         {
             OpenRoles = open,
             NameChoices = AnswerRoles
@@ -85,17 +79,16 @@ internal sealed class RulesPageBuilder
                     one => new[] { _reading.Names.Of(one.Role), suggested.Of(one.Role) }.Union(one.Names).Take(MostNames).ToImmutableArray()
                 ),
             Verdicts = verdicts.ToImmutableDictionary(verdict => verdict.Key, verdict => verdict.Value.IsYes),
-            Confirmed = rows,
-            Saved = _answers,
+            Saved = given.Reader,
             Loopholes = [.. _reading.Loopholes.Select(AsJudged)],
             Notices =
             [
                 .. _notices,
-                .. _answers.Notices,
-                .. _answers.OnNewSentences(facts.Where(f => _saved.Confirmed.ContainsKey(f.Id) && !confirmed.ContainsKey(f.Id))),
+                .. given.Reader.Notices,
+                .. given.Reader.OnNewSentences(facts.Where(f => _saved.Confirmed.ContainsKey(f.Id) && !confirmed.ContainsKey(f.Id))),
             ],
         };
-        return UserVerdictApplier.ApplyTo(WithSizeOfSeats(page), _saved);
+        return UserVerdictApplier.ApplyTo(WithSizeOfSeats(page, confirmed.GetValueOrDefault(BoardChosenBy.Id)), _saved);
 
         // A yes holds for the sentences that were shown, whichever are the likeliest now.
         PageLoophole AsJudged(LoopholeReading read) =>
@@ -108,20 +101,13 @@ internal sealed class RulesPageBuilder
                 }
             : new(read, [.. read.Sentences.Select(index => _passages[index])]);
 
-        PageFact AsGiven(PageFact fact) =>
-            confirmed.TryGetValue(fact.Id, out var answer)
-                ? RuleResolver.Weigh(fact, new(answer, AnswerOrigin.Confirmed, Certainty.Confirmed))
-            : read.TryGetValue(fact.Id, out answer) ? RuleResolver.WeighModel(fact, answer)
-            : fact;
+        PageFact WithSuggestion(PageFact fact) => read.TryGetValue(fact.Id, out var answer) ? RuleResolver.WeighModel(fact, answer) : fact;
     }
 
-    /// <summary>Who fills the seats: as given, or else as drafted. A draft keeps to those whom a given answer of the page names.</summary>
+    /// <summary>Who fills how many seats. It keeps to those whom a given answer of the page names.</summary>
     public SeatRow? SeatsOf(RulesPage page)
     {
         var fact = page[BoardChosenBy];
-        if (fact.Answer.Seats is { } given)
-            return given;
-
         var draft = SeatReader.Read(fact.Answer, page.Loopholes[(int)Loophole.Appointing]);
         if (!fact.IsGiven || draft is null)
             return draft;
@@ -143,18 +129,18 @@ internal sealed class RulesPageBuilder
         _details.AddTo(question, new(value, value.IsSilent ? [] : passages));
 
     // Groups of seats that were given outrank a mere guess at their sum.
-    private static RulesPage WithSizeOfSeats(RulesPage page)
+    private static RulesPage WithSizeOfSeats(RulesPage page, PageAnswer? chosenBy)
     {
-        var (size, chosenBy) = (page[BoardSize], page[BoardChosenBy]);
+        var size = page[BoardSize];
         var (least, most) = AnswerParser.SeatsIn(size.Answer.Value);
         return
-            chosenBy.Answer.Seats is { Sum: { } sum, Groups.Length: > 1 }
+            chosenBy?.Seats is { Sum: { } sum, Groups.Length: > 1 }
             && size.Certainty == Certainty.PleaseCheck
             && (sum < least || sum > most)
             ? page.With(
                 RuleResolver.Weigh(
                     size,
-                    new(new(ByLaws.Questions.CanonicalAnswer.Of(sum), chosenBy.Answer.Passages), AnswerOrigin.Corrected)
+                    new(new(ByLaws.Questions.CanonicalAnswer.Of(sum), chosenBy.Passages), AnswerOrigin.Corrected)
                 )
             )
             : page;

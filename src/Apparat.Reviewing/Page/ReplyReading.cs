@@ -1,3 +1,4 @@
+using Apparat.ByLaws;
 using Apparat.Importing;
 using Apparat.Reviewing.Motions;
 using Apparat.Reviewing.Replies;
@@ -5,8 +6,8 @@ using Apparat.Reviewing.Stories;
 
 namespace Apparat.Reviewing.Page;
 
-/// <summary>Merges a model's reply with what a person has confirmed, and makes the page from that rulebook.</summary>
-internal sealed class ReplyPageBuilder
+/// <summary>The rows of a model's saved reply, with the sentences that it may have passed over.</summary>
+internal sealed class ReplyReading : IRuleSource
 {
     private readonly ImportedDocument _document;
     private readonly SavedAnswers _saved;
@@ -17,7 +18,7 @@ internal sealed class ReplyPageBuilder
     private readonly PassedOverSentences _passedOver;
 
     // Only a document that may have changed since is read again, to find the new sentences that bear on a row.
-    public ReplyPageBuilder(ImportedDocument document, SavedAnswers saved, CancellationToken cancel)
+    public ReplyReading(ImportedDocument document, SavedAnswers saved, CancellationToken cancel)
     {
         (_document, _saved, _passages) = (document, saved, new(document));
         _reply = new(saved.Reading!, _passages);
@@ -29,16 +30,20 @@ internal sealed class ReplyPageBuilder
             .Any(answer => answer.Value.Sentences is not { } seen || _passages.Marks.Except(seen).Any());
         _answers = new(document, saved, _passages, _names)
         {
-            FindRivals = () => mayHaveNewSentences ? new RulesPageBuilder(document.WithBuiltInReading(cancel), saved, cancel).Rivals : null,
+            FindRivals = () => mayHaveNewSentences ? new LearnedAnswers(document.WithBuiltInReading(cancel), saved, cancel).Rivals : null,
             OtherBodies = _reply.Rows.OfType<BodyRow>(),
             ChooserCalled = name => _reply.FillerCalled(name) ?? new SeatReader(document, _names, _passages).FillerOf(name),
         };
+        Given = new(_answers, saved);
     }
 
-    public RulesPage Read()
+    public GivenAnswers Given { get; }
+
+    public ImmutableArray<Body> Bodies => new RulebookBodies(Read().ToPage(_passages).Rulebook, _names, [], []).All();
+
+    public RuleReading Read()
     {
-        var (rows, answers) = _answers.ReadConfirmed();
-        var verdicts = _answers.ReadVerdicts();
+        var (answers, verdicts) = (Given.Confirmed, Given.Verdicts);
         ImmutableArray<string> open = [.. AnswerRoles.Named.Where(role => !_saved.Names.ContainsKey(role))];
         ImmutableArray<Row> read =
         [
@@ -46,7 +51,7 @@ internal sealed class ReplyPageBuilder
                 .AddRivalsTo(_reply.Rows)
                 .Select(row => row is BodyRow body && _saved.Names.TryGetValue(body.Id, out var name) ? body with { Name = name } : row),
         ];
-        var page = WithRulebook(
+        var reading = new RuleReading(
             new(_saved.Title ?? NoticeTitle.WithOwner(_document), _names, open.IsEmpty ? Certainty.Confirmed : Certainty.ReadByModel, [])
             {
                 OpenRoles = open,
@@ -55,7 +60,6 @@ internal sealed class ReplyPageBuilder
                     role => new[] { _names.Of(role), NameAsRead(role) }.Distinct().ToImmutableArray()
                 ),
                 Verdicts = verdicts.ToImmutableDictionary(verdict => verdict.Key, verdict => verdict.Value.IsYes),
-                Confirmed = [.. rows.Where(row => row is not RuleRow || row.Key.Question is null), .. RowsOf(answers, Certainty.Confirmed)],
                 Reply = _reply,
                 Saved = _answers,
                 Loopholes = [.. LoopholeScorer.All.Select(AsJudged)],
@@ -67,9 +71,9 @@ internal sealed class ReplyPageBuilder
                     .. OnFormulas(answers),
                 ],
             },
-            read
-        );
-        return WithFurtherAnswers(page, read);
+            read,
+[.. Given.Rows, .. RowsOf(answers, Certainty.Confirmed)], WithPassedOver);
+        return Given.Suggested.IsEmpty && verdicts.Count == 0 ? reading : WithFurtherAnswers(reading);
 
         PageLoophole AsJudged(Loophole kind) =>
             verdicts.GetValueOrDefault(SuspectedLoopholeStories.KeyOf(kind)) is { IsYes: true, Shown: [_, ..] shown }
@@ -83,36 +87,20 @@ internal sealed class ReplyPageBuilder
         select $"Your answer to “{new PageWording(_names).Ask(question)}” is a formula, so counts follow the model's reading. Confirm the number that it comes to.";
 
     // A questionnaire fills what the reply leaves open. A yes to a weak point confirms the sentence that it was asked about.
-    private RulesPage WithFurtherAnswers(RulesPage page, ImmutableArray<Row> read)
+    private RuleReading WithFurtherAnswers(RuleReading reading)
     {
-        var suggested = _answers
-            .Given(_saved.Suggested)
+        var page = reading.ToPage(_passages);
+        var suggested = Given.Suggested
             .Where(one => page[one.Key].Answer.Value.IsSilent && !one.Value.Value.IsSilent)
             .ToDictionary();
         var borneOut = UserVerdictApplier
             .ApplyTo(page, _saved)
-            .Facts.Where(fact => fact.IsCorrected && page[fact.Question].Answer.Value.IsSilent && !fact.Answer.Value.IsSilent)
+            .Facts.Where(fact => fact.IsCorrected && page[fact.Question] is { Answer.Value.IsSilent: true, Certainty: not Certainty.Confirmed } && !fact.Answer.Value.IsSilent)
             .ToDictionary(fact => fact.Id, fact => fact.Answer);
-        return suggested.Count + borneOut.Count == 0
-            ? page
-            : WithRulebook(
-                page with
-                {
-                    Confirmed = page.Confirmed.AddRange(RowsOf(borneOut, Certainty.Confirmed)),
-                },
-                read.AddRange(RowsOf(suggested, Certainty.ReadByModel))
-            );
-    }
-
-    private RulesPage WithRulebook(RulesPage page, ImmutableArray<Row> read)
-    {
-        var book = Rulebook.Merge(read, page.Confirmed) with { Title = page.Title, IsReadByModel = true, IsComplete = _reply.IsComplete };
-        var query = new RulebookAnswers(book, cited => _passages.WithId(cited.Id)!);
-        return page with
+        return reading with
         {
-            Rulebook = book,
-            Facts = [.. RuleQuestion.All.Select(query.To).Select(WithPassedOver)],
-            Seats = book.Find<SeatRow>(BodyIds.Board),
+            Rows = reading.Rows.AddRange(RowsOf(suggested, Certainty.ReadByModel)),
+            Confirmed = reading.Confirmed.AddRange(RowsOf(borneOut, Certainty.Confirmed)),
         };
     }
 

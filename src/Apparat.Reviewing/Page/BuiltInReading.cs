@@ -1,0 +1,95 @@
+using Apparat.ByLaws;
+using Apparat.Importing;
+using Apparat.Reviewing.Meetings;
+
+namespace Apparat.Reviewing.Page;
+
+/// <summary>
+/// The rows that Apparat finds in English by-laws by itself. The learned reader and the frames say who has which power,
+/// and point to the sentences in which the figures are then read.
+/// </summary>
+internal sealed class BuiltInReading : IRuleSource
+{
+    private readonly ImportedDocument _document;
+    private readonly ImportChoices _choices;
+    private readonly CancellationToken _cancel;
+    private readonly LearnedAnswers _learned;
+
+    public BuiltInReading(ImportedDocument document, ImportChoices choices, CancellationToken cancel)
+    {
+        (_document, _choices, _cancel) = (document.WithBuiltInReading(cancel), choices, cancel);
+        _learned = new(_document, choices.Answers, cancel);
+        Given = new(
+            new(_document, choices.Answers, _learned.Passages, _learned.Names)
+            {
+                FindRivals = () => _learned.Rivals,
+                ChooserCalled = name => _learned.SeatReader.FillerOf(name),
+            },
+            choices.Answers
+        );
+    }
+
+    public GivenAnswers Given { get; }
+
+    public ImmutableArray<Body> Bodies => field.IsDefault ? field = PageBodies.Of(_document, PointedTo(Learned, Given.Confirmed)) : field;
+
+    /// <summary>The rules that the frames have read, as far as a scenario takes them.</summary>
+    public UsableDraft Frames => field ??= new(_document, _choices, Bodies, _cancel);
+
+    private RulesPage Learned => field ??= PageBodies.AsRead(_document, _learned.Read(Given, _cancel), _learned.Passages);
+
+    public RuleReading Read()
+    {
+        var frames = new FrameAnswers(Frames, PageBodies.NamesIn(Bodies, Learned.Names), _learned);
+        var (answers, confirmed) = (frames.AddTo(Learned), frames.Chosen(Learned).SetItems(Given.Confirmed));
+        var (pointed, rows) = (PointedTo(answers, confirmed), new AnswerRows(answers.Names, []));
+        IEnumerable<Row?> read =
+        [
+            new BodyRow(BodyIds.Board, answers.Names.Board),
+            new BodyRow(BodyIds.Chair, answers.Names.Chair),
+            .. answers.Facts.SelectMany(fact => rows.WithoutFigures(fact.Question, fact.Answer, fact.Certainty)),
+            .. frames.FurtherPowers(),
+            _learned.SeatsOf(pointed),
+            .. BuiltInReader.Read(new(_document, pointed, _cancel)).Select(row => row is RuleRow rule ? AsAnswered(rule, pointed) : row),
+        ];
+        var own = RuleQuestion.All.Where(question => confirmed.ContainsKey(question.Id))
+            .SelectMany(question => rows.WithoutFigures(question, confirmed[question.Id], Certainty.Confirmed));
+        return new(
+            answers,
+            [.. read.OfType<Row>().Select(row => row with { IsDraft = true })],
+            [.. Given.Rows, .. own],
+            fact => RuleResolver.WithOthers(fact, answers[fact.Question])
+        );
+    }
+
+    // Where a person has named a sentence, that is the one in which to read the exact figure and what stands beside it.
+    private static RulesPage PointedTo(RulesPage answers, ImmutableDictionary<string, PageAnswer> confirmed) =>
+        confirmed.Aggregate(answers, (page, one) => page.With(new(page[one.Key].Question, one.Value, Certainty.Confirmed)));
+
+    // A figure is as sure as the answer that led to it.
+    private static RuleRow AsAnswered(RuleRow row, RulesPage answers)
+    {
+        if (row.Key.Question is not { } question || answers[question] is not { Answer.Value.IsSilent: false } fact)
+            return row;
+        return row with
+        {
+            Certainty = fact.Certainty,
+            Qualifiers = fact.Answer.Conditions,
+            ShortAnswer = row.HasFigure ? null : fact.Answer.Value.Text,
+            DraftNotice = row.Id == RuleIds.Amend ? NoticeOfAmendment(row, answers[AmendmentNotice]) : row.DraftNotice,
+        };
+    }
+
+    private static RuleRow? NoticeOfAmendment(RuleRow majority, PageFact fact)
+    {
+        if (fact.Answer.Period is not { } period)
+            return majority.DraftNotice;
+        var notice = majority.DraftNotice ?? new(majority.Key with { Id = RuleIds.NoticeOf(majority.Id) }, MeetingRuleKind.Deadline)
+        {
+            IsDraft = true,
+            Times = [new(period, null)],
+            Sources = fact.Answer.Passages.Excerpts(),
+        };
+        return notice.Times[0].Least.NominalDays == period.NominalDays ? notice with { Certainty = fact.Certainty } : notice;
+    }
+}

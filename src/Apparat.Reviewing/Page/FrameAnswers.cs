@@ -1,0 +1,113 @@
+using Apparat.Vocabulary.Powers;
+using Apparat.Importing;
+using Apparat.Model;
+using Apparat.Vocabulary;
+
+namespace Apparat.Reviewing.Page;
+
+/// <summary>A rule of a sentence, with what it answers to a question of the page.</summary>
+internal sealed record SentenceRuleWithAnswer(DraftSentence Sentence, Rule Rule, PageAnswerOfRule Claim);
+
+/// <summary>Offers the answers that the rules of the sentences give: those that the frames read, and those that the user chose.</summary>
+internal sealed class FrameAnswers(UsableDraft frames, RoleNames names, LearnedAnswers reader)
+{
+    private readonly ScenarioToPage _claims = new(frames.Scenario.Charter, names);
+
+    private ILookup<RuleQuestion, SentenceRuleWithAnswer> Claims =>
+        field ??= frames.Rules
+            .SelectMany(one => _claims.Of(one.Rule), (one, claim) => new SentenceRuleWithAnswer(one.Sentence, one.Rule, claim))
+            .ToLookup(one => one.Claim.Question);
+
+    /// <summary>The answers of the learned reader, weighed against those of the frames.</summary>
+    public RulesPage AddTo(RulesPage page)
+    {
+        foreach (var question in RuleQuestion.All.Except([HasMembers, BoardSize, BoardTerm]))
+        {
+            var fact = WithoutOverruled(page[question]);
+            fact = RuleResolver.Weigh(fact, Offer(fact, [.. Claims[question].Where(claim => Arises(claim, page))]));
+            page = page.With(fact.Origin == AnswerOrigin.Frame ? reader.Misplaced.Correct(fact) : fact);
+        }
+        return page;
+    }
+
+    /// <summary>What the readings answer that the user chose for single sentences, by the id of the question.</summary>
+    public ImmutableDictionary<string, PageAnswer> Chosen(RulesPage page) =>
+        (
+            from fact in page.Facts
+            let answer = AnswerOf(fact, [.. Claims[fact.Question].Where(claim => claim.Sentence.IsChosen)])
+            where answer is not null
+            select KeyValuePair.Create(fact.Id, answer)
+        ).ToImmutableDictionary();
+
+    /// <summary>The page does not ask who dissolves.</summary>
+    public IEnumerable<PowerRow> FurtherPowers() =>
+        frames.Rules
+            .Where(one => one.Rule is Dissolves)
+            .Select(one => new PowerRow(new(_claims.RoleOf(one.Rule.Decider!.Value), RuleIds.Dissolve))
+            {
+                Sources = new[] { reader.Passages.WithId(one.Sentence.Source.Id) }.OfType<Passage>().Excerpts(),
+            })
+            .Where(power => BodyIds.IsMain(power.Key.Body))
+            .DistinctBy(power => power.Key);
+
+    // An appeal needs an expulsion, and the notice of an amendment needs the power to amend.
+    private bool Arises(SentenceRuleWithAnswer one, RulesPage page) =>
+        one.Claim.Question == AppealTo
+            ? !page[ExpelledBy].Answer.Value.IsSilent
+            : !one.Claim.IsOfTail || _claims.Of(one.Rule).All(head => head.IsOfTail || !page[head.Question].Answer.Value.IsSilent);
+
+    // The user has read its sentence otherwise, or has set it aside.
+    private PageFact WithoutOverruled(PageFact fact)
+    {
+        var isRuleOfItsOwn = !PageAnswerOfRule.IsTail(fact.Question) && fact.Question != AmendmentLimits;
+        return isRuleOfItsOwn && IsOverruled(fact.Answer) ? RuleResolver.Strike(fact, IsOverruled, AnswerOrigin.Guess) : fact;
+
+        bool IsOverruled(PageAnswer answer) => answer.Passages is [var deciding, ..] && frames[deciding.Id].IsChosen;
+    }
+
+    // Null if the frames answer nothing, or what the learned reader has already.
+    private OfferedAnswer? Offer(PageFact fact, List<SentenceRuleWithAnswer> claims)
+    {
+        var agreeing = claims.Count(c => _claims.Agree(c.Claim, fact.Question, fact.Answer));
+        if ((fact.Question.Kind == AnswerKind.Who ? agreeing == claims.Count : agreeing > 0) || AnswerOf(fact, claims) is not { } read)
+            return null;
+        if (agreeing > 0 || !IsOutright(read, fact))
+            return new(read, AnswerOrigin.Frame);
+        // Only the word "quorum" would have led the learned reader to it, so its silence says nothing against the rule.
+        return new(
+            read,
+            AnswerOrigin.Outright,
+            fact.Question == MembersQuorum && claims.Count == 1 ? Certainty.Sure : Certainty.PleaseCheck
+        );
+    }
+
+    // The learned reader may infer from a sentence on one body what another sentence says outright of the other. It has seen few documents
+    // that set a quorum without that word. Of two periods, the longer is the safe one.
+    private bool IsOutright(PageAnswer read, PageFact fact) =>
+        (fact.Question, read.Value.Text) switch
+        {
+            (ChairChosenBy, AnswerRoles.Board or AnswerRoles.Members) => read.Names(names.Chair) && !fact.Answer.Names(names.Chair),
+            (MembersQuorum, _) => fact.Answer.Value.IsSilent && !read.Names("quorum"),
+            (AmendmentNotice, var days) => fact.Certainty != Certainty.Sure
+                && AnswerParser.Whole(days) > AnswerParser.Whole(fact.Answer.Value.Text),
+            _ => false,
+        };
+
+    private PageAnswer? AnswerOf(PageFact fact, List<SentenceRuleWithAnswer> claims)
+    {
+        claims =
+        [
+            .. claims.Where(c => c.Rule is not Coopts || claims.TrueForAll(other => other.Rule is Coopts) && fact.Answer.Value.IsSilent),
+        ];
+        claims =
+            fact.Question.Kind == AnswerKind.Who ? claims : [.. claims.OrderBy(c => AnswerParser.ShareIn(c.Claim.Answer) ?? 1).Take(1)];
+        claims = claims.FindAll(c => c.Claim.Answer == AnswerRoles.Deputy) is [_, ..] deputies ? deputies : claims;
+        return CanonicalAnswer.Parse(fact.Question, string.Join('+', claims.Select(c => c.Claim.Answer))) is { } value
+            ? reader.Answer(
+                fact.Question,
+                value,
+                [.. claims.Select(c => reader.Passages.WithId(c.Sentence.Source.Id)).OfType<Passage>().Distinct()]
+            )
+            : null;
+    }
+}

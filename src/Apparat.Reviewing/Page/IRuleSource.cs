@@ -1,0 +1,41 @@
+using Apparat.ByLaws;
+using Apparat.Importing;
+
+namespace Apparat.Reviewing.Page;
+
+/// <summary>What gives the rows of a document: the built-in reader, or a model's reply.</summary>
+internal interface IRuleSource
+{
+    /// <summary>The saved answers, with their sentences in this version of the document.</summary>
+    GivenAnswers Given { get; }
+
+    /// <summary>The bodies that a scenario will have. They are known before the rows are.</summary>
+    ImmutableArray<Body> Bodies { get; }
+
+    /// <summary>A saved reply takes the place of the built-in reader.</summary>
+    static IRuleSource For(ImportedDocument document, ImportChoices choices, CancellationToken cancel) =>
+        choices.Answers.Reading is null ? new BuiltInReading(document, choices, cancel) : new ReplyReading(document, choices.Answers, cancel);
+
+    RuleReading Read();
+}
+
+/// <summary>What a source has made of a document.</summary>
+/// <param name="Page">Its title, who is who, the loopholes and the notices.</param>
+/// <param name="Rows">What it has read.</param>
+/// <param name="Confirmed">What a person has said, as rows on the same bodies.</param>
+/// <param name="AddDoubts">Gives a line of the page the other answers that the source finds possible.</param>
+internal sealed record RuleReading(RulesPage Page, ImmutableArray<Row> Rows, ImmutableArray<Row> Confirmed, Func<PageFact, PageFact> AddDoubts)
+{
+    /// <summary>Merges the rows, and puts each question of the page to that rulebook.</summary>
+    public RulesPage ToPage(PassageIndex passages)
+    {
+        var book = Rulebook.Merge(Rows, Confirmed) with
+        {
+            Title = Page.Title,
+            IsReadByModel = Page.Reply is not null,
+            IsComplete = Page.Reply is { IsComplete: true },
+        };
+        var query = new RulebookAnswers(book, cited => passages.WithId(cited.Id)!);
+        return Page with { Rulebook = book, Facts = [.. RuleQuestion.All.Select(query.To).Select(AddDoubts)] };
+    }
+}
