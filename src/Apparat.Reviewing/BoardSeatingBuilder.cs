@@ -83,7 +83,7 @@ internal sealed class BoardSeatingBuilder(SeatRow row, SeatSumCheck sum, RoleNam
             { IsInDoubt: true, LeftOver: > 0 } when sum.Shares.All(share => share.Seats is not null) =>
                 $"Who fills the other {Writing.Count(sum.LeftOver, "seat")}?",
             { IsInDoubt: true } => "Who fills how many seats?",
-            { InsidersHaveMajority: true, Shares.Length: > 1 } when IsDraft => "Is that right?",
+            { InsidersHaveMajority: true, Shares.Length: > 1 } when IsDraft => $"Is it right that {SayMajority()}?",
             _ => "",
         };
 

@@ -6,89 +6,72 @@ using Apparat.Vocabulary;
 
 namespace Apparat.Reviewing;
 
-/// <summary>The two sentences that open a review: who chooses the governing body, and who decides on the rules. They agree with its points.</summary>
-internal sealed class ControlSummaryWriter(ReviewContext rules, IReadOnlyList<ReviewPoint> shown)
+/// <summary>
+/// What opens a review: who chooses the governing body, and who decides on the rules.
+/// What only the built-in reader has read is not stated, but left to the document's own words.
+/// </summary>
+internal sealed class ControlSummaryWriter(ReviewContext rules)
 {
-    /// <summary>A guess that is less likely than this is not worth saying.</summary>
-    private const double Likely = 0.7;
+    private const int MostQuoted = 2;
 
     private OrganId? Board =>
         rules.IsDocument ? rules.Doubts.Claims.Board
         : rules.Members is { } members ? rules.ElectedBy(members)
         : null;
 
-    // A model's points have no kind, so there the line of the page decides.
-    private bool BoardMayAmend => Shows(Loophole.Amending) || (rules.Source.ModelPoints is not null && IsLikely(BoardAmends));
+    public string Say() => rules.Scenario.Checks is { IsLittleUnderstood: true } ? "" : $"{SayWhoChooses()} {SayWhoAmends()}".Trim();
 
-    public string Say() =>
-        rules.Scenario.Checks is { IsLittleUnderstood: true } ? ""
-        : rules.Source.Seating is { IsShared: true } seats ? $"{seats.Text} {SayWhoAmends()}"
-        : Board is { } board ? $"{SayWhoChooses(board)} {SayWhoAmends()}"
-        : SayWhoAmends();
+    private bool IsGiven(RuleQuestion question) => !rules.IsDocument || rules.IsFromRows || rules.Doubts.IsConfirmed(question);
 
-    private string SayWhoChooses(OrganId board)
+    private string SayWhoChooses()
     {
-        var elections = rules.Elections(board).Where(e => rules.Rule(e.Provision) is not FillsVacancies).ToList();
-        if (
-            elections.MinBy(e => !rules.AreMembers(e.Holder)) is not { } main
-            || !(IsLikely(BoardChosenBy) || (main.Holder == board && Shows(Loophole.Successor)))
-        )
-            return Shows(Loophole.Successor)
-                ? $"It seems that those in office choose who sits on {rules.The(board)}."
-                : $"Apparat could not tell who chooses {rules.The(board)}.";
-        var isShared =
-            elections.Exists(e => !rules.Charter.SameMeet(e.Holder, main.Holder))
-            || (main.Holder != board && (Shows(Loophole.Appointing) || Shows(Loophole.Successor)));
+        if (rules.Source.Seating is { IsShared: true, IsGiven: true } seats)
+            return seats.Text;
+        var elections = Board is { } body ? rules.Elections(body).Where(e => rules.Rule(e.Provision) is not FillsVacancies).ToList() : [];
+        if (!IsGiven(BoardChosenBy) || elections.MinBy(e => !rules.AreMembers(e.Holder)) is not { } main)
+            return rules.IsDocument || Board is not null ? Quote("who chooses those who govern", [BoardChosenBy], elections.Select(e => e.Provision)) : "";
+        var board = Board!.Value;
+        var isShared = rules.Source.Seating is { IsShared: true } || elections.Exists(e => !rules.Charter.SameMeet(e.Holder, main.Holder));
         var who = main.Holder == board ? "those already in office" : rules.The(main.Holder);
         var verb = Inflection.IsPlural(rules[board].Name) ? "are" : "is";
-        return Hedge(
-            $"{rules.The(board)} {verb} chosen{(isShared ? ", at least in part," : "")} by {who}.",
-            rules.Doubts.IsAssured(main.Provision, board, QuotationPurpose.Power)
-        );
+        return Writing.Capital($"{rules.The(board)} {verb} chosen{(isShared ? ", at least in part," : "")} by {who}.");
     }
 
     // That a body votes on a change stays true if others must propose or approve it.
     private string SayWhoAmends()
     {
+        RuleQuestion[] questions = [MembersAmend, BoardAmends];
         var ways = rules
             .Charter.Norms<AmendmentNorm>()
             .Where(way => way.Norm.By is not null)
-            .Select(way =>
-                (
-                    way.Name,
-                    By: way.Norm.By!.Value,
-                    IsSure: rules.IsFromRows || rules.Doubts.IsAssured(way.Name, way.Norm.By.Value, QuotationPurpose.Power)
-                )
-            )
-            .Where(way => way.IsSure || (rules.AreMembers(way.By) ? IsLikely(MembersAmend) : way.By == Board && BoardMayAmend))
+            .Select(way => (way.Name, By: way.Norm.By!.Value))
             .DistinctBy(way => rules.Charter.Graph.WhoMeets(way.By))
-            .Take(2)
             .ToList();
-        if (ways.Count == 0)
-            return Shows(Loophole.Amending)
-                ? "It seems that those in office can change the rules."
-                : "Apparat is not sure who can change the rules.";
+        if (ways is [] || !ways.TrueForAll(way => IsGiven(rules.AreMembers(way.By) ? MembersAmend : BoardAmends)))
+            return Quote("who can change the rules", questions, ways.Select(way => way.Name));
         var who = ways.Select(way =>
-            rules.The(way.By)
-            + (rules.Sure.MajorityOf(way.By, way.Name) is { } vote ? $" ({QuantityWording.ShareOf(vote)} must agree)" : "")
+            rules.The(way.By) + (rules.Sure.MajorityOf(way.By, way.Name) is { } vote ? $" ({QuantityWording.ShareOf(vote)} must agree)" : "")
         );
         var consent = rules.Doubts.SentencesFor(AmendmentConsent).FirstOrDefault() is { } clause
-            ? $", and need a further approval ({DocumentIndex.Cite(clause)})"
+            ? $", and {(IsGiven(AmendmentConsent) ? "" : "may ")}need a further approval ({DocumentIndex.Cite(clause)})"
             : "";
-        var besides =
-            Shows(Loophole.Amending) && ways.TrueForAll(way => rules.AreMembers(way.By))
-                ? ", but those in office seem to have a way of their own"
-                : "";
-        return Hedge(
-            $"changes to the rules are voted on by {Writing.List(who, "or")}{consent}{besides}.",
-            ways.TrueForAll(way => way.IsSure)
-        );
+        return $"Changes to the rules are voted on by {Writing.List(who, "or")}{consent}.";
     }
 
-    private static string Hedge(string sentence, bool isSure) => isSure ? Writing.Capital(sentence) : $"It seems that {sentence}";
-
-    private bool IsLikely(RuleQuestion fact) =>
-        rules.Doubts.Answer(fact) is not null || !rules.Source.Chances.TryGetValue(fact.Id, out var guess) || guess.Roughly >= Likely;
-
-    private bool Shows(Loophole kind) => shown.Any(point => SuspectedLoopholeStories.Behind(point.Key).Contains(kind));
+    // A saved scenario has no page, so there the sentences are those of its rules.
+    private string Quote(string topic, RuleQuestion[] questions, IEnumerable<string> provisions)
+    {
+        var ids = questions.SelectMany(question => rules.Source.Answering[question.Id].Take(1)).ToList();
+        var sentences = ids is []
+            ? provisions.SelectMany(provision => rules.Document.SentencesOf(rules.Clause(provision)).Take(1))
+            : rules.Source.Sentences.Where(sentence => ids.Contains(sentence.Id));
+        var quotes = sentences
+            .Distinct()
+            .Take(MostQuoted)
+            .Select(sentence => $"{DocumentIndex.Cite(sentence)}: “{TopPoints.Shorten(rules.Document.Quote(sentence), topic)!.Text}”")
+            .ToList();
+        return quotes is [_, ..] ? $"On {topic}, Apparat found {string.Join(" It also found ", quotes)}"
+            : rules.IsFromRows ? $"The reading has nothing on {topic}."
+            : $"Apparat found no clause on {topic}.";
+    }
 }

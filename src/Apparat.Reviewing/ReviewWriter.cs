@@ -54,7 +54,7 @@ internal static class ReviewWriter
             [.. Basis(rules)]
         )
         {
-            Opening = new ControlSummaryWriter(rules, top).Say(),
+            Opening = new ControlSummaryWriter(rules).Say(),
             Seats = canJudge ? rules.Source.Seating : null,
             IsReadByModel = rules.Source.ModelPoints is not null,
             ModelPoints = rules.Source.ModelPoints ?? [],

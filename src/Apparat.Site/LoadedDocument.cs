@@ -19,6 +19,7 @@ internal sealed class LoadedDocument(ImportedDocument document)
 
     private readonly RecentResultCache<LoadedScenario> _played = new(1);
     private readonly ConcurrentDictionary<string, ReadingView> _readings = new();
+    private ImportedDocument? _withRules;
 
     public DocumentCallReply Answer(DocumentCall call, CancellationToken cancel)
     {
@@ -53,8 +54,11 @@ internal sealed class LoadedDocument(ImportedDocument document)
     private ByLawDocument Open(DocumentCall call, CancellationToken cancel)
     {
         var key = KeyOf(call.Choices with { Motions = [] }, call.Today);
-        return _versions.Find(key) ?? _versions.Add(key, ByLawDocument.Of(document, ChoicesOf(call), call.Choices.Answers ?? "", cancel));
+        return _versions.Find(key) ?? _versions.Add(key, ByLawDocument.Of(ReadFor(call, cancel), ChoicesOf(call), call.Choices.Answers ?? "", cancel));
     }
+
+    private ImportedDocument ReadFor(DocumentCall call, CancellationToken cancel) =>
+        ByLawDocument.NeedsBuiltInReader(document, call.Choices.Answers ?? "") ? _withRules ??= Import.ReadRules(document, cancel) : document;
 
     private DocumentCallReply Reviewed(DocumentCall call, ByLawDocument byLaws, Scenario scenario, CancellationToken cancel)
     {

@@ -83,7 +83,7 @@ internal sealed class PageCallDispatcher(IDocumentPrograms? programs = null)
     private LoadedDocument? Read(SentDocument sent, Action<double> progress, CancellationToken cancel) =>
         sent.Bytes is null
             ? _documents.Find(sent.Id)
-            : _documents.Add(sent.Id, new(Import.ReadAll(FilesOf(sent), programs, new DirectProgress(progress), cancel)));
+            : _documents.Add(sent.Id, new(Import.ReadSentences(FilesOf(sent), programs, new DirectProgress(progress), cancel)));
 
     private static DocumentSource[] FilesOf(SentDocument sent) =>
         [.. (sent.Others ?? []).Prepend(sent).Select(file => new DocumentSource(file.Name, file.Bytes ?? []))];

@@ -86,7 +86,7 @@ public sealed class ByLawDocument
     )
     {
         ArgumentNullException.ThrowIfNull(choices);
-        var saved = AnswersFile.Read("The saved answers", Encoding.UTF8.GetBytes(answers));
+        var saved = ReadAnswers(answers);
         return new(Import.Draft(document, choices with { Answers = saved }, cancel), AnswersFileStore.NoFile, saved);
     }
 
@@ -185,9 +185,16 @@ public sealed class ByLawDocument
         CancellationToken cancel
     ) => Import.Draft(document, options.AddTo(earlier with { Answers = AnswersFileStore.Read(file) }, document, cancel), cancel);
 
-    /// <summary>A document in which the built-in reader need not find any rule, without saved answers.</summary>
-    internal static ByLawDocument OfAnyText(Documents.Document document, CancellationToken cancel) =>
-        Of(ImportedDocument.Of(document).WithBuiltInReading(cancel), new(new ByLawOptions().Today), cancel: cancel);
+    /// <summary>A document in which no reader need find any rule. Of the answers beside a file, it has only a model's reply.</summary>
+    internal static ByLawDocument OfAnyText(ImportedDocument document, string? file, CancellationToken cancel)
+    {
+        var reply = SavedAnswers.None with { Reading = file is null ? null : AnswersFileStore.Read(file).Reading };
+        return new(Import.Draft(document, new(new ByLawOptions().Today) { Answers = reply }, cancel), AnswersFileStore.NoFile, reply);
+    }
+
+    /// <summary>Whether it is in English, and the text of its answers holds no reply of a model.</summary>
+    internal static bool NeedsBuiltInReader(ImportedDocument document, string answers) =>
+        document.Document.LanguageProblem is null && ReadAnswers(answers).Reading is null;
 
     /// <exception cref="AnswersException">The file of answers has a mistake.</exception>
     internal static bool HasSavedReply(string file) => AnswersFileStore.Read(file).Reading is not null;
@@ -261,6 +268,8 @@ public sealed class ByLawDocument
             : $"Choose {Writing.List(others.Select(one => $"\"{one.Name}\""), "or")}.";
         throw new ByLawException($"There is no body \"{body}\" besides the members and the board. {repair}");
     }
+
+    private static SavedAnswers ReadAnswers(string text) => AnswersFile.Read("The saved answers", Encoding.UTF8.GetBytes(text));
 
     private ByLawDocument With((SavedAnswers Answers, ImmutableArray<string> Remarks) taken, Action<string>? tell, CancellationToken cancel)
     {

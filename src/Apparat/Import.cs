@@ -22,21 +22,7 @@ public static class Import
         IDocumentPrograms? programs = null,
         IProgress<double>? progress = null,
         CancellationToken cancel = default
-    )
-    {
-        var imported = ImportedDocument.Of(DocumentReader.ReadAll(files, programs, progress, cancel)).WithBuiltInReading(cancel);
-        if (!imported.HasRules(cancel))
-            throw imported.Document.Unread is [_, ..] unread
-                ? new DocumentException(
-                    DocumentProblem.Scan,
-                    $"{string.Join(' ', unread.Select(part => part.Notice))} Apparat found no rule in the rest."
-                )
-                : new DocumentException(
-                    DocumentProblem.NoByLaws,
-                    $"{imported.Document.FileName} does not seem to hold by-laws: Apparat found no rule on who elects, appoints, removes or decides."
-                );
-        return imported;
-    }
+    ) => ReadRules(ImportedDocument.Of(DocumentReader.ReadAll(files, programs, progress, cancel)), cancel);
 
     /// <summary>A usable scenario. A reading that it cannot take leaves its sentence open, with the reason.</summary>
     /// <exception cref="ScenarioException">A choice cannot be used, such as a law that does not exist.</exception>
@@ -50,6 +36,24 @@ public static class Import
     /// <summary>The sentences that differ between two versions of a document.</summary>
     public static ImmutableArray<SentenceChange> Changes(IEnumerable<SentenceVersion> before, IEnumerable<ImportedSentence> after) =>
         SentenceChange.Between([.. before], [.. after.Select(s => s.Version)]);
+
+    /// <summary>Runs the built-in reader.</summary>
+    /// <exception cref="DocumentException">It finds no rule.</exception>
+    internal static ImportedDocument ReadRules(ImportedDocument sentences, CancellationToken cancel)
+    {
+        var imported = sentences.WithBuiltInReading(cancel);
+        if (!imported.HasRules(cancel))
+            throw imported.Document.Unread is [_, ..] unread
+                ? new DocumentException(
+                    DocumentProblem.Scan,
+                    $"{string.Join(' ', unread.Select(part => part.Notice))} Apparat found no rule in the rest."
+                )
+                : new DocumentException(
+                    DocumentProblem.NoByLaws,
+                    $"{imported.Document.FileName} does not seem to hold by-laws: Apparat found no rule on who elects, appoints, removes or decides."
+                );
+        return imported;
+    }
 
     /// <summary>Reads only the sentences, in any language, of a document whose rules a language model gives.</summary>
     internal static ImportedDocument ReadSentences(

@@ -31,13 +31,15 @@ internal sealed class DocumentCache(Terminal terminal, AllowedFolders folders)
     /// <summary>The document with the answers that lie beside it now.</summary>
     public static ByLawDocument WithAnswers(QuotableDocument document, CancellationToken cancel) =>
         document.File is not { } file ? document.Unaided
-        : new FileInfo(ByLawDocument.AnswersPathFor(file)).LinkTarget is null
+        : !HasLinkedAnswers(file)
             ? ByLawDocument.Open(document.Draft.Source, file, null, new(), cancel)
         : throw new ToolException("The file of answers is a link, which may lead out of the folders. Ask the user to copy it there.");
 
     /// <summary>The same; null if there are none.</summary>
     public static ByLawDocument? IfAnswered(QuotableDocument document, CancellationToken cancel) =>
         document.File is { } file && File.Exists(ByLawDocument.AnswersPathFor(file)) ? WithAnswers(document, cancel) : null;
+
+    private static bool HasLinkedAnswers(string file) => new FileInfo(ByLawDocument.AnswersPathFor(file)).LinkTarget is not null;
 
     private static string IdOf(string? file, byte[] bytes) =>
         Prefix + Convert.ToHexStringLower(SHA256.HashData([.. Encoding.UTF8.GetBytes($"{file}\0"), .. bytes]))[..10];
@@ -56,9 +58,9 @@ internal sealed class DocumentCache(Terminal terminal, AllowedFolders folders)
         QuotableDocument Parse(DocumentSource[] sources, IProgress<double> watch, CancellationToken cancel)
         {
             work.Report(0);
-            var printed = DocumentReader.ReadAll(sources, new ExternalConverters(), new PageProgress(watch, work), cancel);
+            var printed = Import.ReadSentences(sources, new ExternalConverters(), new PageProgress(watch, work), cancel);
             work.Report(PageProgress.Share);
-            return new(id, file, ByLawDocument.OfAnyText(printed, cancel), cancel);
+            return new(id, file, ByLawDocument.OfAnyText(printed, file is null || HasLinkedAnswers(file) ? null : file, cancel), cancel);
         }
     }
 

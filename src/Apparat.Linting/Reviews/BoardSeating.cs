@@ -26,9 +26,12 @@ public sealed record BoardSeating(string Body, string Text, ImmutableArray<SeatS
     /// <summary>Says that those who govern fill most seats beside others, without a full stop; empty if they do not.</summary>
     internal string Majority { get; init; } = "";
 
-    /// <summary>The shares that a review draws.</summary>
+    /// <summary>Whether a person or a language model gave it.</summary>
+    internal bool IsGiven => Certainty is RulesSheet.Confirmed or RulesSheet.ReadByModel;
+
+    /// <summary>The shares that a review draws. It draws no guess.</summary>
     internal ImmutableArray<SeatShare> Drawn =>
-        (IsShared || Shares.Any(share => share.IsInside)) && Shares.Sum(share => share.Seats) <= MostDots ? Shares : [];
+        IsGiven && (IsShared || Shares.Any(share => share.IsInside)) && Shares.Sum(share => share.Seats) <= MostDots ? Shares : [];
 }
 
 /// <summary>The seats that one body fills.</summary>

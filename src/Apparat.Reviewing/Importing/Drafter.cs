@@ -42,17 +42,9 @@ internal static class Drafter
         }
     }
 
-    /// <summary>The bodies that a draft will have. Until a model has read a document in another language, they are the usual two.</summary>
-    public static ImmutableArray<Body> BodiesOf(ImportedDocument document, ImportChoices choices, CancellationToken cancel)
-    {
-        if (choices.Answers.Reading is null && document.Document.LanguageProblem is not null)
-            return
-            [
-                new(Writing.Capital(BodyIds.Members), BodyKind.Membership),
-                new(Writing.Capital(BodyIds.Board), BodyKind.Committee) { Governs = true },
-            ];
-        return IRuleSource.For(document, choices, cancel).Bodies;
-    }
+    /// <summary>The bodies that a draft will have.</summary>
+    public static ImmutableArray<Body> BodiesOf(ImportedDocument document, ImportChoices choices, CancellationToken cancel) =>
+        IRuleSource.For(document, choices, cancel).Bodies;
 
     /// <summary>The rules of each sentence before anybody has answered a question.</summary>
     public static ImmutableArray<RuleFoundInSentence> StatedRules(ImportedDocument document, ImmutableDictionary<string, string> names)

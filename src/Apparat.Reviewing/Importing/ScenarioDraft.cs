@@ -38,6 +38,9 @@ public sealed record ScenarioDraft(
         init;
     }
 
+    /// <summary>What proofreading finds. It compares rules only where the built-in reader has read them.</summary>
+    internal ImmutableArray<Takeovers.DraftingSlip> Slips => Source.HasBuiltInReading ? Source.Slips : Reviewing.Proofreading.Proofreader.OfWordsAlone(Source);
+
     /// <summary>The scenario as a file. It is written each time this is asked for.</summary>
     public string Yaml => DraftYamlWriter.Write(Source, Choices, Bodies, Sentences, Law, Scenario.Checks).ToString();
 
@@ -66,7 +69,7 @@ public sealed record ScenarioDraft(
                 one => one.Kind.Id(),
                 one => (one.Read.Probability, LoopholeQuestionPicker.Pool(Page, one), one.Read.Gravity)
             ),
-            Slips = Page.Reply is null ? Source.Slips : Reviewing.Proofreading.Proofreader.OfWordsAlone(Source),
+            Slips = Slips,
             Places = ClausePlaces.Of(Source),
             IsAdopterPlain = Page.Reply is not null || SoleAdopterChecker.IsPlain(Page),
             StepsToAmend = cancel => AmendingSteps.Of(this, cancel),

@@ -34,6 +34,9 @@ internal sealed class AnswerRows(RoleNames names, ImmutableArray<Row> known)
     public IEnumerable<Row> Of(RuleQuestion question, PageAnswer answer, Certainty certainty) =>
         RowsOf(question, answer).Select(row => Cite(row, answer, certainty));
 
+    public IEnumerable<Row> Of(IReadOnlyDictionary<string, PageAnswer> answers, Certainty certainty) =>
+        RuleQuestion.All.Where(question => answers.ContainsKey(question.Id)).SelectMany(question => Of(question, answers[question.Id], certainty));
+
     /// <summary>The same for the built-in reader, which reads the exact figure of a short answer in its sentence.</summary>
     public IEnumerable<Row> WithoutFigures(RuleQuestion question, PageAnswer answer, Certainty certainty) =>
         answer is { Value.IsSilent: true, Row: null }

@@ -41,7 +41,7 @@ internal sealed class BuiltInReading : IRuleSource
     public RuleReading Read()
     {
         var frames = new FrameAnswers(Frames, PageBodies.NamesIn(Bodies, Learned.Names), _learned);
-        var (answers, confirmed) = (frames.AddTo(Learned), frames.Chosen(Learned).SetItems(Given.Confirmed));
+        var (answers, confirmed) = (NoSurerThanNames(frames.AddTo(Learned)), frames.Chosen(Learned).SetItems(Given.Confirmed));
         var (pointed, rows) = (PointedTo(answers, confirmed), new AnswerRows(answers.Names, []));
         IEnumerable<Row?> read =
         [
@@ -60,6 +60,16 @@ internal sealed class BuiltInReading : IRuleSource
             [.. Given.Rows, .. own],
             fact => RuleResolver.WithOthers(fact, answers[fact.Question])
         );
+    }
+
+    // If the voters are called by a guessed name that none of their clauses has, those clauses may be about somebody else.
+    private static RulesPage NoSurerThanNames(RulesPage answers)
+    {
+        var own = answers.Facts.RemoveAll(fact => fact.IsGiven || fact.Answer.Value.IsSilent || !fact.Question.IsAbout(AnswerRoles.Members));
+        var isGuessed = answers.NamesCertainty == Certainty.PleaseCheck && answers.OpenRoles.Contains(AnswerRoles.Members);
+        return isGuessed && !own.Any(fact => fact.Answer.Names(answers.Names.Members.TrimEnd('s')) || fact.Answer.Names("member"))
+            ? own.Aggregate(answers, (page, fact) => page.With(fact with { Certainty = Certainty.PleaseCheck, IsRoughlySure = false }))
+            : answers;
     }
 
     // Where a person has named a sentence, that is the one in which to read the exact figure and what stands beside it.

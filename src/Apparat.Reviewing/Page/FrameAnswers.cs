@@ -68,6 +68,8 @@ internal sealed class FrameAnswers(UsableDraft frames, RoleNames names, LearnedA
     // Null if the frames answer nothing, or what the learned reader has already.
     private OfferedAnswer? Offer(PageFact fact, List<SentenceRuleWithAnswer> claims)
     {
+        if (IsNarrower(fact, claims))
+            return new(AnswerOf(fact, claims)!, AnswerOrigin.Outright);
         var agreeing = claims.Count(c => _claims.Agree(c.Claim, fact.Question, fact.Answer));
         if ((fact.Question.Kind == AnswerKind.Who ? agreeing == claims.Count : agreeing > 0) || AnswerOf(fact, claims) is not { } read)
             return null;
@@ -80,6 +82,15 @@ internal sealed class FrameAnswers(UsableDraft frames, RoleNames names, LearnedA
             fact.Question == MembersQuorum && claims.Count == 1 ? Certainty.Sure : Certainty.PleaseCheck
         );
     }
+
+    // The learned reader adds up the bodies that a sentence names. A frame that has read all of it knows which of them acts.
+    private static bool IsNarrower(PageFact fact, List<SentenceRuleWithAnswer> claims) =>
+        fact is { Question.Kind: AnswerKind.Who, Certainty: Certainty.PleaseCheck, Answer.Passages: [var deciding] }
+        && claims is [{ Sentence: { LeftOut: [], Rules: [_] } sentence } only]
+        && sentence.Source.Id == deciding.Id
+        && !only.Rule.Tails.Any(tail => tail is Consent or Slate)
+        && AnswerParser.RolesIn(fact.Answer.Value) is [_, _, ..] roles
+        && roles.Contains(only.Claim.Answer);
 
     // The learned reader may infer from a sentence on one body what another sentence says outright of the other. It has seen few documents
     // that set a quorum without that word. Of two periods, the longer is the safe one.

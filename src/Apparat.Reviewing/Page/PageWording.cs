@@ -92,11 +92,11 @@ internal sealed class PageWording(RoleNames names)
                 )
         );
 
-    /// <summary>A line of the page. Where a model's reply has no row, that is said of the reading and not of the rules.</summary>
+    /// <summary>A line of the page. Only a person can say that the rules are silent: a reader has merely found nothing.</summary>
     public string Say(PageFact fact) =>
-        fact is { Origin: AnswerOrigin.Model, Answer: { Value.IsSilent: true, Row: null } }
-            ? $"The reading has nothing on {Topic(fact.Question)}."
-            : Say(fact.Question, fact.Answer);
+        fact is not { Certainty: not Certainty.Confirmed, Answer: { Value.IsSilent: true, Row: null } } ? Say(fact.Question, fact.Answer)
+        : fact.Origin == AnswerOrigin.Model ? $"The reading has nothing on {Topic(fact.Question)}."
+        : $"Apparat found no clause on {Topic(fact.Question)}.";
 
     public string Say(RuleQuestion question, PageAnswer answer) =>
         Writing.Capital(answer.Value.IsSilent ? Silent(question) : Stated(question, answer))

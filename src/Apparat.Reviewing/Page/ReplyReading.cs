@@ -117,9 +117,7 @@ internal sealed class ReplyReading : IRuleSource
             : fact;
 
     private IEnumerable<Row> RowsOf(IReadOnlyDictionary<string, PageAnswer> answers, Certainty certainty) =>
-        RuleQuestion
-            .All.Where(question => answers.ContainsKey(question.Id))
-            .SelectMany(question => new AnswerRows(_names, _reply.Rows).Of(question, answers[question.Id], certainty));
+new AnswerRows(_names, _reply.Rows).Of(answers, certainty);
 
     // "General Meeting" names an occasion. An "Area Council" is the voters themselves.
     private string NameAsRead(string role) =>

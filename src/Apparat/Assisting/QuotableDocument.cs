@@ -27,13 +27,13 @@ internal sealed class QuotableDocument
     /// <summary>Null if the assistant sent the text.</summary>
     public string? File { get; }
 
-    /// <summary>The document without any saved answers, which may change between two calls.</summary>
+    /// <summary>The document without a person's answers, which may change between two calls.</summary>
     public ByLawDocument Unaided { get; }
 
     public ScenarioDraft Draft => Unaided.Draft;
 
     /// <summary>What proofreading found, a sentence each.</summary>
-    public List<string> Slips => [.. Draft.Source.Slips.Select(slip => $"{slip.Message}.")];
+    public List<string> Slips => [.. Draft.Slips.Select(slip => $"{slip.Message}.")];
 
     public RuleIndex Rules { get; }
 

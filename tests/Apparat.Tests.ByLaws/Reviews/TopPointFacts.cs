@@ -51,8 +51,8 @@ public sealed class TopPointFacts
             Confirmed(Draft(Read(Text("The Board may amend these by-laws by a majority vote."))), "board_amends", "majority", "5")
         ).Review!;
 
-        Assert.StartsWith(
-            "The Board is chosen by the Members. Changes to the rules are voted on by the Board",
+        Assert.Contains(
+            "Changes to the rules are voted on by the Board",
             review.Opening,
             StringComparison.Ordinal
         );

@@ -49,8 +49,8 @@ public sealed class SeatRowFacts
         Assert.Equal(isPoint, Unread.Confirm($"seats={words}@3").Review().Top is [{ Key: "CAP001:seats", IsCertain: true }, ..]);
 
     [Theory]
-    [InlineData("The members shall elect four trustees. The Chair shall appoint the other five trustees.", "Is that right?")]
-    [InlineData("Four trustees shall be elected by the members, and five trustees shall be appointed by the Chair.", "Is that right?")]
+    [InlineData("The members shall elect four trustees. The Chair shall appoint the other five trustees.", "Is it right that the Chair appoints 5 of the 9 seats on the Board?")]
+    [InlineData("Four trustees shall be elected by the members, and five trustees shall be appointed by the Chair.", "Is it right that the Chair appoints 5 of the 9 seats on the Board?")]
     [InlineData("The members shall elect the trustees. The Board may appoint further trustees.", "Who fills how many seats?")]
     [InlineData("The members shall elect the trustees. The Board may co-opt up to two trustees.", "")]
     [InlineData("The members shall elect the trustees. The Board may appoint a trustee to fill a vacancy.", "")]
@@ -90,7 +90,7 @@ public sealed class SeatRowFacts
         var review = Open($"# Rules\n\n1. The Board shall consist of seven trustees, including the Chair.\n2. {Seats}\n3. {Rest}\n")
             .Review();
 
-        Assert.Contains("the Chair appoints 5 of the 7 seats on the Board and the Members elect 2", review.Opening);
+        Assert.Contains("the Chair appoints 5 of the 7 seats on the Board and the Members elect 2", review.Seats!.Text);
     }
 
     [Fact]

@@ -11,7 +11,7 @@ interface Props {
 /** Takes a document that is dropped, chosen or pasted. */
 export function DocumentInput({
   invitation,
-  hint = "Word, OpenDocument, PDF, web page or text, in English. Several files are read as one set of rules.",
+  hint = "Word, OpenDocument, PDF, web page or text. Other languages than English need a chatbot. Several files are read as one set of rules.",
   pasting = { label: "Or paste the text", action: "Check this text" },
   onFiles,
 }: Props) {

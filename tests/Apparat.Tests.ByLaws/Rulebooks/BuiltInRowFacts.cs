@@ -1,0 +1,105 @@
+using Apparat.Tests.Importing;
+using System.Text;
+using System.Text.Json;
+using Apparat.Reviewing.Meetings;
+using Apparat.Reviewing.Page;
+using Apparat.Tallying;
+using CsCheck;
+
+namespace Apparat.Tests;
+
+/// <summary>Without a reply, the page, the counts and the scenario come from rows too, and no guess is stated flatly.</summary>
+public sealed class BuiltInRowFacts
+{
+    private const string Club = """
+        # Rules of the Larch Club
+
+        1. Each member has one vote at a general meeting.
+        2. The Committee has seven members, elected by the members at the annual general meeting.
+        3. The Chair may fill any vacancy on the Committee until the end of the term.
+        4. The quorum at a general meeting is 5 members.
+        5. These rules may be amended by two thirds of the members present at a general meeting.
+        6. The Committee may appoint two or more directors to serve as its executive committee.
+        """;
+
+    private static readonly JsonSerializerOptions Options = new() { IgnoreReadOnlyProperties = true };
+
+    [Theory]
+    [MemberData(nameof(InventedByLaws.Names), MemberType = typeof(InventedByLaws))]
+    public void The_rows_give_the_same_page_and_counts_after_a_trip_through_JSON(string name)
+    {
+        var draft = InventedByLaws.Draft(name);
+
+        AssertStandsAlone(ByLawDocument.Of(draft.Source, draft.Choices));
+    }
+
+    [Fact]
+    public void With_nothing_confirmed_a_rulebook_has_bodies_powers_and_figures()
+    {
+        var book = KiteClub.Open(Club).Draft.Page.Rulebook;
+
+        Assert.Equal(7, book.Find<SizeRow>(BodyIds.Board)!.Most);
+        Assert.Equal(BodyIds.Chair, Assert.Single(book.Powers(RuleIds.Vacancy)).Key.Body);
+        Assert.Equal("5 members", book.Meeting(BodyIds.Members).Quorum.Words);
+        Assert.All(book.Rows, row => Assert.False(row.IsGiven));
+    }
+
+    [Fact]
+    public void The_quorum_that_a_meeting_finds_for_amendments_is_in_the_scenario()
+    {
+        var byLaws = KiteClub.Open($"{Club}\n7. The quorum for an amendment of these rules is half of the members.").Confirm("members_quorum=5@4");
+
+        Assert.Equal(CountVerdict.NoQuorum, byLaws.Count(MeetingKind.Annual, "amend", 10, 10, 0).Verdict);
+        Assert.NotNull(byLaws.Draft.Scenario.Charter.Clauses.SelectMany(clause => clause.Rules).OfType<Amends>().Single().TailOf<OwnQuorum>());
+        Assert.DoesNotContain(byLaws.Review().Top, point => point.Statement.Contains("rewrite"));
+    }
+
+    [Fact]
+    public void A_review_quotes_who_chooses_and_who_amends_until_that_is_confirmed()
+    {
+        var byLaws = KiteClub.Open(Club);
+        var review = byLaws.Review();
+
+        Assert.Contains("found clause 2: “The Committee has seven members, elected by", review.Opening);
+        Assert.Contains("found clause 5: “These rules may be amended", review.Opening);
+        Assert.Empty(review.Seats!.Drawn);
+        Assert.Contains("voted on by the Members (two thirds must agree)", byLaws.Confirm("members_amend").Review().Opening);
+    }
+
+    [Fact]
+    public void Only_a_person_can_say_that_the_rules_are_silent()
+    {
+        var byLaws = KiteClub.Open(Club);
+
+        Assert.Equal("Apparat found no clause on who can expel a member.", byLaws.Line("expelled_by").Text);
+        Assert.Equal("The rules give nobody the power to expel a member.", byLaws.Confirm("expelled_by=silent").Line("expelled_by").Text);
+    }
+
+    [Fact]
+    public void Another_language_waits_for_a_model()
+    {
+        var text = string.Concat(Enumerable.Range(1, 9).Select(n => $"{n}. Der Vorstand wird von den Mitgliedern mit der Mehrheit gewählt.\n"));
+        var byLaws = ByLawDocument.OfAnyText(Import.ReadSentences([new("satzung.md", Encoding.UTF8.GetBytes(text))], null, null, default), null, default);
+
+        Assert.False(byLaws.Review().CouldJudge);
+        Assert.Contains("language model", Assert.Single(byLaws.Notices));
+        Assert.Contains("Der Vorstand", byLaws.Request);
+    }
+
+    internal static void AssertStandsAlone(ByLawDocument byLaws)
+    {
+        var page = byLaws.Draft.Page;
+        var book = JsonSerializer.Deserialize<Rulebook>(JsonSerializer.Serialize(page.Rulebook, Options), Options)!;
+        var (query, wording) = (new RulebookAnswers(book, Passage.Of), new PageWording(page.Names));
+
+        Assert.Equal(page.Facts.Select(Line), page.Facts.Select(fact => Line(query.To(fact.Question))));
+        foreach (var kind in Enum.GetValues<MeetingKind>())
+        {
+            var form = new MeetingForm(kind, new() { Members = 80, Present = 60, Yes = 41, No = 19 }, [], new(2027, 5, 1), Decision: "amend");
+            var meeting = book.Meeting(kind == MeetingKind.Board ? BodyIds.Board : BodyIds.Members, kind);
+            Assert.Equal(JsonSerializer.Serialize(byLaws.Meeting(form)), JsonSerializer.Serialize(new MeetingPlanner(meeting, form).WorkOut()));
+        }
+
+        string Line(PageFact fact) => $"{wording.Say(fact)} {string.Join(' ', fact.Answer.Passages.Select(sentence => sentence.Quote))}";
+    }
+}
