@@ -29,7 +29,9 @@ internal sealed class ControlSummaryWriter(ReviewContext rules)
             return seats.Text;
         var elections = Board is { } body ? rules.Elections(body).Where(e => rules.Rule(e.Provision) is not FillsVacancies).ToList() : [];
         if (!IsGiven(BoardChosenBy) || elections.MinBy(e => !rules.AreMembers(e.Holder)) is not { } main)
-            return rules.IsDocument || Board is not null ? Quote("who chooses those who govern", [BoardChosenBy], elections.Select(e => e.Provision)) : "";
+            return rules.IsDocument || Board is not null
+                ? Quote("who chooses those who govern", [BoardChosenBy], elections.Select(e => e.Provision))
+                : "";
         var board = Board!.Value;
         var isShared = rules.Source.Seating is { IsShared: true } || elections.Exists(e => !rules.Charter.SameMeet(e.Holder, main.Holder));
         var who = main.Holder == board ? "those already in office" : rules.The(main.Holder);
@@ -50,7 +52,8 @@ internal sealed class ControlSummaryWriter(ReviewContext rules)
         if (ways is [] || !ways.TrueForAll(way => IsGiven(rules.AreMembers(way.By) ? MembersAmend : BoardAmends)))
             return Quote("who can change the rules", questions, ways.Select(way => way.Name));
         var who = ways.Select(way =>
-            rules.The(way.By) + (rules.Sure.MajorityOf(way.By, way.Name) is { } vote ? $" ({QuantityWording.ShareOf(vote)} must agree)" : "")
+            rules.The(way.By)
+            + (rules.Sure.MajorityOf(way.By, way.Name) is { } vote ? $" ({QuantityWording.ShareOf(vote)} must agree)" : "")
         );
         var consent = rules.Doubts.SentencesFor(AmendmentConsent).FirstOrDefault() is { } clause
             ? $", and {(IsGiven(AmendmentConsent) ? "" : "may ")}need a further approval ({DocumentIndex.Cite(clause)})"

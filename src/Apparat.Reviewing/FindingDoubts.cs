@@ -105,7 +105,10 @@ internal sealed class FindingDoubts(ReviewContext rules)
 
     /// <summary>The sentences by which the row behind a provision leaves a part of its majority open.</summary>
     public ImmutableArray<CitedSentence> Unsettled(string provision, OrganId about, OpenPart part) =>
-        !IsGiven(provision) && rules.Clause(provision).DefaultOf is null && ClaimOf(provision, about) is var (id, _) && _checks!.Unsettled.TryGetValue(UnsettledMajorities.KeyOf(id, part), out var clauses)
+        !IsGiven(provision)
+        && rules.Clause(provision).DefaultOf is null
+        && ClaimOf(provision, about) is var (id, _)
+        && _checks!.Unsettled.TryGetValue(UnsettledMajorities.KeyOf(id, part), out var clauses)
             ? [.. rules.Source.Sentences.Where(sentence => clauses.Contains(sentence.Id))]
             : [];
 

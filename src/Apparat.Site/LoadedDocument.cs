@@ -54,11 +54,14 @@ internal sealed class LoadedDocument(ImportedDocument document)
     private ByLawDocument Open(DocumentCall call, CancellationToken cancel)
     {
         var key = KeyOf(call.Choices with { Motions = [] }, call.Today);
-        return _versions.Find(key) ?? _versions.Add(key, ByLawDocument.Of(ReadFor(call, cancel), ChoicesOf(call), call.Choices.Answers ?? "", cancel));
+        return _versions.Find(key)
+            ?? _versions.Add(key, ByLawDocument.Of(ReadFor(call, cancel), ChoicesOf(call), call.Choices.Answers ?? "", cancel));
     }
 
     private ImportedDocument ReadFor(DocumentCall call, CancellationToken cancel) =>
-        ByLawDocument.NeedsBuiltInReader(document, call.Choices.Answers ?? "") ? _withRules ??= Import.ReadRules(document, cancel) : document;
+        ByLawDocument.NeedsBuiltInReader(document, call.Choices.Answers ?? "")
+            ? _withRules ??= Import.ReadRules(document, cancel)
+            : document;
 
     private DocumentCallReply Reviewed(DocumentCall call, ByLawDocument byLaws, Scenario scenario, CancellationToken cancel)
     {

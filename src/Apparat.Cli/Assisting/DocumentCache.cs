@@ -31,8 +31,7 @@ internal sealed class DocumentCache(Terminal terminal, AllowedFolders folders)
     /// <summary>The document with the answers that lie beside it now.</summary>
     public static ByLawDocument WithAnswers(QuotableDocument document, CancellationToken cancel) =>
         document.File is not { } file ? document.Unaided
-        : !HasLinkedAnswers(file)
-            ? ByLawDocument.Open(document.Draft.Source, file, null, new(), cancel)
+        : !HasLinkedAnswers(file) ? ByLawDocument.Open(document.Draft.Source, file, null, new(), cancel)
         : throw new ToolException("The file of answers is a link, which may lead out of the folders. Ask the user to copy it there.");
 
     /// <summary>The same; null if there are none.</summary>

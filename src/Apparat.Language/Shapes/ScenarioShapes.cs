@@ -373,7 +373,13 @@ internal static class ScenarioShapes
                     new ListShape("clauses", new TextShape("the id of a clause"))
                 )
             ),
-("unsettled", new NamedEntriesShape("the clauses that leave a majority open, by its question and what is open", new ListShape("clauses", new TextShape("the id of a clause")))),
+            (
+                "unsettled",
+                new NamedEntriesShape(
+                    "the clauses that leave a majority open, by its question and what is open",
+                    new ListShape("clauses", new TextShape("the id of a clause"))
+                )
+            ),
             ("from rows", new FlagShape("yes if every rule was written from a rulebook")),
             ("little understood", new FlagShape("yes if too little was understood to judge the rules"))
         );

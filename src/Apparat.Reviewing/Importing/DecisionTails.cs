@@ -66,7 +66,9 @@ internal sealed class DecisionTails(Charter charter, Func<string, OrganId?> find
     public WrittenRule AddTo(Rule rule, PowerRow power, ResolvedDecision? decision)
     {
         var (rows, unsaid) = (new List<Row> { power }, ExceptionsOf(power).ToList());
-        foreach (var (row, tail) in decision is null ? [] : FiguresOf(decision, find(power.Key.Body)!.Value).Where(one => IsOf(power, one.Row)))
+        foreach (
+            var (row, tail) in decision is null ? [] : FiguresOf(decision, find(power.Key.Body)!.Value).Where(one => IsOf(power, one.Row))
+        )
         {
             if (TryAdd(tail))
                 rows.Add(row);

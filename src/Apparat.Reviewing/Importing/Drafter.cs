@@ -17,20 +17,26 @@ internal static class Drafter
         (document, choices) = (ReimportMatcher.KeepIds(document, choices), ReimportMatcher.Follow(choices, document));
         var source = IRuleSource.For(document, choices, cancel);
         var page = source.Read().ToPage(new(document));
-        var frames = (source as BuiltInReading)?.Frames;
+        var frames = (source as BuiltInReader)?.Frames;
         var framed = frames is null ? [] : source.Bodies;
         choices = WithSizesUnder(new RulebookBodies(page.Rulebook, page.Names, choices.Sizes, framed).Names, choices);
         var bodies = new RulebookBodies(page.Rulebook, page.Names, choices.Sizes, framed);
         // A rule names bodies by their place in a charter, so those are declared first.
         var draft =
-            frames is null ? new(document.WithoutRules(bodies.All()), ImportChoices.None with { Sizes = choices.Sizes }, bodies.All(), cancel)
+            frames is null
+                ? new(document.WithoutRules(bodies.All()), ImportChoices.None with { Sizes = choices.Sizes }, bodies.All(), cancel)
             : bodies.All().SequenceEqual(framed) ? frames
             : new(frames.Document, choices, bodies.All(), cancel);
         var (declared, writer) = (draft.Scenario, draft.Writer);
         var rules = new RulebookToScenario(page.Rulebook, bodies, declared.Charter);
         List<(string Id, string Rule)> displaced = [];
         if (frames is null)
-            draft = new(document.With(new(bodies.All(), [], RulebookReading.Of(document, page, rules, bodies, declared))), choices, bodies.All(), cancel);
+            draft = new(
+                document.With(new(bodies.All(), [], RulebookReading.Of(document, page, rules, bodies, declared))),
+                choices,
+                bodies.All(),
+                cancel
+            );
         else
             displaced = new FrameRules(draft, page, bodies.Names, [.. rules.Write()]).MakeWay();
         return draft.Finish(page, sentences => ScenarioReadingChecksBuilder.Of(page, bodies.Names, sentences, WriteOther, displaced));
@@ -49,7 +55,7 @@ internal static class Drafter
     /// <summary>The rules of each sentence before anybody has answered a question.</summary>
     public static ImmutableArray<RuleFoundInSentence> StatedRules(ImportedDocument document, ImmutableDictionary<string, string> names)
     {
-        var unaided = new BuiltInReading(document, ImportChoices.None with { Answers = new() { Names = names } }, CancellationToken.None);
+        var unaided = new BuiltInReader(document, ImportChoices.None with { Answers = new() { Names = names } }, CancellationToken.None);
         var read = new LearnedAnswers(document, new() { Names = names }, CancellationToken.None).Names;
         var claims = new ScenarioToPage(unaided.Frames.Scenario.Charter, PageBodies.NamesIn(unaided.Bodies, read));
         return

@@ -19,20 +19,29 @@ internal sealed class RulebookBodies(Rulebook book, RoleNames names, ImmutableDi
     {
         var used = book
             .Rows.Where(row => row is not (GapRow or { IsDraft: true }))
-            .Concat(book.Meetings.SelectMany(meeting => meeting.Rows).Where(row => row is { IsDraft: false, IsGiven: true, HasFigure: true }))
+            .Concat(
+                book.Meetings.SelectMany(meeting => meeting.Rows).Where(row => row is { IsDraft: false, IsGiven: true, HasFigure: true })
+            )
             .Select(row => row.Key.Body);
         var choosers = book
-            .Rows.OfType<SeatRow>().Where(seats => !seats.IsDraft)
+            .Rows.OfType<SeatRow>()
+            .Where(seats => !seats.IsDraft)
             .SelectMany(seats => seats.Choosers.Concat(seats.Groups.Select(group => group.Consent).OfType<SeatChooser>()))
             .ToList();
         var ids = book
-            .Bodies.Where(body => !body.IsDraft).Select(body => body.Id)
-            .Union(used.Concat(choosers.Select(by => by.Role)).Where(id => BodyIds.IsMain(id) && book.Find<BodyRow>(id) is null or { IsDraft: true, Exists: true }))
+            .Bodies.Where(body => !body.IsDraft)
+            .Select(body => body.Id)
+            .Union(
+                used.Concat(choosers.Select(by => by.Role))
+                    .Where(id => BodyIds.IsMain(id) && book.Find<BodyRow>(id) is null or { IsDraft: true, Exists: true })
+            )
             .ToList();
         var others = choosers.Where(by => !BodyIds.IsMain(by.Role)).Select(by => new Body(NameOf(by), KindOf(by.Role)));
         return
         [
-            .. framed.Where(body => !ids.Exists(id => body.PartOf == NameOf(id) && PartsOf(id) is not [])).Concat(ids.SelectMany(id => PartsOf(id).Select(part => part.Body).Prepend(BodyOf(id))))
+            .. framed
+                .Where(body => !ids.Exists(id => body.PartOf == NameOf(id) && PartsOf(id) is not []))
+                .Concat(ids.SelectMany(id => PartsOf(id).Select(part => part.Body).Prepend(BodyOf(id))))
                 .Concat(others)
                 .DistinctBy(body => body.Name, StringComparer.OrdinalIgnoreCase),
         ];

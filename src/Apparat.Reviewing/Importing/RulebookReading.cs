@@ -9,7 +9,13 @@ namespace Apparat.Importing;
 /// <summary>Puts the rules that were written from a rulebook under the sentences that their rows cite. A row without a rule is listed as left out.</summary>
 internal static class RulebookReading
 {
-    public static ImmutableArray<SentenceReading> Of(ImportedDocument document, RulesPage page, RulebookToScenario source, RulebookBodies bodies, Scenario declared)
+    public static ImmutableArray<SentenceReading> Of(
+        ImportedDocument document,
+        RulesPage page,
+        RulebookToScenario source,
+        RulebookBodies bodies,
+        Scenario declared
+    )
     {
         var writer = new SentenceWriter(ActiveLexicon.Lexicon, declared);
         var (written, passages) = (source.Write().Where(one => one.Sentence is not null).ToList(), new PassageIndex(document));

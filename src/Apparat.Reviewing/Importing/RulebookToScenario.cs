@@ -16,11 +16,7 @@ internal sealed class RulebookToScenario(Rulebook book, RulebookBodies bodies, C
 {
     /// <summary>Every row that somebody has read or given, each once.</summary>
     public IEnumerable<Row> Rows =>
-        book.Rows.Concat(
-            book.Meetings.SelectMany(meeting => meeting.Rows)
-                .Where(IsStated)
-                .DistinctBy(row => row.Key)
-        );
+        book.Rows.Concat(book.Meetings.SelectMany(meeting => meeting.Rows).Where(IsStated).DistinctBy(row => row.Key));
 
     private OrganId? Members => Find(BodyIds.Members);
 
@@ -42,7 +38,15 @@ internal sealed class RulebookToScenario(Rulebook book, RulebookBodies bodies, C
         rule = rule is Amends && consent is { } body ? rule with { Tails = [new Consent(body)] } : rule;
         var meeting = book.Meeting(power.Key.Body);
         // The built-in reader lists an unusual majority under its clause.
-        var decision = meeting.FindDecision(power.Way) ?? Array.Find(meeting.Decisions, one => one.Majority is { IsDraft: true, IsInherited: false, Id: not RuleIds.Ordinary } && !RuleIds.UsualDecisions.Contains(one.Majority.Id) && one.Majority.Sources.Intersect(power.Sources).Any());
+        var decision =
+            meeting.FindDecision(power.Way)
+            ?? Array.Find(
+                meeting.Decisions,
+                one =>
+                    one.Majority is { IsDraft: true, IsInherited: false, Id: not RuleIds.Ordinary }
+                    && !RuleIds.UsualDecisions.Contains(one.Majority.Id)
+                    && one.Majority.Sources.Intersect(power.Sources).Any()
+            );
         return new DecisionTails(charter, Find).AddTo(rule, power, decision);
     }
 
@@ -53,7 +57,10 @@ internal sealed class RulebookToScenario(Rulebook book, RulebookBodies bodies, C
         return written with { Rows = [.. written.Rows, .. details.OfType<Row>()] };
     }
 
-    private OrganId? Find(string id) => id is BodyIds.Committee or BodyIds.Officer && book.Find<BodyRow>(id) is null ? null : ScenarioToPage.Named(charter, bodies.NameOf(id));
+    private OrganId? Find(string id) =>
+        id is BodyIds.Committee or BodyIds.Officer && book.Find<BodyRow>(id) is null
+            ? null
+            : ScenarioToPage.Named(charter, bodies.NameOf(id));
 
     private OrganId? Find(SeatChooser? by) => by is null ? null : ScenarioToPage.Named(charter, bodies.NameOf(by));
 

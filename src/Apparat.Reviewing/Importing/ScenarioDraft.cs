@@ -39,7 +39,8 @@ public sealed record ScenarioDraft(
     }
 
     /// <summary>What proofreading finds. It compares rules only where the built-in reader has read them.</summary>
-    internal ImmutableArray<Takeovers.DraftingSlip> Slips => Source.HasBuiltInReading ? Source.Slips : Reviewing.Proofreading.Proofreader.OfWordsAlone(Source);
+    internal ImmutableArray<Takeovers.DraftingSlip> Slips =>
+        Source.HasBuiltInReading ? Source.Slips : Reviewing.Proofreading.Proofreader.OfWordsAlone(Source);
 
     /// <summary>The scenario as a file. It is written each time this is asked for.</summary>
     public string Yaml => DraftYamlWriter.Write(Source, Choices, Bodies, Sentences, Law, Scenario.Checks).ToString();

@@ -1,9 +1,9 @@
-using Apparat.Vocabulary.Tails;
-using Apparat.Reviewing.Asking;
 using Apparat.Model;
 using Apparat.Reviewing;
+using Apparat.Reviewing.Asking;
 using Apparat.Reviewing.Page;
 using Apparat.Vocabulary;
+using Apparat.Vocabulary.Tails;
 
 namespace Apparat.Importing;
 
@@ -18,10 +18,22 @@ internal sealed record WrittenRule(Rule Rule, Excerpt? Sentence, ImmutableArray<
     {
         var rule = (wording, Rule) switch
         {
-            (Quorum own, Quorum { Least.Quantity: var least }) when own.Least.Quantity != least => own with { Least = own.Least with { Quantity = least } },
-            (Requisitions own, Requisitions { Who.Quantity: var least }) when own.Who.Quantity != least => own with { Who = own.Who with { Quantity = least } },
+            (Quorum own, Quorum { Least.Quantity: var least }) when own.Least.Quantity != least => own with
+            {
+                Least = own.Least with { Quantity = least },
+            },
+            (Requisitions own, Requisitions { Who.Quantity: var least }) when own.Who.Quantity != least => own with
+            {
+                Who = own.Who with { Quantity = least },
+            },
             (AdjournedQuorum, _) => Rule,
-            (Amends or Dismisses or Recalls, _) when Rows[0].Id is RuleIds.Amend or RuleIds.Remove && Rule.TailOf<Threshold>() is null && wording.TailOf<Threshold>() is { } other => wording with { Tails = wording.Tails.Remove(other) },
+            (Amends or Dismisses or Recalls, _)
+                when Rows[0].Id is RuleIds.Amend or RuleIds.Remove
+                    && Rule.TailOf<Threshold>() is null
+                    && wording.TailOf<Threshold>() is { } other => wording with
+            {
+                Tails = wording.Tails.Remove(other),
+            },
             _ => wording,
         };
         Tail[] tails = [.. Rule.Tails.Where(tail => IsLacking(tail, rule))];

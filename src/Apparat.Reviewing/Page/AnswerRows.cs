@@ -35,7 +35,9 @@ internal sealed class AnswerRows(RoleNames names, ImmutableArray<Row> known)
         RowsOf(question, answer).Select(row => Cite(row, answer, certainty));
 
     public IEnumerable<Row> Of(IReadOnlyDictionary<string, PageAnswer> answers, Certainty certainty) =>
-        RuleQuestion.All.Where(question => answers.ContainsKey(question.Id)).SelectMany(question => Of(question, answers[question.Id], certainty));
+        RuleQuestion
+            .All.Where(question => answers.ContainsKey(question.Id))
+            .SelectMany(question => Of(question, answers[question.Id], certainty));
 
     /// <summary>The same for the built-in reader, which reads the exact figure of a short answer in its sentence.</summary>
     public IEnumerable<Row> WithoutFigures(RuleQuestion question, PageAnswer answer, Certainty certainty) =>
@@ -45,7 +47,8 @@ internal sealed class AnswerRows(RoleNames names, ImmutableArray<Row> known)
 
     private static Row Cite(Row row, PageAnswer answer, Certainty certainty)
     {
-        var needsGrounds = row is PowerRow { Id: RuleIds.Remove or RuleIds.RemoveChair or RuleIds.Expel }
+        var needsGrounds =
+            row is PowerRow { Id: RuleIds.Remove or RuleIds.RemoveChair or RuleIds.Expel }
             && answer.Passages.Any(sentence => RareWordings.NeedsGrounds(sentence.Tokens));
         return row with
         {

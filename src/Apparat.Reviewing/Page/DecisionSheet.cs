@@ -37,7 +37,7 @@ internal static class DecisionSheet
         return sheet with { Sections = [.. rest.Where(section => !section.Lines.IsEmpty), .. cards.Select(SectionOf)] };
     }
 
-    private static SheetSection SectionOf(DecisionCard card)
+    public static SheetSection SectionOf(DecisionCard card)
     {
         // The page has the usual notice and quorum of the members and the board.
         if (card.Meeting.Body is BodyIds.Members or BodyIds.Board)

@@ -1,7 +1,7 @@
-using Apparat.Vocabulary.Powers;
 using Apparat.Importing;
 using Apparat.Model;
 using Apparat.Vocabulary;
+using Apparat.Vocabulary.Powers;
 
 namespace Apparat.Reviewing.Page;
 
@@ -14,8 +14,8 @@ internal sealed class FrameAnswers(UsableDraft frames, RoleNames names, LearnedA
     private readonly ScenarioToPage _claims = new(frames.Scenario.Charter, names);
 
     private ILookup<RuleQuestion, SentenceRuleWithAnswer> Claims =>
-        field ??= frames.Rules
-            .SelectMany(one => _claims.Of(one.Rule), (one, claim) => new SentenceRuleWithAnswer(one.Sentence, one.Rule, claim))
+        field ??= frames
+            .Rules.SelectMany(one => _claims.Of(one.Rule), (one, claim) => new SentenceRuleWithAnswer(one.Sentence, one.Rule, claim))
             .ToLookup(one => one.Claim.Question);
 
     /// <summary>The answers of the learned reader, weighed against those of the frames.</summary>
@@ -41,8 +41,8 @@ internal sealed class FrameAnswers(UsableDraft frames, RoleNames names, LearnedA
 
     /// <summary>The page does not ask who dissolves.</summary>
     public IEnumerable<PowerRow> FurtherPowers() =>
-        frames.Rules
-            .Where(one => one.Rule is Dissolves)
+        frames
+            .Rules.Where(one => one.Rule is Dissolves)
             .Select(one => new PowerRow(new(_claims.RoleOf(one.Rule.Decider!.Value), RuleIds.Dissolve))
             {
                 Sources = new[] { reader.Passages.WithId(one.Sentence.Source.Id) }.OfType<Passage>().Excerpts(),

@@ -1,4 +1,3 @@
-
 namespace Apparat.Reviewing.Page;
 
 /// <summary>The saved answers that hold for this version of a document.</summary>

@@ -14,7 +14,9 @@ internal interface IRuleSource
 
     /// <summary>A saved reply takes the place of the built-in reader.</summary>
     static IRuleSource For(ImportedDocument document, ImportChoices choices, CancellationToken cancel) =>
-        choices.Answers.Reading is not null ? new ReplyReading(document, choices.Answers, cancel) : document.Document.LanguageProblem is null ? new BuiltInReading(document, choices, cancel) : new NoReading(document, choices.Answers);
+        choices.Answers.Reading is not null ? new ReplyReading(document, choices.Answers, cancel)
+        : document.Document.LanguageProblem is null ? new BuiltInReader(document, choices, cancel)
+        : new NoReading(document, choices.Answers);
 
     RuleReading Read();
 }
@@ -24,7 +26,12 @@ internal interface IRuleSource
 /// <param name="Rows">What it has read.</param>
 /// <param name="Confirmed">What a person has said, as rows on the same bodies.</param>
 /// <param name="AddDoubts">Gives a line of the page the other answers that the source finds possible.</param>
-internal sealed record RuleReading(RulesPage Page, ImmutableArray<Row> Rows, ImmutableArray<Row> Confirmed, Func<PageFact, PageFact> AddDoubts)
+internal sealed record RuleReading(
+    RulesPage Page,
+    ImmutableArray<Row> Rows,
+    ImmutableArray<Row> Confirmed,
+    Func<PageFact, PageFact> AddDoubts
+)
 {
     /// <summary>Merges the rows, and puts each question of the page to that rulebook.</summary>
     public RulesPage ToPage(PassageIndex passages)

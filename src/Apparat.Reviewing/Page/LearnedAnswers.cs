@@ -138,10 +138,7 @@ internal sealed class LearnedAnswers
             && size.Certainty == Certainty.PleaseCheck
             && (sum < least || sum > most)
             ? page.With(
-                RuleResolver.Weigh(
-                    size,
-                    new(new(ByLaws.Questions.CanonicalAnswer.Of(sum), chosenBy.Passages), AnswerOrigin.Corrected)
-                )
+                RuleResolver.Weigh(size, new(new(ByLaws.Questions.CanonicalAnswer.Of(sum), chosenBy.Passages), AnswerOrigin.Corrected))
             )
             : page;
     }

@@ -1,5 +1,5 @@
-using Apparat.English;
 using Apparat.ByLaws;
+using Apparat.English;
 using Apparat.Importing;
 using Apparat.Reviewing.Motions;
 
@@ -11,11 +11,18 @@ internal sealed class NoReading(ImportedDocument document, SavedAnswers saved) :
     private readonly RoleNames _names = AnswerRoles.NamesBy(role => saved.Names.GetValueOrDefault(role) ?? Writing.Capital(role));
     private readonly PassageIndex _passages = new(document);
 
-    public GivenAnswers Given => field ??= new(new(document, saved, _passages, _names) {
-        FindRivals = () => null,
-        ChooserCalled = new SeatReader(document, _names, _passages).FillerOf }, saved);
+    public GivenAnswers Given =>
+        field ??= new(
+            new(document, saved, _passages, _names)
+            {
+                FindRivals = () => null,
+                ChooserCalled = new SeatReader(document, _names, _passages).FillerOf,
+            },
+            saved
+        );
 
-    public ImmutableArray<Body> Bodies => [new(_names.Members, BodyKind.Membership), new(_names.Board, BodyKind.Committee) { Governs = true }];
+    public ImmutableArray<Body> Bodies =>
+        [new(_names.Members, BodyKind.Membership), new(_names.Board, BodyKind.Committee) { Governs = true }];
 
     public RuleReading Read()
     {
@@ -25,7 +32,11 @@ internal sealed class NoReading(ImportedDocument document, SavedAnswers saved) :
             NameChoices = AnswerRoles.Named.ToImmutableDictionary(role => role, role => ImmutableArray.Create(_names.Of(role))),
             Saved = Given.Reader,
             Loopholes = [.. LoopholeScorer.All.Select(kind => new PageLoophole(new(kind, [], 0, Concern.OfCommon), []))],
-            Notices = ["By itself, Apparat reads only English. Have a chatbot or another language model read this document.", .. Given.Reader.Notices],
+            Notices =
+            [
+                "By itself, Apparat reads only English. Have a chatbot or another language model read this document.",
+                .. Given.Reader.Notices,
+            ],
         };
         return new(
             page,

@@ -72,7 +72,9 @@ internal sealed class ReplyReading : IRuleSource
                 ],
             },
             read,
-[.. Given.Rows, .. RowsOf(answers, Certainty.Confirmed)], WithPassedOver);
+            [.. Given.Rows, .. RowsOf(answers, Certainty.Confirmed)],
+            WithPassedOver
+        );
         return Given.Suggested.IsEmpty && verdicts.Count == 0 ? reading : WithFurtherAnswers(reading);
 
         PageLoophole AsJudged(Loophole kind) =>
@@ -90,12 +92,14 @@ internal sealed class ReplyReading : IRuleSource
     private RuleReading WithFurtherAnswers(RuleReading reading)
     {
         var page = reading.ToPage(_passages);
-        var suggested = Given.Suggested
-            .Where(one => page[one.Key].Answer.Value.IsSilent && !one.Value.Value.IsSilent)
-            .ToDictionary();
+        var suggested = Given.Suggested.Where(one => page[one.Key].Answer.Value.IsSilent && !one.Value.Value.IsSilent).ToDictionary();
         var borneOut = UserVerdictApplier
             .ApplyTo(page, _saved)
-            .Facts.Where(fact => fact.IsCorrected && page[fact.Question] is { Answer.Value.IsSilent: true, Certainty: not Certainty.Confirmed } && !fact.Answer.Value.IsSilent)
+            .Facts.Where(fact =>
+                fact.IsCorrected
+                && page[fact.Question] is { Answer.Value.IsSilent: true, Certainty: not Certainty.Confirmed }
+                && !fact.Answer.Value.IsSilent
+            )
             .ToDictionary(fact => fact.Id, fact => fact.Answer);
         return reading with
         {
@@ -117,7 +121,7 @@ internal sealed class ReplyReading : IRuleSource
             : fact;
 
     private IEnumerable<Row> RowsOf(IReadOnlyDictionary<string, PageAnswer> answers, Certainty certainty) =>
-new AnswerRows(_names, _reply.Rows).Of(answers, certainty);
+        new AnswerRows(_names, _reply.Rows).Of(answers, certainty);
 
     // "General Meeting" names an occasion. An "Area Council" is the voters themselves.
     private string NameAsRead(string role) =>

@@ -33,8 +33,13 @@ internal static class RowAnswers
         row.Key.Question is { } question
             ? new(Spell(row, question), row.HasFigure || row.ShortAnswer is not null ? sentences : [])
             {
-                Row = row is { IsDraft: true, Readings: not [{ IsRejection: true }, ..] } ? null : row with { Sources = sentences.Excerpts() },
-Conditions = row.Qualifiers,
+                Row = row is { IsDraft: true, Readings: not [{ IsRejection: true }, ..] }
+                    ? null
+                    : row with
+                    {
+                        Sources = sentences.Excerpts(),
+                    },
+                Conditions = row.Qualifiers,
                 Caution = row.Caution,
                 Counts = [.. CountsOf(row)],
                 KindOfDays = KindOfDays(row),
@@ -49,7 +54,9 @@ Conditions = row.Qualifiers,
             .SelectMany(reading => reading.Tests.Take(1))
             .Select(test => test.Required with { Base = test.Base })
             .ToList();
-        return counts.GroupBy(count => count with { Base = null }, count => count.Base).Select(same => same.Key with { Base = BaseOf([.. same.Distinct()]) });
+        return counts
+            .GroupBy(count => count with { Base = null }, count => count.Base)
+            .Select(same => same.Key with { Base = BaseOf([.. same.Distinct()]) });
 
         // Of those present, a document may leave out those who abstain. It has still said whom it counts.
         static MajorityBase? BaseOf(MajorityBase?[] bases) => bases is [_] or [MajorityBase.Present, MajorityBase.Voting] ? bases[0] : null;

@@ -62,7 +62,10 @@ internal static class RuleResolver
     /// <summary>A line as the rulebook gives it, with what else the reader has weighed for it.</summary>
     public static PageFact WithOthers(PageFact line, PageFact read) =>
         line.Answer.Value == read.Answer.Value && line.Certainty == read.Certainty
-            ? read with { Answer = line.Answer with { Probability = read.Answer.Probability } }
+            ? read with
+            {
+                Answer = line.Answer with { Probability = read.Answer.Probability },
+            }
             : Replace(read, new(line.Answer, AnswerOrigin.Frame, line.Certainty));
 
     private static PageFact WeighFrame(PageFact held, OfferedAnswer offered)

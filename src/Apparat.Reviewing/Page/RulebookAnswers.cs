@@ -55,7 +55,13 @@ internal sealed class RulebookAnswers(Rulebook book, Func<Excerpt, Passage> sent
     private ImmutableArray<Passage> Sentences(IEnumerable<Excerpt> cited) => [.. cited.Distinct().Select(sentenceOf)];
 
     private RuleRow? RuleAt(RuleKey key) =>
-        GivenAt(key) ?? (book.Meeting(key.Body, key.Case).Find(key.Id) is ({ Sources: [_, ..] } or { ShortAnswer: not null }) and var row && row!.Key == key ? row : null);
+        GivenAt(key)
+        ?? (
+            book.Meeting(key.Body, key.Case).Find(key.Id) is ({ Sources: [_, ..] } or { ShortAnswer: not null }) and var row
+            && row!.Key == key
+                ? row
+                : null
+        );
 
     private RuleRow? DraftedNoticeOfAmendment() =>
         book.Powers(RuleIds.Amend)
@@ -75,7 +81,15 @@ internal sealed class RulebookAnswers(Rulebook book, Func<Excerpt, Passage> sent
         where T : Row =>
         row is null
             ? null
-            : new(new(new(spell(row)), Sentences(row.Sources)) { Caution = row.Caution, Conditions = row.Qualifiers, Limits = [.. LimitsOf(row)] }, row.Certainty);
+            : new(
+                new(new(spell(row)), Sentences(row.Sources))
+                {
+                    Caution = row.Caution,
+                    Conditions = row.Qualifiers,
+                    Limits = [.. LimitsOf(row)],
+                },
+                row.Certainty
+            );
 
     private Found? ByWhatVote(RuleKey key)
     {
@@ -107,7 +121,7 @@ internal sealed class RulebookAnswers(Rulebook book, Func<Excerpt, Passage> sent
                 Name(ways.Select(way => way.Key.Body), ways.SelectMany(way => way.Sources)) with
                 {
                     Conditions = ways[0].Qualifiers,
-Limits = [.. ways.SelectMany(LimitsOf).Distinct()],
+                    Limits = [.. ways.SelectMany(LimitsOf).Distinct()],
                 },
                 ways.Min(way => way.Certainty)
             )
@@ -135,7 +149,8 @@ Limits = [.. ways.SelectMany(LimitsOf).Distinct()],
 
     private static IEnumerable<string> LimitsOf(Row row) =>
         row
-            .Conditions.Where(condition => condition.Kind != ConditionKind.Grounds).Select(condition => condition.Text)
+            .Conditions.Where(condition => condition.Kind != ConditionKind.Grounds)
+            .Select(condition => condition.Text)
             .Concat(row.Exceptions.Where(one => !one.IsRefusal).Select(one => $"not if the answer is yes to “{one.Question}”"));
 
     private sealed record Found(PageAnswer Answer, Certainty Certainty);

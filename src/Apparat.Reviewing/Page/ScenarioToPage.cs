@@ -143,7 +143,8 @@ internal sealed class ScenarioToPage(Charter charter, RoleNames names)
             && (heads == Math.Abs(count.Plus) || heads + 1 == AnswerParser.Whole(answer.Value.Text));
     }
 
-    private int SizeOf(RuleQuestion id) => (id.IsAbout(AnswerRoles.Board) ? Board : Members) is { } body ? charter.SeatsOf(body).Sum(part => charter[part].Voters) : 0;
+    private int SizeOf(RuleQuestion id) =>
+        (id.IsAbout(AnswerRoles.Board) ? Board : Members) is { } body ? charter.SeatsOf(body).Sum(part => charter[part].Voters) : 0;
 
     private static string VoteOf(Rule rule) =>
         rule.TailOf<Threshold>() is null ? "yes"

@@ -1,5 +1,5 @@
-using Apparat.Reviewing.Asking;
 using Apparat.Model;
+using Apparat.Reviewing.Asking;
 
 namespace Apparat.Reviewing.Page;
 
@@ -27,19 +27,24 @@ internal static class UnsettledMajorities
             let key = AnswerRows.KeyOf(question)
             from power in book.Powers(key.Id).Where(way => way.Key == key).Take(1)
             from part in Enum.GetValues<OpenPart>()
-            from clause in ClausesOn(part, power, book.Meeting(key.Body).Find(power.Way))
+            from clause in ClausesOn(part, power, book.Meeting(key.Body))
             group clause.Id by KeyOf(question, part)
         ).ToImmutableDictionary(open => open.Key, open => open.Distinct().ToImmutableArray());
 
-    private static IEnumerable<Excerpt> ClausesOn(OpenPart part, PowerRow power, RuleRow? majority) =>
-        (part, majority) switch
+    private static IEnumerable<Excerpt> ClausesOn(OpenPart part, PowerRow power, ResolvedMeetingRules meeting) =>
+        (part, meeting.Find(power.Way)) switch
         {
             (OpenPart.Figure or OpenPart.Base, not { HasFigure: true }) => power.Sources,
-            (OpenPart.Base, _) when MayCountTheAbsent(majority) => majority.Sources,
-            (OpenPart.Rival, { IsDraft: true }) => majority.Rivals.Where(IsHigh).SelectMany(rival => rival.Sources)
-                .Concat(majority.Unread.Any(proviso => !proviso.CanSave && !proviso.CanSink) || TestsOf(majority).DistinctBy(test => test.Amount).Count() > 1 ? majority.Sources : []),
+            (OpenPart.Base, { } majority) when MayCountTheAbsent(majority) => majority.Sources,
+            (OpenPart.Rival, { IsDraft: true, Readings: not [{ Tests: [{ Amount.MoreThan: false }] }, ..] } majority) => majority
+                .Rivals.Concat(meeting.Unlisted.Where(other => IsBeside(other, power)))
+                .Where(IsHigh)
+                .SelectMany(rival => rival.Sources),
             _ => [],
         };
+
+    private static bool IsBeside(RuleRow figure, PowerRow power) =>
+        figure.Part == MeetingRuleKind.Majority && figure.Sources.Any(own => power.Sources.Any(cited => cited.Citation == own.Citation));
 
     private static IEnumerable<CountTest> TestsOf(RuleRow row) => row.Readings.SelectMany(reading => reading.Tests);
 
@@ -47,5 +52,5 @@ internal static class UnsettledMajorities
         (row.IsDraft && row.Unread.Any(proviso => proviso.CanSink))
         || (TestsOf(row).Any(test => test.Base > MajorityBase.Present) && TestsOf(row).Any(test => test.Base <= MajorityBase.Present));
 
-    private static bool IsHigh(RuleRow row) => TestsOf(row).Any(test => 2L * test.Amount.Number > test.Amount.OutOf);
+    private static bool IsHigh(RuleRow row) => TestsOf(row).Any(test => test.Amount.IsShare && 2L * test.Amount.Number > test.Amount.OutOf);
 }

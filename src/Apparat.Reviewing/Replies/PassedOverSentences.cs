@@ -22,7 +22,7 @@ internal sealed class PassedOverSentences(ImmutableArray<string> lines, PassageI
     {
         if (document.Document.LanguageProblem is not null)
             return [];
-        var (read, passages) = (new BuiltInReading(document, ImportChoices.None, cancel).Read(), new PassageIndex(document));
+        var (read, passages) = (new BuiltInReader(document, ImportChoices.None, cancel).Read(), new PassageIndex(document));
         var answers =
             from fact in read.Page.Facts
             from sentence in fact.Answer.Passages.Take(1)

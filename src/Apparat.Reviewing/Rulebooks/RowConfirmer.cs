@@ -42,7 +42,9 @@ internal sealed class RowConfirmer
     public static RowContext ContextOf(RuleIndex rules)
     {
         var known = rules.Page.Saved.Context;
-        var named = rules.Page.Confirmed.OfType<BodyRow>().Select(body => new SeatChooser(body.Role, body.Name) { Id = body.Id });
+        var named = rules
+            .Book.Bodies.Where(body => body.IsConfirmed)
+            .Select(body => new SeatChooser(body.Role, body.Name) { Id = body.Id });
         return known with { Bodies = [.. known.Bodies.UnionBy(named, body => body.Id)], HasMembers = rules.Page.HasMembers };
     }
 

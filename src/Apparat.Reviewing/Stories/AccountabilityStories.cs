@@ -85,7 +85,8 @@ internal static class AccountabilityStories
             ShownBy = new([TopicPhrase.Assembly, TopicPhrase.SpecialCall]),
             Advice = TenthAdvice,
             RestsOn =
-                rules.Sure.Count(name, members, norm.Who.Quantity) is { OrNumber: null, Amount.IsShare: true } || rules.Sure.Size(members) is not null
+                rules.Sure.Count(name, members, norm.Who.Quantity) is { OrNumber: null, Amount.IsShare: true }
+                || rules.Sure.Size(members) is not null
                     ? QuotationPurpose.Figure
                     : QuotationPurpose.Words,
             DependsOn = ByLawTopic.Calling,

@@ -1,7 +1,7 @@
-using Apparat.Reviewing.Page;
 using Apparat.English;
 using Apparat.Linting;
 using Apparat.Model;
+using Apparat.Reviewing.Page;
 using Apparat.Vocabulary;
 using Apparat.Vocabulary.Tails;
 
@@ -138,10 +138,9 @@ internal static class AmendingStories
 
     private static string SayEffectOfBareMajority(ReviewContext rules, string provision, OrganId members)
     {
-        var unstated =
-            rules.Doubts.Unsettled(provision, members, OpenPart.Figure) is [_, ..]
-                ? "The rules ask for no higher majority. "
-                : "";
+        var unstated = rules.Doubts.Unsettled(provision, members, OpenPart.Figure) is [_, ..]
+            ? "The rules ask for no higher majority. "
+            : "";
         var votes = rules.Seats(members, provision) is null ? "" : $"It takes {rules.Winners(members, provision)}. ";
         var consent = rules.Source.Sentences.FirstOrDefault(s => rules.Source.Answering[AmendmentConsent.Id].Contains(s.Id));
         var approval = consent is null ? "" : $" It may need the approval in {DocumentIndex.Cite(consent)}.";

@@ -1,9 +1,9 @@
-using Apparat.Reviewing.Page;
 using System.Collections.Immutable;
 using Apparat.English;
 using Apparat.Linting;
 using Apparat.Linting.Reviews;
 using Apparat.Model;
+using Apparat.Reviewing.Page;
 using Apparat.Takeovers;
 using Apparat.Vocabulary;
 

@@ -1,6 +1,6 @@
-using Apparat.Vocabulary;
 using Apparat.Model;
 using Apparat.Reviewing.Page;
+using Apparat.Vocabulary;
 
 namespace Apparat.Reviewing.Stories;
 

@@ -17,7 +17,7 @@ internal static class LowQuorumAmendingStory
             !rules.AreMembers(body)
             || rules.Charter.NormsOn<QuorumNorm>(body).FirstOrDefault(q => !q.Norm.Adjourned) is not ({ } quorum, var norm)
             || rules.Doubts.CountBehind(quorum, body) is null
-|| rules.Sure.Count(quorum, body, norm.Least) is not { } count
+            || rules.Sure.Count(quorum, body, norm.Least) is not { } count
             || rules.Charter.ActsOf(body).FirstOrDefault(act => IsByThoseWhoCome(act.Rule, body)).Name is not { } amending
         )
             return null;
@@ -25,9 +25,7 @@ internal static class LowQuorumAmendingStory
         var isBare = majority is { } sure && EntrenchmentStories.IsBare(sure);
         if (Few(count, rules.The(body), rules.Sure.Size(body), isBare) is not { } few)
             return null;
-        var isPlain =
-            AmendingStories.IsOfTurnout(rules, amending, body)
-            && !ByLawTopic.OneMatter.IsIn(rules.WordsOf(quorum));
+        var isPlain = AmendingStories.IsOfTurnout(rules, amending, body) && !ByLawTopic.OneMatter.IsIn(rules.WordsOf(quorum));
         var isTenth = count is { OrNumber: null, Amount: { IsShare: true } share } && Usual * share.Number >= share.OutOf;
         var voters = majority is { } known ? $"{QuantityWording.ShareOf(known)} of them" : "they";
         return new(body, Severity.Warning, $"{(isBare ? "a simple majority at " : "")}a meeting of {few} can rewrite the rules")

@@ -276,7 +276,9 @@ internal static class QuorumStories
     {
         var body = norm.Body;
         // A quorum of two thirds of the members is high at any turnout that Apparat could assume.
-        var isHigh = rules.Sure.Count(name, body, norm.Least) is { OrNumber: null, Amount: { IsShare: true } share } && 3 * share.Number >= 2 * share.OutOf;
+        var isHigh =
+            rules.Sure.Count(name, body, norm.Least) is { OrNumber: null, Amount: { IsShare: true } share }
+            && 3 * share.Number >= 2 * share.OutOf;
         if ((rules.IsAssumed(norm.Of, AssumedFacts.Size) && !isHigh) || HasSecondMeeting(rules, body))
             return null;
         return new(body, Severity.Warning, $"low turnout can leave {rules.The(body)} unable to decide anything")

@@ -262,7 +262,7 @@ internal sealed class VoteCounter(ResolvedMeetingRules rules, MeetingForm form)
         : "Apparat found no clause on ties. The usual way is to vote again.";
 
     private string[] OnProxies() =>
-        rules.Proxies is { Sources: [var limit, ..] } and not { AreAllowed: true, MostHeld: null }
+        (rules.Proxies is { AreAllowed: true, MostHeld: null } ? rules.Proxies.Limit : rules.Proxies?.Sources.FirstOrDefault()) is { } limit
             ? [$"Check the proxies against {limit.Citation}: “{limit.Quote}”"]
         : rules.Proxies is not null ? []
         : ["Apparat found no clause on proxies. Check that your law allows them."];

@@ -93,7 +93,11 @@ internal sealed class PowerMerger(IReadOnlyList<Row> read, IReadOnlyList<Row> co
         (row, read.FirstOrDefault(one => one.Key == row.Key && one.GetType() == row.GetType())) switch
         {
             (PowerRow, { IsDraft: false } same) when CitesDecision(row) => same with { Certainty = row.Certainty },
-            (ProxyRow own, ProxyRow same) when own.AreAllowed == same.AreAllowed => own with { MostHeld = same.MostHeld },
+            (ProxyRow own, ProxyRow same) when own.AreAllowed == same.AreAllowed => own with
+            {
+                MostHeld = same.MostHeld,
+                Limit = same.Limit,
+            },
             (TermLimitRow own, TermLimitRow same) when own.IsLimited => own with { Terms = same.Terms },
             _ => row,
         };

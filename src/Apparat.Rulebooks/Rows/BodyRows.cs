@@ -47,7 +47,11 @@ internal sealed record WaitRow(string Body, NoticeLength Length) : Row(new RuleK
 internal sealed record IntervalRow(string Body, NoticeLength Length) : Row(new RuleKey(Body, "meets")), IPeriodRow;
 
 /// <summary>Whether the absent may vote by proxy, and for how many one person may vote. Each is null if it is not known.</summary>
-internal sealed record ProxyRow(string Body, bool? AreAllowed, int? MostHeld = null) : Row(new RuleKey(Body, "proxies"));
+internal sealed record ProxyRow(string Body, bool? AreAllowed, int? MostHeld = null) : Row(new RuleKey(Body, "proxies"))
+{
+    /// <summary>A sentence that limits them in a way that was not read.</summary>
+    public Excerpt? Limit { get; init; }
+}
 
 /// <summary>How long the slowest way to send a notice takes until it counts as given; null if no length is named.</summary>
 internal sealed record DeliveryRow(string Body, NoticeLength? Delay) : Row(new RuleKey(Body, "delivery"));

@@ -7,7 +7,14 @@ using Apparat.Reviewing.Page;
 namespace Apparat.Showing;
 
 /// <summary>The rules on one page, with all that it takes to check each line.</summary>
-internal sealed record RulesView(NamesView Names, RulesSheetSectionView[] Sections, string Key, string[] Notices, ToSettleView[] ToSettle)
+internal sealed record RulesView(
+    NamesView Names,
+    RulesSheetSectionView[] Sections,
+    DecisionCardView[] Decisions,
+    string Key,
+    string[] Notices,
+    ToSettleView[] ToSettle
+)
 {
     public static RulesView Of(ScenarioDraft draft, ByLawReview review)
     {
@@ -32,6 +39,7 @@ internal sealed record RulesView(NamesView Names, RulesSheetSectionView[] Sectio
                     [.. s.Lines.Select(line => RulesSheetLineView.Of(line, page, wording))]
                 )),
             ],
+            [.. DecisionCard.AllIn(page.Rulebook).Select(DecisionSheet.SectionOf).Select(DecisionCardView.Of)],
             RulesSheet.Key,
             [.. page.Notices],
             [.. page.ToSettle(review).Select(next => new ToSettleView(next.Id, next.Severity))]
@@ -44,6 +52,15 @@ internal sealed record NamesView(string Text, string Certainty, RoleNameChoicesV
 
 /// <summary>The names that a role may have, the present one first.</summary>
 internal sealed record RoleNameChoicesView(string Id, string Question, string[] Names, bool IsConfirmed);
+
+/// <summary>All that one decision takes.</summary>
+internal sealed record DecisionCardView(string Title, CardLineView[] Lines)
+{
+    public static DecisionCardView Of(SheetSection card) =>
+        new(card.Title, [.. card.Lines.Select(line => new CardLineView(line.Text, line.Citation))]);
+}
+
+internal sealed record CardLineView(string Text, string Citation);
 
 internal sealed record RulesSheetSectionView(string Title, RulesSheetLineView[] Facts);
 

@@ -110,7 +110,10 @@ public sealed class RulesPageFacts
         var claims = new ScenarioToPage(charter, new(checks.Board, checks.Members, checks.Chair));
         var said = charter.Clauses.Where(c => c.DefaultOf is null).SelectMany(c => c.Rules).SelectMany(claims.Of).ToLookup(c => c.Question);
         var bodies = new RulebookBodies(draft.Page.Rulebook, draft.Page.Names, [], [.. draft.Bodies.Select(body => body.Source)]);
-        var written = new RulebookToScenario(draft.Page.Rulebook, bodies, charter).Write().SelectMany(one => claims.Of(one.Rule)).ToLookup(c => c.Question);
+        var written = new RulebookToScenario(draft.Page.Rulebook, bodies, charter)
+            .Write()
+            .SelectMany(one => claims.Of(one.Rule))
+            .ToLookup(c => c.Question);
 
         Assert.All(
             draft.Page.Facts.SelectMany(f => f.Passages).SelectMany(p => p.Quote.Split(" … ")),

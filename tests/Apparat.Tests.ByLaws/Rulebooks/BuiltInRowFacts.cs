@@ -1,9 +1,11 @@
-using Apparat.Tests.Importing;
 using System.Text;
 using System.Text.Json;
 using Apparat.Reviewing.Meetings;
 using Apparat.Reviewing.Page;
 using Apparat.Tallying;
+using Apparat.Tests.Importing;
+using Apparat.Vocabulary;
+using Apparat.Vocabulary.Tails;
 using CsCheck;
 
 namespace Apparat.Tests;
@@ -47,10 +49,14 @@ public sealed class BuiltInRowFacts
     [Fact]
     public void The_quorum_that_a_meeting_finds_for_amendments_is_in_the_scenario()
     {
-        var byLaws = KiteClub.Open($"{Club}\n7. The quorum for an amendment of these rules is half of the members.").Confirm("members_quorum=5@4");
+        var byLaws = KiteClub
+            .Open($"{Club}\n7. The quorum for an amendment of these rules is half of the members.")
+            .Confirm("members_quorum=5@4");
 
         Assert.Equal(CountVerdict.NoQuorum, byLaws.Count(MeetingKind.Annual, "amend", 10, 10, 0).Verdict);
-        Assert.NotNull(byLaws.Draft.Scenario.Charter.Clauses.SelectMany(clause => clause.Rules).OfType<Amends>().Single().TailOf<OwnQuorum>());
+        Assert.NotNull(
+            byLaws.Draft.Scenario.Charter.Clauses.SelectMany(clause => clause.Rules).OfType<Amends>().Single().TailOf<OwnQuorum>()
+        );
         Assert.DoesNotContain(byLaws.Review().Top, point => point.Statement.Contains("rewrite"));
     }
 
@@ -78,8 +84,20 @@ public sealed class BuiltInRowFacts
     [Fact]
     public void Another_language_waits_for_a_model()
     {
-        var text = string.Concat(Enumerable.Range(1, 9).Select(n => $"{n}. Der Vorstand wird von den Mitgliedern mit der Mehrheit gewählt.\n"));
-        var byLaws = ByLawDocument.OfAnyText(Import.ReadSentences([new("satzung.md", Encoding.UTF8.GetBytes(text))], null, null, default), null, default);
+        var text =
+            "# Satzung\n\n"
+            + string.Concat(
+                Enumerable
+                    .Range(1, 9)
+                    .Select(n =>
+                        $"{n}. Der Vorstand wird von den Mitgliedern mit der Mehrheit für {n} Jahre gewählt, und das ist die Regel.\n"
+                    )
+            );
+        var byLaws = ByLawDocument.OfAnyText(
+            Import.ReadSentences([new("satzung.md", Encoding.UTF8.GetBytes(text))], null, null, default),
+            null,
+            default
+        );
 
         Assert.False(byLaws.Review().CouldJudge);
         Assert.Contains("language model", Assert.Single(byLaws.Notices));
@@ -95,9 +113,24 @@ public sealed class BuiltInRowFacts
         Assert.Equal(page.Facts.Select(Line), page.Facts.Select(fact => Line(query.To(fact.Question))));
         foreach (var kind in Enum.GetValues<MeetingKind>())
         {
-            var form = new MeetingForm(kind, new() { Members = 80, Present = 60, Yes = 41, No = 19 }, [], new(2027, 5, 1), Decision: "amend");
+            var form = new MeetingForm(
+                kind,
+                new()
+                {
+                    Members = 80,
+                    Present = 60,
+                    Yes = 41,
+                    No = 19,
+                },
+                [],
+                new(2027, 5, 1),
+                Decision: "amend"
+            );
             var meeting = book.Meeting(kind == MeetingKind.Board ? BodyIds.Board : BodyIds.Members, kind);
-            Assert.Equal(JsonSerializer.Serialize(byLaws.Meeting(form)), JsonSerializer.Serialize(new MeetingPlanner(meeting, form).WorkOut()));
+            Assert.Equal(
+                JsonSerializer.Serialize(byLaws.Meeting(form)),
+                JsonSerializer.Serialize(new MeetingPlanner(meeting, form).WorkOut())
+            );
         }
 
         string Line(PageFact fact) => $"{wording.Say(fact)} {string.Join(' ', fact.Answer.Passages.Select(sentence => sentence.Quote))}";

@@ -49,8 +49,14 @@ public sealed class SeatRowFacts
         Assert.Equal(isPoint, Unread.Confirm($"seats={words}@3").Review().Top is [{ Key: "CAP001:seats", IsCertain: true }, ..]);
 
     [Theory]
-    [InlineData("The members shall elect four trustees. The Chair shall appoint the other five trustees.", "Is it right that the Chair appoints 5 of the 9 seats on the Board?")]
-    [InlineData("Four trustees shall be elected by the members, and five trustees shall be appointed by the Chair.", "Is it right that the Chair appoints 5 of the 9 seats on the Board?")]
+    [InlineData(
+        "The members shall elect four trustees. The Chair shall appoint the other five trustees.",
+        "Is it right that the Chair appoints 5 of the 9 seats on the Board?"
+    )]
+    [InlineData(
+        "Four trustees shall be elected by the members, and five trustees shall be appointed by the Chair.",
+        "Is it right that the Chair appoints 5 of the 9 seats on the Board?"
+    )]
     [InlineData("The members shall elect the trustees. The Board may appoint further trustees.", "Who fills how many seats?")]
     [InlineData("The members shall elect the trustees. The Board may co-opt up to two trustees.", "")]
     [InlineData("The members shall elect the trustees. The Board may appoint a trustee to fill a vacancy.", "")]

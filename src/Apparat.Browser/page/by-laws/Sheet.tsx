@@ -53,6 +53,16 @@ export function Sheet({ view: { rules, noLegalAdvice }, settle, children }: Prop
           </ul>
         </div>
       ))}
+      {rules.decisions.map(({ title, lines }) => (
+        <details class="on-screen">
+          <summary>{title}</summary>
+          {lines.map(({ text, citation }) => (
+            <p>
+              {text} <cite>{citation}</cite>
+            </p>
+          ))}
+        </details>
+      ))}
       <p class="hint">
         {rules.key} {noLegalAdvice}{" "}
         <span class="on-paper">Printed on {new Date().toLocaleDateString("en-GB", { dateStyle: "long" })}.</span>

@@ -52,7 +52,9 @@ internal static class StatedCountReadings
     private static bool AreProxiesBanned(RuleIndex rules, Forum forum) =>
         rules.Page[MembersProxies].Answer.Value.Text == "no"
         || (
-            forum == Forum.Board && BuiltInReader.FindProxyLimit(rules, forum) is { ForumScore: < 0 } ban && ban.Cues.Contains(Cue.NoProxy)
+            forum == Forum.Board
+            && MeetingRowReader.FindProxyLimit(rules, forum) is { ForumScore: < 0 } ban
+            && ban.Cues.Contains(Cue.NoProxy)
         );
 
     private static CountTest[] OfVote(CountTest test, StatedCount rule, RuleIndex rules, CountTest[] all, Subject? matter)

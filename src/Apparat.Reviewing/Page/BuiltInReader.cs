@@ -8,14 +8,14 @@ namespace Apparat.Reviewing.Page;
 /// The rows that Apparat finds in English by-laws by itself. The learned reader and the frames say who has which power,
 /// and point to the sentences in which the figures are then read.
 /// </summary>
-internal sealed class BuiltInReading : IRuleSource
+internal sealed class BuiltInReader : IRuleSource
 {
     private readonly ImportedDocument _document;
     private readonly ImportChoices _choices;
     private readonly CancellationToken _cancel;
     private readonly LearnedAnswers _learned;
 
-    public BuiltInReading(ImportedDocument document, ImportChoices choices, CancellationToken cancel)
+    public BuiltInReader(ImportedDocument document, ImportChoices choices, CancellationToken cancel)
     {
         (_document, _choices, _cancel) = (document.WithBuiltInReading(cancel), choices, cancel);
         _learned = new(_document, choices.Answers, cancel);
@@ -47,12 +47,15 @@ internal sealed class BuiltInReading : IRuleSource
         [
             new BodyRow(BodyIds.Board, answers.Names.Board),
             new BodyRow(BodyIds.Chair, answers.Names.Chair),
-            .. answers.Facts.SelectMany(fact => rows.WithoutFigures(fact.Question, fact.Answer, fact.Certainty)),
+            .. answers
+                .Facts.SelectMany(fact => rows.WithoutFigures(fact.Question, fact.Answer, fact.Certainty))
+                .Where(row => row is not ProxyRow),
             .. frames.FurtherPowers(),
             _learned.SeatsOf(pointed),
-            .. BuiltInReader.Read(new(_document, pointed, _cancel)).Select(row => row is RuleRow rule ? AsAnswered(rule, pointed) : row),
+            .. MeetingRowReader.Read(new(_document, pointed, _cancel)).Select(row => row is RuleRow rule ? AsAnswered(rule, pointed) : row),
         ];
-        var own = RuleQuestion.All.Where(question => confirmed.ContainsKey(question.Id))
+        var own = RuleQuestion
+            .All.Where(question => confirmed.ContainsKey(question.Id))
             .SelectMany(question => rows.WithoutFigures(question, confirmed[question.Id], Certainty.Confirmed));
         return new(
             answers,
@@ -65,7 +68,9 @@ internal sealed class BuiltInReading : IRuleSource
     // If the voters are called by a guessed name that none of their clauses has, those clauses may be about somebody else.
     private static RulesPage NoSurerThanNames(RulesPage answers)
     {
-        var own = answers.Facts.RemoveAll(fact => fact.IsGiven || fact.Answer.Value.IsSilent || !fact.Question.IsAbout(AnswerRoles.Members));
+        var own = answers.Facts.RemoveAll(fact =>
+            fact.IsGiven || fact.Answer.Value.IsSilent || !fact.Question.IsAbout(AnswerRoles.Members)
+        );
         var isGuessed = answers.NamesCertainty == Certainty.PleaseCheck && answers.OpenRoles.Contains(AnswerRoles.Members);
         return isGuessed && !own.Any(fact => fact.Answer.Names(answers.Names.Members.TrimEnd('s')) || fact.Answer.Names("member"))
             ? own.Aggregate(answers, (page, fact) => page.With(fact with { Certainty = Certainty.PleaseCheck, IsRoughlySure = false }))
@@ -94,12 +99,14 @@ internal sealed class BuiltInReading : IRuleSource
     {
         if (fact.Answer.Period is not { } period)
             return majority.DraftNotice;
-        var notice = majority.DraftNotice ?? new(majority.Key with { Id = RuleIds.NoticeOf(majority.Id) }, MeetingRuleKind.Deadline)
-        {
-            IsDraft = true,
-            Times = [new(period, null)],
-            Sources = fact.Answer.Passages.Excerpts(),
-        };
+        var notice =
+            majority.DraftNotice
+            ?? new(majority.Key with { Id = RuleIds.NoticeOf(majority.Id) }, MeetingRuleKind.Deadline)
+            {
+                IsDraft = true,
+                Times = [new(period, null)],
+                Sources = fact.Answer.Passages.Excerpts(),
+            };
         return notice.Times[0].Least.NominalDays == period.NominalDays ? notice with { Certainty = fact.Certainty } : notice;
     }
 }

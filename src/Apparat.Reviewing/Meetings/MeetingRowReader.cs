@@ -3,8 +3,8 @@ using Apparat.Reviewing.Page;
 
 namespace Apparat.Reviewing.Meetings;
 
-/// <summary>The rows that Apparat finds in English by-laws by itself. Its doubts leave it as data on those rows.</summary>
-internal sealed class BuiltInReader(RuleIndex rules, Forum forum, MeetingKind? kind)
+/// <summary>The part of <see cref="BuiltInReader"/> that reads quorums, majorities and deadlines. Its doubts leave it as data on those rows.</summary>
+internal sealed class MeetingRowReader(RuleIndex rules, Forum forum, MeetingKind? kind)
 {
     private static readonly MeetingKind?[] Cases = [null, MeetingKind.Annual, MeetingKind.Special, MeetingKind.Regular];
 
@@ -50,7 +50,7 @@ internal sealed class BuiltInReader(RuleIndex rules, Forum forum, MeetingKind? k
         ];
 
         ResolvedMeetingRules Meeting(Forum forum, MeetingKind? kind) =>
-            new(forum.BodyId, kind, [.. new BuiltInReader(rules, forum, kind).ReadMeeting()]);
+            new(forum.BodyId, kind, [.. new MeetingRowReader(rules, forum, kind).ReadMeeting()]);
 
         IEnumerable<RuleRow> Unlisted(Forum forum) => new UnlistedRuleReader(rules, forum, drafts.Meeting(forum.BodyId).Quorum).Read();
     }
@@ -63,8 +63,14 @@ internal sealed class BuiltInReader(RuleIndex rules, Forum forum, MeetingKind? k
         {
             Sources = FindProxyLimit(rules, forum) is { } limit ? [limit.Excerpt] : [],
         };
-        if (forum == Forum.Members && rules.Page[MembersProxies] is { Answer.Value.Text: SavedAnswer.No } ban)
-            return row with { AreAllowed = false, Certainty = ban.Certainty };
+        if (forum == Forum.Members && rules.Page[MembersProxies] is { Answer: { Value.IsSilent: false } answer } fact)
+            return row with
+            {
+                AreAllowed = answer.Value.Text == SavedAnswer.Yes,
+                Sources = answer.Passages.Excerpts(),
+                Limit = row.Sources.FirstOrDefault(),
+                Certainty = fact.Certainty,
+            };
         return rules.All.Any(sentence => sentence.Subjects.Contains(Subject.Proxy)) ? row : null;
     }
 
