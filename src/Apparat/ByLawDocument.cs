@@ -37,8 +37,11 @@ public sealed class ByLawDocument
     /// <summary>The rules on one page.</summary>
     public RulesSheet Rules => PageWording.SheetOf(Draft.Page);
 
-    /// <summary>What to tell the user: pages that were not read, and saved answers that no longer count.</summary>
+    /// <summary>What to tell the user: pages that were not read, the <see cref="Change"/>, and saved answers that cannot be used.</summary>
     public ImmutableArray<string> Notices => Draft.Notices;
+
+    /// <summary>How it differs from the version for which its rules were saved; null if it does not. Confirm "changes" if they still hold.</summary>
+    public DocumentChange? Change => Draft.Page.Saved.Versions.Change;
 
     /// <summary>The text of its file of answers, with those that are not saved yet.</summary>
     public string Answers => AnswersFile.Write(Draft.Choices.Answers);
@@ -139,7 +142,7 @@ public sealed class ByLawDocument
     public VersionChanges CompareWith(ByLawDocument older, CancellationToken cancel = default)
     {
         ArgumentNullException.ThrowIfNull(older);
-        return VersionChanges.Between(older.OrWithAnswersOf(this, cancel).Draft, OrWithAnswersOf(older, cancel).Draft, cancel);
+        return VersionChanges.Between(older.ToCompareWith(this, cancel).Draft, ToCompareWith(older, cancel).Draft, cancel);
     }
 
     /// <summary>The whole sentences that some words are from; null if the rules do not have these words. "…" marks a gap.</summary>
@@ -213,7 +216,16 @@ public sealed class ByLawDocument
     internal ByLawDocument With(SavedAnswers answers, CancellationToken cancel) =>
         new(Import.Draft(Draft.Source, Draft.Choices with { Answers = answers }, cancel), _file, _lastSaved);
 
-    internal RuleAnswer Ask(Inquiry inquiry, CancellationToken cancel) => Prepare(cancel).Answer(inquiry);
+    internal RuleAnswer Ask(Inquiry inquiry, CancellationToken cancel) => Marked(Prepare(cancel).Answer(inquiry));
+
+    /// <summary>The names of the decisions and deadlines of a person's own that an earlier state had no place for.</summary>
+    internal IEnumerable<string> RulesAddedTo(ByLawDocument earlier) =>
+        from key in Draft
+            .Choices.Answers.Rules.Keys.Except(earlier.Draft.Choices.Answers.Rules.Keys)
+            .Select(RuleKey.Parse)
+            .OfType<RuleKey>()
+        where RowKind.Of(key) is null && !RuleIds.IsOfMeeting(key.Id) && earlier.Book.Meeting(key.Body, key.Case).Find(key.Id) is null
+        select key.Id;
 
     internal Rulebook Book => Draft.Page.Rulebook;
 
@@ -225,7 +237,7 @@ public sealed class ByLawDocument
     internal RuleAnswer AskAbout(string decision, string question, DateOnly? meetingDay, CancellationToken cancel)
     {
         var inquiry = Apparat.MemberQuestions.Read(Draft, question);
-        return Prepare(cancel).Answer(inquiry with { MeetingDay = meetingDay ?? inquiry.MeetingDay }, decision);
+        return Marked(Prepare(cancel).Answer(inquiry with { MeetingDay = meetingDay ?? inquiry.MeetingDay }, decision));
     }
 
     /// <summary>What to give a language model so that it reads a question. It holds the document's whole text.</summary>
@@ -234,7 +246,7 @@ public sealed class ByLawDocument
     /// <summary>Answers a question by a language model's reply to <see cref="RequestFor"/>.</summary>
     /// <exception cref="ReplyException">That cannot be used.</exception>
     internal RuleAnswer AskByReply(string question, string reply, DateOnly? meetingDay, CancellationToken cancel) =>
-        Prepare(cancel).AnswerByReply(question, reply, meetingDay);
+        Marked(Prepare(cancel).AnswerByReply(question, reply, meetingDay));
 
     internal RuleIndex Index(CancellationToken cancel) => Prepare(cancel).Rules;
 
@@ -243,13 +255,13 @@ public sealed class ByLawDocument
         var body = Draft
             .Bodies.Select(one => one.Source)
             .FirstOrDefault(one => kind == MeetingKind.Board ? one.Governs : one.Kind == BodyKind.Membership);
-        return new(
+        return new PreparedMeeting(
             Draft.Source.Document.FileName,
             [.. Notices],
             UsesImport: !Draft.Choices.Earlier.IsEmpty,
             body is not null && Draft.Choices.Sizes.TryGetValue(body.Name, out var size) ? size : null,
-            Draft.Page.Rulebook.Meeting(kind == MeetingKind.Board ? BodyIds.Board : BodyIds.Members, kind)
-        );
+            Book.Meeting(kind == MeetingKind.Board ? BodyIds.Board : BodyIds.Members, kind)
+        ).After(Draft.Page.Saved.Versions);
     }
 
     /// <summary>The meeting of a body other than the members and the board, by its name or its id.</summary>
@@ -259,10 +271,16 @@ public sealed class ByLawDocument
         var book = Index(cancel).Book;
         var others = book.Bodies.Where(one => one.Id is not (BodyIds.Members or BodyIds.Board or BodyIds.Chair)).ToList();
         if (others.Find(one => new[] { one.Id, one.Name }.Contains(body.Trim(), StringComparer.OrdinalIgnoreCase)) is { } found)
-            return new(Draft.Source.Document.FileName, [.. Notices], UsesImport: false, SavedSize: null, book.Meeting(found.Id))
+            return new PreparedMeeting(
+                Draft.Source.Document.FileName,
+                [.. Notices],
+                UsesImport: false,
+                SavedSize: null,
+                book.Meeting(found.Id)
+            )
             {
                 BodyName = found.Name,
-            };
+            }.After(Draft.Page.Saved.Versions);
         var repair = others is []
             ? "Other bodies come from a language model's reading."
             : $"Choose {Writing.List(others.Select(one => $"\"{one.Name}\""), "or")}.";
@@ -278,8 +296,16 @@ public sealed class ByLawDocument
         return With(taken.Answers, cancel);
     }
 
-    private ByLawDocument OrWithAnswersOf(ByLawDocument other, CancellationToken cancel) =>
-        HasAnswers || !other.HasAnswers ? this : With(other.Draft.Choices.Answers, cancel);
+    private ByLawDocument ToCompareWith(ByLawDocument other, CancellationToken cancel)
+    {
+        var answered = HasAnswers || !other.HasAnswers ? this : other;
+        return answered == this && Change is null
+            ? this
+            : With(new SavedVersions(Draft.Source, answered.Draft.Choices.Answers, new(Draft.Source)).WithoutOutdated(), cancel);
+    }
+
+    private RuleAnswer Marked(RuleAnswer answer) =>
+        Change is null ? answer : answer with { Text = $"{answer.Text} {DocumentChange.Mark}", Certainty = Certainty.PleaseCheck };
 
     private Answerer Prepare(CancellationToken cancel) => _answerer ??= Apparat.MemberQuestions.About(Draft, cancel);
 }

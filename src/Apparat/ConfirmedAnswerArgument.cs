@@ -17,6 +17,9 @@ internal sealed record ConfirmedAnswerArgument(string Id, string? Words = null, 
     /// <summary>The id of the body that meets, if that is neither the members nor the board.</summary>
     public string? Body { get; init; }
 
+    /// <summary>The decision that is counted in the same breath. A new one with that name cannot have gone astray.</summary>
+    public string? Decision { get; init; }
+
     private string? Name => Clause is null ? Words : $"{Words}@{Clause}";
 
     public static ConfirmedAnswerArgument Parse(string text)
@@ -30,6 +33,15 @@ internal sealed record ConfirmedAnswerArgument(string Id, string? Words = null, 
     public SavedAnswers AddTo(ByLawDocument byLaws, MeetingKind? meeting, CancellationToken cancel)
     {
         var draft = byLaws.Draft;
+        // "quorum=20; board quorum=5" gives two rules.
+        if (Id != AnswersFile.TitleKey && Words?.Split('=', 2) is [var first, var second] && first.LastIndexOf(';') is > 0 and var end)
+            return (this with { Id = first[(end + 1)..].Trim(), Words = second.Trim() }).AddTo(
+                byLaws.Confirm(this with { Words = first[..end] }, meeting, cancel),
+                meeting,
+                cancel
+            );
+        if (this is { Id: DocumentChange.Id, Words: null or SavedAnswer.Yes, Clause: null })
+            return draft.Page.Saved.Versions.Accept();
         if (Id == AnswersFile.TitleKey)
             return draft.Choices.Answers with { Title = Name is [_, ..] title ? title : null };
         // At a meeting, "proxies" is a deadline and "chair" may be an election.
@@ -45,7 +57,10 @@ internal sealed record ConfirmedAnswerArgument(string Id, string? Words = null, 
     }
 
     private RowConfirmer AsRow(RuleIndex rules, MeetingKind? meeting) =>
-        new(rules, Body is null ? rules.Decisions(meeting ?? MeetingKind.Annual) : rules.Book.Meeting(Body), new(Id, Words, Clause));
+        new(rules, Body is null ? rules.Decisions(meeting ?? MeetingKind.Annual) : rules.Book.Meeting(Body), new(Id, Words, Clause))
+        {
+            MayBeNew = Id == Decision,
+        };
 
     private SavedAnswers AddName(ScenarioDraft draft) =>
         Name is null

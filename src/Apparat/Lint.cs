@@ -82,11 +82,20 @@ public static class Lint
             new(ScenarioFile.Amended(draft.Scenario, changes, []), [], ImmutableDictionary<string, ImmutableArray<string>>.Empty, []),
             file,
             cancel,
-            draft.ReviewSource
+            draft.ReviewSource,
+            draft.Page.Saved.Versions.Change is { } change
+                ? [new(LintedCharter.RulesOutOfDate, Severity.Warning, SourceSpan.Nowhere, $"{change}")]
+                : []
         );
     }
 
-    private static LintedCharter Of(ReadResult read, string file, CancellationToken cancel, ReviewSource? source = null)
+    private static LintedCharter Of(
+        ReadResult read,
+        string file,
+        CancellationToken cancel,
+        ReviewSource? source = null,
+        Diagnostic[]? alerts = null
+    )
     {
         ArgumentNullException.ThrowIfNull(read);
         if (!read.IsUsable)
@@ -94,7 +103,7 @@ public static class Lint
         var charter = new LintedCharter(ScenarioFile.FromHere(file), read.Scenario!.Name, Run(read.Scenario, cancel))
         {
             Lines = read.Lines,
-            Alerts = [.. DocumentAlerts.Of(read.Scenario)],
+            Alerts = [.. DocumentAlerts.Of(read.Scenario), .. alerts ?? []],
             SettingsWithoutEffect = [.. read.Scenario.SettingsWithoutEffect],
             NotPlayed = NotPlayed.In(read.Scenario),
             Scenario = read.Scenario,

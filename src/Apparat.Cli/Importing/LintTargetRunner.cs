@@ -2,6 +2,7 @@ using Apparat.ByLaws;
 using Apparat.Documents;
 using Apparat.Linting;
 using Apparat.Model;
+using Apparat.Reviewing.Meetings;
 using Apparat.Reviewing.Page;
 
 namespace Apparat.Cli.Importing;
@@ -118,7 +119,9 @@ internal sealed class LintTargetRunner(Terminal terminal, LintSettingsResolver s
             );
         var earlier = set.EarlierImportOf(document);
         var draft = ReadByModel(new DocumentLoader(terminal).Open(document, set, Options with { Today = today }, cancel)).Draft;
-        terminal.SayAll(draft.Notices.Except(draft.Scenario.Unread));
+        terminal.SayAll(
+            draft.Notices.Except(draft.Scenario.Unread).Where(notice => !notice.StartsWith(DocumentChange.Mark, StringComparison.Ordinal))
+        );
         // Somebody who names a document may only be trying an amendment.
         var stale =
             set is { IsFound: true, Draft: { } folder } ? StaleDraftChecker.Of(folder, set.Files, document, Severity.Warning)

@@ -92,7 +92,7 @@ internal sealed class RulesCommand
         opened = pasted is not null ? model.Take(opened, pasted, null, cancel) : model.Read(opened, parse, cancel);
         var byLaws = parse.GetValue(reply) is { } file ? opened.WithForm(file, DocumentLoader.Bytes(file), terminal.Say, cancel) : opened;
         byLaws = new DocumentLoader(terminal).SaveChanges(opened, ConfirmAll(byLaws, parse.GetValue(confirm) ?? [], cancel), cancel);
-        terminal.SayAll(byLaws.Notices);
+        terminal.SayAll(byLaws.Notices.Except([$"{byLaws.Change}"]));
         if (byLaws.AnswersPath is not null && terminal.CanAsk && !parse.GetValue(noQuestions) && !parse.GetValue(json))
             byLaws = new UncertainRulesInterview(terminal, byLaws, cancel).Run();
 
@@ -101,7 +101,8 @@ internal sealed class RulesCommand
             terminal.Write(RulesJson.Of(byLaws, review));
         else
             terminal.Prose(
-                RulesTextOutput.Of(terminal, sheet, parse.GetValue(quotes))
+                (byLaws.Change is { } change ? Terminal.Clean($"{change}\n\n") : "")
+                    + RulesTextOutput.Of(terminal, sheet, parse.GetValue(quotes))
                     + RulesTextOutput.ToCheck(terminal, RulesToDoubleCheck.In(byLaws, review), Typed(files))
             );
         if (!review.IsReadByModel && !parse.GetValue(json))
@@ -125,7 +126,7 @@ internal sealed class RulesCommand
             if (id.Contains(':', StringComparison.Ordinal) && !IsOpen(byLaws, id) && IsOpen(first, id))
                 terminal.Say($"{text} was not saved: after your other answers, that question is no longer open.");
             else
-                byLaws = byLaws.Confirm(text, cancel: cancel);
+                byLaws = new RuleQuestionPrompt(terminal, cancel) { CanAsk = false }.Confirm(byLaws, ConfirmedAnswerArgument.Parse(text));
         }
         return byLaws;
 

@@ -10,11 +10,13 @@ internal sealed class UncertainRulesInterview(Terminal terminal, ByLawDocument f
     private const char Type = 't';
 
     private readonly HashSet<string> _asked = [];
+    private readonly RuleQuestionPrompt _prompt = new(terminal, cancel);
     private ByLawDocument _byLaws = first;
     private bool _hasQuit;
 
     public ByLawDocument Run()
     {
+        _byLaws = _prompt.AskAboutChange(_byLaws);
         if (Look().Rules.Names is { Certainty: RulesSheet.PleaseCheck } names)
         {
             foreach (var role in names.Roles.Where(role => !role.IsConfirmed).TakeWhile(_ => !_hasQuit))
@@ -117,7 +119,7 @@ internal sealed class UncertainRulesInterview(Terminal terminal, ByLawDocument f
             terminal.Error.Write($"Type {form}: ");
             try
             {
-                Take(_byLaws.Confirm($"{id}={terminal.Input.ReadLine()}", cancel: cancel));
+                Take(_prompt.Confirm(_byLaws, ConfirmedAnswerArgument.Parse($"{id}={terminal.Input.ReadLine()}")));
                 return null;
             }
             catch (ByLawException e)

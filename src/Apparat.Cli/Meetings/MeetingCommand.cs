@@ -70,42 +70,48 @@ internal sealed class MeetingCommand(Terminal terminal)
             throw new UsageException("The calendar and the notice need the day of the meeting. Add it, as in --on 2027-04-20.");
         wanted.ForEach(paper => terminal.Files.EnsureWritable(paper.File, parse.GetValue(force)));
 
-        var interview =
-            terminal.CanAsk && !parse.GetValue(noQuestions) && !parse.GetValue(json)
-                ? new MeetingRuleConfirmer(terminal, form, cancel)
-                {
-                    WritesDates = wanted.Exists(paper => paper.Paper != MeetingPaper.Sheet),
-                }
-                : null;
-        var (loader, stored) = (model.Loader(parse), new StoredMeeting(terminal.StoreFolder, files, form.Kind));
-        var changesRules = parse.GetValue(confirm) is [_, ..] || model.Options.Model(parse) is not null;
-        MeetingView meeting;
-        if (fields.OtherBody(parse) is { } body)
+        var prompt = new RuleQuestionPrompt(terminal, cancel)
         {
-            if (parse.GetValue(confirm) is [_, ..])
-                throw new UsageException(
-                    "--confirm is for the rules of the members and the board. For another body, correct the reply and hand it in again."
-                );
-            var byLaws = model.Read(loader.Open(files, new(), cancel), parse, cancel);
-            terminal.SayAll(byLaws.Notices);
-            (meeting, form) = Show(byLaws.PrepareMeeting(body, cancel), form, interview, parse);
-        }
-        else if (!changesRules && stored.Find() is { } prepared && interview?.HasRuleToSettle(prepared) != true)
+            CanAsk = terminal.CanAsk && !parse.GetValue(noQuestions) && !parse.GetValue(json),
+        };
+        var (loader, body, rules) = (model.Loader(parse), fields.OtherBody(parse), parse.GetValue(confirm) ?? []);
+        var stored = body is null ? new StoredMeeting(terminal.StoreFolder, files, form.Kind) : null;
+        var needsDocument = rules is not [] || model.Options.Model(parse) is not null || LacksDecision(form);
+        MeetingView meeting;
+        if (!needsDocument && stored?.Find() is { } prepared && Interview()?.HasRuleToSettle(prepared) != true)
         {
             loader.SayUsing(prepared.UsesImport ? ImportFolder.FindFor(files[0]) : null);
             terminal.SayAll(prepared.Notices);
-            (meeting, form) = Show(prepared, form, interview, parse);
+            (meeting, form) = Show(prepared, form, Interview(), parse);
         }
         else
         {
             var opened = model.Read(loader.Open(files, new(), cancel), parse, cancel);
-            var byLaws = (parse.GetValue(confirm) ?? []).Aggregate(opened, (before, rule) => before.Confirm(rule, form.Kind, cancel));
-            terminal.SayAll(byLaws.Notices);
-            byLaws = interview?.Run(byLaws) ?? byLaws;
-            (meeting, form) = Show(byLaws.PrepareMeeting(form.Kind, cancel), form, interview, parse);
+            var byLaws = rules.Aggregate(
+                opened,
+                (before, rule) =>
+                    prompt.Confirm(
+                        before,
+                        ConfirmedAnswerArgument.Parse(rule) with
+                        {
+                            Body = Prepare(before).BodyId,
+                            Decision = form.Decision,
+                        },
+                        form.Kind
+                    )
+            );
+            terminal.SayAll(Prepare(byLaws).Notices);
+            form = LacksDecision(form) ? form with { Decision = AskForDecision(Prepare(byLaws), form, prompt) } : form;
+            if (LacksDecision(form))
+            {
+                loader.SaySaved(opened, loader.SaveChanges(opened, byLaws, cancel));
+                return ExitCode.BadInput;
+            }
+            byLaws = Interview()?.Run(byLaws) ?? byLaws;
+            (meeting, form) = Show(Prepare(byLaws), form, Interview(), parse);
             var saved = loader.SaveChanges(opened, byLaws, cancel);
             loader.SaySaved(opened, saved);
-            stored.Keep(saved, cancel);
+            stored?.Keep(saved, cancel);
         }
         foreach (var (paper, file) in wanted)
             terminal.Say(
@@ -114,6 +120,28 @@ internal sealed class MeetingCommand(Terminal terminal)
         if (wanted.Exists(paper => paper.Paper == MeetingPaper.Calendar))
             terminal.Say("If the meeting moves to another day, delete these events from your calendar.");
         return ExitCode.Done;
+
+        PreparedMeeting Prepare(ByLawDocument byLaws) =>
+            body is null ? byLaws.PrepareMeeting(form.Kind, cancel) : byLaws.PrepareMeeting(body, cancel);
+
+        MeetingRuleConfirmer? Interview() =>
+            prompt.CanAsk
+                ? new(terminal, form, cancel) { Prepare = Prepare, WritesDates = wanted.Exists(paper => paper.Paper != MeetingPaper.Sheet) }
+                : null;
+    }
+
+    private static bool LacksDecision(MeetingForm form) =>
+        form is { Decision: null, Tally: { Candidates: [] } and not { Yes: null, No: null } };
+
+    // Votes are never counted by a rule that nobody chose.
+    private string? AskForDecision(PreparedMeeting prepared, MeetingForm form, RuleQuestionPrompt prompt)
+    {
+        const string Question = "Say which decision was voted on.";
+        var decisions = Array.ConvertAll(prepared.WorkOut(new(form.Kind, new(), [])).Decisions, decision => decision.Rule);
+        if (prompt.CanAsk)
+            return prompt.Choose(Question, decisions, rule => rule.Title)?.Id;
+        terminal.SayAll([Question, .. decisions.Select(rule => Terminal.Clean($"  --decision {rule.Id, -10} {rule.Title}"))]);
+        return null;
     }
 
     // Gives the form as it was completed.
@@ -129,7 +157,7 @@ internal sealed class MeetingCommand(Terminal terminal)
         if (parse.GetValue(json))
             terminal.Write(MeetingOutput.Json(prepared.FileName, meeting, form));
         else
-            terminal.Prose(MeetingOutput.Text(terminal, meeting, form, canConfirm: prepared.BodyName is null));
+            terminal.Prose(MeetingOutput.Text(terminal, meeting, form));
         return (meeting, form);
     }
 }

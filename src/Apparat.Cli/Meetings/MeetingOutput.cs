@@ -18,11 +18,13 @@ internal sealed class MeetingOutput(Terminal terminal)
     private string? _unconfirmed;
 
     /// <summary>The parts that are filled in, or all three if none is.</summary>
-    public static string Text(Terminal terminal, MeetingView meeting, MeetingForm form, bool canConfirm)
+    public static string Text(Terminal terminal, MeetingView meeting, MeetingForm form)
     {
         var output = new MeetingOutput(terminal);
         var isBlank = form.Day is null && meeting is { Door: null, Count: null, Signatures: null } && form.Decision is null;
         output.Line($"{meeting.Name}{(form.Day is { } day ? $" on {DateText.Said(day)}" : "")}: {meeting.Title}", 0);
+        if (meeting.Change is { } change)
+            output.Changed(change);
         if (meeting.Request is { } request && (isBlank || meeting.Signatures is not null))
             output.Request(request, meeting.Signatures);
         if (isBlank || form.Day is not null)
@@ -43,8 +45,13 @@ internal sealed class MeetingOutput(Terminal terminal)
                 $"If that sentence applies, add --confirm {ImportSummary.Typed($"{rule.Id}@{rival.Id}")}. If not, add --confirm {rule.Id}{(rule.Readings is [] ? "=none" : "")}.",
                 0
             );
-        else if (canConfirm && output._unconfirmed is { } id)
+        else if (meeting.Change is null && output._unconfirmed is { } id)
             output.Line($"If a rule is right, add --confirm {id}. If not, add --confirm \"{id}=RULE\" or --confirm {id}@CLAUSE.", 0);
+        if (meeting.Change is not null)
+            output.Line(
+                $"Correct any rule that has changed, with --confirm \"{output._unconfirmed ?? meeting.Quorum.Id}=RULE@CLAUSE\". If the others still hold, add --confirm {DocumentChange.Id}.",
+                0
+            );
         output.Line(ByLawReview.NoLegalAdvice, 0);
         return output._text.ToString();
     }
@@ -88,6 +95,7 @@ internal sealed class MeetingOutput(Terminal terminal)
             ),
             ["settings"] = Terminal.List(meeting.Settings, rule => Json(rule)),
             ["count"] = Json(meeting.Count),
+            ["document_changes"] = Terminal.List(meeting.Change?.Lines ?? [], line => line),
         };
 
     private static string? Day(DateOnly? day) => day is { } known ? DateText.Iso(known) : null;
@@ -129,6 +137,12 @@ internal sealed class MeetingOutput(Terminal terminal)
             ["quotes"] = Terminal.List(exception.Clauses, clause => clause.Quote),
             ["applies"] = exception.Applies,
         };
+
+    private void Changed(DocumentChange change)
+    {
+        Heading("Changed since the rules were saved", "");
+        Array.ForEach(change.InBrief(), line => Line(line, 2));
+    }
 
     private void Request(RuleView rule, CountView? count)
     {
@@ -201,13 +215,7 @@ internal sealed class MeetingOutput(Terminal terminal)
     private void Quote(IEnumerable<Excerpt> clauses)
     {
         foreach (var clause in clauses)
-            Writing.Wrap(
-                _text,
-                Terminal.Clean($"{Writing.Capital(clause.Citation)}: “{clause.Quote}”"),
-                terminal.Fit(Width),
-                "    > ",
-                "    > "
-            );
+            Writing.Wrap(_text, Terminal.Clean($"{clause.Place}: “{clause.Quote}”"), terminal.Fit(Width), "    > ", "    > ");
     }
 
     private void Result(CountView? count)

@@ -1,5 +1,4 @@
 using Apparat.Cli.Importing;
-using Apparat.English;
 using Apparat.Reviewing.Asking;
 using Apparat.Reviewing.Meetings;
 
@@ -8,20 +7,28 @@ namespace Apparat.Cli.Meetings;
 /// <summary>Shows each rule that a count or a paper is about to use beside its sentence, and asks once whether it is right.</summary>
 internal sealed class MeetingRuleConfirmer(Terminal terminal, MeetingForm form, CancellationToken cancel)
 {
+    private const int MostOthersShown = 2;
+
+    private readonly RuleQuestionPrompt _prompt = new(terminal, cancel);
+
+    /// <summary>Gives the meeting of the body that meets.</summary>
+    public required Func<ByLawDocument, PreparedMeeting> Prepare { get; init; }
+
     /// <summary>Whether a notice or a calendar is written, so that every deadline is in use.</summary>
     public bool WritesDates { get; init; }
 
-    public bool HasRuleToSettle(PreparedMeeting prepared) => ToSettle(prepared.WorkOut(form)).Any();
+    public bool HasRuleToSettle(PreparedMeeting prepared) => prepared.Change is not null || ToSettle(prepared.WorkOut(form)).Any();
 
     /// <summary>Each answer is saved at once.</summary>
     public ByLawDocument Run(ByLawDocument byLaws)
     {
         var asked = new HashSet<string>();
+        var before = byLaws = _prompt.AskAboutChange(byLaws);
         while (true)
         {
-            var meeting = byLaws.Meeting(form, cancel);
+            var meeting = Prepare(byLaws).WorkOut(form);
             if (ToSettle(meeting).FirstOrDefault(rule => asked.Add(rule.Id)) is not { } next)
-                return byLaws;
+                return byLaws == before ? byLaws : _prompt.AskWhetherTheyHold(byLaws, "Do all other saved rules still hold?");
             Show(next, DoubtIn(meeting) is { } doubt && doubt.Rule.Id == next.Id ? doubt.Sentence : null);
             byLaws = Settle(byLaws, next);
             terminal.Say("");
@@ -36,8 +43,8 @@ internal sealed class MeetingRuleConfirmer(Terminal terminal, MeetingForm form, 
         {
             terminal.Say(Terminal.Clean(next.Question));
             terminal.SayAll(next.Clauses.Select(clause => $"  {Quote(clause)}"));
-            if (Read("y yes, n no, Enter skip: ")?.ToLowerInvariant() is ("y" or "yes" or "n" or "no") and var key)
-                answered = answered with { Exceptions = [.. answered.Exceptions ?? [], new(next.Id, key[0] == 'y')] };
+            if (_prompt.ReadYesOrNo() is { } applies)
+                answered = answered with { Exceptions = [.. answered.Exceptions ?? [], new(next.Id, applies)] };
         }
         return answered;
 
@@ -69,17 +76,25 @@ internal sealed class MeetingRuleConfirmer(Terminal terminal, MeetingForm form, 
             terminal.Say($"  {rule.Caution}");
         if (rival is not null)
             terminal.Say($"  Another sentence would change the result. {Quote(rival)}");
+        terminal.SayAll(
+            rule.Others.Where(other => other != rival)
+                .Take(MostOthersShown)
+                .Select(other => $"  Or does this give the rule? {Quote(other)}")
+        );
         if (rule.Readings.Length > 1)
-            List(rule.Readings);
+            _prompt.List(rule.Readings);
     }
 
     private ByLawDocument Settle(ByLawDocument byLaws, RuleView rule)
     {
-        while (Ask(rule) is { } answer)
+        while (Ask(byLaws, rule) is { } answer)
         {
             try
             {
-                return new DocumentLoader(terminal).TrySave(byLaws.Confirm(answer, form.Kind, cancel), cancel);
+                return new DocumentLoader(terminal).TrySave(
+                    _prompt.Confirm(byLaws, answer with { Body = Prepare(byLaws).BodyId }, form.Kind),
+                    cancel
+                );
             }
             catch (ByLawException refusal)
             {
@@ -90,7 +105,7 @@ internal sealed class MeetingRuleConfirmer(Terminal terminal, MeetingForm form, 
     }
 
     // Null if the user skips the rule.
-    private ConfirmedAnswerArgument? Ask(RuleView rule)
+    private ConfirmedAnswerArgument? Ask(ByLawDocument byLaws, RuleView rule)
     {
         var agree = rule.Readings.Length switch
         {
@@ -98,16 +113,14 @@ internal sealed class MeetingRuleConfirmer(Terminal terminal, MeetingForm form, 
             1 => "y yes, ",
             var count => $"1-{count} choose, ",
         };
-        while (Read($"{agree}a another sentence, c change, Enter skip: ") is { } key)
+        while (_prompt.Read($"{agree}a another sentence, c change, Enter skip: ") is { } key)
         {
             var answer = key.ToLowerInvariant() switch
             {
                 "y" or "yes" => new ConfirmedAnswerArgument(rule.Id),
-                "a" => AskForSentence(rule),
-                "c" => Read($"Type the rule, such as {rule.Examples}. If there is none, type \"none\": ") is { } words
-                    ? ConfirmedAnswerArgument.Parse($"{rule.Id}={words}")
-                    : null,
-                _ => Pick(rule.Readings, key) is { } reading ? new(rule.Id, reading) : null,
+                "a" => AskForSentence(rule) is { } clause ? AskForFigure(rule, clause, ReadingsIn(byLaws, rule, clause)) : null,
+                "c" => AskForFigure(rule, clause: null, []),
+                _ => RuleQuestionPrompt.Pick(rule.Readings, key) is { } reading ? new(rule.Id, reading) : null,
             };
             if (answer is not null)
                 return answer;
@@ -115,29 +128,56 @@ internal sealed class MeetingRuleConfirmer(Terminal terminal, MeetingForm form, 
         return null;
     }
 
-    private ConfirmedAnswerArgument? AskForSentence(RuleView rule)
+    private string? AskForSentence(RuleView rule)
     {
-        List(rule.Others.Select(Quote));
-        return Read($"{(rule.Others is [] ? "Type" : "Choose one, or type")} @ and the number of a clause or some of its words: ") switch
+        _prompt.List(rule.Others.Select(Quote));
+        var key = _prompt.Read(
+            rule.Others is []
+                ? "Type the number of its clause, or some of its words: "
+                : "Choose one, or type \"clause 7\" or some of its words: "
+        );
+        return key is null
+            ? null
+            : RuleQuestionPrompt.Pick(rule.Others, key)?.Quote
+                ?? (key.Split(' ') is ["clause" or "Clause", var number] ? number : key.TrimStart('@', ' '));
+    }
+
+    // What Apparat reads in another sentence. Nothing is saved before the user has seen that.
+    private string[] ReadingsIn(ByLawDocument byLaws, RuleView rule, string clause)
+    {
+        try
         {
-            ['@', .. var place] => new(rule.Id, Clause: place.Trim()),
-            { } key when Pick(rule.Others, key) is { } sentence => new(rule.Id, Clause: sentence.Quote),
-            _ => null,
-        };
+            var tried = byLaws.Confirm(
+                new ConfirmedAnswerArgument(rule.Id, Clause: clause) { Body = Prepare(byLaws).BodyId },
+                form.Kind,
+                cancel
+            );
+            var read = InUse(Prepare(tried).WorkOut(form)).FirstOrDefault(one => one.Id == rule.Id);
+            terminal.SayAll((read?.Clauses ?? []).Select(sentence => $"  {Quote(sentence)}"));
+            return read?.Readings ?? [];
+        }
+        catch (ByLawException refusal)
+        {
+            terminal.Say(refusal.Message);
+            return [];
+        }
     }
 
-    private void List(IEnumerable<string> choices) => terminal.SayAll(choices.Select((choice, at) => $"  {at + 1}) {choice}"));
-
-    // The wait for a line cannot be interrupted, so it is watched from outside.
-    private string? Read(string prompt)
+    // The menu has letters, since a typed number is a figure.
+    private ConfirmedAnswerArgument? AskForFigure(RuleView rule, string? clause, string[] read)
     {
-        terminal.Error.Write(prompt);
-        var line = Task.Run(terminal.Input.ReadLine, cancel).WaitAsync(cancel).GetAwaiter().GetResult();
-        return string.IsNullOrWhiteSpace(line) ? null : line.Trim();
+        var menu = (read is [] ? rule.Figures : read)
+            .Append("none")
+            .Select((words, at) => (Key: $"{(char)('a' + at)}", Words: words))
+            .ToList();
+        terminal.SayAll(menu.Select(item => $"  {item.Key}) {item.Words}"));
+        if (_prompt.Read("Choose a letter, or type the rule in your own words: ") is not { } typed)
+            return null;
+        var answer = ConfirmedAnswerArgument.Parse(
+            $"{rule.Id}={menu.Find(item => item.Key.Equals(typed, StringComparison.OrdinalIgnoreCase)).Words ?? typed}"
+        );
+        return answer with { Clause = answer.Clause ?? clause };
     }
 
-    private static T? Pick<T>(T[] choices, string key)
-        where T : class => key is [>= '1' and <= '9'] ? choices.ElementAtOrDefault(key[0] - '1') : null;
-
-    private static string Quote(Excerpt clause) => $"{Writing.Capital(clause.Citation)}: “{clause.Quote}”";
+    private static string Quote(Excerpt clause) => $"{clause.Place}: “{clause.Quote}”";
 }

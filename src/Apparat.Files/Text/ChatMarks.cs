@@ -12,7 +12,7 @@ internal static partial class ChatMarks
 
     [GeneratedRegex(
         $@"\[cite_(start|end)\]|(&#8203;)?:?contentReference\[[^\]]{{0,40}}\](\{{[^}}]{{0,40}}\}})?| ?【[^】†]{{0,40}}†[^】]{{0,200}}】|\uE200[^\uE201]{{0,200}}\uE201"
-            + $@"| ?\[(web|file|attached_file):[0-9]+\]| ?\(\[[^\]]{{1,200}}\]{Address}\)| ?\[(?!\[?{Numbers}\])[^\]]{{1,200}}\]{Address}|(?<=\]){Address}|\\(?=[\[\]_*.()=+#-])",
+            + $@"| ?\[(web|file|attached_file):[0-9]+\]| ?\(\[[^\]]{{1,200}}\]{Address}\)|(?<=[\].)]) ?\[(?!\[?{Numbers}\])[^\]]{{1,200}}\]{Address}|(?<=\]){Address}|\\(?=[\[\]_*.()=+#-])",
         Options,
         Timeout.Infinite
     )]

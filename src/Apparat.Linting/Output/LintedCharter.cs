@@ -25,15 +25,19 @@ public sealed record LintedCharter(string File, string Name, LintResult Result)
     /// <summary>The code of the alert that too little was understood.</summary>
     internal const string NotJudged = "APP154";
 
+    /// <summary>The code of the alert that saved rules are older than their document, so that they may hide a finding.</summary>
+    internal const string RulesOutOfDate = "APP155";
+
     /// <summary>The alerts that fail a check. An unread page does not, because it may be a picture that nobody can mend.</summary>
     internal IEnumerable<Diagnostic> FailingAlerts(Severity? failOn) =>
-        Alerts.Where(a => a.Code is OutOfDate or NotJudged && a.Severity >= failOn);
+        Alerts.Where(a => a.Code is OutOfDate or NotJudged or RulesOutOfDate && a.Severity >= failOn);
 
     /// <summary>The alerts in a word or two each, to follow <see cref="Count"/>.</summary>
     internal string Reservations =>
         (Scenario is { Unread.IsEmpty: false } ? ", read only in part" : "")
         + (Alerts.Any(a => a.Code == NotJudged) ? ", could not judge" : "")
-        + (Alerts.Any(a => a.Code == OutOfDate) ? ", draft out of date" : "");
+        + (Alerts.Any(a => a.Code == OutOfDate) ? ", draft out of date" : "")
+        + (Alerts.Any(a => a.Code == RulesOutOfDate) ? ", saved rules out of date" : "");
 
     /// <summary>The ids of rules that are switched off: they found nothing because nobody asked them.</summary>
     public ImmutableArray<string> RulesOff { get; init; } = [];

@@ -52,20 +52,6 @@ internal static class Drafter
     public static ImmutableArray<Body> BodiesOf(ImportedDocument document, ImportChoices choices, CancellationToken cancel) =>
         IRuleSource.For(document, choices, cancel).Bodies;
 
-    /// <summary>The rules of each sentence before anybody has answered a question.</summary>
-    public static ImmutableArray<RuleFoundInSentence> StatedRules(ImportedDocument document, ImmutableDictionary<string, string> names)
-    {
-        var unaided = new BuiltInReader(document, ImportChoices.None with { Answers = new() { Names = names } }, CancellationToken.None);
-        var read = new LearnedAnswers(document, new() { Names = names }, CancellationToken.None).Names;
-        var claims = new ScenarioToPage(unaided.Frames.Scenario.Charter, PageBodies.NamesIn(unaided.Bodies, read));
-        return
-        [
-            .. from sentence in document.Sentences.Where(s => !s.Clause.IsNote).Index()
-            from rule in sentence.Item.Reading.Readings.Select(unaided.Frames.Parse).OfType<Rule>()
-            select new RuleFoundInSentence(sentence.Index, rule.GetType(), [.. claims.Of(rule)]),
-        ];
-    }
-
     // A size may have been given for "Members" or "Board" before a model told their names.
     private static ImportChoices WithSizesUnder(RoleNames names, ImportChoices choices)
     {

@@ -26,7 +26,6 @@ public sealed record ImportedDocument(
     private const double Likely = 0.9;
 
     private readonly ConcurrentDictionary<string, LearnedReading> _questions = new();
-    private readonly ConcurrentDictionary<string, ImmutableArray<RuleFoundInSentence>> _stated = new();
 
     /// <summary>What proofreading finds in it.</summary>
     internal ImmutableArray<Takeovers.DraftingSlip> Slips => Proofreader.Of(this);
@@ -54,10 +53,6 @@ public sealed record ImportedDocument(
         words.Any(word => word.Period is not null) && words.Has("notice") && words.Has("meeting")
         || words.Has("member", "membership", "owner")
             && words.Any(word => word.Count is { } count && (words.Has("quorum") || (count.Amount.IsShare && words.Has("vote"))));
-
-    /// <summary>What the sentence reader found, with the names that the user has confirmed. It is worked out once.</summary>
-    internal ImmutableArray<RuleFoundInSentence> StatedRules(ImmutableDictionary<string, string> names) =>
-        _stated.GetOrAdd(string.Join('\n', AnswerRoles.Named.Select(names.GetValueOrDefault)), _ => Drafter.StatedRules(this, names));
 
     /// <summary>The sentences that are rules, as the readers take them.</summary>
     internal List<SourceSentence> Sources => SourcesOf([.. Sentences.Where(s => !s.Clause.IsNote).Select(s => (s.Clause, s.Sentence))]);

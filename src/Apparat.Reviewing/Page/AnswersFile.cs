@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Diagnostics.CodeAnalysis;
 using System.Text;
+using System.Text.RegularExpressions;
 using Apparat.Importing;
 using Apparat.Language;
 using Apparat.Language.Files;
@@ -14,7 +15,7 @@ namespace Apparat.Reviewing.Page;
 public sealed class AnswersException(string message) : Exception(message);
 
 /// <summary>Reads and writes <see cref="SavedAnswers"/> as YAML for people.</summary>
-internal static class AnswersFile
+internal static partial class AnswersFile
 {
     public const string NamesKey = "who is who";
     public const string AnswersKey = "answers";
@@ -33,6 +34,7 @@ internal static class AnswersFile
     private const string AskedKey = "answer in doubt";
     private const string SeenKey = "checked against";
     private const string VersionKey = "version";
+    private const string HoldsForKey = "still holds for";
     private const string VersionsKey = "versions";
     private const string Versions = "# Marks of the sentences that the document had, by which Apparat knows the new ones.";
     private const string OfModel = "# As a language model read it. Nobody has confirmed this. Delete it all to do without.";
@@ -40,8 +42,16 @@ internal static class AnswersFile
 
     private const string Heading = """
         # What you have confirmed with "apparat rules". Keep this file beside the document; you may edit it and add notes.
-        # An answer counts until its clause changes or a new sentence bears on it. Delete an entry to be asked again.
+        # When the document changes, Apparat asks whether these still hold. Delete an entry to be asked again.
         """;
+
+    // A word processor bends the quotation marks around a value.
+    [GeneratedRegex(
+        @"(?<=^ {0,20}(-|[\w -]{1,80}:) )[“”„](?<words>[^""\\\r\n]*)[“”](?= *\r?$)",
+        RegexOptions.Multiline | RegexOptions.ExplicitCapture,
+        Timeout.Infinite
+    )]
+    private static partial Regex InCurlyQuotes { get; }
 
     /// <summary>The file beside a document. It serves the document in any format.</summary>
     public static string PathFor(string document) => Path.ChangeExtension(document, null) + Ending;
@@ -50,10 +60,20 @@ internal static class AnswersFile
     public static SavedAnswers Read(string file, byte[] bytes)
     {
         var text = TextFile.Read(file, bytes, new Diagnostics());
+        // Such a file is damaged, and would be read differently after a save.
+        if (
+            Array.FindIndex(text?.Split('\n') ?? [], line => line.Any(c => char.IsControl(c) && c is not ('\t' or '\r')))
+            is >= 0
+                and var damaged
+        )
+            throw new AnswersException(
+                $"{file}:{damaged + 1}: This line has an invisible control character. Type it again, and save the file as plain text."
+            );
         // Somebody may have deleted every answer.
         if (text?.Split('\n').All(line => line.Trim() is [] or ['#', ..] or "---") == true)
             return new() { Text = text };
-        var root = Parse(file, bytes);
+        text = text is null ? null : InCurlyQuotes.Replace(text, "\"${words}\"");
+        var root = Parse(file, text is null ? bytes : Encoding.UTF8.GetBytes(text));
         if (root[FormatKey] is { Text: not ("1" or Format) } format)
             Refuse(format, $"This file has format {format.Text}, and this version of Apparat reads 1 and {Format}. Install a newer one.");
         var isOld = root[RulesKey] is null && root[AnswersFormatUpgrader.RulesKey] is not null;
@@ -95,6 +115,7 @@ internal static class AnswersFile
                 [.. marks!.Text.Split(' ', StringSplitOptions.RemoveEmptyEntries)]
             )
             {
+                HoldsFor = VersionIn(section[HoldsForKey], versions),
                 PassedOver = [.. section[PassedOverKey]?.Items.Select(line => line.Text) ?? []],
             };
         }
@@ -225,16 +246,22 @@ internal static class AnswersFile
             var entry = new SavedAnswer((node["answer"] ?? node).Text, [.. quotes.Where(quote => quote.Length > 0)])
             {
                 Asked = node[AskedKey]?.Text,
-                Seen = Marks(node[SeenKey]),
-                Sentences = node[VersionKey] is { } version ? Marks(versions?[version.Text]) ?? [] : null,
+                Seen = MarksIn(node[SeenKey]),
+                Sentences = VersionIn(node[VersionKey], versions),
+                HoldsFor = VersionIn(node[HoldsForKey], versions),
             };
             if (check(key, entry) is { } usable)
                 all = all.SetItem(key.Text, usable);
         }
         return all;
-
-        static ImmutableArray<string>? Marks(Node? node) => node?.Text.Split(' ', StringSplitOptions.RemoveEmptyEntries).ToImmutableArray();
     }
+
+    private static ImmutableArray<string>? MarksIn(Node? node) =>
+        node?.Text.Split(' ', StringSplitOptions.RemoveEmptyEntries).ToImmutableArray();
+
+    // Without its marks, every sentence is new to a version.
+    private static ImmutableArray<string>? VersionIn(Node? name, Node? versions) =>
+        name is null ? null : MarksIn(versions?[name.Text]) ?? [];
 
     private static IEnumerable<(Node Key, Node Value)> EntriesOf(Node? map) =>
         map?.Entries.Where(e => e.Key.Text is not ("note" or "notes")) ?? [];
@@ -242,7 +269,8 @@ internal static class AnswersFile
     private static void Put(CommentedYaml section, SavedModelRulebook reading)
     {
         section.Set(ModelKey, reading.Model.Length > 0 ? [DraftYamlWriter.Quoted(reading.Model)] : []);
-        section.Set(VersionKey, Marks([VersionOf(reading.Sentences)!]));
+        section.Set(VersionKey, NameOf(reading.Sentences));
+        section.Set(HoldsForKey, NameOf(reading.HoldsFor));
         section.Set(LinesKey, List(reading.Lines));
         section.Set(PassedOverKey, reading.PassedOver.IsEmpty ? [] : List(reading.PassedOver));
 
@@ -290,11 +318,14 @@ internal static class AnswersFile
             ("quote", quotes.Length > 1 ? ["", .. quotes.Select(quote => $"- {quote}")] : quotes),
             (AskedKey, entry?.Asked is { } asked ? [DraftYamlWriter.Scalar(asked, inList: false)] : []),
             (SeenKey, Marks(entry?.Seen)),
-            (VersionKey, Marks(VersionOf(entry?.Sentences) is { } version ? [version] : null)),
+            (VersionKey, NameOf(entry?.Sentences)),
+            (HoldsForKey, NameOf(entry?.HoldsFor)),
         ];
     }
 
-    private static string[] Marks(ImmutableArray<string>? marks) => marks is { } all ? [$"\"{string.Join(' ', all)}\""] : [];
+    private static string[] Marks(ImmutableArray<string>? marks) => marks is { } all ? [DraftYamlWriter.Quoted(string.Join(' ', all))] : [];
+
+    private static string[] NameOf(ImmutableArray<string>? sentences) => Marks(VersionOf(sentences) is { } version ? [version] : null);
 
     private static string? VersionOf(ImmutableArray<string>? sentences) =>
         sentences is { } marks ? $"v{RulebookRequest.CodeOf(marks)}" : null;
@@ -302,9 +333,12 @@ internal static class AnswersFile
     // The marks of a version stand once, for as long as an answer refers to them.
     private static void KeepVersions(CommentedYaml root, SavedAnswers saved)
     {
-        var (used, versions) = (root.ValuesOf(VersionKey).ToHashSet(), root.Open(VersionsKey, Versions));
-        var entries = new[] { saved.Confirmed, saved.Verdicts, saved.Rules, saved.Suggested }.SelectMany(section => section.Values);
-        foreach (var marks in entries.Select(entry => entry.Sentences).Append(saved.Reading?.Sentences))
+        var (used, versions) = (root.ValuesOf(VersionKey).Concat(root.ValuesOf(HoldsForKey)).ToHashSet(), root.Open(VersionsKey, Versions));
+        foreach (
+            var marks in saved
+                .Entries.SelectMany(entry => new[] { entry.Sentences, entry.HoldsFor })
+                .Concat([saved.Reading?.Sentences, saved.Reading?.HoldsFor])
+        )
         {
             if (VersionOf(marks) is { } version)
                 versions.Set(version, Marks(marks));

@@ -22,7 +22,6 @@ internal sealed class BuiltInReader : IRuleSource
         Given = new(
             new(_document, choices.Answers, _learned.Passages, _learned.Names)
             {
-                FindRivals = () => _learned.Rivals,
                 ChooserCalled = name => _learned.SeatReader.FillerOf(name),
             },
             choices.Answers

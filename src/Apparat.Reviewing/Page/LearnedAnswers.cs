@@ -46,8 +46,6 @@ internal sealed class LearnedAnswers
 
     public SeatReader SeatReader => field ??= new(_document, _reading.Names, _passages);
 
-    public RivalSentences Rivals => field ??= new(_document, _reading, _passages, Unaided, _saved);
-
     /// <summary>Whether a name stands in a document. "Officers" and the like may also be what Apparat calls a body that has none.</summary>
     public static bool IsIn(ImportedDocument document, string name) =>
         document.Reading.Bodies.Any(body => AnswerDetailReader.IsCalled(body, name))
@@ -81,12 +79,7 @@ internal sealed class LearnedAnswers
             Verdicts = verdicts.ToImmutableDictionary(verdict => verdict.Key, verdict => verdict.Value.IsYes),
             Saved = given.Reader,
             Loopholes = [.. _reading.Loopholes.Select(AsJudged)],
-            Notices =
-            [
-                .. _notices,
-                .. given.Reader.Notices,
-                .. given.Reader.OnNewSentences(facts.Where(f => _saved.Confirmed.ContainsKey(f.Id) && !confirmed.ContainsKey(f.Id))),
-            ],
+            Notices = [.. _notices, .. given.Reader.Notices],
         };
         return UserVerdictApplier.ApplyTo(WithSizeOfSeats(page, confirmed.GetValueOrDefault(BoardChosenBy.Id)), _saved);
 

@@ -63,7 +63,7 @@ internal static class ModelQuestionnaire
             names = null;
         }
         var answers = AnswersFile.AnswersIn(section, Refuse);
-        var reader = IRuleSource.For(document, ImportChoices.None with { Answers = saved }, CancellationToken.None).Given.Reader;
+        var versions = new SavedVersions(document, saved, passages);
         foreach (var (id, answer) in answers)
         {
             var places = answer.Quotes.Select(quote => passages.Find(quote).FirstOrDefault()).ToList();
@@ -83,7 +83,7 @@ internal static class ModelQuestionnaire
                     $"The answer for {id} is {answer.Answer}, but its quotation says “{string.Join("” and “", figures)}”."
                 );
             else
-                answers = answers.Add(id, reader.ToSave(id, answer.Answer, quoted));
+                answers = answers.Add(id, versions.ToSave(answer.Answer, quoted));
         }
         return (saved with { SuggestedNames = names, Suggested = answers }, refused.ToImmutable());
 

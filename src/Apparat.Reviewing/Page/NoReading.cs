@@ -13,11 +13,7 @@ internal sealed class NoReading(ImportedDocument document, SavedAnswers saved) :
 
     public GivenAnswers Given =>
         field ??= new(
-            new(document, saved, _passages, _names)
-            {
-                FindRivals = () => null,
-                ChooserCalled = new SeatReader(document, _names, _passages).FillerOf,
-            },
+            new(document, saved, _passages, _names) { ChooserCalled = new SeatReader(document, _names, _passages).FillerOf },
             saved
         );
 

@@ -16,6 +16,7 @@ internal sealed class PassageIndex
     private const int FewestLetters = 12;
     private const int MarkLength = 6;
 
+    private readonly string _title;
     private readonly ImportedSentence[] _sentences;
     private readonly Dictionary<string, int> _byId;
     private readonly ILookup<string?, ImportedSentence> _items;
@@ -27,6 +28,7 @@ internal sealed class PassageIndex
     public PassageIndex(ImportedDocument document)
     {
         _sentences = [.. document.Sentences.Where(s => !s.Clause.IsNote)];
+        _title = document.Document.Title;
         _byId = _sentences.Index().ToDictionary(s => s.Item.Id, s => s.Index);
         _items = _sentences.ToLookup(s => s.Sentence.LeadIn?.Id);
         _passages = new Passage[_sentences.Length];
@@ -116,7 +118,15 @@ internal sealed class PassageIndex
         texts = sentence.Sentence.LeadIn is { } leadIn ? [leadIn.Text, .. texts] : texts;
         var citation = DocumentIndex.Cite(new CitedSentence(sentence.Id, sentence.Number, sentence.Heading, sentence.Text));
         var quote = string.Join(Gap, texts);
-        return new(sentence.Key, sentence.Id, citation, quote) { InContext = InContext(index, quote), Words = ParsedText.Join(texts) };
+        var headings = sentence.Clause.Headings.Where(heading =>
+            heading != _title && !citation.Contains(heading, StringComparison.Ordinal)
+        );
+        return new(sentence.Key, sentence.Id, citation, quote)
+        {
+            Heading = string.Join(", ", headings.TakeLast(2)),
+            InContext = InContext(index, quote),
+            Words = ParsedText.Join(texts),
+        };
     }
 
     private static bool IsNumber(string word) =>

@@ -24,13 +24,8 @@ internal sealed class ReplyReading : IRuleSource
         _reply = new(saved.Reading!, _passages);
         _names = AnswerRoles.NamesBy(role => saved.Names.GetValueOrDefault(role) ?? NameAsRead(role));
         _passedOver = new(_reply.IsOfThisVersion ? _reply.Saved.PassedOver : PassedOverSentences.Find(document, _reply, cancel), _passages);
-        var mayHaveNewSentences = saved
-            .Confirmed.Concat(saved.Rules)
-            .Concat(saved.Verdicts)
-            .Any(answer => answer.Value.Sentences is not { } seen || _passages.Marks.Except(seen).Any());
         _answers = new(document, saved, _passages, _names)
         {
-            FindRivals = () => mayHaveNewSentences ? new LearnedAnswers(document.WithBuiltInReading(cancel), saved, cancel).Rivals : null,
             OtherBodies = _reply.Rows.OfType<BodyRow>(),
             ChooserCalled = name => _reply.FillerCalled(name) ?? new SeatReader(document, _names, _passages).FillerOf(name),
         };
@@ -63,13 +58,7 @@ internal sealed class ReplyReading : IRuleSource
                 Reply = _reply,
                 Saved = _answers,
                 Loopholes = [.. LoopholeScorer.All.Select(AsJudged)],
-                Notices =
-                [
-                    .. _answers.Notices,
-                    .. new[] { _reply.Notice }.OfType<string>(),
-                    .. _answers.OnNewSentences([]),
-                    .. OnFormulas(answers),
-                ],
+                Notices = [.. _answers.Notices, .. OnFormulas(answers)],
             },
             read,
             [.. Given.Rows, .. RowsOf(answers, Certainty.Confirmed)],

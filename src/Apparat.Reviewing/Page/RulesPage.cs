@@ -194,6 +194,9 @@ internal sealed record Passage(string Key, string Id, string Citation, string Qu
     /// <summary>Those words with the rest of their clause, as far as that stays short.</summary>
     public string InContext { get; init; } = Quote;
 
+    /// <inheritdoc cref="Excerpt.Heading"/>
+    public string Heading { get; init; } = "";
+
     /// <summary>Its words as the readers take them.</summary>
     public ParsedText Words
     {
@@ -204,10 +207,10 @@ internal sealed record Passage(string Key, string Id, string Citation, string Qu
     public Token[] Tokens => Words.Tokens;
 
     /// <summary>The sentence that a row cites, where its document is not at hand.</summary>
-    public static Passage Of(Excerpt cited) => new("", cited.Id, cited.Citation, cited.Quote);
+    public static Passage Of(Excerpt cited) => new("", cited.Id, cited.Citation, cited.Quote) { Heading = cited.Heading };
 
     /// <summary>As a row cites it.</summary>
-    public Excerpt Excerpt => new(Id, Citation, Quote);
+    public Excerpt Excerpt => new(Id, Citation, Quote) { Heading = Heading };
 
     /// <summary>As a review quotes it.</summary>
     public QuotedClause AsQuoted => new(Id, Writing.Capital(Citation), Quote, IsVerbatim: true);

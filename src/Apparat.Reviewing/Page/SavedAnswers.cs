@@ -43,6 +43,18 @@ internal sealed record SavedAnswers
     /// <summary>The keys of that file; null if it has none.</summary>
     public Node? Root { get; init; }
 
+    /// <summary>Those of all sections.</summary>
+    public IEnumerable<SavedAnswer> Entries => new[] { Confirmed, Verdicts, Rules, Suggested }.SelectMany(section => section.Values);
+
+    /// <summary>The same with each entry changed, or left out for null.</summary>
+    public SavedAnswers Map(Func<SavedAnswer, SavedAnswer?> change)
+    {
+        return this with { Confirmed = Of(Confirmed), Verdicts = Of(Verdicts), Rules = Of(Rules), Suggested = Of(Suggested) };
+
+        ImmutableSortedDictionary<string, SavedAnswer> Of(ImmutableSortedDictionary<string, SavedAnswer> section) =>
+            section.Aggregate(Empty, (kept, entry) => change(entry.Value) is { } changed ? kept.Add(entry.Key, changed) : kept);
+    }
+
     /// <summary>The name of the row that says the same as the answer to a question.</summary>
     public static string RowOf(RuleQuestion question) =>
         question switch
@@ -71,9 +83,12 @@ internal sealed record SavedAnswer(string Answer, ImmutableArray<string> Quotes)
     /// <summary>For a verdict, the question of the page that was put; null if it was the weak point itself.</summary>
     public string? Asked { get; init; }
 
-    /// <summary>Marks of the sentences that it was checked against: its whole clause, or for silence those that came closest. Null if it was written by hand.</summary>
+    /// <summary>Marks of the sentences of its clause. Null if it has none, or was written by hand.</summary>
     public ImmutableArray<string>? Seen { get; init; }
 
     /// <summary>Marks of all sentences that the document had. Null if it was written by hand or by version 0.3.0.</summary>
     public ImmutableArray<string>? Sentences { get; init; }
+
+    /// <summary>The same for a later version, if a person has said that it still holds for that.</summary>
+    public ImmutableArray<string>? HoldsFor { get; init; }
 }

@@ -16,7 +16,7 @@ internal static class SavedAnswersEditor
             return Row(draft, seats);
         var question = draft.Page[id].Question;
         var saved = WithDecider(draft, draft.Choices.Answers.Without(question), RuleKey.Of(question), !answer.Value.IsSilent);
-        var given = draft.Page.Saved.ToSave(id, answer.Value.Text, answer.Value.IsSilent ? [] : answer.Passages);
+        var given = draft.Page.Saved.Versions.ToSave(answer.Value.Text, answer.Value.IsSilent ? [] : answer.Passages);
         var isFormula = draft.Page[id].Question.Kind == AnswerKind.Amount && answer is { Count: null, Value.IsSilent: false };
         return saved with
         {
@@ -41,7 +41,7 @@ internal static class SavedAnswersEditor
     {
         var (saved, passages) = (draft.Choices.Answers, new PassageIndex(draft.Source));
         ImmutableArray<Passage> quoted = [.. question.Clauses.Select(clause => passages.WithId(clause.Id)).OfType<Passage>()];
-        var verdict = draft.Page.Saved.ToSave(question.Key, isThere ? SavedAnswer.Yes : SavedAnswer.No, quoted);
+        var verdict = draft.Page.Saved.Versions.ToSave(isThere ? SavedAnswer.Yes : SavedAnswer.No, quoted);
         return saved with { Verdicts = saved.Verdicts.SetItem(question.Key, verdict with { Asked = question.Asked }) };
     }
 
@@ -58,11 +58,15 @@ internal static class SavedAnswersEditor
         if (row is RuleRow { Key.Question: not null } rule)
             saved = WithDecider(draft, saved, rule.Key, rule.HasFigure);
         var words = row is SeatRow seats ? SeatRowTextFormat.Of(seats, draft.Page.Names) : FactWording.Of(row);
+        if (RowGrammar.Read(row.Key, words, draft.Page.Saved.Context) is { Value: null, Unread: var unread })
+            throw new ByLawException(
+                $"Apparat could not read \"{unread}\" again in \"{words}\", so it saves nothing. Say that in other words."
+            );
         return saved with
         {
             Rules = saved
                 .Rules.Remove(AnswersFormatUpgrader.Withdrawn + key)
-                .SetItem(key, draft.Page.Saved.ToSave(key, words, new PassageIndex(draft.Source).Of(row.Sources))),
+                .SetItem(key, draft.Page.Saved.Versions.ToSave(words, new PassageIndex(draft.Source).Of(row.Sources))),
         };
     }
 

@@ -18,9 +18,6 @@ internal readonly record struct PageAnswerOfRule(RuleQuestion Question, string A
     public static bool IsTail(RuleQuestion id) => id is NoticeDays or AmendmentNotice or AmendmentConsent;
 }
 
-/// <summary>A rule that the sentence reader found, with the index of its sentence.</summary>
-internal sealed record RuleFoundInSentence(int Sentence, Type Kind, ImmutableArray<PageAnswerOfRule> Claims);
-
 /// <summary>Translates the rules of a scenario into answers of the page.</summary>
 internal sealed class ScenarioToPage(Charter charter, RoleNames names)
 {

@@ -53,12 +53,6 @@ internal sealed class ParsedModelRulebook
     /// <summary>The gravest first.</summary>
     public ImmutableArray<ReplyWeakPoint> Points { get; }
 
-    /// <summary>What to tell the user if the document has changed since; otherwise null.</summary>
-    public string? Notice =>
-        IsOfThisVersion
-            ? null
-            : $"The document has changed since a language model read it. {SayLapsed(LeftOut.Count(line => line.Reason == ReplyParser.Changed))}";
-
     /// <summary>Those of the members, the board and each further body that has a block.</summary>
     public IEnumerable<string> BodyIdsInUse =>
         new[] { BodyIds.Members, BodyIds.Board }.Union(Blocks.Where(block => block.Kind == BlockKind.Body).Select(block => block.Id));
@@ -111,6 +105,18 @@ internal sealed class ParsedModelRulebook
             .ToList();
         block.Rows.Clear();
         block.Rows.AddRange(rows);
+        if (
+            block is
+            { Kind: BlockKind.Decision, By: [], IsDamaged: false, Rows: [var first, ..], Id: not (RuleIds.Call or RuleIds.CallBoard) }
+        )
+            LeaveOut(block, first, "its block needs a row \"by\"");
+        foreach (
+            var row in rows.Where(row =>
+                block.Kind == BlockKind.Body
+                && row.Key is "request" or "needs" or "rejected" or "meetings" or "at" or "of" or "free" or "within"
+            )
+        )
+            LeaveOut(block, row, "it belongs under a DECISION");
     }
 
     // A decision by nobody who is known must not read as one that nobody has.
@@ -150,11 +156,6 @@ internal sealed class ParsedModelRulebook
             : words.Take(",") && words.TakeKnownBody(Context) is { } known ? [known]
             : null;
     }
-
-    private static string SayLapsed(int lines) =>
-        lines == 0
-            ? "Have it read again to cover the changes."
-            : $"Have it read again: until then Apparat leaves out {Writing.Count(lines, "line")} of that reading.";
 
     private static ReplyWeakPoint? PointOf(ReplyBlock block) =>
         block.Row("how") is { } how

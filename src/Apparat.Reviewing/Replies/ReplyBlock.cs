@@ -45,11 +45,14 @@ internal sealed record ReplyBlock(BlockKind Kind, string Id, string Name, Immuta
     /// <summary>Its lines that could not be read.</summary>
     public List<LeftOutLine> LeftOut { get; } = [];
 
+    /// <summary>Those of them that are not even rows.</summary>
+    public IEnumerable<LeftOutLine> NoRows => LeftOut.ExceptBy(Rows.Select(row => row.Line), line => line.Line);
+
     /// <summary>Whether one of its lines was left out. Then nothing follows from a row that it lacks.</summary>
     public bool IsDamaged => LeftOut.Count > 0;
 
     /// <summary>The ids of those who decide.</summary>
-    public string[] By => [.. this["by"].SelectMany(row => row.Ids).Distinct()];
+    public string[] By => Row("by")?.Ids ?? [];
 
     /// <summary>The sentences that give a decision to its body.</summary>
     public ImmutableArray<Passage> Grounds =>

@@ -76,9 +76,14 @@ internal sealed class ReplyFacts(ParsedModelRulebook reading)
 
     private Row? Read(ReplyBlock block, RuleKey key, RowKind kind, ReplyRow line)
     {
-        var read = RowGrammar.Read(key, kind, line.Value, reading.Context);
+        var words = kind.Name == RuleIds.Seats && line.Case.Length > 0 ? $"{line.Value} ({line.Case})" : line.Value;
+        var read = RowGrammar.Read(key, kind, words, reading.Context);
         // A term may have no length, as in "until the next annual meeting". What a document leaves unsaid about a power has no sentence.
-        var row = read.Value ?? (kind.Name == "term" ? InWords(read.Beginning ?? new TermRow(key.Body, null), line) : null);
+        var row =
+            read.Value
+            ?? (
+                kind.Name == "term" && !read.Unread.Any(char.IsDigit) ? InWords(read.Beginning ?? new TermRow(key.Body, null), line) : null
+            );
         if (row is null || !(line.IsCited || row is WayRow))
         {
             reading.LeaveOut(block, line, read, $"write it as in {Writing.List(kind.Examples.Take(2), "or")}");

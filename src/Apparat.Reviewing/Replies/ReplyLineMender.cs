@@ -18,7 +18,7 @@ internal static partial class ReplyLineMender
     private const string Key = $@"(?i:{ValueKeys}|{TextKeys}) ?(\([^:\[]{{0,200}}\))? ?:";
 
     [GeneratedRegex(
-        $@"(?<=^|[\s\]])({Bullet}){{0,2}}((?<mark>{Heading}|RULEBOOK \w+(?=$| +({Bullet})?{Heading})|END$|(?<=[\].] +({Bullet})?)END\b)|(?<key>{Key}))",
+        $@"(?<=^|[\s\]])({Bullet}){{0,2}}((?<mark>{Heading}|RULEBOOK \w+(?=$| +({Bullet})?{Heading})|END$|(?<=(^|[\].] +)({Bullet})?)END\b)|(?<key>{Key}))",
         Options,
         Timeout.Infinite
     )]

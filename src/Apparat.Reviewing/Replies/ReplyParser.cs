@@ -17,7 +17,6 @@ internal sealed record LeftOutLine(string Line, string Reason)
 internal sealed partial class ReplyParser
 {
     public const int LongestLine = 2_000;
-    public const string Changed = "its clause has changed";
 
     private const RegexOptions Options = RegexOptions.IgnoreCase | RegexOptions.ExplicitCapture;
     private const int MostCited = 12;
@@ -28,16 +27,15 @@ internal sealed partial class ReplyParser
     );
 
     private readonly SavedModelRulebook _saved;
-    private readonly PassageIndex _passages;
-    private readonly ILookup<string, int> _now;
-    private readonly ILookup<string, int> _then;
+    private readonly SentenceAlignment _alignment;
 
     // Null after a heading that could not be read: its rows must not join the block before it.
     private ReplyBlock? _open;
 
     public ReplyParser(SavedModelRulebook saved, PassageIndex passages)
     {
-        (_saved, _passages, _now, _then) = (saved, passages, PlacesOf(passages.Marks), PlacesOf(saved.Sentences));
+        (_saved, _alignment) = (saved, new(saved.Sentences, passages));
+        HasGaps = _alignment.Changed.Any() && (saved.HoldsFor is not { } accepted || new SentenceAlignment(accepted, passages).HasChanges);
         foreach (var line in ReplyLineMender.Mend(saved.Lines))
             Read(line);
     }
@@ -46,12 +44,11 @@ internal sealed partial class ReplyParser
 
     public List<LeftOutLine> LeftOut { get; } = [];
 
-    /// <summary>Whether a block may be missing, or the document has sentences that the model has not seen.</summary>
-    public bool HasGaps
-    {
-        get => field || _now.Any(mark => !_then.Contains(mark.Key));
-        private set;
-    }
+    /// <summary>Whether a block may be missing, or the document has sentences that neither the model nor a person has seen.</summary>
+    public bool HasGaps { get; private set; }
+
+    /// <summary>The headings, and the lines whose sentences all stand as they did.</summary>
+    public List<string> UnchangedLines { get; } = [];
 
     [GeneratedRegex(@"^((?<kind>BODY|DECISION) +(?<id>[a-z0-9_-]{1,40})|(?<kind>WEAK)( *\d)?) *= *(?<name>.+)$", Options, Timeout.Infinite)]
     private static partial Regex Heading { get; }
@@ -73,14 +70,13 @@ internal sealed partial class ReplyParser
     )]
     private static partial Regex JoinedRow { get; }
 
-    private static ILookup<string, int> PlacesOf(ImmutableArray<string> marks) => marks.Index().ToLookup(m => m.Item, m => m.Index);
-
     private void Read(string line)
     {
         var (words, cited) = (Citation.Replace(line, "").Trim(), NumbersIn(line));
         var isUnknown = cited.Exists(number => number < 1 || number > _saved.Sentences.Length);
-        var places = isUnknown ? [] : cited.ConvertAll(Find);
-        ImmutableArray<Passage> sources = [.. places.OfType<Passage>()];
+        ImmutableArray<Passage> sources = isUnknown ? [] : [.. cited.SelectMany(number => _alignment.Find(number - 1)).Distinct()];
+        if (isUnknown || Heading.IsMatch(words) || cited.TrueForAll(number => _alignment.IsKept(number - 1)))
+            UnchangedLines.Add(line);
         if (line.Length > LongestLine)
             LeaveOut(line, "it is too long", mayBeHeading: MayBeHeading(words));
         else if (Heading.Match(words) is { Success: true, Groups: var heading })
@@ -99,8 +95,8 @@ internal sealed partial class ReplyParser
             LeaveOut(line, "there is no such row", mayBeHeading: MayBeHeading(words));
         else if (_open is null)
             LeaveOut(line, "it stands under no heading");
-        else if (isUnknown || places.Contains(null))
-            LeaveOut(line, isUnknown ? "the document has no sentence with that number" : Changed);
+        else if (isUnknown)
+            LeaveOut(line, "the document has no sentence with that number");
         else
             Add(
                 _open,
@@ -124,7 +120,7 @@ internal sealed partial class ReplyParser
     private void Add(ReplyBlock block, ReplyRow row)
     {
         if (LacksHeading(block, row.Key))
-            LeaveOut(row.Line, "its heading is missing", mayBeHeading: true);
+            LeaveOut(row.Line, "it needs a heading of its own", mayBeHeading: true);
         else if (block.Kind != BlockKind.Weak && JoinedRow.IsMatch(row.Value))
             LeaveOut(row.Line, "each row needs a line of its own");
         else
@@ -136,7 +132,7 @@ internal sealed partial class ReplyParser
         {
             BlockKind.Weak => key is not ("how" or "fix" or "note"),
             BlockKind.Body => key is "by" or "how",
-            _ => key is "filled" or "how" || (key == "by" && block.Row("by") is not null && block.Rows[^1].Key != "by"),
+            _ => key is "filled" or "how" || (key == "by" && block.Row("by") is not null),
         };
 
     private static bool MayBeHeading(string words) => words.Contains('=', StringComparison.Ordinal) || words.Take(4).All(char.IsUpper);
@@ -162,15 +158,4 @@ internal sealed partial class ReplyParser
                 .Distinct()
                 .Take(MostCited),
         ];
-
-    // Null if the sentence is gone, or its clause has gained a sentence, or may have lost one beside it.
-    private Passage? Find(int number)
-    {
-        var (place, mark) = (number - 1, _saved.Sentences[number - 1]);
-        if (_now[mark].Count() != _then[mark].Count())
-            return null;
-        var passage = _passages[_now[mark].ElementAt(_then[mark].Count(other => other < place))];
-        var hasNeighbours = _saved.Sentences.Skip(place - 1).Take(place == 0 ? 2 : 3).All(_now.Contains);
-        return hasNeighbours && _passages.MarksOfClause(passage).All(_then.Contains) ? passage : null;
-    }
 }

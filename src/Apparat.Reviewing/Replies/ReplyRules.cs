@@ -62,8 +62,11 @@ internal sealed class ReplyRules(ParsedModelRulebook reading)
         if (body.Row(RuleIds.Tie) is not { } line)
             yield break;
         var cases = body[RuleIds.Tie]
-            .Where(other => other != line && other.Case.Length > 0)
-            .Select(other => new RowException(AskFor(other.Case), other.Sources.Excerpts()));
+            .Where(other => other.Value != line.Value)
+            .Select(other => new RowException(
+                other.Case.Length > 0 ? AskFor(other.Case) : $"Does the other rule on ties hold: {other.Value}?",
+                other.Sources.Excerpts()
+            ));
         var row = Read(new(body.Id, RuleIds.Tie), MeetingRuleKind.Tie, body, line);
         yield return (line.Case.Length > 0 ? Narrow(row, line.Case) : row) with
         {
@@ -76,6 +79,12 @@ internal sealed class ReplyRules(ParsedModelRulebook reading)
         List<RuleRow> general = reading.Body(who) is { } body ? [.. OfBody(who, body)] : [];
         LeaveOutUnasked(reading.Body(who), general);
         var ordinary = general.FindAll(row => row.Key.Id == RuleIds.Ordinary);
+        // The rows of this body may be among the lines that stand under no heading.
+        if (
+            reading.Body(who) is null
+            && reading.LeftOut.Find(line => line.Line.StartsWith("BODY", StringComparison.OrdinalIgnoreCase)) is { } lost
+        )
+            ordinary.Add(new(new(who, RuleIds.Ordinary), MeetingRuleKind.Majority) { Caution = SayUnread(lost) });
         var decisions = reading.Blocks.FindAll(block => block.Kind == BlockKind.Decision);
         var own = decisions.Where(block => block.By.Contains(who, StringComparer.Ordinal));
         return
@@ -99,8 +108,7 @@ internal sealed class ReplyRules(ParsedModelRulebook reading)
     // A line that is no row at all may have been meant to bear on any count of its block.
     private static RuleRow WithUnreadLines(RuleRow row, ReplyBlock block) =>
         row.Part is MeetingRuleKind.Quorum or MeetingRuleKind.Majority
-        && block.LeftOut.Find(line => block.Kind == BlockKind.Decision || !block.Rows.Exists(known => known.Line == line.Line))
-            is { } unread
+        && (block.Kind == BlockKind.Decision ? block.LeftOut : block.NoRows).FirstOrDefault() is { } unread
         && row.HasFigure
             ? row with
             {
@@ -120,13 +128,16 @@ internal sealed class ReplyRules(ParsedModelRulebook reading)
             reading.LeaveOut(body!, line, "it must name a row \"quorum\" or \"vote\" of its block");
     }
 
+    // A second block is another way to force the meeting.
     private IEnumerable<RuleRow> RequestFor(string who) =>
-        reading
-            .Ways(who != BodyIds.Members ? "call-board" : "call")
-            .Where(block =>
-                who == BodyIds.Board || (who == BodyIds.Members && (block.By is [] || block.By.Contains(who, StringComparer.Ordinal)))
-            )
-            .SelectMany(block => Rule(new(who, RuleIds.Request), MeetingRuleKind.Request, block, "request"));
+        from block in reading.Ways(who == BodyIds.Members ? RuleIds.Call : RuleIds.CallBoard)
+        where who == BodyIds.Board || (who == BodyIds.Members && (block.By is [] || block.By.Contains(who, StringComparer.Ordinal)))
+        from row in Rule(new(who, RuleIds.Request), MeetingRuleKind.Request, block, "request")
+        group row by row.Key into same
+        select WithOthers(same);
+
+    private static RuleRow WithOthers(IEnumerable<RuleRow> same) =>
+        same.Aggregate((first, other) => first with { Exceptions = first.Exceptions.Add(new(AskFor("", other), other.Sources, other)) });
 
     // A further way of the same body is a decision of its own, and an exception to the first.
     private IEnumerable<RuleRow> OfWays(string who, List<ReplyBlock> ways, List<RuleRow> ordinary)
@@ -144,13 +155,15 @@ internal sealed class ReplyRules(ParsedModelRulebook reading)
     {
         var name = block.Row("rejected") is null ? "vote" : "rejected";
         if (block.Row(name) is null && Acts.Contains(block.Id, StringComparer.Ordinal))
-            return block.Id == RuleIds.Nominate ? Preliminaries(key, block) : [];
+            return block.Id == RuleIds.Nominate ? Preliminaries(key, block)
+                : key.Id == block.Id ? []
+                : Rule(key with { Id = RuleIds.RequestOf(key.Id) }, MeetingRuleKind.Request, block, "request");
         if (name == "rejected" && block.Row("vote") is { } vote)
             reading.LeaveOut(block, vote, "a block has \"vote\" or \"rejected\", not both");
         var inherited = Inherit(key, block, ordinary).ToList();
         var votes = Rule(key, MeetingRuleKind.Majority, block, name, inherited.Find(row => row.Key.Case is null));
         // After a line that is no row, the ordinary majority would be a guess.
-        if (block.LeftOut.Exists(line => !block.Rows.Exists(known => known.Line == line.Line)))
+        if (block.NoRows.Any())
             votes.RemoveAll(row => row.IsInherited);
         else if (votes.Exists(row => row.IsInherited))
             votes.AddRange(inherited.ExceptBy(votes.ConvertAll(row => row.Key), row => row.Key));
@@ -224,10 +237,16 @@ internal sealed class ReplyRules(ParsedModelRulebook reading)
             IsRefusal = true,
         });
         var notes = block
-            .Rows.Where(line => !KeysOfDecisions.Contains(line.Key) || line is { Key: "by", Case: not "" })
+            .Rows.Where(line =>
+                !KeysOfDecisions.Contains(line.Key)
+                || line is { Key: "by", Case: not "" }
+                || (IsMereCall(block) && line.Key is "notice" or "due" or "quorum")
+            )
             .Select(line => line.AsNote);
         return row with { Conditions = [.. consents, .. notes], Exceptions = [.. row.Exceptions, .. refusals] };
     }
+
+    private static bool IsMereCall(ReplyBlock block) => block.Id is RuleIds.Call or RuleIds.CallBoard && block.Row("vote") is null;
 
     private static string InCase(ReplyRow line) => line.Case.Length > 0 ? $" (only for {line.Case})" : "";
 
@@ -254,10 +273,13 @@ internal sealed class ReplyRules(ParsedModelRulebook reading)
 
     private IEnumerable<RuleRow> Deadlines(string who, ReplyBlock block, string prefix)
     {
+        var taken = new HashSet<string>();
         foreach (var due in block["due"].ToList())
         {
             var words = ParsedText.Of(due.Case).Words.Where(word => word.All(char.IsAsciiLetterOrDigit)).Take(3).DefaultIfEmpty("papers");
             var id = string.Join('-', words) is var own && own is "nominations" or "proxies" ? own : prefix + own;
+            id = taken.Contains(id) ? $"{id}-{taken.Count + 1}" : id;
+            taken.Add(id);
             yield return Read(new(who, RuleIds.IsOfMeeting(id) ? $"{id}-due" : id), MeetingRuleKind.Deadline, block, due) with
             {
                 Title = prefix.Length == 0 ? Writing.Capital(due.Case) : $"{Writing.Capital(block.Name)}: {due.Case}",
@@ -273,6 +295,12 @@ internal sealed class ReplyRules(ParsedModelRulebook reading)
             from line in block[name].ToList()
             select (line.Case, Kinds: KindsIn(line.Case, key.Body), Row: Read(key, part, block, line))
         ).ToList();
+        // A line that only begins like such a row stands in its place too.
+        if (
+            !read.Exists(one => one.Case.Length == 0)
+            && block.NoRows.FirstOrDefault(line => line.Line.StartsWith(name, StringComparison.OrdinalIgnoreCase)) is { } broken
+        )
+            read.Add(("", [], new(key, part) { Caution = SayUnread(broken) }));
         var others = read.Where(one => one.Kinds is []).OrderBy(one => one.Case.Length > 0).ToList();
         if (usual is not null && !others.Exists(one => one.Case.Length == 0))
             others.Insert(0, ("", [], usual));
@@ -285,10 +313,9 @@ internal sealed class ReplyRules(ParsedModelRulebook reading)
                 ? KindsIn(one.Case, BodyIds.Members).FindAll(kind => kind == MeetingKind.Special)
                 : one.Kinds
             group one.Row by kind into same
-            select same.First() with
+            select WithOthers(same) with
             {
                 Key = key with { Case = same.Key },
-                Exceptions = [.. same.Skip(1).Select(other => new RowException(AskFor("", other), other.Sources, other))],
             };
         var rows = general
             .Concat(own)

@@ -18,9 +18,13 @@ internal sealed partial record SavedModelRulebook(string Model, ImmutableArray<s
     /// <summary>What the built-in reader found in sentences that no line cites, as <see cref="PassedOverSentences"/> writes it.</summary>
     public ImmutableArray<string> PassedOver { get; init; } = [];
 
+    /// <summary>The marks of a later version, if a person has said that it still holds for that.</summary>
+    public ImmutableArray<string>? HoldsFor { get; init; }
+
     public bool IsSameAs(SavedModelRulebook? other) =>
         Model == other?.Model
         && PassedOver.SequenceEqual(other.PassedOver, StringComparer.Ordinal)
+        && (HoldsFor ?? []).SequenceEqual(other.HoldsFor ?? [], StringComparer.Ordinal)
         && Lines.SequenceEqual(other.Lines, StringComparer.Ordinal)
         && Sentences.SequenceEqual(other.Sentences, StringComparer.Ordinal);
 

@@ -32,10 +32,12 @@ internal sealed class ConfirmedRowBuilder(RuleIndex rules, ResolvedMeetingRules 
         var examples = $"{RowWording.Examples(rule.Part)}, or \"{RowWording.None}\"";
         if (typed.Words is null && !rule.HasFigure)
             throw new ByLawException($"Apparat found no figure for {rule.Id}{rule.Cited}. Write it as in {examples}.");
+        var key = new RuleKey(meeting.Body, rule.Id, meeting.Case);
         var words = typed.Words ?? rule.Words;
         var row = (typed with { Words = words }).Require(
-            RuleGrammar.Read(new(meeting.Body, rule.Id, meeting.Case), rule.Part, words, context),
-            examples
+            RuleGrammar.Read(key, rule.Part, words, context),
+            examples,
+            new RowProposer(typed, context, meeting).For(key)
         );
         var isChanged = typed is not { Words: null, Clause: null };
         row = row with { Sources = rule.Sources };

@@ -7,7 +7,7 @@ namespace Apparat.Reviewing.Rulebooks;
 /// <summary>Makes a row of any kind, for any body, from what a person gives.</summary>
 internal sealed class RowConfirmer
 {
-    private const int MostOffered = 7;
+    private const int MostOffered = 10;
 
     private readonly RuleIndex _rules;
     private readonly TypedRow _typed;
@@ -24,10 +24,14 @@ internal sealed class RowConfirmer
         (_rules, _typed, _context) = (rules, typed, ContextOf(rules));
         var names = new RowNameResolver(rules.Book, _context, meeting, typed);
         (_name, _isCalledNew) = (names.Resolve(), names.IsCalledNew);
-        _meeting = _name.Body is { } body
-            ? rules.Book.Meeting(body, body == BodyIds.Members ? _name.Case ?? Meetings.MeetingKind.Annual : null)
-            : meeting;
+        _meeting =
+            _name.Body is { } body && (body != meeting.Body || _name.Case is not null)
+                ? rules.Book.Meeting(body, body == BodyIds.Members ? _name.Case ?? Meetings.MeetingKind.Annual : null)
+                : meeting;
     }
+
+    /// <summary>Whether an unknown name is added without a question.</summary>
+    public bool MayBeNew { get; init; }
 
     /// <summary>Whether it has the name of a row, or words that could be a new rule.</summary>
     public bool IsRow => !_name.IsUnknown || _name.Body is not null || AsRule is { HasFigure: true };
@@ -53,9 +57,9 @@ internal sealed class RowConfirmer
     {
         if (_name.IsUnknown)
             EnsureItIsMeantAsNew();
-        else if (RowKind.Of(new(_meeting.Body, _name.Id, _name.Case)) is { } kind && !IsRuleWithIdOf(kind))
+        else if (RowKind.Of(new(_meeting.Body, _name.Id)) is { } kind && !IsRuleWithIdOf(kind))
             return ReadFact(kind);
-        var part = _name.Id == RuleIds.Tie ? MeetingRuleKind.Tie : AsRule?.Part ?? RuleGrammar.PartsOf(_name.Id)[^1];
+        var part = _name.Id == RuleIds.Tie ? MeetingRuleKind.Tie : AsRule?.Part ?? RuleGrammar.PartsOf(_name.Id)[0];
         var row = new ConfirmedRowBuilder(_rules, _meeting, _context).RowFor(_name.Id, part, _typed);
         return _name.Body is null || row.Part == MeetingRuleKind.Deadline ? row : row with { Key = row.Key with { Case = _name.Case } };
     }
@@ -76,6 +80,10 @@ internal sealed class RowConfirmer
             {
                 Choices = [Renamed(RuleIds.TitleOf(mistyped), mistyped)],
             };
+        // With only a body or a meeting for a name, the words may be any of its rules.
+        string[] general = [RuleIds.Notice, RuleIds.Quorum, RuleIds.Request, RuleIds.Ordinary, "term", RuleIds.Seats];
+        if (_name is { Id: "", Body: not null } && general.SelectMany(Proposals).ToArray() is [_, ..] proposals)
+            throw new ByLawException($"Which rule of \"{_typed.Name}\" is this?") { Choices = proposals };
         if (AsRule is not { } rule || _name.Id.Length == 0 || !_name.Id.All(c => char.IsLetterOrDigit(c) || c is '-' or '.'))
             throw new ByLawException(
                 $"There is no rule \"{_typed.Name}\". Use {Writing.List(_meeting.Rows.Select(known => known.Id), "or")}. A new one needs a name of letters and hyphens, and words such as {RowWording.Examples(MeetingRuleKind.Majority)}."
@@ -91,7 +99,7 @@ internal sealed class RowConfirmer
                 && !alike.Exists(row =>
                     !row.IsInherited && (row.Id == RuleIds.Ordinary || RuleIds.UsualDecisions.Contains(row.Id)) && HasSameClause(row)
                 );
-        if (_isCalledNew || (isPlainlyNew && _typed.Name.EndsWith(_name.Id, StringComparison.OrdinalIgnoreCase)))
+        if (_isCalledNew || MayBeNew || (isPlainlyNew && _typed.Name.EndsWith(_name.Id, StringComparison.OrdinalIgnoreCase)))
             return;
         var offered = alike.OrderBy(row => (!HasSameClause(row), row.Part != rule.Part)).Take(MostOffered);
         throw new ByLawException($"There is no rule \"{_typed.Name}\". Which do you mean?")
@@ -106,6 +114,9 @@ internal sealed class RowConfirmer
         bool HasSameClause(Row row) => row.Sources.Intersect(Cited ?? []).Any();
     }
 
+    private IEnumerable<RuleChoice> Proposals(string id) =>
+        new RowProposer(_typed, _context, _meeting).Offer(new(_meeting.Body, id, id == RuleIds.Request ? null : _name.Case)).Take(3);
+
     private RuleChoice Renamed(string label, string id) =>
         new(label, $"{_typed with { Name = _name.Body is { } body ? $"{new RuleKey(body, id, _name.Case)}" : id }}");
 
@@ -113,9 +124,9 @@ internal sealed class RowConfirmer
     {
         var way = _name.Id[..Math.Max(0, _name.Id.Length - kind.Name.Length - 1)];
         var powers = _rules.Book.Rows.OfType<PowerRow>().Where(power => power.Way == way).ToList();
-        var key = new RuleKey(_name.Body ?? OwnerOf(kind, powers), _name.Id);
+        var key = new RuleKey((_name.Case is null ? _name.Body : null) ?? OwnerOf(kind, powers), _name.Id);
         var row = _typed.Words is { } words
-            ? _typed.Require(Parse(key, kind, words), TypedRow.ExamplesOf(kind))
+            ? _typed.Require(Parse(key, kind, words), TypedRow.ExamplesOf(kind), new RowProposer(_typed, _context, _meeting).For(key))
             : Held(key) ?? throw AskForWords(kind);
         var sources =
             Cited

@@ -32,7 +32,13 @@ internal sealed class RowNameResolver(Rulebook book, RowContext context, Resolve
             RuleKey.Parse(name) is { } key && context.Bodies.Any(body => body.Id == key.Body)
                 ? new RowName(key.Id, key.Body, key.Case)
                 : new(name);
-        return Listed(exact) ?? (IsCalledNew ? null : InWords(name)) ?? exact with { Id = BodyIds.For(exact.Id), IsUnknown = true };
+        return Listed(exact)
+            ?? (IsCalledNew ? null : InWords(name) ?? Mistyped(exact) ?? OnlyOwner(name))
+            ?? exact with
+            {
+                Id = BodyIds.For(exact.Id),
+                IsUnknown = true,
+            };
     }
 
     private RowName? Listed(RowName name)
@@ -70,6 +76,19 @@ internal sealed class RowNameResolver(Rulebook book, RowContext context, Resolve
         var words = new WordCursor(name);
         words.Take("the");
         return words.Try(() => NameFirst(words)) ?? OwnerFirst(words);
+    }
+
+    private static RowName? Mistyped(RowName name) => RuleNames.MistypedAs(name.Id) is { } id ? name with { Id = id } : null;
+
+    private RowName? OnlyOwner(string name)
+    {
+        var words = new WordCursor(name);
+        return TakeOwner(words) is { Body: BodyIds.Members or BodyIds.Board } owner && words.Rest.Length == 0
+            ? owner with
+            {
+                IsUnknown = true,
+            }
+            : null;
     }
 
     private RowName? NameFirst(WordCursor words) =>
@@ -113,7 +132,7 @@ internal sealed class RowNameResolver(Rulebook book, RowContext context, Resolve
             words.Take("for|of|to [a|the]");
             return RuleNames.Take(words) is { } second ? PartOf(first, second) ?? PartOf(second, first) : null;
         });
-        return both ?? (_isPeriod ? PartOf(first, RuleIds.Notice) : null) ?? first;
+        return both ?? (_isPeriod && first is not (RuleIds.Elect or RuleIds.Ordinary) ? PartOf(first, RuleIds.Notice) : null) ?? first;
     }
 
     private static string? PartOf(string decision, string part) =>

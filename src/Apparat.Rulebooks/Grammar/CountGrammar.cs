@@ -25,7 +25,7 @@ internal sealed class CountGrammar(WordCursor words, RuleKey key, RowContext con
     // Any other plural after a figure is the document's word for its members, as "parishioners" is.
     private const string NoMembers =
         $"{Abstentions}|proxy|officer|founder|guest|visitor|absentee|dissenter|objector|opponent|objection|object|reject|no|nay|vacancy|candidate"
-        + "|signatory|petitioner|quorum|class|meeting|time|term|hour|day|weekday|week|fortnight|month|year|constitute|form|make|sign|win|pass|carry|agree|yes";
+        + "|signatory|petitioner|quorum|class|branch|region|section|chapter|shareholder|meeting|time|term|hour|day|weekday|week|fortnight|month|year|constitute|form|make|sign|win|pass|carry|agree|yes";
 
     // The first that fits is taken.
     private static readonly (CountSense Sense, string[] Phrases)[] Remarks =
@@ -118,7 +118,9 @@ internal sealed class CountGrammar(WordCursor words, RuleKey key, RowContext con
         (AtLeast, ["or more"]),
     ];
 
-    private readonly Dictionary<CountSense, int> _senses = [];
+    private readonly List<(CountSense Sense, int Place)> _senses = [];
+
+    private bool IsQuorum => key.Id.EndsWith(RuleIds.Quorum, StringComparison.Ordinal);
 
     private bool CountsABoard => key.Body != BodyIds.Members || !context.HasMembers;
 
@@ -137,7 +139,10 @@ internal sealed class CountGrammar(WordCursor words, RuleKey key, RowContext con
     }
 
     /// <summary>Null if no count stands here.</summary>
-    public CountPhrase? Read() => (Attempt(ChoiceInFront) ?? Attempt(TermWithChoice)) is { } count ? new(count, _senses) : null;
+    public CountPhrase? Read() =>
+        (Attempt(ChoiceInFront) ?? Attempt(TermWithChoice)) is { } count
+            ? new(count, _senses.DistinctBy(said => said.Sense).ToDictionary())
+            : null;
 
     private RequiredCount? ChoiceInFront()
     {
@@ -163,7 +168,7 @@ internal sealed class CountGrammar(WordCursor words, RuleKey key, RowContext con
             return null;
         var takesFewer = TakeWhichever(Fewer);
         if (!takesFewer && !TakeWhichever(More))
-            _senses[EitherFigure] = start;
+            _senses.Add((EitherFigure, start));
         return WithRemarks(Join(first, second, takesFewer));
     }
 
@@ -181,9 +186,11 @@ internal sealed class CountGrammar(WordCursor words, RuleKey key, RowContext con
         return words.Sees(RuleGrammar.Against) ? null : both;
     }
 
-    private static RequiredCount? Join(RequiredCount one, RequiredCount? other, bool takesFewer)
+    private RequiredCount? Join(RequiredCount one, RequiredCount? other, bool takesFewer)
     {
-        if (other is null || one.Amount.IsShare == other.Amount.IsShare)
+        // Both figures must count the same thing: not heads and weights, and not ayes and those who came.
+        var isMixed = IsQuorum ? Says(Votes) && Says(People) : Says(Turnout);
+        if (other is null || one.Amount.IsShare == other.Amount.IsShare || isMixed || IsAtOtherNoun())
             return null;
         var (share, number) = one.Amount.IsShare ? (one, other) : (other, one);
         return share with { OrNumber = number.Amount.Number, TakesFewer = takesFewer };
@@ -191,24 +198,30 @@ internal sealed class CountGrammar(WordCursor words, RuleKey key, RowContext con
 
     private RequiredCount? Term()
     {
+        var start = words.At;
         if (Amount() is not { } count)
             return null;
         if (count.Amount.IsShare && !words.Sees("votes"))
             Take(MayBeNarrower, "[affirmative] vote|consent|agreement|approval|decision");
-        return WithRemarks(count, mayNamePeople: !Attempt(TakePeople));
+        var whole = WithRemarks(count, mayNamePeople: !Attempt(TakePeople));
+        if (!count.Amount.IsShare && (Says(Present, start) || Says(Voting, start)) && !Says(InFavour, start))
+            _senses.Add((Turnout, start));
+        return whole;
     }
 
     private RequiredCount? Amount()
     {
         var start = words.At;
         if (words.TakeAtLeast())
-            _senses[AtLeast] = start;
+            _senses.Add((AtLeast, start));
         if (words.Take("[a|an] [simple|bare|plain|ordinary|straight] majority", "simple") || Take(Absolute, "[an] absolute [majority]"))
             return new(words.Try(ShareOfMajority) ?? Quantity.Majority);
         if (Take(Voting, "more [vote] for|yes [vote] than against|no [vote]", "more [vote] in favour|favor than against"))
             return new(Quantity.Majority);
         if (Take(Unanimous, "[a] unanimous|unanimously|unanimity"))
             return new(new(1, 1));
+        if (words.Sees("every year|month"))
+            return null;
         if (Take(All, "all|every") || words.Take("everyone|everybody"))
             return new(new(1, 1)) { Plus = -words.Try(() => words.Take("but|except|save|bar") ? words.TakeNumber() : null) ?? 0 };
         var plus = words.Try(() => words.TakeNumber() is { } number && words.Take("[member|vote] more than") ? number : (int?)null);
@@ -219,6 +232,8 @@ internal sealed class CountGrammar(WordCursor words, RuleKey key, RowContext con
             return isAbove && share.OutOf == 1 ? null : new(share with { MoreThan = isAbove || isMajority }) { Plus = plus ?? 0 };
         }
         words.Take("any");
+        if (Peek(() => words.TakeLength() is not null))
+            return null;
         return plus is null && words.TakeNumber() is > 0 and var heads ? new(new(isAbove ? heads + 1 : heads)) : null;
     }
 
@@ -264,9 +279,14 @@ internal sealed class CountGrammar(WordCursor words, RuleKey key, RowContext con
         {
             var number = words.TakeShare() is null ? words.TakeNumber() : null;
             words.Take("member|vote|person|more|majority");
-            return count is { Plus: 0, OrNumber: null } && number is { } more ? count with { Plus = sign * more } : null;
+            return count is { Plus: 0, OrNumber: null } && !IsAtOtherNoun() && number is { } more
+                ? count with
+                {
+                    Plus = sign * more,
+                }
+                : null;
         }
-        if (count.RoundsDown || count.RoundsToNearest || !words.Take("[fraction] rounded|rounding|round") && !words.Sees("to the nearest"))
+        if (count.RoundsDown || count.RoundsToNearest || !(words.Take("[fraction] rounded|rounding|round") || words.Sees("to the nearest")))
             return null;
         return words.Take($"up|upward {ToAWhole}", "up|upward") ? count
             : count.Amount.MoreThan ? null
@@ -278,14 +298,15 @@ internal sealed class CountGrammar(WordCursor words, RuleKey key, RowContext con
     private bool TakeRemark()
     {
         // In "unless 20 vote against", the verb is not part of the count.
-        if (words.Sees(RuleGrammar.Against))
+        if (words.Sees(RuleGrammar.Against, "or more than"))
             return false;
         if (Array.Exists(Remarks, remark => Take(remark.Sense, remark.Phrases)))
             return true;
-        if (Attempt(() => Take(MayBeNarrower, "at|in") && words.TakeMeeting(key)))
+        if (Attempt(() => Take(AtMeeting, "at|in") && words.TakeMeeting(key)))
             return true;
-        return key.Id.EndsWith(RuleIds.Quorum, StringComparison.Ordinal)
-                && words.Take("[shall|to] constitute|form|make|is|are|be|for|toward [a|the] quorum|quorate")
+        if (Says(Voting) && Attempt(() => words.Take("by") && TakePeople()))
+            return true;
+        return (IsQuorum && words.Take("[shall|to] constitute|form|make|is|are|be|for|toward [a|the] quorum|quorate"))
             || words.Take("[is|are] needed|required|enough")
             || words.Try(() => words.Take("minimum") && words.Rest.Length == 0)
             || words.Try(TakePurpose);
@@ -310,13 +331,18 @@ internal sealed class CountGrammar(WordCursor words, RuleKey key, RowContext con
         if (hasOf && (Take(Unstated, "unstated") || Take(Voting, "cast") || Take(Present, "present [member]")))
             return true;
         if (hasOf && words.Next == "votes")
-            _senses[context.IsReply ? All : MayBeNarrower] = start;
+            _senses.Add((context.IsReply ? All : MayBeNarrower, start));
         while (TakeAttribute()) { }
-        var isNamed =
-            TakeNoun() || words.Take("those|them|us|everyone|everybody|whoever") || _senses.ContainsKey(All) || _senses.ContainsKey(Others);
-        if (isNamed && words.At > start)
-            words.Try(() => words.Take("of|on|in [the|our|this]") && (TakeOwnName() || TakeOrganisation() || words.Take("member")));
-        return isNamed && words.At > start;
+        var isNamed = TakeNoun() || words.Take("them|us") || Take(Those, "those|everyone|everybody|whoever") || Says(All) || Says(Others);
+        if (!isNamed || words.At == start)
+            return false;
+        var hasOwner = words.Try(() =>
+            words.Take("of|on|in [the|our|this]") && (TakeOwnName() || TakeOrganisation() || words.Take("member"))
+        );
+        // "The votes of the members" may be all that they have, or those that they cast.
+        if (hasOwner && Says(Votes, start) && !IsQuorum)
+            _senses.AddRange([(People, start), (MayBeNarrower, start)]);
+        return true;
     }
 
     private bool TakeAttribute() =>
@@ -338,18 +364,26 @@ internal sealed class CountGrammar(WordCursor words, RuleKey key, RowContext con
         var start = words.At;
         if (Take(Votes, "share", "voting right|power|interest"))
         {
-            _senses.TryAdd(All, start);
+            _senses.Add((All, start));
             return true;
         }
         if (Take(Present, "attendee") || Take(MayBeNarrower, "voter"))
             return true;
         _ = TakeOwnName() || (key.Body == BodyIds.Members && words.Take(Organisations, "unit|lot"));
-        if (!words.Take("member|membership|people|person|owner|shareholder|delegate") && words.At == start && IsAtOtherWordForMembers())
+        if (
+            !words.Take(
+                key.Body == BodyIds.Board ? "member|membership|people|person" : "member|membership|people|person|owner|shareholder|delegate"
+            )
+            && words.At == start
+            && IsAtOtherWordForMembers()
+        )
             words.At++;
         if (words.At > start)
-            _senses.TryAdd(People, start);
+            _senses.Add((People, start));
         return words.At > start;
     }
+
+    private bool IsAtOtherNoun() => words.Sees(NoMembers, BoardWords) && !words.Sees(RuleGrammar.Against);
 
     private bool IsAtOtherWordForMembers() =>
         Inflection.Singular(words.Next) != words.Next
@@ -375,12 +409,14 @@ internal sealed class CountGrammar(WordCursor words, RuleKey key, RowContext con
             );
     }
 
+    private bool Says(CountSense sense, int from = 0) => _senses.Exists(said => said.Sense == sense && said.Place >= from);
+
     private bool Take(CountSense sense, params ReadOnlySpan<string> phrases)
     {
         var start = words.At;
         if (!words.Take(phrases))
             return false;
-        _senses.TryAdd(sense, start);
+        _senses.Add((sense, start));
         return true;
     }
 
@@ -388,8 +424,7 @@ internal sealed class CountGrammar(WordCursor words, RuleKey key, RowContext con
     private T Attempt<T>(Func<T> read)
     {
         var value = words.Try(read);
-        foreach (var (sense, _) in _senses.Where(said => said.Value >= words.At).ToList())
-            _senses.Remove(sense);
+        _senses.RemoveAll(said => said.Place >= words.At);
         return value;
     }
 

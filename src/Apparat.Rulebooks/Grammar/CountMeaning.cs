@@ -10,13 +10,14 @@ internal sealed class CountMeaning(CountPhrase phrase, MeetingRuleKind part)
     {
         get
         {
-            if (Says(Voting) || Says(Present))
+            if (Says(Voting) || Says(Present) || (IsOfThose && Says(AtMeeting)))
                 return Says(WithAbstentions) || !(Says(Voting) || Says(WithoutAbstentions)) ? Attending : MeetingNumber.Cast;
             if (Says(AbsentToo) || Says(Seats))
                 return Everybody;
-            if (Says(Unstated) || (Says(MayBeNarrower) && (Says(People) || Says(Others))) && !Says(All))
+            var namesPeople = Says(All) || Says(People) || Says(Others);
+            if (Says(Unstated) || Says(AtMeeting) || (namesPeople && Says(MayBeNarrower) && !Says(All)))
                 return null;
-            if (Says(All) || Says(People) || Says(Others))
+            if (namesPeople)
                 return Everybody;
             if (Says(WithAbstentions))
                 return Attending;
@@ -26,6 +27,8 @@ internal sealed class CountMeaning(CountPhrase phrase, MeetingRuleKind part)
 
     /// <summary>Whether it has several readings that its writer did not ask for.</summary>
     public bool IsOpen => Says(EitherFigure) || (IsVote && IsShare && Base is null && !Says(Unstated));
+
+    private bool IsOfThose => Says(Those) && !Says(People) && !Says(All);
 
     private bool IsVote => part == MeetingRuleKind.Majority;
 
@@ -72,12 +75,14 @@ internal sealed class CountMeaning(CountPhrase phrase, MeetingRuleKind part)
         {
             Voting or InFavour => IsVote,
             Signing => part == MeetingRuleKind.Request,
+            Present when part == MeetingRuleKind.Quorum => !(IsOfThose && IsShare),
             Present => part != MeetingRuleKind.Request || IsShare,
             AbsentToo => !Says(Present) && !Says(Voting) && part != MeetingRuleKind.Quorum,
             Seats => IsShare && !Says(FilledSeatsOnly) && (part == MeetingRuleKind.Quorum || Base == MeetingNumber.Seats),
             Others => IsShare || IsVote,
             Unstated => !Says(Present) && !Says(Voting),
             InPerson => !Says(WithProxies) && (part == MeetingRuleKind.Quorum || (IsShare && Base == MeetingNumber.InPerson)),
+            WithAbstentions when part == MeetingRuleKind.Quorum => true,
             WithAbstentions => IsVote && IsShare && Base is not null && !Says(WithoutAbstentions),
             WithoutAbstentions => IsVote && Base == MeetingNumber.Cast,
             _ => true,

@@ -20,8 +20,17 @@ internal enum CountSense
     Present,
     Voting,
 
-    /// <summary>"a two-thirds vote of the members" and "of the members at a meeting" may or may not count the absent.</summary>
+    /// <summary>"a two-thirds vote of the members" may or may not count the absent.</summary>
     MayBeNarrower,
+
+    /// <summary>"at the meeting" may say who is counted, or only where.</summary>
+    AtMeeting,
+
+    /// <summary>"of those", without a noun.</summary>
+    Those,
+
+    /// <summary>A number of people who come or vote, on either side.</summary>
+    Turnout,
 
     /// <summary>A model says that the document gives no base.</summary>
     Unstated,

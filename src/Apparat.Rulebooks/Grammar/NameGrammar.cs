@@ -11,7 +11,8 @@ internal static class NameGrammar
     private const string Links = "of|for|on|in|at|to";
 
     private const string NoName =
-        "and|or|plus|by|with|without|from|if|unless|except|excluding|including|but|not|no|only|after|before|when|who|which|provided|subject|confirmed|approved|ex";
+        "and|or|plus|by|with|without|from|if|unless|except|excluding|including|but|not|no|only|after|before|when|who|which|provided|subject|confirmed|approved|ex"
+        + "|ballot|vote|majority|lot|election|yes|nothing|anyone|half|third|quarter";
 
     /// <summary>A known body, or else the name of another.</summary>
     /// <param name="words">The words.</param>
@@ -89,7 +90,12 @@ internal static class NameGrammar
     private static bool TakeWordOfName(WordCursor words, bool needsCapital)
     {
         var start = words.At;
-        if (words.Next is not [var first, ..] || !char.IsLetter(first) || words.Sees(NoName, Links) || (needsCapital && !words.IsAtCapital))
+        if (
+            words.Next is not [var first, ..]
+            || !char.IsLetter(first)
+            || (words.Sees(NoName, Links) && !(words.IsAtCapital && words.Sees("election|third|lot")))
+            || (needsCapital && !words.IsAtCapital)
+        )
             return false;
         words.At++;
         // "St. Anne", "vice-chair-2".

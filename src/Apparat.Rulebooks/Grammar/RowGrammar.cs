@@ -15,10 +15,11 @@ internal static class RowGrammar
         if (fact is { Value: not null } && (key.Id, words) is not ("proxies", RowWording.None))
             return fact;
         var rule = RuleGrammar.Read(key, words, context);
-        return fact is not null && rule.Value is null
-            ? fact
-            : new(rule.Value, rule.Unread) { Beginning = rule.Beginning, IsOpen = rule.IsOpen };
+        return fact is not null && rule.Value is null ? fact : AsRow(rule);
     }
+
+    public static Parsed<Row> AsRow(Parsed<RuleRow> rule) =>
+        new(rule.Value, rule.Unread) { Beginning = rule.Beginning, IsOpen = rule.IsOpen };
 
     /// <summary>The same where its kind is known. Of several readings with "??" between them, the largest holds.</summary>
     public static Parsed<Row> Read(RuleKey key, RowKind kind, string text, RowContext context)
@@ -33,7 +34,7 @@ internal static class RowGrammar
         return words.Finish(rows.MaxBy(SizeOf) is { } largest ? largest with { Caution = caution } : null);
     }
 
-    /// <summary>By which the larger of two readings is known.</summary>
+    /// <summary>By which the larger of two readings is known, or the higher hurdle.</summary>
     public static double SizeOf(Row row) =>
         row switch
         {
@@ -45,6 +46,7 @@ internal static class RowGrammar
             IPeriodRow period => period.Length.Days.Least,
             DeliveryRow delivery => delivery.Delay?.Days.Most ?? 0,
             RepeatRow repeat => repeat.Meetings,
+            FreeRow { IsFree: false } => 1,
             _ => 0,
         };
 
@@ -88,7 +90,11 @@ internal static class RowGrammar
         {
             // "And" would leave open whether each can decide alone.
             "by" when Bodies(words, context, "nobody|none", "[,] or", ",|/|??") is { } bodies => new DecidersRow(way, bodies),
-            "needs" when Bodies(words, context, "nobody|none", "[,] and", ",|plus") is { } bodies => new ConsentRow(body, way, bodies),
+            "needs" when Bodies(words, context, "nobody|none|nothing", "[,] and", ",|plus") is { } bodies => new ConsentRow(
+                body,
+                way,
+                bodies
+            ),
             "of" when Bodies(words, context, "all|any [seat]", "[,] and|or", ",|plus|/|??") is { } bodies => new ScopeRow(
                 body,
                 way,
@@ -121,14 +127,14 @@ internal static class RowGrammar
         if (words.Take("none|indefinite", "[for] life", "no [fixed] term"))
             return new(body, null);
         words.Take("[they] [are] [elected|serve] [for]");
-        var length = Interval(words);
+        var length = words.TakeRange()?.Least ?? Interval(words);
         words.Take("term|each", "at a time");
         return length is { Kind: DayKind.Months, Count: > 0 and var months } ? new(body, months) : null;
     }
 
     private static TermLimitRow? Limit(string body, WordCursor words)
     {
-        if (words.Take("no|none [limit]"))
+        if (!words.Sees("no more") && words.Take("no|none [limit]"))
             return new(body, false);
         if (words.Take("yes"))
             return new(body, true);

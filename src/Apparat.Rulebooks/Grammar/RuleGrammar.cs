@@ -43,13 +43,11 @@ internal sealed class RuleGrammar
             RuleIds.Request => [MeetingRuleKind.Request],
             RuleIds.Notice => [MeetingRuleKind.Deadline],
             RuleIds.Tie => [MeetingRuleKind.Tie, MeetingRuleKind.Majority],
-            _ when RuleIds.IsRequest(id) && !words.Contains("vote", StringComparison.OrdinalIgnoreCase) =>
-            [
-                MeetingRuleKind.Request,
-                MeetingRuleKind.Deadline,
-            ],
+            _ when id.EndsWith(RuleIds.RequestOf(""), StringComparison.Ordinal)
+                    && !words.Contains("vote", StringComparison.OrdinalIgnoreCase) => [MeetingRuleKind.Request, MeetingRuleKind.Deadline],
             _ when id.EndsWith(RuleIds.Quorum, StringComparison.Ordinal) => [MeetingRuleKind.Quorum],
             _ when id == RuleIds.Ordinary || RuleIds.UsualDecisions.Contains(id) => [MeetingRuleKind.Majority],
+            _ when RuleIds.KnownDecisions.Contains(id) => [MeetingRuleKind.Majority, MeetingRuleKind.Deadline],
             _ => [MeetingRuleKind.Deadline, MeetingRuleKind.Majority],
         };
 
@@ -109,7 +107,9 @@ internal sealed class RuleGrammar
                 : null;
         }
         TakeIntroduction();
-        return (Count() ?? AnyNumber()) is { } first ? WithFurtherTests(first) : null;
+        return (_words.Sees("everyone|everybody who") ? AnyNumber() ?? Count() : Count() ?? AnyNumber()) is { } first
+            ? WithFurtherTests(first)
+            : null;
     }
 
     private bool TakeMostVotes() =>
@@ -118,7 +118,7 @@ internal sealed class RuleGrammar
             _words.Take("whoever get|has", "[the] candidate|person|one with", "by");
             return _words.Take(
                 "[the] most|highest|greatest|largest [number] [of] vote [cast] [win] [is] [elected]",
-                "[a] [simple] plurality of [the] vote [cast]",
+                "[a] [simple] plurality [vote] of [the] vote|member|those [cast|present] [and] [voting]",
                 "[a] [simple] plurality [vote] [win]",
                 "[a] relative majority",
                 "first past the post",
@@ -144,7 +144,7 @@ internal sealed class RuleGrammar
         if (
             _part != MeetingRuleKind.Quorum
             || !_words.Take(
-                $"[the|those|whoever|anyone|any] [number] [of] [member] {Come}",
+                $"[the|those|whoever|anyone|any|everyone|everybody] [number] [of] [member] {Come}",
                 $"however many {Come}",
                 "any number of member",
                 "any|anyone [number]"
@@ -175,6 +175,8 @@ internal sealed class RuleGrammar
                 || Count() is not { } phrase
                 || !(_words.Rest is "" || _words.Sees(",|;|(|)|??|and|provided|by"))
             )
+                return null;
+            if (_part == MeetingRuleKind.Majority && phrase.Says(CountSense.Turnout))
                 return null;
             var tests = TestsOf(phrase);
             phrases.Add(phrase);

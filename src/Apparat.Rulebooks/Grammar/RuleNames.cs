@@ -26,7 +26,11 @@ internal static class RuleNames
         (RuleIds.Expel, ["expel|expelling|expulsion [of] [a] [member]"]),
         (
             RuleIds.Remove,
-            [$"remove|removing|removal|recall [of] [a|an|the] {NameGrammar.BoardWords}|officer [member]", "remove|removing|removal|recall"]
+            [
+                $"remove|removing|removal|recall [of] [a|an|the] {NameGrammar.BoardWords}|officer [member]",
+                "remove|removing|removal|recall|sacking",
+                "[vote] [of] no confidence",
+            ]
         ),
         (RuleIds.Elect, [$"elect|electing|election {Directors}"]),
         (RuleIds.Tie, ["tie|tied|tiebreak [vote|break]", "casting vote"]),
@@ -41,7 +45,7 @@ internal static class RuleNames
         ("proxies", ["proxy [vote|voting]"]),
     ];
 
-    // "Elect" and "tie" are one letter away from other words.
+    // The other ids are one letter away from other words.
     private static readonly string[] OftenMistyped =
     [
         RuleIds.Quorum,
@@ -49,8 +53,6 @@ internal static class RuleNames
         RuleIds.Request,
         RuleIds.Ordinary,
         RuleIds.Amend,
-        RuleIds.Remove,
-        RuleIds.Expel,
         RuleIds.Dissolve,
     ];
 
@@ -59,5 +61,10 @@ internal static class RuleNames
 
     /// <summary>The usual id from which another differs by one slip of the fingers; null if there is none.</summary>
     public static string? MistypedAs(string id) =>
-        id.All(char.IsLetter) ? Array.Find(OftenMistyped, usual => Nearest.Edits(id.ToLowerInvariant(), usual) == 1) : null;
+        id.All(char.IsLetter)
+            ? Array.Find(
+                OftenMistyped,
+                usual => id.StartsWith(usual[..1], StringComparison.OrdinalIgnoreCase) && Nearest.Edits(id.ToLowerInvariant(), usual) == 1
+            )
+            : null;
 }

@@ -59,7 +59,7 @@ internal sealed class SeatGrammar(WordCursor words, RowContext context)
             return new(words.Take("by") ? words.TakeBody(context) ?? SeatChooser.ByOffice : SeatChooser.ByOffice, amount, seats);
         var isCoopted = words.Take("co opted", "coopted");
         var by =
-            words.Take("[elected|appointed|chosen|picked|filled|named] by") ? words.TakeBody(context, mayHaveAnd: true)
+            words.Take("[elected|appointed|chosen|picked|filled|named|voted] [in|on] by") ? words.TakeBody(context, mayHaveAnd: true)
             : isCoopted ? context.Bodies.First(body => body.Id == BodyIds.Board)
             : words.Take("elected at [the] agm") ? context.Bodies.First(body => body.Id == BodyIds.Members)
             : null;
@@ -69,11 +69,9 @@ internal sealed class SeatGrammar(WordCursor words, RowContext context)
     private SeatGroup? ChooserFirst()
     {
         words.Take("the");
-        return
-            words.TakeKnownBody(context) is { } by
-            && words.Take($"[can|may] {Verbs}|coopt", "[can|may] co opt")
-            && Amount() is var (amount, seats)
-            ? new(by, amount, seats)
+        var (by, isFree) = (words.TakeKnownBody(context), words.Take("can|may"));
+        return by is not null && words.Take($"{Verbs}|coopt", "co opt") && Amount() is var (amount, seats)
+            ? new(by, isFree && seats > 0 ? SeatCountQualifier.AtMost : amount, seats)
             : null;
     }
 
@@ -88,7 +86,7 @@ internal sealed class SeatGrammar(WordCursor words, RowContext context)
 
     private (SeatCountQualifier Amount, int Seats)? OneAmount()
     {
-        var isRest = words.Take("[all] [the] rest|other|remainder|remaining", "all");
+        var isRest = words.Take("[all] [the] rest|other|remainder|remaining", "[them] all [of] [them]", "everyone|everybody");
         if (words.Try(Size) is var (least, most))
             return most is not { } seats
                 ? (SeatCountQualifier.Rest, 0)

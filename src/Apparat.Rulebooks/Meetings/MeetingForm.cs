@@ -95,6 +95,9 @@ public sealed record MeetingView(
     string OnTies
 )
 {
+    /// <summary>Null unless the document has changed since its rules were saved, and nobody has said that they still hold.</summary>
+    public DocumentChange? Change { get; init; }
+
     /// <summary>The other rules that a person has confirmed, such as that on ties.</summary>
     public RuleView[] Settings { get; init; } = [];
 
@@ -134,6 +137,9 @@ public sealed record RuleView(
 
     /// <summary>"confirmed", "read by a language model" or "not confirmed".</summary>
     public string Status { get; init; } = NotConfirmed;
+
+    /// <summary>The usual figures for such a rule, for a menu. Confirming a share of the votes then asks of whom.</summary>
+    public string[] Figures { get; init; } = [];
 
     /// <summary>Up to three other sentences that may give the rule, the likeliest first.</summary>
     public Excerpt[] Others { get; init; } = [];

@@ -10,8 +10,14 @@ namespace Apparat.Reviewing.Asking;
 [Experimental(ExperimentalApi.Id)]
 public sealed record Excerpt(string Id, string Citation, string Quote)
 {
+    /// <summary>The headings above it; empty if it has none, or if its citation names them.</summary>
+    public string Heading { get; init; } = "";
+
+    /// <summary>"Clause 4.2 (General meetings)".</summary>
+    public string Place => Writing.Capital(Citation) + (string.IsNullOrEmpty(Heading) ? "" : $" ({Heading})");
+
     /// <summary>"Clause 4.2: “…”".</summary>
-    internal string WithCitation => $"{Writing.Capital(Citation)}: “{Quote}”";
+    internal string WithCitation => $"{Place}: “{Quote}”";
 
     /// <summary>" (clause 4)", or nothing.</summary>
     internal static string Cite(IReadOnlyList<Excerpt> clauses) =>

@@ -108,6 +108,24 @@ internal static class RowWording
                 : row.IsGiven ? "read by a language model"
                 : RuleView.NotConfirmed,
             Others = [.. row.Others],
+            Figures = FiguresFor(row),
+        };
+
+    private static string[] FiguresFor(RuleRow row) =>
+        row.Part switch
+        {
+            MeetingRuleKind.Tie => [.. Enum.GetValues<TieOutcome>().Select(Of)],
+            MeetingRuleKind.Deadline => ["7 days", "14 days", "14 clear days", "21 days", "28 days"],
+            MeetingRuleKind.Request => ["5% of the members", "10% of the members", "20% of the members"],
+            MeetingRuleKind.Quorum =>
+            [
+                "10% of the members",
+                "one third of the members",
+                "half of the members",
+                "a majority of the members",
+            ],
+            _ when row.Id.StartsWith(RuleIds.Elect, StringComparison.Ordinal) => [MostVotes, "a majority", "two thirds"],
+            _ => ["a majority", "two thirds", "three quarters", "100%"],
         };
 
     private static string SayRuleOrGap(RuleRow row) =>

@@ -36,10 +36,6 @@ internal static class RuleIds
     public static ImmutableArray<string> KnownDecisions { get; } =
     [.. UsualDecisions, ElectChair, RemoveChair, Nominate, Vacancy, Add, Admit, Appeal, Call, CallBoard, Written];
 
-    /// <summary>Whether an id names the signatures that one of those needs.</summary>
-    public static bool IsRequest(string id) =>
-        id.EndsWith(RequestOf(""), StringComparison.Ordinal) && KnownDecisions.Contains(id.Split('-')[0]);
-
     /// <summary>Whether an id names a rule of the whole meeting, so that no decision can have it.</summary>
     public static bool IsOfMeeting(string id) =>
         id is Notice or Request or Ordinary or Tie || id.EndsWith(Quorum, StringComparison.Ordinal);

@@ -1,4 +1,5 @@
 using Apparat.Reviewing.Meetings;
+using Apparat.Reviewing.Page;
 
 namespace Apparat;
 
@@ -13,10 +14,31 @@ internal sealed record PreparedMeeting(string FileName, string[] Notices, bool U
     /// <summary>The name of the body, if it was chosen by its name.</summary>
     public string? BodyName { get; init; }
 
+    /// <summary>Its id then.</summary>
+    public string? BodyId => BodyName is null ? null : Rules.Body;
+
+    /// <inheritdoc cref="MeetingView.Change"/>
+    public DocumentChange? Change { get; init; }
+
+    /// <summary>The names of the rules that a person has confirmed since that change.</summary>
+    public string[] ConfirmedSince { get; init; } = [];
+
+    /// <summary>The same with any change of the document. A meeting shows that itself, and not among its notices.</summary>
+    public PreparedMeeting After(SavedVersions versions) =>
+        versions.Change is { } change
+            ? this with
+            {
+                Change = change,
+                ConfirmedSince = [.. versions.CurrentRules],
+                Notices = [.. Notices.Except([$"{change}"])],
+            }
+            : this;
+
     /// <exception cref="ByLawException">The day, the decision or the numbers cannot be right.</exception>
     public MeetingView WorkOut(MeetingForm form)
     {
         var meeting = new MeetingPlanner(Rules, WithSavedSize(form)).WorkOut();
+        meeting = Change is null ? meeting : Mark(meeting);
         return BodyName is null ? meeting : meeting with { Name = $"{BodyName} meeting" };
     }
 
@@ -30,4 +52,44 @@ internal sealed record PreparedMeeting(string FileName, string[] Notices, bool U
         // More may have joined since.
         return tally.FindContradiction() is null ? form with { Tally = tally } : form;
     }
+
+    private MeetingView Mark(MeetingView meeting) =>
+        meeting with
+        {
+            Change = Change,
+            Deadlines = Array.ConvertAll(meeting.Deadlines, deadline => deadline with { Rule = Mark(deadline.Rule) }),
+            Quorum = Mark(meeting.Quorum),
+            Decisions = Array.ConvertAll(meeting.Decisions, Mark),
+            Chosen = meeting.Chosen is { } chosen ? Mark(chosen) : null,
+            Request = meeting.Request is { } request ? Mark(request) : null,
+            Settings = Array.ConvertAll(meeting.Settings, Mark),
+            Door = Mark(meeting.Door),
+            Count = Mark(meeting.Count),
+            Signatures = Mark(meeting.Signatures),
+        };
+
+    private DecisionView Mark(DecisionView decision) =>
+        decision with
+        {
+            Rule = Mark(decision.Rule),
+            Quorum = decision.Quorum is { } own ? Mark(own) : null,
+        };
+
+    private RuleView Mark(RuleView rule) =>
+        rule.IsConfirmed && !ConfirmedSince.Contains($"{Rules.Find(rule.Id)?.Key}")
+            ? rule with
+            {
+                IsConfirmed = false,
+                Status = RuleView.NotConfirmed,
+            }
+            : rule;
+
+    private static CountView? Mark(CountView? count) =>
+        count is null
+            ? null
+            : count with
+            {
+                Text = $"{count.Text} {DocumentChange.Mark}",
+                Minutes = count.Minutes.Length == 0 ? "" : $"{count.Minutes} [Not confirmed. {DocumentChange.Mark}]",
+            };
 }

@@ -8,7 +8,15 @@ using Apparat.Reviewing.Page;
 namespace Apparat.Showing;
 
 /// <summary>The file as <c>apparat rules</c> saves it, and what to say of the parts of a reply that were left out.</summary>
-internal sealed record SavedAnswersFileView(string File, string[] Refused);
+internal sealed record SavedAnswersFileView(string File, string[] Refused)
+{
+    /// <summary>What must be chosen before the change can be made; the file is then as it was.</summary>
+    public RuleMenu? Question { get; init; }
+}
+
+internal sealed record RuleMenu(string Text, RuleMenuItem[] Choices);
+
+internal sealed record RuleMenuItem(string Label, GivenRule Rule);
 
 /// <summary>A change to the saved answers. Exactly one property is set.</summary>
 internal sealed record AnswersChange
@@ -37,8 +45,19 @@ internal sealed record AnswersChange
     /// <summary>For a caller that keeps the file itself, and may have the review already.</summary>
     public SavedAnswersFileView ToFile(ByLawDocument byLaws, Func<ByLawReview> review, CancellationToken cancel)
     {
-        var (answers, remarks) = Apply(byLaws, review, cancel);
-        return new(AnswersFile.Write(answers), [.. remarks]);
+        try
+        {
+            var (answers, remarks) = Apply(byLaws, review, cancel);
+            return new(AnswersFile.Write(answers), [.. remarks]);
+        }
+        catch (ByLawException question) when (question.Choices is not [])
+        {
+            var items =
+                from choice in question.Choices
+                let rule = ConfirmedAnswerArgument.Parse(choice.Rule)
+                select new RuleMenuItem(English.Writing.Capital(choice.Label), new(Rule?.Kind, rule.Id, rule.Words, rule.Clause));
+            return new(byLaws.Answers, []) { Question = new(question.Message, [.. items]) };
+        }
     }
 
     private (SavedAnswers Answers, ImmutableArray<string> Remarks) Apply(

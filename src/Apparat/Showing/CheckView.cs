@@ -43,9 +43,9 @@ internal sealed record CheckView(
         new(
             review.Title,
             [
-                .. review.Alerts.Select(alert =>
-                    alert.Replace("with: apparat rules", "under “Questions for you”.", StringComparison.Ordinal)
-                ),
+                .. review
+                    .Alerts.Except(draft.Page.Notices)
+                    .Select(alert => alert.Replace("with: apparat rules", "under “Questions for you”.", StringComparison.Ordinal)),
             ],
             RulesView.Of(draft, review),
             $"{review.Opening} {review.NoPoint}".Trim(),

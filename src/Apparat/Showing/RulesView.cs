@@ -2,6 +2,7 @@ using Apparat.English;
 using Apparat.Importing;
 using Apparat.Linting.Reviews;
 using Apparat.Model;
+using Apparat.Reviewing.Meetings;
 using Apparat.Reviewing.Page;
 
 namespace Apparat.Showing;
@@ -16,6 +17,9 @@ internal sealed record RulesView(
     ToSettleView[] ToSettle
 )
 {
+    /// <summary>It is shown with its question, and not among the notices.</summary>
+    public DocumentChange? Change { get; init; }
+
     public static RulesView Of(ScenarioDraft draft, ByLawReview review)
     {
         var page = draft.Page;
@@ -41,9 +45,12 @@ internal sealed record RulesView(
             ],
             [.. DecisionCard.AllIn(page.Rulebook).Select(DecisionSheet.SectionOf).Select(DecisionCardView.Of)],
             RulesSheet.Key,
-            [.. page.Notices],
+            [.. page.Notices.Except([$"{page.Saved.Versions.Change}"])],
             [.. page.ToSettle(review).Select(next => new ToSettleView(next.Id, next.Severity))]
-        );
+        )
+        {
+            Change = page.Saved.Versions.Change,
+        };
     }
 }
 

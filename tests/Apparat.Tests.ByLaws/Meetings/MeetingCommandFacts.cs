@@ -176,7 +176,6 @@ public sealed class MeetingCommandFacts : AtTheConsole
     [InlineData("--list", "name,present,proxy for\nAda,yes,Zed", "\"Zed\" gives a proxy, but is not on the list")]
     [InlineData("--confirm", "amend=plenty", "Write it as in \"two thirds of the votes cast\"")]
     [InlineData("--confirm", "amend@99", "no clause \"99\"")]
-    [InlineData("--for", "12", "Say which decision")]
     [InlineData("--sheet", "by-laws.md", "is what this command reads")]
     public async Task What_cannot_be_used_is_refused_with_the_repair(string option, string value, string message)
     {

@@ -48,9 +48,9 @@ public sealed class StoredMeetingFacts : AtTheConsole
     }
 
     [Theory]
-    [InlineData("kites.md", "two thirds of the votes cast", "four fifths of the votes cast", 20)]
-    [InlineData("kites.answers.yaml", "answer: two thirds of the votes cast", "answer: three quarters of those present", 23)]
-    public async Task A_changed_file_is_read_again(string file, string before, string after, int needed)
+    [InlineData("kites.md", "two thirds of the votes cast", "four fifths of the votes cast", 16, true)]
+    [InlineData("kites.answers.yaml", "answer: two thirds of the votes cast", "answer: three quarters of those present", 23, false)]
+    public async Task A_changed_file_is_read_again(string file, string before, string after, int needed, bool isMarked)
     {
         await Confirm();
         Assert.Equal(16, await VotesNeeded());
@@ -58,6 +58,7 @@ public sealed class StoredMeetingFacts : AtTheConsole
         Write(file, File.ReadAllText(Path(file)).Replace(before, after, StringComparison.Ordinal));
 
         Assert.Equal(needed, await VotesNeeded());
+        Assert.Equal(isMarked, Stored!.Change is not null);
         Assert.Single(Entries);
     }
 

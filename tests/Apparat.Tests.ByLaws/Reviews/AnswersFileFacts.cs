@@ -26,33 +26,26 @@ public sealed class AnswersFileFacts : AtTheConsole
     [InlineData("expelled_by", "members", "The members may expel a member by a majority vote for misconduct.")]
     [InlineData("board_amends", "silent", MayAmend)]
     [InlineData("proxies", "silent", "A member may vote by proxy.")]
-    public void A_new_sentence_on_the_question_reopens_an_answer_until_it_is_confirmed_again(string id, string answer, string sentence)
+    public void A_new_sentence_marks_an_answer_until_it_is_confirmed_again(string id, string answer, string sentence)
     {
         var file = AnswersFile.Write(Confirmed(Draft(Read(Text(MembersExpel))), id, answer, "5").Choices.Answers);
 
         var next = With(file, MembersExpel, sentence);
         var again = AnswersFile.Write(Confirmed(next, id, answer, "5").Choices.Answers);
 
-        Assert.NotEqual(Certainty.Confirmed, next.Page[id].Certainty);
-        Assert.Contains($"clause 6 is new or has changed (“{sentence}”)", Assert.Single(next.Notices), StringComparison.Ordinal);
-        Assert.Equal(Certainty.Confirmed, With(again, MembersExpel, "Boats are red.", sentence).Page[id].Certainty);
+        Assert.Equal(answer, next.Page[id].Answer.Value.Text);
+        Assert.Equal("APP155", Assert.Single(Linted(next).FailingAlerts(Model.Severity.Warning)).Code);
+        Assert.Contains($"Clause 6 now says: “{sentence}”", Assert.Single(next.Notices), StringComparison.Ordinal);
+        Assert.Empty(With(again, MembersExpel, sentence).Notices);
     }
 
     [Theory]
-    [InlineData($"expelled_by: {{answer: members, quote: \"{MembersExpel}\", checked against: 8e3043}}", MayExpel, "CAP003")]
-    [InlineData($"expelled_by: {{answer: members, quote: \"{MembersExpel}\"}}", MayExpel, "CAP003")]
-    [InlineData("board_amends: silent", MayAmend, "CAP007")]
-    public void An_answer_that_was_typed_or_saved_by_an_earlier_release_gives_way_to_a_contradiction(
-        string entry,
-        string sentence,
-        string finding
-    )
+    [InlineData($"expelled_by: {{answer: members, quote: \"{MembersExpel}\", checked against: 8e3043}}", $"{MembersExpel} Not in May.")]
+    [InlineData($"expelled_by: {{answer: members, quote: \"{MembersExpel}\"}}", MayExpel)]
+    public void An_answer_without_a_version_is_marked_when_its_own_clause_changes(string entry, string clause)
     {
-        var contradicted = With($"answers:\n  {entry}", MembersExpel, sentence);
-
         Assert.Empty(With($"answers:\n  {entry}", MembersExpel, "Boats are red.").Notices);
-        Assert.Contains(sentence, Assert.Single(contradicted.Notices), StringComparison.Ordinal);
-        Assert.Contains(finding, RulesOf(Linted(contradicted)));
+        Assert.Contains(MembersExpel, Assert.Single(With($"answers:\n  {entry}", clause).Notices), StringComparison.Ordinal);
     }
 
     [Theory]
@@ -72,17 +65,13 @@ public sealed class AnswersFileFacts : AtTheConsole
     }
 
     [Fact]
-    public async Task A_no_to_a_weak_point_ends_with_another_rule_of_its_kind()
+    public async Task A_no_to_a_weak_point_dismisses_nothing_in_a_changed_document()
     {
         await Run("rules", Write("by-laws.md", Text(MayDissolve)), "--confirm", "CAP015:Board=no");
         var file = await File.ReadAllTextAsync(Saved);
 
-        Assert.Empty(With(file, MayDissolve, "Boats are red.").Notices);
-        Assert.Contains(
-            "clause 6 is new",
-            Assert.Single(With(file, MayDissolve, "The Board may dissolve the Club at any time.").Notices),
-            StringComparison.Ordinal
-        );
+        Assert.Single(With(file, MayDissolve).Page.Verdicts);
+        Assert.Empty(With(file, MayDissolve, "The Board may dissolve the Club at any time.").Page.Verdicts);
     }
 
     [Fact]

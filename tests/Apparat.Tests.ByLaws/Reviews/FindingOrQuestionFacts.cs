@@ -294,7 +294,7 @@ public sealed class FindingOrQuestionFacts : AtTheConsole
     }
 
     [Theory]
-    [InlineData("quorums=5", "There is no open question")]
+    [InlineData("colour=red", "There is no open question")]
     [InlineData("proxies=often", "Write yes, no or silent")]
     [InlineData("proxies=yes@77", "no clause \"77\"")]
     [InlineData("board_term=999999@3", "months from 1 to 1200")]

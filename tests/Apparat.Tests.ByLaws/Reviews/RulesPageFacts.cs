@@ -151,20 +151,20 @@ public sealed class RulesPageFacts
     }
 
     [Theory]
-    [InlineData("expelled_by", "chair", "Boats are red.|" + Odd, true)]
+    [InlineData("expelled_by", "chair", Odd, true)]
     [InlineData("expelled_by", "chair", Odd + " This does not hold in winter.", false)]
     [InlineData("expelled_by", "chair", "The rest is as the river wills it, unless it is frozen.", false)]
     [InlineData("expelled_by", "chair", "Boats are red.", false)]
-    [InlineData("expelled_by", "silent", "Boats are red.|" + Odd, true)]
+    [InlineData("expelled_by", "silent", Odd, true)]
     [InlineData("expelled_by", "silent", Odd + "|" + MayExpel, false)]
-    public void A_saved_answer_outlives_a_new_version_while_its_clause_is_unchanged(string id, string answer, string clauses, bool holds)
+    public void A_saved_answer_outlives_a_new_version_with_a_mark(string id, string answer, string clauses, bool holds)
     {
         var file = AnswersFile.Write(Confirmed(Draft(Read(Text(Odd))), id, answer, "5").Choices.Answers);
 
         var next = Import.Draft(Read(Text(clauses.Split('|'))), InventedByLaws.NoChoices with { Answers = Parsed(file) });
 
-        Assert.Equal(holds, next.Page[id].Certainty == Certainty.Confirmed);
-        Assert.Equal(!holds, next.Notices.Any(n => n.Contains("no longer counts", StringComparison.Ordinal)));
+        Assert.Equal(answer, next.Page[id].Answer.Value.Text);
+        Assert.Equal(!holds, next.Notices.Any(n => n.Contains("has changed since", StringComparison.Ordinal)));
         Assert.Equal(file, AnswersFile.Write(Parsed(file.ReplaceLineEndings("\r\n"))));
     }
 

@@ -116,7 +116,7 @@ public sealed class ConfirmingFacts : AtTheConsole
             .. "--present 30 --decision amend --for 18 --against 6".Split(' '),
         ];
 
-        var first = await AtAKeyboard("2\nc\nmany\na\n@5\n", count);
+        var first = await AtAKeyboard("2\nc\nmany\na\n@5\na\n", count);
         var second = await AtAKeyboard("", [.. count, "--kind", "special"]);
 
         Assert.Matches("(?s)two-thirds vote.*cannot use \"many\"", first.Error);
@@ -239,6 +239,57 @@ public sealed class ConfirmingFacts : AtTheConsole
             "Install a newer one",
             Assert.Throws<AnswersException>(() => AnswersFile.Read("a.yaml", [.. "format: 3"u8])).Message
         );
+
+    [Fact]
+    public async Task A_rule_is_corrected_by_menus_alone_and_a_change_is_asked_about_once()
+    {
+        var text = $"{Rowers.Text()}\n\n## General meetings\n\n5. {Quorum}\n6. {Amending}\n";
+        string[] count = ["meeting", Write("r.md", text), .. "--present 30 --decision amend --for 23 --against 6".Split(' ')];
+
+        var first = await AtAKeyboard("c\nc\n2\ny\n", count);
+        Write("r.md", $"{text}7. Boats are red.\n");
+        var (marked, asked, later) = (await Run([.. count, "--json"]), await AtAKeyboard("y\n", count), await AtAKeyboard("", count));
+
+        Assert.Matches(@"(?s)Clause 6 \(General meetings\).*of whom", first.Error);
+        Assert.Contains("three quarters of those present. [amend, confirmed]", first.Out);
+        Assert.Contains("Boats are red", (string)marked.Json["document_changes"]![0]!);
+        Assert.Contains("Boats are red", asked.Error);
+        Assert.Equal((first.Out, ""), (later.Out, later.Error));
+    }
+
+    [Theory]
+    [InlineData("--confirm", "ordinary=simple majority", "ordinary=a majority of those present")]
+    [InlineData("--confirm", "attendance=9", "--confirm quorum=9")]
+    [InlineData("--for", "12", "--decision amend")]
+    public async Task Without_a_keyboard_a_question_lists_the_options_that_answer_it(string option, string value, string answer)
+    {
+        var said = await Run("meeting", Write("r.md", Rowers.Text(Quorum)), option, value);
+
+        Assert.Equal(ExitCode.BadInput, said.Code);
+        Assert.Contains(answer, said.Error);
+        Assert.False(File.Exists(Path("r.answers.yaml")));
+    }
+
+    [Fact]
+    public async Task A_rule_of_a_third_body_is_confirmed_at_its_meeting()
+    {
+        Write("r.answers.yaml", KiteClub.With($"{KiteClub.Lines}\nBODY guild = Kite Guild [3]\nquorum: 4 [3]").Answers);
+
+        var said = await Run(
+            "meeting",
+            Write("r.md", KiteClub.Text),
+            "--body",
+            "Kite Guild",
+            "--confirm",
+            "quorum=6",
+            "--confirm",
+            "new fees=9 votes"
+        );
+
+        Assert.Contains("6 members. [quorum, confirmed]", said.Out);
+        Assert.Contains("Added a new rule: fees.", said.Error);
+        Assert.Equal(["guild fees", "guild quorum"], AnswersFileStore.Read(Path("r.md")).Rules.Keys);
+    }
 
     private static ByLawDocument Open(params string[] clauses) => ByLawDocument.Of(Rowers.Read(Rowers.Text(clauses)), Rowers.NoChoices);
 

@@ -247,16 +247,16 @@ public sealed class ModelReadingFacts
     }
 
     [Fact]
-    public void It_is_saved_whole_and_outlasts_a_change_to_another_clause()
+    public void It_is_saved_whole_and_outlasts_a_change_with_a_mark()
     {
         var same = Open(Text, Read.Answers);
         var changed = Open(Text.Replace("twelve members", "thirty members"), Read.Answers);
 
         Assert.Equal(Lines.Split('\n'), same.Draft.Choices.Answers.Reading!.Lines);
         Assert.Equal(("", null), (same.ReadBy, changed.ReadBy));
-        Assert.NotEqual(ByModel, changed.Line("members_quorum").Certainty);
+        Assert.Contains("does not see this figure", changed.Meeting(new(Annual, new(), [])).Quorum.Caution);
         Assert.Equal(ByModel, changed.Line("board_quorum").Certainty);
-        Assert.Contains(changed.Notices, notice => notice.Contains("has changed since a language model", StringComparison.Ordinal));
+        Assert.Contains(changed.Notices, notice => notice.Contains("without thirty members", StringComparison.Ordinal));
     }
 
     [Theory]

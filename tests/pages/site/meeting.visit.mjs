@@ -44,8 +44,8 @@ await visit(await underApparatOpen(), async (page, { press, drop, settled, downl
   await fill("Against", "5");
   await shows("Lost. It takes 10 votes");
   await page.locator("[data-rule=amend]").getByRole("button", { name: "Change" }).click();
-  await fill("The rule", "a majority of the votes cast");
-  await page.getByRole("button", { name: "Save", exact: true }).click();
+  await page.getByRole("button", { name: "A majority", exact: true }).click();
+  await page.getByRole("dialog", { name: "Which do you mean?" }).getByRole("button", { name: "A majority of the votes cast" }).click();
   await shows("The motion “<i>Raise the fee” was carried");
   await settled();
   assert.equal(await page.locator("[data-rule=amend] .badge").textContent(), "confirmed");

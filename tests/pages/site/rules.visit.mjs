@@ -75,7 +75,7 @@ await visit(await onWebHost(), async (page, { press, drop, findings, rules, sett
   await page.reload();
   assert.deepEqual([await rules(), await findings()], [last, lastFindings]);
 
-  // With the next version, answers hold where their clauses are unchanged.
+  // With the next version, the changed sentence is shown, and one answer keeps all rules.
   await press("Download");
   const answers = await download("Your answers");
   await press("Close");
@@ -84,6 +84,9 @@ await visit(await onWebHost(), async (page, { press, drop, findings, rules, sett
     { name: "club.answers.yaml", mimeType: "text/plain", buffer: Buffer.from(answers) },
     { name: "next.md", mimeType: "text/plain", buffer: Buffer.from(club.replace("green and white", "red")) },
   ]);
+  const changed = page.locator(".changed-document", { hasText: /now says.*red/ });
+  await changed.getByRole("button", { name: "The saved rules still hold" }).click();
+  await changed.waitFor({ state: "detached" });
   assert.deepEqual([await rules(), await findings()], [last, lastFindings]);
   await press("Bring in answers");
   await press("Forget all answers");
@@ -94,5 +97,5 @@ await visit(await onWebHost(), async (page, { press, drop, findings, rules, sett
     .nth(count - 1)
     .waitFor();
   await drop("next.answers.yaml", answersOfTool().replace("two in every three", "all"));
-  assert.match(await page.locator(".rules .notice", { hasText: "change these rules" }).textContent(), /no longer counts/);
+  await page.locator(".changed-document", { hasText: "It no longer says" }).waitFor();
 });

@@ -14,6 +14,7 @@ import { ModelReading } from "./ModelReading";
 import { Motions, TriedMotions } from "./Motions";
 import { Questions } from "./Questions";
 import { OpenText } from "./Quote";
+import { ChangedDocument, RuleChoices } from "./RuleQuestions";
 import type { Opened, Session } from "./session";
 import { Settings } from "./Settings";
 import { Sheet } from "./Sheet";
@@ -146,6 +147,7 @@ export function Workspace({ opened, session, at, isBusy }: Props) {
             />
           )}
           <div class="review">
+            <ChangedDocument change={view.rules.change} session={session} />
             <Findings view={view} settle={settle} onModel={() => setDialog("model")}>
               <TriedMotions version={version} onStop={() => session.choose(() => ({ motions: [] }))} />
             </Findings>
@@ -156,7 +158,7 @@ export function Workspace({ opened, session, at, isBusy }: Props) {
         </div>
       </OpenText.Provider>
       <div class={isInReview ? "floating left" : "floating"} role="status">
-        {before && dismissed !== opened && !isBusy && (
+        {before && dismissed !== opened && !isBusy && !session.question && (
           <div class="notice effect" tabIndex={0}>
             <Difference before={before} after={view} />
             {canUndo && <button onClick={session.undo}>Undo</button>}
@@ -164,6 +166,7 @@ export function Workspace({ opened, session, at, isBusy }: Props) {
           </div>
         )}
       </div>
+      <RuleChoices session={session} />
       {shown && <Story key={shown.key} finding={shown} powers={view.powers} onClose={close} />}
       {fixed && <Motions key={`fix ${fixed.key}`} finding={fixed} opened={opened} onTry={tryMotion} onClose={close} />}
       {dialog === "download" && <Downloads version={version} onClose={close} />}

@@ -1,5 +1,5 @@
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
-import type { AnswersChange, CheckView, VisitorImportChoices } from "../engine/calls";
+import type { AnswersChange, CheckView, RuleMenu, VisitorImportChoices } from "../engine/calls";
 import { ask, type Version } from "../engine/engine";
 import type { Watch } from "../engine/transport";
 import { sendToSeats } from "../seats/list";
@@ -25,6 +25,7 @@ export type Session = ReturnType<typeof useSession>;
 /** Keeps the document with this id open, and makes every change to it. */
 export function useSession(id: string | undefined, task: Task) {
   const [opened, setOpened] = useState<Opened>();
+  const [question, setQuestion] = useState<RuleMenu>();
   const latest = useRef(opened);
 
   async function show({ id, versions, at }: Pick<Work, "id" | "versions" | "at">, watch: Watch, before?: CheckView) {
@@ -44,14 +45,18 @@ export function useSession(id: string | undefined, task: Task) {
 
   const add = (next: (now: Version, watch: Watch) => Version | Promise<Version>) =>
     edit(async (work, watch) => {
-      const versions = [...work.versions.slice(0, work.at + 1), await next(work.versions[work.at]!, watch)].slice(-stepsKept);
+      const version = await next(work.versions[work.at]!, watch);
+      if (version === work.versions[work.at]) return work;
+      const versions = [...work.versions.slice(0, work.at + 1), version].slice(-stepsKept);
       return { ...work, versions, at: versions.length - 1 };
     });
 
   const answer = (change: () => AnswersChange | Promise<AnswersChange>) =>
     add(async (now, watch) => {
-      const { file } = await ask("answers", now, { change: await change() }, watch);
-      return { ...now, choices: { ...now.choices, answers: file } };
+      setQuestion(undefined);
+      const { file, question } = await ask("answers", now, { change: await change() }, watch);
+      setQuestion(question);
+      return question ? now : { ...now, choices: { ...now.choices, answers: file } };
     });
 
   function open(id: string) {
@@ -66,6 +71,7 @@ export function useSession(id: string | undefined, task: Task) {
   useLayoutEffect(() => {
     if (id && id === latest.current?.work.id) return;
     task.cancel();
+    setQuestion(undefined);
     setOpened((latest.current = undefined));
     if (id) open(id);
   }, [id]);
@@ -83,6 +89,9 @@ export function useSession(id: string | undefined, task: Task) {
         location.hash = linkTo({ page: address().page, document: version.source.id });
       });
     },
+    /** What must be chosen before the last correction can be saved. */
+    question,
+    dropQuestion: () => setQuestion(undefined),
     settle: (change: AnswersChange) => answer(() => change),
     choose: (change: (now: VisitorImportChoices) => Partial<VisitorImportChoices>) =>
       add((now) => ({ ...now, choices: { ...now.choices, ...change(now.choices) } })),

@@ -1,5 +1,6 @@
 import { useEffect, useState } from "preact/hooks";
 import { DocumentInput } from "../by-laws/DocumentInput";
+import { ChangedDocument, RuleChoices } from "../by-laws/RuleQuestions";
 import { useSession, type Opened, type Session } from "../by-laws/session";
 import { examples, nameAfter } from "../by-laws/sources";
 import { listWork, type Work } from "../by-laws/storage";
@@ -128,6 +129,8 @@ function Form({
       {document.alerts.map((alert) => (
         <p class="notice problem">{alert}</p>
       ))}
+      <ChangedDocument change={document.rules.change} session={session} />
+      <RuleChoices session={session} />
       <ChoiceField
         label="Which meeting"
         value={kindOf(fields)}

@@ -6,6 +6,7 @@ import { TaskStatus, type Task } from "../shell/task";
 import { TextField } from "../votes/fields";
 
 const mostFound = 6;
+const othersShown = 2;
 
 /** What a rule needs to be confirmed or corrected. */
 export interface Corrector {
@@ -26,13 +27,18 @@ export function Rule({ rule, by, children }: { rule: RuleView; by: Corrector; ch
         {rule.title} <span class={rule.isConfirmed ? "badge confirmed" : "badge Question"}>{rule.status}</span>
       </h3>
       <p>{capital(rule.words)}.</p>
-      {rule.clauses.map(({ citation, quote }) => (
+      {rule.clauses.map(({ place, quote }) => (
         <blockquote>
-          <b>{capital(citation)}</b> “{quote}”
+          <b>{place}</b> “{quote}”
         </blockquote>
       ))}
       {rule.caution && <p class="hint">{rule.caution}</p>}
       {children}
+      {!rule.isConfirmed && !isChoosing && rule.others.slice(0, othersShown).map(({ place, quote }) => (
+        <p class="hint">
+          Or does this give the rule? <b>{place}</b> “{quote}”
+        </p>
+      ))}
       <div class="actions">
         {!rule.isConfirmed && rule.readings.length > 0 && <span>Is that right?</span>}
         {!rule.isConfirmed && rule.readings.length > 0 && <button onClick={() => by.confirm(rule.id)}>Yes</button>}
@@ -44,10 +50,10 @@ export function Rule({ rule, by, children }: { rule: RuleView; by: Corrector; ch
         <button onClick={() => setCorrecting(true)}>{rule.readings.length > 1 ? "Choose or change" : "Change"}</button>
       </div>
       {isChoosing &&
-        rule.others.map(({ citation, quote }) => (
+        rule.others.map(({ place, quote }) => (
           <button class="offer" onClick={async () => (await by.confirm(rule.id, undefined, quote)) && setChoosing(false)}>
             <span>
-              <b>{capital(citation)}</b> “{quote}”
+              <b>{place}</b> “{quote}”
             </span>
           </button>
         ))}
@@ -61,7 +67,7 @@ export function Correction({
   by,
   onClose,
 }: {
-  rule: Pick<RuleView, "id" | "title" | "readings" | "examples">;
+  rule: Pick<RuleView, "id" | "title" | "readings" | "examples" | "figures">;
   by: Corrector;
   onClose(): void;
 }) {
@@ -71,7 +77,7 @@ export function Correction({
   const save = async (typed: string) => (await by.confirm(rule.id, typed.trim() || undefined, clause)) && onClose();
   const wanted = search.toLowerCase().split(" ").filter(Boolean);
   const found = by.clauses
-    .flatMap(({ number, sentences }) => sentences.map(({ text }) => ({ number, text })))
+    .flatMap(({ number, headings, sentences }) => sentences.map(({ text }) => ({ number, heading: headings.at(-1), text })))
     .filter(
       ({ number, text }) => wanted.length > 0 && (number === search.trim() || wanted.every((word) => text.toLowerCase().includes(word))),
     );
@@ -84,12 +90,17 @@ export function Correction({
           </button>
         ))}
       <TextField label="Another clause: type its number or a word" value={search} onChange={setSearch} />
-      {found.slice(0, mostFound).map(({ number, text }) => (
+      {found.slice(0, mostFound).map(({ number, heading, text }) => (
         <button class="offer" aria-pressed={clause === text} onClick={() => setClause(clause === text ? undefined : text)}>
-          {number} {text}
+          <span><b>{number} {heading}</b> {text}</span>
         </button>
       ))}
       {found.length > mostFound && <p class="hint">Add a word to see others.</p>}
+      <div class="actions" role="group" aria-label="Usual figures">
+        {rule.figures.map((figure) => (
+          <button onClick={() => save(figure)}>{capital(figure)}</button>
+        ))}
+      </div>
       <p>
         <TextField
           label={clause ? "The rule (leave it empty to take it from that clause)" : "The rule"}

@@ -7,7 +7,7 @@ import {
   type MeetingPaper,
   type MeetingView,
   type TableQuestionView,
-} from "../engine/calls";
+, RuleView } from "../engine/calls";
 import { askShipped, base64 } from "../engine/engine";
 import type { Watch } from "../engine/transport";
 import { TableQuestion } from "../shell/TableQuestion";
@@ -75,7 +75,7 @@ function Doubt({ count, by }: { count?: CountView; by: Corrector }) {
 }
 
 /** Offers a rule that Apparat did not list. */
-function AddRule({ label, examples, by }: { label: string; examples: string; by: Corrector }) {
+function AddRule({ label, like: { examples, figures }, by }: { label: string; like: RuleView; by: Corrector }) {
   const [name, setName] = useState("");
   const [isOpen, setOpen] = useState(false);
   const key = name
@@ -91,7 +91,7 @@ function AddRule({ label, examples, by }: { label: string; examples: string; by:
           Give its rule
         </button>
       </p>
-      {isOpen && <Correction rule={{ id: key, title: name, readings: [], examples }} by={by} onClose={() => setOpen(false)} />}
+      {isOpen && <Correction rule={{ id: `new ${key}`, title: name, readings: [], examples, figures }} by={by} onClose={() => setOpen(false)} />}
     </details>
   );
 }
@@ -134,7 +134,7 @@ export function Before(props: PartProps) {
             <input type="date" value={day} onChange={(e) => setHoliday(at, e.currentTarget.value)} />
           </label>
         ))}
-      <AddRule label="Add a deadline" examples={view.deadlines[0]!.rule.examples} by={by} />
+      <AddRule label="Add a deadline" like={view.deadlines[0]!.rule} by={by} />
       <div class="meeting-fields">
         <TextField label="Time" value={fields.time ?? ""} onChange={(time) => set({ time })} />
         <TextField label="Place" value={fields.place ?? ""} onChange={(place) => set({ place })} />
@@ -256,7 +256,7 @@ export function TheCount(props: PartProps & { candidates: Candidate[]; setCandid
         }
         choices={view.decisions.map(({ rule }) => [rule.id, rule.title])}
       />
-      <AddRule label="Another kind of decision" examples={decision.rule.examples} by={by} />
+      <AddRule label="Another kind of decision" like={decision.rule} by={by} />
       <Rule key={decision.rule.id} rule={decision.rule} by={by} />
       {(decision.quorum || !quorum.isConfirmed) && <Rule key={quorum.id} rule={quorum} by={by} />}
       <TextField

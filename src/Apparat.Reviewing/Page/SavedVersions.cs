@@ -1,0 +1,145 @@
+using Apparat.Importing;
+using Apparat.Reviewing.Meetings;
+using Apparat.Reviewing.Replies;
+
+namespace Apparat.Reviewing.Page;
+
+/// <summary>
+/// Holds the saved answers against the document as it is now. It finds their sentences and lists what has changed.
+/// Which answers a change touches is for a person to say.
+/// </summary>
+internal sealed class SavedVersions(ImportedDocument document, SavedAnswers all, PassageIndex passages)
+{
+    /// <summary>Begins a mark that says which of several equal sentences was quoted.</summary>
+    private const char Place = '@';
+
+    private readonly Dictionary<string, SentenceAlignment> _alignments = [];
+
+    /// <summary>Null if every answer, and the reply, was given or accepted for this version.</summary>
+    public DocumentChange? Change => Lines is [] ? null : new(Lines);
+
+    /// <summary>The names of the rules that were given or accepted for this version.</summary>
+    public IEnumerable<string> CurrentRules => all.Rules.Where(rule => !IsOutdated(rule.Value)).Select(rule => rule.Key);
+
+    private string[] Lines => field ??= [.. ListChanges().Distinct()];
+
+    private bool IsReadingOutdated => all.Reading is { } reading && !IsCurrent(reading.Sentences) && !IsCurrent(reading.HoldsFor);
+
+    private string MarkOfDocument =>
+        field ??= PassageIndex.MarkOf(ImportedDocument.Digest(string.Concat(document.Sentences.Select(s => s.Key))));
+
+    /// <summary>What to save of an answer, so that a later version of the document shows what has changed.</summary>
+    public SavedAnswer ToSave(string answer, ImmutableArray<Passage> sentences) =>
+        new(answer, [.. sentences.Select(p => p.Quote)])
+        {
+            Seen = sentences.IsEmpty ? null : [.. MarksOf(sentences).Union(sentences.Where(passages.IsRepeated).Select(PlaceOf))],
+            Sentences = passages.Marks,
+        };
+
+    /// <summary>Whether the document has changed since. Of an answer without a version, only its own clause can tell.</summary>
+    public bool IsOutdated(SavedAnswer saved) =>
+        (saved.HoldsFor ?? saved.Sentences) is null
+            ? ChangesOfClause(saved).Any()
+            : !IsCurrent(saved.Sentences) && !IsCurrent(saved.HoldsFor);
+
+    /// <summary>The sentences of an answer, or those that stand in their place. Null if it quotes words that its own version lacks.</summary>
+    public ImmutableArray<Passage>? Find(SavedAnswer saved)
+    {
+        var places = Quoted(saved);
+        var found = places.Where(place => !place.IsDefault).SelectMany(place => place);
+        if (!places.Exists(place => place.IsDefault) || saved.Sentences is not { } then)
+            return [.. found.Distinct()];
+        var alignment = Align(then);
+        var reworded = then.Index().Where(mark => !alignment.IsKept(mark.Index) && saved.Seen?.Contains(mark.Item) == true);
+        return alignment.HasChanges ? [.. reworded.SelectMany(mark => alignment.Find(mark.Index)).Union(found)] : null;
+    }
+
+    /// <summary>The answers after a person has said that they all hold for this version.</summary>
+    public SavedAnswers Accept() =>
+        all.Map(saved => IsOutdated(saved) || saved.Sentences is null ? saved with { HoldsFor = passages.Marks } : saved) with
+        {
+            Reading = IsReadingOutdated ? all.Reading! with { HoldsFor = passages.Marks } : all.Reading,
+        };
+
+    /// <summary>Only what was said of this very text, for a comparison in which a kept rule would hide its own change.</summary>
+    public SavedAnswers WithoutOutdated() =>
+        all.Map(saved => IsOutdated(saved) ? null : saved) with
+        {
+            Reading = IsReadingOutdated
+                ? all.Reading! with
+                {
+                    Lines = [.. new ReplyParser(all.Reading!, passages).UnchangedLines],
+                    HoldsFor = null,
+                }
+                : all.Reading,
+        };
+
+    private bool IsCurrent(ImmutableArray<string>? version) => version is { } marks && !Align(marks).HasChanges;
+
+    private SentenceAlignment Align(ImmutableArray<string> marks)
+    {
+        var key = string.Join(' ', marks);
+        return _alignments.TryGetValue(key, out var known) ? known : _alignments[key] = new(marks, passages);
+    }
+
+    private IEnumerable<string> ListChanges()
+    {
+        var outdated = all.Entries.Where(IsOutdated).ToList();
+        var versions = outdated
+            .Select(saved => saved.HoldsFor ?? saved.Sentences)
+            .Append(IsReadingOutdated ? all.Reading!.HoldsFor ?? all.Reading.Sentences : null);
+        var alignments = versions.OfType<ImmutableArray<string>>().Select(Align).Distinct().ToList();
+        return
+        [
+            .. alignments.SelectMany(alignment => alignment.Changed).OrderBy(sentence => passages.IndexOf(sentence.Id)).Select(SayChanged),
+            .. from alignment in alignments
+            from old in alignment.Struck
+            select $"Text was struck out {(alignment.Before(old) is { } before ? $"in or after {before.Citation}" : "at the start")}.",
+            .. outdated
+                .Where(saved => saved.HoldsFor is null)
+                .SelectMany(saved => saved.Sentences is null ? ChangesOfClause(saved) : LostQuotations(saved)),
+        ];
+    }
+
+    private static string SayChanged(Passage sentence) => $"{sentence.Excerpt.Place} now says: “{sentence.Quote}”";
+
+    private IEnumerable<string> LostQuotations(SavedAnswer saved) =>
+        saved.Quotes.Where(quote => !passages.Find(quote).Any()).Select(quote => $"It no longer says: “{quote}”");
+
+    private IEnumerable<string> ChangesOfClause(SavedAnswer saved)
+    {
+        if (saved.Seen?.Where(mark => mark[0] != Place).ToList() is not { } seen || LostQuotations(saved).Any())
+            return LostQuotations(saved);
+        // Version 0.3.0 kept a mark of the whole document for a weak point that quotes nothing.
+        if (Find(saved) is not [var first, ..] sentences)
+            return all.Verdicts.ContainsValue(saved) && !seen.Contains(MarkOfDocument) ? ["The saved answers do not tell where."] : [];
+        var hasChanged =
+            MarksOf(sentences).Except(seen).Any()
+            || seen.Except(sentences.SelectMany(one => passages.MarksAround(one, seen.Contains))).Any();
+        return hasChanged ? [SayChanged(first with { Quote = first.InContext })] : [];
+    }
+
+    // The place of each quotation, or the default. The same words quoted twice stand for two places.
+    private List<ImmutableArray<Passage>> Quoted(SavedAnswer saved)
+    {
+        return
+        [
+            .. saved.Quotes.Select(
+                (quote, index) =>
+                    passages
+                        .Find(quote)
+                        .OrderBy(found => !WasSeen(PlaceOf(found[0])))
+                        .ThenBy(found => !MarksOf(found).All(WasSeen))
+                        .ThenByDescending(found => MarksOf(found).Count(WasSeen))
+                        .Take(1 + saved.Quotes.Take(index).Count(earlier => PassageIndex.Letters(earlier) == PassageIndex.Letters(quote)))
+                        .LastOrDefault()
+            ),
+        ];
+
+        bool WasSeen(string mark) => saved.Seen?.Contains(mark) == true;
+    }
+
+    private IEnumerable<string> MarksOf(IEnumerable<Passage> sentences) => sentences.SelectMany(passages.MarksOfClause);
+
+    private static string PlaceOf(Passage passage) => Place + PassageIndex.MarkOf(passage.Key);
+}

@@ -1,0 +1,114 @@
+namespace Apparat.Reviewing.Rulebooks;
+
+/// <summary>
+/// Looks for rows within a sentence that is none as a whole: "for committee meetings it is three".
+/// What it finds is only offered, since the other words may say anything.
+/// </summary>
+internal sealed class RowProposer(TypedRow typed, RowContext context, ResolvedMeetingRules meeting)
+{
+    private const int MostWords = 60;
+    private const int MostStretches = 2;
+
+    private string Words => typed.Words ?? "";
+
+    /// <summary>For the row itself, and for any other that the words point to.</summary>
+    public IEnumerable<RuleChoice> For(RuleKey key) =>
+        new[] { Together, OfOtherOwners, OfItself, OfTerm }.SelectMany(propose => propose(key));
+
+    /// <summary>Each way to take the first stretches of some words that are such a row.</summary>
+    private IEnumerable<string> Within(RuleKey key, string text)
+    {
+        for (var stretch = 0; stretch < MostStretches; stretch++)
+        {
+            if (
+                Places(text).Select(words => Read(key, words.Rest)).FirstOrDefault(read => (read.Value ?? read.Beginning) is not null)
+                is not { } found
+            )
+                yield break;
+            foreach (var words in TypedRow.WaysToTake(found))
+                yield return words;
+            text = found.Unread;
+        }
+    }
+
+    // A cursor at each word. The number of a clause is no figure.
+    private static IEnumerable<WordCursor> Places(string text)
+    {
+        for (var words = new WordCursor(text); words.Next.Length > 0 && words.At < MostWords; words.At++)
+        {
+            words.Try(() => words.Take("rule|clause|section|article") && words.TakeNumber() is not null);
+            yield return new(words.Rest);
+        }
+    }
+
+    private static bool Has(string text, params string[] phrases) => Places(text).Any(words => words.Sees(phrases));
+
+    // "20 at the AGM, 5 at committee" gives two rows.
+    private IEnumerable<RuleChoice> Together(RuleKey key)
+    {
+        var rows = (
+            from part in Words.Split([", ", "; ", " and ", " but "], StringSplitOptions.RemoveEmptyEntries).Take(TypedRow.MostChoices)
+            let own = OwnersIn(part, key).FirstOrDefault() ?? key
+            from words in Within(own, part).Where(words => !words.Contains(", provided ", StringComparison.Ordinal)).Take(1)
+            select (Key: own, Words: words)
+        )
+            .DistinctBy(row => row.Key)
+            .ToList();
+        if (rows.Count > 1)
+            yield return new(
+                string.Join("; ", rows.Select(row => $"{TitleOf(row.Key)}: {row.Words}")),
+                $"{typed with { Name = string.Join("; ", rows.Select(row => $"{(row.Key == key ? typed.Name : row.Key)}={row.Words}")), Words = null }}"
+            );
+    }
+
+    private IEnumerable<RuleChoice> OfOtherOwners(RuleKey key) => OwnersIn(Words, key).SelectMany(Offer);
+
+    private IEnumerable<RuleChoice> OfItself(RuleKey key)
+    {
+        if (
+            Has(Words, "same as|majority")
+            && Places(Words).Select(RuleNames.Take).LastOrDefault(id => RuleIds.UsualDecisions.Contains(id!)) is { } other
+        )
+            return RowWording.Of(meeting.Find(other)!).Select(typed.Offer);
+        var isDenied = Has(Words, "no|none|don't|doesn't|isn't|can't|cannot|never|nobody") && Read(key, RowWording.None).Value is not null;
+        return Within(key, Words).Concat(isDenied ? [RowWording.None] : []).Select(typed.Offer);
+    }
+
+    // What people say of elections is often how long a term is.
+    private IEnumerable<RuleChoice> OfTerm(RuleKey key)
+    {
+        var term = new RuleKey(BodyIds.Board, "term");
+        return key.Id is RuleIds.Elect or RuleIds.Seats ? Offer(OwnersIn(Words, term).FirstOrDefault(term)) : [];
+    }
+
+    public IEnumerable<RuleChoice> Offer(RuleKey key) =>
+        Within(key, Words)
+            .Take(TypedRow.MostChoices / 2)
+            .Select(words => new RuleChoice($"{TitleOf(key)}: {words}", $"{typed with { Name = $"{key}", Words = words }}"));
+
+    private string TitleOf(RuleKey key) =>
+        $"{RowKind.Of(key)?.Title ?? RuleIds.TitleOf(key.Id)} ({(key.Case is { } kind ? $"{kind} meeting" : context.NameOf(key.Body))})";
+
+    private IEnumerable<RuleKey> OwnersIn(string text, RuleKey key) =>
+        Places(text).Select(words => OwnerAt(words, key)).OfType<RuleKey>().Except([key]);
+
+    private RuleKey? OwnerAt(WordCursor words, RuleKey key)
+    {
+        if (key.Id is RuleIds.Quorum or RuleIds.Notice or RuleIds.Ordinary && words.TakeKindOfMeeting() is { } kind)
+            return new(BodyIds.Members, key.Id, kind);
+        var body = words.TakeKnownBody(context)?.Id ?? (words.Take(NameGrammar.BoardWords) ? BodyIds.Board : null);
+        return (key.Id, body) switch
+        {
+            ("term" or "limit", BodyIds.Chair) => key with { Body = body },
+            ("term", _) when words.Sees("retire|retiring", "stand|standing|step|stepping down") => key with { Id = "retire" },
+            ("term", _) when words.Sees("max|maximum|limit|consecutive", "no more", "in a row") => key with { Id = "limit" },
+            (_, BodyIds.Board) when RowKind.Of(key) is null => new(body, key.Id),
+            _ => null,
+        };
+    }
+
+    private Parsed<Row> Read(RuleKey key, string words) =>
+        RowKind.Of(key) is { } kind
+            ? RowGrammar.Read(key, kind, words, context)
+            : RowGrammar.AsRow(RuleGrammar.Read(key, meeting.Find(key.Id)?.Part ?? RuleGrammar.PartsOf(key.Id)[0], words, context));
+}

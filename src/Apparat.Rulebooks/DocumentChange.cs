@@ -1,0 +1,34 @@
+using System.Diagnostics.CodeAnalysis;
+using Apparat.English;
+
+namespace Apparat.Reviewing.Meetings;
+
+/// <summary>How a document differs from the version for which its rules were saved. They stay, with a mark, until a person says that they still hold.</summary>
+/// <param name="Lines">One for each sentence that is new, reworded or struck out.</param>
+[Experimental(ExperimentalApi.Id)]
+public sealed record DocumentChange(string[] Lines)
+{
+    /// <summary>What to confirm if the saved rules still hold.</summary>
+    public const string Id = "changes";
+
+    /// <summary>What every result says until then.</summary>
+    public const string Mark = "The document has changed since its rules were saved.";
+
+    /// <summary>How to answer.</summary>
+    public const string Repair = $"Correct any rule that this changes. If the others still hold: apparat rules DOCUMENT --confirm {Id}";
+
+    private const int MostInBrief = 10;
+
+    /// <summary>The first lines, and how many more there are.</summary>
+    public string[] InBrief() =>
+        Lines.Length <= MostInBrief
+            ? Lines
+            :
+            [
+                .. Lines[..MostInBrief],
+                $"And {Writing.Count(Lines.Length - MostInBrief, "other")}, which \"apparat meeting --json\" lists.",
+            ];
+
+    /// <summary>The mark, the first lines and how to answer.</summary>
+    public override string ToString() => string.Join(' ', [Mark, .. InBrief(), Repair]);
+}

@@ -1,0 +1,106 @@
+using System.Text;
+using Apparat.Reviewing.Meetings;
+using static Apparat.Tests.KiteClub;
+
+namespace Apparat.Tests;
+
+/// <summary>After any change of the document every row stays, and no count is unmarked until a person has answered.</summary>
+public sealed class AmendmentLaws
+{
+    private const string Title = "Rules of the Larkfield Kite Club";
+
+    private static readonly string[] Sentences =
+    [
+        .. Text.Split('\n').Where(line => line is [>= '1' and <= '9', ..]).Select(line => line.Split(' ', 2)[1]),
+    ];
+    private static readonly ByLawDocument Confirmed = Unread
+        .Confirm("quorum=12@4")
+        .Confirm("amend=two thirds of the votes cast@8")
+        .Confirm("expelled_by=board@10");
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void A_sentence_that_is_added_struck_or_changed_marks_every_count(bool hasReply)
+    {
+        var (dice, before) = (new Random(75), hasReply ? Read : Confirmed);
+        // The sentences that the rows cite are struck in turn.
+        foreach (
+            var (at, kind) in new[] { (3, 1), (7, 1), (9, 1), (7, 2) }.Concat(
+                Enumerable.Range(0, 3).Select(kind => (dice.Next(Sentences.Length), kind))
+            )
+        )
+        {
+            string[][] edits =
+            [
+                ["Despite all else, nine tenths must agree.", Sentences[at]],
+                [],
+                [$"{Sentences[at][..^1]} in winter."],
+            ];
+            var text = Numbered([.. Sentences[..at], .. edits[kind], .. Sentences[(at + 1)..]]);
+
+            var changed = Open(text, before.Answers);
+            var (count, accepted) = (CountOf(changed), Open(text, changed.Confirm(DocumentChange.Id).Answers));
+
+            Assert.Contains(edits[kind].FirstOrDefault("struck out"), changed.Change!.Lines[0]);
+            Assert.Equal(
+                (CountOf(before).Verdict, CountOf(before).Needed, CountOf(before).Exceptions.Length),
+                (count.Verdict, count.Needed, count.Exceptions.Length)
+            );
+            Assert.All(
+                [count.Text, count.Minutes, changed.Ask("How do we amend the rules?").Text],
+                said => Assert.Contains(DocumentChange.Mark, said)
+            );
+            Assert.Equal("board", accepted.Draft.Page["expelled_by"].Answer.Value.Text);
+            Assert.DoesNotContain(DocumentChange.Mark, CountOf(accepted).Minutes);
+            Assert.NotEmpty(accepted.Review().Title);
+        }
+    }
+
+    [Fact]
+    public void Only_the_answer_to_that_question_ends_the_mark_and_the_next_change_is_shown_alone()
+    {
+        var corrected = Open($"{Text}13. Kites are red.\n", Confirmed.Answers).Confirm("quorum=15");
+        var meeting = corrected.Meeting(new(MeetingKind.Annual, new(), [], Decision: "amend"));
+
+        var next = Open($"{Text}13. Kites are red.\n14. Tails are long.\n", corrected.Confirm(DocumentChange.Id).Answers);
+
+        Assert.Equal((true, false), (meeting.Quorum.IsConfirmed, meeting.Chosen!.Rule.IsConfirmed));
+        Assert.Equal(["Clause 14 now says: “Tails are long.”"], next.Change!.Lines);
+    }
+
+    [Fact]
+    public void Other_numbers_another_order_or_another_format_are_no_change()
+    {
+        (string Name, string Text)[] copies =
+        [
+            ("r.md", Numbered(Sentences, first: 21)),
+            ("r.md", Numbered([.. Sentences[5..], .. Sentences[..5]])),
+            ("r.txt", Text[2..].Replace("\n", "\r\n\r\n").Replace('\'', '’')),
+            ("r.html", $"<h1>{Title}</h1><ol>{string.Concat(Sentences.Select(sentence => $"<li>{sentence}</li>"))}</ol>"),
+        ];
+        var answers = Read.Confirm("quorum").Answers;
+
+        Assert.All(
+            copies,
+            copy =>
+                Assert.Null(ByLawDocument.Of(Import.Read(Encoding.UTF8.GetBytes(copy.Text), copy.Name), Rowers.NoChoices, answers).Change)
+        );
+    }
+
+    [Fact]
+    public void A_sentence_that_moves_into_another_clause_is_a_change() =>
+        Assert.NotNull(Open(Numbered([$"{Sentences[0]} {Sentences[^1]}", .. Sentences[1..^1]]), Read.Answers).Change);
+
+    [Fact]
+    public void A_kept_rule_does_not_hide_its_change_from_a_comparison() =>
+        Assert.Contains(
+            Open(Text.Replace("by two thirds of the votes", "by three quarters of the votes")).CompareWith(Confirmed).Powers,
+            power => power.Id == "members_amend"
+        );
+
+    private static CountView CountOf(ByLawDocument byLaws) => byLaws.Count(MeetingKind.Annual, "amend", 30, 29, 1);
+
+    private static string Numbered(string[] sentences, int first = 1) =>
+        $"# {Title}\n\n{string.Concat(sentences.Select((sentence, at) => $"{first + at}. {sentence}\n"))}";
+}
