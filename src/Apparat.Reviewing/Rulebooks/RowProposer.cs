@@ -13,7 +13,7 @@ internal sealed class RowProposer(TypedRow typed, RowContext context, ResolvedMe
 
     /// <summary>For the row itself, and for any other that the words point to.</summary>
     public IEnumerable<RuleChoice> For(RuleKey key) =>
-        new[] { Together, OfOtherOwners, OfItself, OfTerm }.SelectMany(propose => propose(key));
+        new[] { Together, OfOtherOwners, OfItself, OfSeats }.SelectMany(propose => propose(key));
 
     /// <summary>Each way to take the first stretches of some words that are such a row.</summary>
     private IEnumerable<string> Within(RuleKey key, string text)
@@ -71,20 +71,47 @@ internal sealed class RowProposer(TypedRow typed, RowContext context, ResolvedMe
         )
             return RowWording.Of(meeting.Find(other)!).Select(typed.Offer);
         var isDenied = Has(Words, "no|none|don't|doesn't|isn't|can't|cannot|never|nobody") && Read(key, RowWording.None).Value is not null;
-        return Within(key, Words).Concat(isDenied ? [RowWording.None] : []).Select(typed.Offer);
+        return Within(key, Words).Concat(Guesses(key)).Concat(isDenied ? [RowWording.None] : []).Select(typed.Offer);
     }
 
-    // What people say of elections is often how long a term is.
-    private IEnumerable<RuleChoice> OfTerm(RuleKey key)
+    // A tie has three outcomes, and a deadline without a unit is mostly in days.
+    private IEnumerable<string> Guesses(RuleKey key) =>
+        key.Id switch
+        {
+            RuleIds.Tie => Enum.GetValues<TieOutcome>().Select(RowWording.Of),
+            RuleIds.Notice => Places(Words)
+                .Where(words => words.TakeLength() is null)
+                .Select(words => words.TakeNumber())
+                .OfType<int>()
+                .SelectMany(days => Within(key, $"{days} days")),
+            _ => [],
+        };
+
+    // What people say of elections is often how long a term is, or who elects.
+    private IEnumerable<RuleChoice> OfSeats(RuleKey key)
     {
-        var term = new RuleKey(BodyIds.Board, "term");
-        return key.Id is RuleIds.Elect or RuleIds.Seats ? Offer(OwnersIn(Words, term).FirstOrDefault(term)) : [];
+        if (key.Id is not (RuleIds.Elect or RuleIds.ElectChair or RuleIds.Seats))
+            return [];
+        var body = Places(Words).Any(words => words.TakeKnownBody(context)?.Id == BodyIds.Chair) ? BodyIds.Chair : BodyIds.Board;
+        var chair =
+            from chooser in body == BodyIds.Chair && key.Id != RuleIds.Seats ? [BodyIds.Board, BodyIds.Members] : Array.Empty<string>()
+            select Choice(new(body, RuleIds.Seats), $"1 by the {context.NameOf(chooser)}");
+        return
+        [
+            .. Offer(new(body, "term")),
+            .. chair,
+            .. key.Id == RuleIds.Seats
+                ? [typed.Offer("all by the members"), .. Offer(key with { Id = "size" })]
+                : Array.Empty<RuleChoice>(),
+        ];
     }
 
+    private RuleChoice Choice(RuleKey key, string words) =>
+        new($"{TitleOf(key)}: {words}", $"{typed with { Name = $"{key}", Words = words }}");
+
+    /// <summary>The first ways to take the words as another row.</summary>
     public IEnumerable<RuleChoice> Offer(RuleKey key) =>
-        Within(key, Words)
-            .Take(TypedRow.MostChoices / 2)
-            .Select(words => new RuleChoice($"{TitleOf(key)}: {words}", $"{typed with { Name = $"{key}", Words = words }}"));
+        Within(key, Words).Take(TypedRow.MostChoices / 2).Select(words => Choice(key, words));
 
     private string TitleOf(RuleKey key) =>
         $"{RowKind.Of(key)?.Title ?? RuleIds.TitleOf(key.Id)} ({(key.Case is { } kind ? $"{kind} meeting" : context.NameOf(key.Body))})";

@@ -12,7 +12,7 @@ internal static class NameGrammar
 
     private const string NoName =
         "and|or|plus|by|with|without|from|if|unless|except|excluding|including|but|not|no|only|after|before|when|who|which|provided|subject|confirmed|approved|ex"
-        + "|ballot|vote|majority|lot|election|yes|nothing|anyone|half|third|quarter";
+        + "|ballot|vote|majority|lot|election|yes|nothing|anyone|half|third|quarter|elect|appoint|choose|pick|fill|can|may|nobody|don't|doesn't";
 
     /// <summary>A known body, or else the name of another.</summary>
     /// <param name="words">The words.</param>
@@ -93,7 +93,7 @@ internal static class NameGrammar
         if (
             words.Next is not [var first, ..]
             || !char.IsLetter(first)
-            || (words.Sees(NoName, Links) && !(words.IsAtCapital && words.Sees("election|third|lot")))
+            || (words.Sees(NoName, Links) && !(words.IsAtCapital && words.Sees("election|third|lot|elect|may")))
             || (needsCapital && !words.IsAtCapital)
         )
             return false;

@@ -36,7 +36,7 @@ internal static class RuleNames
         (RuleIds.Tie, ["tie|tied|tiebreak [vote|break]", "casting vote"]),
         (RuleIds.Ordinary, ["ordinary|normal [motion|resolution|business|vote|decision|majority]", "motion|vote|voting|majority|decision"]),
         (RuleIds.Notice, ["notice [period]"]),
-        (RuleIds.Quorum, ["quorum"]),
+        (RuleIds.Quorum, ["quorum|quorate", "minimum attendance|turnout"]),
         (RuleIds.Request, ["request|requisition|petition|signature", "call|calling [a|an] [special] [general] meeting|sgm|egm"]),
         ("limit", ["[term] limit"]),
         ("term", ["term of office", "length of term", "term [length]"]),

@@ -59,17 +59,21 @@ internal sealed class SeatGrammar(WordCursor words, RowContext context)
             return new(words.Take("by") ? words.TakeBody(context) ?? SeatChooser.ByOffice : SeatChooser.ByOffice, amount, seats);
         var isCoopted = words.Take("co opted", "coopted");
         var by =
-            words.Take("[elected|appointed|chosen|picked|filled|named|voted] [in|on] by") ? words.TakeBody(context, mayHaveAnd: true)
-            : isCoopted ? context.Bodies.First(body => body.Id == BodyIds.Board)
-            : words.Take("elected at [the] agm") ? context.Bodies.First(body => body.Id == BodyIds.Members)
+            !words.Sees("elected by [the] agm") && words.Take("[elected|appointed|chosen|picked|filled|named|voted] [in|on] by")
+                ? words.TakeBody(context, mayHaveAnd: true)
+            : isCoopted ? Main(BodyIds.Board)
+            : words.Take("elected|voted|chosen [in] at|by [the] agm", "elected at the annual [general] meeting") ? Main(BodyIds.Members)
             : null;
         return by is null ? null : new(by, amount, seats);
     }
 
     private SeatGroup? ChooserFirst()
     {
-        words.Take("the");
-        var (by, isFree) = (words.TakeKnownBody(context), words.Take("can|may"));
+        var by =
+            words.Take("we", "[the] agm") ? Main(BodyIds.Members)
+            : words.Sees("the") ? words.TakeBody(context)
+            : words.TakeKnownBody(context);
+        var isFree = words.Take("can|may");
         return by is not null && words.Take($"{Verbs}|coopt", "co opt") && Amount() is var (amount, seats)
             ? new(by, isFree && seats > 0 ? SeatCountQualifier.AtMost : amount, seats)
             : null;
@@ -96,6 +100,8 @@ internal sealed class SeatGrammar(WordCursor words, RowContext context)
         words.Take(Seats);
         return (isRest ? SeatCountQualifier.Rest : SeatCountQualifier.Some, 0);
     }
+
+    private SeatChooser Main(string id) => context.Bodies.First(body => body.Id == id);
 
     private bool TakeByOffice() => words.Take("[by] ex officio", "by virtue of [an|their|his|her] office");
 

@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using Apparat.English;
+using Apparat.Language;
 
 namespace Apparat.Rulebooks;
 
@@ -8,6 +9,9 @@ internal sealed partial class WordCursor
 {
     /// <summary>Of a longer text, nothing is read.</summary>
     private const int MostLetters = 2000;
+
+    // No other word of a rule is one slip away from these.
+    private static readonly string[] OftenMistyped = ["thirds", "quarters", "majority", "committee", "members"];
 
     private readonly string _text;
     private readonly (string Word, string Singular, int Start, int End)[] _words;
@@ -119,8 +123,12 @@ internal sealed partial class WordCursor
             "&" => "and",
             "+" => "plus",
             "≥" => ">=",
-            _ => word.ToLowerInvariant().Replace('’', '\''),
+            _ => Mend(word.ToLowerInvariant().Replace('’', '\'')),
         };
+
+    private static string Mend(string word) =>
+        Array.Find(OftenMistyped, right => word[0] == right[0] && word[^1] == right[^1] && word != right && Nearest.Edits(word, right) == 1)
+        ?? word;
 
     private bool TakeSteps(ReadOnlySpan<char> phrase)
     {

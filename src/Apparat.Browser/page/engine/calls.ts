@@ -361,6 +361,7 @@ export interface CheckView {
 export interface SavedAnswersFileView {
   file: string;
   refused: string[];
+  question?: RuleMenu;
 }
 
 export interface AskView {
@@ -386,6 +387,7 @@ export interface MeetingView {
   decisions: DecisionView[];
   count?: CountView;
   onTies: string;
+  change?: DocumentChange;
   settings: RuleView[];
   request?: RuleView;
   signatures?: CountView;
@@ -712,9 +714,11 @@ export interface SeatCountView {
 export interface RulesView {
   names: NamesView;
   sections: RulesSheetSectionView[];
+  decisions: DecisionCardView[];
   key: string;
   notices: string[];
   toSettle: ToSettleView[];
+  change?: DocumentChange;
 }
 
 export interface SeatingView {
@@ -777,6 +781,11 @@ export interface PowerArrow {
   does: string[];
 }
 
+export interface RuleMenu {
+  text: string;
+  choices: RuleMenuItem[];
+}
+
 export interface StepView {
   text: string;
   clauses: QuotedClause[];
@@ -815,6 +824,7 @@ export interface RuleView {
   isConfirmed: boolean;
   examples: string;
   status: string;
+  figures: string[];
   others: Excerpt[];
 }
 
@@ -834,6 +844,10 @@ export interface DecisionView {
   rule: RuleView;
   quorum?: RuleView;
   needed: string;
+}
+
+export interface DocumentChange {
+  lines: string[];
 }
 
 export interface MotionView {
@@ -1060,6 +1074,11 @@ export interface RulesSheetSectionView {
   facts: RulesSheetLineView[];
 }
 
+export interface DecisionCardView {
+  title: string;
+  lines: CardLineView[];
+}
+
 export interface ToSettleView {
   id: string;
   severity: Severity;
@@ -1110,10 +1129,17 @@ export interface SizeView {
   isMembership: boolean;
 }
 
+export interface RuleMenuItem {
+  label: string;
+  rule: GivenRule;
+}
+
 export interface Excerpt {
   id: string;
   citation: string;
   quote: string;
+  heading: string;
+  place: string;
 }
 
 export type CountVerdict = "Open" | "Quorate" | "NoQuorum" | "Carried" | "Lost" | "Tied" | "Elected" | "NobodyElected";
@@ -1188,6 +1214,11 @@ export interface RulesSheetLineView {
   clauses: QuotedClause[];
   choices: SuggestedAnswerView[];
   form: AnswerForm;
+}
+
+export interface CardLineView {
+  text: string;
+  citation: string;
 }
 
 export interface SeatCount {

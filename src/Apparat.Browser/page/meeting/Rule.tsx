@@ -34,11 +34,13 @@ export function Rule({ rule, by, children }: { rule: RuleView; by: Corrector; ch
       ))}
       {rule.caution && <p class="hint">{rule.caution}</p>}
       {children}
-      {!rule.isConfirmed && !isChoosing && rule.others.slice(0, othersShown).map(({ place, quote }) => (
-        <p class="hint">
-          Or does this give the rule? <b>{place}</b> “{quote}”
-        </p>
-      ))}
+      {!rule.isConfirmed &&
+        !isChoosing &&
+        rule.others.slice(0, othersShown).map(({ place, quote }) => (
+          <p class="hint">
+            Or does this give the rule? <b>{place}</b> “{quote}”
+          </p>
+        ))}
       <div class="actions">
         {!rule.isConfirmed && rule.readings.length > 0 && <span>Is that right?</span>}
         {!rule.isConfirmed && rule.readings.length > 0 && <button onClick={() => by.confirm(rule.id)}>Yes</button>}
@@ -92,7 +94,12 @@ export function Correction({
       <TextField label="Another clause: type its number or a word" value={search} onChange={setSearch} />
       {found.slice(0, mostFound).map(({ number, heading, text }) => (
         <button class="offer" aria-pressed={clause === text} onClick={() => setClause(clause === text ? undefined : text)}>
-          <span><b>{number} {heading}</b> {text}</span>
+          <span>
+            <b>
+              {number} {heading}
+            </b>{" "}
+            {text}
+          </span>
         </button>
       ))}
       {found.length > mostFound && <p class="hint">Add a word to see others.</p>}

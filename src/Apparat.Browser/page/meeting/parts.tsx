@@ -6,8 +6,9 @@ import {
   type CountView,
   type MeetingPaper,
   type MeetingView,
+  type RuleView,
   type TableQuestionView,
-, RuleView } from "../engine/calls";
+} from "../engine/calls";
 import { askShipped, base64 } from "../engine/engine";
 import type { Watch } from "../engine/transport";
 import { TableQuestion } from "../shell/TableQuestion";
@@ -91,7 +92,9 @@ function AddRule({ label, like: { examples, figures }, by }: { label: string; li
           Give its rule
         </button>
       </p>
-      {isOpen && <Correction rule={{ id: `new ${key}`, title: name, readings: [], examples, figures }} by={by} onClose={() => setOpen(false)} />}
+      {isOpen && (
+        <Correction rule={{ id: `new ${key}`, title: name, readings: [], examples, figures }} by={by} onClose={() => setOpen(false)} />
+      )}
     </details>
   );
 }
