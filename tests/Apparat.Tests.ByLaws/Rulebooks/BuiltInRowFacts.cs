@@ -21,7 +21,7 @@ public sealed class BuiltInRowFacts
         3. The Chair may fill any vacancy on the Committee until the end of the term.
         4. The quorum at a general meeting is 5 members.
         5. These rules may be amended by two thirds of the members present at a general meeting.
-        6. The Committee may appoint two or more directors to serve as its executive committee.
+        6. The Chair may appoint up to two directors.
         """;
 
     private static readonly JsonSerializerOptions Options = new() { IgnoreReadOnlyProperties = true };
