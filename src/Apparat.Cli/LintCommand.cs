@@ -278,6 +278,8 @@ internal sealed class LintCommand(Terminal terminal)
 
     private bool Asserted(string[] texts, List<LintedCharter> charters)
     {
+        if (texts is [])
+            return true;
         var assertions = texts.Select(ResultAssertion.Read).ToList();
         var all = true;
         foreach (var charter in charters)

@@ -19,6 +19,18 @@ public sealed record LintResult(
     ImmutableArray<(string Organ, ImmutableArray<(string Chooser, double Share)> Choosers)> Ultimate
 )
 {
+    /// <summary>The fewest seats from which every other seat that somebody inside fills can be filled.</summary>
+    public CaptureSets Cost { get => field ?? Measured!.Value.Cost; init; } = Cost;
+
+    /// <summary>All seats of the charter, members included.</summary>
+    public int Seats { get => field == 0 && Measured is { } later ? later.Value.Seats : field; init; } = Seats;
+
+    /// <summary>For each organ that is filled from inside: who ultimately chooses it, in shares.</summary>
+    public ImmutableArray<(string Organ, ImmutableArray<(string Chooser, double Share)> Choosers)> Ultimate { get => field.IsDefault && Measured is { } later ? later.Value.Ultimate : field; init; } = Ultimate;
+
+    /// <summary>Gives those three where they are worked out only on demand.</summary>
+    internal Lazy<LintResult>? Measured { get; init; }
+
     /// <summary>The coverage line that goes with every verdict.</summary>
     public string Coverage =>
         $"Apparat read {Document.Read} of {Document.Clauses} clauses{Rest}. There may be weak points that it cannot find. This is not legal advice.";
@@ -58,21 +70,21 @@ public static partial class CharterLinter
     public static LintResult Lint(LintContext context)
     {
         ArgumentNullException.ThrowIfNull(context);
-        var charter = context.Charter;
-        return new LintResult(
-            [.. Rules.SelectMany(r => r.Check(context)).Select(Going)],
-            charter.Coverage,
-            context.CostOfControl(),
-            context.Game.Seats,
-            [.. UltimateOf(context)]
-        );
+        return Measure(context, [.. Rules.SelectMany(r => r.Check(context)).Select(Going)]);
 
         Finding Going(Finding finding)
         {
             context.Cancel.ThrowIfCancellationRequested();
-            return finding;
+            return finding.Completed();
         }
     }
+
+    /// <summary>For a review, which brings its own findings and prints no measure.</summary>
+    internal static LintResult MeasureLater(LintContext context) =>
+        new([], context.Charter.Coverage, null!, 0, default) { Measured = new(() => Measure(context, [])) };
+
+    private static LintResult Measure(LintContext context, ImmutableArray<Finding> findings) =>
+        new(findings, context.Charter.Coverage, context.CostOfControl(), context.Game.Seats, [.. UltimateOf(context)]);
 
     private static IEnumerable<(string, ImmutableArray<(string, double)>)> UltimateOf(LintContext context)
     {

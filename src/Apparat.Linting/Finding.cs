@@ -11,6 +11,9 @@ public sealed record Cure(ImmutableArray<string> Strike, string Effect);
 /// <summary>A weak point that a lint rule found, with the clauses that cause it.</summary>
 public sealed record Finding
 {
+    private readonly bool _isStoryGiven;
+    private Lazy<AttackStory?>? _attack;
+
     /// <summary>The rule that found it.</summary>
     public required LintRule Rule { get; init; }
 
@@ -36,13 +39,13 @@ public sealed record Finding
     public ImmutableArray<ImmutableArray<int>> Circles { get; init; } = [];
 
     /// <summary>Who could use it, dated: see <see cref="AttackStory"/>; null if no attack was worked out.</summary>
-    public AttackStory? Story { get; init; }
+    public AttackStory? Story { get => _isStoryGiven ? field : _attack?.Value; init => (field, _isStoryGiven) = (value, true); }
 
     /// <summary>The cheapest cut; null if none is known.</summary>
     public Cure? Cure { get; init; }
 
     /// <summary>Its measures by name, snake_case, for <c>--assert</c>, <c>amend --below</c> and machines.</summary>
-    public ImmutableSortedDictionary<string, double> Measures { get; init; } = ImmutableSortedDictionary<string, double>.Empty;
+    public ImmutableSortedDictionary<string, double> Measures { get => _attack?.Value?.People is { AtMeans: { } count } people ? field.SetItem("people", count).SetItem("people_low", people.Low).SetItem("people_high", people.High) : field; init; } = ImmutableSortedDictionary<string, double>.Empty;
 
     /// <summary>
     /// The same for the same finding however clauses move about the file: a hash of the rule's id, the clauses and the organs.
@@ -62,16 +65,11 @@ public sealed record Finding
     }
 
     /// <summary>The finding with who could use it; the number of people goes among its measures.</summary>
-    internal Finding By(LintContext charter, Func<AttackStory?> who) =>
-        charter.Only is not null || who() is not { } story
-            ? this
-            : this with
-            {
-                Story = story,
-                Measures = story.People.AtMeans is { } people
-                    ? Measures.SetItem("people", people).SetItem("people_low", story.People.Low).SetItem("people_high", story.People.High)
-                    : Measures,
-            };
+    /// <remarks>The search is long and a review shows none of it, so it waits until it is asked for.</remarks>
+    internal Finding By(LintContext charter, Func<AttackStory?> who) => charter.Only is not null ? this : this with { _attack = new(() => { lock (charter) return who(); }) };
+
+    /// <summary>The finding with that search done.</summary>
+    internal Finding Completed() => _attack is null ? this : this with { Story = Story, Measures = Measures, _attack = null };
 
     /// <summary>The place of the evidence that a review names as the cause; null if none does.</summary>
     internal SourceSpan? Cause { get; init; }

@@ -100,16 +100,17 @@ public static class Lint
         ArgumentNullException.ThrowIfNull(read);
         if (!read.IsUsable)
             throw new ScenarioException(read);
-        var charter = new LintedCharter(ScenarioFile.FromHere(file), read.Scenario!.Name, Run(read.Scenario, cancel))
+        var scenario = read.Scenario!;
+        source ??= IsImported(scenario.Charter) || !scenario.Unread.IsEmpty ? ReviewSource.Of(scenario.Charter) : null;
+        var result = source is null ? Run(scenario, cancel) : CharterLinter.MeasureLater(new LintContextFactory(scenario).Of(scenario, cancel));
+        var charter = new LintedCharter(ScenarioFile.FromHere(file), scenario.Name, result)
         {
             Lines = read.Lines,
-            Alerts = [.. DocumentAlerts.Of(read.Scenario), .. alerts ?? []],
-            SettingsWithoutEffect = [.. read.Scenario.SettingsWithoutEffect],
-            NotPlayed = NotPlayed.In(read.Scenario),
-            Scenario = read.Scenario,
-            Source =
-                source
-                ?? (IsImported(read.Scenario.Charter) || !read.Scenario.Unread.IsEmpty ? ReviewSource.Of(read.Scenario.Charter) : null),
+            Alerts = [.. DocumentAlerts.Of(scenario), .. alerts ?? []],
+            SettingsWithoutEffect = [.. scenario.SettingsWithoutEffect],
+            NotPlayed = NotPlayed.In(scenario),
+            Scenario = scenario,
+            Source = source,
         };
         return charter.Source is null ? charter : Review.Narrow(charter, cancel);
     }

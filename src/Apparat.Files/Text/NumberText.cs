@@ -86,7 +86,8 @@ internal static partial class NumberText
     // Digits, alone or in threes.
     [GeneratedRegex(
         @"^[-+]?([0-9]+|[0-9]{1,3}([ '\u2019][0-9]{3})+|[0-9]{1,3}(,[0-9]{3})+|[0-9]{1,3}(\.[0-9]{3})+)([.,][0-9]+)?([eE][-+]?[0-9]+)? ?%?$",
-        RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking
+        RegexOptions.ExplicitCapture,
+        Timeout.Infinite
     )]
     private static partial Regex Whole();
 }
