@@ -101,6 +101,9 @@ internal sealed record Concern(OrganId Body, Severity Severity, string Title)
     /// <summary>The topic on which it claims that the rules say nothing more. Unless that silence is assured, the concern is only a question.</summary>
     public ByLawTopic? Lacks { get; init; }
 
+    /// <summary>For a title that claims a silence, what follows "Apparat found no clause that" until a person has confirmed it.</summary>
+    public string? NotFound { get; init; }
+
     /// <summary>A topic on which sentences that were not understood could change the picture.</summary>
     public ByLawTopic? DependsOn { get; init; }
 

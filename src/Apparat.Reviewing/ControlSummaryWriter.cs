@@ -30,7 +30,7 @@ internal sealed class ControlSummaryWriter(ReviewContext rules)
         var elections = Board is { } body ? rules.Elections(body).Where(e => rules.Rule(e.Provision) is not FillsVacancies).ToList() : [];
         if (!IsGiven(BoardChosenBy) || elections.MinBy(e => !rules.AreMembers(e.Holder)) is not { } main)
             return rules.IsDocument || Board is not null
-                ? Quote("who chooses those who govern", [BoardChosenBy], elections.Select(e => e.Provision))
+                ? Quote("who chooses the governing body", ByLawTopic.Election, [BoardChosenBy], elections.Select(e => e.Provision))
                 : "";
         var board = Board!.Value;
         var isShared = rules.Source.Seating is { IsShared: true } || elections.Exists(e => !rules.Charter.SameMeet(e.Holder, main.Holder));
@@ -50,7 +50,7 @@ internal sealed class ControlSummaryWriter(ReviewContext rules)
             .DistinctBy(way => rules.Charter.Graph.WhoMeets(way.By))
             .ToList();
         if (ways is [] || !ways.TrueForAll(way => IsGiven(rules.AreMembers(way.By) ? MembersAmend : BoardAmends)))
-            return Quote("who can change the rules", questions, ways.Select(way => way.Name));
+            return Quote("who can change the rules", ByLawTopic.AnyChange, questions, ways.Select(way => way.Name));
         var who = ways.Select(way =>
             rules.The(way.By)
             + (rules.Sure.MajorityOf(way.By, way.Name) is { } vote ? $" ({QuantityWording.ShareOf(vote)} must agree)" : "")
@@ -62,18 +62,16 @@ internal sealed class ControlSummaryWriter(ReviewContext rules)
     }
 
     // A saved scenario has no page, so there the sentences are those of its rules.
-    private string Quote(string topic, RuleQuestion[] questions, IEnumerable<string> provisions)
+    private string Quote(string topic, ByLawTopic words, RuleQuestion[] questions, IEnumerable<string> provisions)
     {
-        var ids = questions.SelectMany(question => rules.Source.Answering[question.Id].Take(1)).ToList();
-        var sentences = ids is []
-            ? provisions.SelectMany(provision => rules.Document.SentencesOf(rules.Clause(provision)).Take(1))
-            : rules.Source.Sentences.Where(sentence => ids.Contains(sentence.Id));
-        var quotes = sentences
-            .Distinct()
+        var ids = questions.SelectMany(question => rules.Source.Answering[question.Id]).ToList();
+        var quotes = rules.Source.Sentences.Where(sentence => ids.Contains(sentence.Id))
+            .Union(provisions.SelectMany(provision => rules.Document.SentencesOf(rules.Clause(provision)).Take(1)))
+            .Where(sentence => rules.IsFromRows || questions.Any(rules.Doubts.Has) || words.IsIn(sentence.Heading, sentence.LeadIn, sentence.Text))
             .Take(MostQuoted)
             .Select(sentence => $"{DocumentIndex.Cite(sentence)}: “{TopPoints.Shorten(rules.Document.Quote(sentence), topic)!.Text}”")
             .ToList();
-        return quotes is [_, ..] ? $"On {topic}, Apparat found {string.Join(" It also found ", quotes)}"
+        return quotes is [_, ..] ? $"{Writing.Capital(topic)}? Start with {string.Join(" See also ", quotes)}"
             : rules.IsFromRows ? $"The reading has nothing on {topic}."
             : $"Apparat found no clause on {topic}.";
     }

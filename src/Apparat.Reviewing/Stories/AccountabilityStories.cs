@@ -26,6 +26,7 @@ internal static class AccountabilityStories
         var due = rules.Sure.NextMeeting(members) ?? rules.Sure.NextMeeting(meeting);
         return new(members, Severity.Warning, $"{rules.The(members)} cannot force a meeting when they lose trust in {rules.The(board)}")
         {
+            NotFound = $"lets {rules.The(members)} force a meeting",
             Steps =
             [
                 rules.Step(
@@ -116,6 +117,7 @@ internal static class AccountabilityStories
         var end = rules.Sure.EndOfTerm(body);
         return new(body, term <= 12 ? Severity.Note : Severity.Warning, title)
         {
+            NotFound = $"lets {rules.The(voters)} remove {whom}",
             Steps =
             [
                 rules.Step($"Suppose {whom} loses the trust of {rules.The(voters)} just after being chosen.", voters, body),
@@ -154,6 +156,7 @@ internal static class AccountabilityStories
         var whom = rules.OneOf(body);
         return new(body, Severity.Warning, rules.IsDocument ? $"the rules set no term for {whom}" : $"{whom} can stay for life")
         {
+            NotFound = $"sets a term for {whom}",
             Steps =
             [
                 rules.Step(

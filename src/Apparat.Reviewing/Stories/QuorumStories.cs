@@ -145,6 +145,7 @@ internal static class QuorumStories
             rules.Document.Unread(ByLawTopic.Quorum, body).Count > 0 ? (" general", ", a clause on that matter") : ("", "");
         return new(body, Severity.Warning, $"the rules set no{general} quorum for {rules.The(body)}")
         {
+            NotFound = $"sets a{general} quorum for {rules.The(body)}",
             Steps =
             [
                 rules.AtMeeting($"{(votes is null ? "very few" : "as few as 3")} people may take part.", body, body),

@@ -66,8 +66,8 @@ public sealed class BuiltInRowFacts
         var byLaws = KiteClub.Open(Club);
         var review = byLaws.Review();
 
-        Assert.Contains("found clause 2: “The Committee has seven members, elected by", review.Opening);
-        Assert.Contains("found clause 5: “These rules may be amended", review.Opening);
+        Assert.Contains("Start with clause 2: “The Committee has seven members, elected by", review.Opening);
+        Assert.Contains("Start with clause 5: “These rules may be amended", review.Opening);
         Assert.Empty(review.Seats!.Drawn);
         Assert.Contains("voted on by the Members (two thirds must agree)", byLaws.Confirm("members_amend").Review().Opening);
     }
