@@ -56,7 +56,7 @@ internal sealed class ControlSummaryWriter(ReviewContext rules)
             + (rules.Sure.MajorityOf(way.By, way.Name) is { } vote ? $" ({QuantityWording.ShareOf(vote)} must agree)" : "")
         );
         var consent = rules.Doubts.SentencesFor(AmendmentConsent).FirstOrDefault() is { } clause
-            ? $", and {(IsGiven(AmendmentConsent) ? "" : "may ")}need a further approval ({DocumentIndex.Cite(clause)})"
+            ? $", and {(IsGiven(AmendmentConsent) && ways.TrueForAll(way => rules.Rule(way.Name).TailOf<Consent>() is not null || ways.Count == 1) ? "" : "may ")}need a further approval ({DocumentIndex.Cite(clause)})"
             : "";
         return $"Changes to the rules are voted on by {Writing.List(who, "or")}{consent}.";
     }

@@ -22,6 +22,9 @@ public sealed record ReviewSource(ImmutableArray<CitedSentence> Sentences)
     /// <summary>The weak points that a language model sees, the gravest first; null if none has read the document.</summary>
     internal ImmutableArray<ReviewPoint>? ModelPoints { get; init; }
 
+    /// <summary>The names of the confirmed rows that the scenario lacks, since they cite no clause.</summary>
+    internal ImmutableArray<string> Uncited { get; init; } = [];
+
     /// <summary>Whether the words on amendments leave no doubt which body adopts one.</summary>
     internal bool IsAdopterPlain { get; init; } = true;
 

@@ -142,7 +142,7 @@ internal sealed class FrameRules(UsableDraft draft, RulesPage page, RoleNames na
     private bool Cites(WrittenRule one, DraftSentence sentence) =>
         one.Rows[0].Sources.Any(cited => cited.Id == sentence.Source.Id || draft[cited.Id].Source.AddsTo == sentence.Source.Id);
 
-    // The built-in reader has a row only for the ordinary way, the easiest vote and the usual quorum.
+    // The built-in reader has a row only for the ordinary way and the easiest vote.
     private bool HasNoRow(Rule rule, PageAnswerOfRule claim, DraftSentence sentence)
     {
         var (fact, isStated) = (page[claim.Question], Stated.Contains(claim.Question));
@@ -154,7 +154,6 @@ internal sealed class FrameRules(UsableDraft draft, RulesPage page, RoleNames na
             HearsAppeals => page[ExpelledBy].Answer.Value.IsSilent,
             SelectionRule choice => isStated && choice.Fills.All(body => _claims.Charter[body].PartOf is not null),
             Amends when claim.Question == BoardAmends && rule.Decider != _claims.Board => LetsMembersAmend(sentence),
-            Quorum or Requisitions => isStated && !fact.IsGiven,
             _ => isStated
                 && claim.Question.Kind == AnswerKind.Vote
                 && AnswerParser.ShareIn(claim.Answer) > AnswerParser.ShareIn(fact.Answer.Value.Text),

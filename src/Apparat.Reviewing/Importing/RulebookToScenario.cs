@@ -24,6 +24,13 @@ internal sealed class RulebookToScenario(Rulebook book, RulebookBodies bodies, C
 
     private OrganId? Chair => Find(BodyIds.Chair);
 
+    /// <summary>The confirmed powers and figures that cite no sentence. A scenario has no clause for them.</summary>
+    public static IEnumerable<RuleKey> Uncited(Rulebook book) =>
+        book.Rows.Concat(book.Meetings.SelectMany(meeting => meeting.Rows))
+            .Where(row => row is (PowerRow or RuleRow { HasFigure: true, Id: RuleIds.Quorum or RuleIds.Request }) and { IsConfirmed: true, Sources: [] })
+            .Select(row => row.Key)
+            .Distinct();
+
     public IEnumerable<WrittenRule> Write() => Rows.SelectMany(Write);
 
     // Of the figures that the built-in reader only guesses, a scenario takes those that the page shows.
@@ -32,7 +39,7 @@ internal sealed class RulebookToScenario(Rulebook book, RulebookBodies bodies, C
     private WrittenRule WithNeeds(Rule rule, PowerRow power)
     {
         var consent = book.Powers(RuleIds.ConsentTo(power.Id))
-            .Where(other => other is { IsShared: false, Certainty: not Certainty.PleaseCheck, Key.Body: not BodyIds.Members })
+            .Where(other => other is { IsShared: false, IsDraft: true, Certainty: not Certainty.PleaseCheck, Key.Body: not BodyIds.Members })
             .Select(other => Find(other.Key.Body))
             .FirstOrDefault(other => other != rule.Decider);
         rule = rule is Amends && consent is { } body ? rule with { Tails = [new Consent(body)] } : rule;
@@ -88,12 +95,15 @@ internal sealed class RulebookToScenario(Rulebook book, RulebookBodies bodies, C
             :
             [
                 new(
-                    DecisionTails.Provided(rule, row is RuleRow own ? DecisionTails.Unsaid(own) : []),
+                    DecisionTails.Provided(rule, row is RuleRow own ? DecisionTails.Unsaid(own).Concat(OccasionOf(own)) : []),
                     row.Sources.FirstOrDefault(),
                     [row, .. book.Powers(RuleIds.Call).Where(call => rule is Requisitions && call.Key.Body == row.Key.Body)]
                 ),
             ];
     }
+
+    private static string[] OccasionOf(RuleRow row) =>
+        row is { Id: RuleIds.Quorum, Key.Case: MeetingKind.Special or MeetingKind.Regular } ? [$"only the {row.Key}"] : [];
 
     private Rule? RuleOf(PowerRow power, OrganId by) =>
         (power.Id, Members, Board, Chair) switch

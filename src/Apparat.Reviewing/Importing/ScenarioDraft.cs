@@ -59,6 +59,7 @@ public sealed record ScenarioDraft(
         ReviewSource.Of(Scenario.Charter) with
         {
             LawReason = LawReason,
+            Uncited = [.. RulebookToScenario.Uncited(Page.Rulebook).Select(key => $"“{key}”")],
             Sheet = PageWording.SheetOf(Page),
             Seating = BoardSeatingBuilder.Of(Page),
             ModelPoints = Page.Reply?.Points.Select(TopPoints.Of).ToImmutableArray(),

@@ -26,7 +26,7 @@ internal sealed record WrittenRule(Rule Rule, Excerpt? Sentence, ImmutableArray<
             {
                 Who = own.Who with { Quantity = least },
             },
-            (AdjournedQuorum, _) => Rule,
+            (AdjournedQuorum or TermLimit, _) => Rule,
             (Amends or Dismisses or Recalls, _)
                 when Rows[0].Id is RuleIds.Amend or RuleIds.Remove
                     && Rule.TailOf<Threshold>() is null
@@ -36,6 +36,8 @@ internal sealed record WrittenRule(Rule Rule, Excerpt? Sentence, ImmutableArray<
             },
             _ => wording,
         };
+        if (rule.TailOf<Cause>() is { } cause && Rows.Any(row => row is FreeRow { IsFree: true }))
+            rule = rule with { Tails = rule.Tails.Remove(cause) };
         Tail[] tails = [.. Rule.Tails.Where(tail => IsLacking(tail, rule))];
         return tails is [] ? rule : ProposedFix.With(rule, tails);
     }

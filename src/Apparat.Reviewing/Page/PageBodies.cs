@@ -33,7 +33,7 @@ internal static class PageBodies
         {
             LeastSeats = least,
             MostSeats = most,
-            Term = TermOf(board, page[BoardTerm].Answer.Value),
+            Term = TermOf(board, AnswerParser.Whole(page[BoardTerm].Answer.Value.Text)),
             Governs = true,
         };
         return [.. bodies.Select(body => body == board ? agreed : body with { Governs = false })];
@@ -96,8 +96,8 @@ internal static class PageBodies
         );
 
     // "Until the next general meeting" is a year, and says more.
-    private static string? TermOf(Body board, CanonicalAnswer term) =>
-        AnswerParser.Whole(term.Text) switch
+    public static string? TermOf(Body board, int? length) =>
+        length switch
         {
             12 when board.Term?.StartsWith("until", StringComparison.Ordinal) == true => board.Term,
             > 0 and var months => QuantityWording.Months(months),

@@ -133,14 +133,15 @@ internal sealed class RulebookAnswers(Rulebook book, Func<Excerpt, Passage> sent
             .SelectMany(way => way.Conditions)
             .Where(one => one.Bodies is [_, ..] and not [BodyIds.Members])
             .ToList();
+        var certainty = book.Powers(RuleIds.Amend).Select(book.Find<ConsentRow>).Max(given => given?.Certainty);
         return consents is []
-            ? null
+            ? certainty is null ? null : new(new(CanonicalAnswer.Silent, []), certainty.Value)
             : new(
                 Name(consents.SelectMany(one => one.Bodies), consents.SelectMany(one => one.Sources)) with
                 {
                     Limits = [.. consents.Where(one => one.Case.Length > 0).Select(one => $"only for {one.Case}")],
                 },
-                Certainty.ReadByModel
+                certainty ?? Certainty.ReadByModel
             );
     }
 

@@ -6,6 +6,8 @@ namespace Apparat.Rulebooks;
 /// <summary>The part of <see cref="Rulebook.Merge"/> that picks the bodies, their seats and their powers.</summary>
 internal sealed class PowerMerger(IReadOnlyList<Row> read, IReadOnlyList<Row> confirmed)
 {
+    private string MainAmender => field ??= Amends(BodyIds.Board) && !Amends(BodyIds.Members) ? BodyIds.Board : BodyIds.Members;
+
     public IEnumerable<Row> Merge()
     {
         var own = confirmed.Where(row => row is not RuleRow).ToList();
@@ -14,16 +16,16 @@ internal sealed class PowerMerger(IReadOnlyList<Row> read, IReadOnlyList<Row> co
             .Select(WithConfirmedConsent);
     }
 
-    /// <summary>A change of the rules by the members needs the consent that a person has named, in place of any other that was read.</summary>
+    /// <summary>A change of the rules needs the consent that a person has named, in place of any other that was read.</summary>
     public T WithConfirmedConsent<T>(T row)
         where T : Row
     {
         if (
-            row is not { Id: RuleIds.Amend, Key.Body: BodyIds.Members }
+            row.Id != RuleIds.Amend || !IsMainWay(row)
             || confirmed.Where(one => one is not RuleRow && one.Id == RuleIds.ConsentTo(RuleIds.Amend)).ToList() is not [_, ..] given
         )
             return row;
-        var named = given.OfType<PowerRow>().ToList();
+        var named = given.OfType<PowerRow>().Where(power => power.Key.Body != row.Key.Body).ToList();
         var wrong = row
             .Conditions.Where(one =>
                 one.Kind == ConditionKind.PossibleConsent || (one.Kind == ConditionKind.Consent && !named.Exists(power => Asks(one, power)))
@@ -72,6 +74,8 @@ internal sealed class PowerMerger(IReadOnlyList<Row> read, IReadOnlyList<Row> co
                     or
                     (RuleIds.ElectChair, BodyIds.Chair)
                 && !HasChoosers(seats, given.Id),
+            (ConsentRow consent, PowerRow or GapRow) => held.Id == RuleIds.ConsentTo(consent.Way) && IsMainWay(consent),
+            (PowerRow, PowerRow further) when further.Way != further.Id && confirmed.Any(one => one is PowerRow && one.Key == further.Key) => false,
             (_, GapRow) => given.Key == held.Key
                 || (given is PowerRow { Id: not (RuleIds.Amend or RuleIds.Remove) } && given.Id == held.Id),
             (SeatRow { Body: BodyIds.Board }, PowerRow { Id: RuleIds.Elect, IsDraft: true }) => true,
@@ -79,6 +83,12 @@ internal sealed class PowerMerger(IReadOnlyList<Row> read, IReadOnlyList<Row> co
             (PowerRow or GapRow, PowerRow { Id: not (RuleIds.Amend or RuleIds.Remove) }) => given.Id == held.Id,
             _ => given.Key == held.Key && (given is GapRow || given.GetType() == held.GetType()),
         };
+
+    // What the page says of a consent is meant for the members' vote, or for the board's where they have none.
+    private bool IsMainWay(Row row) => row.Key.Body == MainAmender;
+
+    private bool Amends(string body) =>
+        confirmed.Concat(read).FirstOrDefault(row => row is PowerRow or GapRow && row.Key == new RuleKey(body, RuleIds.Amend)) is PowerRow;
 
     private bool HasChoosers(SeatRow seats, string decision) =>
         confirmed
@@ -95,10 +105,10 @@ internal sealed class PowerMerger(IReadOnlyList<Row> read, IReadOnlyList<Row> co
             (PowerRow, { IsDraft: false } same) when CitesDecision(row) => same with { Certainty = row.Certainty },
             (ProxyRow own, ProxyRow same) when own.AreAllowed == same.AreAllowed => own with
             {
-                MostHeld = same.MostHeld,
+                MostHeld = own.MostHeld ?? same.MostHeld,
                 Limit = same.Limit,
             },
-            (TermLimitRow own, TermLimitRow same) when own.IsLimited => own with { Terms = same.Terms },
+            (TermLimitRow { IsLimited: true, Terms: null, Months: null } own, TermLimitRow same) => own with { Terms = same.Terms, Months = same.Months },
             _ => row,
         };
 

@@ -60,6 +60,49 @@ public sealed class BuiltInRowFacts
         Assert.DoesNotContain(byLaws.Review().Top, point => point.Statement.Contains("rewrite"));
     }
 
+    [Theory]
+    [InlineData("two thirds of those present and a majority of all members", "none")]
+    [InlineData("a majority of the votes cast", "none")]
+    [InlineData("a majority of the votes cast", "half of the members")]
+    [InlineData("passes unless a majority of all members vote against", "none")]
+    public void Confirmed_rows_give_the_same_findings_whatever_their_words(string vote, string ownQuorum)
+    {
+        var filler = Club.Replace("The quorum at a general meeting is 5 members", "The kettle is blue")
+            .Replace("These rules may be amended by two thirds of the members present at a general meeting", "The shed is green");
+
+        Assert.Equal(Findings(Club), Findings(filler));
+
+        List<string> Findings(string text)
+        {
+            var byLaws = KiteClub.Open(text).Confirm("quorum=6 members@4").Confirm($"amend={vote}@5").Confirm($"amend-quorum={ownQuorum}@5");
+            var rules = byLaws.Draft.Scenario.Charter.Clauses.Where(clause => clause.Id.Text is "4" or "5").SelectMany(clause => clause.Rules);
+            Assert.Equal(6, rules.OfType<Quorum>().Single().Least.Quantity.Number);
+            return [.. byLaws.Review().WeakPoints.Where(point => point.Clauses.Any(clause => clause.Id is "4" or "5")).Select(point => point.Title)];
+        }
+    }
+
+    [Fact]
+    public void A_confirmed_size_and_consent_reach_the_page_and_the_scenario()
+    {
+        var byLaws = KiteClub.Open(Club).Confirm("board size=9@2").Confirm("amend-needs=board@5");
+        var charter = byLaws.Draft.Scenario.Charter;
+
+        Assert.Equal(9, charter.Organs.Single(body => body.Name == "Committee").Seats);
+        Assert.NotNull(charter.Clauses.SelectMany(clause => clause.Rules).OfType<Amends>().Single().TailOf<Consent>());
+        Assert.Equal("confirmed", byLaws.Line("amendment_consent").Certainty);
+    }
+
+    [Fact]
+    public void A_confirmed_number_outranks_the_one_that_was_read()
+    {
+        var book = Rulebook.Merge(
+            [new ProxyRow(BodyIds.Members, true, 2), new TermLimitRow(BodyIds.Board, true, 2)],
+            [new ProxyRow(BodyIds.Members, true, 5), new TermLimitRow(BodyIds.Board, true, 3)]
+        );
+
+        Assert.Equal((5, 3), (book.Find<ProxyRow>(BodyIds.Members)!.MostHeld, book.Find<TermLimitRow>(BodyIds.Board)!.Terms));
+    }
+
     [Fact]
     public void A_review_quotes_who_chooses_and_who_amends_until_that_is_confirmed()
     {
