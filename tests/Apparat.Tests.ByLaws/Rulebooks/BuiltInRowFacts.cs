@@ -87,7 +87,7 @@ public sealed class BuiltInRowFacts
         var byLaws = KiteClub.Open(Club).Confirm("board size=9@2").Confirm("amend-needs=board@5");
         var charter = byLaws.Draft.Scenario.Charter;
 
-        Assert.Equal(9, charter.Organs.Single(body => body.Name == "Committee").Seats);
+        Assert.Equal(9, charter.Organs.Single(body => body.Name == byLaws.Draft.Scenario.Checks!.Board).Seats);
         Assert.NotNull(charter.Clauses.SelectMany(clause => clause.Rules).OfType<Amends>().Single().TailOf<Consent>());
         Assert.Equal("confirmed", byLaws.Line("amendment_consent").Certainty);
     }
