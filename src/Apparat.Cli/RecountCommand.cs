@@ -46,6 +46,11 @@ internal sealed class RecountCommand(Terminal terminal)
         "FILE",
         "The list of members with their appointers; by default members.csv next to the votes."
     );
+    private readonly Option<string[]> _membersAs = SharedOptions.Texts(
+        "--members-as",
+        "ANSWER",
+        "How to read that list, as an option of seats: \"ended left\"."
+    );
     private readonly Option<string[]> _column = SharedOptions.Texts(
         "--column",
         "ROLE=HEADING",
@@ -114,6 +119,7 @@ internal sealed class RecountCommand(Terminal terminal)
             _holder,
             _presume,
             _members,
+            _membersAs,
             _column,
             _side,
             _sheet,
@@ -156,6 +162,7 @@ internal sealed class RecountCommand(Terminal terminal)
             Holders = parse.GetValue(_holder) ?? [],
             Presume = parse.GetValue(_presume),
             Members = parse.GetValue(_members),
+            MembersAs = parse.GetValue(_membersAs) ?? [],
             Columns = parse.GetValue(_column) ?? [],
             Sides = parse.GetValue(_side) ?? [],
             Sheet = parse.GetValue(_sheet),

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Apparat.Cli.Importing;
 using Apparat.Recounting.Seating;
 
 namespace Apparat.Cli;
@@ -10,7 +11,7 @@ internal sealed class SeatsCommand(Terminal terminal)
 
     private readonly Argument<string> _list = new("list")
     {
-        Description = "A CSV or Excel file of members, with who appointed them and until when.",
+        Description = "A spreadsheet, CSV, JSON or web page of members, with who appointed them and until when.",
     };
     private readonly Option<string?> _on = SharedOptions.Text("--on", "DAY", "The day to count; by default today.");
     private readonly Option<string?> _by = SharedOptions.Text(
@@ -32,6 +33,16 @@ internal sealed class SeatsCommand(Terminal terminal)
     private readonly Option<string?> _body = SharedOptions.Text("--body", "NAME", "One of the list's bodies.");
     private readonly Option<int?> _seats = SharedOptions.Value<int?>("--seats", "N", "How many seats the body has, with the empty ones.");
     private readonly Option<int?> _ageLimit = SharedOptions.Value<int?>("--age-limit", "AGE", "The birthday that ends a seat.");
+    private readonly Option<string?> _term = SharedOptions.Text(
+        "--term",
+        "LENGTH",
+        "The length of a term, for members without an end: \"6 years\"."
+    );
+    private readonly Option<string[]> _rules = SharedOptions.Texts(
+        "--rules",
+        "DOCUMENT",
+        "The by-laws, for the terms and appointers that the list lacks."
+    );
     private readonly Option<int?> _cap = SharedOptions.Value<int?>(
         "--cap",
         "N",
@@ -50,13 +61,20 @@ internal sealed class SeatsCommand(Terminal terminal)
     private readonly Option<string?> _leaders = SharedOptions.Text(
         "--leaders",
         "FILE",
-        "A table of leaders (leader, from, until), to count who joined under each."
+        "A table of leaders (leader, from, until): who holds the appointing office, or under whom members joined."
     );
     private readonly Option<string[]>[] _reading =
     [
         .. new PeopleTableOptions(SeatColumnRoles.Chosen).All,
         SharedOptions.Texts("--only", "HEADING=VALUE", "Count only these rows: Voting=yes."),
-        SharedOptions.Texts("--ended", "left|stay", "Whether those whose term has ended have left, or stay until they are replaced."),
+        SharedOptions.Texts(
+            "--ended",
+            "left|stay|renewed",
+            "Whether those whose term has ended have left, stay until replaced, or (with --term) began another."
+        ),
+        SharedOptions.Texts("--same", "NAME=NAME", "Two names of one appointer. The second is shown."),
+        SharedOptions.Texts("--apart", "NAME=NAME", "Two appointers with like names, or all."),
+        SharedOptions.Texts("--cell", "CELL=TEXT", "Correct a cell without changing the file: B7=Holt."),
         SharedOptions.Texts("--sections", "bodies|one", "Whether the sections or sheets of the list are separate bodies."),
     ];
     private readonly Option<string?> _html = SharedOptions.Text(
@@ -64,6 +82,13 @@ internal sealed class SeatsCommand(Terminal terminal)
         "FILE",
         "Save the answer with its pictures as one page to print."
     );
+    private readonly Option<string?> _svg = SharedOptions.Text(
+        "--svg",
+        "FILE",
+        "Save a chart to publish, with its figures as CSV beside it."
+    );
+    private readonly Option<string?> _title = SharedOptions.Text("--title", "TEXT", "What the page and the chart call the body.");
+    private readonly Option<string?> _source = SharedOptions.Text("--source", "TEXT", "Their line on where the list comes from.");
     private readonly Option<string?> _calendar = SharedOptions.Text(
         "--calendar",
         "FILE",
@@ -82,8 +107,23 @@ internal sealed class SeatsCommand(Terminal terminal)
         {
             _list,
         };
-        command.AddOptions(_on, _by, _succeeds, _leaves, _share, _body, _seats, _ageLimit, _cap, _longer, _perYear, _leaders);
-        command.AddOptions([.. _reading, _html, _calendar, _full, _force, _json]);
+        command.AddOptions(
+            _on,
+            _by,
+            _succeeds,
+            _leaves,
+            _share,
+            _body,
+            _seats,
+            _ageLimit,
+            _term,
+            _rules,
+            _cap,
+            _longer,
+            _perYear,
+            _leaders
+        );
+        command.AddOptions([.. _reading, _html, _svg, _title, _source, _calendar, _full, _force, _json]);
         command.SetAction((parse, cancel) => Task.FromResult(Run(parse, cancel)));
         return command;
     }
@@ -93,6 +133,12 @@ internal sealed class SeatsCommand(Terminal terminal)
         var options = Read(parse);
         if (options.Mistake is { } mistake)
             throw new UsageException(mistake);
+        if (parse.GetValue(_rules) is [_, ..] documents)
+        {
+            var byLaws = new DocumentLoader(terminal).Open(documents, new(), cancel);
+            terminal.SayAll(byLaws.Notices);
+            options = CountSeats.WithRules(options, byLaws);
+        }
         var leaders = parse.GetValue(_leaders) is { } table ? PeopleTableOptions.FileAt(terminal, table) : null;
         var answer = CountSeats.In(
             PeopleTableOptions.FileAt(terminal, CountSeats.PathOf(parse.GetValue(_list)!)),
@@ -106,8 +152,13 @@ internal sealed class SeatsCommand(Terminal terminal)
             terminal.Data(answer.ToText(terminal.Fit(UsualWidth), parse.GetValue(_full)));
 
         var files = new OutputFiles(terminal, true);
-        if (parse.GetValue(_html) is { } page)
+        var page = parse.GetValue(_html);
+        if (page?.EndsWith(".svg", StringComparison.OrdinalIgnoreCase) == true)
+            SaveChart(page);
+        else if (page is not null)
             Save(page, answer.ToHtml(), "the page");
+        if (parse.GetValue(_svg) is { } chart)
+            SaveChart(chart);
         if (parse.GetValue(_calendar) is { } calendar)
             Save(
                 calendar,
@@ -116,10 +167,24 @@ internal sealed class SeatsCommand(Terminal terminal)
             );
         return files.End(ExitCode.Done);
 
-        void Save(string file, string text, string what)
+        void SaveChart(string file)
         {
-            if (files.Write(file, () => text, parse.GetValue(_force)) is { } written)
-                terminal.Say($"Saved {what}: {written}");
+            if (!Save(file, answer.ToSvg(), "the chart") || !SafeFileSaver.IsThere(file))
+                return;
+            // The chart of board.csv is likely to be called board.svg.
+            var figures = Path.ChangeExtension(file, "csv");
+            var isTaken = figures == file || (File.Exists(figures) && File.ReadLines(figures).FirstOrDefault() != SeatFigure.Headings);
+            Save(isTaken ? $"{Path.ChangeExtension(file, null)}-chart.csv" : figures, answer.ToCsv(), "its figures");
+            if (SeatCaption.Subject(answer) is null)
+                terminal.Say("The chart is named after the file. Give it your own words with --title and --source.");
+        }
+
+        bool Save(string file, string text, string what)
+        {
+            if (files.Write(file, () => text, parse.GetValue(_force)) is not { } written)
+                return false;
+            terminal.Say($"Saved {what}: {written}");
+            return true;
         }
     }
 
@@ -134,6 +199,9 @@ internal sealed class SeatsCommand(Terminal terminal)
             Body = parse.GetValue(_body),
             Seats = parse.GetValue(_seats),
             AgeLimit = parse.GetValue(_ageLimit),
+            Term = parse.GetValue(_term),
+            Title = parse.GetValue(_title),
+            Source = parse.GetValue(_source),
             Cap = parse.GetValue(_cap),
             Longer = parse.GetValue(_longer),
             PerYear = parse.GetValue(_perYear),

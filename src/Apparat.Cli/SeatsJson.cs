@@ -15,6 +15,7 @@ internal static class SeatsJson
             ["answer"] = Texts(answer.Verdict),
             ["reading"] = Texts(answer.Reading),
             ["bodies"] = Terminal.List(answer.Bodies, body => Body(answer, body)),
+            ["circle"] = answer.Circle is { } circle ? Circle(circle) : null,
         };
 
     private static JsonArray Texts(IEnumerable<string> texts) => Terminal.List(texts, text => text);
@@ -30,9 +31,10 @@ internal static class SeatsJson
             ["appointers"] = Terminal.List(body.Appointers, Appointer),
             ["without_appointer"] = body.WithoutAppointer,
             ["majorities"] = body.Majorities is { } spells ? Terminal.List(spells, Spell) : null,
-            ["outlook"] = body.Outlook is { } outlook ? Outlook(answer, outlook) : null,
+            ["outlook"] = body.Outlook is { } outlook ? Outlook(outlook) : null,
             ["leaders"] = Terminal.List(body.Leaders, Leader),
             ["members"] = Terminal.List(body.Members, Member),
+            ["over_time"] = Terminal.List(SeatFigure.Of(body, answer.On), Figure),
         };
 
     private static JsonObject Appointer(AppointerSeats count) =>
@@ -43,6 +45,43 @@ internal static class SeatsJson
             ["at_least"] = count.AtLeast,
             ["at_most"] = count.AtMost,
             ["has_own_seat"] = count.HasOwnSeat,
+        };
+
+    private static JsonObject Figure(SeatFigure figure) =>
+        new()
+        {
+            ["on"] = figure.On.Iso,
+            ["appointed_by"] = figure.AppointedBy,
+            ["seats"] = figure.Seats,
+            ["kind"] = figure.Kind,
+        };
+
+    private static JsonObject Circle(SeatCircle circle) =>
+        new()
+        {
+            ["by"] = circle.By,
+            ["elected_by"] = circle.Electors?.Name,
+            ["links"] = Terminal.List(circle.Links, Link),
+            ["bodies"] = Terminal.List(circle.Bodies, Reached),
+        };
+
+    private static JsonObject Link(CircleLink link) =>
+        new()
+        {
+            ["from"] = link.From,
+            ["to"] = link.To.Name,
+            ["named"] = link.Named,
+            ["theirs"] = link.Theirs,
+        };
+
+    private static JsonObject Reached(CircleBody body) =>
+        new()
+        {
+            ["name"] = body.Name,
+            ["seats"] = body.Size,
+            ["held"] = body.Now.Held,
+            ["indirect"] = body.Now.Indirect,
+            ["steps"] = Terminal.List(body.Ahead, Step),
         };
 
     private static JsonObject Spell(MajoritySpell spell) =>
@@ -56,18 +95,19 @@ internal static class SeatsJson
             ["lost"] = spell.Lost?.Iso,
         };
 
-    private static JsonObject Outlook(SeatAnswer answer, SeatOutlook outlook) =>
+    private static JsonObject Outlook(SeatOutlook outlook) =>
         new()
         {
             ["by"] = outlook.By,
             ["succeeds"] = Texts(outlook.Succeeds),
-            ["assumption"] = OutlookWording.Assumption(answer, outlook),
+            ["assumption"] = OutlookWording.Assumption(outlook),
             ["held"] = outlook.Course.Start.Held,
             ["indirect"] = outlook.Course.Start.Indirect,
             ["majority_from"] = outlook.Course.Majority?.On.Iso,
             ["tipped_by"] = outlook.Course.TippedBy,
             ["steps"] = Terminal.List(outlook.Course.Steps, Step),
             ["remedies"] = Terminal.List(outlook.Remedies, Remedy),
+            ["if_one_office"] = outlook.IfOneOffice is { } other ? Outlook(other) : null,
         };
 
     private static JsonObject Step(SeatStep step) =>
@@ -75,6 +115,7 @@ internal static class SeatsJson
         {
             ["on"] = step.On.Iso,
             ["held"] = step.Held,
+            ["indirect"] = step.Indirect,
             ["seats_of"] = Texts(step.SeatsOf),
         };
 

@@ -10,16 +10,16 @@ namespace Apparat.Site;
 /// <param name="Bytes">Null for an example.</param>
 /// <param name="Leaders">A table of leaders, by its name; empty if there is none.</param>
 /// <param name="Form">What the visitor has said.</param>
-/// <param name="IsForSaving">Whether the page and the calendar are wanted as files.</param>
+/// <param name="IsForSaving">Whether the page, the chart and the calendar are wanted as files.</param>
 internal sealed record SeatsCall(string Name, byte[]? Bytes, Dictionary<string, byte[]> Leaders, SeatsForm Form, bool IsForSaving) : Call
 {
     public SeatsView Answer(CancellationToken cancel)
     {
+        var list = Bytes is null
+            ? TableInputFile.At(LoadedScenario.FolderOf($"seats/{Path.GetFileName(Name)}/{RecountFileLoader.Members}"))
+            : TableInputFile.Of(Name, Bytes);
         try
         {
-            var list = Bytes is null
-                ? TableInputFile.At(LoadedScenario.FolderOf($"seats/{Path.GetFileName(Name)}/{RecountFileLoader.Members}"))
-                : TableInputFile.Of(Name, Bytes);
             var answer = CountSeats.In(
                 list,
                 Form.ToOptions(),
@@ -27,12 +27,18 @@ internal sealed record SeatsCall(string Name, byte[]? Bytes, Dictionary<string, 
                 cancel
             );
             return IsForSaving
-                ? new() { Page = answer.ToHtml(), Calendar = answer.ToCalendar() }
-                : new() { Count = SeatCountView.Of(answer) };
+                ? new()
+                {
+                    Page = answer.ToHtml(),
+                    Calendar = answer.ToCalendar(),
+                    Svg = answer.ToSvg(),
+                    Csv = answer.ToCsv(),
+                }
+                : new() { Count = SeatCountView.Of(answer), Table = ListTableView.Of(answer.List.Table, answer.List.Columns, Form.Find) };
         }
         catch (TableException e)
         {
-            return new() { Question = TableQuestionView.Of(e) };
+            return new() { Question = TableQuestionView.Of(e), Table = ListTableView.Of(list, Form, cancel) };
         }
     }
 }
@@ -57,7 +63,11 @@ internal sealed record SeatsForm(
     int? AgeLimit = null,
     int? Cap = null,
     int? Longer = null,
-    int? PerYear = null
+    int? PerYear = null,
+    string? Term = null,
+    string? Title = null,
+    string? Source = null,
+    string? Find = null
 )
 {
     public SeatOptions ToOptions() =>
@@ -74,6 +84,9 @@ internal sealed record SeatsForm(
             Cap = Cap,
             Longer = Longer,
             PerYear = PerYear,
+            Term = Term,
+            Title = Title,
+            Source = Source,
             Reading = [.. Reading.Select(said => (said.Option, said.Value))],
         };
 }
@@ -84,6 +97,12 @@ internal sealed record SeatsView
     public TableQuestionView? Question { get; init; }
 
     public SeatCountView? Count { get; init; }
+
+    public ListTableView? Table { get; init; }
+
+    public string? Svg { get; init; }
+
+    public string? Csv { get; init; }
 
     public string? Page { get; init; }
 
@@ -111,7 +130,7 @@ internal sealed record SeatCountView(
         var (page, body) = (new SeatPage(answer), answer.Bodies is [var only] ? only : null);
         var rows = answer
             .Bodies.Where(_ => body is null)
-            .Select(b => new BodyRowView(b.Name, $"{SeatPage.DotsOf(b)}", SeatVerdictWording.InShort(answer, b)));
+            .Select(b => new BodyRowView(b.Name, $"{page.DotsOf(b)}", SeatVerdictWording.InShort(answer, b)));
         var appointers = answer.Bodies.SelectMany(b =>
             b.Appointers.Select(a => a.AppointedBy).Concat(b.Listed.Vacancies.Select(v => v.FilledBy))
         );
@@ -122,10 +141,10 @@ internal sealed record SeatCountView(
             [.. rows],
             body is null ? [] : [.. SeatsOverTime.Of(answer, body)],
             body?.Outlook is { } next
-                ? new(next.By, [.. next.Succeeds], OutlookWording.Assumption(answer, next), OutlookWording.RemedyHeading(next))
+                ? new(next.By, [.. next.Succeeds], OutlookWording.Assumption(next), OutlookWording.RemedyHeading(next))
                 : null,
             [.. appointers.Distinct().Where(AppointerNameClassifier.Appoints).Take(MostOffered)],
-            [.. answer.List.Headings],
+            [.. answer.List.Table.Columns.Select(answer.List.Table.NameOf)],
             [
                 .. SeatColumnRoles.Chosen.Select(role => new ColumnRoleView(
                     role,

@@ -16,19 +16,16 @@ internal sealed record SeatsOverTime(string Rule, string Result, string Key, str
     /// <summary>The current rules, and then each remedy. None if there is nothing to draw.</summary>
     public static IEnumerable<SeatsOverTime> Of(SeatAnswer answer, BodySeats body)
     {
-        if (AppointerChart.OfSeats(body, body.Outlook?.Course, answer.On) is not { } axes)
+        if (AppointerChart.OfSeats(answer, body, body.Outlook?.Course) is not { } axes)
             return [];
-        var changes = (body.Past?.Needed ?? []).Select(change => change.On).Where(date => date.First != answer.On).ToList();
-        var before = Thinned(changes.FindAll(date => date.First < answer.On)).Select(date => Recorded(answer, body, axes, date)).ToList();
+        var changes = (body.Past?.Needed ?? []).Select(change => change.On).Where(date => date.First < answer.On).ToList();
+        var before = Thinned(changes).Select(date => Recorded(answer, body, axes, date)).ToList();
         if (body.Outlook is not { } outlook)
-        {
-            var after = Thinned(changes.FindAll(date => date.First > answer.On)).Prepend(ListedDate.Of(answer.On));
-            return [Drawn(axes, "", "", after.Select(date => Recorded(answer, body, axes, date)), 0)];
-        }
+            return [Drawn(axes, "", "", [Recorded(answer, body, axes, ListedDate.Of(answer.On))], 0)];
         return
         [
             Under("The rules as they are", outlook.Course),
-            .. outlook.Remedies.Select(r => Under(OutlookWording.Rule(r, outlook), r.Course)),
+            .. OutlookWording.Remedies(answer, outlook).Select(r => Under(OutlookWording.Rule(r, outlook), r.Course)),
         ];
 
         SeatsOverTime Under(string rule, SeatCourse course)
@@ -36,7 +33,7 @@ internal sealed record SeatsOverTime(string Rule, string Result, string Key, str
             var telling = course.Lost ?? course.Majority ?? course.All.Last();
             var kept = Thinned([.. course.All]).Append(telling).ToHashSet();
             var steps = course.All.Where(kept.Contains).ToList();
-            var chart = AppointerChart.OfSeats(body, course, answer.On)!;
+            var chart = AppointerChart.OfSeats(answer, body, course)!;
             return Drawn(
                 chart,
                 rule,
@@ -50,8 +47,8 @@ internal sealed record SeatsOverTime(string Rule, string Result, string Key, str
             new(
                 rule,
                 result,
-                $"{chart.Key(SeatVerdictWording.Goal(answer))}",
-                $"{chart.Draw(SeatPage.ChartTitle)}",
+                $"{new PageChart(chart, answer.Colours).Key}",
+                $"{new PageChart(chart, answer.Colours).Draw(SeatPage.ChartTitle)}",
                 [.. before, .. days],
                 before.Count + first
             );
@@ -61,18 +58,14 @@ internal sealed record SeatsOverTime(string Rule, string Result, string Key, str
 
     private static SeatsOnDay Recorded(SeatAnswer answer, BodySeats body, AppointerChart axes, ListedDate date)
     {
-        var (sitting, palette) = (body.Listed.SittingOn(date.First), AppointerChart.Palette(body));
+        var sitting = body.Listed.SittingOn(date.First);
         var counts = sitting
             .CountBy(seat => seat.AppointedBy)
             .OrderByDescending(count => (AppointerNameClassifier.Appoints(count.Key), count.Value))
             .ToList();
         var named = counts.ConvertAll(count => $"{(count.Key.Length > 0 ? count.Key : "no appointer")} {count.Value}");
-        var needed = answer.Share.In(Math.Max(sitting.Count, answer.Options.Seats ?? 0));
-        var dots = SeatPage.Dots(
-            sitting.Count,
-            needed,
-            counts.Select(count => (palette.GetValueOrDefault(count.Key, SeatDots.Other), count.Value))
-        );
+        var needed = answer.NeededOf(Math.Max(sitting.Count, answer.Options.Seats ?? 0));
+        var dots = SeatPage.Dots(sitting.Count, needed, counts.Select(count => (answer.Colours.Class(count.Key), count.Value)));
         var text = counts is []
             ? "Nobody sits."
             : $"Of {sitting.Count} sitting: {string.Join(", ", named.Take(3))}{(named.Count > 3 ? ", …" : ".")}";
@@ -81,13 +74,19 @@ internal sealed record SeatsOverTime(string Rule, string Result, string Key, str
 
     private static SeatsOnDay Ahead(SeatAnswer answer, BodySeats body, AppointerChart axes, SeatCourse course, SeatStep step)
     {
-        var (outlook, share) = (body.Outlook!, $"{step.Held} of {body.Size}");
+        var (outlook, share) = (body.Outlook!, $"{OutlookWording.Held(step)} of {body.Size}");
         var dots = SeatPage.Dots(body.Size, body.Needed, SeatDots.At(step, course.Steps is [.., var last] ? last.Held : 0, body.Size));
+        var page = new SeatPage(answer);
         var (date, text) =
             step == course.Start
                 ? ($"{step.On}", $"{outlook.By} has {share}.")
                 : (OutlookWording.Date(step, answer), $"{outlook.By} can have {share} ({OutlookWording.Cause(step)}).");
-        return new(date, axes.X(AppointerChart.DrawnAt(step, answer.On).First), text, $"{dots}{new SeatPage(answer).Key(outlook)}");
+        return new(
+            date,
+            axes.X(AppointerChart.DrawnAt(step, answer.On).First),
+            text,
+            page.InColourOf(outlook.By, $"{dots}{page.Key(outlook)}").ToString()
+        );
     }
 }
 

@@ -10,7 +10,7 @@ namespace Apparat;
 public static class CountSeats
 {
     /// <summary>Reads a list of members as it was published, and counts it.</summary>
-    /// <param name="list">A CSV or Excel file, or a shipped example such as seats/sailing-club.</param>
+    /// <param name="list">A spreadsheet, CSV, JSON or web page, or a shipped example such as seats/sailing-club.</param>
     /// <param name="options">The day, and what the list does not say.</param>
     /// <param name="leaders">A table of leaders with their dates, to count who joined under each.</param>
     /// <param name="cancel">Ends the work.</param>
@@ -27,6 +27,14 @@ public static class CountSeats
         {
             throw new InvalidDataException(e.WithOptions, e);
         }
+    }
+
+    /// <summary>The same options with by-laws, which supply the terms and appointers that a list lacks.</summary>
+    public static SeatOptions WithRules(SeatOptions options, ByLawDocument rules)
+    {
+        ArgumentNullException.ThrowIfNull(options);
+        ArgumentNullException.ThrowIfNull(rules);
+        return options with { Rules = new(rules.Draft.Page.Rulebook) };
     }
 
     /// <exception cref="TableException">The list cannot be counted, or leaves a question.</exception>

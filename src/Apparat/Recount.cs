@@ -186,7 +186,11 @@ public sealed class Recount
 
         VotingRecord RecordIn(string path, IEnumerable<TableInputFile> some, VoteReadingOptions said)
         {
-            var tables = new RecountFileLoader(some, scenario?.Sources ?? [], cancel) { Encoding = said.Encoding };
+            var tables = new RecountFileLoader(some, scenario?.Sources ?? [], cancel)
+            {
+                Encoding = said.Encoding,
+                MembersReading = said.MembersReading,
+            };
             return new VoteFilesImporter(tables, said).Read(scenario) ?? throw Errors(tables, path);
         }
     }

@@ -31,6 +31,9 @@ public sealed record RecountOrder
     /// <summary>The file that lists the members with their appointers; by default members.csv next to the votes.</summary>
     public string? Members { get; init; }
 
+    /// <summary>Answers to questions about that list, as options of <c>apparat seats</c>: "ended left".</summary>
+    public IReadOnlyList<string> MembersAs { get; init; } = [];
+
     /// <summary>Which column has what: "name=Councillor".</summary>
     public IReadOnlyList<string> Columns { get; init; } = [];
 
@@ -57,6 +60,7 @@ public sealed record RecountOrder
             Chairs = [.. CastingVotes],
             Holders = [.. Holders],
             Sheet = Sheet,
+            MembersReading = MembersAs,
         }
             .WithEncoding(Encoding)
             .WithRules(Majorities)

@@ -46,7 +46,11 @@ internal sealed class AllowedFolders
 
     /// <summary>The same for a list of members.</summary>
     public string FindTable(string path) =>
-        Find(path, file => TableInputFile.At(file).IsTable, "This is no table. Apparat reads CSV and Excel files.");
+        Find(
+            path,
+            file => TableInputFile.At(file) is { IsTable: true } or { IsWorkbook: true },
+            "This is no table. Apparat reads CSV and Excel files."
+        );
 
     private string Find(string path, Func<string, bool> isOfItsKind, string refusal)
     {

@@ -2,7 +2,7 @@ using System.Text.Json;
 
 namespace Apparat.Files.Tables;
 
-/// <summary>Reads each list in a JSON file as a sheet. The keys are the headings in line 1, and each entry is a further line.</summary>
+/// <summary>Finds the lists in a JSON file, and reads each as a sheet.</summary>
 internal static class JsonListReader
 {
     public static bool IsJson(TableInputFile file, string text) =>
@@ -14,13 +14,23 @@ internal static class JsonListReader
     {
         try
         {
-            using var json = JsonDocument.Parse(text, new() { AllowTrailingCommas = true, CommentHandling = JsonCommentHandling.Skip });
-            var lists = ListsIn("", json.RootElement).ToList();
-            var count = lists.Sum(list => (long)list.Entries.GetArrayLength());
-            var sheets = lists
-                .TakeWhile(_ => loader.Admits(file, count, 0))
-                .Select(list => RawSheet.Of(file, list.Key, Rows(list.Entries, width => loader.Admits(file, 0, count * width))))
-                .ToList();
+            using var json = JsonDocument.Parse(
+                AsOneValue(text),
+                new() { AllowTrailingCommas = true, CommentHandling = JsonCommentHandling.Skip }
+            );
+            var (lists, sheets) = (ListsIn("", json.RootElement, []).ToList(), new List<RawSheet>());
+            var (rows, cells) = (lists.Sum(list => (long)list.Count), 0L);
+            foreach (var list in lists.TakeWhile(_ => loader.Admits(file, rows, cells)))
+            {
+                sheets.Add(
+                    RawSheet.Of(
+                        file,
+                        lists.Count > 1 ? list.Key : "",
+                        list.Rows((count, width) => loader.Admits(file, count, cells + (count * width)))
+                    )
+                );
+                cells += (long)sheets[^1].Rows.Count * sheets[^1].Width;
+            }
             return loader.Diagnostics.HasErrors ? [] : sheets;
         }
         // The second is thrown for half of an escaped surrogate pair.
@@ -37,50 +47,29 @@ internal static class JsonListReader
         }
     }
 
-    private static bool IsList(JsonElement value) =>
-        value.ValueKind == JsonValueKind.Array
-        && value.EnumerateArray().FirstOrDefault().ValueKind is JsonValueKind.Object or JsonValueKind.Array;
+    // JSON Lines has an entry in each line, and nothing around them.
+    private static string AsOneValue(string text) =>
+        text.Contains("}\n{", StringComparison.Ordinal) && text[0] == '{' ? $"[{text.Replace("}\n", "},\n")}]" : text;
 
-    private static IEnumerable<(string Key, JsonElement Entries)> ListsIn(string key, JsonElement value) =>
-        IsList(value) ? [(key, value)]
-        : value.ValueKind == JsonValueKind.Object ? value.EnumerateObject().SelectMany(field => ListsIn(Below(key, field), field.Value))
-        : [];
-
-    private static List<(int Line, string[] Cells)> Rows(JsonElement entries, Func<int, bool> admitsWidth)
+    // Rows without keys may have their headings beside them.
+    private static IEnumerable<JsonList> ListsIn(string key, JsonElement value, string[] headings)
     {
-        var (headings, rows) = (new OrderedDictionary<string, int>(), new List<string[]>());
-        foreach (var entry in entries.EnumerateArray())
-        {
-            rows.Add(entry.ValueKind == JsonValueKind.Array ? [.. entry.EnumerateArray().Select(Text)] : Cells(entry, headings));
-            if (!admitsWidth(rows[^1].Length))
-                return [];
-        }
-        if (headings.Count > 0)
-            rows.Insert(0, [.. headings.Keys]);
-        return [.. rows.Select((cells, at) => (at + 1, cells)).Where(row => row.cells.Any(cell => cell.Length > 0))];
+        if (JsonList.IsOne(value))
+            return [new(key, value, headings)];
+        if (value.ValueKind != JsonValueKind.Object)
+            return [];
+        var fields = value
+            .EnumerateObject()
+            .ToLookup(field => field is { Name: "header" or "headers" or "columns" or "fields", Value.ValueKind: JsonValueKind.Array });
+        headings = [.. fields[true].Take(1).SelectMany(field => field.Value.EnumerateArray()).Select(Heading)];
+        return fields[false].SelectMany(field => ListsIn(JsonList.Below(key, field), field.Value, headings));
     }
 
-    private static string[] Cells(JsonElement entry, OrderedDictionary<string, int> headings)
-    {
-        var fields = Fields("", entry).ToList();
-        fields.ForEach(field => headings.TryAdd(field.Key, headings.Count));
-        var cells = Enumerable.Repeat("", headings.Count).ToArray();
-        fields.ForEach(field => cells[headings[field.Key]] = field.Text);
-        return cells;
-    }
-
-    private static IEnumerable<(string Key, string Text)> Fields(string key, JsonElement value) =>
-        value.ValueKind == JsonValueKind.Object
-            ? value.EnumerateObject().SelectMany(field => Fields(Below(key, field), field.Value))
-            : [(key, Text(value))];
-
-    private static string Below(string key, JsonProperty field) => CellText.Of($"{key} {field.Name}");
-
-    private static string Text(JsonElement value) =>
-        value.ValueKind switch
-        {
-            JsonValueKind.Array => string.Join("; ", value.EnumerateArray().Select(Text)),
-            JsonValueKind.Object => string.Join(", ", Fields("", value).Select(field => field.Text)),
-            _ => CellText.Of(value.ToString()),
-        };
+    private static string Heading(JsonElement column) =>
+        JsonList.Text(
+            column.ValueKind == JsonValueKind.Object
+            && (column.TryGetProperty("name", out var name) || column.TryGetProperty("id", out name))
+                ? name
+                : column
+        );
 }

@@ -93,7 +93,7 @@ internal sealed class OpenDocumentReader(XmlReader xml, TableInputFile file, Tab
                 sheet.Look.MergedAcross.Add((sheet.Line, sheet.Column));
             if (_crossingStyles.Contains(xml["style-name", Table]))
                 sheet.Look.CrossedOut.Add((sheet.Line, sheet.Column));
-            if (element != "table-cell" || ReadCell() is not [_, ..] text)
+            if (element != "table-cell" || ReadCell(sheet) is not [_, ..] text)
             {
                 sheet.Skip(times);
                 continue;
@@ -111,7 +111,7 @@ internal sealed class OpenDocumentReader(XmlReader xml, TableInputFile file, Tab
     }
 
     // Dates and numbers are taken as they are stored, not as the language of the sheet shows them.
-    private string ReadCell()
+    private string ReadCell(SheetBuilder sheet)
     {
         var stored = xml["value-type", Office] switch
         {
@@ -136,6 +136,9 @@ internal sealed class OpenDocumentReader(XmlReader xml, TableInputFile file, Tab
                 );
         }
         var shown = CellText.Of(text.ToString().Trim());
+        var parts = shown.Split([' ', '.', '/', '-', ','], StringSplitOptions.RemoveEmptyEntries);
+        if (stored is [_, _, _, _, .., '-', '0', '1'] && parts is [_, var year] && stored[..4].EndsWith(year, StringComparison.Ordinal))
+            sheet.Look.Months.Add((sheet.Line, sheet.Column));
         return CellError.Is(shown) ? shown : stored ?? shown;
     }
 

@@ -6,14 +6,25 @@ namespace Apparat.Files.Tables;
 internal sealed class WebTable
 {
     private readonly List<(StringBuilder Text, bool IsHeading, int Rows, int Columns)> _row = [];
+    private readonly HashSet<StringBuilder> _crossedOut = [];
     private long _rowWidth;
     private long _width;
+    private bool _isRowOpen;
     private bool _followsHeadings;
 
     public SheetBuilder Sheet { get; } = new();
 
     /// <summary>How many places it has so far, filled or not.</summary>
     public long Cells => Sheet.Line * Math.Max(_width, _rowWidth);
+
+    public void StartRow() => _isRowOpen = true;
+
+    /// <summary>Marks the present cell, if the crossing out begins with its text.</summary>
+    public void CrossOut()
+    {
+        if (_row is [.., var cell] && cell.Text.Length == 0)
+            _crossedOut.Add(cell.Text);
+    }
 
     public void StartCell(bool isHeading, int rows, int columns)
     {
@@ -29,8 +40,9 @@ internal sealed class WebTable
 
     public void EndRow()
     {
-        if (_row.Count == 0)
+        if (!_isRowOpen && _row.Count == 0)
             return;
+        _isRowOpen = false;
         var (areHeadings, before) = (_row.Count > 1 && _row.TrueForAll(cell => cell.IsHeading), Sheet.Rows.Count);
         var continuesHeadings = false;
         foreach (var (written, _, rows, columns) in _row)
@@ -39,8 +51,13 @@ internal sealed class WebTable
                 continuesHeadings = areHeadings && _followsHeadings;
             if (columns > 1)
                 Sheet.Look.MergedAcross.Add((Sheet.Line, Sheet.Column));
+            if (_crossedOut.Remove(written))
+                Sheet.Look.CrossedOut.Add((Sheet.Line, Sheet.Column));
             // One heading may stand over a portrait and a name.
             var text = CellText.Of(written.ToString());
+            // "Appointed" may stand over "by" and "on", which say nothing alone.
+            if (areHeadings && _followsHeadings && text.ToLowerInvariant() is "by" or "on" or "date")
+                text = $"{Sheet.Rows[^1].Cells.ElementAtOrDefault(Sheet.Column)} {text}";
             for (var i = 0; i < columns; i++)
                 Sheet.Add(i == 0 || areHeadings ? text : "", rows);
         }

@@ -27,9 +27,9 @@ internal sealed class WebTableReader(TableInputFile file, TableLoader loader)
 
     // Footnote marks, and the keys by which a table is sorted.
     private static bool IsUnseen(HtmlTagToken tag) =>
-        tag.Name is "script" or "style"
+        tag.Name is "script" or "style" or "sup"
         || (
-            tag.Name is "sup" or "span" or "div"
+            tag.Name is "span" or "div"
             && (HasNoDisplay(tag) || tag.GetAttribute("class").Split(' ').Any(kind => kind is "reference" or "sortkey"))
         );
 
@@ -88,12 +88,17 @@ internal sealed class WebTableReader(TableInputFile file, TableLoader loader)
                 break;
             case "tr":
                 table.EndRow();
+                if (opens)
+                    table.StartRow();
                 if (HasNoDisplay(tag))
                     table.Sheet.Look.HiddenLines.Add(table.Sheet.Line);
                 break;
             case "td" or "th" when opens:
                 var columns = Math.Min(WidestCell, SheetBuilder.Times(tag.GetAttribute("colspan")));
                 table.StartCell(isHeading: tag.Name == "th", SheetBuilder.Times(tag.GetAttribute("rowspan")), columns);
+                break;
+            case "s" or "del" or "strike" when opens:
+                table.CrossOut();
                 break;
             case "br" or "p" or "div" or "li" or "hr":
                 table.Write("\n");

@@ -64,7 +64,7 @@ internal static class WorkbookReader
             var values = reader.Read() ? reader.FieldCount : 0;
             var cells = new string[look.Width];
             for (var i = 0; i < cells.Length; i++)
-                cells[i] = look.Errors.GetValueOrDefault((line, i)) ?? (i < values ? TextAt(i) : "");
+                cells[i] = look.Errors.GetValueOrDefault((line, i)) ?? (i < values ? TextAt(line, i) : "");
             if (Array.TrueForAll(cells, cell => cell.Length == 0))
                 continue;
             // A cell that is merged downwards, such as the date of several ballots, holds for each of its rows.
@@ -84,9 +84,14 @@ internal static class WorkbookReader
         }
         return rows;
 
-        string TextAt(int column)
+        string TextAt(int line, int column)
         {
             var cell = (Value: reader.GetValue(column) ?? "", IsPercent: reader.GetNumberFormatString(column)?.Contains('%') == true);
+            if (
+                cell.Value is DateTime { Day: 1 }
+                && reader.GetNumberFormatString(column)?.Contains('d', StringComparison.OrdinalIgnoreCase) == false
+            )
+                look.Months.Add((line, column));
             return texts.TryGetValue(cell, out var text) ? text : texts[cell] = Shown(cell.Value, cell.IsPercent);
         }
     }

@@ -25,6 +25,7 @@ internal sealed record CellCorrection(string Sheet, string Letters, int Line, st
         var column = Enumerable.Range(0, sheet.Width).FirstOrDefault(at => ColumnHeading.Letters(at) == Letters, -1);
         if (row < 0 || column < 0)
             throw new TableException($"The cell {Address} lies outside the list in {sheet.Said}.");
+        sheet.Look.Months.Remove((Line, column));
         sheet.Rows[row] = (Line, [.. Enumerable.Range(0, sheet.Width).Select(at => at == column ? Text : sheet[row, at])]);
     }
 }

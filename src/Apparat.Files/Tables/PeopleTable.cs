@@ -78,6 +78,9 @@ internal sealed class PeopleTable
     public string WhatWasRead =>
         $"Read {Writing.Count(Rows.Count, "row")} of {Source}, by {Writing.List(Columns.Where(_used.Contains).Select(Describe))}.";
 
+    /// <summary>Whether <see cref="OnOddRows"/> tells of more than titles and sums beside the list.</summary>
+    public bool HasOddRows => _account.HasRowsOrSheets || Choices.Corrections.Count > 0 || Rows.Exists(row => row.IsHidden);
+
     /// <summary>The rows and sheets that were left out, and the hidden rows that were not.</summary>
     public string OnOddRows =>
         TableOmissions.Join(

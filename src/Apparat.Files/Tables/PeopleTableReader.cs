@@ -16,6 +16,8 @@ internal sealed class PeopleTableReader(Func<string, string?> roleOf, TableReadi
     /// <exception cref="TableException">The file cannot be read, or a question needs an answer.</exception>
     public PeopleTable Read(TableInputFile file)
     {
+        if (file.HasEnding(".yaml", ".yml", ".js", ".ts", ".xml", ".pdf", ".docx"))
+            throw new TableException($"Apparat cannot read {file.Name} as a table. Save its list as CSV, JSON or a spreadsheet.");
         var loader = new TableLoader(cancel) { Limits = TableLimits.OfPeople };
         var all = RawSheet
             .In(file, loader, heading => RoleOf(heading) is not null)

@@ -38,6 +38,10 @@ internal sealed class PersonRow(TableBlock block, int line, string[] cells)
     /// <summary>Whether its own part of the file has a column.</summary>
     public bool Has(PeopleColumn? column) => column is not null && block.Places.ContainsKey(column.Index);
 
+    /// <inheritdoc cref="SheetFormatting.Months"/>
+    public bool ShowsOnlyAMonth(PeopleColumn column) =>
+        block.Sheet.Look.Months.Count > 0 && block.Sheet.Look.Months.Contains((line, block.Places[column.Index]));
+
     /// <summary>Such as "B7".</summary>
     public string AddressOf(PeopleColumn column) =>
         block.Sheet.IsTurned

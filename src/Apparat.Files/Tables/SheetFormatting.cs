@@ -22,6 +22,9 @@ internal sealed class SheetFormatting
 
     public HashSet<(int Line, int Column)> MergedAcross { get; } = [];
 
+    /// <summary>Dates that are stored as the first of a month, and shown without a day.</summary>
+    public HashSet<(int Line, int Column)> Months { get; } = [];
+
     /// <summary>For a cell that is merged with those above it, the line of the first.</summary>
     public Dictionary<(int Line, int Column), int> MergedFrom { get; } = [];
 

@@ -51,7 +51,10 @@ internal static class SheetSelector
             return (lists, "");
         throw new TableException(
             $"{lists[0].Sheet.File.Name} has lists of people on the sheets {Writing.List(lists.Select(sheet => $"\"{sheet.Sheet.Name}\""))}. Which of them count?",
-            [.. Answers(lists), new(TableReadingOptions.Tab, TableReadingOptions.AllTabs, "All together")]
+            [
+                .. Answers([.. lists.OrderByDescending(sheet => RolesOf(sheet).Count)]),
+                new(TableReadingOptions.Tab, TableReadingOptions.AllTabs, "All together"),
+            ]
         );
     }
 

@@ -14,9 +14,6 @@ internal sealed record TableInputFile(string Name, Func<Stream> Open)
 
     public bool IsWorkbook => HasEnding(".xlsx", ".xlsm", ".xls", ".ods");
 
-    /// <summary>Whether it is read as a table once the user names it.</summary>
-    public bool MayBeTable => IsTable || HasEnding(".ods", ".json", ".html", ".htm");
-
     /// <summary>Whether it is read with the other tables of its folder. Excel keeps a file that starts with ~$ beside an open workbook.</summary>
     public bool IsTable =>
         HasEnding(".xlsx", ".xlsm", ".xls", ".csv", ".tsv", ".tab")

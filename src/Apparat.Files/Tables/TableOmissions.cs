@@ -12,6 +12,8 @@ internal sealed class TableOmissions
     private readonly List<(string Reason, string Name)> _sheets = [];
     private readonly List<string> _others = [];
 
+    public bool HasRowsOrSheets => _rows.Count + _sheets.Count > 0;
+
     /// <summary>A sentence; empty if nothing was left out.</summary>
     public string LeftOut
     {

@@ -89,7 +89,7 @@ internal sealed class TableReadingOptions
             throw new TableException($"No column can be for \"{other}\". The roles are {Writing.List(roles)}.");
     }
 
-    private static IEnumerable<string> Ranges(IEnumerable<int> lines) =>
+    public static IEnumerable<string> Ranges(IEnumerable<int> lines) =>
         from line in lines.Distinct().Order().Index()
         group line.Item by line.Item - line.Index into run
         select run.Count() == 1 ? Invariant($"{run.First()}") : Invariant($"{run.First()}-{run.Last()}");

@@ -75,7 +75,7 @@ internal sealed record LeaderPrecedents(ImmutableArray<LeaderTenure> All, Immuta
             var ends = folder.Rows(Leaders, ["leader", "outcome"]).ToDictionary(row => row.Line, row => row["outcome"]);
             var lines = leaders.Bodies.SelectMany(body => body.Appointments).ToLookup(term => (term.Name, term.Start), term => term.Line);
             var counts = members.Bodies.SelectMany(body =>
-                JoinedUnderLeaderCounter.Count(body, leaders, SeatCounter.Majority, Always.Today)
+                JoinedUnderLeaderCounter.Count(body, leaders, MajorityRule.OverHalf, Always.Today)
             );
             var chiefs = new LeaderPrecedents(
                 [

@@ -52,11 +52,11 @@ public readonly record struct Headcount(int For, int Against, int Abstain = 0, i
         new(For - part.For, Against - part.Against, Abstain - part.Abstain, Absent - part.Absent, Unknown - part.Unknown);
 
     /// <summary>The votes that carry a motion if this group is the whole body.</summary>
-    internal int Needed(MajorityRule rule) => Math.Max(1, rule.Least.In(Base(rule)));
+    internal int Needed(MajorityRule rule) => Math.Max(1, rule.Least.Needed(Base(rule)));
 
     internal VoteResult Result(MajorityRule rule) =>
         For >= Needed(rule) ? VoteResult.Carried
-        : rule.Least == Quantity.Majority && 2 * For == Base(rule) ? VoteResult.Tied
+        : rule.Least == MajorityRule.OverHalf && 2 * For == Base(rule) ? VoteResult.Tied
         : VoteResult.Lost;
 
     private int Base(MajorityRule rule) =>

@@ -1,4 +1,3 @@
-using Apparat.Model;
 using Apparat.Recounting.Evidence;
 
 namespace Apparat.Recounting.Counting;
@@ -43,9 +42,9 @@ internal sealed record VoteCountBounds(Headcount Worst, Headcount Best, Majority
 
     private MajorityRule RuleAtBest => RuleIf(Casting is Side.Unknown ? Side.For : Casting);
 
-    private MajorityRule LosingTies => Rule.Least == new Quantity(1, 2) ? Rule with { Least = Quantity.Majority } : Rule;
+    private MajorityRule LosingTies => Rule.Least == MajorityRule.Half ? Rule with { Least = MajorityRule.OverHalf } : Rule;
 
-    private MajorityRule WinningTies => Rule.Least == Quantity.Majority ? Rule with { Least = new(1, 2) } : Rule;
+    private MajorityRule WinningTies => Rule.Least == MajorityRule.OverHalf ? Rule with { Least = MajorityRule.Half } : Rule;
 
     private int SpareAtWorst => Math.Min(Worst.For - Needed.AtWorst, Second?.SpareAtWorst ?? int.MaxValue);
 

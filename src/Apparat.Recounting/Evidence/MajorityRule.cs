@@ -2,18 +2,24 @@ using System.Text.RegularExpressions;
 using Apparat.Language.Files;
 using Apparat.Language.Sentences;
 using Apparat.Model;
+using Apparat.Rulebooks;
 
 namespace Apparat.Recounting.Evidence;
 
 /// <summary>What a motion needs: a number of votes, or a share of the votes cast, of those present or of all members.</summary>
-internal sealed partial record MajorityRule(Quantity Least, MajorityBase Of = MajorityBase.Voting)
+internal sealed partial record MajorityRule(RequiredCount Least, MajorityBase Of = MajorityBase.Voting)
 {
     public const string Examples = "half, two thirds, 60% of those present, more than 3/4 of all, unanimous, 5 votes";
 
-    public static MajorityRule Simple { get; } = new(Quantity.Majority);
+    public static RequiredCount Half { get; } = new(new Quantity(1, 2));
+
+    public static RequiredCount OverHalf { get; } = new(Quantity.Majority);
+
+    public static MajorityRule Simple { get; } = new(OverHalf);
 
     /// <summary>As the simulation knows it, where a fixed number of votes counts as a simple majority.</summary>
-    public Majority AsShare => Least.IsShare ? new(Least.Number, Least.OutOf, Least.MoreThan, Of) : Majority.Simple;
+    public Majority AsShare =>
+        Least.Amount is { IsShare: true } share ? new(share.Number, share.OutOf, share.MoreThan || Least.Plus > 0, Of) : Majority.Simple;
 
     /// <summary>A second condition, which must hold too.</summary>
     public MajorityRule? Also { get; init; }
@@ -34,16 +40,29 @@ internal sealed partial record MajorityRule(Quantity Least, MajorityBase Of = Ma
     /// <summary>Null if the text is no rule. "Half" means more than half, unless it says "at least".</summary>
     public static MajorityRule? Read(string text)
     {
-        var conditions = PlainText.Keyword(text).Replace("present and voting", "voting", StringComparison.Ordinal).Split(" and ", 2);
-        if (Condition(conditions[0].TrimEnd(',')) is not { Group: "" } first)
+        if (CountGrammar.ReadLeading(text) is not { } first)
             return null;
-        return conditions.Length == 1 ? first
-            : Condition(conditions[1]) is { } second ? first with { Also = second }
+        if (Meaningful(first.Unread).Length == 0)
+            return From(first);
+        return
+            PlainText.Keyword(first.Unread).TrimStart(',', ' ').Split(' ', 2) is ["and", var rest]
+            && CountGrammar.ReadLeading(rest) is { } second
+            ? From(first) with
+            {
+                Also = InItsGroup(second),
+            }
             : null;
     }
 
+    /// <summary>For a text that is no rule: a sentence on the words that were left over, or else nothing.</summary>
+    public static string OnUnread(string text) =>
+        CountGrammar.ReadLeading(text) is { Unread: [_, ..] words } ? $" It cannot use \"{words}\"." : "";
+
+    public static string InWords(RequiredCount count) =>
+        count == new RequiredCount(count.Amount) ? QuantitySyntax.Of(count.Amount) : count.InWords;
+
     /// <summary>Whether the group of this condition is the one that the list of members names.</summary>
-    public bool IsOf(string group) => Group == Meaningful(ScenarioToken.Of(PlainText.Keyword(group)));
+    public bool IsOf(string group) => Group == Meaningful(group);
 
     /// <summary>Whether a seat counts for the second condition too.</summary>
     public bool CountsTwice(Membership seat) => Also is { Group: var group } && (group.Length == 0 || group == seat.Group);
@@ -54,16 +73,21 @@ internal sealed partial record MajorityRule(Quantity Least, MajorityBase Of = Ma
             ? this
             : this with
             {
-                Least = Least.IsShare ? Least : Least with { Number = Least.Number * scale },
+                Least = Least with
+                {
+                    Amount = Least.Amount.IsShare ? Least.Amount : Least.Amount with { Number = Least.Amount.Number * scale },
+                    Plus = Least.Plus * scale,
+                    OrNumber = Least.OrNumber * scale,
+                },
                 Also = Also?.Times(scale),
             };
 
     public override string ToString()
     {
-        var least = Least == Quantity.Majority ? "more than half" : QuantitySyntax.Of(Least);
+        var least = Least == OverHalf ? "more than half" : InWords(Least);
         var condition = Of switch
         {
-            _ when !Least.IsShare => $"{least} of the votes",
+            _ when !Least.Amount.IsShare => $"{least} of the votes",
             MajorityBase.Voting => $"{least} of the votes cast",
             MajorityBase.Present => $"{least} of those present",
             _ => $"{least} of all members",
@@ -71,33 +95,32 @@ internal sealed partial record MajorityRule(Quantity Least, MajorityBase Of = Ma
         return $"{condition}{(Group.Length > 0 ? $" in {Group}" : "")}{(Also is null ? "" : $" and {Also}")}";
     }
 
-    private static MajorityRule? Condition(string said)
+    private static MajorityRule From(LeadingCount said)
     {
-        var atLeast = said.StartsWith("at least ", StringComparison.Ordinal);
-        var words = ScenarioToken.Of(
-            said switch
-            {
-                "simple" or "simple majority" => "half",
-                "absolute" or "absolute majority" => "half of all",
-                "unanimous" or "unanimity" => "1/1",
-                _ => said,
-            }
-        );
-        if (QuantitySyntax.ReadQuantity(words, atLeast ? 2 : 0) is not ({ Number: > 0 } least, var end))
-            return null;
-        if (2 * least.Number == least.OutOf && !atLeast)
-            least = Quantity.Majority;
-        var rest = Meaningful(words.Skip(end));
-        var (of, group) = $" {rest}".Split(" in ", 2) is [var counted, var within] ? (counted.Trim(), within) : (rest, "");
-        return of switch
-        {
-            "" or "vote" or "votes" or "votes cast" or "voting" => new(least) { Group = group },
-            "present" or "members present" => new(least, MajorityBase.Present) { Group = group },
-            "all" or "members" or "all members" => new(least, MajorityBase.Members) { Group = group },
-            _ => new(least, MajorityBase.Members) { Group = rest },
-        };
+        var least = said.Count with { Base = null };
+        var isBareHalf = 2 * least.Amount.Number == least.Amount.OutOf && least.Plus == 0 && !least.RoundsDown && !said.SaysAtLeast;
+        return new(isBareHalf ? least with { Amount = Quantity.Majority } : least, said.Count.Base ?? MajorityBase.Voting);
     }
 
-    private static string Meaningful(IEnumerable<ScenarioToken> words) =>
-        string.Join(' ', words.Select(w => w.Text).Where(w => w is not ("majority" or "of" or "the" or "those")));
+    // "Half of those present in Senate", or "5 of the owners". Without by-laws, only "members" means everybody.
+    private static MajorityRule InItsGroup(LeadingCount said)
+    {
+        var (unread, people) = (Meaningful(said.Unread), Meaningful(said.AfterAmount));
+        if (unread.Split(' ', 2) is ["in", var group])
+            return From(said) with { Group = group };
+        var isOfAll =
+            unread.Length == 0
+            && (
+                said.Count.Base != MajorityBase.Members
+                || people is "" or "all"
+                || people.Split(' ') is ["members", ..] or ["all", "members", ..]
+            );
+        return isOfAll ? From(said) : From(said) with { Of = MajorityBase.Members, Group = people };
+    }
+
+    private static string Meaningful(string words) =>
+        string.Join(
+            ' ',
+            ScenarioToken.Of(PlainText.Keyword(words)).Select(w => w.Text).Where(w => w is not ("majority" or "of" or "the" or "those"))
+        );
 }

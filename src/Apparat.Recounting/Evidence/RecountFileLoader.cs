@@ -36,7 +36,23 @@ internal sealed class RecountFileLoader(IEnumerable<TableInputFile> files, IEnum
     public List<string> Notices { get; } = [];
 
     /// <summary>Whether a date that was read is only a month or a year.</summary>
-    public bool HasPeriods => _open.Values.Any(table => table is { HasPeriods: true });
+    public bool HasPeriods
+    {
+        get => field || _open.Values.Any(table => table is { HasPeriods: true });
+        set;
+    }
+
+    /// <inheritdoc cref="VoteReadingOptions.MembersReading"/>
+    public IReadOnlyList<string> MembersReading { get; init; } = [];
+
+    /// <summary>The list of members, with its letters decoded; null if there is none.</summary>
+    public TableInputFile? MemberList => Find(Members) is var file && (file is null || !IsCsv(file)) ? file : MembersAsCsv;
+
+    public TableInputFile MembersAsCsv =>
+        TableInputFile.Of(
+            IsCsv(Find(Members)!) ? NameOf(Members) : Members,
+            System.Text.Encoding.UTF8.GetBytes(Text(Find(Members)!) ?? "")
+        );
 
     public IReadOnlyList<TableInputFile> Files => _files;
 
@@ -105,9 +121,32 @@ internal sealed class RecountFileLoader(IEnumerable<TableInputFile> files, IEnum
         return yaml.Root;
     }
 
-    protected override string? Decode(TableInputFile file) => file.IsWorkbook && file.Is(Members) ? MembersAsText(file) : base.Decode(file);
+    /// <summary>The rows of a publisher's list, with only the columns that a recount adds to a seat.</summary>
+    public Dictionary<PersonRow, TableRow> GroupsAndWeights(PeopleTable list, List<PersonRow> rows)
+    {
+        var table = TableText.Of(
+            NameOf(Members),
+            rows[0].Block.Sheet.Text(),
+            [.. list.Columns.Select(column => column.Heading)],
+            [.. rows.Select(row => (row.Line, row.Cells))]
+        );
+        var columns = new Dictionary<string, int>
+        {
+            [KnownColumnRoles.Group] = list.Columns.FindIndex(column =>
+                KnownColumnRoles.IsHeadingOf(KnownColumnRoles.Group, column.Heading)
+            ),
+            [KnownColumnRoles.Weight] = FindWeights(table),
+        };
+        Lines[table.File] = table.Lines;
+        var context = new TableRowContext(table, columns.ToFrozenDictionary(), Diagnostics);
+        return rows.ToDictionary(row => row, row => new TableRow(context, (row.Line, row.Cells)));
+    }
 
-    // The people of a workbook as CSV, each in their own line.
+    protected override string? Decode(TableInputFile file) => !IsCsv(file) && file.Is(Members) ? MembersAsText(file) : base.Decode(file);
+
+    private static bool IsCsv(TableInputFile file) => !file.IsWorkbook && !file.HasEnding(".json", ".jsonl", ".html", ".htm");
+
+    // The people of another format as CSV, each in their own line.
     private string? MembersAsText(TableInputFile file)
     {
         try
@@ -115,7 +154,7 @@ internal sealed class RecountFileLoader(IEnumerable<TableInputFile> files, IEnum
             var list = PeopleTable.Read(
                 file,
                 heading => KnownColumnRoles.All.FirstOrDefault(role => KnownColumnRoles.IsHeadingOf(role, heading)),
-                TableReadingOptions.None,
+                new(MembersReading.Select(Seating.SeatOptions.ReadingOf).Select(said => new TableQuestionChoice(said.Option, said.Value))),
                 Cancel
             );
             if (list.LeftOut.Length > 0)

@@ -21,6 +21,9 @@ internal sealed record Membership(Member Member, DateOnly From, DateOnly To, str
     /// <summary>How many votes the seat has.</summary>
     public decimal Weight { get; init; } = 1;
 
+    /// <summary>Whether a successor comes on the last day. The member then counts only in the votes in which they have a ballot.</summary>
+    public bool HandsOver { get; init; }
+
     /// <summary>The same with the appointer, group and weight of a row, as far as it gives them.</summary>
     public Membership As(TableRow row) =>
         this with
@@ -30,7 +33,7 @@ internal sealed record Membership(Member Member, DateOnly From, DateOnly To, str
             Weight = row.Weight() ?? Weight,
         };
 
-    public bool Includes(DateOnly day) => From <= day && day <= To;
+    public bool Includes(DateOnly day) => From <= day && (HandsOver ? day < To : day <= To);
 }
 
 /// <summary>Who sat in a body, and when.</summary>
@@ -78,7 +81,7 @@ internal sealed class Roster
         {
             while (next < Memberships.Length && Memberships[next].From <= day)
                 sitting.Add(Memberships[next++]);
-            sitting.RemoveAll(m => m.To < day);
+            sitting.RemoveAll(m => !m.Includes(day));
             sitting.Sort((a, b) => string.CompareOrdinal(a.Member.Name, b.Member.Name));
             yield return (day, [.. sitting]);
         }

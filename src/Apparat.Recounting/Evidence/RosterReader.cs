@@ -1,4 +1,3 @@
-using Apparat.Language.Files;
 using Apparat.Model;
 
 namespace Apparat.Recounting.Evidence;
@@ -22,8 +21,12 @@ internal sealed class RosterReader
     {
         (_folder, _origin) = (folder, folder.NameOf(RecountFileLoader.Members));
         List<(string Body, Membership Seat)> seats;
-        if (folder.HasColumns(RecountFileLoader.Members, "name", "from") || folder.HasColumns(RecountFileLoader.Members, "name", "to"))
-            (People, seats) = FromTable();
+        var members = new ListedMemberships(folder);
+        if (
+            members.Read() is { } listed
+            && (members.IsInOwnForm || folder.Diagnostics.HasErrors || !OnlyAddsDetails(listed.People, ballots))
+        )
+            (People, seats) = listed;
         else if (scenario is not null && !folder.Has(RecountFileLoader.Members))
             (_origin, (People, seats)) = ("the scenario's record", From(scenario));
         else
@@ -120,47 +123,14 @@ internal sealed class RosterReader
         );
     }
 
-    // A term may end on the day, or in the year, in which the same person's next begins. That time belongs to the next.
-    private static IEnumerable<Membership> OneAtATime(IEnumerable<Term> ofOnePerson)
+    // A list of just some of the voters cannot say who sat.
+    private bool OnlyAddsDetails(NameSpellingMatcher listed, IEnumerable<DatedBallot> ballots)
     {
-        var terms = ofOnePerson.OrderBy(t => t.Seat.From).ToList();
-        foreach (var ((row, seat, _, end), next) in terms.Zip(terms.Skip(1)))
-        {
-            if (end.First > next.Start.Last || seat.From == next.Seat.From)
-                next.Row.Error(
-                    "APP883",
-                    "from",
-                    $"{seat.Member.Name} already has a seat on this day (line {row.Line}).",
-                    "Correct the dates. If these are two people, give them different names."
-                );
-            else
-                yield return seat.To >= next.Seat.From ? seat with { To = next.Seat.From.AddDays(-1) } : seat;
-        }
-        yield return terms[^1].Seat;
-    }
-
-    private (NameSpellingMatcher, List<(string, Membership)>) FromTable()
-    {
-        var rows = _folder.Rows(RecountFileLoader.Members, ["name", "from", "to"], [.. Membership.Details, "body"]).ToList();
-        var (people, bodies) = (new NameSpellingMatcher(rows.Select(r => r["name"])), new NameSpellingMatcher(rows.Select(r => r["body"])));
-        var terms = new List<Term>();
-        foreach (var row in rows)
-        {
-            var stillSits = row.Lacks("to") || PlainText.Keyword(row["to"]) is "present" or "now" or "current" or "incumbent";
-            if (
-                row.Needed("name") is not { } name
-                || row.Days("from") is not { } start
-                || (stillSits ? new(DateOnly.MaxValue, DateOnly.MaxValue) : row.Days("to")) is not { } end
-            )
-                continue;
-            if (end.Last < start.First)
-                row.Error("APP603", "to", "This tenure ends before it begins.", "Correct one of its dates.");
-            terms.Add(new(row, new Membership(people.Find(name)!, start.First, end.Last).As(row), start, end));
-        }
-        if (rows.Count == 0 && !_folder.Diagnostics.HasErrors)
-            _folder.Diagnostics.Error("APP880", new(_origin, 1, 1, 1), "This table has no members.", repair: "Add a row for each.");
-        var ofOnePerson = terms.GroupBy(t => (Body: bodies.Spelt(t.Row["body"]), t.Seat.Member));
-        return (people, [.. ofOnePerson.SelectMany(OneAtATime, (own, seat) => (own.Key.Body, seat))]);
+        var (voters, _) = SeatsFromBallots.Of(ballots);
+        if (voters.All.FirstOrDefault(name => listed.Find(name) is null) is not { } missing)
+            return false;
+        _folder.Notices.Add($"The dates in {_origin} are not used, because it gives no seat to {missing}.");
+        return true;
     }
 
     // A table of members without dates says only who appointed some of them, or what group or weight they have.
@@ -193,6 +163,4 @@ internal sealed class RosterReader
                 seats[i] = (seats[i].Body, seats[i].Seat.As(row));
         }
     }
-
-    private sealed record Term(TableRow Row, Membership Seat, DayRange Start, DayRange End);
 }

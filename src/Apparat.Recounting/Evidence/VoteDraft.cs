@@ -55,9 +55,8 @@ internal sealed class VoteDraft(TableRow first, Vote vote, DateOnly lastDay, int
     /// <param name="scale">What one vote counts as.</param>
     public Vote Complete(Membership[] sitting, int scale)
     {
-        // In a vote that has only a month or a year, some may have come in after its first day.
-        List<Membership> later =
-            lastDay == Vote.Date ? [] : [.. _named.Values.Select(n => n.Stance.Seat).Where(seat => seat.From > Vote.RosterOn)];
+        // Some may have voted on the day of their handover, or come in after the first day of a vote that has only a month or a year.
+        var later = _named.Values.Select(n => n.Stance.Seat).Where(seat => !seat.Includes(Vote.RosterOn)).ToList();
         var seats = later.Count == 0 ? sitting : [.. sitting.Concat(later).OrderBy(seat => seat.Member.Name, StringComparer.Ordinal)];
         var isWeighted = _weights is not null || Vote.Roster.HasWeights || scale > 1;
         if (isWeighted && seats.Sum(WeightOf) * scale > MostVotes)

@@ -43,6 +43,9 @@ internal sealed record VoteReadingOptions
     /// <summary>The heading of the column for each role. An empty one means that the file has none.</summary>
     public ImmutableDictionary<string, string> Columns { get; private init; } = ImmutableDictionary<string, string>.Empty;
 
+    /// <summary>Answers to questions about the list of members, such as "ended left".</summary>
+    public IReadOnlyList<string> MembersReading { get; init; } = [];
+
     /// <summary>The sheet of a workbook; null for the first that has ballots.</summary>
     public string? Sheet { get; init; }
 
@@ -91,7 +94,7 @@ internal sealed record VoteReadingOptions
                     said.Name,
                     MajorityRule.Read(said.Value)
                         ?? throw new VoteChoiceException(
-                            $"Apparat cannot read the majority \"{said.Value}\". Write it like one of these: {MajorityRule.Examples}."
+                            $"Apparat cannot read the majority \"{said.Value}\".{MajorityRule.OnUnread(said.Value)} Write it like one of these: {MajorityRule.Examples}."
                         )
                 ),
             ],

@@ -204,7 +204,9 @@ internal sealed class ColumnRoleAssigner(BallotList list, VoteReadingOptions cho
             KnownColumnRoles.Date => HasDates(column) || (column.Key == KnownColumnRoles.Date && column.Sample.Count > 0),
             KnownColumnRoles.Result => column.IsMostly(cell => VoteWords.IsCarried(cell) is not null),
             KnownColumnRoles.Majority => column.Sample.Count > 0
-                && column.Values().Keys.All(cell => CellValueParser.IsMissing(cell) || MajorityRule.Read(cell) is { Least.IsShare: true }),
+                && column
+                    .Values()
+                    .Keys.All(cell => CellValueParser.IsMissing(cell) || MajorityRule.Read(cell) is { Least.Amount.IsShare: true }),
             KnownColumnRoles.Yes or KnownColumnRoles.No => column.IsMostly(cell => CellValueParser.Number(cell) is not null),
             _ => column.Sample.Count > 0,
         };

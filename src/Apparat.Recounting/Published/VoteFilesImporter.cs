@@ -195,6 +195,7 @@ internal sealed class VoteFilesImporter(RecountFileLoader folder, VoteReadingOpt
         file.Is(RecountFileLoader.Members)
             ? file.Name != file.Table
                 || Array.Exists(["from", .. Membership.Details], h => folder.HasColumns(RecountFileLoader.Members, "name", h))
+                || Seating.SeatListDetector.NamesAppointers(folder.MembersAsCsv, folder.Cancel)
         : file.Is(RecountFileLoader.Votes)
             ? folder.HasColumns(RecountFileLoader.Votes, "vote", "date")
                 && folder.Files.Any(other => other.IsTable && !Array.Exists(OwnTables, other.Is))

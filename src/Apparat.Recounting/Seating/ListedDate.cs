@@ -37,6 +37,12 @@ public sealed record ListedDate(DateOnly First, DateOnly Last)
 
     internal ListedDate AddYears(int years) => new(First.AddYears(years), Last.AddYears(years));
 
+    /// <summary>A month stays a month, and a year becomes the one in which its middle falls.</summary>
+    internal ListedDate AddMonths(int months) =>
+        IsDay ? Of(First.AddMonths(months))
+        : IsYear ? OfYear(First.AddMonths(months + 6).Year)
+        : new(First.AddMonths(months), First.AddMonths(months + 1).AddDays(-1));
+
     /// <summary>Whether it is unknown on a day if this has happened yet.</summary>
     internal bool IsOpenOn(DateOnly day) => First <= day && day < Last;
 

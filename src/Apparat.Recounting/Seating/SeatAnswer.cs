@@ -1,5 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
-using Apparat.Model;
+using Apparat.Rulebooks;
 
 namespace Apparat.Recounting.Seating;
 
@@ -7,7 +7,7 @@ namespace Apparat.Recounting.Seating;
 [Experimental(ExperimentalApi.Id)]
 public sealed class SeatAnswer
 {
-    internal SeatAnswer(AppointmentList list, SeatOptions options, DateOnly on, Quantity share, IReadOnlyList<BodySeats> bodies) =>
+    internal SeatAnswer(AppointmentList list, SeatOptions options, DateOnly on, RequiredCount share, IReadOnlyList<BodySeats> bodies) =>
         (List, Options, On, Share, Bodies) = (list, options, on, share, bodies);
 
     /// <summary>The day counted: the one asked for, or the list's last day if that is earlier.</summary>
@@ -17,16 +17,23 @@ public sealed class SeatAnswer
     public IReadOnlyList<BodySeats> Bodies { get; }
 
     /// <summary>The answer in a few sentences.</summary>
-    public IReadOnlyList<string> Verdict => [.. SeatVerdictWording.Of(this)];
+    public IReadOnlyList<string> Verdict => [.. SeatVerdictWording.Of(this), .. CircleWording.Lines(this)];
 
     /// <summary>Which day, rows and columns were used, and what was left out and why.</summary>
     public IReadOnlyList<string> Reading => [.. ListReadingNotes.Brief(this), .. ListReadingNotes.Details(this)];
+
+    internal SeatCircle? Circle { get; init; }
+
+    /// <summary>Whether the table of leaders is one of the list's appointers.</summary>
+    internal bool LeadersAppoint { get; init; }
+
+    internal AppointerColours Colours => field ??= new(List);
 
     internal AppointmentList List { get; }
 
     internal SeatOptions Options { get; }
 
-    internal Quantity Share { get; }
+    internal RequiredCount Share { get; }
 
     /// <summary>What the command prints.</summary>
     /// <param name="width">The letters in a line.</param>
@@ -36,6 +43,14 @@ public sealed class SeatAnswer
     /// <summary>One page with the pictures, without scripts.</summary>
     public string ToHtml() => new SeatPage(this).Document;
 
+    /// <summary>A chart that stands alone, with its title, day and source.</summary>
+    public string ToSvg() => new SeatChartFile(this).Write();
+
+    /// <summary>The figures of that chart.</summary>
+    public string ToCsv() => SeatFigure.Csv(this);
+
     /// <summary>The coming ends of terms and the day of the majority, as an iCalendar file; null if there are none.</summary>
     public string? ToCalendar() => TermCalendar.Write(this);
+
+    internal int NeededOf(int seats) => Share.Needed(seats);
 }

@@ -10,7 +10,16 @@ namespace Apparat.Recounting.Seating;
 [Experimental(ExperimentalApi.Id)]
 public sealed record SeatOutlook(string By, IReadOnlyList<string> Succeeds, SeatCourse Course, IReadOnlyList<SeatRemedy> Remedies)
 {
+    /// <summary>The other case, where the list cannot tell whether the appointers held one office or several; otherwise null.</summary>
+    public SeatOutlook? IfOneOffice { get; init; }
+
     internal bool HasOwnSeat { get; init; }
+
+    internal AppointingOffice? Office { get; init; }
+
+    internal bool HasLeft { get; init; }
+
+    internal DateOnly? Leaves { get; init; }
 
     /// <summary>The listed appointments that have not started. No list says whose seats they take.</summary>
     internal int NotStarted { get; init; }
@@ -48,6 +57,8 @@ public sealed record SeatStep(ListedDate On, int Held, IReadOnlyList<string> Sea
 {
     /// <summary>The members that the appointer's appointees placed. They are not among those held.</summary>
     public int Indirect { get; init; }
+
+    internal int People => Held + Indirect;
 }
 
 /// <summary>A change of the rules, and what follows from it.</summary>

@@ -109,7 +109,7 @@ public sealed class BoundsFacts
     private static bool Carries(Headcount c, MajorityRule rule)
     {
         var size = c.For + c.Against + (rule.Of >= MajorityBase.Present ? c.Abstain : 0) + (rule.Of >= MajorityBase.Members ? c.Absent : 0);
-        var (number, outOf, moreThan) = rule.Least;
+        var (number, outOf, moreThan) = rule.Least.Amount;
         return c.For > 0 && (outOf == 0 ? c.For >= number : c.For * outOf >= (number * size) + (moreThan ? 1 : 0));
     }
 
@@ -145,7 +145,7 @@ public sealed class BoundsFacts
             "",
             Start.AddYears(1),
             new("", real.Select(s => s.Seat).Concat(left)),
-            new(Shares[random.Next(Shares.Length)], (MajorityBase)random.Next(3))
+            new(new(Shares[random.Next(Shares.Length)]), (MajorityBase)random.Next(3))
         )
         {
             Totals = new(Total(Side.For), Total(Side.Against), Total(Side.Abstain), others > 0 ? "guests" : ""),

@@ -12,6 +12,11 @@ public sealed class ListFormatFacts
     [Theory]
     [InlineData("""[{"name":"Ada & Co","term ends":"2027-06-30"},{"term ends":"2027-06-30","name":"Bo"}]""")]
     [InlineData("""{"count":2,"data":[{"name":"Ada & Co","term":{"ends":"2027-06-30"}},{"name":"Bo","term":{"ends":"2027-06-30"}}]}""")]
+    [InlineData("{\"name\":\"Ada & Co\",\"term ends\":\"2027-06-30\"}\n{\"name\":\"Bo\",\"terms\":[{\"term ends\":\"2027-06-30\"}]}\n")]
+    [InlineData("""{"columns":["name",{"id":"term ends"}],"data":[["Ada & Co","2027-06-30"],[["Bo",["/link"]],"2027-06-30"]]}""")]
+    [InlineData(
+        "<table><tr><th>name<th>term ends<tr><td rowspan=2>Ada & Co<td>2027-06-30<sup>1</sup><tr></tr><tr><td>Bo<td>2027-06-30<tr><td><s>Cy</s>"
+    )]
     [InlineData("""[["name","term ends"],["Ada & Co","2027-06-30"],["Bo","2027-06-30"]]""")]
     [InlineData(
         "<table><tr><th>name<th>term ends<tr><td>Ada &amp;\n Co<td rowspan=2>2027-06-30<tr><td><a>Bo</a><sup class=reference>1</sup>"
@@ -21,6 +26,31 @@ public sealed class ListFormatFacts
             + "<tr><td><span style='display: none'><span>0</span>2</span>Bo<td>2027-06-30</TABLE>"
     )]
     public void Each_form_gives_the_same_cells(string text) => Assert.Equal(Expected, Cells(TableInputFile.Pasted(text)));
+
+    [Fact]
+    public void A_date_that_is_shown_without_a_day_is_a_month()
+    {
+        var file = Spreadsheet(
+            "<table-row><table-cell><p>name</p></table-cell><table-cell><p>term ends</p></table-cell></table-row><table-row>"
+                + "<table-cell><p>Bo</p></table-cell><table-cell o:value-type='date' o:date-value='2027-06-01'><p>Jun 27</p></table-cell></table-row>"
+        );
+
+        Assert.Equal(
+            "2027-06",
+            CountSeats.In(file, SeatLists.Usual, null, TestContext.Current.CancellationToken).Bodies[0].Members[0].TermEnds!.Iso
+        );
+    }
+
+    [Fact]
+    public void Entries_may_stand_under_keys_and_hold_their_members() =>
+        Assert.Equal(
+            "key,body,name|a,Parks,Ada|a,Parks,Bo|b,Port,Cy",
+            Cells(
+                TableInputFile.Pasted(
+                    """{"a":{"name":"Parks","members":[{"name":"Ada"},{"name":"Bo"}]},"b":{"name":"Port","members":[{"name":"Cy"}]}}"""
+                )
+            )
+        );
 
     [Fact]
     public void Two_rows_of_headings_on_a_page_are_one() =>

@@ -115,6 +115,17 @@ public sealed class SeatLaws
         );
     }
 
+    [Theory]
+    [InlineData("Name,Appointed by,From,Until")]
+    [InlineData("name,appointed_by,from,to")]
+    public void A_recount_has_the_same_members_on_every_day(string headings)
+    {
+        for (var seed = 0; seed < Lists / 5; seed++)
+            SeatLists.AssertSameMembersInARecount(
+                headings + string.Concat(WithAPast(new(seed)).Select(row => $"|{row.Name},{row.By},{row.From:O},{row.Until:O}"))
+            );
+    }
+
     private static BodySeats Count(List<Row> rows, SeatOptions options)
     {
         var lines = rows.Select(row => $"{row.Name},{row.By},{row.From:O},{row.Until:O},{row.TermEnds:O}\n");

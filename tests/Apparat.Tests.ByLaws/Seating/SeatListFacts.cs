@@ -1,6 +1,7 @@
 using Apparat.Files.Tables;
 using Apparat.Recounting.Evidence;
 using Apparat.Recounting.Seating;
+using static Apparat.Tests.SeatLists;
 
 namespace Apparat.Tests;
 
@@ -10,8 +11,6 @@ public sealed class SeatListFacts
     private const string Years =
         "Name,Appointed by,From,Until|Ada,Holt,2001,2011|Bo,Holt,2001,2014|Cy,Holt,2001,|Di,Imrie,2011,|Ed,Imrie,2014,";
     private const string Survivors = "Name,Appointed by,Since|Ada,Holt,1998-04-01|Bo,Imrie,2015-04-01|Cy,Imrie,2017-04-01";
-
-    private static readonly SeatOptions Usual = new(new(2025, 1, 15));
 
     [Theory]
     [InlineData(
@@ -93,6 +92,7 @@ public sealed class SeatListFacts
     {
         var answer = Count(list);
 
+        AssertSameMembersInARecount(list);
         Assert.Equal(3, answer.Bodies.Single().Sitting);
         Assert.Equal([("Imrie", 2), ("Holt", 1)], answer.Bodies[0].Appointers.Select(a => (a.AppointedBy, a.Seats)));
         Assert.Contains(said, answer.ToText(1000), StringComparison.Ordinal);
@@ -291,10 +291,5 @@ public sealed class SeatListFacts
     [InlineData(false, "Motion,Date,Name,Appointed by,Position|Budget,2024-01-05,Ada,Holt,for|Budget,2024-01-05,Bo,Imrie,against")]
     [InlineData(false, "The chair is appointed by the board, and serves a year.|The board meets, as needed.|Members pay, yearly.")]
     public void A_list_of_members_is_told_from_votes_and_rules(bool isList, string text) =>
-        Assert.Equal(isList, SeatListDetector.AreIn(File(text), TestContext.Current.CancellationToken));
-
-    private static TableInputFile File(string rows) => TableInputFile.Pasted(rows.Replace('|', '\n'));
-
-    private static SeatAnswer Count(string list, SeatOptions? options = null, string? leaders = null) =>
-        CountSeats.In(File(list), options ?? Usual, leaders is null ? null : File(leaders), TestContext.Current.CancellationToken);
+        Assert.Equal(isList, SeatListDetector.AreIn(Pasted(text), TestContext.Current.CancellationToken));
 }

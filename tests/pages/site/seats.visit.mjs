@@ -14,16 +14,31 @@ await visit(await onWebHost(), async (page, { press, drop, settled, inspect, dow
 
   await drop("board.csv", board);
   await shows(".verdict", "Imrie and Holt each appointed 2 of 5");
+  await shows(".appointers header", "If each appointer keeps their own seats");
   await press("Holt");
   await shows(".appointers header", "Imrie can have a majority from 1 July 2041, with the seat of <b>Cy Lowe");
+  await shows(".day", "Imrie can have 3 of 5");
   assert.equal(await page.locator(".day-dots .dots .held").count(), 3);
-  await page.getByLabel("Imrie appoints at most 2").check();
-  await shows(".day", "Imrie has 2 of 5");
-  assert.equal(await page.locator(".day-dots .dots .held").count(), 2);
+  await page.getByLabel("Each seat is elected").check();
+  await shows(".day", "Imrie can have 0 of 5");
+  assert.equal(await page.locator(".day-dots .dots .held").count(), 0);
   await settled();
   await inspect("seats");
   assert.match(await download("Save the page"), /1 July 2041, with the seat of &lt;b&gt;Cy Lowe/);
   assert.match(await download("Add the terms"), /DTSTART;VALUE=DATE:20410630/);
+
+  assert.match(await download("Chart as SVG"), /Source: board.csv/);
+  assert.match(await download("Chart as PNG"), /^.PNG/);
+  assert.match(await download("Its figures"), /2041-07-01,Imrie,,3,possible/);
+
+  await page.getByText("See the table").click();
+  await page.getByLabel("Appointed by, line 6").fill("Imrie");
+  await page.keyboard.press("Enter");
+  await shows(".verdict", "Imrie appointed 3 of 5");
+  await settled();
+  await inspect("seats-table");
+  await press("Undo my corrections");
+  await shows(".verdict", "each appointed 2 of 5");
 
   await page.getByText("Another share").click();
   await page.getByLabel("In place of a majority").fill("plenty");
@@ -41,6 +56,12 @@ await visit(await onWebHost(), async (page, { press, drop, settled, inspect, dow
   await press("Harbour");
   await shows(".verdict", "Imrie appointed 1 of 1");
   await shows("dt", "3 April 2042");
+
+  await press("Another list");
+  await press("A society with a circle");
+  await shows(".links", "3 of the 5 who elect Ada Holt");
+  await settled();
+  await inspect("seats-circle");
 
   await press("Another list");
   await press("The US Supreme Court");

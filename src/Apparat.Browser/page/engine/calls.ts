@@ -332,6 +332,9 @@ export interface RecountView {
 export interface SeatsView {
   question?: TableQuestionView;
   count?: SeatCountView;
+  table?: ListTableView;
+  svg?: string;
+  csv?: string;
   page?: string;
   calendar?: string;
 }
@@ -516,6 +519,10 @@ export interface SeatsForm {
   cap?: number;
   longer?: number;
   perYear?: number;
+  term?: string;
+  title?: string;
+  source?: string;
+  find?: string;
 }
 
 export interface StartingPointView {
@@ -709,6 +716,12 @@ export interface SeatCountView {
   headings: string[];
   columns: ColumnRoleView[];
   hasCalendar: boolean;
+}
+
+export interface ListTableView {
+  columns: ColumnRoleView[];
+  rows: ListRowView[];
+  found: number;
 }
 
 export interface RulesView {
@@ -1063,6 +1076,11 @@ export interface NextAppointerView {
   remedyHeading: string;
 }
 
+export interface ListRowView {
+  line: number;
+  cells: ListCellView[];
+}
+
 export interface NamesView {
   text: string;
   certainty: string;
@@ -1195,6 +1213,11 @@ export interface SeatsOnDay {
   x: number;
   text: string;
   dots: string;
+}
+
+export interface ListCellView {
+  address: string;
+  text: string;
 }
 
 export interface RoleNameChoicesView {

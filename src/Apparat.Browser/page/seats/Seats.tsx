@@ -9,8 +9,10 @@ import { Footer, type Door } from "../shell/Site";
 import { TableQuestion } from "../shell/TableQuestion";
 import { TaskStatus, useTask } from "../shell/task";
 import { handedOver, listIn, type List } from "./list";
+import { ListTable } from "./ListTable";
 import { OverTime } from "./OverTime";
-import { NextAppointer, Settings } from "./Settings";
+import { asPng } from "./png";
+import { Field, NextAppointer, Settings } from "./Settings";
 
 export const seats: Door = { id: "seats", title: "Seats", Page: Seats, parts: ["history"] };
 
@@ -24,12 +26,9 @@ interface Asked {
 type Shown = Asked & { view: SeatsView; before?: Shown };
 
 const examples = [
-  { name: "sailing-club", title: "An invented sailing club", source: "" },
-  {
-    name: "us-supreme-court",
-    title: "The US Supreme Court since 1789",
-    source: "Data: Federal Judicial Center, November 2025. Public domain.",
-  },
+  { name: "sailing-club", title: "An invented sailing club" },
+  { name: "garden-society", title: "A society with a circle" },
+  { name: "us-supreme-court", title: "The US Supreme Court since 1789" },
 ];
 
 // Kept while the visitor looks at other pages, and never stored.
@@ -70,8 +69,10 @@ function Seats() {
 
   const addLeaders = (file?: File) => count(async () => ({ ...kept!, leaders: file ? { [file.name]: (await listIn(file)).bytes } : {} }));
 
-  const save = (name: string, part: "page" | "calendar") =>
+  const save = (name: string, part: "page" | "calendar" | "svg" | "csv") =>
     task.run("Saving", async (watch) => download(name, (await ask(kept!, true, watch))[part]!));
+
+  const savePng = () => task.run("Saving", async (watch) => download("seats.png", await asPng((await ask(kept!, true, watch)).svg!)));
 
   function answer(said: SeatsForm["reading"][number]) {
     if (said.option === "by" || said.option === "body") change({ [said.option]: said.value });
@@ -85,6 +86,7 @@ function Seats() {
 
   const example = examples.find(({ name }) => name === shown?.list.name && !shown.list.bytes);
   const { question, count: counted } = shown?.view ?? {};
+  const table = shown?.view.table && <ListTable table={shown.view.table} form={shown.form} change={change} />;
   return (
     <>
       <main>
@@ -110,6 +112,7 @@ function Seats() {
           )}
           {question && <TableQuestion {...question} onAnswer={answer} />}
           {shown?.before && <button onClick={() => show(shown.before)}>Undo my change</button>}
+          {question && table}
           {shown && counted && (
             <article key={shown.list} class="answer-page appointers">
               <Markup html={counted.opening} />
@@ -117,11 +120,19 @@ function Seats() {
               {counted.rules.length > 0 && <OverTime rules={counted.rules} heading={counted.next?.remedyHeading} />}
               <NextAppointer key={`next ${shown.form.body}`} count={counted} form={shown.form} change={change} />
               <Settings key={shown.form.body} count={counted} form={shown.form} change={change} onLeaders={addLeaders} />
+              {table}
               <Markup html={counted.closing} />
+              <div class="fields">
+                <Field form={shown.form} change={change} name="title" label="Name of the body, for the chart" />
+                <Field form={shown.form} change={change} name="source" label="Source of the list" />
+              </div>
               <div class="actions">
                 <button class="primary" onClick={() => save("seats.html", "page")}>
                   Save the page
                 </button>
+                <button onClick={() => save("seats.svg", "svg")}>Chart as SVG</button>
+                <button onClick={savePng}>Chart as PNG</button>
+                <button onClick={() => save("seats-chart.csv", "csv")}>Its figures as CSV</button>
                 {counted.hasCalendar && <button onClick={() => save("terms.ics", "calendar")}>Add the terms to my calendar</button>}
               </div>
             </article>
@@ -131,7 +142,7 @@ function Seats() {
           </div>
         </div>
       </main>
-      <Footer>{example?.source && <span>{example.source}</span>}</Footer>
+      <Footer />
     </>
   );
 }
@@ -141,7 +152,7 @@ const Start = ({ onFiles, onExample }: { onFiles(files: File[]): void; onExample
     <p>For any board, court or committee: see who appointed how many, when one appointer can have a majority, and what would stop it.</p>
     <DocumentInput
       invitation="Drop a list of members here"
-      hint="CSV or Excel, with columns such as Name, Appointed by and Term ends."
+      hint="A spreadsheet, CSV, JSON or a saved web page, with columns such as Name, Appointed by and Term ends."
       pasting={{ label: "Or paste a table", action: "Count the seats" }}
       onFiles={onFiles}
     />

@@ -15,7 +15,7 @@ interface Setting extends Pick<Props, "form" | "change"> {
   list?: string;
 }
 
-const roles: Record<string, string> = {
+export const roles: Record<string, string> = {
   name: "Name",
   appointed_by: "Appointed by",
   from: "Took the seat",
@@ -31,7 +31,7 @@ const roles: Record<string, string> = {
   member_id: "Member id",
 };
 
-function Field({ form, change, name, label, type = "text", ...more }: Setting) {
+export function Field({ form, change, name, label, type = "text", ...more }: Setting) {
   function entered(input: HTMLInputElement) {
     const text = input.value.trim();
     // A date is entered at each digit of its year, so it gets no complaint.
@@ -96,10 +96,11 @@ export function Settings({ count, onLeaders, ...both }: Props & { onLeaders(file
   return (
     <>
       <details class="card">
-        <summary>Another share, an age limit, your own remedy</summary>
+        <summary>Another share, a term, an age limit, your own remedy</summary>
         <div class="fields">
           <Field {...both} name="share" label="In place of a majority" placeholder="two thirds" />
           <Field {...both} name="seats" label="Number of seats" type="number" />
+          <Field {...both} name="term" label="Length of a term" placeholder="6 years" />
           <Field {...both} name="ageLimit" label="Age limit" type="number" />
           <Field {...both} name="cap" label="Cap on one appointer’s seats" type="number" />
           <Field {...both} name="longer" label="Years added to each term" type="number" />
@@ -129,6 +130,7 @@ export function Settings({ count, onLeaders, ...both }: Props & { onLeaders(file
               ["", "(as the list shows)"],
               ["stay", "stay until replaced"],
               ["left", "have left"],
+              ["renewed", "were appointed again"],
             ]}
             onChange={(value) =>
               value ? answer("ended", value) : change({ reading: form.reading.filter((said) => said.option !== "ended") })

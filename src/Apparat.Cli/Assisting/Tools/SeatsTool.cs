@@ -33,10 +33,18 @@ internal static class SeatsTool
                 e.Answers is []
                     ? "The list cannot be counted."
                     : "Ask the user. Then give the answer as the argument of that name, or else in reading.",
-                new() { ["cause_quote"] = e.Message, ["answers"] = Terminal.List(e.Answers, Offered) }
+                Question(e)
             );
         }
     }
+
+    private static JsonObject Question(TableException e) =>
+        new()
+        {
+            ["cause_quote"] = e.Message,
+            ["answers"] = Terminal.List(e.Answers, Offered),
+            ["further"] = Terminal.List(e.Further, Question),
+        };
 
     private static JsonObject Offered(TableQuestionChoice answer) =>
         new() { ["quote"] = $"{answer.Option} {answer.Value}", ["meaning_quote"] = answer.Label };
@@ -52,9 +60,10 @@ internal static class SeatsTool
             Body = call.Text("body"),
             Seats = call.Whole("seats"),
             AgeLimit = call.Whole("age_limit"),
+            Term = call.Text("term"),
             Cap = call.Whole("cap"),
             Longer = call.Whole("longer"),
             PerYear = call.Whole("per_year"),
-            Reading = [.. call.Texts("reading").Select(said => said.Split(' ', 2)).Select(words => (words[0].TrimStart('-'), words[^1]))],
+            Reading = [.. call.Texts("reading").Select(SeatOptions.ReadingOf)],
         };
 }

@@ -1,4 +1,4 @@
-using Apparat.Model;
+using Apparat.Rulebooks;
 
 namespace Apparat.Recounting.Seating;
 
@@ -22,16 +22,15 @@ internal sealed class AppointerHistory
     /// <summary>The majority at every change.</summary>
     public List<DatedCount> Needed { get; } = [];
 
+    /// <summary>The days of change after which more than one member sat.</summary>
+    public List<DateOnly> DaysWithSeveral { get; } = [];
+
     public ListedDate Begins => Needed[0].On;
 
     /// <summary>Null unless the list has people who left, and the starts. Counted backwards, present members show majorities that never were.</summary>
-    public static AppointerHistory? Of(ListedBody body, Quantity share, int? seats, DateOnly until)
+    public static AppointerHistory? Of(ListedBody body, RequiredCount share, int? seats, DateOnly until)
     {
-        var firstDeparture = body.Appointments.Where(a => a.Ending == SeatEnding.Left).Min(a => a.Gone?.First);
-        if (firstDeparture is not { } first || body.Appointments.Exists(a => a.From is null))
-            return null;
-        // An old list of present members has ends that have passed, but no successors.
-        if (!body.Appointments.Exists(a => a.Start >= first))
+        if (!body.HasPast || body.FirstDeparture is not { } first)
             return null;
         // Until the body is as large as on the eve of that departure, the list is still filling up.
         var fullSize = body.SittingOn(first.AddDays(-1)).Count;
@@ -47,7 +46,7 @@ internal sealed class AppointerHistory
             if (history.Needed.Count == 0 && sitting < fullSize)
                 continue;
             var size = Math.Max(sitting, seats ?? 0);
-            history.Record(day.MaxBy(change => change.On.Last.DayNumber)!.On, size, Math.Max(1, share.In(size)), gains);
+            history.Record(day.MaxBy(change => change.On.Last.DayNumber)!.On, size, share.Needed(size), gains);
         }
         // A list of former members dwindles to nothing, and its last few are no majority of the real body.
         if (sitting == 0)
@@ -81,6 +80,8 @@ internal sealed class AppointerHistory
             gains = _held.Where(a => a.Value > 0).ToDictionary(a => a.Key, _ => new List<string>());
         var before = Needed.LastOrDefault()?.Count ?? needed;
         Needed.Add(new(on, needed));
+        if (size > 1)
+            DaysWithSeveral.Add(on.First);
         foreach (var name in gains.Keys)
         {
             Lines.TryAdd(name, []);

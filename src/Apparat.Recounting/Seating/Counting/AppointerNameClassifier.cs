@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using Apparat.Files.Tables;
 
 namespace Apparat.Recounting.Seating;
 
@@ -26,15 +27,34 @@ internal static partial class AppointerNameClassifier
     private static partial Regex Office { get; }
 
     [GeneratedRegex(
-        @"^(the )?((former|previous|acting) |ex-)?(?<office>gov(?=ernor|\b)|pres(?=ident|\b)|mayor\b|speaker\b|chair(?=man|woman|\b)|bishop\b|chief justice\b|prime minister\b)",
+        @"^(the )?((former|previous|acting) |ex-)?(?<office>gov(?=ernor|\b)|pres(?=ident|\b)|mayor\b|speaker\b|chair(?=man|woman|\b)|bishop\b|chief justice\b|prime minister\b|premier\b|pope\b)\w*( pro tem\w*)?\W*",
         Options,
         Timeout.Infinite
     )]
     private static partial Regex Title { get; }
 
+    [GeneratedRegex(
+        @"^(council ?(l?or|member|man|woman)|cllr|alder(man|woman)|supervisor|commissioner|senator|sen\.|representative|rep\.)\W",
+        Options,
+        Timeout.Infinite
+    )]
+    private static partial Regex SharedTitle { get; }
+
+    /// <summary>Many councillors hold office at once, so none is known to follow another.</summary>
+    public static bool HasSharedTitle(string name) => SharedTitle.IsMatch(name);
+
+    public static string WithoutTitle(string name) => Title.Replace(name, "");
+
+    public static bool IsDeputy(string name) =>
+        NonPersonRowWords.In(name).Any(word => word is "vice" or "deputy" or "lieutenant" or "lt" or "tem" or "tempore");
+
+    public static bool IsFormer(string name) => NonPersonRowWords.In(name).Any(word => word is "former" or "previous" or "ex");
+
     /// <summary>A key for the office in a name such as "Gov. Pierce", if one person holds it at a time; otherwise null.</summary>
     public static string? OfficeIn(string? name) =>
-        Title.Match(name ?? "").Groups["office"] is { Success: true } office ? office.Value.ToLowerInvariant() : null;
+        Title.Match(name ?? "").Groups["office"] is { Success: true } office
+            ? office.Value.ToLowerInvariant() + (IsDeputy(name!) ? " deputy" : "")
+            : null;
 
     /// <summary>Elected members and those who sit by office owe their seats to no appointer.</summary>
     public static bool Appoints(string name) => name.Length > 0 && !NoAppointment.IsMatch(name);

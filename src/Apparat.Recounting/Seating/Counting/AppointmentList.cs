@@ -1,9 +1,12 @@
+using Apparat.Files.Tables;
+
 namespace Apparat.Recounting.Seating;
 
 /// <summary>A list of members once it is read.</summary>
 /// <param name="File">Its name.</param>
+/// <param name="Table">Its cells.</param>
 /// <param name="Bodies">In the order of the list.</param>
-internal sealed record AppointmentList(string File, List<ListedBody> Bodies)
+internal sealed record AppointmentList(string File, PeopleTable Table, List<ListedBody> Bodies)
 {
     /// <summary>The day of an export that gives it as everybody's end.</summary>
     public DateOnly? LastDay { get; init; }
@@ -14,7 +17,35 @@ internal sealed record AppointmentList(string File, List<ListedBody> Bodies)
     /// <summary>Whether it names the leader under whom each joined, in place of an appointer.</summary>
     public bool NamesLeaders { get; init; }
 
-    public List<string> Headings { get; init; } = [];
+    /// <summary>The party of each appointer, as far as the list gives it.</summary>
+    public Dictionary<string, string> Parties { get; init; } = [];
+
+    /// <summary>The office of each appointer, as far as by-laws give it.</summary>
+    public Dictionary<string, string> Offices { get; init; } = [];
+
+    /// <summary>The body that elects each appointer, as far as by-laws give it.</summary>
+    public Dictionary<string, string> Electors { get; init; } = [];
+
+    /// <summary>Where it differs from the by-laws.</summary>
+    public List<string> Disagreements { get; init; } = [];
+
+    public IEnumerable<HeldSeat> Appointments => Bodies.SelectMany(body => body.Appointments);
+
+    public IEnumerable<string> Appointers => Bodies.SelectMany(body => body.Appointers).Distinct();
+
+    /// <summary>The same with each member's name among the appointers.</summary>
+    public AppointmentList WithOwnSeats(Func<HeldSeat, string?> asAppointer) =>
+        this with
+        {
+            Bodies = Bodies.ConvertAll(body =>
+                body with
+                {
+                    Appointments = body.Appointments.ConvertAll(seat =>
+                        asAppointer(seat) is var name && name == seat.AsAppointer ? seat : seat with { AsAppointer = name }
+                    ),
+                }
+            ),
+        };
 
     public List<(string Role, string Heading)> Columns { get; init; } = [];
 
@@ -30,6 +61,15 @@ internal sealed record ListedBody(string Name, List<HeldSeat> Appointments, List
 {
     public IEnumerable<string> Appointers =>
         Appointments.Select(a => a.AppointedBy).Concat(Vacancies.Select(v => v.FilledBy)).Where(name => name.Length > 0).Distinct();
+
+    public DateOnly? FirstDeparture => Appointments.Where(a => a.Ending == SeatEnding.Left).Min(a => a.Gone?.First);
+
+    /// <summary>Whether it has those who left, and all starts. An old list of present members has ends that have passed, but no successors.</summary>
+    public bool HasPast =>
+        FirstDeparture is { } first && Appointments.TrueForAll(a => a.From is not null) && Appointments.Exists(a => a.Start >= first);
+
+    /// <summary>Whether somebody has come since a day.</summary>
+    public bool IsBygone(DateOnly day, DateOnly today) => Appointments.Exists(a => a.Start > day && a.Start <= today);
 
     public List<HeldSeat> SittingOn(DateOnly day) => Appointments.FindAll(a => a.SitsOn(day));
 
@@ -50,7 +90,13 @@ internal sealed record EmptySeat(string Title, string FilledBy);
 /// <summary>One person's seat under one appointment. A change known only by month or year counts from the first day of it.</summary>
 internal sealed record HeldSeat(string Name, string AppointedBy)
 {
-    public int Line { get; init; }
+    /// <summary>Null for a seat that is only foreseen.</summary>
+    public PersonRow? Row { get; init; }
+
+    public int Line => Row?.Line ?? 0;
+
+    /// <summary>Such as "Treasurer".</summary>
+    public string Title { get; init; } = "";
 
     /// <summary>The same in all rows of one person.</summary>
     public string Person { get; init; } = Name;
@@ -70,12 +116,22 @@ internal sealed record HeldSeat(string Name, string AppointedBy)
     /// <summary>The planned last day. It ends no seat by itself.</summary>
     public ListedDate? TermEnds { get; init; }
 
+    /// <summary>The length of a term, if it is known.</summary>
+    public int? TermMonths { get; init; }
+
+    /// <summary>The last day as the list gives it, even if a successor has the seat on that day.</summary>
+    public ListedDate? ListedEnd { get; init; }
+
     /// <summary>What a column on the right to vote says.</summary>
     public bool? IsEligible { get; init; }
 
     public DateOnly Start => From?.First ?? DateOnly.MinValue;
 
     public bool SitsOn(DateOnly day) => Start <= day && (Gone is null || day < Gone.First);
+
+    /// <summary>When the seat can next be filled; null if it has no end. An ended term can be filled at once.</summary>
+    public ListedDate? FreeFrom(DateOnly day, int extraYears = 0) =>
+        ListedDate.Earlier(TermEnds?.Last < day ? ListedDate.Of(day) : TermEnds?.AddYears(extraYears).After, Gone);
 
     public bool CountsFor(string appointer) => AppointedBy == appointer || AsAppointer == appointer;
 }
@@ -85,5 +141,6 @@ internal enum SeatEnding
     Left,
     SeniorStatus,
     AgeLimit,
+    MandatoryRetirement,
     Reappointed,
 }

@@ -1,6 +1,6 @@
 using Apparat.Files.Tables;
 using Apparat.Language.Files;
-using Apparat.Model;
+using Apparat.Rulebooks;
 
 namespace Apparat.Recounting.Seating;
 
@@ -9,7 +9,7 @@ internal static class JoinedUnderLeaderCounter
 {
     public const int MostLeaders = 200;
 
-    public static List<JoinedUnder> Count(ListedBody body, AppointmentList leaders, Quantity share, DateOnly until)
+    public static List<JoinedUnder> Count(ListedBody body, AppointmentList leaders, RequiredCount share, DateOnly until)
     {
         var people = body.Appointments.ToLookup(a => PersonNameNormaliser.Key(a.Name), a => a.Person);
         var terms = LeadersOf(body, leaders, people).Where(term => term.Start <= until).OrderBy(term => term.Start).ToList();
@@ -26,6 +26,12 @@ internal static class JoinedUnderLeaderCounter
         {
             var self = people[PersonNameNormaliser.Key(leader.Name)].ToHashSet();
             var inherited = body.SittingOn(leader.Start).Select(a => a.Person).Except(self).ToHashSet();
+            if (!body.HasPast)
+            {
+                var sitting = body.SittingOn(until).FindAll(seat => !self.Contains(seat.Person));
+                var came = sitting.Count(seat => !inherited.Contains(seat.Person) && !(gone?.First <= seat.Start));
+                return new(leader.Name, [new(ListedDate.Of(until), came, sitting.Count)], gone?.First <= until ? gone : null);
+            }
             List<JoinedCount> steps = [new(leader.From!, 0, inherited.Count)];
             foreach (var day in changes.Where(day => day.Key > leader.Start && (gone is null || day.Key < gone.First)))
             {
@@ -35,7 +41,7 @@ internal static class JoinedUnderLeaderCounter
             }
             return new(leader.Name, steps, gone?.First <= until ? gone : null)
             {
-                Majority = steps.Find(step => step.Joined >= Math.Max(1, share.In(step.Colleagues)))?.On,
+                Majority = steps.Find(step => step.Joined >= share.Needed(step.Colleagues))?.On,
             };
         }
     }

@@ -1,7 +1,7 @@
 using Apparat.English;
 using Apparat.Files.Tables;
-using Apparat.Model;
 using Apparat.Recounting.Evidence;
+using Apparat.Rulebooks;
 
 namespace Apparat.Recounting.Seating;
 
@@ -10,74 +10,62 @@ internal sealed class SeatCounter
 {
     private readonly AppointmentList _list;
     private readonly SeatOptions _options;
-    private readonly Quantity _share;
+    private readonly RequiredCount _share;
     private readonly DateOnly _day;
+    private readonly AppointingOffices _offices;
+    private readonly CircleFinder _circles;
 
-    private SeatCounter(AppointmentList list, SeatOptions options)
+    private SeatCounter(AppointmentList list, SeatOptions options, AppointmentList? leaders, CancellationToken cancel)
     {
-        (_list, _options, _share) = (list, WithListedNames(options, list), ShareOf(options.Share));
-        var asked = options.On ?? options.Today;
-        _day = list.LastDay < asked ? list.LastDay.Value : asked;
+        (_options, _share) = (options, options.Goal);
+        _day = list.LastDay < options.Day ? list.LastDay.Value : options.Day;
         if (options.Leaves < _day)
             throw new TableException($"The appointer leaves before the day counted, {DateText.Said(_day)}. Count an earlier day.");
+        _offices = new(list, leaders, _day);
+        // A new holder may sit in a body before they have appointed anybody.
+        _list = list.WithOwnSeats(seat => seat.AsAppointer ?? (_offices.Of(seat.Name) is null ? null : seat.Name));
+        _circles = new(_list, _offices, options, _day, cancel);
     }
 
     public static SeatAnswer Count(AppointmentList list, SeatOptions options, AppointmentList? leaders, CancellationToken cancel)
     {
-        var chosen = options.Body is { } typed ? TypedNameResolver.Require(typed, list.Bodies.ConvertAll(b => b.Name), "body") : null;
-        if (chosen is null && list.Bodies.Count > 1 && options.Seats is not null)
+        list = options.Rules?.Apply(list, options.Day) ?? list;
+        var typed = options.By;
+        options = TypedNameResolver.WithListedNames(options, list);
+        if (typed != options.By)
+            list = list.WithOwnSeats(seat => seat.AsAppointer == typed ? options.By : seat.AsAppointer);
+        if (options.Body is null && list.Bodies.Count > 1 && options.Seats is not null)
             throw new TableException(
                 $"Which body has {options.Seats} seats?",
                 TypedNameResolver.Answers(list.Bodies.Select(b => b.Name), "body")
             );
-        var (counter, bodies) = (new SeatCounter(list, options), new List<BodySeats>());
-        foreach (var body in list.Bodies.Where(body => chosen is null || body.Name == chosen))
+        var (counter, bodies) = (new SeatCounter(list, options, leaders, cancel), new List<BodySeats>());
+        list = counter._list;
+        var leadersAppoint = counter._offices.HasLeaders && !list.NamesLeaders;
+        foreach (var body in list.Bodies.Where(body => options.Body is null || body.Name == options.Body))
         {
             cancel.ThrowIfCancellationRequested();
+            // Leaders who appoint have their use even where nobody can tell who joined under them.
+            var onlyAppoint =
+                leadersAppoint
+                && (body.Appointments.Exists(seat => seat.From is null) || (body.Name.Length == 0 && leaders!.Bodies.Count > 1));
             bodies.Add(
                 counter.Count(body) with
                 {
-                    Leaders = leaders is null ? [] : JoinedUnderLeaderCounter.Count(body, leaders, counter._share, counter._day),
+                    Leaders =
+                        leaders is null || onlyAppoint ? [] : JoinedUnderLeaderCounter.Count(body, leaders, counter._share, counter._day),
                 }
             );
         }
-        if (leaders is not null && bodies.TrueForAll(body => body.Leaders.Count == 0))
+        if (leaders is not null && !leadersAppoint && bodies.TrueForAll(body => body.Leaders.Count == 0))
             throw new TableException(
                 $"{leaders.File} has no leader of these bodies by the day counted. Give each body the same name in both files."
             );
         var ranked = bodies.OrderByDescending(b => (b.Foremost?.Held ?? 0) / (double)Math.Max(1, b.Size)).ThenByDescending(b => b.Size);
-        return new(list, counter._options, counter._day, counter._share, [.. ranked]);
-    }
-
-    /// <summary>The appointers who owe their own seats to this one, directly or down a chain.</summary>
-    public static HashSet<string> Proteges(ListedBody body, string appointer)
-    {
-        var placed = body.Appointments.Where(a => a.AsAppointer is not null).ToLookup(a => a.AppointedBy, a => a.AsAppointer!);
-        var (found, open) = (new HashSet<string>(), new Queue<string>([appointer]));
-        while (open.TryDequeue(out var patron))
+        return new(list, options, counter._day, counter._share, [.. ranked])
         {
-            foreach (var name in placed[patron].Where(name => name != appointer && found.Add(name)))
-                open.Enqueue(name);
-        }
-        return found;
-    }
-
-    public static Quantity Majority => ShareOf(null);
-
-    private static Quantity ShareOf(string? text) =>
-        MajorityRule.Read(text ?? "half") is { Also: null, Least: var least } && (!least.IsShare || least.Number <= least.OutOf)
-            ? least
-            : throw new TableException($"\"{text}\" is not a share. Write it like \"two thirds\", \"more than 1/3\", \"40%\" or \"5\".");
-
-    private static SeatOptions WithListedNames(SeatOptions options, AppointmentList list)
-    {
-        var names = list.Bodies.SelectMany(body => body.Appointers).Distinct().ToList();
-        return options with
-        {
-            By = options.By is { } by ? TypedNameResolver.Find(by, names, "by") ?? by : null,
-            Succeeds = options.Succeeds is [NextAppointer.All or NextAppointer.None]
-                ? options.Succeeds
-                : [.. options.Succeeds.Select(name => TypedNameResolver.Require(name, names, "succeeds"))],
+            Circle = list.NamesLeaders ? null : counter._circles.Foremost(options.Body),
+            LeadersAppoint = leadersAppoint,
         };
     }
 
@@ -85,7 +73,7 @@ internal sealed class SeatCounter
     {
         var sitting = listed.SittingOn(_day);
         var past = AppointerHistory.Of(listed, _share, _options.Seats, _day > _options.Today ? _day : _options.Today);
-        var isBygone = listed.Appointments.Exists(a => a.Start > _day && a.Start <= _options.Today);
+        var isBygone = listed.IsBygone(_day, _options.Today);
         var listKnowsWhatFollowed = isBygone && past is not null;
         var vacant = listKnowsWhatFollowed ? 0 : listed.Vacancies.Count;
         if (_options.Seats < sitting.Count)
@@ -98,7 +86,7 @@ internal sealed class SeatCounter
         // Where everybody has an end and nobody a successor, the ends were plans when the list was made.
         var endsArePlans = !isBygone && sitting.TrueForAll(seat => seat.Gone is not null);
         var members = sitting.Select(seat => Member(seat, endsArePlans)).OrderBy(member => member.TermEnds?.Last.DayNumber ?? int.MaxValue);
-        var body = new BodySeats(listed.Name, [.. members], seats, Math.Max(1, _share.In(seats ?? sitting.Count)), appointers)
+        var body = new BodySeats(listed.Name, [.. members], seats, _share.Needed(seats ?? sitting.Count), appointers)
         {
             Listed = listed,
             Past = past,
@@ -113,9 +101,26 @@ internal sealed class SeatCounter
     private SeatOutlook? Outlook(BodySeats body)
     {
         var hasSeatsDue = body.Vacant > 0 || body.Members.Any(member => member.TermEnds is not null);
-        return hasSeatsDue && NextAppointer.Of(body, _list.HasOneOffice, _options, _day) is { } next
-            ? new SeatOutlookCalculator(body, next, _options, _day).Outlook()
-            : null;
+        if (!hasSeatsDue || NextAppointer.Of(body, _offices, _list.HasOneOffice, _options) is not { } next)
+            return null;
+        var outlook = new SeatOutlookCalculator(body, next, _options, _day).Outlook();
+        return _circles.In(body.Listed, next.Name) is { } traced ? outlook with { Course = WithIndirect(outlook.Course, traced) } : outlook;
+    }
+
+    private static SeatCourse WithIndirect(SeatCourse course, CircleBody traced)
+    {
+        var (direct, indirect) = (course.Steps.ToLookup(step => step.On.Last), traced.Ahead.ToDictionary(step => step.On.Last));
+        List<SeatStep> steps = [course.Start with { Indirect = traced.Now.Indirect }];
+        foreach (var day in direct.Select(same => same.Key).Union(indirect.Keys).Order())
+        {
+            var count = (indirect.GetValueOrDefault(day) ?? steps[^1]).Indirect;
+            steps.AddRange(
+                direct.Contains(day)
+                    ? direct[day].Select(step => step with { Indirect = count })
+                    : [indirect[day] with { Held = steps[^1].Held }]
+            );
+        }
+        return new(steps[0], steps[1..], course.Needed);
     }
 
     private SittingMember Member(HeldSeat seat, bool endIsPlan)

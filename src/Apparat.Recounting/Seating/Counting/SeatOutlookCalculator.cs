@@ -11,22 +11,17 @@ internal sealed class SeatOutlookCalculator
     private readonly NextAppointer _appointer;
     private readonly SeatOptions _options;
     private readonly List<HeldSeat> _sitting;
-    private readonly HashSet<string> _proteges;
     private readonly SeatStep _start;
     private readonly int _ownSeats;
 
     public SeatOutlookCalculator(BodySeats body, NextAppointer appointer, SeatOptions options, DateOnly day)
     {
         (_body, _appointer, _options, _sitting) = (body, appointer, options, body.Listed.SittingOn(day));
-        _proteges = SeatCounter.Proteges(body.Listed, appointer.Name);
         _ownSeats = _sitting.Count(seat => seat.AsAppointer == appointer.Name);
-        _start = new(ListedDate.Of(day), _sitting.Count(seat => seat.CountsFor(appointer.Name)), [])
-        {
-            Indirect = _sitting.Count(IsIndirect),
-        };
+        _start = new(ListedDate.Of(day), _sitting.Count(seat => seat.CountsFor(appointer.Name)), []);
     }
 
-    private sealed record DueSeat(ListedDate On, string Holder, bool IsHeld = false, bool IsIndirect = false);
+    private sealed record DueSeat(ListedDate On, string Holder, bool IsHeld = false);
 
     public SeatOutlook Outlook()
     {
@@ -38,6 +33,10 @@ internal sealed class SeatOutlookCalculator
         return new(_appointer.Name, [.. others.Where(_appointer.Fills.Contains)], course, [.. Remedies(course)])
         {
             HasOwnSeat = _ownSeats > 0,
+            HasLeft = _appointer.HasLeft,
+            Office = _appointer.Office,
+            Leaves = _appointer.Leaves,
+            IfOneOffice = IfOneOffice(course),
             NotStarted = _body.Listed.Appointments.Count(seat => seat.Start > _start.On.First),
         };
     }
@@ -83,7 +82,14 @@ internal sealed class SeatOutlookCalculator
         }
     }
 
-    private bool IsIndirect(HeldSeat seat) => _proteges.Contains(seat.AppointedBy) && !seat.CountsFor(_appointer.Name);
+    private SeatOutlook? IfOneOffice(SeatCourse course)
+    {
+        if (_appointer.MayFill is [])
+            return null;
+        var heir = _appointer with { Fills = [.. _appointer.Fills, .. _appointer.MayFill], MayFill = [] };
+        var other = new SeatOutlookCalculator(_body, heir, _options, _start.On.First).Outlook();
+        return other.Course.Most > course.Most ? other : null;
+    }
 
     // The seats that the appointer fills, in the order in which they come up. Empty seats and ended terms come up at once.
     private IEnumerable<DueSeat> Due(int extraYears = 0)
@@ -94,17 +100,16 @@ internal sealed class SeatOutlookCalculator
         var taken =
             from seat in _sitting
             where seat.AsAppointer != _appointer.Name && _appointer.Fills.Contains(seat.AppointedBy)
-            let afterTerm = seat.TermEnds?.Last < today.First ? today : seat.TermEnds?.AddYears(extraYears).After
-            let free = ListedDate.Earlier(afterTerm, seat.Gone)
+            let free = seat.FreeFrom(today.First, extraYears)
             where free is not null
-            select new DueSeat(free, seat.Name, seat.AppointedBy == _appointer.Name, IsIndirect(seat));
+            select new DueSeat(free, seat.Name, seat.AppointedBy == _appointer.Name);
         return empty.Concat(taken).OrderBy(seat => seat.On.Last.DayNumber);
     }
 
     private SeatCourse Walk(IEnumerable<DueSeat> due, int mostHeld = int.MaxValue)
     {
         var (steps, now) = (new List<SeatStep>(), _start);
-        foreach (var date in due.Where(seat => seat.On.First <= (_options.Leaves ?? DateOnly.MaxValue)).GroupBy(seat => seat.On))
+        foreach (var date in due.Where(seat => seat.On.First <= (_appointer.Leaves ?? DateOnly.MaxValue)).GroupBy(seat => seat.On))
         {
             var staying = now.Held - date.Count(seat => seat.IsHeld);
             var held = staying + Math.Clamp(mostHeld - staying, 0, date.Count());
@@ -112,10 +117,7 @@ internal sealed class SeatOutlookCalculator
                 continue;
             var isLoss = held < now.Held;
             var changing = date.Where(seat => seat.IsHeld == isLoss).ToList();
-            now = new(date.Key, held, changing.ConvertAll(seat => seat.Holder))
-            {
-                Indirect = now.Indirect - changing.Count(seat => seat.IsIndirect),
-            };
+            now = new(date.Key, held, changing.ConvertAll(seat => seat.Holder));
             steps.Add(now);
         }
         return new(_start, steps, _body.Needed);

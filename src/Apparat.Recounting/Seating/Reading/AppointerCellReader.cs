@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using Apparat.Files.Tables;
 using Apparat.Language.Files;
 
 namespace Apparat.Recounting.Seating;
@@ -9,6 +10,8 @@ internal sealed partial class AppointerCellReader(IEnumerable<string> cells)
     private readonly HashSet<string> _alone = [.. cells.Distinct().Select(CellTextReader.Name)];
     private readonly Dictionary<string, string[]> _read = [];
     private readonly Dictionary<string, string> _spellings = [];
+    private readonly Dictionary<string, string> _untitled = [];
+    private readonly Dictionary<string, bool> _heads = [];
 
     [GeneratedRegex(
         @"[/;→]|\b(then|re-?appointed by)\b|(?<=\([0-9]{4}[^()]{0,9}\))",
@@ -17,31 +20,67 @@ internal sealed partial class AppointerCellReader(IEnumerable<string> cells)
     )]
     private static partial Regex Between { get; }
 
-    /// <summary>Names that may be one appointer's: "Holt" and "Gov. Holt".</summary>
-    public IEnumerable<string> Alike =>
-        from name in _spellings.Values
-        from shorter in new[] { name.Split(' ', 2)[^1], name.Split(' ')[^1], CellTextReader.WithoutRemarks(name) }.Distinct()
-        where shorter != name && _alone.Contains(shorter) && AppointerNameClassifier.IsPerson(shorter)
-        select $"\"{shorter}\" from \"{name}\"";
+    [GeneratedRegex(
+        @"(?<=\w)[ ,;:(–—-]+(re-?(appointed|appointment|elected|nominated)|renewed|\w+ term)( in| on)?[ 0-9./-]*\)?$|^(re-?)?appointed by ",
+        RegexOptions.IgnoreCase | RegexOptions.ExplicitCapture,
+        Timeout.Infinite
+    )]
+    private static partial Regex RemarkOnTheTerm { get; }
+
+    /// <summary>Takes "Okafar=Okafor": the first name is then read as the second.</summary>
+    public void Join(string pair)
+    {
+        if (pair.Split('=', 2, StringSplitOptions.TrimEntries) is not [[_, ..] wrong, [_, ..] right])
+            throw new TableException($"Write two names of one appointer as NAME=NAME, such as \"Holt=Nora Holt\", not \"{pair}\".");
+        var (from, to) = (Spelt(wrong), Spelt(right));
+        foreach (var key in _spellings.Keys.Where(key => _spellings[key] == from).ToList())
+            _spellings[key] = to;
+    }
 
     /// <summary>In the order in which they appointed. Mostly one.</summary>
     public string[] In(string cell) =>
-        _read.TryGetValue(cell, out var names) ? names : _read[cell] = [.. Split(DateCellReader.NameAfterDay(cell) ?? cell).Select(Spelt)];
+        _read.TryGetValue(cell, out var names)
+            ? names
+            : _read[cell] = [.. Split(RemarkOnTheTerm.Replace(DateCellReader.NameAfterDay(cell) ?? cell, "")).Select(Spelt)];
 
     /// <summary>The appointer who has a member's name; null if there is none.</summary>
-    public string? Called(string name) => _spellings.GetValueOrDefault(PersonNameNormaliser.Key(name));
+    public string? Called(string name) =>
+        PersonNameNormaliser.Key(name) is var key && _spellings.TryGetValue(key, out var same) ? same
+        : name.Contains(' ') ? _untitled.GetValueOrDefault(key)
+        : null;
+
+    /// <summary>"Holt" or "President Holt" for a member Nora Holt who is the president; null for a member without such a post.</summary>
+    public string? CalledBySurname(string name, string post)
+    {
+        if (!IsHead(post))
+            return null;
+        var surname = PersonNameNormaliser.Key(name).Split(' ')[^1];
+        return
+            _untitled.TryGetValue(surname, out var titled)
+            && AppointerNameClassifier.OfficeIn(titled) == AppointerNameClassifier.OfficeIn(SeatFillers.KeyOf(post))
+            ? titled
+            : _spellings.GetValueOrDefault(surname);
+    }
 
     private static List<string> Tidy(string[] parts) =>
         [.. parts.Select(part => CellTextReader.Name(part).Trim(',', ' ')).Select(Balanced).Where(part => !CellTextReader.IsBlank(part))];
 
     private static string Balanced(string part) => part.Contains('(') == part.Contains(')') ? part : part.Trim('(', ')', ' ');
 
+    private bool IsHead(string post) =>
+        _heads.TryGetValue(post, out var isHead)
+            ? isHead
+            : _heads[post] = SeatFillers.KeyOf(post) is "president" or "chair" or "chairman" or "chairwoman" or "mayor";
+
     private string Spelt(string name)
     {
         var (title, key) = PersonNameNormaliser.Parts(name);
         // Mr and Mrs Holt are two.
         key = title is "mr" or "mrs" or "ms" ? $"{title} {key}" : key;
-        return _spellings.TryAdd(key, name) ? name : _spellings[key];
+        _spellings.TryAdd(key, name);
+        if (AppointerNameClassifier.WithoutTitle(name) is var bare && bare != name)
+            _untitled[PersonNameNormaliser.Key(bare)] = _spellings[key];
+        return _spellings[key];
     }
 
     // "Mayor/Council" is one way in, and "Holt, Ada" one person.
@@ -61,7 +100,13 @@ internal sealed partial class AppointerCellReader(IEnumerable<string> cells)
             return parts.ConvertAll(name => _alone.Contains(name) ? name : CellTextReader.WithoutRemarks(name));
         var areTwo =
             parts.Count > 1
-            && (parts.TrueForAll(_alone.Contains) || (parts.Exists(_alone.Contains) && parts.TrueForAll(name => name.Contains(' '))));
+            && (
+                parts.TrueForAll(_alone.Contains)
+                || (
+                    parts.Exists(_alone.Contains)
+                    && parts.TrueForAll(name => name.Contains(' ') && char.IsLower(name[0]) == char.IsLower(whole[0]))
+                )
+            );
         return areTwo && parts.TrueForAll(AppointerNameClassifier.IsPerson) ? parts : [whole];
     }
 }

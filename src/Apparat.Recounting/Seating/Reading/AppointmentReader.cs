@@ -1,3 +1,4 @@
+using Apparat.English;
 using Apparat.Files.Tables;
 using Apparat.Language.Files;
 using Apparat.Recounting.Published;
@@ -11,6 +12,7 @@ internal sealed class AppointmentReader(PeopleTable table, SeatOptions options, 
     public const int MostRows = 100_000;
 
     private const int LongestServiceYears = 60;
+    private const int MostReadings = 6;
 
     private readonly List<string?> _notes = [];
 
@@ -18,6 +20,9 @@ internal sealed class AppointmentReader(PeopleTable table, SeatOptions options, 
     public static ImmutableArray<string> Options { get; } =
     [
         TableReadingOptions.Column,
+        TableReadingOptions.Cell,
+        AlikeAppointers.Same,
+        AlikeAppointers.Apart,
         TableReadingOptions.Tab,
         TableReadingOptions.Keep,
         TableReadingOptions.LeaveOut,
@@ -30,6 +35,52 @@ internal sealed class AppointmentReader(PeopleTable table, SeatOptions options, 
     /// <exception cref="TableException">The file cannot be read, or a question needs an answer.</exception>
     public static AppointmentList Read(TableInputFile file, SeatOptions options, CancellationToken cancel)
     {
+        file = file.Rereadable(TableLimits.OfPeople);
+        try
+        {
+            return ReadOnce(file, options, cancel);
+        }
+        catch (TableException question) when (question.Answers.Length > 0)
+        {
+            AddFurtherQuestions(question, file, options, cancel);
+            throw;
+        }
+    }
+
+    // Reads on as if each question had got its first answer, so that the user can answer all in one round.
+    private static void AddFurtherQuestions(TableException first, TableInputFile file, SeatOptions options, CancellationToken cancel)
+    {
+        for (var reading = 1; reading < MostReadings; reading++)
+        {
+            var asked = first.Further.Prepend(first).ToList();
+            try
+            {
+                ReadOnce(
+                    file,
+                    options with
+                    {
+                        Reading = [.. options.Reading, .. asked.Select(one => (one.Answers[0].Option, one.Answers[0].Value))],
+                    },
+                    cancel
+                );
+                return;
+            }
+            catch (TableException next)
+            {
+                if (next.Answers is [] || asked.Exists(one => one.Message == next.Message))
+                    return;
+                first.Further.AddRange([next, .. next.Further]);
+                next.Further.Clear();
+            }
+        }
+    }
+
+    private static AppointmentList ReadOnce(TableInputFile file, SeatOptions options, CancellationToken cancel) =>
+        new AppointmentReader(ReadTable(file, options, cancel), options, cancel).Read(file.Name);
+
+    /// <summary>The rows that are people, before any cell is interpreted.</summary>
+    public static PeopleTable ReadTable(TableInputFile file, SeatOptions options, CancellationToken cancel)
+    {
         var choices = new TableReadingOptions(options.Reading.Select(said => new TableQuestionChoice(said.Option, said.Value)));
         choices.EnsureRoles(SeatColumnRoles.Chosen);
         var table = PeopleTable.Read(file, RoleOf, choices, cancel);
@@ -41,7 +92,7 @@ internal sealed class AppointmentReader(PeopleTable table, SeatOptions options, 
             table = PeopleTable.Read(file, RoleAmongRulers, choices, cancel);
         if (table.Rows.TrueForAll(row => row.Name.Length == 0))
             throw table.AskForColumn(KnownColumnRoles.Name, "Which column has the members' names?", table.Columns);
-        return new AppointmentReader(table, options, cancel).Read(file.Name);
+        return table;
     }
 
     /// <summary>A table of leaders is read like one of members. Each ends when it says, or else when the next begins.</summary>
@@ -74,12 +125,12 @@ internal sealed class AppointmentReader(PeopleTable table, SeatOptions options, 
 
     private AppointmentList Read(string file)
     {
-        foreach (var (_, filter) in options.Reading.Where(said => said.Option == Only))
+        foreach (var filter in options.Said(Only))
             KeepOnly(filter);
-        var blocks = SeatColumns.Find(table, options.AgeLimit is not null);
+        var blocks = SeatColumns.Find(table, options);
         var first = blocks[0];
         if (table.Rows.TrueForAll(row => SectionHeadingReader.AppointerIn(row.Section).Length == 0))
-            first.AskAboutTheRest();
+            first.AskAboutTheRest(options.Today);
         AskAboutEditions(first.Editions());
         var taken = blocks.SelectMany(block => block.Taken).ToList();
         var dates = new DateCellReader(
@@ -90,17 +141,26 @@ internal sealed class AppointmentReader(PeopleTable table, SeatOptions options, 
         var appointers = new AppointerCellReader(
             blocks.SelectMany(block => table.Rows.Select(row => row[block.One(KnownColumnRoles.AppointedBy)]))
         );
+        foreach (var pair in options.Said(AlikeAppointers.Same))
+            appointers.Join(pair);
         var rows = blocks.SelectMany(block => RowsOf(block, new(block, dates, appointers, options), block == first)).ToList();
         var ends = new SeatEndResolver(
             rows.FindAll(row => row.Vacancy is null),
             options,
-            Said(SeatEndResolver.Option, SeatEndResolver.Left, SeatEndResolver.Stay)
+            Said(SeatEndResolver.Option, SeatEndResolver.Left, SeatEndResolver.Stay, SeatEndResolver.Renewed)
         );
         rows = WithSeats(
             rows.ConvertAll(row =>
                 row with
                 {
-                    Seat = ends.Settle(row) with { AsAppointer = appointers.Called(row.Seat.Name) ?? NewAppointerCalled(row.Seat.Name) },
+                    Seat = ends.Settle(row) with
+                    {
+                        AsAppointer =
+                            appointers.Called(row.Seat.Name)
+                            ?? appointers.CalledBySurname(row.Seat.Name, row.Seat.Title)
+                            ?? appointers.CalledBySurname(row.Seat.Name, row.Body)
+                            ?? NewAppointerCalled(row.Seat.Name),
+                    },
                 }
             )
         );
@@ -108,18 +168,31 @@ internal sealed class AppointmentReader(PeopleTable table, SeatOptions options, 
         var bodies = Bodies(rows);
 
         NoteGaps(rows, first);
-        Note("Counted apart", appointers.Alike);
+        Note("Counted apart", AlikeAppointers.Check(bodies, options));
+        if (rows.Count(row => row.HasComputedEnd) is > 0 and var computed)
+            _notes.Add($"For {Writing.Count(computed, "member")}, the end is worked out from the start and the length of a term.");
+        else if (options.Term is not null)
+            _notes.Add("The length of a term adds no end, because no member has a start without an end.");
+        if (options.Said(SeatEndResolver.Option).LastOrDefault() == SeatEndResolver.Renewed)
+            _notes.Add("A renewed seat counts for the appointer in the list, though a later one may have renewed it.");
         if (ends.TermsAreFacts && rows.Exists(row => row is { Until: null, Seat.Gone: not null }))
             _notes.Add("Those whose term has ended are taken to have left.");
-        return new(file, bodies)
+        return new(file, table, bodies)
         {
             LastDay = ends.ExportDay?.Last,
             HasOneOffice = first.One(KnownColumnRoles.AppointedBy) is { } by && SeatColumnRoles.NamesOneOffice(by.Heading),
             NamesLeaders = first.One(SeatColumnRoles.Leader) is not null,
-            Headings = table.Columns.ConvertAll(table.NameOf),
+            Parties = AppointerParties.In(table, first.One(KnownColumnRoles.AppointedBy), appointers),
             Columns = [.. first.Taken.Select(pair => (pair.Role, table.NameOf(pair.Column)))],
-            Account = TableOmissions.Join(table.WhatWasRead, table.OnUnusedColumns),
-            Notes = [.. _notes.Prepend(table.OnOddRows).Append(dates.ShortYearNote).OfType<string>().Where(note => note.Length > 0)],
+            Account = TableOmissions.Join(table.WhatWasRead, table.HasOddRows ? "" : table.OnOddRows, table.OnUnusedColumns),
+            Notes =
+            [
+                .. _notes
+                    .Prepend(table.HasOddRows ? table.OnOddRows : null)
+                    .Append(dates.ShortYearNote)
+                    .OfType<string>()
+                    .Where(note => note.Length > 0),
+            ],
         };
     }
 
@@ -128,7 +201,7 @@ internal sealed class AppointmentReader(PeopleTable table, SeatOptions options, 
         options.By is { } by && PersonNameNormaliser.Key(by) == PersonNameNormaliser.Key(name) ? by : null;
 
     private string? Said(string option, params string[] values) =>
-        options.Reading.LastOrDefault(said => said.Option == option).Value is var value && (value is null || values.Contains(value))
+        options.Said(option).LastOrDefault() is var value && (value is null || values.Contains(value))
             ? value
             : throw new TableException($"\"{value}\" is no answer for {option}.", TypedNameResolver.Answers(values, option));
 
@@ -280,7 +353,11 @@ internal sealed class AppointmentReader(PeopleTable table, SeatOptions options, 
         if (people.Exists(row => row.Seat.From is not null) && open.Count < people.Count)
             Note("Counted from the first, since they have no start", Named(people.Where(row => row.Seat.From is null)));
         if (options.AgeLimit is not null)
-            Note("No age limit, since they have no date of birth", Named(people.Where(row => row.Born is null)));
+            Note("No age limit, since they have no date of birth", Named(people.Where(row => row is { Born: null, Retires: null })));
+        if (columns.One(SeatColumnRoles.Age) is not null)
+            _notes.Add(
+                $"Ages are taken as those of {options.LastKnownDay.Year}. Without birthdays, a seat may end a year earlier than shown."
+            );
         Note(
             "Taken to have left at their end, though marked as sitting",
             Named(people.Where(row => row is { IsSitting: true, Seat: { Gone: not null, Ending: SeatEnding.Left } }))

@@ -1,4 +1,5 @@
 using Apparat.Files.Tables;
+using Apparat.Language.Files;
 using Apparat.Recounting.Published;
 using static Apparat.Recounting.Seating.SeatColumnRoles;
 
@@ -12,6 +13,12 @@ internal sealed record AppointmentRow(PersonRow Row, string Body, HeldSeat Seat)
     public ListedDate? Senior { get; init; }
 
     public ListedDate? Born { get; init; }
+
+    /// <summary>The day of mandatory retirement, past which nobody holds over.</summary>
+    public ListedDate? Retires { get; init; }
+
+    /// <summary>Whether the end of the term was worked out from its length.</summary>
+    public bool HasComputedEnd { get; init; }
 
     /// <summary>What the row says in words, such as "Active" or "Resigned".</summary>
     public bool? IsSitting { get; init; }
@@ -34,6 +41,8 @@ internal sealed class AppointmentRowReader(SeatColumns columns, DateCellReader d
 
     private readonly PeopleColumn? _appointer = columns.One(KnownColumnRoles.AppointedBy) ?? columns.One(Leader);
     private readonly List<PeopleColumn> _ends = [.. columns.All(Until), .. columns.All(TermEnds)];
+    private readonly PeopleColumn? _retirement = columns.Retirement;
+    private readonly int? _termMonths = options.Term is { } term ? CellTextReader.Months(term) : null;
     private readonly bool _tellsWhoVotes =
         options.AgeLimit is null && columns.One(Eligible) is { } right && Has(right.Heading, "vote voting");
     private readonly bool _periodIsTerm = columns.One(Service) is { } period && Has(period.Heading, "term mandate");
@@ -49,6 +58,7 @@ internal sealed class AppointmentRowReader(SeatColumns columns, DateCellReader d
         if (whole.Vacancy is not null && CellTextReader.NumberOfVacancies(row.Name) is { } count)
             return Enumerable.Repeat(whole, count);
         var parts = Periods(whole).ToList();
+        parts[^1] = WithEndOfTerm(parts[^1]);
         if (appointers.In(row[columns.One(ReappointedBy)]) is not [.., var again] || again == whole.Seat.AppointedBy)
             return parts;
         // After a recess appointment, the commission is the second appointment.
@@ -70,7 +80,9 @@ internal sealed class AppointmentRowReader(SeatColumns columns, DateCellReader d
         );
         var seat = new HeldSeat(name, by.LastOrDefault(""))
         {
-            Line = row.Line,
+            Row = row,
+            Title = row[columns.One(Title)],
+            TermMonths = TermMonths(row, body),
             Person = PersonOf(row),
             FirstAppointedBy = by.Length > 1 && by[0] != by[^1] ? by[0] : null,
             From = ListedDate.Earlier(Starts(row).FirstOrDefault(), dates.In(row, columns.One(Recess), YearsToStart).FirstOrDefault()),
@@ -84,7 +96,8 @@ internal sealed class AppointmentRowReader(SeatColumns columns, DateCellReader d
         {
             Until = Earliest(row, Until, YearsToLeave) ?? DeathInOffice(row, seat),
             Senior = dates.In(row, columns.One(Senior), YearsToStart).FirstOrDefault(),
-            Born = options.AgeLimit is not null ? dates.In(row, columns.One(Born), 0).FirstOrDefault() : null,
+            Born = options.AgeLimit is not null ? dates.In(row, columns.One(Born), 0).FirstOrDefault() ?? BirthByAge(row) : null,
+            Retires = dates.In(row, _retirement, YearsOfTerm).LastOrDefault(),
             IsSitting = IsSitting(row, states),
             StrangeEnd = _ends.Select(column => row[column]).FirstOrDefault(IsStrangeEnd),
             NoVote =
@@ -95,12 +108,47 @@ internal sealed class AppointmentRowReader(SeatColumns columns, DateCellReader d
         };
     }
 
+    private ListedDate? BirthByAge(PersonRow row) =>
+        CellValueParser.Number(row[columns.One(Age)]) is > 0 and < 120 and var age
+            ? ListedDate.OfYear(options.LastKnownDay.Year - (int)age)
+            : null;
+
+    private int? TermMonths(PersonRow row, string body) =>
+        _termMonths
+        ?? (columns.One(TermLength) is { } length ? CellTextReader.Months(row[length]) : null)
+        ?? options.Rules?.TermMonths(body);
+
+    // A term runs from the latest appointment. Words such as "for life" in place of an end mean that there is none.
+    private AppointmentRow WithEndOfTerm(AppointmentRow read)
+    {
+        var (row, seat) = (read.Row, read.Seat);
+        if (read is not { Until: null, Senior: null, Seat: { TermMonths: { } months, From: { } from } } || seat.TermEnds != read.Retires)
+            return read;
+        if (
+            Has($"{seat.AppointedBy} {seat.Title}", "officio")
+            || _ends.Exists(column => Has(row[column], "life pleasure officio indefinite"))
+        )
+            return read;
+        var start = columns
+            .All(From)
+            .Append(columns.One(Reappointed))
+            .SelectMany(column => dates.In(row, column, YearsToStart))
+            .Prepend(from)
+            .MaxBy(date => date.First)!;
+        var (terms, renews) = (1, options.Said(SeatEndResolver.Option).LastOrDefault() == SeatEndResolver.Renewed);
+        while (renews && End().Last < options.LastKnownDay)
+            terms++;
+        return read with { HasComputedEnd = true, Seat = seat with { TermEnds = ListedDate.Earlier(End(), read.Retires) } };
+
+        ListedDate End() => start.AddMonths(terms * months).Before;
+    }
+
     // "Seat 4 (vacant)" is one, and "Ada Lee (filling a vacancy)" is not.
     private static bool IsEmptySeat(string name) =>
         CellTextReader.IsVacant(CellTextReader.WithoutRemarks(name))
         || (CellTextReader.IsVacant(Remark(name)) && (name.StartsWith('(') || !Has(Remark(name), "vacancy fills filling")));
 
-    private static bool IsStrangeEnd(string cell)
+    public static bool IsStrangeEnd(string cell)
     {
         if (cell is "?" || cell.Equals("unknown", StringComparison.OrdinalIgnoreCase))
             return true;
@@ -110,7 +158,7 @@ internal sealed class AppointmentRowReader(SeatColumns columns, DateCellReader d
             && !CellTextReader.SaysNoEnd(cell);
     }
 
-    public static string Remark(string name) => name.Split('(', ')') is [_, var remark, ..] ? remark : "";
+    public static string Remark(string name) => name.Split('(', ')') is [_, var remark, ..] ? remark.Trim() : "";
 
     private ListedDate? DeathInOffice(PersonRow row, HeldSeat seat) =>
         Earliest(row, Died, 0) is { } death ? ListedDate.Earlier(death, seat.TermEnds) : null;

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 using Apparat.Language.Files;
+using Apparat.Language.Sentences;
 using Apparat.Recounting.Evidence;
 
 namespace Apparat.Recounting.Seating;
@@ -84,6 +85,18 @@ internal static partial class CellTextReader
         Timeout.Infinite
     )]
     private static partial Regex SeveralVacancies { get; }
+
+    [GeneratedRegex(@"^(?<count>[1-9][0-9]?|[a-z]+)[ -]?(y|yrs?|years?|(?<months>months?))?$", Options, Timeout.Infinite)]
+    private static partial Regex Length { get; }
+
+    /// <summary>The months in "6", "six years" or "18 months"; null for other words.</summary>
+    public static int? Months(string cell)
+    {
+        var parts = Length.Match(cell.Trim()).Groups;
+        return QuantitySyntax.TryWhole(parts["count"].Value, out var count) && count is > 0 and < 100
+            ? count * (parts["months"].Success ? 1 : 12)
+            : null;
+    }
 
     /// <summary>On one line, without footnote marks.</summary>
     public static string Plain(string cell) => VoteReader.OnOneLine(Footnote.Replace(cell, ""));

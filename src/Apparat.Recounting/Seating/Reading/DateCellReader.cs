@@ -73,6 +73,15 @@ internal sealed partial class DateCellReader(PeopleTable table, List<PeopleColum
         return text[date.Length..].Trim() is [var first, _, _, ..] name && char.IsUpper(first) && name.Any(char.IsLower) ? name : null;
     }
 
+    /// <summary>The year of a cell's first date, whichever way its day and month are read; null if it has none.</summary>
+    public static int? YearIn(string cell, int latest)
+    {
+        var match = AnyDate.Match(Bare(cell));
+        if (match.Groups["year"].Success)
+            return FullYear(match.Groups["year"], latest);
+        return DateText.Read(DayIn(match, latest)) is var (dayFirst, monthFirst) ? (dayFirst ?? monthFirst)?.Year : null;
+    }
+
     public static bool IsOpenEnded(string cell) => OpenEnd.IsMatch(Bare(cell));
 
     /// <summary>None for a cell of words. A year of two digits is at most so many years ahead: nobody is born in 2046.</summary>
@@ -86,6 +95,8 @@ internal sealed partial class DateCellReader(PeopleTable table, List<PeopleColum
                 Read(row, column!, today.Year + yearsAhead),
                 date => date.First.Year <= LastRealYear
             );
+        if (dates is [{ First: var first }] && row.ShowsOnlyAMonth(column!))
+            dates = [new(first, first.AddMonths(1).AddDays(-1))];
         return Array.TrueForAll(dates, date => date.First.Year >= 1000) ? dates : throw NoDate(row, column!);
     }
 
@@ -124,7 +135,10 @@ internal sealed partial class DateCellReader(PeopleTable table, List<PeopleColum
         new(
             $"{row.Place}: \"{CellTextReader.Plain(row[column])}\" under \"{column.Heading}\" is not a date. Write it like 2027-06-30 or 2027, or do without the row.",
             new TableQuestionChoice(TableReadingOptions.LeaveOut, TableReadingOptions.Spell([row]), "Leave out this row")
-        );
+        )
+        {
+            Row = row,
+        };
 
     private ListedDate[] Read(PersonRow row, PeopleColumn column, int latest)
     {

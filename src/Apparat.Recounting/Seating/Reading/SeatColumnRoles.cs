@@ -9,9 +9,11 @@ internal static partial class SeatColumnRoles
     public const string From = "from";
     public const string Until = "until";
     public const string TermEnds = "term_ends";
+    public const string TermLength = "term_length";
     public const string Service = "service";
     public const string Senior = "senior";
     public const string Born = "born";
+    public const string Age = "age";
     public const string Status = "status";
     public const string Leader = "leader";
     public const string ReappointedBy = "reappointed_by";

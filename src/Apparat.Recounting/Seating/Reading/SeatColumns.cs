@@ -1,4 +1,5 @@
 using Apparat.Files.Tables;
+using Apparat.Language.Files;
 using Apparat.Recounting.Published;
 using static Apparat.Recounting.Seating.SeatColumnRoles;
 
@@ -15,8 +16,9 @@ internal sealed class SeatColumns
     private readonly Dictionary<PeopleColumn, List<string>> _samples = [];
     private readonly Dictionary<string, List<PeopleColumn>> _taken = [];
 
-    private SeatColumns(PeopleTable table, List<PeopleColumn> columns, bool needsBirths)
+    private SeatColumns(PeopleTable table, List<PeopleColumn> columns, SeatOptions options)
     {
+        var needsBirths = options.AgeLimit is not null;
         (_table, _columns) = (table, columns);
         _headed = columns
             .SelectMany(column => Of(column.Heading).Select(fit => (column, fit)))
@@ -34,7 +36,7 @@ internal sealed class SeatColumns
                 [starts],
                 TableQuestionChoice.NoColumn(KnownColumnRoles.AppointedBy, "No")
             );
-        foreach (var role in new[] { ReappointedBy, KnownColumnRoles.MemberId, Current, Former, Eligible })
+        foreach (var role in new[] { ReappointedBy, KnownColumnRoles.MemberId, Current, Former, Eligible, TermLength })
             Take(role, Fitting(role).Take(1));
         Take(Status, Fitting(Status));
         Take(Title, Fitting(Title));
@@ -50,8 +52,16 @@ internal sealed class SeatColumns
                 One(KnownColumnRoles.AppointedBy)
             )
         );
-        if (needsBirths && One(Born) is null)
-            throw table.AskForColumn(Born, "An age limit needs a column with dates of birth.", Free.Where(HasDates));
+        Take(Age, Fitting(Age).Take(needsBirths && Lacks(Born) && Retirement is null ? 1 : 0));
+        if (needsBirths && Lacks(Born, Age) && Retirement is null)
+            throw table.AskForColumn(
+                Born,
+                "An age limit needs a column with dates of birth.",
+                Free.Where(column =>
+                    column.Role is null && HasDates(column) && new ColumnProposal(table, options.Today).MayHaveBirths(column)
+                ),
+                TableQuestionChoice.NoColumn(Born, "Count without the age limit")
+            );
         // Titles, middle names and births mostly decide nothing.
         foreach (var (_, column) in Taken.Where(pair => pair.Role is not (Title or MiddleName) && (pair.Role != Born || needsBirths)))
             table.Use(column);
@@ -60,21 +70,24 @@ internal sealed class SeatColumns
     public IEnumerable<(string Role, PeopleColumn Column)> Taken =>
         _taken.SelectMany(role => role.Value.Select(column => (role.Key, column)));
 
+    /// <summary>The column with the day of mandatory retirement, if there is one.</summary>
+    public PeopleColumn? Retirement => All(TermEnds).Find(column => Has(column.Heading, "mandatory compulsory statutory age"));
+
     private IEnumerable<PeopleColumn> Free => _columns.Except(_taken.Values.SelectMany(columns => columns));
 
     /// <summary>One set, or one for each block of a wide list: "Start (1)", "Start (2)". Columns without a number serve every block.</summary>
-    public static List<SeatColumns> Find(PeopleTable table, bool needsBirths)
+    public static List<SeatColumns> Find(PeopleTable table, SeatOptions options)
     {
         var columns = table.Unused.ToList();
         var starts = columns.Where(column => Of(column.Heading).Any(fit => fit.Role is From or Service));
         var numbers = starts.GroupBy(Stem).Select(same => same.Select(BlockOf).Distinct().ToList()).MaxBy(blocks => blocks.Count);
         if (numbers is not [_, _, ..])
-            return [new(table, columns, needsBirths)];
+            return [new(table, columns, options)];
         var repeated = columns.Where(column => BlockOf(column).Length > 0).Select(Stem).ToHashSet();
         return numbers.ConvertAll(number => new SeatColumns(
             table,
             columns.FindAll(c => BlockOf(c) == number || !repeated.Contains(Stem(c))),
-            needsBirths
+            options
         ));
     }
 
@@ -84,34 +97,17 @@ internal sealed class SeatColumns
     public PeopleColumn? One(string role) => _taken[role] is [var best, ..] ? best : null;
 
     /// <summary>Asks where a column that was not understood may decide the count.</summary>
-    public void AskAboutTheRest()
+    public void AskAboutTheRest(DateOnly today)
     {
         var strange = Free.Where(column =>
                 column.Role is null && HasDates(column) && !Has(column.Heading, "updat modif creat scrap grad id # number phone zip code")
             )
             .ToList();
-        if (strange.Count > 0 && Lacks(Until, TermEnds, Service))
-            throw _table.AskForColumn(
-                TermEnds,
-                "Does a column give the end of each term?",
-                strange,
-                TableQuestionChoice.NoColumn(TermEnds, "None of them")
-            );
-        if (strange.Count > 0 && Lacks(From, Service))
-            throw _table.AskForColumn(
-                From,
-                "Does a column say when each took their seat?",
-                strange,
-                TableQuestionChoice.NoColumn(From, "None of them")
-            );
         var hinting = Free.Where(column => HasWords(column) && MayNameAppointers(column)).ToList();
-        if (hinting.Count > 0 && Lacks(KnownColumnRoles.AppointedBy, Leader))
-            throw _table.AskForColumn(
-                KnownColumnRoles.AppointedBy,
-                "Does a column say who appointed each member?",
-                hinting,
-                TableQuestionChoice.NoColumn(KnownColumnRoles.AppointedBy, "None of them")
-            );
+        var proposal = new ColumnProposal(_table, today);
+        proposal.AddDates(strange, One(From), needsStart: Lacks(From, Service), needsEnd: Lacks(Until, TermEnds, Service));
+        if (proposal.Question(Lacks(KnownColumnRoles.AppointedBy, Leader) ? hinting : []) is { } question)
+            throw question;
         if (Lacks(KnownColumnRoles.AppointedBy, Leader, From, Until, TermEnds, Service))
             throw _table.AskForColumn(
                 KnownColumnRoles.AppointedBy,
@@ -225,6 +221,10 @@ internal sealed class SeatColumns
         {
             Current or Former or Eligible => Mostly(column, cell => CellTextReader.YesOrNo(cell) is not null),
             KnownColumnRoles.MemberId or MiddleName => true,
+            Age => Mostly(column, cell => CellValueParser.Number(cell) is not null),
+            // Under "Term", a bare 2 may be the second. Beside ends, a length adds nothing.
+            TermLength => Lacks(Until, TermEnds, Service)
+                && Mostly(column, cell => CellTextReader.Months(cell) is not null && Has($"{column.Heading} {cell}", "year yr month")),
             KnownColumnRoles.AppointedBy when Has(column.Heading, "by") => Sample(column).Count > 0,
             _ when IsDated(role) || role == Edition => Sample(column).Exists(DateCellReader.HasDate),
             _ => HasWords(column),

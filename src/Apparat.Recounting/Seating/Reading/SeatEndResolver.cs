@@ -9,6 +9,7 @@ internal sealed class SeatEndResolver
     public const string Option = "ended";
     public const string Left = "left";
     public const string Stay = "stay";
+    public const string Renewed = "renewed";
 
     private const int LongHoldoverYears = 5;
     private const int LongTermYears = 15;
@@ -47,10 +48,18 @@ internal sealed class SeatEndResolver
         if (until is null && endsBeforeALaterCount && IsRefilled(planned!, row))
             until = planned;
         // On the day of a handover only the successor counts.
-        var left = until is not null && _starts.Contains((row.Body, until.First)) ? until : until?.After;
+        var left = until is not null && until.First != row.Seat.Start && _starts.Contains((row.Body, until.First)) ? until : until?.After;
         var agedOut = _options.AgeLimit is { } age ? row.Born?.AddYears(age) : null;
         var gone = ListedDate.Earlier(ListedDate.Earlier(row.Senior, left), agedOut);
-        return row.Seat with { Gone = gone, TermEnds = planned, Ending = EndingOf(gone, row.Senior, agedOut) };
+        if (row.Retires?.Last < _options.Day && !(gone?.First <= row.Retires.After.First) && until is null)
+            return row.Seat with { Gone = row.Retires.After, Ending = SeatEnding.MandatoryRetirement };
+        return row.Seat with
+        {
+            Gone = gone,
+            TermEnds = planned,
+            ListedEnd = until ?? row.Until,
+            Ending = EndingOf(gone, row.Senior, agedOut),
+        };
     }
 
     /// <summary>Whether a seat ends this year, in which somebody has come who may have taken it.</summary>
@@ -90,6 +99,14 @@ internal sealed class SeatEndResolver
         var open = rows.Where(row => row is { Until: null, IsSitting: not false })
             .GroupBy(row => (row.Body, row.Seat.Person), (_, own) => own.MaxBy(row => row.Seat.TermEnds?.Last ?? DateOnly.MaxValue)!)
             .ToList();
+        // A start long ago may be that of a first term, or of a member who is gone.
+        if (
+            open.FindAll(row =>
+                row.HasComputedEnd && row.Seat.TermEnds != row.Retires && row.Seat.TermEnds!.Last.AddYears(1) < _options.LastKnownDay
+            )
+            is [_, ..] overdue
+        )
+            throw AskWhetherTheySit(overdue, new TableQuestionChoice(Option, Renewed, "They were appointed again"));
         var ended = open.FindAll(row => row.IsSitting is null && row.Seat.TermEnds?.Last < _lastStart);
         // Without starts, ends that lie within one term's length are those of present members, however old the list is.
         var years = open.ConvertAll(row => row.Seat.TermEnds?.Last.Year);
@@ -104,11 +121,13 @@ internal sealed class SeatEndResolver
             return false;
         if (signsOfAPast.Count(sign => sign) > 1 && ended.Exists(row => row.Seat.From is not null))
             return true;
-        throw new TableException(
+        return ended.TrueForAll(row => row.Seat.TermEnds == row.Retires) ? false : throw AskWhetherTheySit(ended);
+    }
+
+    private static TableException AskWhetherTheySit(List<AppointmentRow> ended, params TableQuestionChoice[] others) =>
+        new(
             $"{ended[0].Row.Place}: the term of {ended[0].Seat.Name} ended {ended[0].Seat.TermEnds!.With("on")}. "
                 + $"The list has {Writing.Count(ended.Count, "such term")}. Do those whose term has ended still sit?",
-            new(Option, Stay, "They stay until they are replaced"),
-            new(Option, Left, "They have left")
+            [.. others, new(Option, Stay, "They stay until they are replaced"), new(Option, Left, "They have left")]
         );
-    }
 }

@@ -10,19 +10,34 @@ internal static class SeatListDetector
     private const int MostBytes = 1 << 20;
 
     /// <summary>A workbook with a sheet of ballots beside its members is one of votes.</summary>
-    public static bool AreIn(TableInputFile whole, CancellationToken cancel)
-    {
-        if (Beginning(whole) is not { } file)
-            return false;
-        var sheets = RawSheet
-            .In(file, new(cancel) { Limits = TableLimits.OfPeople }, KnownColumnRoles.IsKnown)
-            .FindAll(sheet => sheet.Rows.Count > 1);
+    public static bool AreIn(TableInputFile whole, CancellationToken cancel) =>
+        Beginning(whole) is { } file && Tables(file, cancel) is var tables && tables.Exists(TellsOfSeats) && !tables.Exists(HasBallots);
 
-        var tables = sheets.ConvertAll(sheet =>
-            sheet.ColumnsBelow(sheet.HeadingRow(heading => SeatColumnRoles.Of(heading).Any() || KnownColumnRoles.IsKnown(heading)))
-        );
-        return tables.Exists(TellsOfSeats) && !tables.Exists(HasBallots);
-    }
+    /// <summary>Whether a list says when its members came or left.</summary>
+    public static bool HasTenures(TableInputFile file, CancellationToken cancel) =>
+        Tables(file, cancel)
+            .SelectMany(columns => columns)
+            .Any(column =>
+                Has(column, SeatColumnRoles.Service) && column.IsMostly(DateCellReader.IsPeriod)
+                || ((Has(column, SeatColumnRoles.From) || Has(column, SeatColumnRoles.Until)) && column.IsMostly(DateCellReader.HasDate))
+            );
+
+    /// <summary>A list with ids is left to explain the ids of ballots.</summary>
+    public static bool NamesAppointers(TableInputFile file, CancellationToken cancel) =>
+        Tables(file, cancel)
+            .Exists(columns =>
+                columns.Exists(column => Has(column, KnownColumnRoles.AppointedBy))
+                && !columns.Exists(column => column.Key.EndsWith("id", StringComparison.Ordinal))
+            );
+
+    private static bool Has(BallotColumnValues column, string role) => SeatColumnRoles.Of(column.Heading).Any(fit => fit.Role == role);
+
+    private static List<List<BallotColumnValues>> Tables(TableInputFile file, CancellationToken cancel) =>
+        [
+            .. from sheet in RawSheet.In(file, new(cancel) { Limits = TableLimits.OfPeople }, KnownColumnRoles.IsKnown)
+            where sheet.Rows.Count > 1
+            select sheet.ColumnsBelow(sheet.HeadingRow(heading => SeatColumnRoles.Of(heading).Any() || KnownColumnRoles.IsKnown(heading))),
+        ];
 
     // A million ballots must not be read twice. A workbook cannot be read in part, so a large one gives null.
     private static TableInputFile? Beginning(TableInputFile file)
@@ -42,8 +57,7 @@ internal static class SeatListDetector
         return columns.Count(column => column.IsMostlyFilled && SeatColumnRoles.Of(column.Heading).Any()) > 1
             && (hasTerms || hasPeriods || hasAppointers);
 
-        IEnumerable<BallotColumnValues> With(string role) =>
-            columns.Where(column => SeatColumnRoles.Of(column.Heading).Any(fit => fit.Role == role));
+        IEnumerable<BallotColumnValues> With(string role) => columns.Where(column => Has(column, role));
 
         bool IsDated(string role) => With(role).Any(column => column.IsMostly(DateCellReader.HasDate));
     }

@@ -1,141 +1,143 @@
-using Apparat.Reporting.Renderers;
+using Apparat.Reporting.Drawing;
 
 namespace Apparat.Recounting.Seating;
 
-/// <summary>Stepped lines over time: the seats of each appointer, or the share who joined under each leader.</summary>
-/// <remarks>The lines stretch to any width, while the labels keep the size of the text.</remarks>
-internal sealed class AppointerChart
+/// <summary>A count that changes on some days and ends on another. One that lies ahead is only possible.</summary>
+internal sealed record SteppedLine(string Name, List<DatedCount> Points, DateOnly Until, bool IsAhead = false)
 {
-    private const int Colours = 6;
+    public int Peak { get; } = Points.Max(point => point.Count);
+}
+
+/// <summary>Stepped lines over time: the seats of each appointer, or the share who joined under each leader. Places are in percent.</summary>
+/// <param name="Lines">The most telling first.</param>
+/// <param name="Needed">The majority. It spans the whole chart.</param>
+/// <param name="Top">The count at the upper edge.</param>
+/// <param name="Unit">What follows a count.</param>
+internal sealed record AppointerChart(List<SteppedLine> Lines, SteppedLine Needed, int Top, string Unit = "")
+{
     private const int MostLines = 60;
-    private const int MostYears = 5;
+    private const int MostYears = 6;
+    private const int MostNamed = 14;
 
-    private readonly List<SteppedLine> _lines;
-    private readonly List<DatedCount> _needed;
-    private readonly (int First, int Last) _days;
-    private readonly int _top;
-    private readonly string _unit;
+    public IEnumerable<int> Counts => new[] { 0, Needed.Points[^1].Count, Top }.Distinct();
 
-    private AppointerChart(List<SteppedLine> lines, List<DatedCount> needed, DateOnly until, int top, string unit)
-    {
-        var first = needed[0].On.First.DayNumber;
-        var margin = Math.Max(90, (until.DayNumber - first) / 20);
-        (_lines, _needed, _days, _top, _unit) = (lines, needed, (first, until.DayNumber + margin), top, unit);
-    }
-
-    private sealed record SteppedLine(string Name, string Kind, List<DatedCount> Points, ListedDate? Until = null);
-
-    /// <summary>The colour of each appointer who has one: the one in question, those with most seats, and those who had the majority.</summary>
-    public static Dictionary<string, string> Palette(BodySeats body)
-    {
-        var formerMajorities = (body.Majorities ?? [])
-            .Where(spell => spell.TippedBy is not null)
-            .Select(spell => spell.AppointedBy)
-            .Reverse();
-        var present = body.Appointers.Select(a => a.AppointedBy).Where(AppointerNameClassifier.Appoints).ToList();
-        string?[] names = [body.Outlook?.By, body.Foremost?.AppointedBy, .. present.Take(Colours / 2), .. formerMajorities, .. present];
-        return names.OfType<string>().Distinct().Take(Colours).Index().ToDictionary(name => name.Item, name => $"person-{name.Index}");
-    }
+    private DateOnly First => Needed.Points[0].On.First;
 
     /// <summary>Null if the list has neither a past nor a future. All courses of one body get the same axes.</summary>
-    public static AppointerChart? OfSeats(BodySeats body, SeatCourse? course, DateOnly day)
+    public static AppointerChart? OfSeats(SeatAnswer answer, BodySeats body, SeatCourse? course)
     {
-        var palette = Palette(body);
-        var lines = (body.Past?.Lines ?? [])
-            .OrderBy(line => palette.ContainsKey(line.Key))
-            .ThenBy(line => line.Value.Max(point => point.Count))
-            .TakeLast(MostLines)
-            .Select(line => new SteppedLine(line.Key, palette.GetValueOrDefault(line.Key, SeatDots.Other), line.Value, course?.Start.On))
+        var (day, until, top) = (answer.On, answer.On, body.Size);
+        var lines = (
+            from line in body.Past?.Lines ?? []
+            let points = line.Value.FindAll(point => point.On.First <= day)
+            where points.Count > 0
+            select new SteppedLine(line.Key, points, points[^1].Count == 0 ? points[^1].On.First : day) into drawn
+            orderby drawn.Name == body.Foremost?.AppointedBy descending, drawn.Peak
+                + drawn.Points[^1].Count descending, drawn.Until descending
+            select drawn
+        )
+            .Take(MostLines)
             .ToList();
-        List<DatedCount> needed = [.. body.Past?.Needed ?? []];
-        List<SeatStep> ahead = [];
+        var needed = (body.Past?.Needed ?? []).FindAll(point => point.On.First <= day);
         if (body.Outlook is { } outlook && course is not null)
         {
-            lines.Add(
-                new(
-                    $"{outlook.By} can have",
-                    "person-0 ahead",
-                    [.. course.All.Select(step => new DatedCount(DrawnAt(step, day), step.Held))]
-                )
+            needed.Add(new(course.Start.On, course.Needed));
+            var last = outlook.Remedies.SelectMany(remedy => remedy.Course.All).Concat(outlook.Course.All).Max(step => step.On.Last);
+            until = last.AddDays(Math.Max(90, (last.DayNumber - day.DayNumber) / 10));
+            lines.Insert(
+                0,
+                new(outlook.By, [.. course.All.Select(step => new DatedCount(DrawnAt(step, day), step.Held))], until, IsAhead: true)
             );
-            needed = [.. needed.Where(point => point.On.First < day), new(course.Start.On, course.Needed)];
-            ahead = [.. outlook.Remedies.SelectMany(remedy => remedy.Course.All), .. outlook.Course.All];
         }
         if (lines.Count == 0)
             return null;
-        var top = lines
-            .SelectMany(line => line.Points)
-            .Concat(needed)
-            .Select(point => point.Count)
-            .Concat(ahead.Select(step => step.Held))
-            .Max();
-        return new(
-            lines,
-            needed,
-            ahead.Select(step => step.On.Last).Append(needed[^1].On.Last).Append(day).Max(),
-            Math.Max(top, body.Size),
-            ""
-        );
+        var goal = new SteppedLine(SeatVerdictWording.Goal(answer), needed, until);
+        return new(lines, goal, Math.Max(top, lines.Append(goal).Max(line => line.Peak)));
     }
 
-    public static AppointerChart OfLeaders(BodySeats body, DateOnly day)
+    /// <summary>Null without leaders, or without those who left.</summary>
+    public static AppointerChart? OfLeaders(BodySeats body, DateOnly day)
     {
-        var lines = body.Leaders.Select(
-            (leader, at) =>
-                new SteppedLine(
-                    leader.Leader,
-                    $"person-{at % Colours}",
-                    [.. leader.Steps.Select(step => new DatedCount(step.On, 100 * step.Joined / Math.Max(1, step.Colleagues)))],
-                    leader.Until
-                )
-        );
-        return new([.. lines], [new(body.Leaders[0].Steps[0].On, 50)], body.Leaders.Max(leader => leader.Until?.Last ?? day), 100, "%");
+        if (body.Leaders.Count == 0 || body.Past is null)
+            return null;
+        var lines = body
+            .Leaders.Select(leader => new SteppedLine(
+                leader.Leader,
+                [.. leader.Steps.Select(step => new DatedCount(step.On, 100 * step.Joined / Math.Max(1, step.Colleagues)))],
+                leader.Until?.First ?? day
+            ))
+            .ToList();
+        return new(lines, new("half", [new(lines[0].Points[0].On, 50)], lines.Max(line => line.Until)), 100, "%");
     }
 
     /// <summary>A term that ends in the year counted is drawn after the day counted.</summary>
     public static ListedDate DrawnAt(SeatStep step, DateOnly day) => step.On.First > day ? step.On : ListedDate.Of(step.On.Last);
 
-    /// <summary>In percent of the width.</summary>
-    public double X(DateOnly day) => Math.Clamp(100.0 * (day.DayNumber - _days.First) / (_days.Last - _days.First), 0, 100);
+    /// <summary>Of many lines, the others are faint and have no name.</summary>
+    public bool StandsOut(SteppedLine line) => Lines.IndexOf(line) < MostNamed;
 
-    public Html Key(string goal)
+    public double X(DateOnly day) =>
+        Math.Clamp(100.0 * (day.DayNumber - First.DayNumber) / Math.Max(1, Needed.Until.DayNumber - First.DayNumber), 0, 100);
+
+    public double Y(int count) => 100 - (100.0 * count / Top);
+
+    /// <summary>Changes closer than a thousandth of the width look like one.</summary>
+    public List<Point> Corners(SteppedLine line)
     {
-        var kinds = _lines.Select(line => (line.Kind, Means: line.Kind == SeatDots.Other ? "others" : line.Name)).Distinct();
-        return Reporting.Answers.PictureElements.Key(kinds.Append(("needed", goal)));
+        List<Point> corners = [new(X(line.Points[0].On.First), Y(line.Points[0].Count))];
+        foreach (
+            var point in line.Points.GroupBy(
+                point => (int)(10 * X(point.On.First)),
+                (_, near) => new Point(X(near.Last().On.First), Y(near.Last().Count))
+            )
+        )
+        {
+            if (point.Y != corners[^1].Y)
+                corners.AddRange([corners[^1] with { X = point.X }, point]);
+        }
+        return [.. corners, corners[^1] with { X = X(line.Until) }];
     }
 
-    public Html Draw(string says) =>
-        Html.In(
-            "div.plot",
-            $"<svg role=\"img\" aria-label=\"{says}\"><svg viewBox=\"0 0 100 100\" preserveAspectRatio=\"none\">",
-            Html.Each(_lines, Line),
-            $"<path class=\"needed\" d=\"M0,{Y(_needed[0].Count)}{Steps(_needed)}H100\"/></svg>",
-            Html.Each(
-                new[] { 0, _needed[0].Count, _top }.Distinct(),
-                n => $"<text class=\"count\" x=\"-5\" y=\"{Y(n)}%\">{n}{_unit}</text>"
-            ),
-            Html.Each(Years(), year => $"<text x=\"{X(new(year, 1, 1))}%\" y=\"100%\" dy=\"1.3em\">{year}</text>"),
-            $"</svg>"
-        );
+    /// <summary>The same, closed along the lower edge.</summary>
+    public List<Point> Area(SteppedLine line) => [new(X(line.Points[0].On.First), 100), .. Corners(line), new(X(line.Until), 100)];
 
-    private double Y(int count) => 100 - (100.0 * count / _top);
-
-    private Html Line(SteppedLine line)
+    public IEnumerable<int> Years()
     {
-        var ends = line.Points is [_, .., { Count: 0 } last] ? last.On : line.Until;
-        var (left, right) = (X(line.Points[0].On.First), ends is null ? 100 : X(ends.First));
-        Html path = $"M{left},{Y(line.Points[0].Count)}{Steps(line.Points)}H{right}";
-        return $"<g class=\"{line.Kind}\"><title>{line.Name}</title><path class=\"area\" d=\"{path}V100H{left}Z\"/><path d=\"{path}\"/></g>";
-    }
-
-    // Changes closer than a thousandth of the width look like one.
-    private Html Steps(List<DatedCount> points) =>
-        Html.Each(points.GroupBy(point => (int)(10 * X(point.On.First))), near => $"H{near.Key / 10.0}V{Y(near.Last().Count)}");
-
-    private IEnumerable<int> Years()
-    {
-        var (first, last) = (DateOnly.FromDayNumber(_days.First).Year + 1, DateOnly.FromDayNumber(_days.Last).Year);
+        var (first, last) = (First.AddDays(-1).Year + 1, Needed.Until.Year);
         var step = new[] { 1, 2, 5, 10, 20, 50, 100, 200, 500 }.FirstOrDefault(years => (last - first) / years < MostYears, 2000);
         return Enumerable.Range(first, last - first + 1).Where(year => year % step == 0);
+    }
+
+    /// <summary>The middle of each name above the peak of its line, for as many as have room in a plot of that size.</summary>
+    public IEnumerable<(SteppedLine Line, string Text, Point At)> Names(int width, int height, TextStyle type)
+    {
+        var (placed, tall) = (new List<(Point At, double Half)>(), 100.0 * type.LineHeight / height);
+        foreach (var line in Lines.Where(StandsOut))
+        {
+            var text = type.Cut(ShortName(line.Name), width / 2) + (line.IsAhead ? $" can have {line.Peak}" : "");
+            var half = 50 * (type.WidthOf(text) + 4) / width;
+            var corners = Corners(line);
+            var peak = corners.IndexOf(corners.MinBy(corner => corner.Y));
+            var at = new Point(Math.Clamp((corners[peak].X + corners[peak + 1].X) / 2, half, 100 - half), corners[peak].Y - (0.6 * tall));
+            if (placed.Exists(other => Math.Abs(other.At.X - at.X) < other.Half + half && Math.Abs(other.At.Y - at.Y) < tall))
+                continue;
+            placed.Add((at, half));
+            yield return (line, text, at);
+        }
+    }
+
+    // Among many lines a person has only the surname, with initials if another shares it.
+    private string ShortName(string name)
+    {
+        const int FewLines = 8;
+        var words = name.Split(' ');
+        if (Lines.Count <= FewLines || name.Contains(',') || !AppointerNameClassifier.IsPerson(name) || !char.IsLower(name[^1]))
+            return name;
+        if (words is [_, .., { Length: 2 or 3 } particle, _] && char.IsLower(particle[^1]))
+            return $"{particle} {words[^1]}";
+        var isShared = Lines.Exists(other => other.Name != name && other.Name.EndsWith(words[^1], StringComparison.Ordinal));
+        return isShared
+            ? $"{string.Concat(string.Concat(words[..^1]).Where(char.IsUpper).Select(letter => $"{letter}."))} {words[^1]}"
+            : words[^1];
     }
 }

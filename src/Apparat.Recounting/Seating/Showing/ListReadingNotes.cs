@@ -26,7 +26,7 @@ internal static class ListReadingNotes
             NotSitting(rows, answer),
             HoldingOver(answer),
             Eligibility(rows, answer),
-            Indirect(answer),
+            .. CircleWording.Assumptions(answer),
             NewAppointer(answer),
             NoPast(answer),
         ];
@@ -47,6 +47,7 @@ internal static class ListReadingNotes
                 _ when row.Start > answer.On => "yet to start",
                 SeatEnding.SeniorStatus => "that ended with senior status",
                 SeatEnding.AgeLimit => $"aged {answer.Options.AgeLimit} or more",
+                SeatEnding.MandatoryRetirement => "past mandatory retirement",
                 SeatEnding.Reappointed => "replaced by a later appointment",
                 _ => "who had left",
             };
@@ -75,18 +76,9 @@ internal static class ListReadingNotes
         return names.Count > 0 ? $"{heading} disagrees with the age limit for {OutlookWording.Some(names)}. The age decides." : null;
     }
 
-    private static string? Indirect(SeatAnswer answer)
-    {
-        if (answer.Bodies is not [{ Foremost.AppointedBy: var name } body] || answer.List.NamesLeaders)
-            return null;
-        var proteges = SeatCounter.Proteges(body.Listed, name);
-        var count = body.Listed.SittingOn(answer.On).Count(seat => proteges.Contains(seat.AppointedBy) && !seat.CountsFor(name));
-        return count > 0 ? $"Counted apart: {Writing.Count(count, "member")} placed by appointees of {name}." : null;
-    }
-
     private static string? NewAppointer(SeatAnswer answer)
     {
-        var known = answer.List.Bodies.SelectMany(body => body.Appointers);
+        var known = answer.List.Appointers;
         if (answer.Options.By is not { } name || known.Contains(name))
             return null;
         return $"{name} has appointed nobody in the list.{(Nearest.To(name, known) is { } meant ? $" Did you mean {meant}?" : "")}";
@@ -94,7 +86,9 @@ internal static class ListReadingNotes
 
     // Where there is no outlook either, the reader would miss the day of the majority.
     private static string? NoPast(SeatAnswer answer) =>
-        answer.Bodies is [{ Past: null, Outlook: null, Foremost: not null, IsIncomplete: false }]
-            ? "To date a majority, a list needs the ends of terms, or all past members with their dates."
-            : null;
+        answer.Bodies.Any(body => body is { Past: null, Leaders.Count: > 0 })
+            ? "To show the past under each leader, a list needs those who left, with their dates."
+        : answer.Bodies is [{ Past: null, Outlook: null, Foremost: not null, IsIncomplete: false }]
+            ? "To date a majority, Apparat needs the ends of terms, their length, an age limit, or all past members with their dates."
+        : null;
 }

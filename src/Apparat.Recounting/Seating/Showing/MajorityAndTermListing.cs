@@ -13,7 +13,7 @@ internal sealed record MajorityAndTermListing(string Heading, List<(string Label
             $"Who has had {SeatVerdictWording.Goal(answer)}{(body.Vacant > 0 && answer.Options.Seats is null ? " of those sitting" : "")}",
             [
                 .. from spell in (body.Majorities ?? []).Reverse()
-                where spell.Of > 1
+                where spell.Of > 1 || body.Past!.DaysWithSeveral.Exists(day => spell.From.First < day && !(spell.Lost?.First <= day))
                 where answer.Options.By is null || spell.AppointedBy == answer.Options.By
                 let lost = spell.Lost is null ? "" : $"; lost {spell.Lost.With("on")}"
                 let whole = answer.Options.Seats is null ? "sitting" : "seats"
@@ -30,7 +30,8 @@ internal sealed record MajorityAndTermListing(string Heading, List<(string Label
                 let reached = leader.Majority is { } day
                     ? $"{SeatVerdictWording.Goal(answer)} {day.With("from")}{Wait(leader)}"
                     : $"never {SeatVerdictWording.Goal(answer)}"
-                select (leader.Leader, $"{last.Joined} of {last.Colleagues} {(leader.Until is null ? "so far" : "at the end")}; {reached}"),
+                let when = body.Past is null ? "who sit now" : $"{(leader.Until is null ? "so far" : "at the end")}; {reached}"
+                select (leader.Leader, $"{last.Joined} of {last.Colleagues} {when}"),
             ]
         );
 

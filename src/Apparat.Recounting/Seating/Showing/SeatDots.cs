@@ -20,10 +20,10 @@ internal static class SeatDots
     public static IEnumerable<(string Kind, string Means)> Key(SeatOutlook outlook)
     {
         yield return (Held, outlook.HasOwnSeat ? $"{outlook.By} and appointees" : $"appointed by {outlook.By}");
-        if (outlook.Course.Steps.Count > 0)
+        if (outlook.Course.Most > outlook.Course.Start.Held)
             yield return (Open, "theirs to fill");
-        if (outlook.Course.Start.Indirect > 0)
-            yield return (Indirect, "placed by those appointees");
+        if (outlook.Course.All.Any(step => step.Indirect > 0))
+            yield return (Indirect, "placed by their people");
         yield return (Other, "others");
     }
 

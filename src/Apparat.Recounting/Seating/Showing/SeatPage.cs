@@ -1,4 +1,6 @@
+using Apparat.English;
 using Apparat.Reporting.Answers;
+using Apparat.Reporting.Drawing;
 using Apparat.Reporting.Renderers;
 
 namespace Apparat.Recounting.Seating;
@@ -8,10 +10,13 @@ internal sealed class SeatPage(SeatAnswer answer)
 {
     public const string ChartTitle = "Seats by appointer over time";
 
-    private const string Title = "Who owes a seat to whom?";
     private const int MostDots = 300;
     private const int MostLargeDots = 15;
     private const int MostBars = 20;
+
+    private List<string> Verdict => field ??= [.. SeatVerdictWording.Of(answer)];
+
+    private string Title => SeatCaption.Title(answer);
 
     public string Document =>
         HtmlFragments.Head(Title, "saved-answer.css", "answer.css", "seats.css")
@@ -21,8 +26,9 @@ internal sealed class SeatPage(SeatAnswer answer)
     public Html Opening =>
         Html.In(
             "header",
-            $"<h1>{Title}</h1><p class=\"verdict\">{answer.Verdict[0]}</p>",
-            Html.If(answer.Verdict.Count > 1, $"<p>{string.Join(' ', answer.Verdict.Skip(1))}</p>"),
+            $"<h1>{Title} on {DateText.Said(answer.On)}</h1><p class=\"verdict\">{Verdict[0]}</p>",
+            Html.If(Verdict.Count > 1, $"<p>{string.Join(' ', Verdict.Skip(1))}</p>"),
+            answer.Circle is { } circle ? Circle(circle) : null,
             answer.Bodies is [var body] ? Counts(body) : null,
             Aside(ListReadingNotes.Brief(answer))
         );
@@ -36,7 +42,7 @@ internal sealed class SeatPage(SeatAnswer answer)
                 answer.Bodies.Any(b => b.Foremost is not null) && !answer.List.NamesLeaders,
                 $"<p class=\"aside\">{OutlookWording.NoLoyalty} A recount of their votes shows whether they do.</p>"
             ),
-            Aside(ListReadingNotes.Details(answer))
+            Aside(ListReadingNotes.Details(answer).Prepend(SeatCaption.Source(answer)))
         );
 
     private Html Bodies =>
@@ -45,11 +51,16 @@ internal sealed class SeatPage(SeatAnswer answer)
             Html.Each(answer.Bodies.Where(b => b.Size > 0), b => Row(b.Name, DotsOf(b), SeatVerdictWording.InShort(answer, b)))
         );
 
-    public static Html DotsOf(BodySeats body)
+    public Html DotsOf(BodySeats body)
     {
         var held = body.Foremost?.Held ?? 0;
-        return Dots(body.Size, body.Needed, (SeatDots.Held, held), (SeatDots.Other, body.Sitting - held), (SeatDots.Open, body.Vacant));
+        return InColourOf(
+            body.Foremost?.AppointedBy ?? "",
+            Dots(body.Size, body.Needed, (SeatDots.Held, held), (SeatDots.Other, body.Sitting - held), (SeatDots.Open, body.Vacant))
+        );
     }
+
+    public Html InColourOf(string appointer, Html dots) => Html.In($"div.{answer.Colours.Class(appointer)}", dots);
 
     /// <summary>A ring marks the seat that makes the majority. The figures always stand beside the dots.</summary>
     public static Html Dots(int longest, int needed, params IEnumerable<(string Kind, int Count)> groups)
@@ -79,11 +90,13 @@ internal sealed class SeatPage(SeatAnswer answer)
     private static Html Folded<T>(List<T> rows, int most, Func<List<T>, Html> draw) =>
         rows.Count <= most + 1
             ? draw(rows)
-            : Html.Of($"{draw(rows[..most])}<details><summary>{rows.Count - most} more</summary>{draw(rows[most..])}</details>");
+            : Html.Of(
+                $"{draw(rows[..most])}<details class=\"folded\"><summary>{rows.Count - most} more</summary>{draw(rows[most..])}</details>"
+            );
 
     private Html Counts(BodySeats body)
     {
-        var (bars, palette) = (MajorityAndTermListing.Bars(body), AppointerChart.Palette(body));
+        var bars = MajorityAndTermListing.Bars(body);
         var longest = bars.Select(bar => bar.Seats).DefaultIfEmpty().Max();
         var caption = answer.List.NamesLeaders ? "Joined under" : "Appointed by";
         var figure = Html.In("figure.bars", $"<figcaption>{caption}</figcaption>", Folded(bars, MostBars, some => Html.Each(some, Bar)));
@@ -91,39 +104,51 @@ internal sealed class SeatPage(SeatAnswer answer)
 
         Html Bar(AppointerSeatCountBar bar)
         {
-            var kind = bar.Kind == SeatDots.Held ? palette.GetValueOrDefault(bar.Label, SeatDots.Other) : bar.Kind;
+            var kind = bar.Kind == SeatDots.Held ? answer.Colours.Class(bar.Label) : bar.Kind;
             return $"<div><span>{bar.Label}</span> <b>{bar.Figure}</b>{Dots(longest, 0, (kind, bar.Seats))}</div>\n";
         }
     }
 
+    private Html Circle(SeatCircle circle) =>
+        Html.In(
+            "div",
+            Html.In("ul.links", Html.Each(CircleWording.Lines(answer), line => $"<li>{line}</li>")),
+            SeatMapDrawing.Figure(CircleWording.Map(circle), $"{circle.By}'s people are over half")
+        );
+
+    private Html? Figure(AppointerChart? lines, string says) =>
+        lines is not null && new PageChart(lines, answer.Colours) is var chart ? Html.In("figure", chart.Key, chart.Draw(says)) : null;
+
     private Html Leaders(BodySeats body)
     {
-        var (chart, listing) = (AppointerChart.OfLeaders(body, answer.On), MajorityAndTermListing.Leaders(answer, body));
-        return $"<figure>{chart.Key("half")}{chart.Draw(listing.Heading)}</figure>{Listing(listing, MostBars)}";
+        var listing = MajorityAndTermListing.Leaders(answer, body);
+        return $"{Figure(AppointerChart.OfLeaders(body, answer.On), listing.Heading)}{Listing(listing, MostBars)}";
     }
 
     private Html Pictures(BodySeats body)
     {
-        var chart = body.Past is null ? null : AppointerChart.OfSeats(body, body.Outlook?.Course, answer.On);
-        var past = chart is null ? null : Html.In("figure", chart.Key(SeatVerdictWording.Goal(answer)), chart.Draw(ChartTitle));
+        var past = body.Past is null ? null : Figure(AppointerChart.OfSeats(answer, body, body.Outlook?.Course), ChartTitle);
         return $"{past}{(body.Outlook is { } outlook ? Ahead(body, outlook) : null)}";
     }
 
     private Html Ahead(BodySeats body, SeatOutlook outlook)
     {
         var course = outlook.Course;
-        var remedies = outlook.Remedies.Select(r => (OutlookWording.Rule(r, outlook), OutlookWording.Result(r.Course, answer)));
+        var remedies = OutlookWording
+            .Remedies(answer, outlook)
+            .Select(r => (OutlookWording.Rule(r, outlook), OutlookWording.Result(r.Course, answer)));
         return Html.In(
             "div",
             Html.In(
-                "figure.rows",
-                Row($"{course.Start.On}", DotsAt(course.Start), $"{course.Start.Held}"),
+                $"figure.rows {answer.Colours.Class(outlook.By)}",
+                Row($"{course.Start.On}", DotsAt(course.Start), OutlookWording.Held(course.Start)),
                 Html.Each(
                     SeatDots.Shown(course),
-                    step => Row(OutlookWording.Date(step, answer), DotsAt(step), $"{step.Held}: {OutlookWording.Cause(step)}")
+                    step =>
+                        Row(OutlookWording.Date(step, answer), DotsAt(step), $"{OutlookWording.Held(step)}: {OutlookWording.Cause(step)}")
                 ),
                 Key(outlook),
-                $"<figcaption>{OutlookWording.Assumption(answer, outlook)}</figcaption>"
+                $"<figcaption>{OutlookWording.Assumption(outlook)}</figcaption>"
             ),
             Listing(new(OutlookWording.RemedyHeading(outlook), [.. remedies]))
         );

@@ -14,7 +14,11 @@ internal sealed class SeatTerminalText(SeatAnswer answer, int width, bool inFull
 
     public string Write()
     {
-        foreach (var sentence in answer.Verdict)
+        foreach (var sentence in SeatVerdictWording.Of(answer))
+            Line(sentence);
+        if (answer.Circle is not null)
+            _text.Append('\n');
+        foreach (var sentence in CircleWording.Lines(answer))
             Line(sentence);
 
         if (answer.Bodies is [var body])
@@ -71,10 +75,12 @@ internal sealed class SeatTerminalText(SeatAnswer answer, int width, bool inFull
         if (body.Outlook is not { } outlook)
             return;
         Course(body, outlook);
-        Paragraph(OutlookWording.Assumption(answer, outlook));
+        Paragraph(OutlookWording.Assumption(outlook));
         if (answer.Options.Succeeds.Count == 0 && body.Appointers.Any(a => a.AppointedBy != outlook.By))
             Line("Is that so? If not, say who appoints (--by), in whose place (--succeeds) and until when (--leaves).");
-        var remedies = outlook.Remedies.Select(r => (OutlookWording.Rule(r, outlook), OutlookWording.Result(r.Course, answer)));
+        var remedies = OutlookWording
+            .Remedies(answer, outlook)
+            .Select(r => (OutlookWording.Rule(r, outlook), OutlookWording.Result(r.Course, answer)));
         Listing(new(OutlookWording.RemedyHeading(outlook), [.. remedies]));
     }
 
@@ -94,7 +100,7 @@ internal sealed class SeatTerminalText(SeatAnswer answer, int width, bool inFull
         }
         foreach (var (label, step) in rows)
         {
-            var held = $"{step.Held}".PadLeft($"{most}".Length);
+            var held = OutlookWording.Held(step).PadLeft($"{most}".Length);
             Row($"  {label.PadRight(labels)}  {Dots(body.Size, SeatDots.At(step, most, body.Size))}  {held}  ", OutlookWording.Cause(step));
         }
         _text.Append('\n');

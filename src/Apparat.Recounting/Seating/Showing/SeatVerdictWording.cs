@@ -1,6 +1,5 @@
 using Apparat.English;
-using Apparat.Language.Sentences;
-using Apparat.Model;
+using Apparat.Recounting.Evidence;
 
 namespace Apparat.Recounting.Seating;
 
@@ -9,13 +8,14 @@ internal static class SeatVerdictWording
 {
     private const int MostTied = 3;
 
-    public static IEnumerable<string> Of(SeatAnswer answer) => answer.Bodies is [var body] ? OfBody(answer, body) : [OfSeveral(answer)];
+    public static IEnumerable<string> Of(SeatAnswer answer) =>
+        [.. answer.Bodies is [var body] ? OfBody(answer, body) : [OfSeveral(answer)], .. SignsOfAge(answer), .. answer.List.Disagreements];
 
     /// <summary>"a majority", "two thirds" or "5 seats".</summary>
     public static string Goal(SeatAnswer answer) =>
-        answer.Share == Quantity.Majority ? "a majority"
-        : answer.Share.IsShare ? QuantitySyntax.Of(answer.Share)
-        : Writing.Count(answer.Share.Number, "seat");
+        answer.Share == MajorityRule.OverHalf ? "a majority"
+        : answer.Share.Amount.IsShare ? MajorityRule.InWords(answer.Share)
+        : Writing.Count(answer.Share.Needed(0), "seat");
 
     /// <summary>"3", or "2 to 3" within a year of change.</summary>
     public static string Range(AppointerSeats count, int plus = 0) =>
@@ -24,15 +24,14 @@ internal static class SeatVerdictWording
     /// <summary>One body among several.</summary>
     public static string InShort(SeatAnswer answer, BodySeats body)
     {
-        if (body.Leaders is [.., var leader])
+        if (!answer.LeadersAppoint && body.Leaders is [.., var leader])
             return Joined(leader);
         if (body.Foremost is not { } first)
             return $"{body.Sitting} sitting{(body.Vacant > 0 ? $", {body.Vacant} empty" : "")}";
         var held = Range(first, first.Held - first.Seats);
         var count = $"{first.AppointedBy}: {held} of {body.Sitting}{(body.Vacant > 0 ? $" sitting, {held} of {body.Size} seats" : "")}";
-        return body.Outlook is { Course: { TippedBy: not null, Majority: { } step } } outlook
-            ? $"{count}; {outlook.By} can have {Goal(answer)} {OutlookWording.When(step, answer)}"
-            : count;
+        var own = first.HasOwnSeat ? ", with their own seat" : "";
+        return count + own + Indirect(answer, body, first) + OutlookWording.InShort(answer, body.Outlook);
     }
 
     public static string Joined(JoinedUnder leader) =>
@@ -44,14 +43,16 @@ internal static class SeatVerdictWording
         if (answer.Bodies.All(body => body.Foremost is null) || answer.Bodies.Any(body => body.IsIncomplete))
             return $"The list has members of {bodies} on {DateText.Said(answer.On)}.";
         var held = answer.Bodies.Count(body => body.Foremost?.Held >= body.Needed);
+        var withOwnSeat = answer.Bodies.Count(body => body.Foremost?.Held >= body.Needed && body.Foremost.Seats < body.Needed);
+        var more = withOwnSeat > 0 ? $" With their own seat, they have it in {withOwnSeat} more." : "";
         return answer.List.NamesLeaders
             ? $"In {held} of {bodies}, {Goal(answer)} joined under {answer.Options.By ?? "one leader"}."
-            : $"In {held} of {bodies}, {answer.Options.By ?? "one appointer"} appointed {Goal(answer)}.";
+            : $"In {held - withOwnSeat} of {bodies}, {answer.Options.By ?? "one appointer"} appointed {Goal(answer)}.{more}";
     }
 
     private static IEnumerable<string> OfBody(SeatAnswer answer, BodySeats body)
     {
-        if (body.Leaders is [.., var leader])
+        if (!answer.LeadersAppoint && body.Leaders is [.., var leader])
             return [$"{Joined(leader)}.", "That does not show who chose them, or how they vote."];
         if (body.Sitting == 0 && body.Outlook is null)
             return [$"Nobody in the list has a seat on {DateText.Said(answer.On)}.{Span(body)}"];
@@ -63,9 +64,28 @@ internal static class SeatVerdictWording
                 Count(answer, body, first),
                 "The list does not have all past members with their dates, so it cannot show a majority on that day.",
             ]
-            : [Count(answer, body, first), Standing(answer, body, first), OutlookWording.Prospect(answer, body)];
+            : [Count(answer, body, first), Standing(answer, body, first), .. OutlookWording.Prospects(answer, body)];
         return sentences.OfType<string>();
     }
+
+    private static IEnumerable<string> SignsOfAge(SeatAnswer answer)
+    {
+        var retired = answer.Bodies.Sum(body =>
+            body.Listed.Appointments.Count(seat =>
+                seat.Ending == SeatEnding.MandatoryRetirement && seat.Gone!.First <= answer.Options.Today
+            )
+        );
+        var overdue = answer.Bodies.Sum(body => body.Members.Count(member => member.HoldsOver));
+        if (retired > 0)
+            yield return $"The list looks old: it has {Writing.Count(retired, "member")} past mandatory retirement, not counted here.";
+        else if (2 * overdue > answer.Bodies.Sum(body => body.Sitting) && answer.On <= answer.Options.Today)
+            yield return "The list looks old: most of its terms have ended.";
+    }
+
+    private static string Indirect(SeatAnswer answer, BodySeats body, AppointerSeats first) =>
+        answer.Circle?.By == first.AppointedBy && answer.Circle.Body(body.Name)?.Now.Indirect is > 0 and var more
+            ? $", plus {more} indirectly"
+            : "";
 
     private static string Span(BodySeats body) =>
         body.Listed.Appointments.Select(seat => seat.From?.First.Year).OfType<int>().ToList() is [_, ..] years
@@ -78,18 +98,18 @@ internal static class SeatVerdictWording
         var ofSeats = body.Vacant > 0 ? $" ({held} of {body.Size} seats)" : "";
         var share = $"{held} of {Writing.Count(body.Sitting, "sitting member")}{ofSeats}";
         if (first.HasOwnSeat)
-            return $"{first.AppointedBy} and {Range(first)} {(first.AtMost == 1 ? "appointee" : "appointees")} are {share}.";
+            return $"{first.AppointedBy} and {Range(first)} {(first.AtMost == 1 ? "appointee" : "appointees")} are {share}{Indirect(answer, body, first)}.";
         if (answer.List.NamesLeaders)
             return $"{share} joined under {first.AppointedBy}.";
         var tied = body.Appointers.Where(a => Range(a) == held).Select(a => a.AppointedBy).Where(AppointerNameClassifier.Appoints).ToList();
         if (answer.Options.By is not null || tied.Count < 2)
-            return $"{first.AppointedBy} appointed {share}.";
+            return $"{first.AppointedBy} appointed {share}{Indirect(answer, body, first)}.";
         return tied.Count > MostTied ? $"Nobody appointed more than {share}." : $"{Writing.List(tied)} each appointed {share}.";
     }
 
     private static string? Standing(SeatAnswer answer, BodySeats body, AppointerSeats first)
     {
-        var goal = $"{Goal(answer)}{(body.Seats is null && answer.Share.IsShare ? " of those sitting" : "")}";
+        var goal = $"{Goal(answer)}{(body.Seats is null && answer.Share.Amount.IsShare ? " of those sitting" : "")}";
         var needed = body.Needed - (first.Held - first.Seats);
         if (first.AtMost < needed)
             return body.Outlook is null ? $"It takes {body.Needed} for {goal}." : null;

@@ -1,0 +1,67 @@
+using Apparat.Files.Tables;
+
+namespace Apparat.Recounting.Seating;
+
+/// <summary>Finds appointers whose names nearly match. To join two people is as wrong as to split one, so the user decides.</summary>
+internal static class AlikeAppointers
+{
+    public const string Same = "same";
+    public const string Apart = "apart";
+    public const string All = "all";
+
+    // Each is compared with each.
+    private const int MostCompared = 300;
+    private const int YearsBetweenGenerations = 8;
+
+    /// <summary>The pairs that are counted apart without a question, because they cannot change the count of the day.</summary>
+    /// <exception cref="TableException">A pair needs an answer.</exception>
+    public static List<string> Check(List<ListedBody> bodies, SeatOptions options)
+    {
+        var seats = bodies.SelectMany(body => body.Appointments).ToLookup(seat => seat.AppointedBy);
+        var sitting = seats.ToDictionary(own => own.Key, own => own.Count(seat => seat.SitsOn(options.Day)));
+        var names = sitting
+            .Keys.Where(AppointerNameClassifier.Appoints)
+            .OrderByDescending(name => sitting[name])
+            .Take(MostCompared)
+            .Select(name => new NameWords(name))
+            .ToList();
+        var (apart, unasked, questions) = (options.Said(Apart).ToHashSet(), new List<string>(), new List<TableException>());
+        for (var at = 1; at < names.Count; at++)
+        {
+            var rare = names[at];
+            foreach (var other in names.Take(at).Where(rare.IsLike))
+            {
+                var usual = other.Name;
+                // Two full names that appointed many years apart are two people, unless both still have members.
+                if (
+                    sitting[rare.Name] == 0
+                    && rare.IsFull
+                    && other.IsFull
+                    && !rare.IsMisspelt(other)
+                    && (IsAnEraBefore(rare.Name, usual) || IsAnEraBefore(usual, rare.Name))
+                )
+                    continue;
+                if (apart.Contains($"{rare.Name}={usual}") || apart.Contains($"{usual}={rare.Name}"))
+                    continue;
+                if (apart.Contains(All) || sitting[rare.Name] == 0)
+                    unasked.Add($"\"{rare.Name}\" from \"{usual}\"");
+                else
+                    questions.Add(Question(seats[rare.Name].First(), usual));
+            }
+        }
+        if (questions is not [var first, .. var further])
+            return unasked;
+        first.Further.AddRange(further);
+        throw first;
+
+        bool IsAnEraBefore(string earlier, string later) =>
+            seats[earlier].Max(seat => seat.From?.Last.Year) + YearsBetweenGenerations < seats[later].Min(seat => seat.From?.First.Year);
+    }
+
+    private static TableException Question(HeldSeat seat, string usual) =>
+        new(
+            $"{seat.Row?.Place}: are \"{seat.AppointedBy}\" and \"{usual}\" the same appointer?",
+            new(Same, $"{seat.AppointedBy}={usual}", "They are the same"),
+            new(Apart, $"{seat.AppointedBy}={usual}", "They are two")
+        );
+}

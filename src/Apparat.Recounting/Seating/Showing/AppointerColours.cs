@@ -1,0 +1,61 @@
+using Apparat.Files.Tables;
+
+namespace Apparat.Recounting.Seating;
+
+/// <summary>One colour for each appointer or party of a file, whichever day or body is shown. A colour is named by its class in seats.css.</summary>
+internal sealed class AppointerColours
+{
+    public const string Grey = "#aaa496";
+
+    // Readers take the last three for parties, so only those parties get them.
+    private const int Neutral = 8;
+    private const int Blue = 8;
+    private const int Red = 9;
+    private const int Green = 10;
+
+    private readonly Dictionary<string, string> _parties;
+    private readonly Dictionary<string, int> _hues = [];
+
+    public AppointerColours(AppointmentList list)
+    {
+        _parties = list.Parties;
+        var names = list
+            .Appointments.OrderBy(seat => seat.Start.DayNumber)
+            .Select(seat => seat.AppointedBy)
+            .Distinct()
+            .Where(AppointerNameClassifier.Appoints);
+        foreach (var name in names)
+            HueOf(name);
+    }
+
+    public static ImmutableArray<string> Hues { get; } =
+    ["#1f9187", "#d99a1c", "#8f63b8", "#7c9430", "#d477a6", "#9a6540", "#5c7482", "#b5a36a", "#2f6fc1", "#c8372f", "#3c9a3c"];
+
+    public string? PartyOf(string name) => _parties.GetValueOrDefault(name);
+
+    public string Class(string name) => AppointerNameClassifier.Appoints(name) ? $"hue-{HueOf(name)}" : SeatDots.Other;
+
+    public string Paint(string name) => AppointerNameClassifier.Appoints(name) ? Hues[HueOf(name)] : Grey;
+
+    private static int? UsualHue(string party) =>
+        ColumnHeading.KeyOf(party).Replace("party", "") switch
+        {
+            "d" or "dem" or "democrat" or "democratic" or "conservative" => Blue,
+            "r" or "rep" or "republican" or "labour" or "labor" or "socialist" => Red,
+            "green" or "greens" => Green,
+            _ => null,
+        };
+
+    // A party may also follow the name: "Holt (D)".
+    private int HueOf(string name)
+    {
+        var party = PartyOf(name);
+        if (
+            UsualHue(party ?? (name.Split('(', ',') is [_, .., var last] && (last.Length > 3 || last.EndsWith(')')) ? last : "")) is
+            { } usual
+        )
+            return usual;
+        _hues.TryAdd(party ?? name, _hues.Count % Neutral);
+        return _hues[party ?? name];
+    }
+}

@@ -1,0 +1,54 @@
+using Apparat.Reporting.Exporters;
+
+namespace Apparat.Recounting.Seating;
+
+/// <summary>One figure of the chart: the seats of an appointer from a date on.</summary>
+internal sealed record SeatFigure(ListedDate On, string AppointedBy, int Seats, string Kind)
+{
+    public const string Headings = "body,on,appointed_by,party,seats,kind";
+
+    /// <summary>Each change up to the day counted, the count on that day, and what is possible after it.</summary>
+    public static IEnumerable<SeatFigure> Of(BodySeats body, DateOnly day)
+    {
+        var past =
+            from line in body.Past?.Lines ?? []
+            from point in line.Value
+            where point.On.First <= day
+            orderby point.On.First
+            select new SeatFigure(point.On, line.Key, point.Count, "past");
+        var counted = body.Appointers.Select(count => new SeatFigure(ListedDate.Of(day), count.AppointedBy, count.Held, "counted"));
+        var joined = body.Leaders.SelectMany(
+            leader => leader.Steps,
+            (leader, step) => new SeatFigure(step.On, leader.Leader, step.Joined, "joined under")
+        );
+        return
+        [
+            .. past,
+            .. counted,
+            .. Ahead(body.Outlook, "possible"),
+            .. Ahead(body.Outlook?.IfOneOffice, "possible if one office"),
+            .. joined,
+        ];
+    }
+
+    public static string Csv(SeatAnswer answer)
+    {
+        var rows =
+            from body in answer.Bodies
+            from figure in Of(body, answer.On)
+            let name = body.Name.Length > 0 ? body.Name : SeatCaption.Subject(answer)
+            select new[]
+            {
+                name,
+                figure.On.Iso,
+                figure.AppointedBy,
+                answer.Colours.PartyOf(figure.AppointedBy),
+                $"{figure.Seats}",
+                figure.Kind,
+            };
+        return $"{Headings}\n{string.Concat(rows.Select(cells => $"{string.Join(',', cells.Select(cell => CsvText.Cell(cell ?? "")))}\n"))}";
+    }
+
+    private static IEnumerable<SeatFigure> Ahead(SeatOutlook? outlook, string kind) =>
+        outlook is { HasLeft: false } ? outlook.Course.Steps.Select(step => new SeatFigure(step.On, outlook.By, step.Held, kind)) : [];
+}

@@ -1,0 +1,62 @@
+using Apparat.Files.Tables;
+using Apparat.Recounting.Seating;
+
+namespace Apparat.Site;
+
+/// <summary>A list as it was read, so that the visitor can check and correct its cells.</summary>
+/// <param name="Columns">A role is empty if the column has none.</param>
+/// <param name="Rows">The first of those that the visitor looks for.</param>
+/// <param name="Found">How many those are.</param>
+internal sealed record ListTableView(ColumnRoleView[] Columns, ListRowView[] Rows, int Found)
+{
+    private const int MostRows = 30;
+    private const int MostColumns = 16;
+
+    /// <summary>For a list that leaves a question; null if not even its rows are clear.</summary>
+    public static ListTableView? Of(TableInputFile file, SeatsForm form, CancellationToken cancel)
+    {
+        try
+        {
+            return Of(AppointmentReader.ReadTable(file, form.ToOptions(), cancel), [], form.Find);
+        }
+        catch (TableException)
+        {
+            return null;
+        }
+    }
+
+    public static ListTableView Of(PeopleTable table, List<(string Role, string Heading)> roles, string? find)
+    {
+        var unused = table.Unused.ToHashSet();
+        var columns = table
+            .Columns.OrderBy(unused.Contains)
+            .ThenBy(column => column.Role is null)
+            .Take(MostColumns)
+            .OrderBy(column => column.Index)
+            .ToList();
+        var rows = table.Rows.FindAll(row =>
+            find is null || find == $"{row.Line}" || row.Cells.Any(cell => cell.Contains(find, StringComparison.OrdinalIgnoreCase))
+        );
+        return new(
+            [.. columns.Select(table.NameOf).Select(name => new ColumnRoleView(roles.Find(one => one.Heading == name).Role ?? "", name))],
+            [
+                .. rows.Take(MostRows)
+                    .Select(row => new ListRowView(
+                        row.Line,
+                        [.. columns.Select(column => new ListCellView(Address(row, column), row[column]))]
+                    )),
+            ],
+            rows.Count
+        );
+    }
+
+    private static string Address(PersonRow row, PeopleColumn column) =>
+        row.Has(column)
+            ? new CellCorrection(row.Block.Sheet.Name, ColumnHeading.Letters(row.Block.Places[column.Index]), row.Line, "").Address
+            : "";
+}
+
+internal sealed record ListRowView(int Line, ListCellView[] Cells);
+
+/// <summary>The address is empty if the row's part of the file has no such column.</summary>
+internal sealed record ListCellView(string Address, string Text);
