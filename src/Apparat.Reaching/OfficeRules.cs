@@ -459,8 +459,20 @@ internal sealed class OfficeRules
                 agreed.Add(i.From);
             }
         }
+        if (OnlyNominators(rule, organ) is [_, ..] nominators && !nominators.Exists(agreed.Contains))
+        {
+            agreements.Add(new([.. nominators.SelectMany(by => Naming(by).Any)], Silent: true));
+            agreed.AddRange(nominators);
+        }
         return (agreements.ToImmutable(), agreed.ToImmutable());
     }
+
+    // Empty where the electors, or some people together, can put up a candidate themselves.
+    private List<OrganId> OnlyNominators(Rule rule, OrganId organ) =>
+        rule is SelectionRule { OnlyVacancies: false, Electors: { } electors }
+        && About<NominationNorm>(organ).All(way => way.Together is null && _graph.WhoMeets(way.By) != _graph.WhoMeets(electors))
+            ? [.. About<NominationNorm>(organ).Select(way => way.By).Distinct()]
+            : [];
 
     private IEnumerable<OfficeRemovalRule> ExitsOf(OrganId organ, int post) =>
         from r in _rules

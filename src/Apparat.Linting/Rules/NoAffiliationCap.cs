@@ -46,7 +46,7 @@ public sealed class NoAffiliationCap : LintRule
                         [charter.Name(body)],
                         [charter.Said(name)]
                     )
-                    .By(charter, () => AffiliationBlocStory.Of(charter, electors, rule.By(electors).Majority));
+                    .By(charter, () => AffiliationBlocStory.Of(charter, electors, ProportionalElection.ToControl(charter, rule, body)));
         }
     }
 }

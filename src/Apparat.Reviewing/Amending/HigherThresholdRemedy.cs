@@ -20,7 +20,9 @@ internal sealed class HigherThresholdRemedy : RemedyProposer
         let now = s.Rule.By(actor.Value).Majority
         from step in Steps
         let then = step.Shape(s.Rule.By(actor.Value)).Majority
-        where Share(then) > Share(now) || (Share(then) == Share(now) && then.Base > now.Base)
+        let size = draft.Charter.SizeOf(actor.Value)
+        // Two thirds of six are the same four as a majority.
+        where (Share(then) > Share(now) && then.Needed(size) > now.Needed(size)) || (Share(then) == Share(now) && then.Base > now.Base)
         from change in draft.WithTail(s.Name, s.Rule, step)
         select change;
 

@@ -154,10 +154,10 @@ internal sealed class CaptureTimeline
         // An heir must be chosen first, and moves up at the end of the next term.
         if (rule.NormOf<SuccessionNorm>() is { } succession)
             from = _game.SeatsOf(succession.Heir).Min(heir => After(from, heir));
-        return After(from, grant.Class, (rule.NormOf<DelayNorm>()?.Length.Days ?? 0) / 30);
+        return After(from, grant.Class, rule);
     }
 
-    private int? After(int? key, int c, int monthsVacant = 0)
+    private int? After(int? key, int c, Rule? rule = null)
     {
         if (key is not { } from)
             return null;
@@ -165,12 +165,16 @@ internal sealed class CaptureTimeline
         if (_game.Classes[c].Holder is not null)
             return from;
         var organ = _charter.Seated(_game.Classes[c].Organ!.Value);
-        var node = _charter.Graph[organ.Id].Index;
-        if (_charter.RemovalsFrom(organ.Id).Any(e => e.From != node && When(Acting(e.Holder)) <= from))
+        var monthsVacant = (rule?.NormOf<DelayNorm>()?.Length.Days ?? 0) / 30;
+        if (_charter.RemovalsFrom(organ.Id).Any(removal => CanRemoveFrom(removal) <= from))
             return from + monthsVacant;
         if (CaptureTime.Rotation(_charter.Graph, organ) is { } rotation)
             return (from / rotation.Every * rotation.Every)
-                + StaggeredTerms.MonthsToCapture(rotation.Classes, rotation.Every, (organ.Seats / 2) + 1);
+                + StaggeredTerms.MonthsToCapture(
+                    (rule is null ? null : ProportionalElection.Of(_charter, rule, organ.Id))?.Wins ?? rotation.Classes,
+                    rotation.Every,
+                    (organ.Seats / 2) + 1
+                );
         if (CaptureTime.Months(_charter.Charter, organ) is { } every)
             return (from / every * every) + every;
         return CaptureTime.MonthsOneByOne(_charter, organ, (organ.Seats / 2) + 1) is { } months
@@ -178,9 +182,18 @@ internal sealed class CaptureTimeline
             : null;
     }
 
-    private Hurdle Acting(OrganId organ)
+    // To remove colleagues, the group must have the votes for that while they still sit.
+    private int? CanRemoveFrom(InfluenceEdge removal)
+    {
+        if (removal.From != removal.To)
+            return When(Acting(removal.Holder));
+        var rule = _charter.Graph.Index[removal.Provision].Head;
+        return rule.Tails.All(tail => tail.Assent is null) ? When(Acting(removal.Holder, rule.By(removal.Holder).Majority)) : null;
+    }
+
+    private Hurdle Acting(OrganId organ, Majority? majority = null)
     {
         var bloc = _game.BlocNamed(_charter.Name(organ));
-        return new Hurdle(bloc, Majority.Simple.Needed(_game.Size(bloc)));
+        return new Hurdle(bloc, (majority ?? Majority.Simple).Needed(_game.Size(bloc)));
     }
 }

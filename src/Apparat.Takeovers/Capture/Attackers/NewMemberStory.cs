@@ -11,7 +11,7 @@ internal static class NewMemberStory
     /// <param name="friends">True if the body that admits members is on their side.</param>
     public static AttackStory? Of(LintContext charter, OrganId members, bool friends = false)
     {
-        if (charter.ElectionsBy(members).ToList() is not [var (_, easiest), ..])
+        if (ProportionalElection.EasiestFor(charter, members) is not { } easiest)
             return null;
         // What proxies add is the story of ProxyHolder.
         var people = MemberMeeting.Range(charter, members, easiest, m => (m with { Proxies = 0 }).Joiners);

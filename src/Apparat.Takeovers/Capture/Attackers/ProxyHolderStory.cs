@@ -8,7 +8,7 @@ internal static class ProxyHolderStory
     /// <summary>The story; null if even all proxies are not enough.</summary>
     public static AttackStory? Of(LintContext charter, string provision, OrganId members)
     {
-        if (charter.ElectionsBy(members).ToList() is not [var (_, easiest), ..])
+        if (ProportionalElection.EasiestFor(charter, members) is not { } easiest)
             return null;
         var people = MemberMeeting.Range(charter, members, easiest, m => m.Dispersed);
         if (people.AtMeans is not { } n)
