@@ -50,6 +50,7 @@ internal static class CommandCatalogue
                 "Get the deadlines, quorum and count of a meeting",
                 IsCommon: true
             ),
+            new("By-laws", "control", () => new ControlCommand(terminal).Make(), "Show who can take control, by which steps, and how soon"),
             new("By-laws", "import", () => new ImportCommand(terminal).Make(), "Draft a scenario from your by-laws"),
             new("By-laws", "read", () => new ReadCommand(terminal).Make(), "Show how Apparat understood each clause"),
             new("By-laws", "amend", () => new AmendCommand(terminal).Make(), "Suggest the smallest changes that fix a weak point"),
@@ -97,7 +98,6 @@ internal static class CommandCatalogue
             new("Evidence", "score", () => new ScoreCommand(terminal).Make(), "Score anyone's probabilities against what happened"),
             new("Voting", "power", () => new PowerCommand(terminal).Make(), "Show how often each voter decides the result"),
             new("Voting", "coalitions", () => new CoalitionsCommand(terminal).Make(), "Show which coalitions win, and which are stable"),
-            new("Voting", "control", () => new ControlCommand(terminal).Make(), "Show which body controls which through its votes"),
             new(
                 "Tools",
                 "mcp",

@@ -216,6 +216,8 @@ internal sealed class LintCommand(Terminal terminal)
             yield return asked is null
                 ? ByLawLanguageModelReader.Offer(ImportSummary.Typed(unread.File))
                 : ByLawLanguageModelReader.OfferAfterRules;
+        if (documents is [{ Source.Sheet: not null } one] && !hasAsked)
+            yield return $"{(one.Review!.Control is null ? "To find out who can take control, and how soon" : "For every route to control, step by step")}: apparat control {ImportSummary.Typed(one.File)}";
         if (documents is [_] && !hasAsked)
             yield return "Add --motions for wording to propose at a meeting, or --html for a report to print.";
         if (!inFull)

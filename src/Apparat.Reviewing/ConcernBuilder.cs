@@ -71,7 +71,7 @@ internal static class ConcernBuilder
             from finding in findings
             let index = Array.FindIndex(Stories, s => s.Rules.Contains(finding.Rule.Id))
             let concern = index < 0 ? FallbackStory.Of(rules, finding) : Stories[index].Tell(rules, finding)
-            where concern is not null
+            where concern is not null && !IsRefutedByRows(rules, finding.Rule.Id, concern)
             let key = $"{(index < 0 ? finding.Rule.Id : Stories[index].Rules[0])}:{concern.Subject ?? rules[rules.Whole(concern.Body)].Name}"
             let doubts = rules.Doubts.Of(key, finding, concern)
             where !rules.Doubts.IsRuledOut(key, concern, doubts)
@@ -109,6 +109,7 @@ internal static class ConcernBuilder
 
         IEnumerable<ConcernWithEvidence> Told(IEnumerable<(string Rule, Concern Concern)> concerns) =>
             from one in concerns
+            where !IsRefutedByRows(rules, one.Rule, one.Concern)
             let key = $"{one.Rule}:{one.Concern.Subject ?? rules[one.Concern.Body].Name}"
             let finding = FindingFor(rules, one.Rule, one.Concern)
             let doubts = rules.Doubts.Of(key, finding, one.Concern)
@@ -132,6 +133,34 @@ internal static class ConcernBuilder
                         .Any(other => other.Key == question.Key && other.Concern.Severity >= question.Concern.Severity)
             ),
         ];
+
+    // That a majority of the members can amend is their way back, and no fault. Newcomers who must wait do not vote at once.
+    // Seats that retire in turn need no term, and a reading may say so in a note on the election.
+    private static bool IsRefutedByRows(ReviewContext rules, string rule, Concern concern) =>
+        rule switch
+        {
+            "CAP012" => rules.AreMembers(concern.Body) && rules.Control is { Missing: [] },
+            "CAP009" when concern.Lacks == ByLawTopic.Waiting || concern.IsCommon => rules.Control?.Organisation.Book.Find<WaitRow>(
+                BodyIds.Members
+            )
+                is { Length.Count: > 0 },
+            "CAP016" => rules.Doubts.IsBoard(concern.Body) && rules.Control?.Organisation.Book is { } rows && RemovesOnlyForCause(rows),
+            "TEN002" => rules.Doubts.IsBoard(rules.Whole(concern.Body))
+                && rules.Control?.Organisation.Book is { } book
+                && MayRetireInTurn(book),
+            _ => false,
+        };
+
+    private static bool RemovesOnlyForCause(Rulebook book) =>
+        book.Powers(RuleIds.Remove).Where(power => power.Key.Body == BodyIds.Board).ToList() is [_, ..] ways
+        && ways.TrueForAll(power => book.Find<FreeRow>(power) is { IsFree: false });
+
+    private static bool MayRetireInTurn(Rulebook book) =>
+        book.Find<RetirementRow>(BodyIds.Board) is not null
+        || (
+            book.Find<TermRow>(BodyIds.Board) is null
+            && book.Powers(RuleIds.Elect).Any(power => power.Conditions.Any(one => one.Kind == ConditionKind.Note))
+        );
 
     private static Finding FindingFor(ReviewContext rules, string id, Concern concern) =>
         new()

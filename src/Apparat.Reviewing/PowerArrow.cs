@@ -4,7 +4,7 @@ using Apparat.Vocabulary;
 
 namespace Apparat.Reviewing;
 
-/// <summary>An arrow on the map of bodies: what one body can do to the seats of another, in the verbs of its rules.</summary>
+/// <summary>What one body can do to the seats of another, in the verbs of its rules.</summary>
 public sealed record PowerArrow(string From, string To, string[] Does)
 {
     /// <summary>The arrows for the rules that a review looks at.</summary>

@@ -4,6 +4,7 @@ using Apparat.Language;
 using Apparat.Linting;
 using Apparat.Linting.Reviews;
 using Apparat.Model;
+using Apparat.Rulebooks.Control;
 using Apparat.Vocabulary;
 
 namespace Apparat.Reviewing;
@@ -42,6 +43,9 @@ internal sealed class ReviewContext
     public FindingDoubts Doubts => field ??= new(this);
 
     public SureFigures Sure => field ??= new(this);
+
+    /// <summary>The routes to control by the rulebook of a document; null without one.</summary>
+    public ControlStudy? Control => field ??= Source.Control(Charter.Cancel);
 
     /// <summary>The defaults of the law that are not used, because unread words may replace them.</summary>
     public ImmutableArray<Clause> Displaced { get; }

@@ -41,11 +41,13 @@ internal static class ReviewWriter
         var gaps = common.Select(t =>
             $"{Writing.Capital(t.Concern.Title)} [{t.Findings[0].Rule.Id}].{(t.Concern.Lacks is null && t.Findings[0].Caveat is { } caveat ? $" {caveat}" : "")}"
         );
+        var control = ControlBrief.Of(rules.Control);
         var top = TopPoints.Choose(
             all.Where(t => !t.Told.Concern.IsCommon).Select(t => TopPoints.Of(t.Rules, t.Told)).Concat(proofread.Select(TopPoints.Of)),
-            rules.Source
+            rules.Source,
+            control
         );
-        var canJudge = rules.Scenario.Checks?.IsLittleUnderstood != true;
+        var canJudge = control is not null || rules.Scenario.Checks?.IsLittleUnderstood != true;
         return new ByLawReview(
             rules.Source.Sheet?.Title ?? rules.Scenario.Name,
             string.Join(' ', Bearings(rules).Prepend(Summary(points.Length, questions.Length, canJudge))),
@@ -54,7 +56,8 @@ internal static class ReviewWriter
             [.. Basis(rules)]
         )
         {
-            Opening = new ControlSummaryWriter(rules).Say(),
+            Control = control,
+            Opening = control is { IsWarning: true } ? control.Opening : new ControlSummaryWriter(rules).Say(),
             Seats = canJudge ? rules.Source.Seating : null,
             IsReadByModel = rules.Source.ModelPoints is not null,
             ModelPoints = rules.Source.ModelPoints ?? [],

@@ -19,16 +19,17 @@ internal static class TopPoints
 {
     private const int Most = 5;
 
-    /// <summary>With its title, the two sentences of its opening and its closing lines, a review stays within 450 words.</summary>
+    /// <summary>With its title, the two sentences of its opening and its closing lines, a review stays within 450 words, unless a model's points need more.</summary>
     private const int MostWords = 360;
 
     private const int MostSentences = 2;
 
     private const int WordsOfEffect = 32;
     private const int WordsOfQuotation = 100;
+    private const int WordsOfShortQuotation = 30;
     private const int WordsOfStart = 15;
 
-    public static ImmutableArray<ReviewPoint> Choose(IEnumerable<RankedPoint> all, ReviewSource source)
+    public static ImmutableArray<ReviewPoint> Choose(IEnumerable<RankedPoint> all, ReviewSource source, ControlBrief? control = null)
     {
         // Of the points on one clause or one power, the gravest stands for all.
         var own = all.Where(one => one.Probability * one.Gravity > 0)
@@ -39,28 +40,41 @@ internal static class TopPoints
             .ToList();
         var points = source.ModelPoints is { } read ? Merge(read, own) : own.Select(one => one.Point);
         var asked = source.Seating is { Question: [_, ..] } seats ? WordsIn(seats.Question) + seats.Clauses.Take(1).Sum(WordsIn) : 0;
-        return Fit([.. points.Take(Most)], MostWords - asked);
+        // Apparat's own points take only the places that those of a model leave.
+        var places = Most - points.Count(point => point.IsOfModel);
+        var kept = points.Where((point, at) => point.IsOfModel || places-- > 0 || at == 0).ToList();
+        return Fit(kept, MostWords - asked - (control?.Text.Skip(control.IsWarning ? 1 : 0).Sum(WordsIn) ?? 0));
     }
 
-    // One more point is worth more than a second quotation, so those get only the room that is left.
+    // One more point is worth more than a whole or a second quotation, so those get only the room that is left.
     private static ImmutableArray<ReviewPoint> Fit(List<ReviewPoint> points, int room)
     {
-        var shown = new List<ReviewPoint>();
-        foreach (var brief in points.Select(point => point with { Clauses = [.. point.Clauses.Take(1)] }))
+        var (shown, isFull) = (new List<(ReviewPoint Whole, ReviewPoint Brief)>(), false);
+        room -= points.Where(point => point.IsOfModel).Select(Briefest).Sum(WordsIn);
+        foreach (var point in points)
         {
-            if (shown.Count > 0 && WordsIn(brief) > room)
-                break;
-            shown.Add(brief);
-            room -= WordsIn(brief);
+            var words = point.IsOfModel ? 0 : WordsIn(point);
+            isFull |= shown.Count > 0 && words > room;
+            if (isFull && !point.IsOfModel)
+                continue;
+            shown.Add((point, Briefest(point)));
+            room -= words;
         }
-        for (var at = 0; at < shown.Count; at++)
+        for (var quotations = 1; quotations <= MostSentences; quotations++)
         {
-            var more = WordsIn(points[at]) - WordsIn(shown[at]);
-            if (more <= room)
-                (shown[at], room) = (points[at], room - more);
+            foreach (var (at, (whole, brief)) in shown.Index().ToList())
+            {
+                var longer = whole with { Clauses = [.. whole.Clauses.Take(quotations)] };
+                if (WordsIn(longer) - WordsIn(brief) is var more && more <= room)
+                    (shown[at], room) = ((whole, longer), room - more);
+            }
         }
-        return [.. shown];
+        return [.. shown.Select(one => one.Brief)];
     }
+
+    // A model's point is never hidden to save words. Its quotation gives way.
+    private static ReviewPoint Briefest(ReviewPoint point) =>
+        point.IsOfModel ? point with { Clause = Shorten(point.Clause, point.Effect, WordsOfShortQuotation) } : point;
 
     /// <summary>A language model's weak point, with whole sentences. It is no finding, so it fails no check.</summary>
     public static ReviewPoint Of(ReplyWeakPoint point, int index) =>
@@ -137,11 +151,11 @@ internal static class TopPoints
         );
 
     /// <summary>Of a long clause, its start and the stretch that has most words of the statement about it.</summary>
-    public static QuotedClause? Shorten(QuotedClause? clause, string statement)
+    public static QuotedClause? Shorten(QuotedClause? clause, string statement, int most = WordsOfQuotation)
     {
-        if (clause?.Text.Split(' ') is not { Length: > WordsOfQuotation } words)
+        if (clause?.Text.Split(' ') is not { } words || words.Length <= most)
             return clause;
-        const int length = WordsOfQuotation - WordsOfStart;
+        var length = most - WordsOfStart;
         var stems = Array.ConvertAll(words, word => Stemmer.Stem(word.Trim(',', '.', ';', ':').ToLowerInvariant()));
         var wanted = ParsedText
             .Of(statement)
@@ -150,7 +164,7 @@ internal static class TopPoints
             .Except(stems[..WordsOfStart])
             .ToList();
         var best = Enumerable
-            .Range(WordsOfStart, words.Length - WordsOfQuotation + 1)
+            .Range(WordsOfStart, words.Length - most + 1)
             .GroupBy(at => wanted.Intersect(stems[at..(at + length)]).Count())
             .MaxBy(equal => equal.Key)!;
         var from = best.First() == WordsOfStart ? WordsOfStart : best.Take(WordsOfStart).Last();

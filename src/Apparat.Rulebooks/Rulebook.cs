@@ -88,6 +88,8 @@ internal sealed record Rulebook(ImmutableArray<Row> Rows, ImmutableArray<Resolve
 
     public string RoleOf(string body) => Find<BodyRow>(body)?.Role ?? body;
 
+    public SeatChooser ChooserOf(string body) => new(RoleOf(body), NameOf(body)) { Id = body };
+
     public string NameOf(string body) => Find<BodyRow>(body)?.Name ?? Writing.Capital(body.Replace('-', ' '));
 
     private static List<RuleRow> RulesOf(string body, IEnumerable<Row> rows) =>

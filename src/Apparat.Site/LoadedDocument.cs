@@ -66,7 +66,10 @@ internal sealed class LoadedDocument(ImportedDocument document)
     private DocumentCallReply Reviewed(DocumentCall call, ByLawDocument byLaws, Scenario scenario, CancellationToken cancel)
     {
         var draft = byLaws.Draft;
-        var (key, source) = (KeyOf(call.Choices, call.Today), draft.ReviewSource);
+        var (key, source) = (
+            KeyOf(call.Choices, call.Today),
+            call.Choices.Motions.Aggregate(draft.ReviewSource, (before, motion) => before.After(motion.Safeguard))
+        );
         if (call is EditSavedAnswersCall answers)
             return new() { Answers = answers.Change.ToFile(byLaws, TheReview, cancel) };
         var review = TheReview();

@@ -9,11 +9,13 @@ using Apparat.Importing;
 using Apparat.Language;
 using Apparat.Language.Files;
 using Apparat.Linting.Reviews;
+using Apparat.Reviewing;
 using Apparat.Reviewing.Asking;
 using Apparat.Reviewing.Comparing;
 using Apparat.Reviewing.Meetings;
 using Apparat.Reviewing.Page;
 using Apparat.Reviewing.Replies;
+using Apparat.Rulebooks.Control;
 
 namespace Apparat;
 
@@ -96,6 +98,10 @@ public sealed class ByLawDocument
     /// <summary>Who is in control, and the weak points.</summary>
     public ByLawReview Review(CancellationToken cancel = default) => Apparat.Review.Of(Draft.Scenario, Draft.ReviewSource, cancel);
 
+    /// <summary>Who can take or keep control of the board, by which steps, and how soon. Answer its questions with <see cref="Confirm(string, MeetingKind?, CancellationToken)"/>.</summary>
+    /// <exception cref="ByLawException">There are more members, bodies or seats than the search takes.</exception>
+    public ControlAnswer Control(CancellationToken cancel = default) => DocumentControl.Answer(Draft, DocumentControl.Study(Draft, cancel));
+
     /// <summary>Answers a question in words. Deadlines are counted back from the day of the meeting.</summary>
     /// <exception cref="ByLawException">The question is empty or too long.</exception>
     public RuleAnswer Ask(string question, DateOnly? meetingDay = null, CancellationToken cancel = default)
@@ -104,7 +110,7 @@ public sealed class ByLawDocument
         var inquiry = Apparat.MemberQuestions.Problem(question) is { } problem
             ? throw new ByLawException(problem)
             : Apparat.MemberQuestions.Read(Draft, question);
-        return Ask(inquiry with { MeetingDay = meetingDay ?? inquiry.MeetingDay }, cancel);
+        return TakeoverAnswers.To(question, Draft, cancel) ?? Ask(inquiry with { MeetingDay = meetingDay ?? inquiry.MeetingDay }, cancel);
     }
 
     /// <summary>The deadlines, the quorum and the count, as far as the form is filled in.</summary>
@@ -142,7 +148,9 @@ public sealed class ByLawDocument
     public VersionChanges CompareWith(ByLawDocument older, CancellationToken cancel = default)
     {
         ArgumentNullException.ThrowIfNull(older);
-        return VersionChanges.Between(older.ToCompareWith(this, cancel).Draft, ToCompareWith(older, cancel).Draft, cancel);
+        return VersionChanges
+            .Between(older.ToCompareWith(this, cancel).Draft, ToCompareWith(older, cancel).Draft, cancel)
+            .WithRoutes(older.Draft, Draft, cancel);
     }
 
     /// <summary>The whole sentences that some words are from; null if the rules do not have these words. "…" marks a gap.</summary>

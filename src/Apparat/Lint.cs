@@ -77,12 +77,14 @@ public static class Lint
     public static LintedCharter Document(ScenarioDraft draft, string file, IEnumerable<string> changes, CancellationToken cancel = default)
     {
         ArgumentNullException.ThrowIfNull(draft);
+        // The rows of the document do not follow a change of its scenario.
+        var source = changes.Any() ? draft.ReviewSource with { Control = _ => null } : draft.ReviewSource;
         // Without lines no output offers to edit the document as if it were YAML.
         return Of(
             new(ScenarioFile.Amended(draft.Scenario, changes, []), [], ImmutableDictionary<string, ImmutableArray<string>>.Empty, []),
             file,
             cancel,
-            draft.ReviewSource,
+            source,
             draft.Page.Saved.Versions.Change is { } change
                 ? [new(LintedCharter.RulesOutOfDate, Severity.Warning, SourceSpan.Nowhere, $"{change}")]
                 : []

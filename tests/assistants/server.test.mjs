@@ -23,13 +23,14 @@ const within = { quote: "must be held within two months", at_most: "2", days: "m
 const point = (story, quotes, more) => ({ title: "A weak point", severity: "grave", story, quotes, ...more });
 const save = (...weak_points) => ask("save_review", { document, assistant: "Ada <b>", weak_points });
 
-test("there are eleven tools, of which three write, a prompt and a grammar", async () => {
+test("there are twelve tools, of which three write, a prompt and a grammar", async () => {
   const { tools } = await client.listTools();
   const named = Object.fromEntries(tools.map((tool) => [tool.name, tool]));
   assert.deepEqual(Object.keys(named), [
     "read_document",
     "read_rulebook",
     "save_rulebook",
+    "control",
     "count",
     "search_record",
     "mark_essay",

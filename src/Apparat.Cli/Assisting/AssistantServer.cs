@@ -151,6 +151,7 @@ internal sealed class AssistantServer(Terminal terminal, AllowedFolders folders)
             "count" => Count(Document()),
             "read_rulebook" => RulebookTool.Read(DocumentCache.WithAnswers(Document(), work.Cancel), arguments, work.Cancel),
             "save_rulebook" => RulebookTool.Save(DocumentCache.WithAnswers(Document(), work.Cancel), arguments, work.Cancel),
+            "control" => ControlTool.Run(DocumentCache.WithAnswers(Document(), work.Cancel), arguments, work.Cancel),
             "search_record" => SearchRecordTool.Run(_cases, arguments),
             "mark_essay" => new MarkEssayTool(terminal, folders, _cases).Run(arguments, work),
             "recount" => RecountTool.Run(arguments, work),

@@ -127,8 +127,7 @@ internal sealed class CommandGuesser(
     private bool HasNoUseForMembers(Command command, string file) =>
         command.Name == InputKind.Votes.Command
             ? !typed.Has("--column") && !typed.Has("--side") && !Recount.StandsForItsFolder(file)
-            : Takes(command, InputKind.ByLaws)
-                || command.Name is CheckCommand.Name or "explain" or "run" or "forecast" or "reach" or "control";
+            : Takes(command, InputKind.ByLaws) || command.Name is CheckCommand.Name or "explain" or "run" or "forecast" or "reach";
 
     private IEnumerable<GuessedCommandLine> ForExample(Command command, string[] words, params string[] after)
     {

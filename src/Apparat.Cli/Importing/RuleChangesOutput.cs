@@ -4,6 +4,7 @@ using Apparat.English;
 using Apparat.Linting;
 using Apparat.Linting.Reviews;
 using Apparat.Reviewing.Comparing;
+using Apparat.Rulebooks.Control;
 
 namespace Apparat.Cli.Importing;
 
@@ -12,13 +13,17 @@ internal sealed record ComparedRules(string Document, string Against, VersionCha
 {
     public string Title => $"{Document} compared with {Against}";
 
-    public string Summary => Changes?.Summary ?? "There are no two versions with this name that Apparat can read. Read the whole document.";
+    public string Summary =>
+        Changes is { } changes
+            ? $"{changes.Summary} {changes.OnRoutes}".TrimEnd()
+            : "There are no two versions with this name that Apparat can read. Read the whole document.";
 }
 
 /// <summary>What <c>rules --against</c> prints.</summary>
 internal static class RuleChangesOutput
 {
     private const int Width = 112;
+    private const string Routes = "Routes to control";
     private const string Powers = "Who gains or loses";
 
     public static string Text(Terminal terminal, ComparedRules compared)
@@ -29,6 +34,12 @@ internal static class RuleChangesOutput
             return text.ToString();
         foreach (var notice in notices)
             Wrap(notice, "");
+        text.Append(compared.Changes.Routes.IsEmpty ? "" : $"\n{Routes}\n");
+        foreach (var route in compared.Changes.Routes)
+        {
+            Wrap(route.Text, "  ");
+            Versions(route.Before, route.After);
+        }
         text.Append(powers.IsEmpty ? "" : $"\n{Powers}\n");
         foreach (var power in powers)
         {
@@ -64,6 +75,11 @@ internal static class RuleChangesOutput
         if (compared.Changes is var (powers, passages, notices))
         {
             blocks.AddRange(notices.Select(notice => $"> {Safe(notice)}"));
+            if (compared.Changes.Routes is [_, ..] routes)
+                blocks.AddRange([
+                    $"### {Routes}",
+                    .. routes.Select(r => $"- **{Safe(r.Text)}**\n  - was: {Safe(r.Before)}\n  - now: {Safe(r.After)}"),
+                ]);
             if (!powers.IsEmpty)
                 blocks.Add($"### {Powers}");
             blocks.AddRange(
@@ -98,10 +114,21 @@ internal static class RuleChangesOutput
                     ["document"] = compared.Document,
                     ["against"] = compared.Changes is null ? null : compared.Against,
                     ["notices"] = Terminal.List(compared.Changes?.Notices ?? [], notice => notice),
+                    ["routes"] = Terminal.List(compared.Changes?.Routes ?? [], Json),
+                    ["on_routes"] = compared.Changes?.OnRoutes ?? "",
                     ["powers"] = Terminal.List(compared.Changes?.Powers ?? [], Json),
                     ["passages"] = Terminal.List(compared.Changes?.Passages ?? [], Json),
                 }
             ),
+        };
+
+    private static JsonObject Json(RouteChange route) =>
+        new()
+        {
+            ["by"] = ControlJson.IdOf(route.By),
+            ["text"] = route.Text,
+            ["before"] = route.Before,
+            ["after"] = route.After,
         };
 
     private static JsonObject Json(PowerChange power) =>

@@ -6,15 +6,18 @@ namespace Apparat.Cli.Importing;
 /// <summary>The argument of a command that takes a scenario, or by-laws as <c>lint</c> does.</summary>
 internal sealed class ScenarioOrByLawsArgument(Terminal terminal)
 {
-    private readonly Argument<string[]> names = SharedOptions.Completed(
-        new Argument<string[]>("file")
-        {
-            Description =
-                $"By-laws ({DocumentLoader.Formats}) or a scenario: a name as in the examples, a folder, a .yaml file, or - for standard input.",
-            Arity = ArgumentArity.OneOrMore,
-        }
-    );
+    private readonly Argument<string[]> names = Files();
     private readonly OrganisationFactOptions options = new();
+
+    public static Argument<string[]> Files() =>
+        SharedOptions.Completed(
+            new Argument<string[]>("file")
+            {
+                Description =
+                    $"By-laws ({DocumentLoader.Formats}) or a scenario: a name as in the examples, a folder, a .yaml file, or - for standard input.",
+                Arity = ArgumentArity.OneOrMore,
+            }
+        );
 
     public void AddTo(Command command)
     {

@@ -22,12 +22,15 @@ public sealed record ByLawReview(
     /// <summary>Goes with every review and every motion.</summary>
     public const string NoLegalAdvice = "This is not legal advice. Check the quoted clauses and the law before you act.";
 
-    /// <summary>Who controls the organisation, in two sentences.</summary>
+    /// <summary>Who controls the organisation in two sentences, or else a route to control to warn of.</summary>
     public string Opening { get; init; } = "";
 
     /// <summary>Who fills the seats of the governing body; null if that is not known.</summary>
     [Experimental(ExperimentalApi.Id)]
     public BoardSeating? Seats { get; init; }
+
+    /// <summary>The routes to control; null while the rulebook lacks rows that they need.</summary>
+    internal ControlBrief? Control { get; init; }
 
     /// <summary>Whether a language model has read the document.</summary>
     public bool IsReadByModel { get; init; }
@@ -76,8 +79,8 @@ public sealed record ByLawReview(
 
     /// <summary>What to say where there is no point to show.</summary>
     internal string NoPoint =>
-        !Top.IsEmpty || !CouldJudge ? ""
-        : Suspects is [] ? "Apparat found no grave weak point."
+        !Top.IsEmpty || !CouldJudge || Control is { IsWarning: true } ? ""
+        : Suspects is [] || Control is not null ? "Apparat found no grave weak point."
         : $"Apparat found no grave weak point, but it can miss one. Read these yourself: {string.Join("; ", Suspects)}.";
 
     // The clauses behind the points that came closest to being shown, and then those that were not understood.
@@ -255,6 +258,12 @@ public sealed record DraftMotion(
         init;
     }
 
+    /// <summary>The name of the change of rows that it amounts to, if the search for control can try that.</summary>
+    internal string? Safeguard { get; init; }
+
+    /// <summary>The routes to control that it moves, before and after; mostly empty.</summary>
+    internal string Routes { get; init; } = "";
+
     /// <summary>When to move it. A new quorum or way to amend would bind the motions after it.</summary>
     internal MotionOrder Turn { get; init; }
 
@@ -278,7 +287,10 @@ public sealed record DraftMotion(
             The rules as written have this weak point: {against.Title}. Nobody is said to have made use of it.
 
             NOTES FOR THE PROPOSER
-            {string.Join('\n', [against.Story, .. AdoptionStep.Numbered(Steps), SideEffects, ByLawReview.NoLegalAdvice])}
+            {string.Join(
+                '\n',
+                [against.Story, .. AdoptionStep.Numbered(Steps), $"{Routes} {SideEffects}".Trim(), ByLawReview.NoLegalAdvice]
+            )}
 
             """;
 }

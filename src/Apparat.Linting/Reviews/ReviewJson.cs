@@ -17,6 +17,7 @@ public static class ReviewJson
             ["summary"] = review.Summary,
             ["opening"] = review.Opening,
             ["seats"] = review.Seats is { } seats ? Of(seats) : null,
+            ["control"] = review.Control is { } control ? ControlJson.Of(control.Answer) : null,
             ["read_by_model"] = review.IsReadByModel,
             ["model_points"] = JsonFindings.Array(review.ModelPoints, Of),
             ["top"] = JsonFindings.Array(review.Top, Of),
@@ -51,6 +52,7 @@ public static class ReviewJson
             ["steps"] = JsonFindings.Array(motion.Steps, step => new JsonObject { ["text"] = step.Text, ["quotes"] = Texts(step.Quotes) }),
             ["blockers"] = motion.Blockers,
             ["side_effects"] = motion.SideEffects,
+            ["routes"] = motion.Routes,
         };
     }
 

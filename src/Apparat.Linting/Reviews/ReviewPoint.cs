@@ -48,6 +48,6 @@ public sealed record ReviewPoint
         : IsCertain ? "certain"
         : "likely";
 
-    /// <summary>Its whole story, to be played on the map of bodies.</summary>
+    /// <summary>Its whole story, step by step.</summary>
     internal ImmutableArray<StoryStep> Steps { get; init; } = [];
 }

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Apparat.Model;
+using Apparat.Rulebooks.Control;
 
 namespace Apparat.Linting.Reviews;
 
@@ -45,6 +46,19 @@ public sealed record ReviewSource(ImmutableArray<CitedSentence> Sentences)
 
     /// <summary>Works out the steps by which the document can be amended; null if only the scenario is at hand.</summary>
     internal Func<CancellationToken, ImmutableArray<AdoptionStep>>? StepsToAmend { get; init; }
+
+    /// <summary>Works out who can control the board; null if only the scenario is at hand, or the rulebook is past a limit.</summary>
+    internal Func<CancellationToken, ControlStudy?> Control { get; init; } = _ => null;
+
+    /// <summary>The same with the routes to control after a motion, by its <see cref="DraftMotion.Safeguard"/>.</summary>
+    internal ReviewSource After(string? safeguard) =>
+        this with
+        {
+            Control = cancel =>
+                Control(cancel) is { Missing: [] } study
+                    ? (Enum.TryParse<Safeguard>(safeguard, out var known) ? study.With(known) : study.WithUntriedMotion())
+                    : null,
+        };
 
     /// <summary>What a scenario itself keeps of its document.</summary>
     public static ReviewSource Of(Charter charter)

@@ -16,9 +16,11 @@ public static class ReviewText
         var text = Head(review);
         if (review.CouldJudge)
             TextFindings.Wrap(text, $"{review.Opening} {review.NoPoint}".Trim(), "", "");
+        RestOfWarning(text, review.Control);
         Seats(text, review.Seats);
         foreach (var (index, point) in review.Top.Index())
             Point(text, index + 1, point);
+        ControlWithoutWarning(text, review.Control);
         text.Append('\n');
         var failing = review.NotShown.Where(point => point.Severity >= failOn).SelectMany(point => point.Rules).Distinct();
         if (review.Rest.Length > 0)
@@ -37,6 +39,8 @@ public static class ReviewText
         {
             TextFindings.Wrap(text.Append('\n'), $"Motion {index + 1}, against: {point.Title}", "", Indent);
             TextFindings.Wrap(text, point.Motion!.Wording, Indent, Indent);
+            if (point.Motion.Routes.Length > 0)
+                TextFindings.Wrap(text, point.Motion.Routes, Indent, Indent);
         }
         foreach (var steps in review.WaysToPass)
         {
@@ -56,6 +60,7 @@ public static class ReviewText
     {
         var text = Head(review);
         TextFindings.Wrap(text, $"{review.Opening} {review.Summary}".Trim(), "", "");
+        RestOfWarning(text, review.Control);
         Seats(text, review.Seats);
         foreach (var (index, point) in review.WeakPoints.Index())
         {
@@ -70,6 +75,7 @@ public static class ReviewText
             text.Append("\nAs a language model sees it\n");
         foreach (var (index, point) in review.ModelPoints.Index())
             Point(text, index + 1, point);
+        ControlWithoutWarning(text, review.Control);
         Questions(text, "Questions to settle", [.. review.Questions.Where(q => q.Severity > Severity.Note)], inFull: true);
         Questions(text, "Smaller questions", [.. review.Questions.Where(q => q.Severity == Severity.Note)], inFull: false);
         foreach (
@@ -87,6 +93,18 @@ public static class ReviewText
         foreach (var alert in review.Alerts)
             TextFindings.Wrap(text, alert, "! ", "  ");
         return text;
+    }
+
+    private static void RestOfWarning(StringBuilder text, ControlBrief? control)
+    {
+        foreach (var paragraph in control is { IsWarning: true } ? control.Text.Skip(1) : [])
+            TextFindings.Wrap(text, paragraph, "", "  ");
+    }
+
+    private static void ControlWithoutWarning(StringBuilder text, ControlBrief? control)
+    {
+        if (control is { IsWarning: false })
+            TextFindings.Wrap(text.Append('\n'), string.Join(' ', control.Text), "", "");
     }
 
     private static void Seats(StringBuilder text, BoardSeating? seats)

@@ -1,5 +1,6 @@
 using Apparat.English;
 using Apparat.Linting.Reviews;
+using Apparat.Reporting.Drawing;
 using Apparat.Reporting.Renderers;
 
 namespace Apparat.Reporting.Reviews;
@@ -14,10 +15,12 @@ public static class ReviewPage
         return Whole(
             $"Review: {review.Title}",
             $"""
-            <header><p class="level">Review of the rules{(review.Day is { } day ? $", {DateText.Said(day)}" : "")}</p><h1>{E(review.Title)}</h1>{Alerts(review)}<p>{E(review.Opening)} {E(
-                review.NoPoint
-            )}</p>{Seats(review.Seats)}</header>
-            {string.Concat(review.Top.Select(Point))}
+            <header><p class="level">Review of the rules{(review.Day is { } day ? $", {DateText.Said(day)}" : "")}</p><h1>{E(
+                review.Title
+            )}</h1>{Alerts(review)}{Opening(review)}</header>
+            {string.Concat(review.Top.Select(Point))}{(
+                review.Control is { IsWarning: false } control ? $"<section class=\"point\">{Control(control)}</section>" : ""
+            )}
             <footer>
             {Rest(review)}
             <p class="basis">{E(ByLawReview.NoLegalAdvice)}</p>
@@ -73,6 +76,18 @@ public static class ReviewPage
     }
 
     private static string Alerts(ByLawReview review) => string.Concat(review.Alerts.Select(a => $"<p class=\"alert\">{E(a)}</p>"));
+
+    private static string Opening(ByLawReview review) =>
+        review.Control is { IsWarning: true } warning
+            ? Control(warning)
+            : $"<p>{E(review.Opening)} {E(review.NoPoint)}</p>{Seats(review.Seats)}";
+
+    private static string Control(ControlBrief control)
+    {
+        var steps = string.Concat(control.Steps.Select(step => $"<li>{E(step)}</li>"));
+        var rest = string.Concat(control.BesideSteps.Select(text => $"<p>{E(text)}</p>"));
+        return $"<div class=\"route\"><div><h2>{E(control.Answer.Headline)}</h2><ol>{steps}</ol>{rest}</div>{SeatMapDrawing.Figure(control.Map)}</div>";
+    }
 
     private static string Seats(BoardSeating? seats)
     {

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Diagnostics.CodeAnalysis;
 using Apparat.English;
 using Apparat.Importing;
+using Apparat.Rulebooks.Control;
 
 namespace Apparat.Reviewing.Comparing;
 
@@ -16,8 +17,38 @@ public sealed record VersionChanges(
     ImmutableArray<string> Notices
 )
 {
+    /// <summary>The routes to control that open, close or change.</summary>
+    public ImmutableArray<RouteChange> Routes { get; init; } = [];
+
+    /// <summary>Says that no route changes, or why routes were not compared; empty if some change, or neither version has its rows.</summary>
+    public string OnRoutes { get; init; } = "";
+
     /// <summary>How many passages changed, as a sentence.</summary>
     public string Summary => Passages.IsEmpty ? "No sentence has changed." : $"{Writing.Count(Passages.Length, "passage")} changed.";
+
+    /// <summary>Adds the routes. Each version needs its own rows, since those of the other would hide what has changed.</summary>
+    internal VersionChanges WithRoutes(ScenarioDraft before, ScenarioDraft after, CancellationToken cancel) =>
+        (Settled(before, cancel), Settled(after, cancel)) switch
+        {
+            (null, null) => this,
+            ({ } old, { } now) => RouteChanges.Between(old, now).ToImmutableArray() is [_, ..] routes
+                ? this with
+                {
+                    Routes = routes,
+                }
+                : this with
+                {
+                    OnRoutes = "No route to control opens or closes.",
+                },
+            var (old, _) => this with
+            {
+                OnRoutes =
+                    $"Routes to control were not compared: the {(old is null ? "old" : "new")} version needs a reading or answers of its own.",
+            },
+        };
+
+    private static ControlStudy? Settled(ScenarioDraft draft, CancellationToken cancel) =>
+        draft.Page.Saved.Versions.Change is null && DocumentControl.TryStudy(draft, cancel) is { Missing: [] } study ? study : null;
 
     internal static VersionChanges Between(ScenarioDraft before, ScenarioDraft after, CancellationToken cancel)
     {

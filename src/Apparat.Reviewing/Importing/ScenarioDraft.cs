@@ -75,6 +75,7 @@ public sealed record ScenarioDraft(
             Places = ClausePlaces.Of(Source),
             IsAdopterPlain = Page.Reply is not null || SoleAdopterChecker.IsPlain(Page),
             StepsToAmend = cancel => AmendingSteps.Of(this, cancel),
+            Control = cancel => DocumentControl.TryStudy(this, cancel),
         };
 
     /// <summary>How many sentences have a status.</summary>

@@ -76,7 +76,13 @@ internal sealed class MotionDrafter(ReviewContext rules)
         if (changes.Any(c => _reader.Read(c) is null))
             return (null, "Apparat could not check what the usual fix would do to these rules.");
         _amended.Add(edits.Instrument);
-        var motion = Motion(told, edits.Motion(), changes) with { Clauses = edits.Clauses() };
+        var safeguard = MotionRoutes.SafeguardOf(rules, fix);
+        var motion = Motion(told, edits.Motion(), changes) with
+        {
+            Clauses = edits.Clauses(),
+            Safeguard = safeguard?.ToString(),
+            Routes = MotionRoutes.Say(rules, safeguard),
+        };
         var (turn, advice) =
             fix.Changes.Any(c => c.Rule is Amends) ? (MotionOrder.Last, $"Move this one last: {Binds}")
             : fix.Changes.Any(c => c.Rule is Quorum) ? (MotionOrder.Late, $"Move this one late: {Binds}")

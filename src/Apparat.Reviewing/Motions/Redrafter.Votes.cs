@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using Apparat.English;
 using Apparat.Linting.Reviews;
 using Apparat.Model;
 using Apparat.Reviewing.Stories;
@@ -29,10 +30,7 @@ internal sealed partial class Redrafter
         var majorities = related
             .SelectMany(s => StrikeOutPatterns.BareMajority.Matches(s.Text).Select(match => (Sentence: s, Match: match)))
             .ToList();
-        if (
-            after.Numerator * 3 != after.Denominator * 2
-            || related.Exists(s => NamesOtherVote(s) && (own.Contains(s) || majorities.Count == 0))
-        )
+        if (EntrenchmentStories.IsBare(after) || related.Exists(s => NamesOtherVote(s) && (own.Contains(s) || majorities.Count == 0)))
             return false;
         var needsReason = rule.TailOf<Cause>() is not null;
         var denials = (needsReason ? own : [])
@@ -62,13 +60,13 @@ internal sealed partial class Redrafter
             return Refuse(
                 $"The majority in {text.Refer(sentence)} may be for other business too, which the usual fix would also make harder."
             );
-        Raise(sentence, found);
+        Raise(sentence, found, NumberWords.Share(after.Numerator, after.Denominator));
         if (
             $"{(needsReason && denials.Count == 0 ? "The reason shall be stated before the vote. " : "")}{Savings.ForMajority}".Trim()
             is [_, ..] more
         )
             _edits.Append(sentence, more);
-        var raised = ProposedFix.With(rule, new Threshold(Threshold.Kind.TwoThirds, old.TailOf<Threshold>()?.Base ?? default));
+        var raised = ProposedFix.With(rule, rule.TailOf<Threshold>()! with { Base = old.TailOf<Threshold>()?.Base ?? default });
         Fix = Fix with { Changes = Fix.Changes.Replace((provision, rule), (provision, raised)) };
         return true;
 
@@ -103,13 +101,13 @@ internal sealed partial class Redrafter
         return [.. own.Union(others)];
     }
 
-    private void Raise(CitedSentence sentence, Match majority)
+    private void Raise(CitedSentence sentence, Match majority, string share)
     {
         var article = majority.Groups["article"].Value.Length > 0 ? "a " : "";
         var words =
-            majority.Groups["of"].Success ? "two thirds"
-            : majority.Groups["noun"].Success ? $"{article}two-thirds"
-            : $"{article}two-thirds majority";
+            majority.Groups["of"].Success ? share
+            : majority.Groups["noun"].Success ? $"{article}{share.Replace(' ', '-')}"
+            : $"{article}{share.Replace(' ', '-')} majority";
         _edits.Replace(sentence, majority.Index, majority.Length, words);
     }
 }

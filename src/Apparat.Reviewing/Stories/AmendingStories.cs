@@ -29,6 +29,11 @@ internal static class AmendingStories
         var severity = voters is not null && EntrenchmentStories.IsBare(norm.Majority) ? Severity.Error : Severity.Warning;
         var winners = rules.Winners(body, name);
         var ifFewCome = fewest is null ? "" : $" If only a quorum is present, {fewest} votes are enough.";
+        // Where a thin meeting can amend, even the same share of all members takes more votes.
+        var higher =
+            HigherMajority.Than(norm.Majority, rules.Sure.Size(body)) is var raised && isThin && !EntrenchmentStories.IsBare(norm.Majority)
+                ? HigherMajority.Than(Majority.Simple, null)
+                : raised;
         var isTooLargeForABoard = rules.Charter.SizeOf(body) > MostSeats && !rules.Doubts.IsConfirmed(BoardAmends);
         return new(body, severity, $"{the} can rewrite the rules that limit {it}")
         {
@@ -46,18 +51,24 @@ internal static class AmendingStories
             Question = "Does a change take effect without anybody else's vote?",
             Safeguards = rules.Checks(body),
             Advice = voters is null
-                ? "Count the majority from all members, present or not, and require notice."
+                ? (
+                    higher is null
+                        ? $"Let a change need the approval of somebody outside {the}."
+                        : $"Require {higher.Words} of all its members, present or not."
+                )
                 : $"Let a change take effect only after approval by {rules.The(voters.Value)}.",
             DependsOn = ByLawTopic.Amending,
             Counts = [body],
-            Fix = voters is { } members
-                ? new(
-                    $"An amendment adopted by {the} takes effect only after approval by {rules.The(members)}, {Approval(rules, members)}.",
-                    (name, ProposedFix.With(rule, new Consent(members)))
-                )
+            Fix =
+                voters is { } members
+                    ? new(
+                        $"An amendment adopted by {the} takes effect only after approval by {rules.The(members)}, {Approval(rules, members)}.",
+                        (name, ProposedFix.With(rule, new Consent(members)))
+                    )
+                : higher is null ? null
                 : new(
-                    $"An amendment also requires the votes of two thirds of all members of {the}.",
-                    (name, ProposedFix.With(rule, new Threshold(Threshold.Kind.TwoThirds, Threshold.Of.OfAllMembers)))
+                    $"An amendment also requires the votes of {higher.Words} of all members of {the}.",
+                    (name, ProposedFix.With(rule, higher.Threshold))
                 ),
         };
     }

@@ -12,8 +12,6 @@ namespace Apparat.Reviewing.Stories;
 /// <summary>Stories in which the majority of a body decides who else sits in it.</summary>
 internal static class EntrenchmentStories
 {
-    private static readonly Threshold TwoThirdsOfAll = new(Threshold.Kind.TwoThirds, Threshold.Of.OfAllMembers);
-
     public static Concern? OwnSuccessors(ReviewContext rules, Finding finding)
     {
         var body = rules.Bodies(finding)[0];
@@ -36,6 +34,10 @@ internal static class EntrenchmentStories
         var isWhole = !rules.IsDocument;
         var isUnchecked = isWhole && rules.Checks(body).IsEmpty;
         var who = rules.Sure.MajorityOf(body, own.Provision) is { } majority && IsBare(majority) ? $"a majority of {the}" : the;
+        var higher =
+            rules.Members is null && IsBare(rule.By(body).Majority)
+                ? HigherMajority.Than(rule.By(body).Majority, rules.Sure.Size(body))
+                : null;
         var its = Inflection.IsPlural(rules[body].Name) ? "their" : "its";
         return new(body, Severity.Error, $"{who} can choose {its} own successors{(isUnchecked ? " and keep control for good" : "")}")
         {
@@ -62,7 +64,9 @@ internal static class EntrenchmentStories
             Causes = [own.Provision],
             Question = "Is that how the ordinary seats are filled, and not only vacancies?",
             Safeguards = rules.Checks(body),
-            Advice = $"Let people outside {the} elect some or all of it. At the least, require two thirds, so that a minority has a say.",
+            Advice = higher is null
+                ? $"Let people outside {the} elect most of it."
+                : $"Require {higher.Words} to fill a seat, so that a minority has a say, or let people outside {the} elect most of it.",
             // A rule for vacancies suggests that there is also one for elections.
             Lacks = rule is FillsVacancies || rules.Charter.VotingBodies.Any(b => rules.AreMembers(b.Id)) ? ByLawTopic.Election : null,
             DependsOn = ByLawTopic.Election,
@@ -70,10 +74,10 @@ internal static class EntrenchmentStories
             Fix =
                 rules.Members is { } members
                     ? new($"{the} shall be elected by {rules.The(members)}.", (own.Provision, new Elects(members, [body])))
-                : IsBare(rule.By(body).Majority)
+                : higher is not null
                     ? new(
-                        $"Giving anybody a seat or a vote on {the} requires the votes of two thirds of all its voting members. This does not apply to anybody who is elected by another body.",
-                        (own.Provision, ProposedFix.With(rule, TwoThirdsOfAll))
+                        $"Giving anybody a seat or a vote on {the} requires the votes of {higher.Words} of all its voting members. This does not apply to anybody who is elected by another body.",
+                        (own.Provision, ProposedFix.With(rule, higher.Threshold))
                     )
                 : null,
         };
@@ -99,9 +103,10 @@ internal static class EntrenchmentStories
             rules.Doubts.IsAssured(e.Provision, body, QuotationPurpose.Power)
             && (rules.Rule(e.Provision) is not FillsVacancies || rules.RefillsAfterRemoval(e.Provision, body))
         );
-        var (threshold, votes) = rules.AreMembers(body)
-            ? (new Threshold(Threshold.Kind.TwoThirds), "the votes cast")
-            : (TwoThirdsOfAll, "all its voting members");
+        var (higher, votes) = rules.AreMembers(body)
+            ? (new HigherMajority(new(Threshold.Kind.TwoThirds), "two thirds"), "the votes cast")
+            : (HigherMajority.Than(rule.By(body).Majority, rules.Sure.Size(body)), "all its voting members");
+        Tail[] hurdles = higher is null ? [new Cause()] : [higher.Threshold, new Cause()];
         var limits = Conditions(rules, rules.Clause(removals[0].Provision))
             .Union(rules.Doubts.SentencesBehind(removals[0].Provision, body).Where(IsLimited))
             .Union(rules.Document.On(ByLawTopic.Veto))
@@ -133,15 +138,15 @@ internal static class EntrenchmentStories
             Gravity = rules.IsDocument && rules.AreMembers(body) ? Concern.OfUsual : null,
             Unless = [.. limits],
             Effect =
-                $"{(start is null ? "" : $"It takes {rules.Winners(removals[0])}. ")}They can unseat their critics one by one{(limits.Count > 0 ? ", on any grounds that the rules allow" : "")}.",
+                $"{(start is null || rules.IsDocument ? "" : $"It takes {rules.Winners(removals[0])}. ")}They can unseat their critics one by one{(limits.Count > 0 ? ", on any grounds that the rules allow" : "")}.",
             Question = "Are they the only judges of whether there is a reason?",
             Safeguards = rules.Checks(body),
-            Advice = "Require two thirds and a stated reason.",
+            Advice = higher is null ? "Require a stated reason." : $"Require {higher.Words} and a stated reason.",
             Lacks = ByLawTopic.RemovalVote,
             Counts = [body],
             Fix = new(
-                $"{the} may {verb} one of its own members only for a stated reason, and only by two thirds of {votes}.",
-                [.. removals.Select(e => ((string?)e.Provision, ProposedFix.With(rules.Rule(e.Provision), threshold, new Cause())))]
+                $"{the} may {verb} one of its own members only for a stated reason{(higher is null ? "" : $", and only by {higher.Words} of {votes}")}.",
+                [.. removals.Select(e => ((string?)e.Provision, ProposedFix.With(rules.Rule(e.Provision), hurdles)))]
             ),
         };
     }
@@ -223,10 +228,12 @@ internal static class EntrenchmentStories
             Safeguards = rules.Checks(body),
             Advice = "Fix the number of seats, or make it harder to change than an ordinary decision.",
             Counts = [power.Holder, body],
-            Fix = new(
-                $"Adding seats to {the} requires two thirds of the votes cast.",
-                (name, ProposedFix.With(power, new Threshold(Threshold.Kind.TwoThirds)))
-            ),
+            Fix = HigherMajority.Than(Majority.Simple, rules.Sure.Size(power.Holder)) is { } higher
+                ? new(
+                    $"Adding seats to {the} requires {higher.Words} of the votes cast.",
+                    (name, ProposedFix.With(power, higher.Threshold with { Base = default }))
+                )
+                : null,
         };
     }
 

@@ -16,14 +16,19 @@ internal static class InsiderMajorityStory
     {
         if (rules.Source.Seating is not { Majority: [_, ..] majority, Certainty: not RulesSheet.PleaseCheck } seating)
             yield break;
+        // The sentences that give the insiders their seats come first.
+        var quoted = (rules.Control?.Organisation.Board.Classes ?? [])
+            .Where(seats => seats.Group.By.IsInsider)
+            .Select(seats => seats.Group.Source?.Id)
+            .Union(seating.Clauses.Select(clause => clause.Id));
         yield return (
             Rule,
             new(board, Severity.Warning, majority)
             {
                 Subject = Subject,
                 Gravity = Concern.OfWorst,
-                Steps = [rules.Step("That is a majority. These seats can go to friends, and no election can undo it.", null, board)],
-                Sentences = [.. seating.Clauses.SelectMany(clause => rules.Source.Sentences.Where(sentence => sentence.Id == clause.Id))],
+                Steps = [rules.Step("That is a majority. These seats can go to friends without an election.", null, board)],
+                Sentences = [.. quoted.SelectMany(id => rules.Source.Sentences.Where(sentence => sentence.Id == id))],
                 Advice = "Keep the appointed seats to fewer than half, and have the others elected.",
             }
         );

@@ -3,6 +3,7 @@ using Apparat.Linting;
 using Apparat.Linting.Reviews;
 using Apparat.Model;
 using Apparat.Reviewing.Page;
+using Apparat.Rulebooks.Control;
 using Apparat.Vocabulary;
 
 namespace Apparat.Reviewing.Stories;
@@ -178,22 +179,28 @@ internal static class VoterControlStories
         var members = rules.Bodies(finding)[0];
         if (rules.ElectedBy(members) is not { } elected)
             return null;
-        var (present, joiners) = (
-            rules.Charter.UsuallyPresent(members),
-            (rules.Charter.Meeting(members, Majority.Simple) with { Proxies = 0 }).Joiners
-        );
+        // For a document only the search on its rows counts heads, since that knows the quorum, the terms and the ballot.
+        var route = rules.Control?.Routes.Find(one => one.Group.Kind == ControlGroup.Newcomers);
+        var share = ProportionalElection.EasiestFor(rules.Charter, members) ?? Majority.Simple;
+        var (present, joiners) = route is not null
+            ? (rules.Control!.Organisation.Facts.Voters, route.Group.Size)
+            : (rules.Charter.UsuallyPresent(members), (rules.Charter.Meeting(members, share) with { Proxies = 0 }).Joiners);
         var removal = rules
             .Charter.JudgedBy(members)
             .FirstOrDefault(e =>
                 e.Hold == Hold.Remove && rules.IsWithin(e.Held, elected) && rules.Sure.MajorityOf(members, e.Provision) == Majority.Simple
             );
-        if (finding.Severity == Severity.Note || joiners is not { } needed || !IsOpen(rules))
+        if (
+            finding.Severity == Severity.Note
+            || joiners is not { } needed
+            || (route is null && (rules.Control is { Missing: [] } || !IsOpen(rules)))
+        )
             return Concern.Common(
                 members,
                 "new members can vote at once, so a group could join just before an election",
                 ByLawTopic.Joining
             );
-        var isCounted = rules.Sure.Turnout(members) is not null;
+        var isCounted = rules.Sure.Turnout(members) is not null && (route is not null || !rules.IsDocument);
         return new(
             members,
             Severity.Warning,
@@ -298,7 +305,7 @@ internal static class VoterControlStories
 
     private static StoryStep Overturning(ReviewContext rules, OrganId members, OrganId elected)
     {
-        if (rules.Sure.Turnout(members) is not { } present)
+        if (rules.IsDocument || rules.Sure.Turnout(members) is not { } present)
             return rules.AtElection("new members who may vote by then can decide a close race.", members, elected);
         var friends = (present / 5) + 1;
         return rules.AtElection(

@@ -30,6 +30,9 @@ internal sealed record AnswersChange
 
     public GivenRule? Rule { get; init; }
 
+    /// <summary>Several rows as <c>--confirm</c> takes them.</summary>
+    public string[]? Rows { get; init; }
+
     /// <summary>The id of a question whose confirmed answer is taken back.</summary>
     public string? Forget { get; init; }
 
@@ -79,6 +82,7 @@ internal sealed record AnswersChange
             { Answer: { } given } => SavedAnswersEditor.Answer(draft, given.Id, given.In(draft)),
             { Verdict: { } given } => SavedAnswersEditor.Verdict(draft, given.Among(review()), given.IsThere),
             { Rule: { } given } => new ConfirmedAnswerArgument(given.Id, given.Words, given.Clause).AddTo(byLaws, given.Kind, cancel),
+            { Rows: { } rows } => rows.Aggregate(byLaws, (sofar, row) => sofar.Confirm(row, cancel: cancel)).Draft.Choices.Answers,
             { Forget: { } id } => saved.Without(draft.Page[id].Question),
             { File: { } file } => AnswersFile.Read(file.Name, file.Bytes),
             _ => saved,

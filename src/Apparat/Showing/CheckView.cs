@@ -2,6 +2,7 @@ using Apparat.Importing;
 using Apparat.Linting.Reviews;
 using Apparat.Model;
 using Apparat.Reviewing;
+using Apparat.Rulebooks.Control;
 
 namespace Apparat.Showing;
 
@@ -25,7 +26,8 @@ internal sealed record CheckView(
     string Version,
     ClauseView[] Clauses,
     SettingsView Settings,
-    PowerArrow[] Powers
+    ControlView? Control,
+    ControlQuestion? ControlQuestion
 )
 {
     /// <param name="draft">The document.</param>
@@ -67,7 +69,8 @@ internal sealed record CheckView(
             ProgramVersion.Line,
             clauses,
             SettingsView.Of(draft, ClauseList.AddedByLaw(new(scenario, draft.ReviewSource, cancel))),
-            PowerArrow.AllOf(scenario, draft.ReviewSource, cancel)
+            ControlView.Of(review.Control),
+            DocumentControl.TryStudy(draft, cancel) is { Missing: [_, ..] } open ? DocumentControl.Answer(draft, open).Questions[0] : null
         );
 }
 
@@ -144,11 +147,19 @@ internal sealed record MotionView(string Wording, string[] Changes, string Needs
     /// <summary>What it takes to pass, step by step. Absent likewise.</summary>
     public string[]? Steps { get; init; }
 
+    /// <summary>Its <see cref="DraftMotion.Safeguard"/>. Absent likewise.</summary>
+    public string? Safeguard { get; init; }
+
+    /// <summary>The routes to control that it moves. Absent likewise.</summary>
+    public string? Routes { get; init; }
+
     public static MotionView Of(DraftMotion motion, ByLawReview review, WeakPoint point) =>
         new(motion.Wording, [.. motion.Changes], motion.Needs, motion.Blockers, motion.Paper(review.Title, point))
         {
             Clauses = [.. motion.Redline],
             Preamble = motion.Preamble,
+            Safeguard = motion.Safeguard,
+            Routes = motion.Routes,
             Steps = [.. motion.Steps.Where(step => !step.IsReading).Select(step => step.Text)],
             AlsoRead = motion.Steps.FirstOrDefault(step => step.IsReading)?.Text,
         };

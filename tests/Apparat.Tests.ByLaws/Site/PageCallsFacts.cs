@@ -1,5 +1,6 @@
 using System.Text;
 using System.Text.Json;
+using Apparat.Reviewing;
 using Apparat.Showing;
 using Apparat.Site;
 
@@ -47,11 +48,30 @@ public sealed class PageCallsFacts
     }
 
     [Fact]
-    public void The_map_claims_no_more_than_the_rules_say() =>
+    public void The_arrows_claim_no_more_than_the_rules_say()
+    {
+        var draft = Rowers.Draft(Rowers.Read(Rules));
+        var arrows = PowerArrow.AllOf(draft.Scenario, draft.ReviewSource, TestContext.Current.CancellationToken);
+
         Assert.Equal(
             ["Board can appoint Chair", "Board can suspend Members", "Members can elect Board"],
-            Ask(First).Check!.Powers.SelectMany(p => p.Does.Select(verb => $"{p.From} {verb} {p.To}")).Order(StringComparer.Ordinal)
+            arrows.SelectMany(p => p.Does.Select(verb => $"{p.From} {verb} {p.To}")).Order(StringComparer.Ordinal)
         );
+    }
+
+    [Fact]
+    public void A_guess_is_asked_about_and_not_drawn()
+    {
+        var view = Ask(First).Check!;
+        var change = new AnswersChange { Rows = [.. view.ControlQuestion!.Choices[0].Rules] };
+        var saved = Ask(new EditSavedAnswersCall(Again.Document, Again.Choices, Again.Today, change)).Answers!.File;
+
+        Assert.Null(view.Control);
+        Assert.NotEqual(
+            view.ControlQuestion.Id,
+            Ask(Again with { Choices = Again.Choices with { Answers = saved } }).Check!.ControlQuestion!.Id
+        );
+    }
 
     [Fact]
     public void Members_are_told_only_of_rights_that_they_have()

@@ -70,7 +70,7 @@ await visit(host, async (page, { press, settled, inspect, printedPages, kept }) 
 
   await inspect("home");
   await page.setViewportSize({ width: 375, height: 667 });
-  assert.match(await text(".doors"), /Partly\..*Nora Keel can have a majority.*expel opponents/s);
+  assert.match(await text(".doors"), /Partly\..*Nora Keel can have a majority.*keep control/s);
   for (const door of await page.locator(".doors section").all()) assert.ok(await door.evaluate(isOnFirstScreen));
 
   await page.getByRole("link", { name: "Read the answer" }).press("Enter");

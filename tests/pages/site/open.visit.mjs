@@ -1,15 +1,15 @@
 // The three examples on a phone-sized page under "apparat open", which does the work itself.
 import assert from "node:assert/strict";
-import { underApparatOpen, visit } from "./visitor.mjs";
+import { rowingClub, underApparatOpen, visit } from "./visitor.mjs";
 
-await visit(await underApparatOpen(), async (page, { press, findings, download }) => {
+await visit(await underApparatOpen(), async (page, { press, findings, download, drop, inspect }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   for (const example of ["A rowing club", "The friends of a museum", "A housing co-operative"]) {
     await page.getByRole("link", { name: example }).click();
 
     assert.ok((await findings()).length >= 2, example);
     assert.equal(await page.locator(".rules > div [data-certainty]:not([data-certainty=confirmed])").count(), 0, example);
-    assert.ok(await page.locator(".finding").first().locator(".map").isVisible(), example);
+    assert.ok(await page.locator(".board-control .seat-map").isVisible(), example);
     await page.getByText("Fix it").nth(1).click();
     assert.match(await download("Download the motion"), /not legal advice/);
     await press("Close");
@@ -21,5 +21,26 @@ await visit(await underApparatOpen(), async (page, { press, findings, download }
     await page.locator(".finding blockquote button:focus").waitFor();
     await page.goBack();
   }
+
+  // Without saved answers, a few choices lead to the warning.
+  await drop("club.md", rowingClub);
+  await page.getByText("Find out by choosing").click();
+  const questions = page.locator(".control-questions");
+  for (const [question, choice] of [
+    ["How many voting seats", "7 seats"],
+    ["Who fills the seats", "The members"],
+    ["Who can change the rules", "The members, by themselves"],
+    ["Who can remove", "The Committee, for any reason"],
+    ["after a removal", "The Committee"],
+    ["put up candidates", "The rules do not say"],
+    ["can join", "Nobody: anybody can join, and cannot be refused"],
+    ["What vote", "A majority of those present"],
+  ]) {
+    await questions.getByRole("heading", { name: question }).waitFor();
+    await findings();
+    await questions.getByRole("button", { name: choice, exact: true }).click();
+  }
+  await page.getByRole("heading", { name: "Four of the seven people on the Committee can keep control" }).waitFor();
+  await inspect("control");
   assert.deepEqual(page.workers(), []);
 });

@@ -22,7 +22,6 @@ await visit(host, async (page, { press, settled, drop, findings, settleAll, down
   const steps = Number((await page.getByText(/^Step 1 of/).textContent()).split(" ").at(-1));
   for (let step = 1; step < steps; step++) await page.keyboard.press("Enter");
   assert.equal(await page.locator(".steps li").count(), steps);
-  assert.ok(await page.locator("dialog .map [data-affected=true]").count());
   await inspect("story");
   await page.keyboard.press("Escape");
   assert.equal(await page.locator("article :focus").textContent(), "Show me");

@@ -45,7 +45,17 @@ export function Compare({ version, onAdopt, onClose }: { version: Version; onAdo
             From <b>{fileNames(version.source)}</b> to <b>{fileNames(result.other.source)}</b>. Your choices apply to both, and your answers
             hold where their clauses are unchanged.
           </p>
-          <p>{[result.changes.summary, ...result.changes.notices].join(" ")}</p>
+          <p>{[result.changes.summary, result.changes.onRoutes, ...result.changes.notices].join(" ")}</p>
+          {result.changes.routes.length > 0 && <h3 class="label">Routes to control</h3>}
+          {result.changes.routes.map(({ text, before, after }) => (
+            <p>
+              <b>{text}</b>
+              <br />
+              Was: {before}
+              <br />
+              Now: {after}
+            </p>
+          ))}
           {result.changes.powers.length > 0 && <h3 class="label">Who gains or loses</h3>}
           {result.changes.powers.map((power) => (
             <Power {...power} />

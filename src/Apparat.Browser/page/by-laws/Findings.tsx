@@ -3,8 +3,8 @@ import { useId } from "preact/hooks";
 import type { CheckView, FindingView, ReviewPointView } from "../engine/calls";
 import { amendAddress } from "../shell/address";
 import { BoardSeats } from "./BoardSeats";
-import { BodyMap } from "./BodyMap";
 import type { Settle } from "./Check";
+import { Control, ControlQuestions } from "./Control";
 import { quotes } from "./Quote";
 
 /** Who is in control, the few gravest points, and the other weak points one step away. */
@@ -19,22 +19,22 @@ export function Findings({
   onModel(): void;
   children: ComponentChildren;
 }) {
-  const hasDots = !!view.seats?.shares.length;
+  const { control, controlQuestion } = view;
   const others = view.findings.filter(({ key }) => !view.points.some((point) => point.key === key));
   return (
     <section class="findings" aria-labelledby="findings">
       <h2 id="findings">What can go wrong</h2>
-      <p class="summary">{view.opening}</p>
+      {control?.answer.warning ? <Control control={control} /> : <p class="summary">{view.opening}</p>}
+      {controlQuestion && <ControlQuestions question={controlQuestion} settle={settle} />}
       {view.seats && <BoardSeats key={view.seats.words} seats={view.seats} settle={settle} />}
       <p class="on-screen">
         <button onClick={onModel}>{view.isReadByModel ? "Let a chatbot read it again" : "Get a better review with a chatbot"}</button>
       </p>
       {children}
-      {view.points.map((point, rank) => (
-        <Point key={point.key} point={point} settle={settle} canFix={view.findings.some(({ key }) => key === point.key)}>
-          {rank === 0 && !hasDots && <BodyMap powers={view.powers} steps={point.steps} at={0} />}
-        </Point>
+      {view.points.map((point) => (
+        <Point key={point.key} point={point} settle={settle} canFix={view.findings.some(({ key }) => key === point.key)} />
       ))}
+      {control && !control.answer.warning && <Control control={control} />}
       <details class="afterword">
         <summary>{view.rest || "What this check rests on"}</summary>
         {view.otherModelPoints.map((point) => (
@@ -50,17 +50,7 @@ export function Findings({
   );
 }
 
-function Point({
-  point,
-  settle,
-  canFix,
-  children,
-}: {
-  point: ReviewPointView;
-  settle: Settle;
-  canFix: boolean;
-  children?: ComponentChildren;
-}) {
+function Point({ point, settle, canFix }: { point: ReviewPointView; settle: Settle; canFix: boolean }) {
   const title = useId();
   const { key, check, certainty } = point;
   // The second half of a double click would judge the next point unseen.
@@ -70,7 +60,6 @@ function Point({
       <span class={`badge ${certainty === "certain" ? "Error" : "Warning"}`}>{certainty}</span>
       <h3 id={title}>{point.statement}</h3>
       <p>{point.effect}</p>
-      {children}
       {quotes(point.clauses)}
       {check && <Detail label="Check" text={check} />}
       {point.fix && <Detail label="Fix" text={point.fix} />}

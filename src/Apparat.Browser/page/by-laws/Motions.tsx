@@ -74,6 +74,7 @@ export function Motions({ finding, opened: { version, view }, onTry, onClose }: 
           </ol>
           <p>{shown.motion.alsoRead}</p>
           <h3 class="label">If it passes</h3>
+          {shown.motion.routes && <p>{shown.motion.routes}</p>}
           <Difference before={view} after={shown.after} />
           <div class="actions">
             <button class="primary" onClick={() => download(nameAfter(version.source, "-motion.txt"), shown.motion.text)}>

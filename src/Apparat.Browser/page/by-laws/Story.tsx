@@ -1,25 +1,21 @@
 import { useState } from "preact/hooks";
-import type { FindingView, PowerArrow, SeatCount } from "../engine/calls";
+import type { FindingView, SeatCount } from "../engine/calls";
 import { amendAddress } from "../shell/address";
 import { Dialog } from "../shell/Dialog";
-import { BodyMap } from "./BodyMap";
 import { Details } from "./Findings";
 
 const mostDots = 120;
 
-/** Plays a finding step by step on the map of bodies. */
-export function Story({ finding, powers, onClose }: { finding: FindingView; powers: PowerArrow[]; onClose(): void }) {
+/** Plays a finding step by step. */
+export function Story({ finding, onClose }: { finding: FindingView; onClose(): void }) {
   const [at, setAt] = useState(0);
   const { steps } = finding;
   const seats = steps.slice(0, at + 1).findLast((step) => step.seats)?.seats;
   const isLast = at >= steps.length - 1;
   return (
-    <Dialog title={finding.title} isWide onClose={onClose}>
+    <Dialog title={finding.title} onClose={onClose}>
       <div class="story">
-        <div>
-          <BodyMap powers={powers} steps={steps} at={at} />
-          {seats && <Seats {...seats} />}
-        </div>
+        {seats && <Seats {...seats} />}
         <div>
           <div class="actions">
             <button disabled={at === 0} onClick={() => setAt(at - 1)}>

@@ -167,7 +167,7 @@ export function Workspace({ opened, session, at, isBusy }: Props) {
         )}
       </div>
       <RuleChoices session={session} />
-      {shown && <Story key={shown.key} finding={shown} powers={view.powers} onClose={close} />}
+      {shown && <Story key={shown.key} finding={shown} onClose={close} />}
       {fixed && <Motions key={`fix ${fixed.key}`} finding={fixed} opened={opened} onTry={tryMotion} onClose={close} />}
       {dialog === "download" && <Downloads version={version} onClose={close} />}
       {dialog === "answers" && <BringAnswers version={version} choose={session.choose} onClose={close} />}

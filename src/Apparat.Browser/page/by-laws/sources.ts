@@ -1,11 +1,11 @@
 import { mostBytes, type AnswersChange, type VisitorImportChoices } from "../engine/calls";
 import { ask, base64, type Source, type Version } from "../engine/engine";
 import type { Watch } from "../engine/transport";
-import coOpAnswers from "../../../../scenarios/by-laws/housing-co-op.confirmed.yaml";
+import coOpAnswers from "../../../../scenarios/by-laws/housing-co-op.answers.yaml";
 import coOp from "../../../../scenarios/by-laws/housing-co-op.md";
-import museumAnswers from "../../../../scenarios/by-laws/museum.confirmed.yaml";
+import museumAnswers from "../../../../scenarios/by-laws/museum.answers.yaml";
 import museum from "../../../../scenarios/by-laws/museum.md";
-import rowingClubAnswers from "../../../../scenarios/by-laws/rowing-club.confirmed.yaml";
+import rowingClubAnswers from "../../../../scenarios/by-laws/rowing-club.answers.yaml";
 import rowingClub from "../../../../scenarios/by-laws/rowing-club.md";
 
 export const examples = [

@@ -358,7 +358,8 @@ export interface CheckView {
   version: string;
   clauses: ClauseView[];
   settings: SettingsView;
-  powers: PowerArrow[];
+  control?: ControlView;
+  controlQuestion?: ControlQuestion;
 }
 
 export interface SavedAnswersFileView {
@@ -411,6 +412,8 @@ export interface VersionChanges {
   powers: PowerChange[];
   passages: PassageChange[];
   notices: string[];
+  routes: RouteChange[];
+  onRoutes: string;
   summary: string;
 }
 
@@ -444,6 +447,7 @@ export interface AnswersChange {
   answer?: GivenAnswer;
   verdict?: GivenWeakPointVerdict;
   rule?: GivenRule;
+  rows?: string[];
   forget?: string;
   file?: GivenAnswersFile;
   reply?: string;
@@ -718,12 +722,6 @@ export interface SeatCountView {
   hasCalendar: boolean;
 }
 
-export interface ListTableView {
-  columns: ColumnRoleView[];
-  rows: ListRowView[];
-  found: number;
-}
-
 export interface RulesView {
   names: NamesView;
   sections: RulesSheetSectionView[];
@@ -788,10 +786,19 @@ export interface SettingsView {
   turnout?: number;
 }
 
-export interface PowerArrow {
-  from: string;
-  to: string;
-  does: string[];
+export interface ControlView {
+  answer: ControlAnswer;
+  paragraphs: string[];
+  picture: string;
+  steps: string[];
+}
+
+export interface ControlQuestion {
+  id: string;
+  text: string;
+  clauses: Excerpt[];
+  choices: ControlChoice[];
+  example: string;
 }
 
 export interface RuleMenu {
@@ -873,6 +880,8 @@ export interface MotionView {
   preamble?: string;
   alsoRead?: string;
   steps?: string[];
+  safeguard?: string;
+  routes?: string;
 }
 
 export interface PowerChange {
@@ -891,6 +900,13 @@ export interface PassageChange {
   before: MarkedWords[];
   after: MarkedWords[];
   group: string;
+}
+
+export interface RouteChange {
+  by: ControlGroup;
+  text: string;
+  before: string;
+  after: string;
 }
 
 export interface GivenAnswer {
@@ -1076,11 +1092,6 @@ export interface NextAppointerView {
   remedyHeading: string;
 }
 
-export interface ListRowView {
-  line: number;
-  cells: ListCellView[];
-}
-
 export interface NamesView {
   text: string;
   certainty: string;
@@ -1147,9 +1158,19 @@ export interface SizeView {
   isMembership: boolean;
 }
 
-export interface RuleMenuItem {
-  label: string;
-  rule: GivenRule;
+export interface ControlAnswer {
+  headline: string;
+  summary: string[];
+  routes: ControlRoute[];
+  noRouteBy: ControlGroup[];
+  noRoute: string;
+  basis: string;
+  notCounted: ControlStep[];
+  assumed: string[];
+  fixes: ControlFix[];
+  questions: ControlQuestion[];
+  change?: DocumentChange;
+  warning?: ControlRoute;
 }
 
 export interface Excerpt {
@@ -1158,6 +1179,16 @@ export interface Excerpt {
   quote: string;
   heading: string;
   place: string;
+}
+
+export interface ControlChoice {
+  label: string;
+  rules: string[];
+}
+
+export interface RuleMenuItem {
+  label: string;
+  rule: GivenRule;
 }
 
 export type CountVerdict = "Open" | "Quorate" | "NoQuorum" | "Carried" | "Lost" | "Tied" | "Elected" | "NobodyElected";
@@ -1188,6 +1219,8 @@ export interface MarkedWords {
   isChanged: boolean;
 }
 
+export type ControlGroup = "Directors" | "Office" | "Members" | "Newcomers";
+
 export type Counted = "Members" | "Eligible" | "Seats" | "Vacant" | "Present" | "Remote" | "Proxies" | "Absent" | "For" | "Against" | "Abstaining" | "Cast" | "Signed" | "Guests" | "ProxiesFor" | "ProxiesAgainst";
 
 export interface AimView {
@@ -1213,11 +1246,6 @@ export interface SeatsOnDay {
   x: number;
   text: string;
   dots: string;
-}
-
-export interface ListCellView {
-  address: string;
-  text: string;
 }
 
 export interface RoleNameChoicesView {
@@ -1256,6 +1284,31 @@ export type SentenceStatus = "Aside" | "Read" | "Open";
 export interface ReadingView {
   rule: string;
   english: string;
+}
+
+export interface ControlRoute {
+  by: ControlGroup;
+  people?: number;
+  days?: number;
+  isWarning: boolean;
+  text: string;
+  steps: ControlStep[];
+  isFurther: boolean;
+}
+
+export interface ControlStep {
+  text: string;
+  clauses: Excerpt[];
+  conditions: string[];
+  needs: string;
+  day?: number;
+  sentence: string;
+}
+
+export interface ControlFix {
+  changes: string[];
+  before: string;
+  after: string;
 }
 
 export interface AmendedWords {
@@ -1308,4 +1361,20 @@ export interface OptionView {
   answer: string;
   label: string;
   joins: boolean;
+}
+
+export interface ListTableView {
+  columns: ColumnRoleView[];
+  rows: ListRowView[];
+  found: number;
+}
+
+export interface ListRowView {
+  line: number;
+  cells: ListCellView[];
+}
+
+export interface ListCellView {
+  address: string;
+  text: string;
 }

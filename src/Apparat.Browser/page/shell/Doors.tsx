@@ -1,4 +1,3 @@
-import { BodyMap } from "../by-laws/BodyMap";
 import { examples } from "../by-laws/sources";
 import { prepared } from "../engine/engine";
 import { linkTo, type Address } from "./address";
@@ -8,8 +7,8 @@ const To = ({ name, ...to }: Address & { name: string }) => <a href={linkTo(to)}
 
 /** The three things that people come for, each with a result. */
 export function Doors({ onCheck }: { onCheck(): void }) {
-  const [{ faces, verdict }, { powers, findings }] = [prepared("explanation"), prepared("check")];
-  const worst = findings[0]!;
+  const [{ faces, verdict }, { control }] = [prepared("explanation"), prepared("check")];
+  const { picture, answer } = control!;
   return (
     <div class="doors">
       <section class="card">
@@ -28,9 +27,9 @@ export function Doors({ onCheck }: { onCheck(): void }) {
       <SeatsDoor />
       <section class="card">
         <h2>What do your rules allow?</h2>
-        <BodyMap powers={powers} steps={worst.steps} at={0} />
+        <Markup html={picture} name="map" />
         <p>
-          In this rowing club: <strong>{worst.title}.</strong>
+          In this rowing club: <strong>{answer.headline}</strong>
         </p>
         <div class="actions">
           <button onClick={onCheck}>Check your by-laws</button>

@@ -1,35 +1,60 @@
 using System.CommandLine;
 using System.Globalization;
+using Apparat.Cli.Importing;
 using Apparat.Numerics;
 using Apparat.Reporting;
 
 namespace Apparat.Cli;
 
-/// <summary><c>apparat control</c>: who controls whom by the votes they hold in one another.</summary>
+/// <summary><c>apparat control</c>: for by-laws, who can control the board; for a scenario, who controls whom by the votes they hold.</summary>
 internal sealed class ControlCommand(Terminal terminal)
 {
     public Command Make()
     {
-        var scenario = SharedOptions.Scenario();
+        var files = ScenarioOrByLawsArgument.Files();
         var threshold = new Option<string>("--threshold")
         {
-            Description = "Control takes more than this part of the votes: 1/2, 50%, 2/3.",
+            Description = "For a scenario: control takes more than this part of the votes: 1/2, 50%, 2/3.",
             DefaultValueFactory = _ => "1/2",
             HelpName = "PART",
         };
         var json = SharedOptions.Json();
         var command = new Command(
             "control",
-            "Show which body controls which through the votes it holds in it, directly or through others, for example in a group of companies."
+            "Show who can take or keep control of the board under your by-laws, by which steps, and how soon. For a scenario, show which body controls which through the votes it holds, as in a group of companies."
         )
         {
-            scenario,
+            files,
             threshold,
             json,
         };
-        command.SetAction(parse =>
+        var board = new BoardControlOptions(terminal);
+        board.AddTo(command);
+        command.SetAction(
+            (parse, cancel) =>
+                Task.FromResult(
+                    parse.GetValue(files) is [var name] && !ScenarioSearch.IsDocument(name)
+                        ? OfScenario(name, parse)
+                        : OfByLaws(parse, cancel)
+                )
+        );
+        return command;
+
+        int OfByLaws(ParseResult parse, CancellationToken cancel) =>
+            parse.GetResult(threshold) is { Implicit: false }
+                ? throw new UsageException(
+                    "--threshold applies to a scenario. For by-laws, control is more than half of the board's seats."
+                )
+                : board.Run(parse.GetValue(files)!, parse, parse.GetValue(json), cancel);
+
+        int OfScenario(string name, ParseResult parse)
         {
-            var read = ScenarioFile.Load(parse.GetValue(scenario)!);
+            var read = ScenarioFile.Load(name);
+            if (
+                command.Options.Except([threshold, json]).FirstOrDefault(option => parse.GetResult(option) is { Implicit: false }) is
+                { } other
+            )
+                throw new UsageException($"{other.Name} applies to a document such as by-laws.docx. Leave it out for a scenario.");
             var part = Part(parse.GetValue(threshold)!);
             var relation = VotingGameOptions.Guarded(() => ControlOf.Votes(read));
             if (parse.GetValue(json))
@@ -37,8 +62,7 @@ internal sealed class ControlCommand(Terminal terminal)
             else
                 terminal.Show(ControlReport.Of(read.Name, relation, part));
             return ExitCode.Done;
-        });
-        return command;
+        }
     }
 
     private static Fraction Part(string text)

@@ -1,6 +1,8 @@
 # What you have confirmed with "apparat rules". Keep this file beside the document; you may edit it and add notes.
 # An answer counts until its clause changes or a new sentence bears on it. Delete an entry to be asked again.
 
+format: 2
+
 who is who:
   board: Committee
   members: Members
@@ -136,11 +138,6 @@ answers:
     answer: silent
     checked against: ""
     version: "vcdd4dc"
-  # Who else must approve a change to these rules?
-  amendment_consent:
-    answer: silent
-    checked against: ""
-    version: "vcdd4dc"
   # What is the least notice of a change to these rules?
   amendment_notice:
     answer: silent
@@ -155,3 +152,53 @@ answers:
 # Marks of the sentences that the document had, by which Apparat knows the new ones.
 versions:
   vcdd4dc: "322ed9 ed8756 e69fe8 8073cb ff779d ff352b c5fb06 98447e ff89e3 65f4e2 61c856 7d5821 75966d 808088 fa1fb6 253b47 4276a0 31b42a 8238e2 70f08c 3d085f 22dbb7 34e9e8 73d170 d0c519"
+
+rules:
+  automatic admit-free:
+    answer: yes
+    quote: "Any person may become a member by paying the annual subscription."
+    checked against: "8073cb"
+    version: "vcdd4dc"
+  board expel-free:
+    answer: yes
+    quote: "The Committee may expel a member by a majority vote."
+    checked against: "ff352b"
+    version: "vcdd4dc"
+  board method:
+    answer: majority
+    quote: "The members shall elect the Committee at the annual general meeting."
+    checked against: "75966d 808088"
+    version: "vcdd4dc"
+  board remove-free:
+    answer: yes
+    quote: "The Committee may remove a Committee member by a majority vote."
+    checked against: "31b42a"
+    version: "vcdd4dc"
+  board vacancy-free:
+    answer: yes
+    quote: "The Committee may fill any vacancy on the Committee."
+    checked against: "fa1fb6"
+    version: "vcdd4dc"
+  members amend-free:
+    answer: yes
+    quote: "These rules may be amended by a majority of the members present at a general meeting."
+    checked against: "73d170"
+    version: "vcdd4dc"
+  members amend-needs:
+    answer: nobody
+    quote: "These rules may be amended by a majority of the members present at a general meeting."
+    checked against: "73d170"
+    version: "vcdd4dc"
+  members meets:
+    answer: 1 year
+    quote: "The annual general meeting shall be held in March of each year."
+    checked against: "c5fb06"
+    version: "vcdd4dc"
+  members wait:
+    answer: none
+    checked against: "1ad37f"
+    version: "vcdd4dc"
+  members call-by:
+    answer: nobody
+    checked against: "1ad37f"
+    version: "vcdd4dc"

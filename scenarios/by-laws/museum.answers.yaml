@@ -1,6 +1,8 @@
 # What you have confirmed with "apparat rules". Keep this file beside the document; you may edit it and add notes.
 # An answer counts until its clause changes or a new sentence bears on it. Delete an entry to be asked again.
 
+format: 2
+
 who is who:
   board: Board
   members: Members
@@ -35,12 +37,6 @@ answers:
   term_limit:
     answer: silent
     checked against: ""
-    version: "v2c4983"
-  # Who may put a candidate for the board forward?
-  nominated_by:
-    answer: committee
-    quote: "The members shall elect the directors from a slate presented by the Nominating Committee."
-    checked against: "6e4daa"
     version: "v2c4983"
   # Who chooses the chair?
   chair_chosen_by:
@@ -189,4 +185,41 @@ weak points:
       - "The Board may remove a director by a two-thirds vote, unless the director is on leave."
       - "Ten percent of the members constitute a quorum."
     checked against: "491a16 217469 de032a 32b91e"
+    version: "v2c4983"
+
+rules:
+  board admit-free:
+    answer: yes
+    quote: "The Board of Directors admits new members by majority vote."
+    checked against: "bcf517"
+    version: "v2c4983"
+  board amend-free:
+    answer: yes
+    quote: "The Board may amend these bylaws by majority vote."
+    checked against: "bb1ecd"
+    version: "v2c4983"
+  board amend-needs:
+    answer: nobody
+    quote: "The Board may amend these bylaws by majority vote."
+    checked against: "bb1ecd"
+    version: "v2c4983"
+  board remove-free:
+    answer: yes
+    quote: "The Board may remove a director by a two-thirds vote, unless the director is on leave."
+    checked against: "491a16"
+    version: "v2c4983"
+  board vacancy-free:
+    answer: yes
+    quote: "The Board shall fill vacancies on the Board."
+    checked against: "5f82c5"
+    version: "v2c4983"
+  members nominate-by:
+    answer: Nominating Committee
+    quote: "The members shall elect the directors from a slate presented by the Nominating Committee."
+    checked against: "6e4daa"
+    version: "v2c4983"
+  nominating-committee seats:
+    answer: 3 by the President
+    quote: "The President appoints the Nominating Committee."
+    checked against: "4243f0"
     version: "v2c4983"

@@ -1,6 +1,8 @@
 # What you have confirmed with "apparat rules". Keep this file beside the document; you may edit it and add notes.
 # An answer counts until its clause changes or a new sentence bears on it. Delete an entry to be asked again.
 
+format: 2
+
 who is who:
   board: Board
   members: Members
@@ -155,3 +157,40 @@ answers:
 # Marks of the sentences that the document had, by which Apparat knows the new ones.
 versions:
   veb8e02: "6e7269 59eda1 061a92 5887a8 d50bfa 4225db d97f99 ee34f1 32b91e c2139e 428374 84f183 37f43a 1afa4c 23f947 e9d19a f2e05f 07b1e4 3becb8 b08460 21c2da 6ca22c"
+
+rules:
+  board admit-free:
+    answer: yes
+    quote: "The Board admits new members."
+    checked against: "061a92"
+    version: "veb8e02"
+  board method:
+    answer: majority
+    quote: "The members shall elect the directors by secret ballot."
+    checked against: "428374"
+    version: "veb8e02"
+  chair vacancy-free:
+    answer: yes
+    quote: "The Chair shall fill vacancies on the Board."
+    checked against: "1afa4c"
+    version: "veb8e02"
+  members amend-free:
+    answer: yes
+    quote: "The members may amend these rules by a three-quarters vote, with the consent of the Board."
+    checked against: "6ca22c"
+    version: "veb8e02"
+  members call-by:
+    answer: chair
+    quote: "The Chair may call a special general meeting."
+    checked against: "4225db"
+    version: "veb8e02"
+  members expel-free:
+    answer: yes
+    quote: "The members may expel a member by a two-thirds vote at a general meeting."
+    checked against: "5887a8"
+    version: "veb8e02"
+  members meets:
+    answer: 1 year
+    quote: "The annual general meeting shall be held in October."
+    checked against: "d50bfa"
+    version: "veb8e02"

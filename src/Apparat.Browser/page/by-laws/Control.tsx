@@ -1,0 +1,98 @@
+import { useState } from "preact/hooks";
+import type { ControlQuestion, ControlStep, ControlView, Excerpt } from "../engine/calls";
+import { Markup } from "../shell/Markup";
+import type { Settle } from "./Check";
+import { Quote } from "./Quote";
+
+const excerpts = (clauses: Excerpt[]) =>
+  clauses.map(({ id, citation, quote }) => <Quote id={id} citation={citation} text={quote} isVerbatim shown={`“${quote}”`} />);
+
+/** Who can control the board: the short answer with its picture, and every route one step away. */
+export function Control({ control: { answer, paragraphs, picture, steps } }: { control: ControlView }) {
+  return (
+    <section class="card board-control" aria-labelledby="board-control">
+      {answer.warning && <span class="badge Error">warning</span>}
+      <h3 id="board-control">{answer.headline}</h3>
+      <div class="route">
+        <Markup html={picture} />
+        <ol>
+          {steps.map((step) => (
+            <li>{step}</li>
+          ))}
+        </ol>
+      </div>
+      {paragraphs.map((text) => (
+        <p>{text}</p>
+      ))}
+      <details class="on-screen">
+        <summary>Every route, with its clauses and assumptions</summary>
+        {answer.routes.map((route) => (
+          <>
+            <h4>{route.text}</h4>
+            <ol>
+              {route.steps.map((step) => (
+                <Step step={step} isDated={!!route.days} />
+              ))}
+            </ol>
+          </>
+        ))}
+        <p>{answer.noRoute}</p>
+        {answer.notCounted.length > 0 && <h4>Not counted</h4>}
+        <ul>
+          {answer.notCounted.map((step) => (
+            <Step step={step} isDated={false} />
+          ))}
+        </ul>
+        <h4>Assumed</h4>
+        <p>{[...answer.assumed, answer.basis].join(" ")}</p>
+      </details>
+    </section>
+  );
+}
+
+function Step({ step: { day, text, needs, conditions, clauses }, isDated }: { step: ControlStep; isDated: boolean }) {
+  return (
+    <li>
+      {isDated && `Day ${day}: `}
+      {text}. {[needs, ...conditions].join(" ")}
+      {excerpts(clauses)}
+    </li>
+  );
+}
+
+/** The next row that the search for routes needs. */
+export function ControlQuestions({ question, settle }: { question: ControlQuestion; settle: Settle }) {
+  const [isOpen, setOpen] = useState(false);
+  const [typed, setTyped] = useState("");
+  const { id, text, clauses, choices, example } = question;
+  async function submit(event: Event) {
+    event.preventDefault();
+    if (await settle({ rows: [`${id}=${typed}`] })) setTyped("");
+  }
+  return (
+    <details class="card control-questions on-screen" onToggle={(event) => setOpen(event.currentTarget.open)}>
+      <summary>Who can take control, and how soon? Find out by choosing</summary>
+      {isOpen && (
+        <>
+          <h3 aria-live="polite">{text}</h3>
+          {excerpts(clauses)}
+          <div class="actions">
+            {choices.map(({ label, rules }) => (
+              // The second half of a double click would answer the next question unseen.
+              <button onClick={(event) => event.detail <= 1 && settle({ rows: rules })}>{label}</button>
+            ))}
+          </div>
+          {example && (
+            <form onSubmit={submit}>
+              <label>
+                Another answer, such as “{example}”
+                <input required maxLength={500} value={typed} onInput={(event) => setTyped(event.currentTarget.value)} />
+              </label>
+              <button>Use this answer</button>
+            </form>
+          )}
+        </>
+      )}
+    </details>
+  );
+}

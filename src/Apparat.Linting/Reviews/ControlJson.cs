@@ -1,0 +1,69 @@
+using System.Text.Json.Nodes;
+using Apparat.Rulebooks.Control;
+
+namespace Apparat.Linting.Reviews;
+
+/// <summary>The answer of <c>control</c> for scripts.</summary>
+internal static class ControlJson
+{
+    public static JsonObject Of(ControlAnswer answer) =>
+        new()
+        {
+            ["schema"] = "apparat/board-control/1",
+            ["headline"] = answer.Headline,
+            ["summary"] = Texts(answer.Summary),
+            ["routes"] = JsonFindings.Array(answer.Routes.Where(route => !route.IsFurther), Of),
+            ["further_warnings"] = JsonFindings.Array(answer.Routes.Where(route => route.IsFurther), Of),
+            ["no_route_by"] = Texts(answer.NoRouteBy.Select(IdOf)),
+            ["not_counted"] = JsonFindings.Array(answer.NotCounted, Of),
+            ["assumed"] = Texts(answer.Assumed),
+            ["fixes"] = JsonFindings.Array(
+                answer.Fixes,
+                fix => new JsonObject
+                {
+                    ["changes"] = Texts(fix.Changes),
+                    ["before"] = fix.Before,
+                    ["after"] = fix.After,
+                }
+            ),
+            ["document_changes"] = Texts(answer.Change?.Lines ?? []),
+            ["questions"] = JsonFindings.Array(answer.Questions, Of),
+        };
+
+    public static string IdOf(ControlGroup group) => group.ToString().ToLowerInvariant();
+
+    private static JsonObject Of(ControlRoute route) =>
+        new()
+        {
+            ["by"] = IdOf(route.By),
+            ["people"] = route.People,
+            ["days"] = route.Days,
+            ["warn"] = route.IsWarning,
+            ["text"] = route.Text,
+            ["steps"] = JsonFindings.Array(route.Steps, Of),
+        };
+
+    private static JsonObject Of(ControlStep step) =>
+        new()
+        {
+            ["text"] = $"{step.Text}. {step.Needs}".TrimEnd(),
+            ["day"] = step.Day,
+            ["clauses"] = Texts(step.Clauses.Select(Citations.NumberOf).Distinct()),
+            ["conditions"] = Texts(step.Conditions),
+        };
+
+    private static JsonObject Of(ControlQuestion question) =>
+        new()
+        {
+            ["id"] = question.Id,
+            ["text"] = question.Text,
+            ["quotes"] = Texts(question.Clauses.Select(clause => clause.WithCitation)),
+            ["choices"] = JsonFindings.Array(
+                question.Choices,
+                choice => new JsonObject { ["label"] = choice.Label, ["confirm"] = Texts(choice.Rules) }
+            ),
+            ["example"] = question.Example,
+        };
+
+    private static JsonArray Texts(IEnumerable<string> texts) => JsonFindings.Array(texts, text => text);
+}

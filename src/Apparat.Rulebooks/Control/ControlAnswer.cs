@@ -1,0 +1,117 @@
+using System.Diagnostics.CodeAnalysis;
+using Apparat.English;
+
+namespace Apparat.Rulebooks.Control;
+
+/// <summary>Who may try to take or keep control of the board.</summary>
+[Experimental(ExperimentalApi.Id)]
+public enum ControlGroup
+{
+    /// <summary>Some of those who sit on it.</summary>
+    Directors,
+
+    /// <summary>People in other offices or bodies, such as a chair or a council that appoints.</summary>
+    Office,
+
+    /// <summary>Some of the present members.</summary>
+    Members,
+
+    /// <summary>People who join in order to vote.</summary>
+    Newcomers,
+}
+
+/// <summary>Who can take or keep control of the board, by which steps, and how soon. It says what the rules allow, not what anybody plans.</summary>
+/// <param name="Headline">The answer in one sentence.</param>
+/// <param name="Summary">The rest of the short answer, in paragraphs. The first follows the headline.</param>
+[Experimental(ExperimentalApi.Id)]
+public sealed record ControlAnswer(string Headline, ImmutableArray<string> Summary)
+{
+    /// <summary>For each group, the route with the fewest people and, if that is another, the quickest one.</summary>
+    public ImmutableArray<ControlRoute> Routes { get; init; } = [];
+
+    /// <summary>The groups for which Apparat found none. A group with open questions is not among them.</summary>
+    public ImmutableArray<ControlGroup> NoRouteBy { get; init; } = [];
+
+    /// <summary>The same as a sentence; empty if there are none.</summary>
+    public string NoRoute { get; init; } = "";
+
+    /// <summary>Who gave the rows, as a sentence.</summary>
+    public string Basis { get; init; } = "";
+
+    /// <summary>The powers that cannot be used at will.</summary>
+    public ImmutableArray<ControlStep> NotCounted { get; init; } = [];
+
+    /// <summary>What the figures assume, a sentence each.</summary>
+    public ImmutableArray<string> Assumed { get; init; } = [];
+
+    /// <summary>Changes against the warnings. Each was tried, and none makes it harder for the members.</summary>
+    public ImmutableArray<ControlFix> Fixes { get; init; } = [];
+
+    /// <summary>What a person must still say. An answer may raise further questions.</summary>
+    public ImmutableArray<ControlQuestion> Questions { get; init; } = [];
+
+    /// <summary>How the document has changed since its rows were saved; null if it has not.</summary>
+    public DocumentChange? Change { get; init; }
+
+    /// <summary>The route to warn of first; null if there is none.</summary>
+    public ControlRoute? Warning => Routes.FirstOrDefault(route => route.IsWarning);
+}
+
+/// <summary>One way to control.</summary>
+/// <param name="By">Who takes it.</param>
+/// <param name="People">How many they must be; null if they need a body of unknown size.</param>
+/// <param name="Days">How long it takes; null if they must wait for seats that have no term.</param>
+/// <param name="IsWarning">Whether it is open to the directors, to one person, or within 90 days to fewer newcomers than there are members.</param>
+/// <param name="Text">Who can do it and when, as a sentence.</param>
+/// <param name="Steps">In order.</param>
+[Experimental(ExperimentalApi.Id)]
+public sealed record ControlRoute(ControlGroup By, int? People, int? Days, bool IsWarning, string Text, ImmutableArray<ControlStep> Steps)
+{
+    /// <summary>Whether it is told only to warn: it has no day, or is neither the cheapest nor the quickest.</summary>
+    public bool IsFurther { get; init; }
+}
+
+/// <summary>The use of one power.</summary>
+/// <param name="Text">Who does what, without a full stop.</param>
+/// <param name="Clauses">The sentences that allow it.</param>
+/// <param name="Conditions">What these also say. That changes no figure, so read it.</param>
+[Experimental(ExperimentalApi.Id)]
+public sealed record ControlStep(string Text, ImmutableArray<Excerpt> Clauses, ImmutableArray<string> Conditions)
+{
+    /// <summary>The votes, consents and notice that it takes, in sentences.</summary>
+    public string Needs { get; init; } = "";
+
+    /// <summary>The day on which it is done; null if it has none.</summary>
+    public int? Day { get; init; }
+
+    /// <summary>Its text with its clauses, as a sentence.</summary>
+    public string Sentence => $"{Text}{Citations.Of(Clauses)}.";
+}
+
+/// <summary>Changes of the rules that belong together, with the route before and after them.</summary>
+[Experimental(ExperimentalApi.Id)]
+public sealed record ControlFix(ImmutableArray<string> Changes, string Before, string After);
+
+/// <summary>A row that the search needs, and that neither a person nor a language model has given.</summary>
+/// <param name="Id">The name under which it is confirmed.</param>
+/// <param name="Text">The question.</param>
+/// <param name="Clauses">The sentences that may answer it.</param>
+/// <param name="Choices">The usual answers.</param>
+[Experimental(ExperimentalApi.Id)]
+public sealed record ControlQuestion(string Id, string Text, ImmutableArray<Excerpt> Clauses, ImmutableArray<ControlChoice> Choices)
+{
+    /// <summary>An example of another answer that can be typed; empty if the choices are all.</summary>
+    public string Example { get; init; } = "";
+}
+
+/// <summary>An answer to choose, with the rules that it confirms as <c>--confirm</c> takes them.</summary>
+[Experimental(ExperimentalApi.Id)]
+public sealed record ControlChoice(string Label, ImmutableArray<string> Rules);
+
+/// <summary>How the routes of one group differ between two versions of the rules.</summary>
+/// <param name="By">The group.</param>
+/// <param name="Text">Whether a route opens, closes or changes.</param>
+/// <param name="Before">Its old routes, in sentences.</param>
+/// <param name="After">Its new routes.</param>
+[Experimental(ExperimentalApi.Id)]
+public sealed record RouteChange(ControlGroup By, string Text, string Before, string After);

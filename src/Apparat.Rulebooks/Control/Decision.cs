@@ -1,0 +1,65 @@
+namespace Apparat.Rulebooks.Control;
+
+/// <summary>One way to a decision, with every vote that it takes.</summary>
+internal sealed class Decision
+{
+    private readonly Organisation _organisation;
+    private readonly string _way;
+    private readonly Dictionary<MeetingKind, Vote> _votes = [];
+
+    /// <param name="organisation">Whose it is.</param>
+    /// <param name="power">Its row.</param>
+    /// <param name="seats">The seats that it fills, if any.</param>
+    public Decision(Organisation organisation, PowerRow power, SeatClass? seats = null)
+    {
+        (_organisation, _way, Power, Body) = (organisation, power.Way, power, organisation[power.Key.Body]);
+        var needs = power.Conditions.Where(one => one is { Kind: ConditionKind.Consent, Case: "", Bodies: [_, ..] });
+        var consents = needs.Select(one => one.Bodies.Select(body => organisation.VoteOf(body, RuleIds.ConsentTo(power.Id))).ToArray());
+        Consents =
+            seats?.Group.Consent is { } confirmer && seats.Chooser == Body.Id
+                ? [.. consents, [organisation.VoteOf(confirmer.Id, RuleIds.Ordinary)]]
+                : [.. consents];
+        Nominations = Body.IsMembers && seats is { Body.IsBoard: true } ? organisation.Nominations : [];
+        Meetings = Math.Max(1, Find<RepeatRow>()?.Meetings ?? 1);
+        Occasions = Find<OccasionRow>()?.Kinds ?? [];
+        Scope = Find<ScopeRow>()?.Choosers ?? [];
+    }
+
+    public PowerRow Power { get; }
+
+    public SeatedBody Body { get; }
+
+    /// <summary>Of each set, one vote must be carried too.</summary>
+    public ImmutableArray<Vote[]> Consents { get; }
+
+    /// <summary>The ways onto its ballot, of which one is needed; empty if anybody may stand.</summary>
+    public ImmutableArray<Decision> Nominations { get; }
+
+    /// <summary>At how many meetings it must pass.</summary>
+    public int Meetings { get; }
+
+    /// <summary>The only kinds of meeting that may take it; empty if all may.</summary>
+    public ImmutableArray<MeetingKind> Occasions { get; }
+
+    /// <summary>Its vote at a meeting that is called for it.</summary>
+    public Vote Vote => At(MeetingKind.Special);
+
+    /// <summary>Every vote that can bear on it.</summary>
+    public IEnumerable<Vote> Votes =>
+        [Vote, At(MeetingKind.Annual), .. Consents.SelectMany(any => any), .. Nominations.SelectMany(way => way.Votes)];
+
+    private ImmutableArray<string> Scope { get; }
+
+    public bool Covers(SeatClass seats) => Scope.IsEmpty || Scope.Contains(seats.Chooser);
+
+    public Vote At(MeetingKind kind) =>
+        _votes.TryGetValue(kind, out var known)
+            ? known
+            : _votes[kind] =
+                Body.IsMembers && Power.Id is RuleIds.Call or RuleIds.Nominate
+                    ? _organisation.PetitionFor(Power)
+                    : _organisation.VoteOf(Body.Id, _way, kind);
+
+    public T? Find<T>()
+        where T : WayRow => _organisation.Book.Find<T>(Power);
+}

@@ -1,0 +1,22 @@
+namespace Apparat.Rulebooks.Control;
+
+/// <summary>Admit and expel the members, with no appeal to anybody else.</summary>
+internal sealed class ChooseVoters : IKeepingMove
+{
+    public IEnumerable<Act>? By(SittingDirectors directors)
+    {
+        var organisation = directors.Organisation;
+        var admission = directors.Use(ActKind.Admit, organisation.Ways(RuleIds.Admit));
+        var expulsion = directors.Use(ActKind.Expel, organisation.Ways(RuleIds.Expel));
+        var isFinal = organisation.Ways(RuleIds.Appeal).All(appeal => directors.Hold(appeal.Body));
+        return admission is not null && expulsion is not null && isFinal && DoMembersMatter(organisation) ? [admission, expulsion] : null;
+    }
+
+    // Nothing is gained by choosing members who neither amend nor fill a seat anywhere.
+    private static bool DoMembersMatter(Organisation organisation) =>
+        organisation.Ways(RuleIds.Amend).Any(way => way.Body.IsMembers)
+        || organisation
+            .Book.Bodies.Select(body => organisation[body.Id])
+            .Append(organisation.Board)
+            .Any(body => body.Classes.Any(seats => seats.Chooser == BodyIds.Members));
+}

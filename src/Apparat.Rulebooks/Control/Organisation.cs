@@ -1,0 +1,170 @@
+using Apparat.English;
+
+namespace Apparat.Rulebooks.Control;
+
+/// <summary>A rulebook at definite sizes, as the search needs it. It keeps each body, decision and vote that it has worked out.</summary>
+internal sealed class Organisation(Rulebook book, ControlFacts facts, CancellationToken cancel)
+{
+    public const int MostMembers = 100_000_000;
+    public const int MostBodies = 24;
+    public const int MostSeats = 10_000;
+    public const int MostPowers = 200;
+
+    private readonly Dictionary<string, SeatedBody> _bodies = [];
+    private readonly Dictionary<string, ImmutableArray<Decision>> _ways = [];
+    private readonly Dictionary<(string, string, MeetingKind?), Vote> _votes = [];
+    private readonly Dictionary<SeatClass, Decision> _elections = [];
+    private readonly Dictionary<SeatClass, ImmutableArray<Decision>> _refills = [];
+    private readonly Dictionary<SeatClass, SeatSchedule> _schedules = [];
+
+    /// <summary>The decisions that count only if they can be taken at will.</summary>
+    public static ImmutableArray<string> Discretionary { get; } =
+    [RuleIds.Amend, RuleIds.Remove, RuleIds.Vacancy, RuleIds.Add, RuleIds.Admit, RuleIds.Expel];
+
+    public Rulebook Book => book;
+
+    public ControlFacts Facts => facts;
+
+    public CancellationToken Cancel => cancel;
+
+    /// <summary>Whether seats without a term are taken to come up too. That shows who would win them, but not when.</summary>
+    public bool EndsEveryTerm { get; init; }
+
+    public SeatedBody Board => this[BodyIds.Board];
+
+    public SeatedBody Members => this[BodyIds.Members];
+
+    public bool HasMembers => book.Find<BodyRow>(BodyIds.Members)?.Exists ?? Bodies.Contains(Members);
+
+    /// <summary>The board, and every body that has a say on its seats, even through others.</summary>
+    public IReadOnlyList<SeatedBody> Bodies =>
+        field ??= Behind([
+                .. Board.Classes.SelectMany(DecisionsOn),
+                .. Discretionary.SelectMany(id => Ways(id)),
+                .. Ways(RuleIds.Call).Where(way => way.Body.IsMembers),
+            ])
+            .Prepend(Board)
+            .Distinct()
+            .ToList();
+
+    /// <summary>The ways onto the members' ballot; empty if anybody may stand.</summary>
+    public ImmutableArray<Decision> Nominations =>
+        book.Powers(RuleIds.Nominate).Any(power => power.Key.Body == BodyIds.Automatic) ? [] : Ways(RuleIds.Nominate);
+
+    /// <summary>The row by which anybody can join and nobody can refuse them, if there is one.</summary>
+    public PowerRow? OpenDoor =>
+        book.Powers(RuleIds.Admit)
+            .FirstOrDefault(power =>
+                power.Key.Body == BodyIds.Automatic
+                && IsUsable(power)
+                && !power.Conditions.Any(one => one is { Kind: ConditionKind.Consent, Case: "" })
+            );
+
+    public SeatedBody this[string id] => _bodies.TryGetValue(id, out var known) ? known : _bodies[id] = new(id, book, facts);
+
+    /// <exception cref="ByLawException">It is past a limit of the search.</exception>
+    public void EnsureWithinLimits()
+    {
+        Ensure(facts.Roll, MostMembers, "members");
+        Ensure(book.Rows.OfType<PowerRow>().Count(), MostPowers, "powers");
+        Ensure(Bodies.Count, MostBodies, "bodies with a say on the board");
+        Ensure(Bodies.Where(body => !body.IsMembers).Max(body => body.Size), MostSeats, "seats in one body");
+
+        static void Ensure(int number, int most, string what)
+        {
+            if (number > most)
+                throw new ByLawException(
+                    Invariant($"Apparat works out control for up to {most:N0} {what}, and here there are {number:N0}. Check that figure.")
+                );
+        }
+    }
+
+    /// <summary>The ways to a decision that some body can use at will.</summary>
+    public ImmutableArray<Decision> Ways(string id) =>
+        _ways.TryGetValue(id, out var known)
+            ? known
+            : _ways[id] = [
+                .. book.Powers(id)
+                    .Where(power => power.Key.Body != BodyIds.Automatic && IsUsable(power))
+                    .Select(power => new Decision(this, power)),
+            ];
+
+    public bool IsUsable(PowerRow power) => !Discretionary.Contains(power.Id) || book.Find<FreeRow>(power) is { IsFree: true };
+
+    public SeatSchedule ScheduleOf(SeatClass seats) =>
+        _schedules.TryGetValue(seats, out var known) ? known : _schedules[seats] = new(seats, this);
+
+    /// <summary>How some seats are ordinarily filled.</summary>
+    public Decision ElectionOf(SeatClass seats)
+    {
+        if (_elections.TryGetValue(seats, out var known))
+            return known;
+        var id = seats.Body.Id switch
+        {
+            BodyIds.Board => RuleIds.Elect,
+            BodyIds.Chair => RuleIds.ElectChair,
+            _ => RuleIds.Ordinary,
+        };
+        var power = book.Powers(id).FirstOrDefault(one => one.Key.Body == seats.Chooser) ?? new(new(seats.Chooser, id));
+        return _elections[seats] = new(this, power with { Sources = seats.Sources }, seats);
+    }
+
+    /// <summary>The ways to fill a vacancy in some seats of the board. Without one their chooser fills it, unless a row limits just that.</summary>
+    public ImmutableArray<Decision> RefillsOf(SeatClass seats)
+    {
+        if (_refills.TryGetValue(seats, out var known))
+            return known;
+        var ways = book.Powers(RuleIds.Vacancy).Select(power => new Decision(this, power, seats)).Where(way => way.Covers(seats)).ToList();
+        return _refills[seats] = ways.Exists(way => IsUsable(way.Power) || way.Body.Id == seats.Chooser)
+            ? [.. ways.Where(way => IsUsable(way.Power) && way.Body.Id != BodyIds.Automatic)]
+            : [ElectionOf(seats)];
+    }
+
+    /// <summary>All decisions by which some seats can change hands.</summary>
+    public IEnumerable<Decision> DecisionsOn(SeatClass seats) =>
+        seats.Body.IsBoard && Ways(RuleIds.Remove).Where(way => way.Covers(seats)).ToList() is [_, ..] removals
+            ? [ElectionOf(seats), .. removals, .. RefillsOf(seats)]
+            : [ElectionOf(seats)];
+
+    /// <summary>The bodies that vote on some decisions, those that fill their seats, and so on. The chain ends at the board.</summary>
+    public List<SeatedBody> Behind(IEnumerable<Decision> decisions)
+    {
+        var bodies = VotersOn(decisions).ToList();
+        for (var at = 0; at < bodies.Count; at++)
+        {
+            if (!bodies[at].IsBoard)
+                bodies.AddRange(VotersOn(bodies[at].Classes.Select(ElectionOf)).Except(bodies).ToList());
+        }
+        return bodies;
+
+        static IEnumerable<SeatedBody> VotersOn(IEnumerable<Decision> some) =>
+            some.SelectMany(one => one.Votes).Select(vote => vote.Body).Distinct();
+    }
+
+    /// <summary>A decision without a majority of its own takes that of an ordinary motion.</summary>
+    public Vote VoteOf(string body, string decision, MeetingKind? kind = null)
+    {
+        if (_votes.TryGetValue((body, decision, kind), out var known))
+            return known;
+        var meeting = book.Meeting(body, kind);
+        var majority = meeting.Find(decision) is { Part: MeetingRuleKind.Majority, HasFigure: true } own
+            ? own
+            : meeting.Find(RuleIds.Ordinary)!;
+        var rows = meeting.Complete(majority with { Key = new(body, decision) }) with { Majority = majority };
+        return _votes[(body, decision, kind)] = new(this[body], meeting, rows);
+    }
+
+    /// <summary>The signatures by which members force a meeting or put up a candidate.</summary>
+    public Vote PetitionFor(PowerRow power)
+    {
+        var meeting = book.Meeting(BodyIds.Members, power.Id == RuleIds.Call ? MeetingKind.Special : null);
+        var request = meeting.Find(RuleIds.RequestOf(power.Way)) ?? (power.Id == RuleIds.Call ? meeting.Request : null);
+        return new(Members, meeting, meeting.FindDecision(RuleIds.Ordinary)! with { Request = request }) { IsPetition = true };
+    }
+
+    /// <summary>"the Committee". A meeting of the members is "the members".</summary>
+    public string The(string body) => body == BodyIds.Members ? "the members" : Model.Organ.WithArticle(book.NameOf(body));
+
+    /// <summary>"fills" for a committee, "fill" for trustees.</summary>
+    public string VerbOf(string body, string verb) => Inflection.IsPlural(The(body)) ? verb : Inflection.Plural(verb);
+}

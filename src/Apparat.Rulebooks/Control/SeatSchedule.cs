@@ -1,0 +1,102 @@
+namespace Apparat.Rulebooks.Control;
+
+/// <summary>The seats of a class that a group holds after an election, and the day from which they act.</summary>
+internal readonly record struct Holding(int Elected, int From, int Seats, int Elections);
+
+/// <summary>When the seats of one class come up, and how many of them a group holds as it goes on winning.</summary>
+internal sealed class SeatSchedule
+{
+    private readonly SeatClass _seats;
+    private readonly RetirementRow? _retirement;
+    private readonly TermRow? _term;
+    private readonly LeadRow? _lead;
+    private readonly Dictionary<int, ImmutableArray<Holding>> _sweeps = [];
+
+    public SeatSchedule(SeatClass seats, Organisation organisation)
+    {
+        var (book, body) = (organisation.Book, seats.Body.Id);
+        (_seats, _retirement, _term, _lead) = (seats, book.Find<RetirementRow>(body), book.Find<TermRow>(body), book.Find<LeadRow>(body));
+        var method = seats.Chooser == BodyIds.Members ? book.Find<MethodRow>(body) : null;
+        IsProportional = method is { IsProportional: true };
+        Sources = [.. new Row?[] { (Row?)_retirement ?? _term, _lead, method }.SelectMany(row => row?.Sources.Take(1) ?? [])];
+        var known = (organisation.Facts.Terms?.Seats ?? [])
+            .Where(term => term.Body == body && term.Group == seats.Place)
+            .Select(term => term.FreeInDays)
+            .OfType<int>()
+            .Take(seats.Seats)
+            .ToList();
+        IsAssumed = known.Count < seats.Seats;
+        var comesUp = HasTerm || seats.Chooser == BodyIds.Members || organisation.EndsEveryTerm;
+        Rounds = Merge(known, comesUp ? [.. Assumed(seats.Seats - known.Count)] : []);
+    }
+
+    public bool IsProportional { get; }
+
+    public bool HasTerm => _retirement is not null || _term?.Months is not null;
+
+    /// <summary>Whether the day of some seat does not come from a list of the present terms.</summary>
+    public bool IsAssumed { get; }
+
+    /// <summary>Whether terms of several years are taken to end all together.</summary>
+    public bool EndsTogether => _retirement is null && Years > 1;
+
+    public ImmutableArray<Excerpt> Sources { get; }
+
+    /// <summary>Each day on which seats come up, in order, with their number.</summary>
+    public ImmutableArray<(int Day, int Seats)> Rounds { get; }
+
+    private int Years => Math.Max(1, ((_term?.Months ?? 0) + 11) / 12);
+
+    /// <summary>For a group that wins every seat from some day on.</summary>
+    public ImmutableArray<Holding> Sweep(int from) =>
+        _sweeps.TryGetValue(from, out var known) ? known : _sweeps[from] = Win(from, seats => seats);
+
+    /// <summary>The longest-serving retire first, and among equals those of the group.</summary>
+    /// <param name="from">The first day on which the group can win.</param>
+    /// <param name="share">How many it wins of the seats of one round.</param>
+    public ImmutableArray<Holding> Win(int from, Func<int, int> share)
+    {
+        var (sitting, held) = (new Queue<bool>(new bool[_seats.Seats]), 0);
+        var holdings = ImmutableArray.CreateBuilder<Holding>();
+        foreach (var (day, seats) in Rounds.Where(round => round.Day >= from))
+        {
+            var (won, before) = (share(seats), held);
+            for (var seat = 0; seat < seats; seat++)
+            {
+                held -= sitting.Dequeue() ? 1 : 0;
+                sitting.Enqueue(seat < won);
+            }
+            held += won;
+            if (held != before)
+                holdings.Add(
+                    new(day, Days.After(day, Days.In(_lead?.Length)), held, Rounds.Count(round => round.Day >= from && round.Day <= day))
+                );
+        }
+        return holdings.ToImmutable();
+    }
+
+    // The day of each seat, as often as it comes up.
+    private IEnumerable<int> Assumed(int seats) =>
+        Days.Annual.SelectMany(
+            (day, year) =>
+                Enumerable.Repeat(
+                    day,
+                    _retirement?.Yearly switch
+                    {
+                        { IsShare: true } share => Math.Min(seats, share.In(seats * (year + 1)) - (year == 0 ? 0 : share.In(seats * year))),
+                        { Number: var number } => Math.Min(seats, number),
+                        null => year % Years == 0 ? seats : 0,
+                    }
+                )
+        );
+
+    // Where terms are known, each seat counts once: a seat that comes up again must not stand for one that is still held.
+    private ImmutableArray<(int Day, int Seats)> Merge(List<int> known, List<int> assumed) =>
+        [
+            .. known
+                .Concat(known is [] ? assumed : assumed.Take(_seats.Seats - known.Count))
+                .CountBy(day => day)
+                .Select(round => (round.Key, round.Value))
+                .Order(),
+        ];
+}

@@ -1,0 +1,155 @@
+namespace Apparat.Rulebooks.Control;
+
+/// <summary>What one group can do, and from which day. It starts without a seat on the board.</summary>
+internal sealed class Campaign
+{
+    private readonly Dictionary<SeatClass, (int Ready, ImmutableArray<Holding> Holdings)> _won = [];
+    private readonly Dictionary<(Vote, int), int> _shares = [];
+    private readonly int _start;
+
+    public Campaign(Organisation organisation, Group group)
+    {
+        organisation.Cancel.ThrowIfCancellationRequested();
+        (Organisation, Group) = (organisation, group);
+        _start = group.AreNew ? Days.In(organisation.Book.Find<WaitRow>(BodyIds.Members)?.Length) : 0;
+        // Seats won in one body may win those of another, so this goes on until no election can be won sooner.
+        for (var hasGained = true; hasGained; )
+        {
+            hasGained = false;
+            foreach (var seats in organisation.Bodies.Reverse().SelectMany(body => body.Classes))
+                hasGained |= TryToWinSooner(seats);
+        }
+    }
+
+    public Organisation Organisation { get; }
+
+    public Group Group { get; }
+
+    public ImmutableArray<Holding> HoldingsOf(SeatClass seats) => _won.TryGetValue(seats, out var won) ? won.Holdings : [];
+
+    /// <summary>The elections by which the group holds seats of a body on some day.</summary>
+    public IEnumerable<Act> ElectionsTo(SeatedBody body, int day) =>
+        from seats in body.Classes
+        let held = HoldingOn(seats, day)
+        where held.Seats > 0
+        select new Act(ActKind.Elect, Organisation.ElectionOf(seats), WinningVote(seats, held), held.Elected)
+        {
+            Classes = [seats],
+            Seats = held.Seats,
+            Elections = held.Elections,
+        };
+
+    /// <summary>The first day on which the group carries a vote, by its own people or else by the seats that it has won.</summary>
+    public int HoldsFrom(Vote vote)
+    {
+        if (vote.Fewest(Group.AreNew) is not { } needed)
+            return Days.Never;
+        if (Group.In(vote.Body) >= needed)
+            return _start;
+        // With a majority of the board, the route is at its end.
+        if (vote.Body.IsBoard && needed >= vote.Body.Majority)
+            return Days.Never;
+        return vote
+            .Body.Classes.SelectMany(seats => HoldingsOf(seats))
+            .Select(held => held.From)
+            .Order()
+            .FirstOrDefault(day => vote.Body.Classes.Sum(seats => HoldingOn(seats, day).Seats) >= needed, Days.Never);
+    }
+
+    /// <summary>The first day on which it has the consents that a decision needs, and a place on its ballot.</summary>
+    public int ClearedFrom(Decision decision)
+    {
+        var day = decision.Nominations.IsEmpty ? _start : decision.Nominations.Min(ReadyFrom);
+        foreach (var any in decision.Consents)
+            day = Math.Max(day, any.Min(HoldsFrom));
+        return day;
+    }
+
+    public int ReadyFrom(Decision decision) => ReadyFrom(decision, decision.Vote);
+
+    /// <summary>The earliest use of a decision; null if the group never carries it.</summary>
+    public Act? Earliest(ActKind kind, Decision decision)
+    {
+        Act? last = null;
+        for (var meeting = 0; meeting < decision.Meetings && last?.Day != Days.Never; meeting++)
+            last = Meetings(kind, decision, last).MinBy(act => act.Day);
+        return last?.Day < Days.Never ? last : null;
+    }
+
+    /// <summary>Each way to a decision that the group can use, the earliest first.</summary>
+    public List<Act> Uses(ActKind kind, IEnumerable<Decision> ways) =>
+        [.. ways.Select(way => Earliest(kind, way)).OfType<Act>().OrderBy(act => act.Day)];
+
+    private int ReadyFrom(Decision decision, Vote vote) => Math.Max(HoldsFrom(vote), ClearedFrom(decision));
+
+    private Holding HoldingOn(SeatClass seats, int day) => HoldingsOf(seats).LastOrDefault(held => held.From <= day);
+
+    // The next meeting of each kind that could take a decision.
+    private IEnumerable<Act> Meetings(ActKind kind, Decision decision, Act? earlier)
+    {
+        if (!decision.Body.IsMembers)
+        {
+            yield return At(MeetingKind.Special);
+            yield break;
+        }
+        var (annual, only) = (At(MeetingKind.Annual), decision.Occasions);
+        var next = Days.AnnualFrom(Math.Max(annual.Day, earlier?.Day + 1 ?? 0));
+        yield return annual with
+        {
+            Day = only is [MeetingKind.Special] ? Days.Never : next,
+        };
+        if (
+            (only.IsEmpty || only.Contains(MeetingKind.Regular))
+            && Organisation.Book.Find<IntervalRow>(BodyIds.Members) is { } interval
+            && Days.In(interval.Length) < Days.Year
+        )
+            yield return At(MeetingKind.Regular, interval.Length);
+        if (!only.IsEmpty && !only.Contains(MeetingKind.Special))
+            yield break;
+        foreach (var call in Organisation.Ways(RuleIds.Call).Where(way => way.Body.IsMembers))
+            yield return At(MeetingKind.Special, call.Find<WithinRow>()?.Length, ReadyFrom(call)) with
+            {
+                Call = call,
+            };
+
+        Act At(MeetingKind meeting, NoticeLength? wait = null, int called = 0)
+        {
+            var vote = decision.At(meeting);
+            var ready = Math.Max(Math.Max(earlier?.Day ?? 0, called), ReadyFrom(decision, vote));
+            return new(kind, decision, vote, Days.After(ready, Math.Max(Days.In(wait), vote.Notice))) { Call = earlier?.Call };
+        }
+    }
+
+    private bool TryToWinSooner(SeatClass seats)
+    {
+        var (election, schedule) = (Organisation.ElectionOf(seats), Organisation.ScheduleOf(seats));
+        var vote = election.At(MeetingKind.Annual);
+        var ready = schedule.IsProportional && Group.In(vote.Body) > 0 ? ClearedFrom(election) : ReadyFrom(election, vote);
+        if (ready >= (_won.TryGetValue(seats, out var known) ? known.Ready : Days.Never))
+            return false;
+        _won[seats] = (ready, schedule.IsProportional ? schedule.Win(ready, open => ShareOf(vote, open)) : schedule.Sweep(ready));
+        return true;
+    }
+
+    private int ShareOf(Vote election, int open)
+    {
+        if (_shares.TryGetValue((election, open), out var known))
+            return known;
+        var tally = election.TallyOf(Group.In(election.Body), Group.AreNew);
+        return _shares[(election, open)] = Bisection.Fewest(open, seats => !election.ToWin(seats, open).Carries(tally)) - 1 ?? open;
+    }
+
+    // Of several proportional elections, the one that took the largest share.
+    private Vote WinningVote(SeatClass seats, Holding held)
+    {
+        var (vote, schedule) = (Organisation.ElectionOf(seats).At(MeetingKind.Annual), Organisation.ScheduleOf(seats));
+        if (!schedule.IsProportional)
+            return vote;
+        var open = schedule
+            .Rounds.Where(round => round.Day <= held.Elected)
+            .TakeLast(held.Elections)
+            .MaxBy(round => ShareOf(vote, round.Seats) / (round.Seats + 1m))
+            .Seats;
+        return vote.ToWin(ShareOf(vote, open), open);
+    }
+}

@@ -1,0 +1,176 @@
+using Apparat.English;
+
+namespace Apparat.Rulebooks.Control;
+
+/// <summary>Puts the acts of a route into words.</summary>
+internal sealed class StepWriter(Organisation organisation, Route route)
+{
+    private string Board => organisation.The(BodyIds.Board);
+
+    private bool IsKeeping => route.Group.Kind == ControlGroup.Directors;
+
+    public ImmutableArray<ControlStep> Steps() =>
+        [.. route.Group.AreNew ? [Joining()] : Array.Empty<ControlStep>(), .. route.Acts.Select(StepOf)];
+
+    /// <summary>"six", "1,372".</summary>
+    public static string Number(decimal number) => number < 10 ? NumberWords.Of((int)number) : Invariant($"{number:N0}");
+
+    /// <summary>The notes and exceptions of some rows.</summary>
+    public static IEnumerable<string> ConditionsOf(params IEnumerable<Row> rows) =>
+        rows.SelectMany(row =>
+                row.Conditions.Where(one => one.Kind == ConditionKind.Note || one.Case.Length > 0)
+                    .Select(one => $"{one.Text}{Citations.Of(one.Sources)}.")
+                    .Concat(
+                        from exception in row is RuleRow rule ? rule.Questions : row.Exceptions
+                        where exception is { IsRefusal: false, Instead: null }
+                        select $"{exception.Question} If so, {(exception.Outcome is null ? "another rule holds" : "this step fails")}{Citations.Of(exception.Sources)}."
+                    )
+            )
+            .Distinct();
+
+    private static string Count(int number, string noun) => $"{Number(number)} {(number == 1 ? noun : Inflection.Plural(noun))}";
+
+    private ControlStep Joining()
+    {
+        var (door, wait) = (organisation.OpenDoor!, organisation.Book.Find<WaitRow>(BodyIds.Members));
+        var text = Days.In(wait?.Length) > 0 ? $"They join and wait {FactWording.Of(wait!)}" : "They join";
+        return new(text, [.. door.Sources.Take(1).Union(wait?.Sources ?? [])], [.. ConditionsOf(door)]) { Day = 0 };
+    }
+
+    private ControlStep StepOf(Act act)
+    {
+        var (power, rows) = (act.Decision.Power, act.Vote.Rows);
+        Row?[] used = act.Vote.IsPetition
+            ? [power, rows.Request]
+            : [power, rows.Request, rows.Majority, rows.Quorum, act.Kind > ActKind.Elect ? rows.Notice : null];
+        return new(
+            Say(act),
+            [.. SourcesOf(act).Distinct()],
+            [
+                .. ConditionsOf(used.OfType<Row>())
+                    .Union(OnOccasion(act))
+                    .Union(
+                        used.OfType<RuleRow>()
+                            .Where(row => row is { IsInherited: false, Caution: [_, ..] })
+                            .Select(row => $"{row.Title}: {row.Caution}")
+                    ),
+            ]
+        )
+        {
+            Needs = string.Join(' ', NeedsOf(act)),
+            Day = route.IsDated ? act.Day : null,
+        };
+    }
+
+    private IEnumerable<Excerpt> SourcesOf(Act act) =>
+        [
+            .. (
+                act.Decision.Find<FreeRow>() is { IsConfirmed: true, Sources: [_, ..] pointedTo } ? pointedTo : act.Decision.Power.Sources
+            ).Take(1),
+            .. act.Kind == ActKind.Elect && !IsKeeping ? ScheduleOf(act).Sources : [],
+            .. act.Vote.Rows.Request?.Sources.Take(1) ?? [],
+            .. act.Vote.Rows.Majority is { IsInherited: false, Id: not RuleIds.Ordinary } own ? own.Sources.Take(1) : [],
+            .. act.Remaining is null ? [] : act.Vote.Rows.Quorum.Sources.Take(1),
+            .. act.Decision.Power.Consent is { } consent ? [consent] : Array.Empty<Excerpt>(),
+        ];
+
+    // Only the members have a calendar.
+    private static IEnumerable<string> OnOccasion(Act act) =>
+        !act.Vote.Body.IsMembers && act.Decision.Find<OccasionRow>() is { Kinds: [_, ..] } only
+            ? [$"This must wait for its {FactWording.Of(only)} meeting{Citations.Of(only.Sources)}."]
+            : [];
+
+    private SeatSchedule ScheduleOf(Act election) => organisation.ScheduleOf(election.Classes[0]);
+
+    private string Say(Act act) =>
+        act.Kind switch
+        {
+            ActKind.Call => "They force a meeting",
+            ActKind.Nominate when IsKeeping =>
+                $"Only {Writing.List(organisation.Nominations.Select(way => organisation.The(way.Body.Id)).Distinct())} can nominate for {(act.Seats == organisation.Board.Size ? Board : SeatsOf(act))}",
+            ActKind.Nominate => $"{Does(act, "nominate")} their candidates",
+            ActKind.Elect when act.Classes[0].Body is { Size: 1 } office => $"{Does(act, "choose")} {organisation.The(office.Id)}",
+            ActKind.Elect when act.Vote.Body.IsMembers =>
+                $"They win {SeatsOf(act)}{(act.Elections > 1 ? $" in {Count(act.Elections, "election")}" : "")}",
+            ActKind.Elect =>
+                $"{Does(act, "fill")} {SeatsOf(act)}{(act.Elections > 1 && route.IsDated ? $" in {Count(act.Elections, "round")}" : "")}",
+            ActKind.Remove when act.Seats == organisation.Board.Size =>
+                $"{Does(act, "remove")} {(IsKeeping ? "anybody" : "everybody")} {(act.Vote.Body.IsBoard ? "who sits on it" : $"on {Board}")}",
+            ActKind.Remove => $"{Does(act, "remove")} the {(act.Seats == 1 ? "holder" : "holders")} of {SeatsOf(act)}",
+            ActKind.Refill when act.Remaining is { Yes: { } own } =>
+                $"The {Number(own)} whom they have on {Board} {(own == 1 ? "fills" : "fill")} {Count(act.Seats, "empty seat")}",
+            ActKind.Refill => $"{Does(act, "fill")} {(IsKeeping ? "the empty seats" : Count(act.Seats, "empty seat"))}",
+            ActKind.Add => $"{Does(act, "appoint")} {Count(act.Seats, "extra member")} to {(act.Vote.Body.IsBoard ? "itself" : Board)}",
+            ActKind.Amend => $"{Does(act, "change")} the rules on who sits on {(act.Vote.Body.IsBoard ? "it" : Board)}",
+            ActKind.Admit => $"{Does(act, "decide")} who may join",
+            _ => $"{Does(act, "expel")} members, and Apparat found no appeal to anybody else",
+        };
+
+    // Of those who are in office already, a step says what they can do, so that it accuses nobody.
+    private string Does(Act act, string verb) =>
+        act.Vote.Body.IsMembers ? $"They {verb}"
+        : act.Kind == ActKind.Elect || route.Group.Kind > ControlGroup.Office
+            ? $"{Writing.Capital(organisation.The(act.Vote.Body.Id))} {organisation.VerbOf(act.Vote.Body.Id, verb)}"
+        : $"{Writing.Capital(organisation.The(act.Vote.Body.Id))} can {verb}";
+
+    private string SeatsOf(Act act)
+    {
+        var body = act.Classes[0].Body;
+        var (part, size) = (
+            act.Seats == body.Size ? "all" : $"{Number(act.Seats)} of",
+            body.HasSize || body.IsBoard ? $" {Number(body.Size)}" : ""
+        );
+        return body == act.Vote.Body
+            ? $"{part} its{size} seats itself"
+            : $"{part}{(act.Seats == body.Size ? "" : " the")}{size} seats on {organisation.The(body.Id)}";
+    }
+
+    private IEnumerable<string> NeedsOf(Act act)
+    {
+        var (vote, areNew) = (act.Vote, route.Group.AreNew);
+        if (act.Remaining is { Present: { } left })
+            yield return vote.Rows.Quorum.HasFigure
+                ? $"With {Number(left)} left in office, there is a quorum."
+                : $"That leaves the decision to {Number(left)} in office.";
+        else if (vote.IsPetition && vote.Rows.Request is { HasFigure: true })
+            yield return $"It takes {Writing.Count(vote.SignaturesAt(vote.TallyOf(route.Group.In(vote.Body), areNew)), "signature")}.";
+        else if (!vote.IsPetition && areNew && vote.Body.IsMembers)
+            yield return Invariant($"They have {route.Group.Size:N0} of {route.Group.Size + vote.Body.Attendance:N0} votes{Where(vote)}.");
+        else if (!vote.IsPetition && vote.Body.Size > 1 && (vote.Body.HasSize || vote.Body.IsBoard) && vote.Fewest(areNew) is { } needed)
+            yield return SayVotes(act, needed, vote.TallyOf(needed, areNew));
+        foreach (var any in act.Decision.Consents)
+            yield return $"{Writing.Capital(Writing.List(any.Select(one => organisation.The(one.Body.Id)), "or"))} must agree.";
+        if (act.Decision.Find<WithinRow>() is { Length.Count: > 0 } within)
+            yield return $"The meeting follows within {within.Length}.";
+        if (act.Kind > ActKind.Elect && vote.Notice > 0)
+            yield return $"Notice takes {Writing.Count(vote.Notice, "day")}{Citations.Of(vote.Rows.Notice.Sources.Take(1))}.";
+        if (act.Decision.Meetings > 1)
+            yield return $"It must pass at {Count(act.Decision.Meetings, "meeting")}.";
+        if (
+            act.Kind == ActKind.Elect
+            && !IsKeeping
+            && organisation.Book.Find<LeadRow>(act.Classes[0].Body.Id) is { Length.Count: > 0 } lead
+        )
+            yield return $"Those chosen take office {FactWording.Of(lead)} later.";
+    }
+
+    private static string Where(Vote vote) =>
+        !vote.Body.IsMembers ? ""
+        : vote.Kind == MeetingKind.Annual ? " at the annual meeting"
+        : $" at a {vote.Kind.ToString().ToLowerInvariant()} meeting";
+
+    private string SayVotes(Act act, int needed, MeetingTally tally)
+    {
+        var vote = act.Vote;
+        var isProportional = act.Kind == ActKind.Elect && ScheduleOf(act).IsProportional;
+        var fewer = vote.TallyOf(needed - 1, route.Group.AreNew);
+        if (vote.SignaturesAt(tally) == needed && vote.HasMajority(fewer))
+            return $"It takes {Writing.Count(needed, "signature")}, and then a vote{Where(vote)}.";
+        var why =
+            needed > 1 && fewer.Yes != fewer.No && vote.HasMajority(fewer)
+                ? $", to have a quorum{Citations.Of(vote.Rows.Quorum.Sources.Take(1))}"
+            : isProportional ? ", since seats are shared in proportion"
+            : "";
+        return Invariant($"It takes {needed:N0} of {tally.Present:N0} votes{Where(vote)}{why}.");
+    }
+}

@@ -1,0 +1,125 @@
+using Apparat.Reviewing.Meetings;
+using Apparat.Rulebooks.Control;
+using Apparat.Tallying;
+
+namespace Apparat.Tests;
+
+/// <summary>What must hold of the routes in any rulebook, on seeded small ones.</summary>
+public sealed class ControlLaws
+{
+    [Fact]
+    public void People_and_days_equal_those_of_a_plain_search() => For(0, 30, EqualsPlainSearch);
+
+    [Fact]
+    public void Each_vote_of_a_route_carries_at_a_meeting_and_the_cheapest_fails_with_one_fewer() => For(0, 60, Replays);
+
+    [Fact]
+    public void A_further_consent_or_a_higher_majority_never_makes_a_route_cheaper() => For(0, 20, HurdlesNeverHelp);
+
+    [Fact]
+    public void Every_step_has_a_clause_and_every_fix_changes_the_answer() => For(0, 40, IsTold);
+
+    [Fact]
+    [Trait("Speed", "Slow")]
+    public void All_that_holds_on_many_more() => For(100, 400, EqualsPlainSearch, Replays, HurdlesNeverHelp, IsTold);
+
+    private static void For(int first, int count, params Action<SmallClub, int>[] laws) =>
+        Assert.All(Enumerable.Range(first, count), seed => Array.ForEach(laws, law => law(SmallClub.Draw(seed), seed)));
+
+    private static List<Route> Dated(ControlStudy study, ControlGroup kind) =>
+        study.Routes.FindAll(route => route.Group.Kind == kind && !route.IsFurther);
+
+    private static void EqualsPlainSearch(SmallClub club, int seed)
+    {
+        var study = club.Study();
+        foreach (var kind in Enum.GetValues<ControlGroup>())
+            Assert.Equal(
+                $"{seed} {kind} {string.Concat(PlainSearch.Best(club, kind))}",
+                $"{seed} {kind} {string.Concat(Dated(study, kind).Select(route => (route.Group.Size, route.Day)))}"
+            );
+    }
+
+    private static void Replays(SmallClub club, int seed)
+    {
+        var study = club.Study();
+        foreach (var routes in Enum.GetValues<ControlGroup>().Select(kind => Dated(study, kind)).Where(routes => routes is not []))
+        {
+            Assert.All(routes, route => Assert.True(Carries(study, route, route.Group), $"{seed} {route.Group.Kind}"));
+            var group = routes[0].Group;
+            foreach (var (body, people) in group.People.Where(one => one.Value > 1 || !one.Key.IsMembers))
+                Assert.False(
+                    Carries(study, routes[0], group with { People = group.People.SetItem(body, people - 1) }),
+                    $"{seed} {group.Kind} with one fewer"
+                );
+        }
+    }
+
+    // A body votes by the group's own people, or by the seats that the route has won in it.
+    private static bool Carries(ControlStudy study, Route route, Group group) =>
+        route.Acts.All(act =>
+            act.Decision.Consents.Select(any => any[0])
+                .Prepend(act.Vote)
+                .Index()
+                .All(one =>
+                {
+                    var (vote, isKeeping) = (one.Item, group.Kind == ControlGroup.Directors);
+                    var won = route
+                        .Acts.Where(other => other.Kind == ActKind.Elect && other.Classes[0].Body == vote.Body)
+                        .GroupBy(other => other.Classes[0])
+                        .Sum(same => same.Max(other => other.Seats));
+                    var tally =
+                        (one.Index == 0 ? act.Remaining : null)
+                        ?? vote.TallyOf(Math.Max(group.In(vote.Body), vote.Body.IsBoard ? 0 : won), group.AreNew);
+                    return (isKeeping && !vote.Body.IsBoard) || CarriesAtMeeting(study.Organisation.Book, vote, tally);
+                })
+        );
+
+    private static bool CarriesAtMeeting(Rulebook book, Vote vote, MeetingTally tally)
+    {
+        // A meeting knows no quota of a proportional election, so that is handed in as its majority.
+        var rules = book.Meeting(vote.Body.Id, vote.Kind).With(vote.Rows.Majority);
+        var meeting = new MeetingPlanner(rules, new MeetingForm(vote.Kind, tally, [], Decision: vote.Rows.Majority.Id)).WorkOut();
+        return vote.IsPetition
+            ? vote.Rows.Request is null || meeting.Signatures!.Verdict == CountVerdict.Carried
+            : meeting.Count!.Verdict == CountVerdict.Carried;
+    }
+
+    private static void HurdlesNeverHelp(SmallClub club, int seed)
+    {
+        var before = club.Study();
+        foreach (var (at, way) in club.Ways.Index())
+        {
+            var harder =
+                (seed + at) % 2 == 0
+                    ? way with
+                    {
+                        Share = way.Share + 1,
+                    }
+                    : way with
+                    {
+                        Needs = [.. way.Needs, SmallClub.Everybody[seed % 5]],
+                    };
+            var after = (club with { Ways = [.. club.Ways[..at], harder, .. club.Ways[(at + 1)..]] }).Study();
+            foreach (var route in after.Routes.Where(route => route.IsDated))
+            {
+                Assert.Contains(Dated(before, route.Group.Kind), old => old.Group.Size <= route.Group.Size);
+                Assert.Contains(Dated(before, route.Group.Kind), old => old.Day <= route.Day);
+            }
+        }
+    }
+
+    private static void IsTold(SmallClub club, int seed)
+    {
+        var answer = club.Study().Answer(_ => []);
+        Assert.All(
+            answer.Routes,
+            route =>
+                Assert.True(
+                    route.Steps is [_, ..] && route.Steps.All(step => !step.Clauses.IsEmpty && !(step.Day > route.Days)),
+                    $"{seed} {route.Text}"
+                )
+        );
+        Assert.All(answer.Fixes, fix => Assert.NotEqual(fix.Before, fix.After));
+        Assert.True(answer.Warning is not null || answer.Fixes.IsEmpty);
+    }
+}
