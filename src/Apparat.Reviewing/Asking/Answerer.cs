@@ -32,6 +32,8 @@ internal sealed class Answerer(ScenarioDraft draft, CancellationToken cancel)
     public RuleAnswer Answer(Inquiry inquiry, string decision)
     {
         var asked = Completion.WithSize(Completion.Picker.Choose(decision, inquiry));
+        if (TallyAndDeadlineAnswers.To(asked, Rules) is { } tallied)
+            return Presented(tallied, asked);
         var proposal = HeuristicAnswers.To(asked, Rules);
         return Presented(proposal.CountedBy is var (row, _) ? new PlannerAnswers(asked, Rules).By(row) : proposal, asked);
     }
@@ -39,8 +41,8 @@ internal sealed class Answerer(ScenarioDraft draft, CancellationToken cancel)
     /// <summary>What to give a language model so that it reads a question.</summary>
     public QuestionRequest RequestFor(string question) => new(draft, Rules, question);
 
-    /// <summary>The answer by its reply.</summary>
-    /// <exception cref="Language.Files.ReplyException">That cannot be used.</exception>
+    /// <summary>The answer to a question, as a language model's reply reads it.</summary>
+    /// <exception cref="Language.Files.ReplyException">The reply cannot be used.</exception>
     public RuleAnswer AnswerByReply(string question, string reply, DateOnly? meetingDay) =>
         new ModelAnswers(new(reply, RequestFor(question).Code), Rules).Read(meetingDay, Completion);
 

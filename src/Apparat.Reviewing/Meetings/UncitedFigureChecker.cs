@@ -124,7 +124,7 @@ internal sealed class UncitedFigureChecker(RuleIndex rules, ResolvedMeetingRules
                 )
             );
 
-    // One of the two may be a turnout.
+    // In "two thirds must vote, and three quarters must approve", the reader may have taken the wrong share.
     private bool IsSecondMajority(StatedCount figure, RuleRow rule) =>
         rule is { Part: MeetingRuleKind.Majority, IsGiven: false }
         && !IsGeneral(rule)

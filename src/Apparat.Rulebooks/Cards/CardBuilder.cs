@@ -109,14 +109,22 @@ internal sealed class CardBuilder
 
     private IEnumerable<CardDeadline> DeadlinesOf(RuleRow majority)
     {
-        var read = _procedure?.Deadlines ?? [];
+        // A person may have given another period for the one kind of meeting that is meant.
+        var read = (_procedure?.Deadlines ?? [])
+            .Select(due =>
+                _kinds is [_] && _meeting.Find(due.Row.Id) is { IsConfirmed: true, HasFigure: true } own ? due with { Row = own } : due
+            )
+            .ToList();
         var listed =
             from kind in _kinds
             let decision = _book.Meeting(_meeting.Body, kind).Complete(majority)
             from due in decision.Due.Select(row => new CardDeadline(StepKind.Other, row)).Prepend(new(StepKind.Notice, decision.Notice))
             where
                 due.Row is { IsGiven: true, HasFigure: true, Id: not RuleIds.Notice }
-                && !read.Any(known => due.Row.Times.Contains(known.Row.Times[0]))
+                && !read.Any(known =>
+                    due.Row.Times.Contains(known.Row.Times[0])
+                    && (due.Row.Id == known.Row.Id || due.Row.Sources.IsEmpty || due.Row.Sources.Intersect(known.Row.Sources).Any())
+                )
             select due;
         return read.Concat(listed.DistinctBy(due => (due.Row.Id, due.Row.Words)));
     }

@@ -16,7 +16,7 @@ internal static class CardSteps
         )
         {
             if (!steps.Exists(step => Meets(step, demand)))
-                Add(steps, StepOf(demand, notices));
+                Add(steps, StepOf(demand, notices), isNeeded: ConditionsOf(card).Any(condition => Quotes(demand, condition)));
         }
         return ProcedureStep.InOrder(steps);
     }
@@ -41,6 +41,12 @@ internal static class CardSteps
             _ => $"{exception.Question} If so, the usual rule does not hold.",
         };
 
+    private static IEnumerable<RowCondition> ConditionsOf(DecisionCard card) =>
+        card.Power.Conditions.UnionBy(card.Majority?.Conditions ?? [], one => one.Text);
+
+    private static bool Quotes(ClauseDemand demand, RowCondition condition) =>
+        demand.Kind == StepKind.Consent && condition.Kind == ConditionKind.Consent && condition.Sources.Contains(demand.Sources[0]);
+
     private static bool Meets(ProcedureStep step, ClauseDemand demand) =>
         demand switch
         {
@@ -63,9 +69,9 @@ internal static class CardSteps
         };
 
     // What does not fit is left to the further reading, but another hurdle joins the step of the vote.
-    private static void Add(List<ProcedureStep> steps, ProcedureStep step)
+    private static void Add(List<ProcedureStep> steps, ProcedureStep step, bool isNeeded)
     {
-        if (steps.Count < MostSteps)
+        if (isNeeded || steps.Count < MostSteps)
             steps.Add(step);
         else if (step.Due == StepTiming.Besides && steps.FindLastIndex(one => one.Due == StepTiming.AtTheVote) is >= 0 and var at)
             steps[at] = steps[at] with { Text = $"{steps[at].Text} {step.Text}", Clauses = [.. steps[at].Clauses, .. step.Clauses] };
@@ -73,9 +79,9 @@ internal static class CardSteps
 
     // A row does not say when a condition must be met, so it comes early.
     private static IEnumerable<ProcedureStep> Conditions(DecisionCard card) =>
-        from condition in card.Power.Conditions.UnionBy(card.Majority?.Conditions ?? [], one => one.Text)
+        from condition in ConditionsOf(card)
         where condition.Kind != ConditionKind.PossibleConsent || !card.IsDrafted
-        where !card.Demands.Any(demand => demand.Kind == StepKind.Consent && condition.Sources.Contains(demand.Sources[0]))
+        where !card.Demands.Any(demand => Quotes(demand, condition))
         let vote = card.ConsentVotes.FirstOrDefault(row =>
             condition.Bodies.Contains(row.Key.Body) && row.Sources.Intersect(condition.Sources).Any()
         )

@@ -25,6 +25,11 @@ internal sealed class CountSteps(DecisionCard card, MeetingForm form)
 
     private static bool HasShare(RuleRow row) => row.Readings.Any(reading => reading.Tests.Any(test => test.Amount.IsShare));
 
+    private static bool IsUnlike(RuleRow rival, RuleRow row) =>
+        row.HasFigure
+        && !row.Sources.Contains(rival.Sources[0])
+        && rival.Readings.SelectMany(reading => reading.Tests).Any(test => !row.States(test.Required));
+
     private static string EndOf(RuleRow row) => $"{RowWording.Join([], row.Proviso)}. {row.Caution}".TrimEnd();
 
     private ProcedureStep Sign(RuleRow request)
@@ -49,7 +54,7 @@ internal sealed class CountSteps(DecisionCard card, MeetingForm form)
             { IsGiven: true } => $"The rules set no quorum{whose}. Check your law.",
             _ => $"{(quorum.IsDraft ? "Apparat found" : "The reading has")} no quorum{whose}. Check the document and your law.",
         };
-        return WithVariants(new(StepTiming.AtTheVote, text, quorum.Sources) { Kind = StepKind.Quorum, Rule = quorum }, SayHeads);
+        return WithRemarks(new(StepTiming.AtTheVote, text, quorum.Sources) { Kind = StepKind.Quorum, Rule = quorum }, SayHeads);
     }
 
     private ProcedureStep Vote(RuleRow majority)
@@ -80,7 +85,7 @@ internal sealed class CountSteps(DecisionCard card, MeetingForm form)
             Kind = StepKind.Vote,
             Rule = majority,
         };
-        return WithVariants(step, row => SayVotes(row, quorum: null));
+        return WithRemarks(step, row => SayVotes(row, quorum: null));
     }
 
     private ProcedureStep Decide()
@@ -98,8 +103,13 @@ internal sealed class CountSteps(DecisionCard card, MeetingForm form)
         );
     }
 
-    private ProcedureStep WithVariants(ProcedureStep step, Func<RuleRow, string> say)
+    private ProcedureStep WithRemarks(ProcedureStep step, Func<RuleRow, string> say)
     {
+        if (step.Rule!.Rivals.FirstOrDefault(other => IsUnlike(other, step.Rule)) is { } rival)
+            step = step with
+            {
+                Text = $"{step.Text} {Writing.Capital(rival.Sources[0].Citation)} may hold in its place: {RowWording.Briefly(rival)}.",
+            };
         foreach (var remark in card.Demands.Where(demand => demand.Kind == step.Kind && step.Clauses.Contains(demand.Sources[0])))
             step = step with { Text = $"{step.Text} {remark.Text}" };
         foreach (var same in card.Variants.Where(one => one.Row.Part == step.Rule!.Part).GroupBy(one => say(one.Row)))

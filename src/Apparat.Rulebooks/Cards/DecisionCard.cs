@@ -15,7 +15,7 @@ internal sealed record DecisionCard(PowerRow Power, string Decider, ResolvedMeet
     /// <summary>The kinds of meeting that can take it.</summary>
     public ImmutableArray<MeetingKind> Kinds { get; init; } = [];
 
-    /// <summary>Whether the body holds other kinds of meeting too.</summary>
+    /// <summary>Whether its steps name those kinds, since not every meeting will do.</summary>
     public bool IsTiedToKinds { get; init; }
 
     public bool IsByBallot { get; init; }

@@ -29,7 +29,7 @@ internal sealed class NoticeSteps(DecisionCard card, MeetingForm form)
 
     private static LeadTime Longest(RuleRow deadline) => deadline.Times.MaxBy(time => time.Least.Days.Least)!;
 
-    // That no period was found says little beside a ballot or the decision's own deadline.
+    // A ballot, or a decision with a deadline of its own, needs no step that says that no notice was found.
     private bool IsWorthAStep(RuleRow blank) =>
         blank is not { IsDraft: true, IsGiven: false, Sources: [] } || card is { Deadlines: [], IsByBallot: false };
 

@@ -64,7 +64,12 @@ internal sealed class CountExceptionQuestioner(MeetingForm form)
         if (AskAbout(rule, Unweighed(rule).Where(proviso => (isMet && proviso.CanSink) || (isMissed && proviso.CanSave))) is not { } view)
             return count;
         return view.Applies is null
-            ? Withhold(count, view, $"That depends on a question. {Ask(view)}", [$"If not: {count.Text}", .. count.Sums]) with
+            ? Withhold(
+                count,
+                view,
+                $"That depends on a question. {Ask(view)}",
+                [.. count.Sums, $"If not: {count.Text.Split(". ")[0].TrimEnd('.')}."]
+            ) with
             {
                 Needed = count.Needed,
             }
@@ -86,7 +91,7 @@ internal sealed class CountExceptionQuestioner(MeetingForm form)
         return words is [] ? null : new(id, $"Does this change the result: {Writing.List(words, "or")}?", [.. rule.Sources], Applies(id));
     }
 
-    // An exception that is made for other decisions does not.
+    // "Except for amendments" has no bearing on an election.
     private bool BearsOnVote(CountProviso proviso) =>
         (proviso.Only is not { } circumstance || form.Circumstances.Contains(circumstance))
         && (

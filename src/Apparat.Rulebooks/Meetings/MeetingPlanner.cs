@@ -15,7 +15,7 @@ internal sealed class MeetingPlanner(ResolvedMeetingRules rules, MeetingForm for
     private readonly CountExceptionQuestioner _exceptions = new(form);
 
     /// <summary>Stands for the quorum where a count leaves that aside.</summary>
-    private RuleRow NoQuorum => new(new(rules.Body, RuleIds.Quorum), MeetingRuleKind.Quorum) { Certainty = Certainty.Confirmed };
+    private RuleRow AnyNumber => new(new(rules.Body, RuleIds.Quorum), MeetingRuleKind.Quorum) { Certainty = Certainty.Confirmed };
 
     private bool HasVotes => form.Tally is not { Yes: null, No: null, Candidates: [] };
 
@@ -65,7 +65,14 @@ internal sealed class MeetingPlanner(ResolvedMeetingRules rules, MeetingForm for
         if (decision.OwnQuorum is null && form.Circumstances.Contains(Circumstance.QuorumIsGranted))
             return CountWithoutQuorum(decision);
         var count = CheckLostTie(CountVote(decision));
-        if (count.Verdict != CountVerdict.NoQuorum || !form.Circumstances.Contains(Circumstance.MoreMayHaveCome))
+        if (!form.Circumstances.Contains(Circumstance.MoreMayHaveCome))
+            return count;
+        if (
+            count.Verdict == CountVerdict.Carried
+            && count.Tests.Any(test => test.Test is { Amount.IsShare: true, Of: MeetingNumber.Present })
+        )
+            return count with { Notes = ["That holds if nobody else was present.", .. count.Notes] };
+        if (count.Verdict != CountVerdict.NoQuorum)
             return count;
         var votes = CountWithoutQuorum(decision);
         return votes.Verdict != CountVerdict.Carried
@@ -114,31 +121,50 @@ internal sealed class MeetingPlanner(ResolvedMeetingRules rules, MeetingForm for
         )
         {
             Notes = [.. occasion.Sources.Select(clause => clause.WithCitation)],
-            Minutes = $"The vote was out of order. {reason}{VoteMinutesWriter.Mark(decision.Majority, NoQuorum, CountVerdict.Quorate)}",
+            Minutes = $"The vote was out of order. {reason}{VoteMinutesWriter.Mark(decision.Majority, AnyNumber, CountVerdict.Quorate)}",
         };
     }
 
     private CountView CountWithoutQuorum(ResolvedDecision decision)
     {
-        var count = CheckLostTie(CountVote(decision with { Quorum = NoQuorum }));
+        var count = CheckLostTie(CountVote(decision with { Quorum = AnyNumber }));
         return count with { Notes = [.. count.Notes, QuorumNotTested] };
     }
 
     private DecisionView Show(ResolvedDecision decision) =>
-        new(decision.Majority.View, decision.OwnQuorum?.View, _counter.SayNeeded(decision));
+        new(
+            decision.Majority.View,
+            decision.OwnQuorum?.View,
+            _counter.SayNeeded(
+                decision with
+                {
+                    Majority = _exceptions.Settle(decision.Majority),
+                    Quorum = _exceptions.Settle(decision.Quorum),
+                }
+            )
+        );
 
     private CountView Finish(CountView count) => count with { Notes = [.. count.Notes, .. form.OnTheList ?? []] };
 
     private CountView CheckLostTie(CountView count)
     {
-        if (rules.Ties is not { IsConfirmed: true, Tie: TieOutcome.Lost } ties || form.Tally.Yes is null || form.Tally.Yes != form.Tally.No)
+        if (
+            rules.Ties
+                is not (
+                    ({ IsConfirmed: true } or { IsGiven: true, Exceptions: [] })
+                    and { Tie: TieOutcome.Lost or TieOutcome.Lot }
+                    and var ties
+                )
+            || form.Tally.Yes is null
+            || form.Tally.Yes != form.Tally.No
+        )
             return count;
         return (count.Verdict, form.CastingVote) switch
         {
             (CountVerdict.Carried or CountVerdict.Lost, not null) => Open(
                 $"Your rules allow no casting vote{ties.Cited}. Count again without it."
             ),
-            (CountVerdict.Carried, _) => Open(
+            (CountVerdict.Carried, _) when rules.LosesTies => Open(
                 $"The votes meet the majority, but a tied motion is lost{ties.Cited}. Check which rule holds."
             ),
             _ => count,
@@ -153,7 +179,7 @@ internal sealed class MeetingPlanner(ResolvedMeetingRules rules, MeetingForm for
             MeetingRuleKind.Quorum => _counter.CountQuorum(rule),
             MeetingRuleKind.Request => _counter.CountSignatures(rule),
             MeetingRuleKind.Deadline => _deadlines.Test(rule),
-            _ => _counter.CountVote(rule, NoQuorum),
+            _ => _counter.CountVote(rule, AnyNumber),
         };
 
     private CountView CountVote(ResolvedDecision decision)
@@ -212,9 +238,14 @@ internal sealed class MeetingPlanner(ResolvedMeetingRules rules, MeetingForm for
         RuleRow[] notices = [decision.Notice, rules.Notice];
         var missed = Array.Find(
             notices,
-            rule => Date(rule).IsMissed || (form.NoticeGiven is not null && Count(rule with { Unread = [] }).Verdict == CountVerdict.Lost)
+            rule =>
+                Date(_exceptions.Settle(rule)).IsMissed
+                || (form.NoticeGiven is not null && Count(rule with { Unread = [] }).Verdict == CountVerdict.Lost)
         );
-        var told = form.NoticeGiven is null ? null : Count(missed ?? decision.Notice);
+        var told =
+            form.NoticeGiven is null || (missed ?? decision.Notice) is { IsGiven: true, HasFigure: false }
+                ? null
+                : Count(missed ?? decision.Notice);
         var doubt =
             missed is not null ? $"Not valid unless notice was waived: it did not go out in time{missed.Cited}. The votes are enough."
             : told?.Verdict == CountVerdict.Open ? $"The votes are enough, if the notice was in time. {told.Text}"

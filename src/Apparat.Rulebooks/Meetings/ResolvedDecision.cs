@@ -14,8 +14,6 @@ internal sealed record ResolvedDecision(RuleRow Majority, RuleRow Quorum, RuleRo
 
     public RuleRow? OwnQuorum => Quorum.Id == RuleIds.Quorum ? null : Quorum;
 
-    public Excerpt? Consent => Majority.Consent;
-
     /// <summary>What it needs besides the votes. A consent is not among these, since a count asks for it, nor is a kind of meeting that is known.</summary>
     public ImmutableArray<RowCondition> Untested { get; init; } = [];
 

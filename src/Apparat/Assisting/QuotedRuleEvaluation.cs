@@ -37,7 +37,7 @@ internal sealed class QuotedRuleEvaluation
 
     public EvaluatedCondition[] Tests { get; }
 
-    /// <summary>Whatever is known of the quorum.</summary>
+    /// <summary>Whether the votes are tied, with or without a quorum.</summary>
     public bool IsTied => Plan(Facts.Tally).Count(_majority).Verdict == CountVerdict.Tied;
 
     public bool LacksQuorum => !_quorum.HasFigure && CountsVotes;

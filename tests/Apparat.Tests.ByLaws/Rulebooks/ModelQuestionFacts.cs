@@ -43,6 +43,9 @@ vote (for a single night): majority of present [5]
     [Theory]
     [InlineData($"{Vote}|hut-a: no", "no", "It takes 23 votes, and it has 22")]
     [InlineData($"{Vote}|hut-a: yes", "yes", "It takes 16")]
+    [InlineData("body: members|rule: ordinary|asks: met|present: 5|for: 4|against: 1|quorate: yes", "no", "no quorum")]
+    [InlineData("body: members|rule: quorum|asks: met|note: Juniors do not count. [6-7].|Present: 19", "no", "you have 19")]
+    [InlineData("body: members|rule: elect|asks: met|present: 30|candidate: Ada = 15|candidate: Bo = 15", null, "Ada and Bo are tied")]
     [InlineData(Vote, null, "for a single night")]
     [InlineData(
         $"{Vote}|note: Note this: juniors have no vote. [7]|hut-a: no",
@@ -75,6 +78,9 @@ vote (for a single night): majority of present [5]
     [InlineData($"{Vote}|proxies: 3 or 4", "must be a number")]
     [InlineData($"{Vote}|proxies: 3 - 4", "must be a number")]
     [InlineData($"{Vote}|day: soon", "must be a day")]
+    [InlineData($"{Vote}|sent: 2027-03-01", "needs a \"day\"")]
+    [InlineData($"{Vote}|sent: 2027-03-01|day: 2027-03-04|notice: 30 days", "does not fit")]
+    [InlineData("body: members|rule: elect|candidate: Ada = 5|candidate: Ada = 5", "same name")]
     [InlineData("body: members|rule: shed", "rules that are listed")]
     [InlineData("answer: yes|text: Surely.", "cites no sentence")]
     [InlineData("answer: yes|text: Surely. [99]", "no sentence 99")]
@@ -136,6 +142,7 @@ vote (for a single night): majority of present [5]
         Assert.Contains("single night", Read.AskAbout("hut", Unclear, null, default).Text);
         Assert.Equal("yes", Read.AskAbout("ordinary", Unclear, null, default).Verdict);
         Assert.Contains(Read.Ask("How do we rent out the cabin?").Choices, choice => choice.Id == "hut");
+        Assert.Throws<ByLawException>(() => Read.AskAbout("hut", "The Committee voted 4 to 1. Did it pass?", null, default));
         Assert.NotEmpty(Read.AskAbout("hut", "How do we rent out the cabin?", null, default).Instructions);
         Assert.Contains("hut", Assert.Throws<ByLawException>(() => Read.AskAbout("shed", Unclear, null, default)).Message);
     }

@@ -85,9 +85,9 @@ internal sealed class PlannerAnswers(Inquiry asked, RuleIndex rules, ResolvedMee
     {
         if (!row.HasFigure)
             return new(
-                row is { IsGiven: true, IsDraft: false }
-                    ? $"The rules set no such figure{row.Cited}."
-                    : $"{Writing.Capital(row.Sources[0].Citation)} decides this, but Apparat could not work out its figure."
+                row is { IsGiven: true, IsDraft: false } ? $"The rules set no such figure{row.Cited}."
+                : row.Sources.IsEmpty ? "Apparat found no rule on this."
+                : $"{Writing.Capital(row.Sources[0].Citation)} decides this, but Apparat could not work out its figure."
             );
         if (row.Part != MeetingRuleKind.Deadline && formFor(row).Tally.FindContradiction() is { } problem)
             return new($"These numbers do not fit: {problem}.");
@@ -153,7 +153,7 @@ internal sealed class PlannerAnswers(Inquiry asked, RuleIndex rules, ResolvedMee
         {
             CountVerdict.Carried or CountVerdict.Quorate => RuleAnswer.Yes,
             CountVerdict.Lost or CountVerdict.NoQuorum => RuleAnswer.No,
-            CountVerdict.Tied when isTieLost || HasNoTieBreak => RuleAnswer.No,
+            CountVerdict.Tied when (isTieLost || HasNoTieBreak) && formFor(row).Tally.Candidates.IsEmpty => RuleAnswer.No,
             _ => null,
         };
         var text = verdict is null ? count.Text : $"{Writing.Capital(verdict)}, {char.ToLowerInvariant(count.Text[0])}{count.Text[1..]}";

@@ -87,7 +87,7 @@ internal static class RuleScopeChecker
         where row is not null
         select row;
 
-    public static bool IsOnOtherMatter(RuleSentence source, Inquiry asked) =>
+    private static bool IsOnOtherMatter(RuleSentence source, Inquiry asked) =>
         DecisionSubjects.Grave.Where(matter => source.About(matter) == 1).ToList() is [_, ..] own
         && !own.Exists(matter =>
             asked.Subjects.Contains(matter)

@@ -75,7 +75,7 @@ internal static class TallyAndDeadlineAnswers
                     ? valid
                     : inquiry[Counted.Cast],
         };
-        var form = new MeetingForm(rules.Decisions(inquiry).Kind, tally, [], Decision: "elect");
+        var form = new MeetingForm(rules.Decisions(inquiry).Kind, tally, [], Decision: RuleIds.Elect);
         return Count(form, inquiry, rules, Say) ?? new("Apparat found no rule that it can count this election by.") { Form = form };
 
         RuleAnswer Say(RuleRow rule, CountView count)
@@ -121,7 +121,9 @@ internal static class TallyAndDeadlineAnswers
             _ when told.Base is not null || says.Contains(MeetingPhrase.HoldsShare) => new() { Weights = new(Whole), Yes = yes },
             _ => null,
         };
-        return tally is null ? null : Count(new(rules.Decisions(inquiry).Kind, tally, [], Decision: matter.Name), inquiry, rules, Say);
+        return tally is null
+            ? null
+            : Count(new(rules.Decisions(inquiry).Kind, tally, [], Decision: inquiry.Way?.Way ?? matter.Name), inquiry, rules, Say);
 
         RuleAnswer? Say(RuleRow rule, CountView count)
         {

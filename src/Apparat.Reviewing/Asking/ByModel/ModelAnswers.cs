@@ -95,13 +95,15 @@ internal sealed class ModelAnswers(QuestionReply reply, RuleIndex rules)
     {
         var (tally, told, sent) = (ReadTally(), reply.Day("day"), reply.Day("sent"));
         var day = MeetingPlanner.CanPlan(meetingDay) ? meetingDay ?? told : told;
+        if (tally.Candidates.DistinctBy(candidate => candidate.Name).Count() < tally.Candidates.Length)
+            throw reply.Refuse("two candidates have the same name");
         var casting = reply.Word("casting", "for", "against");
         return new(meeting.Kind, tally, [], day, Decision: row.Id, CastingVote: casting is null ? null : casting == "for")
         {
-            NoticeGiven = ReadNotice() ?? (day?.DayNumber - sent?.DayNumber is { } days ? new(Math.Max(0, days), DayKind.Plain) : null),
+            NoticeGiven = ReadNotice(sent, day),
             Circumstances = (reply.Word("quorate", RuleAnswer.Yes), tally) switch
             {
-                (not null, _) => [Circumstance.QuorumIsGranted],
+                (not null, { Present: null, Weights: null or { InPerson: null } }) => [Circumstance.QuorumIsGranted],
                 (_, { Present: null, Weights: null }) => [Circumstance.MoreMayHaveCome],
                 _ => [],
             },
@@ -131,7 +133,19 @@ internal sealed class ModelAnswers(QuestionReply reply, RuleIndex rules)
             ? new(name, reply.AddUp("candidate", votes))
             : throw reply.Refuse("candidate", value, "a name, = and the votes");
 
-    private NoticeLength? ReadNotice() =>
+    private NoticeLength? ReadNotice(DateOnly? sent, DateOnly? day)
+    {
+        var length = ReadLength();
+        if (sent is null)
+            return length;
+        if (day?.DayNumber - sent.Value.DayNumber is not (>= 0 and var days))
+            throw reply.Refuse("\"sent\" needs a \"day\" of the meeting that is not before it");
+        return length is not { Days: var (least, most) } ? new(days, DayKind.Plain)
+            : days >= least - 1 && days <= most ? length
+            : throw reply.Refuse("\"notice\" does not fit \"sent\" and \"day\"");
+    }
+
+    private NoticeLength? ReadLength() =>
         reply.Take("notice") switch
         {
             null => null,

@@ -8,7 +8,7 @@ namespace Apparat.Reviewing.Asking;
 /// <summary>The rows of a language model's reply to a <see cref="QuestionRequest"/>. Each is read whole, or the reply is refused.</summary>
 internal sealed partial class QuestionReply
 {
-    private const RegexOptions Linear = RegexOptions.ExplicitCapture | RegexOptions.CultureInvariant;
+    private const RegexOptions Plain = RegexOptions.ExplicitCapture | RegexOptions.CultureInvariant;
     private const int LongestAnswer = 4000;
 
     private readonly string _code;
@@ -36,24 +36,24 @@ internal sealed partial class QuestionReply
             _unread.Add((row.Groups["key"].Value.ToLowerInvariant(), row.Groups["value"].Value.Replace('\n', ' ').Trim()));
     }
 
-    [GeneratedRegex(@"\bANSWER (?<code>\w+)\s+(?=[\w-]+:)", Linear, Timeout.Infinite)]
+    [GeneratedRegex(@"\bANSWER (?<code>\w+)\s+(?=[\w-]+:)", Plain, Timeout.Infinite)]
     private static partial Regex Opening { get; }
 
-    [GeneratedRegex(@"\sEND\.?(?=\s|`|$)", Linear, Timeout.Infinite)]
+    [GeneratedRegex(@"\sEND\.?(?=\s|`|$)", Plain, Timeout.Infinite)]
     private static partial Regex Ending { get; }
 
     // Prose may have colons of its own, so it runs up to a key that follows its citation or opens a line.
     [GeneratedRegex(
-        @"\G\s*((?<key>text|note):(?<value>.*?)(?=((?<=\])\s+|\n)[a-z][^\s:]*:|\z)|(?<key>[^\s:]+):(?<value>.*?)(?=\s[^\s:]+:|\z))",
-        Linear | RegexOptions.Singleline,
+        @"\G\s*((?<key>[Tt]ext|[Nn]ote):(?<value>.*?)(?=((?<=\]\.?)\s+|\n)[\w.-]+:|\z)|(?<key>[^\s:]+):(?<value>.*?)(?=\s[^\s:]+:|\z))",
+        Plain | RegexOptions.Singleline,
         Timeout.Infinite
     )]
     private static partial Regex Row { get; }
 
-    [GeneratedRegex(@"^(?<term>[0-9]{1,9}(\.[0-9]{1,6})?)( ?(?<term>[+-] ?[0-9]{1,9}(\.[0-9]{1,6})?))*$", Linear, Timeout.Infinite)]
+    [GeneratedRegex(@"^(?<term>[0-9]{1,9}(\.[0-9]{1,6})?)( ?(?<term>[+-] ?[0-9]{1,9}(\.[0-9]{1,6})?))*$", Plain, Timeout.Infinite)]
     private static partial Regex Sum { get; }
 
-    [GeneratedRegex(@" ?\[(?<number>[0-9]{1,6})( ?[,;-] ?(?<number>[0-9]{1,6}))*\]", Linear, Timeout.Infinite)]
+    [GeneratedRegex(@" ?\[(?<number>[0-9]{1,6})( ?[,;] ?(?<number>[0-9]{1,6})| ?(?<number>-[0-9]{1,6}))*\]", Plain, Timeout.Infinite)]
     private static partial Regex Citation { get; }
 
     /// <summary>The rows that have been read, as they were written.</summary>
@@ -112,18 +112,16 @@ internal sealed partial class QuestionReply
     public (string Words, RuleSentence[] Sentences) Prose(string key, RuleSentence[] document)
     {
         var text = string.Join(' ', TakeAll(key));
-        var numbers = Citation
-            .Matches(text)
-            .SelectMany(match => match.Groups["number"].Captures)
-            .Select(number => int.Parse(number.Value, CultureInfo.InvariantCulture));
-        return (
-            Citation.Replace(text, "").Trim(),
-            [
-                .. numbers
-                    .Distinct()
-                    .Select(number => document.ElementAtOrDefault(number - 1) ?? throw Refuse($"the document has no sentence {number}")),
-            ]
-        );
+        var numbers = new List<int>();
+        foreach (var cited in Citation.Matches(text).SelectMany(match => match.Groups["number"].Captures))
+        {
+            var last = int.Parse(cited.Value.TrimStart('-'), CultureInfo.InvariantCulture);
+            if (last < 1 || last > document.Length)
+                throw Refuse($"the document has no sentence {last}");
+            var first = cited.Value[0] == '-' ? Math.Min(numbers[^1], last) : last;
+            numbers.AddRange(Enumerable.Range(first, last - first + 1));
+        }
+        return (Citation.Replace(text, "").Trim(), [.. numbers.Distinct().Select(number => document[number - 1])]);
     }
 
     public void EnsureAllIsRead()

@@ -1,5 +1,4 @@
 using Apparat.Importing;
-using Apparat.Reviewing.Meetings;
 using Apparat.Reviewing.Page;
 using Apparat.Reviewing.Replies;
 

@@ -55,7 +55,7 @@ internal sealed class DecisionPicker(RuleIndex rules)
         RuleRow Blank(MeetingRuleKind part) => new(new(meeting.Body, id), part);
     }
 
-    /// <summary>The row that was read from a figure. That of one grave decision says nothing of another.</summary>
+    /// <summary>The row that was read from a figure. The row for amending is never taken for dissolving, even if they share a sentence.</summary>
     public static RuleRow? RowOf(StatedFigure figure, MeetingRuleKind part, Inquiry asked, ResolvedMeetingRules meeting) =>
         meeting
             .RestingOn(figure, part)
@@ -64,7 +64,7 @@ internal sealed class DecisionPicker(RuleIndex rules)
             .MinBy(row => row.Id != asked.Matter?.Name);
 
     /// <summary>Whether the reading has made up its id, so that only its title tells what it is.</summary>
-    public static bool IsUncommon(PowerRow way) =>
+    private static bool IsUncommon(PowerRow way) =>
         way.Id is not (RuleIds.Call or RuleIds.CallBoard or RuleIds.Written or RuleIds.RemoveChair)
         && !DecisionSubjects.All.Contains(Subject.Find(way.Id));
 
@@ -111,6 +111,10 @@ internal sealed class DecisionPicker(RuleIndex rules)
             ways.MinBy(way => way.Key.Body != named)
             ?? throw new ByLawException(
                 $"There is no decision \"{id}\". Choose {English.Writing.List(_ways.Select(way => way.Way).Prepend(RuleIds.Ordinary).Distinct(), "or")}."
+            );
+        if (asked is { Kind: InquiryKind.Vote, WantsNumber: false, Forum: not Forum.Unknown } && chosen.Key.Body != named)
+            throw new ByLawException(
+                $"\"{id}\" is decided by {Model.Organ.WithArticle(rules.Book.NameOf(chosen.Key.Body))}. If that body voted, name it in your question."
             );
         return asked.Of(chosen.Key.Body) with
         {

@@ -1,5 +1,4 @@
 using Apparat.ByLaws.Figures;
-using Apparat.ByLaws.Words;
 using Apparat.Reviewing.Asking;
 
 namespace Apparat.Reviewing.Meetings;

@@ -1,6 +1,6 @@
 using Apparat.Reviewing.Page;
 
-namespace Apparat.Reviewing.Asking;
+namespace Apparat.Reviewing.Meetings;
 
 /// <summary>Tells whether one body can adopt an amendment alone. One that may only overturn, ratify or veto it cannot.</summary>
 internal static class SoleAdopterChecker
