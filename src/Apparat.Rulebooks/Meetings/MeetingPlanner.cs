@@ -243,7 +243,7 @@ internal sealed class MeetingPlanner(ResolvedMeetingRules rules, MeetingForm for
                 || (form.NoticeGiven is not null && Count(rule with { Unread = [] }).Verdict == CountVerdict.Lost)
         );
         var told =
-            form.NoticeGiven is null || (missed ?? decision.Notice) is { IsGiven: true, HasFigure: false }
+            form.NoticeGiven is null || (missed ?? decision.Notice) is { HasFigure: false } and ({ IsGiven: true } or { Sources: [] })
                 ? null
                 : Count(missed ?? decision.Notice);
         var doubt =

@@ -3,6 +3,7 @@ using Apparat.ByLaws.Questions;
 using Apparat.ByLaws.Words;
 using Apparat.Model;
 using Apparat.Reviewing.Asking;
+using Apparat.Reviewing.Meetings;
 using Apparat.Reviewing.Page;
 using Apparat.Tests.Importing;
 using static Apparat.Tests.ChessClub;
@@ -89,7 +90,7 @@ public sealed class StepCountFacts
         var draft = DraftOf("# Rules|1. The members elect the Board.|2. These rules may be amended by two thirds of the members present.");
         var unsure = draft.Page["members_amend"] with { Certainty = Certainty.PleaseCheck, IsRoughlySure = false };
 
-        var procedure = Procedure.ToAmend(new(draft.Source, draft.Page.With(unsure)));
+        var procedure = ToAmendBy(draft, draft.Page.With(unsure));
 
         Assert.Empty(procedure.Steps);
         Assert.StartsWith(
@@ -289,7 +290,7 @@ public sealed class StepCountFacts
         Assert.Contains("to the Patrons.", Vote(page with { NamesCertainty = Certainty.Confirmed }), StringComparison.Ordinal);
         Assert.True(PageWording.SheetOf(page).BearsOut("members present"));
 
-        string Vote(RulesPage named) => Procedure.ToAmend(new(draft.Source, named)).Steps[^2].Text;
+        string Vote(RulesPage named) => ToAmendBy(draft, named).Steps[^2].Text;
     }
 
     [Fact]
@@ -477,4 +478,10 @@ public sealed class StepCountFacts
         var draft = DraftOf(text, "members_amend=2/3=amend these rules by two-thirds");
         return new(draft.Source, draft.Page);
     }
+
+    // The rows follow from the learned reader's answers, so they are read again for other answers.
+    private static Procedure ToAmendBy(Apparat.Importing.ScenarioDraft draft, RulesPage answers) =>
+        Procedure.ToAmend(
+            new(draft.Source, answers with { Rulebook = Rulebook.Merge(MeetingRowReader.Read(new(draft.Source, answers)), []) })
+        );
 }

@@ -66,6 +66,8 @@ internal static class AccuracyPage
             | shown points that are false | 1 of 48 |
             | hard counts that `meeting` gets right, with its questions answered and no rule corrected | 43 of 50 |
             | counts that it gets wrong; the rest get no verdict | 1 of 50 |
+            | questions on eight documents, two not in English, that `ask --reply` gets right (33 at first, when one document would not open) | 38 of 40 |
+            | questions that it gets wrong; the rest get no number or verdict | 0 of 40 |
 
             No hosted service was called through `--llm`, and no small model's quality is known.
 

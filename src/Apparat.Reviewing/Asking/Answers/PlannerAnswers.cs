@@ -136,7 +136,7 @@ internal sealed class PlannerAnswers(Inquiry asked, RuleIndex rules, ResolvedMee
     {
         foreach (var need in meeting.Complete(majority).Untested)
             answer = answer.Instead($"{answer.Text} {need.Text}{Excerpt.Cite(need.Sources)}.", answer.Verdict, rules.Of(need.Sources));
-        return formFor(majority).NoticeGiven is null
+        return formFor(majority).NoticeGiven is null || meeting.Complete(majority).Notice is { HasFigure: false, IsGiven: false }
             ? answer with
             {
                 Caveats = answer.Caveats.Add("Apparat has not checked the notice."),
