@@ -138,6 +138,11 @@ answers:
     answer: silent
     checked against: ""
     version: "vcdd4dc"
+  # Who else must approve a change to these rules?
+  amendment_consent:
+    answer: silent
+    checked against: ""
+    version: "vcdd4dc"
   # What is the least notice of a change to these rules?
   amendment_notice:
     answer: silent
