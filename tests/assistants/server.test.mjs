@@ -23,6 +23,17 @@ const within = { quote: "must be held within two months", at_most: "2", days: "m
 const point = (story, quotes, more) => ({ title: "A weak point", severity: "grave", story, quotes, ...more });
 const save = (...weak_points) => ask("save_review", { document, assistant: "Ada <b>", weak_points });
 
+test("control gives figures only by a rulebook", async () => {
+  const unread = await ask("control", { document });
+  const { request } = await ask("read_rulebook", { document });
+  const reply = `${request.match(/RULEBOOK \w+/)[0]}\nBODY board = Committee [1]\nseats: 5-9 [1]\nfilled: rest by board [1]\nEND`;
+  const { routes } = await ask("control", { document, reply, seats: 9 });
+
+  assert.equal(unread.routes, undefined);
+  assert.match(unread.next, /read_rulebook/);
+  assert.deepEqual(routes, [{ by: "directors", people: 5, days: 0, warn: true }]);
+});
+
 test("there are twelve tools, of which three write, a prompt and a grammar", async () => {
   const { tools } = await client.listTools();
   const named = Object.fromEntries(tools.map((tool) => [tool.name, tool]));
