@@ -722,6 +722,12 @@ export interface SeatCountView {
   hasCalendar: boolean;
 }
 
+export interface ListTableView {
+  columns: ColumnRoleView[];
+  rows: ListRowView[];
+  found: number;
+}
+
 export interface RulesView {
   names: NamesView;
   sections: RulesSheetSectionView[];
@@ -1092,6 +1098,11 @@ export interface NextAppointerView {
   remedyHeading: string;
 }
 
+export interface ListRowView {
+  line: number;
+  cells: ListCellView[];
+}
+
 export interface NamesView {
   text: string;
   certainty: string;
@@ -1248,6 +1259,11 @@ export interface SeatsOnDay {
   dots: string;
 }
 
+export interface ListCellView {
+  address: string;
+  text: string;
+}
+
 export interface RoleNameChoicesView {
   id: string;
   question: string;
@@ -1361,20 +1377,4 @@ export interface OptionView {
   answer: string;
   label: string;
   joins: boolean;
-}
-
-export interface ListTableView {
-  columns: ColumnRoleView[];
-  rows: ListRowView[];
-  found: number;
-}
-
-export interface ListRowView {
-  line: number;
-  cells: ListCellView[];
-}
-
-export interface ListCellView {
-  address: string;
-  text: string;
 }
