@@ -84,6 +84,12 @@ internal sealed class PassageIndex
     /// <summary>The marks of all sentences, by the index that the readers use.</summary>
     public ImmutableArray<string> Marks => [.. _marks.Value];
 
+    /// <summary>The marks of the headings and of the parts of the title. Another format may give one as a sentence, as the head of a page.</summary>
+    public HashSet<string> MarksOfHeadings =>
+        field ??= [
+            .. _sentences.SelectMany(s => s.Clause.Headings).Union(PartsOfTitle()).Select(text => MarkOf(ImportedDocument.Digest(text))),
+        ];
+
     /// <summary>Whether the same words also stand in another place.</summary>
     public bool IsRepeated(Passage passage) => _marks.Value.Count(MarkOf(passage).Equals) > 1;
 
@@ -110,6 +116,12 @@ internal sealed class PassageIndex
         Places(quotation).Any() || quotation.Trim().Split(' ', 2) is not [var number, var words] || !IsNumber(number)
             ? Places(quotation)
             : Places(words);
+
+    private IEnumerable<string> PartsOfTitle()
+    {
+        string[] words = [.. _title.Split(' ').Take(MostWords)];
+        return words.SelectMany((_, at) => new[] { words[..(at + 1)], words[at..] }).Select(part => string.Join(' ', part));
+    }
 
     private Passage Quote(int index)
     {

@@ -40,7 +40,7 @@ internal sealed class SavedVersions(ImportedDocument document, SavedAnswers all,
     public bool IsOutdated(SavedAnswer saved) =>
         (saved.HoldsFor ?? saved.Sentences) is null
             ? ChangesOfClause(saved).Any()
-            : !IsCurrent(saved.Sentences) && !IsCurrent(saved.HoldsFor);
+            : !IsCurrent(saved.HoldsFor) && (!IsCurrent(saved.Sentences) || (saved.HoldsFor is null && HasLostASentence(saved)));
 
     /// <summary>The sentences of an answer, or those that stand in their place. Null if it quotes words that its own version lacks.</summary>
     public ImmutableArray<Passage>? Find(SavedAnswer saved)
@@ -61,9 +61,13 @@ internal sealed class SavedVersions(ImportedDocument document, SavedAnswers all,
             Reading = IsReadingOutdated ? all.Reading! with { HoldsFor = passages.Marks } : all.Reading,
         };
 
-    /// <summary>Only what was said of this very text, for a comparison in which a kept rule would hide its own change.</summary>
+    /// <summary>For a comparison, in which a kept rule would hide its own change: without the answers on changed clauses, or on silence.</summary>
     public SavedAnswers WithoutOutdated() =>
-        all.Map(saved => IsOutdated(saved) ? null : saved) with
+        all.Map(saved =>
+            !IsOutdated(saved) ? saved
+            : saved.Answer == CanonicalAnswer.Silent.Text || ChangesOfClause(saved).Any() ? null
+            : saved with { HoldsFor = passages.Marks }
+        ) with
         {
             Reading = IsReadingOutdated
                 ? all.Reading! with
@@ -97,7 +101,9 @@ internal sealed class SavedVersions(ImportedDocument document, SavedAnswers all,
             select $"Text was struck out {(alignment.Before(old) is { } before ? $"in or after {before.Citation}" : "at the start")}.",
             .. outdated
                 .Where(saved => saved.HoldsFor is null)
-                .SelectMany(saved => saved.Sentences is null ? ChangesOfClause(saved) : LostQuotations(saved)),
+                .SelectMany(saved =>
+                    saved.Sentences is null || IsCurrent(saved.Sentences) ? ChangesOfClause(saved) : LostQuotations(saved)
+                ),
         ];
     }
 
@@ -113,11 +119,15 @@ internal sealed class SavedVersions(ImportedDocument document, SavedAnswers all,
         // Version 0.3.0 kept a mark of the whole document for a weak point that quotes nothing.
         if (Find(saved) is not [var first, ..] sentences)
             return all.Verdicts.ContainsValue(saved) && !seen.Contains(MarkOfDocument) ? ["The saved answers do not tell where."] : [];
-        var hasChanged =
-            MarksOf(sentences).Except(seen).Any()
-            || seen.Except(sentences.SelectMany(one => passages.MarksAround(one, seen.Contains))).Any();
+        var hasChanged = MarksOf(sentences).Except(seen).Any() || HasLostASentence(saved);
         return hasChanged ? [SayChanged(first with { Quote = first.InContext })] : [];
     }
+
+    // A clause that is only cut in two has not changed. One that lost a proviso to the next clause has.
+    private bool HasLostASentence(SavedAnswer saved) =>
+        saved.Seen?.Where(mark => mark[0] != Place).ToList() is [_, _, ..] seen
+        && Find(saved) is [_, ..] sentences
+        && seen.Except(sentences.SelectMany(one => passages.MarksAround(one, seen.Contains))).Any();
 
     // The place of each quotation, or the default. The same words quoted twice stand for two places.
     private List<ImmutableArray<Passage>> Quoted(SavedAnswer saved)

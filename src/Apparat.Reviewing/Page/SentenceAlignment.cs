@@ -7,6 +7,7 @@ internal sealed class SentenceAlignment
     private const int MostInPlace = 3;
 
     private readonly PassageIndex _passages;
+    private readonly ImmutableArray<string> _then;
 
     // For each earlier sentence its place now, and the reverse.
     private readonly int[] _placeNow;
@@ -15,6 +16,7 @@ internal sealed class SentenceAlignment
     public SentenceAlignment(ImmutableArray<string> then, PassageIndex passages)
     {
         var now = passages.Marks;
+        _then = then;
         (_passages, _placeNow, _placeThen) = (passages, [.. then.Select(_ => Unpaired)], [.. now.Select(_ => Unpaired)]);
         // The ends come first, so that a sentence which stands twice keeps its own place.
         var head = then.Zip(now).TakeWhile(pair => pair.First == pair.Second).Count();
@@ -36,13 +38,16 @@ internal sealed class SentenceAlignment
         Enumerable
             .Range(0, _placeThen.Length)
             .Where(place => _placeThen[place] == Unpaired || HasMoved(place))
-            .Select(place => _passages[place]);
+            .Select(place => _passages[place])
+            .Where(sentence => !_passages.MarksOfHeadings.Contains(_passages.MarkOf(sentence)));
 
     /// <summary>The earlier places of the sentences that are gone, beyond those that stand there now.</summary>
     public IEnumerable<int> Struck =>
-        Enumerable.Range(0, _placeNow.Length).Where(old => !IsKept(old) && GapAt(old) is var gap && old - gap.Then >= gap.LengthNow);
+        Enumerable
+            .Range(0, _placeNow.Length)
+            .Where(old => !IsKept(old) && !_passages.MarksOfHeadings.Contains(_then[old]) && !IsReplaced(old));
 
-    public bool HasChanges => _placeNow.Contains(Unpaired) || Changed.Any();
+    public bool HasChanges => Changed.Any() || Struck.Any();
 
     public bool IsKept(int old) => _placeNow[old] != Unpaired;
 
@@ -59,6 +64,11 @@ internal sealed class SentenceAlignment
 
     /// <summary>The sentence after which one was struck out; null at the start.</summary>
     public Passage? Before(int old) => GapAt(old).Now is > 0 and var place ? _passages[place - 1] : null;
+
+    private bool IsReplaced(int old) =>
+        GapAt(old) is var gap
+        && old - gap.Then < gap.LengthNow
+        && !_passages.MarksOfHeadings.Contains(_passages.MarkOf(_passages[gap.Now + old - gap.Then]));
 
     private bool HasMoved(int place)
     {

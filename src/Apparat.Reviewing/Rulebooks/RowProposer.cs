@@ -9,11 +9,13 @@ internal sealed class RowProposer(TypedRow typed, RowContext context, ResolvedMe
     private const int MostWords = 60;
     private const int MostStretches = 2;
 
+    private string[] Parts => Words.Split([", ", "; ", " - ", " and ", " but "], StringSplitOptions.RemoveEmptyEntries);
+
     private string Words => typed.Words ?? "";
 
     /// <summary>For the row itself, and for any other that the words point to.</summary>
     public IEnumerable<RuleChoice> For(RuleKey key) =>
-        new[] { Together, OfOtherOwners, OfItself, OfSeats }.SelectMany(propose => propose(key));
+        new[] { Together, OfGroups, OfOtherOwners, OfItself, OfSeats }.SelectMany(propose => propose(key));
 
     /// <summary>Each way to take the first stretches of some words that are such a row.</summary>
     private IEnumerable<string> Within(RuleKey key, string text)
@@ -37,7 +39,9 @@ internal sealed class RowProposer(TypedRow typed, RowContext context, ResolvedMe
         for (var words = new WordCursor(text); words.Next.Length > 0 && words.At < MostWords; words.At++)
         {
             words.Try(() => words.Take("rule|clause|section|article") && words.TakeNumber() is not null);
-            yield return new(words.Rest);
+            // Neither a dash nor "one of whom" begins a row.
+            if (!words.Sees("-|:|(", "one|two of whom|which"))
+                yield return new(words.Rest);
         }
     }
 
@@ -47,9 +51,12 @@ internal sealed class RowProposer(TypedRow typed, RowContext context, ResolvedMe
     private IEnumerable<RuleChoice> Together(RuleKey key)
     {
         var rows = (
-            from part in Words.Split([", ", "; ", " and ", " but "], StringSplitOptions.RemoveEmptyEntries).Take(TypedRow.MostChoices)
+            from part in Parts.Take(TypedRow.MostChoices)
             let own = OwnersIn(part, key).FirstOrDefault() ?? key
-            from words in Within(own, part).Where(words => !words.Contains(", provided ", StringComparison.Ordinal)).Take(1)
+            from words in Within(own, part)
+                .Concat(InDays(own, part))
+                .Where(words => !words.Contains(", provided ", StringComparison.Ordinal))
+                .Take(1)
             select (Key: own, Words: words)
         )
             .DistinctBy(row => row.Key)
@@ -61,7 +68,24 @@ internal sealed class RowProposer(TypedRow typed, RowContext context, ResolvedMe
             );
     }
 
-    private IEnumerable<RuleChoice> OfOtherOwners(RuleKey key) => OwnersIn(Words, key).SelectMany(Offer);
+    private IEnumerable<RuleChoice> OfOtherOwners(RuleKey key)
+    {
+        var others = OwnersIn(Words, key).ToList();
+        if (key.Id == RuleIds.Remove && NamesChair)
+            others.Insert(0, others.FirstOrDefault(key) with { Id = RuleIds.RemoveChair, Case = null });
+        return others.SelectMany(Offer);
+    }
+
+    // Groups of seats with other words between them. Those who come "from" a body are often chosen by it.
+    private IEnumerable<RuleChoice> OfGroups(RuleKey key) =>
+        key.Id == RuleIds.Seats
+        && Parts
+            .Take(TypedRow.MostChoices)
+            .SelectMany(part => Within(key, part.Replace(" from ", " by ", StringComparison.Ordinal)).Take(1))
+            .ToList()
+            is [_, _, ..] groups
+            ? [typed.Offer(string.Join("; ", groups))]
+            : [];
 
     private IEnumerable<RuleChoice> OfItself(RuleKey key)
     {
@@ -71,28 +95,28 @@ internal sealed class RowProposer(TypedRow typed, RowContext context, ResolvedMe
         )
             return RowWording.Of(meeting.Find(other)!).Select(typed.Offer);
         var isDenied = Has(Words, "no|none|don't|doesn't|isn't|can't|cannot|never|nobody") && Read(key, RowWording.None).Value is not null;
-        return Within(key, Words).Concat(Guesses(key)).Concat(isDenied ? [RowWording.None] : []).Select(typed.Offer);
+        return Within(key, Words)
+            .Concat(key.Id == RuleIds.Tie ? Enum.GetValues<TieOutcome>().Select(RowWording.Of) : InDays(key, Words))
+            .Concat(isDenied ? [RowWording.None] : [])
+            .Select(typed.Offer);
     }
 
-    // A tie has three outcomes, and a deadline without a unit is mostly in days.
-    private IEnumerable<string> Guesses(RuleKey key) =>
-        key.Id switch
-        {
-            RuleIds.Tie => Enum.GetValues<TieOutcome>().Select(RowWording.Of),
-            RuleIds.Notice => Places(Words)
-                .Where(words => words.TakeLength() is null)
-                .Select(words => words.TakeNumber())
-                .OfType<int>()
-                .SelectMany(days => Within(key, $"{days} days")),
-            _ => [],
-        };
+    // A notice without a unit is mostly one of days.
+    private IEnumerable<string> InDays(RuleKey key, string text) =>
+        Places(text)
+            .Where(words => key.Id == RuleIds.Notice && words.TakeLength() is null)
+            .Select(words => words.TakeNumber())
+            .OfType<int>()
+            .SelectMany(days => Within(key, $"{days} days"));
+
+    private bool NamesChair => Places(Words).Any(words => words.TakeKnownBody(context)?.Id == BodyIds.Chair);
 
     // What people say of elections is often how long a term is, or who elects.
     private IEnumerable<RuleChoice> OfSeats(RuleKey key)
     {
         if (key.Id is not (RuleIds.Elect or RuleIds.ElectChair or RuleIds.Seats))
             return [];
-        var body = Places(Words).Any(words => words.TakeKnownBody(context)?.Id == BodyIds.Chair) ? BodyIds.Chair : BodyIds.Board;
+        var body = NamesChair ? BodyIds.Chair : BodyIds.Board;
         var chair =
             from chooser in body == BodyIds.Chair && key.Id != RuleIds.Seats ? [BodyIds.Board, BodyIds.Members] : Array.Empty<string>()
             select Choice(new(body, RuleIds.Seats), $"1 by the {context.NameOf(chooser)}");

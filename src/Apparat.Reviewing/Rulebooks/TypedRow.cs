@@ -30,7 +30,7 @@ internal sealed record TypedRow(string Name, string? Words, string? Clause)
             };
         if (read.Value is { } row)
             return row;
-        RuleChoice[] choices = [.. WaysToTake(read).Select(Offer).Union(further ?? []).Take(MostChoices)];
+        RuleChoice[] choices = [.. WaysToTake(read).Select(Offer).UnionBy(further ?? [], choice => choice.Label).Take(MostChoices)];
         var problem = read.Beginning is null
             ? $"Apparat cannot use \"{Words}\" for {Name}."
             : $"Apparat cannot count by \"{read.Unread}\" in {Name}.";

@@ -302,7 +302,7 @@ internal sealed class CountGrammar(WordCursor words, RuleKey key, RowContext con
             return false;
         if (Array.Exists(Remarks, remark => Take(remark.Sense, remark.Phrases)))
             return true;
-        if (Attempt(() => Take(AtMeeting, "at|in") && words.TakeMeeting(key)))
+        if (Attempt(() => Take(AtMeeting, "at|in|for") && words.TakeMeeting(key)))
             return true;
         if (Says(Voting) && Attempt(() => words.Take("by") && TakePeople()))
             return true;
@@ -326,7 +326,7 @@ internal sealed class CountGrammar(WordCursor words, RuleKey key, RowContext con
 
     private bool TakePeople()
     {
-        var hasOf = words.Take("of");
+        var hasOf = words.Take("of|among|amongst");
         var start = words.At;
         if (hasOf && (Take(Unstated, "unstated") || Take(Voting, "cast") || Take(Present, "present [member]")))
             return true;

@@ -14,6 +14,8 @@ internal static class NameGrammar
         "and|or|plus|by|with|without|from|if|unless|except|excluding|including|but|not|no|only|after|before|when|who|which|provided|subject|confirmed|approved|ex"
         + "|ballot|vote|majority|lot|election|yes|nothing|anyone|half|third|quarter|elect|appoint|choose|pick|fill|can|may|nobody|don't|doesn't";
 
+    private static readonly string[] ChairWords = ["chairman", "chairwoman", "chairperson"];
+
     /// <summary>A known body, or else the name of another.</summary>
     /// <param name="words">The words.</param>
     /// <param name="context">The known bodies.</param>
@@ -42,6 +44,9 @@ internal static class NameGrammar
         context
             .Bodies.Select(body => (Name: body.Id, Body: body))
             .Concat(context.Bodies.Select(body => (body.Name, Body: body)))
+            .Concat(
+                context.Bodies.Where(body => body.Id == BodyIds.Chair).SelectMany(_ => ChairWords, (body, word) => (Name: word, Body: body))
+            )
             .OrderByDescending(one => one.Name.Length)
             .FirstOrDefault(one => words.TakeName(one.Name))
             .Body;

@@ -54,7 +54,7 @@ internal static class RowGrammar
     public static void TakeOpening(this WordCursor words)
     {
         words.Take("[it|that] should|must|has [to] be", "[it|we|you] [just|only] need|take|require", "it [is]");
-        words.Take("just|actually");
+        words.Take("just|actually|now");
     }
 
     private static Row? One(RuleKey key, RowKind kind, WordCursor words, RowContext context) =>

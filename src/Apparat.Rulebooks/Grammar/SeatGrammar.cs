@@ -70,7 +70,8 @@ internal sealed class SeatGrammar(WordCursor words, RowContext context)
     private SeatGroup? ChooserFirst()
     {
         var by =
-            words.Take("we", "[the] agm") ? Main(BodyIds.Members)
+            words.Sees("we [can|may] co|coopt") && words.Take("we") ? Main(BodyIds.Board)
+            : words.Take("we", "[the] agm") ? Main(BodyIds.Members)
             : words.Sees("the") ? words.TakeBody(context)
             : words.TakeKnownBody(context);
         var isFree = words.Take("can|may");

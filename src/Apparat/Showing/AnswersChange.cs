@@ -36,6 +36,9 @@ internal sealed record AnswersChange
     /// <summary>The id of a question whose confirmed answer is taken back.</summary>
     public string? Forget { get; init; }
 
+    /// <summary>Leaves out the answers that would hide a change from a comparison.</summary>
+    public bool? ForComparison { get; init; }
+
     /// <summary>A file of answers, which replaces the present ones.</summary>
     public GivenAnswersFile? File { get; init; }
 
@@ -84,6 +87,7 @@ internal sealed record AnswersChange
             { Rule: { } given } => new ConfirmedAnswerArgument(given.Id, given.Words, given.Clause).AddTo(byLaws, given.Kind, cancel),
             { Rows: { } rows } => rows.Aggregate(byLaws, (sofar, row) => sofar.Confirm(row, cancel: cancel)).Draft.Choices.Answers,
             { Forget: { } id } => saved.Without(draft.Page[id].Question),
+            { ForComparison: true } => draft.Page.Saved.Versions.WithoutOutdated(),
             { File: { } file } => AnswersFile.Read(file.Name, file.Bytes),
             _ => saved,
         };

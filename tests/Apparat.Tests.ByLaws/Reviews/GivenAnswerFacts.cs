@@ -41,14 +41,14 @@ public sealed class GivenAnswerFacts : AtTheConsole
     [InlineData("5. {0}\n6. {1}\n7. {2}", true)]
     [InlineData("5. {0}\n6. {2} {1}", false)]
     [InlineData("5. {0}\n6. {1} {2}", false)]
-    public void An_answer_outlasts_a_cut_in_its_clause_but_not_a_proviso_that_moves_away(string layout, bool stays)
+    public void A_cut_in_a_clause_is_no_change_but_a_proviso_that_moves_away_is(string layout, bool stays)
     {
         string[] sentences = [MayExpel, "This applies only in winter.", "The boathouse closes at dusk."];
         var before = Draft(Read(Text($"{sentences[0]} {sentences[1]}", sentences[2])));
         var answers = Confirmed(before, "expelled_by", "board", before.Page["expelled_by"].Answer.Passages[0].Id).Choices;
         var text = Text() + string.Format(System.Globalization.CultureInfo.InvariantCulture, layout, sentences);
 
-        Assert.Equal(stays, Import.Draft(Read(text), answers).Page["expelled_by"].Certainty == Certainty.Confirmed);
+        Assert.Equal(stays, Import.Draft(Read(text), answers).Page.Saved.Versions.Change is null);
     }
 
     [Theory]
@@ -91,11 +91,14 @@ public sealed class GivenAnswerFacts : AtTheConsole
     [InlineData($"{Odd} Boats are red.\n\n   This does not hold in winter.", false)]
     [InlineData($"{Odd} Boats are red.|Boats are red.", true)]
     [InlineData($"{Odd}|{Odd} Boats are red.", true)]
-    public void An_answer_turns_on_its_whole_clause_and_on_nothing_else(string clauses, bool holds)
+    public void In_a_comparison_an_answer_turns_on_its_whole_clause_and_on_nothing_else(string clauses, bool holds)
     {
         var draft = Confirmed(Draft(Read(Text($"{Odd} Boats are red."))), "expelled_by", "chair", "5");
 
-        Assert.Equal(holds, Next(draft, Text(clauses.Split('|'))).Page["expelled_by"].Certainty == Certainty.Confirmed);
+        Assert.Equal(
+            holds,
+            Next(draft, Text(clauses.Split('|'))).Page.Saved.Versions.WithoutOutdated().Confirmed.ContainsKey("expelled_by")
+        );
     }
 
     [Fact]
@@ -104,7 +107,7 @@ public sealed class GivenAnswerFacts : AtTheConsole
         var draft = Confirmed(Draft(Read(Text(Odd, Odd))), "expelled_by", "chair", "6");
 
         Assert.Equal("6", draft.Page["expelled_by"].Answer.Passages.Single().Id);
-        Assert.NotEqual(Certainty.Confirmed, Next(draft, Text(Odd, $"{Odd} Not in winter.")).Page["expelled_by"].Certainty);
+        Assert.Empty(Next(draft, Text(Odd, $"{Odd} Not in winter.")).Page.Saved.Versions.WithoutOutdated().Confirmed);
     }
 
     [Fact]
@@ -119,13 +122,13 @@ public sealed class GivenAnswerFacts : AtTheConsole
     }
 
     [Fact]
-    public void A_silence_ends_with_a_new_sentence_in_a_rare_wording()
+    public void A_sentence_that_breaks_a_confirmed_silence_is_shown()
     {
         var text = Text("The Board may require a member to resign from the Club.");
 
         var next = Next(Confirmed(Draft(Read(Text())), "expelled_by", "silent"), text);
 
-        Assert.Equal("board", next.Page["expelled_by"].Answer.Value.Text);
+        Assert.Contains("require a member to resign", Assert.Single(next.Notices), StringComparison.Ordinal);
         Assert.Equal(Certainty.Confirmed, Confirmed(next, "expelled_by", "silent").Page["expelled_by"].Certainty);
     }
 

@@ -76,6 +76,7 @@ public sealed class AmendmentLaws
         [
             ("r.md", Numbered(Sentences, first: 21)),
             ("r.md", Numbered([.. Sentences[5..], .. Sentences[..5]])),
+            ("r.md", $"{Text}\nLarkfield Kite Club\n"),
             ("r.txt", Text[2..].Replace("\n", "\r\n\r\n").Replace('\'', '’')),
             ("r.html", $"<h1>{Title}</h1><ol>{string.Concat(Sentences.Select(sentence => $"<li>{sentence}</li>"))}</ol>"),
         ];

@@ -92,6 +92,17 @@ public sealed class TypedRuleFacts
     [InlineData("notice=30", 0, "annual notice: at least 30 days")]
     [InlineData("tie=things stay as they are", 0, "members tie: the motion is lost")]
     [InlineData("elect=the committee picks the chair", 0, "chair seats: 1 by the Committee")]
+    [InlineData(
+        "notice=28 days for the AGM but only 14 for an EGM",
+        1,
+        "annual notice: at least 28 days; special notice: at least 14 days"
+    )]
+    [InlineData(
+        "seats=nine - 7 elected by members, 1 from the Parish and we co-opt the rest",
+        0,
+        "board seats: 7 by the Members; 1 by the Parish; the rest by the Committee"
+    )]
+    [InlineData("remove=6 votes to unseat the chairman", 1, "members remove-chair: 6 votes")]
     [InlineData("quorum=10% or 20", 1, "members quorum: 10% of the members or 20, whichever is more")]
     [InlineData("quorum=5, including two officers", 0, "members quorum: 5 members, provided they include two officers")]
     [InlineData("quorum=10% of those who vote", 0, "members quorum: 10% of the members")]

@@ -59,7 +59,7 @@ public sealed class AnswersCallFacts
     }
 
     [Fact]
-    public void An_answer_outlives_a_new_version_unless_its_clause_has_changed()
+    public void An_answer_outlives_a_new_version_and_only_a_comparison_leaves_it_out()
     {
         Change(BoardAmends);
 
@@ -67,8 +67,21 @@ public sealed class AnswersCallFacts
         Assert.Equal("confirmed", Fact("board_amends").Certainty);
 
         Open(Rules.Replace("two in every three", "all", StringComparison.Ordinal));
+        Assert.Contains("until all of the Board", Ask(_open).Check!.Rules.Change!.Lines[0], StringComparison.Ordinal);
+
+        Change(new() { ForComparison = true });
         Assert.NotEqual("confirmed", Fact("board_amends").Certainty);
-        Assert.Single(Ask(_open).Check!.Rules.Notices);
+    }
+
+    [Fact]
+    public void A_share_of_nobody_gets_a_menu_whose_choice_is_saved()
+    {
+        var menu = Change(new() { Rule = new(null, "board amend", "two thirds", "4") }).Answers!.Question!;
+        Assert.NotEqual("confirmed", Fact("board_amends").Certainty);
+
+        Change(new() { Rule = menu.Choices[1].Rule });
+
+        Assert.Contains("two thirds of those present", Fact("board_amends").Text, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -26,7 +26,8 @@ export function Compare({ version, onAdopt, onClose }: { version: Version; onAdo
     task.run("Comparing", async (watch) => {
       const choices = { ...version.choices, motions: [] };
       const other = await versionOf(files, choices, watch);
-      const after = await ask("check", other, {}, watch);
+      const { file } = await ask("answers", other, { change: { forComparison: true } }, watch);
+      const after = await ask("check", { ...other, choices: { ...other.choices, answers: file } }, {}, watch);
       const before = await ask("check", { ...version, choices }, {}, watch);
       const changes = await ask("changes", other, { earlierId: version.source.id, earlierChoices: choices }, watch);
       setResult({ other, before, after, changes });

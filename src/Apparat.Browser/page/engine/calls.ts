@@ -449,6 +449,7 @@ export interface AnswersChange {
   rule?: GivenRule;
   rows?: string[];
   forget?: string;
+  forComparison?: boolean;
   file?: GivenAnswersFile;
   reply?: string;
 }
