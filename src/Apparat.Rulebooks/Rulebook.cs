@@ -56,6 +56,7 @@ internal sealed record Rulebook(ImmutableArray<Row> Rows, ImmutableArray<Resolve
         );
         return book with
         {
+            Unlisted = book.Unlisted.RemoveAll(book.IsReplaced),
             Procedures = [.. read.OfType<ProcedureRow>().Select(draft => new ProcedureMerger(book, draft).Merge()).OfType<ProcedureRow>()],
         };
     }
@@ -91,6 +92,13 @@ internal sealed record Rulebook(ImmutableArray<Row> Rows, ImmutableArray<Resolve
     public SeatChooser ChooserOf(string body) => new(RoleOf(body), NameOf(body)) { Id = body };
 
     public string NameOf(string body) => Find<BodyRow>(body)?.Name ?? Writing.Capital(body.Replace('-', ' '));
+
+    // Once a person has confirmed the rule that was read from a figure, no other row has that figure.
+    private bool IsReplaced(RuleRow unlisted) =>
+        Meetings
+            .Where(meeting => meeting.Body == unlisted.Key.Body)
+            .SelectMany(meeting => meeting[unlisted.Part])
+            .Any(row => row is { IsConfirmed: true, IsDraft: false } && row.HasFigureOf(unlisted));
 
     private static List<RuleRow> RulesOf(string body, IEnumerable<Row> rows) =>
         [.. rows.OfType<RuleRow>().Where(row => row.Key.Body == body)];

@@ -74,6 +74,7 @@ internal sealed class Answerer(ScenarioDraft draft, CancellationToken cancel)
     // A proposal only picks the decision. The planner then counts by all of its rows.
     private RuleAnswer Judge(RuleAnswer proposal, Inquiry asked)
     {
+        proposal = proposal.IsByBareNumber ? ByRowInstead(proposal, asked) : proposal;
         var answer = proposal.CountedBy is var (row, reading)
             ? CountBy(row, reading, proposal.Reservation) with
             {
@@ -88,6 +89,25 @@ internal sealed class Answerer(ScenarioDraft draft, CancellationToken cancel)
             answer = answer with { Choices = [.. Completion.Picker.Offer()] };
         var form = new QuestionForm(answer.CountedBy?.Asked ?? asked, Rules);
         return answer.Verdict is null ? answer with { Form = form.Offer(answer.CountedBy?.Rule) } : answer;
+    }
+
+    // Quorums, majorities, signatures and deadlines come from rows alone. A number in their sentence only points to the row.
+    private RuleAnswer ByRowInstead(RuleAnswer bare, Inquiry asked)
+    {
+        var isOnTime =
+            asked.Kind == InquiryKind.Notice
+            || asked.AskedUnit is "hour" or "day" or "week" or "month"
+            || asked.Measures.Any(measure => measure.IsTime);
+        var isOnHeads = !isOnTime && asked.Measures.All(measure => measure.IsCount);
+        var cited = Rules.Book.Meetings.SelectMany(one => one.Rows).Where(Cites);
+        if (!(isOnHeads && asked.Purpose is not null) && !cited.Any(row => row.Part == MeetingRuleKind.Deadline ? isOnTime : isOnHeads))
+            return bare;
+        var (listed, meeting) = (HeuristicAnswers.FindRule(asked, Rules), Rules.Decisions(asked));
+        var own = meeting.Rows.Prepend(listed).Concat(meeting.Unlisted).FirstOrDefault(row => row.Part == listed.Part && Cites(row));
+        return (asked.NeedsFigure && own is not null ? new PlannerAnswers(asked, Rules).Propose(own) : null)
+            ?? HeuristicAnswers.None(asked, Rules);
+
+        bool Cites(RuleRow row) => row.Part != MeetingRuleKind.Tie && Rules.Of(row).Intersect(bare.Grounds).Any();
     }
 
     private RuleAnswer CountBy(RuleRow row, Inquiry asked, string? reservation)

@@ -101,6 +101,24 @@ Decisions will be decided by a simple majority of the members present.
         Assert.StartsWith("Voting shall be", Assert.Single(meeting.Chosen!.Rule.Clauses).Quote);
     }
 
+    [Fact]
+    public void A_corrected_figure_is_in_no_row_and_no_answer()
+    {
+        var byLaws = Open(Quorum).Confirm("quorum=25 members");
+        string[] questions =
+        [
+            "How many members make a quorum?",
+            "Twelve are here. How many more do we need for a quorum?",
+            "How many members does a general meeting in the boathouse take?",
+        ];
+
+        Assert.DoesNotContain(
+            byLaws.Book.Meeting("members").Unlisted,
+            row => row.Part == MeetingRuleKind.Quorum && row.Sources[0].Quote == Quorum
+        );
+        Assert.All(questions, question => Assert.DoesNotContain("20", byLaws.Ask(question).Text));
+    }
+
     private static MeetingForm Form(string decision, int yes, int no) =>
         new(
             MeetingKind.Annual,

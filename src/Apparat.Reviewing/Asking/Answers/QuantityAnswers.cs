@@ -36,7 +36,10 @@ internal static class QuantityAnswers
         ).ToList();
         if (found.DistinctBy(f => f.Measure.Value).ToList() is not [var (source, figure)] || figure.Value % 1 != 0)
             return null;
-        var answer = new RuleAnswer($"The figure in {source.Passage.Citation} is {figure}.", Invariant($"{figure.Value:0}"));
+        var answer = new RuleAnswer($"The figure in {source.Passage.Citation} is {figure}.", Invariant($"{figure.Value:0}"))
+        {
+            IsByBareNumber = true,
+        };
         var isPlain =
             rules.Closest(inquiry, Closest).Contains(source) && !source.Cues.Overlaps([Cue.Unless, Cue.Share]) && !source.HasFormula;
         return isPlain ? answer.RestingOn([source]) : null;
@@ -55,7 +58,7 @@ internal static class QuantityAnswers
         if (had is not [var done] || figures is not [var figure] || figure <= done || source.HasFormula || source.Cues.Contains(Cue.Share))
             return null;
         var text = Invariant($"{figure - done} more. The figure in {source.Passage.Citation} is {figure}, and yours is {done}.");
-        return new RuleAnswer(text, Invariant($"{figure - done}")).RestingOn([source]);
+        return new RuleAnswer(text, Invariant($"{figure - done}")) { IsByBareNumber = true }.RestingOn([source]);
 
         static List<decimal> Numbers(string[] stems) =>
             [.. stems.Select(StemTokenizer.Number).OfType<int>().Select(number => (decimal)number)];
@@ -77,13 +80,14 @@ internal static class QuantityAnswers
     {
         if (!inquiry.IsMay && !(inquiry.IsYesOrNo && inquiry.Cues.Contains(Cue.AskEnough)))
             return null;
-        return SentenceRuling.Together(
+        var answer = SentenceRuling.Together(
             from sentence in rules.Closest(inquiry, SentenceRelevance.Close)
             from norm in sentence.Norms
             where NamedPartyReader.IsOfOffice(norm.Subject, inquiry.Stems)
             from ruling in On(norm, inquiry, limit => IsOnSubject(sentence, inquiry, limit))
             select ruling
         );
+        return answer is null ? null : answer with { IsByBareNumber = true };
     }
 
     /// <summary>What the limits of a norm say to the figures of a question.</summary>

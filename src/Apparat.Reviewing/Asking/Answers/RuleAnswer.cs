@@ -63,6 +63,9 @@ public sealed record RuleAnswer(string Text, string? Verdict = null)
     /// <summary>The rule that it was counted by, and the reading of the question; null if nothing was counted.</summary>
     internal (RuleRow Rule, Inquiry Asked)? CountedBy { get; init; }
 
+    /// <summary>Whether it takes a number straight from its sentence. That never stands where a row has the figure.</summary>
+    internal bool IsByBareNumber { get; init; }
+
     /// <summary>Why a verdict by that rule may not answer the question, as words to put before it; mostly null.</summary>
     internal string? Reservation { get; init; }
 
