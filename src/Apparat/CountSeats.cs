@@ -1,7 +1,10 @@
 using System.Diagnostics.CodeAnalysis;
+using Apparat.English;
 using Apparat.Files.Tables;
 using Apparat.Recounting.Evidence;
 using Apparat.Recounting.Seating;
+using Apparat.Reviewing;
+using Apparat.Rulebooks.Control;
 
 namespace Apparat;
 
@@ -35,6 +38,18 @@ public static class CountSeats
         ArgumentNullException.ThrowIfNull(options);
         ArgumentNullException.ThrowIfNull(rules);
         return options with { Rules = new(rules.Draft.Page.Rulebook) };
+    }
+
+    /// <summary>Who can take control by some rules, with the ends of terms that a list gives in place of assumed ones.</summary>
+    internal static ControlAnswer Control(ByLawDocument rules, TableInputFile list, SeatOptions options, CancellationToken cancel)
+    {
+        options = options.Mistake is { } mistake ? throw new TableException(mistake) : WithRules(options, rules);
+        var terms = options.Rules!.Terms(AppointmentReader.Read(list, options, cancel), options.Day);
+        var answer = DocumentControl.Answer(rules.Draft, DocumentControl.Study(rules.Draft, cancel, terms));
+        return answer with
+        {
+            Assumed = [$"Terms end as in {list.Name}. Day 0 is {DateText.Said(terms.On)}.", .. terms.Notes, .. answer.Assumed],
+        };
     }
 
     /// <exception cref="TableException">The list cannot be counted, or leaves a question.</exception>

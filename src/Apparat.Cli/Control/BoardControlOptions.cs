@@ -1,6 +1,9 @@
 using System.CommandLine;
 using Apparat.Cli.Importing;
+using Apparat.Files.Tables;
 using Apparat.Linting.Reviews;
+using Apparat.Recounting.Seating;
+using Apparat.Rulebooks.Control;
 using Apparat.Showing;
 
 namespace Apparat.Cli;
@@ -25,12 +28,22 @@ internal sealed class BoardControlOptions(Terminal terminal)
         "--no-questions",
         "For a document: list the open questions without asking them."
     );
+    private readonly Option<string?> list = SharedOptions.Text(
+        "--list",
+        "FILE",
+        "For a document: a list of those who sit, for the real ends of terms."
+    );
+    private readonly Option<string[]> listAs = SharedOptions.Texts(
+        "--list-as",
+        "ANSWER",
+        "How to read that list, as an option of seats: \"ended left\"."
+    );
     private readonly OrganisationFactOptions facts = new();
     private readonly ByLawLanguageModelReader model = new(terminal);
 
     public void AddTo(Command command)
     {
-        foreach (var option in new Option[] { choose, confirm, quotes, noQuestions })
+        foreach (var option in new Option[] { choose, confirm, list, listAs, quotes, noQuestions })
             command.Options.Add(option);
         facts.AddTo(command);
         // A law adds no rows, so it would change nothing here.
@@ -49,7 +62,9 @@ internal sealed class BoardControlOptions(Terminal terminal)
         var asks = terminal.CanAsk && !asJson && !parse.GetValue(noQuestions);
         if (asks)
             byLaws = interview.Run(byLaws);
-        var answer = byLaws.Control(cancel);
+        var answer = parse.GetValue(list) is { } members
+            ? WithList(byLaws, members, parse.GetValue(listAs) ?? [], cancel)
+            : byLaws.Control(cancel);
         if (asJson)
             terminal.Write(ControlJson.Of(answer));
         else
@@ -68,5 +83,26 @@ internal sealed class BoardControlOptions(Terminal terminal)
         );
         terminal.Say($"Or let a language model answer them all: apparat rules {typed} --request");
         return ExitCode.BadInput;
+    }
+
+    private ControlAnswer WithList(ByLawDocument byLaws, string file, string[] answers, CancellationToken cancel)
+    {
+        var options = new SeatOptions(DateOnly.FromDateTime(DateTime.Now)) { Reading = [.. answers.Select(SeatOptions.ReadingOf)] };
+        try
+        {
+            return CountSeats.Control(byLaws, PeopleTableOptions.FileAt(terminal, file), options, cancel);
+        }
+        catch (TableException question)
+        {
+            var asked = Under(question);
+            asked.Further.AddRange(question.Further.Select(Under));
+            throw asked;
+        }
+
+        static TableException Under(TableException question) =>
+            new(
+                question.Message,
+                [.. question.Answers.Select(one => new TableQuestionChoice("list-as", $"{one.Option} {one.Value}", one.Label))]
+            );
     }
 }

@@ -22,6 +22,16 @@ public sealed class BoardControlCommandFacts : AtTheConsole
     }
 
     [Fact]
+    public async Task A_list_gives_the_real_ends_of_terms()
+    {
+        var rows = Enumerable.Range(1, 5).Select(seat => $"Ada Fenn {seat},{DateTime.Today.AddDays(39):yyyy-MM-dd}\n");
+        var list = Write("board.csv", $"Name,Term ends\n{string.Concat(rows)}");
+
+        // Midnight may pass during the test.
+        Assert.Matches("in (39|40) days", (await Run("control", Shipped("housing-co-op"), "--list", list)).Out);
+    }
+
+    [Fact]
     public async Task A_motion_shows_the_route_before_and_after() =>
         Assert.Contains(
             "A route closes for the Committee. Before: Four of the seven",
