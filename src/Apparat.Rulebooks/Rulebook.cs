@@ -33,7 +33,7 @@ internal sealed record Rulebook(ImmutableArray<Row> Rows, ImmutableArray<Resolve
     public ImmutableArray<RuleRow> Unlisted { get; init; } = [];
 
     [JsonIgnore]
-    public IEnumerable<BodyRow> Bodies => Rows.OfType<BodyRow>().Where(body => body.Exists);
+    public IEnumerable<BodyRow> Bodies => Rows.OfType<BodyRow>().Where(body => body.Exists).DistinctBy(body => body.Id);
 
     /// <summary>Puts what a person has confirmed in place of what was read.</summary>
     public static Rulebook Merge(IReadOnlyList<Row> read, IReadOnlyList<Row> confirmed)

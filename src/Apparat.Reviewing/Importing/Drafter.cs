@@ -29,7 +29,7 @@ internal static class Drafter
             : new(frames.Document, choices, bodies.All(), cancel);
         var (declared, writer) = (draft.Scenario, draft.Writer);
         var rules = new RulebookToScenario(page.Rulebook, bodies, declared.Charter);
-        List<(string Id, string Rule)> displaced = [];
+        List<DisplacedRule> displaced = [];
         if (frames is null)
             draft = new(
                 document.With(new(bodies.All(), [], RulebookReading.Of(document, page, rules, bodies, declared))),
@@ -38,7 +38,7 @@ internal static class Drafter
                 cancel
             );
         else
-            displaced = new FrameRules(draft, page, bodies.Names, [.. rules.Write()]).MakeWay();
+            displaced = new RulePlacer(draft, page.Rulebook, bodies.Names, [.. rules.Write()]).Place();
         return draft.Finish(page, sentences => ScenarioReadingChecksBuilder.Of(page, bodies.Names, sentences, WriteOther, displaced));
 
         string? WriteOther(RuleQuestion question, PageAnswer answer)

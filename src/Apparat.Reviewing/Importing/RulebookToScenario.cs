@@ -33,8 +33,8 @@ internal sealed class RulebookToScenario(Rulebook book, RulebookBodies bodies, C
 
     public IEnumerable<WrittenRule> Write() => Rows.SelectMany(Write);
 
-    // Of the figures that the built-in reader only guesses, a scenario takes those that the page shows.
-    private static bool IsStated(RuleRow row) => !row.IsInherited && !row.Sources.IsEmpty && (!row.IsDraft || row.Key.Question is not null);
+    // Of the figures that the built-in reader only guesses, a scenario takes the quorums and those that the page shows.
+    private static bool IsStated(RuleRow row) => !row.IsInherited && !row.Sources.IsEmpty && (!row.IsDraft || row.Key is { Question: not null } or { Id: RuleIds.Quorum, Case: null or MeetingKind.Adjourned });
 
     private WrittenRule WithNeeds(Rule rule, PowerRow power)
     {

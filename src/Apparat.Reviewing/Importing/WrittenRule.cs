@@ -26,7 +26,8 @@ internal sealed record WrittenRule(Rule Rule, Excerpt? Sentence, ImmutableArray<
             {
                 Who = own.Who with { Quantity = least },
             },
-            (AdjournedQuorum or TermLimit, _) => Rule,
+            (AdjournedQuorum own, AdjournedQuorum { Least: var least }) when own.Least?.Quantity != least?.Quantity => own with { Least = least },
+            (TermLimit, _) => Rule,
             (Amends or Dismisses or Recalls, _)
                 when Rows[0].Id is RuleIds.Amend or RuleIds.Remove
                     && Rule.TailOf<Threshold>() is null
@@ -38,6 +39,8 @@ internal sealed record WrittenRule(Rule Rule, Excerpt? Sentence, ImmutableArray<
         };
         if (rule.TailOf<Cause>() is { } cause && Rows.Any(row => row is FreeRow { IsFree: true }))
             rule = rule with { Tails = rule.Tails.Remove(cause) };
+        if (rule.TailOf<OwnQuorum>() is { } quorum && Rule.TailOf<OwnQuorum>() is null)
+            rule = rule with { Tails = rule.Tails.Remove(quorum) };
         Tail[] tails = [.. Rule.Tails.Where(tail => IsLacking(tail, rule))];
         return tails is [] ? rule : ProposedFix.With(rule, tails);
     }

@@ -50,6 +50,21 @@ internal sealed class FrameAnswers(UsableDraft frames, RoleNames names, LearnedA
             .Where(power => BodyIds.IsMain(power.Key.Body))
             .DistinctBy(power => power.Key);
 
+    /// <summary>Nor does it ask about other bodies than the members and the board.</summary>
+    public IEnumerable<Row> FurtherQuorums()
+    {
+        foreach (var (sentence, rule) in frames.Rules.Where(one => one.Rule is Quorum).DistinctBy(one => ((Quorum)one.Rule).Body))
+        {
+            var quorum = (Quorum)rule;
+            if (_claims.RoleOf(quorum.Body) != BodyIds.Committee || reader.Passages.WithId(sentence.Source.Id) is not { } cited)
+                continue;
+            var name = _claims.Charter[quorum.Body].Name;
+            var test = CountTest.From(new(quorum.Least.Quantity), MeetingNumber.Present, MeetingNumber.Members) with { CountsHeads = true };
+            yield return new BodyRow(name, name) { Role = BodyIds.Committee };
+            yield return new RuleRow(new(name, RuleIds.Quorum), MeetingRuleKind.Quorum) { Readings = [new(test) { IsOpenOnProxies = true }], Sources = [cited.Excerpt] };
+        }
+    }
+
     // An appeal needs an expulsion, and the notice of an amendment needs the power to amend.
     private bool Arises(SentenceRuleWithAnswer one, RulesPage page) =>
         one.Claim.Question == AppealTo

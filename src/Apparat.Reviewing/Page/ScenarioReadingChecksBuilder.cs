@@ -63,7 +63,7 @@ internal static class ScenarioReadingChecksBuilder
         RoleNames names,
         IEnumerable<DraftSentence> sentences,
         Func<RuleQuestion, PageAnswer, string?> write,
-        IEnumerable<(string Id, string Rule)> displaced
+        IEnumerable<DisplacedRule> displaced
     )
     {
         var chosen = sentences.Where(s => s.IsChosen && !s.Readings.IsEmpty).Select(s => KeyValuePair.Create(s.Source.Id, SavedAnswer.Yes));
@@ -97,7 +97,7 @@ internal static class ScenarioReadingChecksBuilder
                 .SetItems(chosen)
                 .SetItems(verdicts),
             MayMean = others
-                .Union(displaced)
+                .Union(displaced.Where(one => page[one.Question] is { IsRoughlySure: false, IsCorrected: false }).Select(one => (one.Id, one.Rule)))
                 .GroupBy(other => other.Id, other => other.Rule)
                 .ToImmutableDictionary(clause => clause.Key, clause => clause.ToImmutableArray()),
             Loopholes = LoopholeQuestionPicker.WorthAsking(page),
