@@ -20,13 +20,25 @@ public sealed record LintResult(
 )
 {
     /// <summary>The fewest seats from which every other seat that somebody inside fills can be filled.</summary>
-    public CaptureSets Cost { get => field ?? Measured!.Value.Cost; init; } = Cost;
+    public CaptureSets Cost
+    {
+        get => field ?? Measured!.Value.Cost;
+        init;
+    } = Cost;
 
     /// <summary>All seats of the charter, members included.</summary>
-    public int Seats { get => field == 0 && Measured is { } later ? later.Value.Seats : field; init; } = Seats;
+    public int Seats
+    {
+        get => field == 0 && Measured is { } later ? later.Value.Seats : field;
+        init;
+    } = Seats;
 
     /// <summary>For each organ that is filled from inside: who ultimately chooses it, in shares.</summary>
-    public ImmutableArray<(string Organ, ImmutableArray<(string Chooser, double Share)> Choosers)> Ultimate { get => field.IsDefault && Measured is { } later ? later.Value.Ultimate : field; init; } = Ultimate;
+    public ImmutableArray<(string Organ, ImmutableArray<(string Chooser, double Share)> Choosers)> Ultimate
+    {
+        get => field.IsDefault && Measured is { } later ? later.Value.Ultimate : field;
+        init;
+    } = Ultimate;
 
     /// <summary>Gives those three where they are worked out only on demand.</summary>
     internal Lazy<LintResult>? Measured { get; init; }

@@ -39,13 +39,24 @@ public sealed record Finding
     public ImmutableArray<ImmutableArray<int>> Circles { get; init; } = [];
 
     /// <summary>Who could use it, dated: see <see cref="AttackStory"/>; null if no attack was worked out.</summary>
-    public AttackStory? Story { get => _isStoryGiven ? field : _attack?.Value; init => (field, _isStoryGiven) = (value, true); }
+    public AttackStory? Story
+    {
+        get => _isStoryGiven ? field : _attack?.Value;
+        init => (field, _isStoryGiven) = (value, true);
+    }
 
     /// <summary>The cheapest cut; null if none is known.</summary>
     public Cure? Cure { get; init; }
 
     /// <summary>Its measures by name, snake_case, for <c>--assert</c>, <c>amend --below</c> and machines.</summary>
-    public ImmutableSortedDictionary<string, double> Measures { get => _attack?.Value?.People is { AtMeans: { } count } people ? field.SetItem("people", count).SetItem("people_low", people.Low).SetItem("people_high", people.High) : field; init; } = ImmutableSortedDictionary<string, double>.Empty;
+    public ImmutableSortedDictionary<string, double> Measures
+    {
+        get =>
+            _attack?.Value?.People is { AtMeans: { } count } people
+                ? field.SetItem("people", count).SetItem("people_low", people.Low).SetItem("people_high", people.High)
+                : field;
+        init;
+    } = ImmutableSortedDictionary<string, double>.Empty;
 
     /// <summary>
     /// The same for the same finding however clauses move about the file: a hash of the rule's id, the clauses and the organs.
@@ -66,7 +77,17 @@ public sealed record Finding
 
     /// <summary>The finding with who could use it; the number of people goes among its measures.</summary>
     /// <remarks>The search is long and a review shows none of it, so it waits until it is asked for.</remarks>
-    internal Finding By(LintContext charter, Func<AttackStory?> who) => charter.Only is not null ? this : this with { _attack = new(() => { lock (charter) return who(); }) };
+    internal Finding By(LintContext charter, Func<AttackStory?> who) =>
+        charter.Only is not null
+            ? this
+            : this with
+            {
+                _attack = new(() =>
+                {
+                    lock (charter)
+                        return who();
+                }),
+            };
 
     /// <summary>The finding with that search done.</summary>
     internal Finding Completed() => _attack is null ? this : this with { Story = Story, Measures = Measures, _attack = null };

@@ -76,7 +76,12 @@ internal static class ConcernBuilder
             let doubts = rules.Doubts.Of(key, finding, concern)
             where !rules.Doubts.IsRuledOut(key, concern, doubts)
             orderby concern.IsCommon, concern.Severity descending, RankOf(finding)
-            let one = new ConcernWithEvidence(key, doubts.IsEmpty ? rules.Doubts.AsStated(key, concern) : concern, [Placed(rules, finding, concern)], doubts)
+            let one = new ConcernWithEvidence(
+                key,
+                doubts.IsEmpty ? rules.Doubts.AsStated(key, concern) : concern,
+                [Placed(rules, finding, concern)],
+                doubts
+            )
             group one by (key, one.IsQuestion, one.NeedsVerdict) into same
             select same.First() with
             {

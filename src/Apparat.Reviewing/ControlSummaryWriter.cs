@@ -65,9 +65,12 @@ internal sealed class ControlSummaryWriter(ReviewContext rules)
     private string Quote(string topic, ByLawTopic words, RuleQuestion[] questions, IEnumerable<string> provisions)
     {
         var ids = questions.SelectMany(question => rules.Source.Answering[question.Id]).ToList();
-        var quotes = rules.Source.Sentences.Where(sentence => ids.Contains(sentence.Id))
+        var quotes = rules
+            .Source.Sentences.Where(sentence => ids.Contains(sentence.Id))
             .Union(provisions.SelectMany(provision => rules.Document.SentencesOf(rules.Clause(provision)).Take(1)))
-            .Where(sentence => rules.IsFromRows || questions.Any(rules.Doubts.Has) || words.IsIn(sentence.Heading, sentence.LeadIn, sentence.Text))
+            .Where(sentence =>
+                rules.IsFromRows || questions.Any(rules.Doubts.Has) || words.IsIn(sentence.Heading, sentence.LeadIn, sentence.Text)
+            )
             .Take(MostQuoted)
             .Select(sentence => $"{DocumentIndex.Cite(sentence)}: “{TopPoints.Shorten(rules.Document.Quote(sentence), topic)!.Text}”")
             .ToList();

@@ -77,9 +77,15 @@ internal sealed class FindingDoubts(ReviewContext rules)
 
     /// <summary>A concern without doubts as it may be stated. Only a person can say that the rules are silent.</summary>
     public Concern AsStated(string key, Concern concern) =>
-        _checks is null || concern.NotFound is null || IsConfirmed(key) || concern.Needs.Select(need => (RuleQuestion?)need.Fact).Prepend(FactOn(concern)).OfType<RuleQuestion>().Take(1).Any(IsConfirmed)
+        _checks is null
+        || concern.NotFound is null
+        || IsConfirmed(key)
+        || concern.Needs.Select(need => (RuleQuestion?)need.Fact).Prepend(FactOn(concern)).OfType<RuleQuestion>().Take(1).Any(IsConfirmed)
             ? concern
-            : concern with { Title = $"{(rules.IsFromRows ? "the reading has" : "Apparat found")} no clause that {concern.NotFound}" };
+            : concern with
+            {
+                Title = $"{(rules.IsFromRows ? "the reading has" : "Apparat found")} no clause that {concern.NotFound}",
+            };
 
     /// <summary>The ids of the answers on the page that a concern rests on.</summary>
     public ImmutableArray<string> FactsOf(Finding finding, Concern concern) =>

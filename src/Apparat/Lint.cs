@@ -104,7 +104,9 @@ public static class Lint
             throw new ScenarioException(read);
         var scenario = read.Scenario!;
         source ??= IsImported(scenario.Charter) || !scenario.Unread.IsEmpty ? ReviewSource.Of(scenario.Charter) : null;
-        var result = source is null ? Run(scenario, cancel) : CharterLinter.MeasureLater(new LintContextFactory(scenario).Of(scenario, cancel));
+        var result = source is null
+            ? Run(scenario, cancel)
+            : CharterLinter.MeasureLater(new LintContextFactory(scenario).Of(scenario, cancel));
         var charter = new LintedCharter(ScenarioFile.FromHere(file), scenario.Name, result)
         {
             Lines = read.Lines,

@@ -19,7 +19,11 @@ internal static class TableOfContentsRemover
 
         // Without a title or page numbers, it is a long numbered list of later headings before the first sentence.
         var opening = OpeningList(lines);
-        if (opening.Count >= FewestUntitled && 3 * opening.Count(i => Recurs(i) && lastSeen[keys[i]] > opening[^1]) > opening.Count && !keys.Take(opening[0]).Any(IsTitle))
+        if (
+            opening.Count >= FewestUntitled
+            && 3 * opening.Count(i => Recurs(i) && lastSeen[keys[i]] > opening[^1]) > opening.Count
+            && !keys.Take(opening[0]).Any(IsTitle)
+        )
             return [.. lines[..opening[0]], .. lines[(opening[^1] + 1)..]];
 
         var kept = new List<ExtractedLine>();

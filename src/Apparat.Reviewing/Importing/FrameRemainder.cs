@@ -1,8 +1,8 @@
-using Apparat.Vocabulary;
-using Apparat.Reviewing.Meetings;
 using Apparat.Model;
 using Apparat.Reviewing;
+using Apparat.Reviewing.Meetings;
 using Apparat.Reviewing.Page;
+using Apparat.Vocabulary;
 using Apparat.Vocabulary.Limits;
 using Apparat.Vocabulary.Powers;
 using Apparat.Vocabulary.Tails;
@@ -16,7 +16,8 @@ namespace Apparat.Importing;
 internal sealed class FrameRemainder(Rulebook book, ScenarioToPage roles, UsableDraft draft, List<WrittenRule> written)
 {
     // The written rules for which some frame has read the very same figure.
-    private HashSet<WrittenRule> Echoed => field ??= [.. written.Where(one => draft.Rules.Any(read => IsOnSameRow(read.Rule, one) && HasSameFigure(read.Rule, one)))];
+    private HashSet<WrittenRule> Echoed =>
+        field ??= [.. written.Where(one => draft.Rules.Any(read => IsOnSameRow(read.Rule, one) && HasSameFigure(read.Rule, one)))];
 
     /// <summary>The written rules that state the same power or quorum.</summary>
     public IEnumerable<WrittenRule> TwinsOf(Rule rule, DraftSentence sentence) =>
@@ -32,19 +33,24 @@ internal sealed class FrameRemainder(Rulebook book, ScenarioToPage roles, Usable
         if (twin is null && read is AdjournedQuorum && !sentence.IsChosen && RoleIn(read) == BodyIds.Members)
             return null;
         var rule = twin?.InWordsOf(read) ?? WithNoticeOfMeeting(read);
-        return roles.Of(rule)
+        return roles
+            .Of(rule)
             .Where(claim => !IsInRows(claim, rule, twin) && !HasNoKindOfRow(claim, read, sentence))
             .Aggregate((Rule?)rule, (rest, claim) => rest is null ? null : roles.Without(rest, claim.Question));
     }
 
     private static int? DaysOf(RuleRow? notice) => notice?.Times.FirstOrDefault()?.Least.NominalDays;
 
-    private PageAnswerOfRule? HeadOf(WrittenRule one) => roles.Of(one.Rule).Where(claim => !claim.IsOfTail).Cast<PageAnswerOfRule?>().FirstOrDefault();
+    private PageAnswerOfRule? HeadOf(WrittenRule one) =>
+        roles.Of(one.Rule).Where(claim => !claim.IsOfTail).Cast<PageAnswerOfRule?>().FirstOrDefault();
 
     private static OrganId? BodyIn(Rule rule) => (rule as AdjournedQuorum)?.Body ?? (rule as Quorum)?.Body ?? rule.Decider;
 
     // The members and their meeting are one body.
-    private string? RoleIn(Rule rule) => BodyIn(rule) is not { } body ? null : BodyIds.IsMain(roles.RoleOf(body)) ? roles.RoleOf(body) : roles.Charter[body].Name;
+    private string? RoleIn(Rule rule) =>
+        BodyIn(rule) is not { } body ? null
+        : BodyIds.IsMain(roles.RoleOf(body)) ? roles.RoleOf(body)
+        : roles.Charter[body].Name;
 
     private bool IsOnSameRow(Rule rule, WrittenRule one) =>
         HeadOf(one) switch
@@ -58,18 +64,24 @@ internal sealed class FrameRemainder(Rulebook book, ScenarioToPage roles, Usable
 
     // A vote without a figure takes a majority.
     private bool HasSameFigure(Rule rule, WrittenRule one) =>
-        HeadOf(one) is { } head && roles.Of(rule).Any(claim => claim == head || (claim.Question, claim.Answer, head.Answer) == (head.Question, SavedAnswer.Yes, "majority"));
+        HeadOf(one) is { } head
+        && roles
+            .Of(rule)
+            .Any(claim => claim == head || (claim.Question, claim.Answer, head.Answer) == (head.Question, SavedAnswer.Yes, "majority"));
 
     // The row has another figure from the same sentence, or is the only one of its kind.
     private bool IsMisread(WrittenRule one, DraftSentence sentence)
     {
-        var isCited = one.Rows[0].Sources.Any(cited => cited.Id == sentence.Source.Id || draft[cited.Id].Source.AddsTo == sentence.Source.Id);
-        return (isCited && (one.Rows[0] is RuleRow || !Echoed.Contains(one))) || (HeadOf(one) is null && one.Rows[0] is RuleRow or { IsGiven: true });
+        var isCited = one.Rows[0]
+            .Sources.Any(cited => cited.Id == sentence.Source.Id || draft[cited.Id].Source.AddsTo == sentence.Source.Id);
+        return (isCited && (one.Rows[0] is RuleRow || !Echoed.Contains(one)))
+            || (HeadOf(one) is null && one.Rows[0] is RuleRow or { IsGiven: true });
     }
 
     private Rule WithNoticeOfMeeting(Rule rule) =>
         roles.Of(rule).Any(claim => claim.Question == NoticeDays)
-        && DaysOf(book.Meeting(BodyIds.Members, MeetingKind.Annual).Notice) is > 0 and var days && days != rule.TailOf<Notice>()!.Days
+        && DaysOf(book.Meeting(BodyIds.Members, MeetingKind.Annual).Notice) is > 0 and var days
+        && days != rule.TailOf<Notice>()!.Days
             ? ProposedFix.With(rule, new Notice(days))
             : rule;
 
@@ -77,10 +89,12 @@ internal sealed class FrameRemainder(Rulebook book, ScenarioToPage roles, Usable
         claim.Question switch
         {
             NoticeDays => DaysOf(book.Meeting(BodyIds.Members, MeetingKind.Annual).Notice) == rule.TailOf<Notice>()!.Days,
-            AmendmentNotice => book.Powers(RuleIds.Amend).Any(way => DaysOf(book.Meeting(way.Key.Body).FindDecision(way.Way)?.Notice) == rule.TailOf<Notice>()!.Days),
+            AmendmentNotice => book.Powers(RuleIds.Amend)
+                .Any(way => DaysOf(book.Meeting(way.Key.Body).FindDecision(way.Way)?.Notice) == rule.TailOf<Notice>()!.Days),
             AmendmentConsent when twin?.Rule.TailOf<Consent>() is not null => true,
             BoardTermLimit => book.Find<TermLimitRow>(BodyIds.Board) is { IsLimited: true },
-            { Kind: AnswerKind.Who } => Deciders(AnswerRows.DecisionOf(claim.Question)!).Any(role => role == claim.Answer || (role == BodyIds.Outside && !BodyIds.IsMain(claim.Answer)))
+            { Kind: AnswerKind.Who } => Deciders(AnswerRows.DecisionOf(claim.Question)!)
+                .Any(role => role == claim.Answer || (role == BodyIds.Outside && !BodyIds.IsMain(claim.Answer)))
                 || written.Exists(one => HeadOf(one) == claim && IsOnSameRow(rule, one)),
             _ => twin is not null || written.Exists(one => IsOnSameRow(rule, one) && HasSameFigure(rule, one)),
         };
@@ -105,7 +119,9 @@ internal sealed class FrameRemainder(Rulebook book, ScenarioToPage roles, Usable
             // Beside the members, a further body is not they themselves under another name.
             Amends when claim.Question == BoardAmends && rule.Decider != roles.Board => sentence.IsChosen
                 || sentence.Source.Reading.Readings.Select(draft.Parse).Any(other => other is Amends && RoleIn(other) == BodyIds.Members),
-            _ => claim.Question.Kind == AnswerKind.Vote && usual is { } easiest && AnswerParser.ShareIn(claim.Answer) > AnswerParser.ShareIn(easiest.Answer),
+            _ => claim.Question.Kind == AnswerKind.Vote
+                && usual is { } easiest
+                && AnswerParser.ShareIn(claim.Answer) > AnswerParser.ShareIn(easiest.Answer),
         };
     }
 }

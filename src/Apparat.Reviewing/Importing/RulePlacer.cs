@@ -69,12 +69,18 @@ internal sealed class RulePlacer(UsableDraft draft, Rulebook book, RoleNames nam
         var lost = sentence.Readings.SelectMany(text => LostFrom(text, first)).ToList();
         ImmutableArray<string> readings =
         [
-            .. sentence.Readings.Select(text => RestOf(text, first) is var rest && (rest is null || LostFrom(text, first).Any()) ? rest : text).OfType<string>().Distinct(),
+            .. sentence
+                .Readings.Select(text => RestOf(text, first) is var rest && (rest is null || LostFrom(text, first).Any()) ? rest : text)
+                .OfType<string>()
+                .Distinct(),
         ];
         if (!readings.IsEmpty || !sentence.Rules.IsEmpty || !sentence.Source.Reading.Describes.IsEmpty)
             return sentence with { Readings = readings };
         var matter = lost is [var claim, ..] ? $" to “{new PageWording(names).Ask(claim.Question)}”" : ".";
-        return sentence.Opened($"{OtherAnswer}{matter} To settle it: apparat rules") with { Candidates = [.. sentence.Readings.Take(ByLawReader.MostCandidates)] };
+        return sentence.Opened($"{OtherAnswer}{matter} To settle it: apparat rules") with
+        {
+            Candidates = [.. sentence.Readings.Take(ByLawReader.MostCandidates)],
+        };
     }
 
     // A guess is in the scenario, as it is on the page, but its sentence stays open with the guess as a candidate.

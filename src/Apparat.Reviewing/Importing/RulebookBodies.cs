@@ -40,7 +40,8 @@ internal sealed class RulebookBodies(Rulebook book, RoleNames names, ImmutableDi
         return
         [
             .. framed
-                .Where(body => !ids.Exists(id => body.PartOf == NameOf(id) && PartsOf(id) is not [])).Select(WithGivenRows)
+                .Where(body => !ids.Exists(id => body.PartOf == NameOf(id) && PartsOf(id) is not []))
+                .Select(WithGivenRows)
                 .Concat(ids.SelectMany(id => PartsOf(id).Select(part => part.Body).Prepend(BodyOf(id))))
                 .Concat(others)
                 .DistinctBy(body => body.Name, StringComparer.OrdinalIgnoreCase),
@@ -76,10 +77,22 @@ internal sealed class RulebookBodies(Rulebook book, RoleNames names, ImmutableDi
         book.Find<SizeRow>(id) is { } size ? (size.Least, size.Most) : (book.Find<SeatRow>(id)?.Sum, book.Find<SeatRow>(id)?.Sum);
 
     private Body WithGivenRows(Body body) =>
-        book.Rows.Where(row => row is SizeRow or TermRow && !row.IsDraft && NameOf(row.Key.Body) == body.Name)
-            .Aggregate(body, (sofar, row) => row is SizeRow size
-                ? sofar with { LeastSeats = size.Least, MostSeats = size.Most }
-                : sofar with { Term = PageBodies.TermOf(sofar, ((TermRow)row).Months) });
+        book
+            .Rows.Where(row => row is SizeRow or TermRow && !row.IsDraft && NameOf(row.Key.Body) == body.Name)
+            .Aggregate(
+                body,
+                (sofar, row) =>
+                    row is SizeRow size
+                        ? sofar with
+                        {
+                            LeastSeats = size.Least,
+                            MostSeats = size.Most,
+                        }
+                        : sofar with
+                        {
+                            Term = PageBodies.TermOf(sofar, ((TermRow)row).Months),
+                        }
+            );
 
     private Body BodyOf(string id) =>
         new(NameOf(id), KindOf(book.RoleOf(id)))

@@ -26,20 +26,30 @@ internal sealed class RulebookToScenario(Rulebook book, RulebookBodies bodies, C
 
     /// <summary>The confirmed powers and figures that cite no sentence. A scenario has no clause for them.</summary>
     public static IEnumerable<RuleKey> Uncited(Rulebook book) =>
-        book.Rows.Concat(book.Meetings.SelectMany(meeting => meeting.Rows))
-            .Where(row => row is (PowerRow or RuleRow { HasFigure: true, Id: RuleIds.Quorum or RuleIds.Request }) and { IsConfirmed: true, Sources: [] })
+        book
+            .Rows.Concat(book.Meetings.SelectMany(meeting => meeting.Rows))
+            .Where(row =>
+                row
+                    is (PowerRow or RuleRow { HasFigure: true, Id: RuleIds.Quorum or RuleIds.Request })
+                        and { IsConfirmed: true, Sources: [] }
+            )
             .Select(row => row.Key)
             .Distinct();
 
     public IEnumerable<WrittenRule> Write() => Rows.SelectMany(Write);
 
     // Of the figures that the built-in reader only guesses, a scenario takes the quorums and those that the page shows.
-    private static bool IsStated(RuleRow row) => !row.IsInherited && !row.Sources.IsEmpty && (!row.IsDraft || row.Key is { Question: not null } or { Id: RuleIds.Quorum, Case: null or MeetingKind.Adjourned });
+    private static bool IsStated(RuleRow row) =>
+        !row.IsInherited
+        && !row.Sources.IsEmpty
+        && (!row.IsDraft || row.Key is { Question: not null } or { Id: RuleIds.Quorum, Case: null or MeetingKind.Adjourned });
 
     private WrittenRule WithNeeds(Rule rule, PowerRow power)
     {
         var consent = book.Powers(RuleIds.ConsentTo(power.Id))
-            .Where(other => other is { IsShared: false, IsDraft: true, Certainty: not Certainty.PleaseCheck, Key.Body: not BodyIds.Members })
+            .Where(other =>
+                other is { IsShared: false, IsDraft: true, Certainty: not Certainty.PleaseCheck, Key.Body: not BodyIds.Members }
+            )
             .Select(other => Find(other.Key.Body))
             .FirstOrDefault(other => other != rule.Decider);
         rule = rule is Amends && consent is { } body ? rule with { Tails = [new Consent(body)] } : rule;

@@ -26,7 +26,10 @@ internal sealed record WrittenRule(Rule Rule, Excerpt? Sentence, ImmutableArray<
             {
                 Who = own.Who with { Quantity = least },
             },
-            (AdjournedQuorum own, AdjournedQuorum { Least: var least }) when own.Least?.Quantity != least?.Quantity => own with { Least = least },
+            (AdjournedQuorum own, AdjournedQuorum { Least: var least }) when own.Least?.Quantity != least?.Quantity => own with
+            {
+                Least = least,
+            },
             (TermLimit, _) => Rule,
             (Amends or Dismisses or Recalls, _)
                 when Rows[0].Id is RuleIds.Amend or RuleIds.Remove

@@ -50,7 +50,7 @@ internal sealed class BuiltInReader : IRuleSource
                 .Facts.SelectMany(fact => rows.WithoutFigures(fact.Question, fact.Answer, fact.Certainty))
                 .Where(row => row is not ProxyRow),
             .. frames.FurtherPowers(),
-.. frames.FurtherQuorums(),
+            .. frames.FurtherQuorums(),
             _learned.SeatsOf(pointed),
             .. MeetingRowReader.Read(new(_document, pointed, _cancel)).Select(row => row is RuleRow rule ? AsAnswered(rule, pointed) : row),
         ];

@@ -61,7 +61,11 @@ internal sealed class FrameAnswers(UsableDraft frames, RoleNames names, LearnedA
             var name = _claims.Charter[quorum.Body].Name;
             var test = CountTest.From(new(quorum.Least.Quantity), MeetingNumber.Present, MeetingNumber.Members) with { CountsHeads = true };
             yield return new BodyRow(name, name) { Role = BodyIds.Committee };
-            yield return new RuleRow(new(name, RuleIds.Quorum), MeetingRuleKind.Quorum) { Readings = [new(test) { IsOpenOnProxies = true }], Sources = [cited.Excerpt] };
+            yield return new RuleRow(new(name, RuleIds.Quorum), MeetingRuleKind.Quorum)
+            {
+                Readings = [new(test) { IsOpenOnProxies = true }],
+                Sources = [cited.Excerpt],
+            };
         }
     }
 

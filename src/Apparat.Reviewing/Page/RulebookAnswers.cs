@@ -135,7 +135,9 @@ internal sealed class RulebookAnswers(Rulebook book, Func<Excerpt, Passage> sent
             .ToList();
         var certainty = book.Powers(RuleIds.Amend).Select(book.Find<ConsentRow>).Max(given => given?.Certainty);
         return consents is []
-            ? certainty is null ? null : new(new(CanonicalAnswer.Silent, []), certainty.Value)
+            ? certainty is null
+                ? null
+                : new(new(CanonicalAnswer.Silent, []), certainty.Value)
             : new(
                 Name(consents.SelectMany(one => one.Bodies), consents.SelectMany(one => one.Sources)) with
                 {

@@ -97,7 +97,11 @@ internal static class ScenarioReadingChecksBuilder
                 .SetItems(chosen)
                 .SetItems(verdicts),
             MayMean = others
-                .Union(displaced.Where(one => page[one.Question] is { IsRoughlySure: false, IsCorrected: false }).Select(one => (one.Id, one.Rule)))
+                .Union(
+                    displaced
+                        .Where(one => page[one.Question] is { IsRoughlySure: false, IsCorrected: false })
+                        .Select(one => (one.Id, one.Rule))
+                )
                 .GroupBy(other => other.Id, other => other.Rule)
                 .ToImmutableDictionary(clause => clause.Key, clause => clause.ToImmutableArray()),
             Loopholes = LoopholeQuestionPicker.WorthAsking(page),

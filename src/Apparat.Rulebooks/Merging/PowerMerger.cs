@@ -21,7 +21,8 @@ internal sealed class PowerMerger(IReadOnlyList<Row> read, IReadOnlyList<Row> co
         where T : Row
     {
         if (
-            row.Id != RuleIds.Amend || !IsMainWay(row)
+            row.Id != RuleIds.Amend
+            || !IsMainWay(row)
             || confirmed.Where(one => one is not RuleRow && one.Id == RuleIds.ConsentTo(RuleIds.Amend)).ToList() is not [_, ..] given
         )
             return row;
@@ -75,7 +76,8 @@ internal sealed class PowerMerger(IReadOnlyList<Row> read, IReadOnlyList<Row> co
                     (RuleIds.ElectChair, BodyIds.Chair)
                 && !HasChoosers(seats, given.Id),
             (ConsentRow consent, PowerRow or GapRow) => held.Id == RuleIds.ConsentTo(consent.Way) && IsMainWay(consent),
-            (PowerRow, PowerRow further) when further.Way != further.Id && confirmed.Any(one => one is PowerRow && one.Key == further.Key) => false,
+            (PowerRow, PowerRow further)
+                when further.Way != further.Id && confirmed.Any(one => one is PowerRow && one.Key == further.Key) => false,
             (_, GapRow) => given.Key == held.Key
                 || (given is PowerRow { Id: not (RuleIds.Amend or RuleIds.Remove) } && given.Id == held.Id),
             (SeatRow { Body: BodyIds.Board }, PowerRow { Id: RuleIds.Elect, IsDraft: true }) => true,
@@ -108,7 +110,11 @@ internal sealed class PowerMerger(IReadOnlyList<Row> read, IReadOnlyList<Row> co
                 MostHeld = own.MostHeld ?? same.MostHeld,
                 Limit = same.Limit,
             },
-            (TermLimitRow { IsLimited: true, Terms: null, Months: null } own, TermLimitRow same) => own with { Terms = same.Terms, Months = same.Months },
+            (TermLimitRow { IsLimited: true, Terms: null, Months: null } own, TermLimitRow same) => own with
+            {
+                Terms = same.Terms,
+                Months = same.Months,
+            },
             _ => row,
         };
 

@@ -74,10 +74,22 @@ public sealed class BuiltInRowFacts
 
         List<string> Findings(string text)
         {
-            var byLaws = KiteClub.Open(text).Confirm("quorum=6 members@4").Confirm($"amend={vote}@5").Confirm($"amend-quorum={ownQuorum}@5");
-            var rules = byLaws.Draft.Scenario.Charter.Clauses.Where(clause => clause.Id.Text is "4" or "5").SelectMany(clause => clause.Rules);
+            var byLaws = KiteClub
+                .Open(text)
+                .Confirm("quorum=6 members@4")
+                .Confirm($"amend={vote}@5")
+                .Confirm($"amend-quorum={ownQuorum}@5");
+            var rules = byLaws
+                .Draft.Scenario.Charter.Clauses.Where(clause => clause.Id.Text is "4" or "5")
+                .SelectMany(clause => clause.Rules);
             Assert.Equal(6, rules.OfType<Quorum>().Single().Least.Quantity.Number);
-            return [.. byLaws.Review().WeakPoints.Where(point => point.Clauses.Any(clause => clause.Id is "4" or "5")).Select(point => point.Title)];
+            return
+            [
+                .. byLaws
+                    .Review()
+                    .WeakPoints.Where(point => point.Clauses.Any(clause => clause.Id is "4" or "5"))
+                    .Select(point => point.Title),
+            ];
         }
     }
 
