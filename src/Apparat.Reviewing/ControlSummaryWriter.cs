@@ -75,6 +75,7 @@ internal sealed class ControlSummaryWriter(ReviewContext rules)
             .Select(sentence => $"{DocumentIndex.Cite(sentence)}: “{TopPoints.Shorten(rules.Document.Quote(sentence), topic)!.Text}”")
             .ToList();
         return quotes is [_, ..] ? $"{Writing.Capital(topic)}? Start with {string.Join(" See also ", quotes)}"
+            : !rules.Document.IsWhole ? $"{Writing.Capital(topic)}? That may stand on a page that was not read."
             : rules.IsFromRows ? $"The reading has nothing on {topic}."
             : $"Apparat found no clause on {topic}.";
     }

@@ -22,11 +22,11 @@ public static class MarkdownFindings
             text.Append($"## {Cell(charter.Name)}\n\n");
             foreach (var alert in charter.Alerts)
                 text.Append($"> {Cell(alert.Message)}\n\n");
-            foreach (var paragraph in charter.Review?.Control?.Text ?? [])
-                text.Append($"{Cell(paragraph)}\n\n");
             text.Append(
                 $"{Code(charter.File)}: {charter.Count}{charter.Reservations}{(charter.Source?.Sheet is null ? $"; {Cell(charter.Cost)}" : "")}.\n\n"
             );
+            foreach (var paragraph in charter.Review?.Control?.Text ?? [])
+                text.Append($"{Cell(paragraph)}\n\n");
             if (charter.Open.Any())
             {
                 text.Append("| rule | finding | measured | where |\n| --- | --- | --- | --- |\n");

@@ -30,7 +30,7 @@ internal sealed class FrameRemainder(Rulebook book, ScenarioToPage roles, Usable
         // A reading that a person chose gave its row, and keeps what that has no room for.
         if (sentence.IsChosen && twin is not null && HasSameFigure(read, twin) && twin.Rows.All(row => row is PowerRow || row.IsDraft))
             return read;
-        if (twin is null && read is AdjournedQuorum && !sentence.IsChosen && RoleIn(read) == BodyIds.Members)
+        if (twin is null && read is AdjournedQuorum && !sentence.IsChosen)
             return null;
         var rule = twin?.InWordsOf(read) ?? WithNoticeOfMeeting(read);
         return roles

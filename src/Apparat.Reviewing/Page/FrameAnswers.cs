@@ -1,5 +1,7 @@
 using Apparat.Importing;
 using Apparat.Model;
+using Apparat.Reviewing.Asking;
+using Apparat.Reviewing.Meetings;
 using Apparat.Vocabulary;
 using Apparat.Vocabulary.Powers;
 
@@ -43,31 +45,48 @@ internal sealed class FrameAnswers(UsableDraft frames, RoleNames names, LearnedA
     public IEnumerable<PowerRow> FurtherPowers() =>
         frames
             .Rules.Where(one => one.Rule is Dissolves)
-            .Select(one => new PowerRow(new(_claims.RoleOf(one.Rule.Decider!.Value), RuleIds.Dissolve))
-            {
-                Sources = new[] { reader.Passages.WithId(one.Sentence.Source.Id) }.OfType<Passage>().Excerpts(),
-            })
+            .Select(one => new PowerRow(new(_claims.RoleOf(one.Rule.Decider!.Value), RuleIds.Dissolve)) { Sources = Cite(one.Sentence) })
             .Where(power => BodyIds.IsMain(power.Key.Body))
             .DistinctBy(power => power.Key);
 
-    /// <summary>Nor does it ask about other bodies than the members and the board.</summary>
-    public IEnumerable<Row> FurtherQuorums()
+    /// <summary>Nor does it ask for a committee's quorum, or for that of a board's second meeting.</summary>
+    public IEnumerable<Row> FurtherQuorums() =>
+        frames
+            .Rules.SelectMany(one =>
+                one.Rule switch
+                {
+                    Quorum first when _claims.RoleOf(first.Body) == BodyIds.Committee => RowsOf(
+                        first.Body,
+                        null,
+                        first.Least.Quantity,
+                        one.Sentence
+                    ),
+                    AdjournedQuorum second when _claims.RoleOf(second.Body) != BodyIds.Members => RowsOf(
+                        second.Body,
+                        MeetingKind.Adjourned,
+                        second.Least?.Quantity ?? Quantity.WhoeverIsPresent,
+                        one.Sentence
+                    ),
+                    _ => [],
+                }
+            )
+            .DistinctBy(row => row.Key);
+
+    private IEnumerable<Row> RowsOf(OrganId body, MeetingKind? kind, Quantity least, DraftSentence sentence)
     {
-        foreach (var (sentence, rule) in frames.Rules.Where(one => one.Rule is Quorum).DistinctBy(one => ((Quorum)one.Rule).Body))
+        var id = body == _claims.Board ? BodyIds.Board : _claims.Charter[body].Name;
+        var test = CountTest.From(new(least), MeetingNumber.Present, MeetingNumber.Members) with { CountsHeads = true };
+        if (id != BodyIds.Board)
+            yield return new BodyRow(id, id) { Role = BodyIds.Committee };
+        yield return new RuleRow(new(id, RuleIds.Quorum, kind), MeetingRuleKind.Quorum)
         {
-            var quorum = (Quorum)rule;
-            if (_claims.RoleOf(quorum.Body) != BodyIds.Committee || reader.Passages.WithId(sentence.Source.Id) is not { } cited)
-                continue;
-            var name = _claims.Charter[quorum.Body].Name;
-            var test = CountTest.From(new(quorum.Least.Quantity), MeetingNumber.Present, MeetingNumber.Members) with { CountsHeads = true };
-            yield return new BodyRow(name, name) { Role = BodyIds.Committee };
-            yield return new RuleRow(new(name, RuleIds.Quorum), MeetingRuleKind.Quorum)
-            {
-                Readings = [new(test) { IsOpenOnProxies = true }],
-                Sources = [cited.Excerpt],
-            };
-        }
+            Readings = [new(test) { IsOpenOnProxies = true }],
+            Sources = Cite(sentence),
+        };
     }
+
+    private ImmutableArray<Excerpt> Cite(DraftSentence sentence) =>
+        reader.Passages.WithId(sentence.Source.Id) is { } passage ? [passage.Excerpt] : [];
 
     // An appeal needs an expulsion, and the notice of an amendment needs the power to amend.
     private bool Arises(SentenceRuleWithAnswer one, RulesPage page) =>

@@ -99,7 +99,9 @@ internal static class ScenarioReadingChecksBuilder
             MayMean = others
                 .Union(
                     displaced
-                        .Where(one => page[one.Question] is { IsRoughlySure: false, IsCorrected: false })
+                        .Where(one =>
+                            page[one.Question] is { Question.Kind: not AnswerKind.Amount, IsRoughlySure: false, IsCorrected: false }
+                        )
                         .Select(one => (one.Id, one.Rule))
                 )
                 .GroupBy(other => other.Id, other => other.Rule)

@@ -65,7 +65,16 @@ internal static class QuorumStories
             : finding.Severity == Severity.Note && (rules.AreMembers(body) || norm.Least.IsShare) ? $"as few as {least}"
             : null;
         // A question about amendments must not take the place of a weak point that can be stated.
-        if (LowQuorumAmendingStory.Of(rules, body) is { } few && (low is not null || few.RestsOn != QuotationPurpose.Words))
+        if (
+            LowQuorumAmendingStory.Of(rules, body) is { } few
+            && (
+                low is not null
+                || (
+                    few.RestsOn != QuotationPurpose.Words
+                    && few.Causes.All(cause => rules.Doubts.IsAssured(cause, body, QuotationPurpose.Power))
+                )
+            )
+        )
             return few;
         if (low is not null)
             return Concern.Common(body, $"a meeting of {rules.The(body)} can decide with {low} members taking part") with
