@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text;
 using Apparat.Importing;
 using Apparat.Reviewing.Asking;
+using Apparat.Reviewing.Page;
 using Apparat.Training.Asking;
 
 namespace Apparat.Training.Duties;
@@ -46,7 +47,7 @@ internal sealed record LabelledProcedures(RuleIndex Rules, ILookup<RuleSentence,
 
     public static LabelledProcedures Of(ScenarioDraft draft, IEnumerable<LabelRow> rows, TextWriter log)
     {
-        var (rules, quotations) = (new RuleIndex(draft.Source, draft.Page), new Quotations(draft.Source.Sources));
+        var (rules, quotations) = (AsTheReaderSees(draft), new Quotations(draft.Source.Sources));
         var labels = new List<DutyLabel>();
         foreach (var row in rows)
         {
@@ -81,5 +82,17 @@ internal sealed record LabelledProcedures(RuleIndex Rules, ILookup<RuleSentence,
         Array.FindAll(
             Enum.GetValues<T>(),
             value => $"{value}".Equals(name.Replace("-", "", StringComparison.Ordinal), StringComparison.OrdinalIgnoreCase)
+        );
+
+    /// <summary>The model runs before there are rows, so its features come from the built-in reader's own answers.</summary>
+    public static RuleIndex AsTheReaderSees(ScenarioDraft draft) =>
+        new(
+            draft.Source,
+            draft.Source.HasBuiltInReading
+                ? draft.Page with
+                {
+                    Facts = new BuiltInReader(draft.Source, draft.Choices, default).Read().Page.Facts,
+                }
+                : draft.Page
         );
 }

@@ -4,6 +4,7 @@ using Apparat.ByLaws.Questions.Text;
 using Apparat.Importing;
 using Apparat.Reviewing.Asking;
 using Apparat.Training.Asking;
+using Apparat.Training.Duties;
 using Ranks = Apparat.Reviewing.Asking.SentenceRelevance;
 
 namespace Apparat.Training.Stamps;
@@ -58,7 +59,7 @@ internal static class SampleFeatures
     public static IEnumerable<string> DescribeProcedures()
     {
         var draft = Import.Draft(ReadSample(), new(LabelledQuestion.Today));
-        var rules = new RuleIndex(draft.Source, draft.Page);
+        var rules = LabelledProcedures.AsTheReaderSees(draft);
         return rules
             .All.Select(new DutyFeatures(rules).Of)
             .Select((signs, at) => Describe($"sentence {at}", signs))
