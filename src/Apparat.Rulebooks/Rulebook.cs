@@ -93,12 +93,15 @@ internal sealed record Rulebook(ImmutableArray<Row> Rows, ImmutableArray<Resolve
 
     public string NameOf(string body) => Find<BodyRow>(body)?.Name ?? Writing.Capital(body.Replace('-', ' '));
 
-    // Once a person has confirmed the rule that was read from a figure, no other row has that figure.
+    // Once a person has confirmed the rule that was read from a figure, no other row has that figure. A correction replaces all in its sentence.
     private bool IsReplaced(RuleRow unlisted) =>
         Meetings
             .Where(meeting => meeting.Body == unlisted.Key.Body)
             .SelectMany(meeting => meeting[unlisted.Part])
-            .Any(row => row is { IsConfirmed: true, IsDraft: false } && row.HasFigureOf(unlisted));
+            .Where(row => row is { IsConfirmed: true, IsDraft: false })
+            .Any(row =>
+                row.HasFigureOf(unlisted) || (row.Places.All(place => place.Word is null) && row.Sources.Contains(unlisted.Sources[0]))
+            );
 
     private static List<RuleRow> RulesOf(string body, IEnumerable<Row> rows) =>
         [.. rows.OfType<RuleRow>().Where(row => row.Key.Body == body)];

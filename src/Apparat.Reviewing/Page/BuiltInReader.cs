@@ -23,6 +23,7 @@ internal sealed class BuiltInReader : IRuleSource
             new(_document, choices.Answers, _learned.Passages, _learned.Names)
             {
                 ChooserCalled = name => _learned.SeatReader.FillerOf(name),
+                SentencesOn = _learned.SentencesOn,
             },
             choices.Answers
         );

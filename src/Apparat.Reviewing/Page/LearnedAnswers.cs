@@ -117,6 +117,8 @@ internal sealed class LearnedAnswers
         };
     }
 
+    public IEnumerable<Passage> SentencesOn(string question) => Unaided.Find(fact => fact.Id == question)?.Answer.Passages ?? [];
+
     /// <summary>An answer with all that its sentences say about it.</summary>
     public PageAnswer Answer(RuleQuestion question, CanonicalAnswer value, params ImmutableArray<Passage> passages) =>
         _details.AddTo(question, new(value, value.IsSilent ? [] : passages));

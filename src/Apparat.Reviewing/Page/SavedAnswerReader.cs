@@ -14,7 +14,10 @@ internal sealed class SavedAnswerReader(ImportedDocument document, SavedAnswers 
 
     private readonly List<string> _unused = [];
 
-    public SavedVersions Versions { get; } = new(document, all, passages);
+    public SavedVersions Versions => field ??= new(document, all, passages, SentencesOn);
+
+    /// <summary>The likely sentences for the id of a question. They tell which is meant where a quotation stands twice.</summary>
+    public Func<string, IEnumerable<Passage>> SentencesOn { get; init; } = _ => [];
 
     /// <summary>Whom a name in a row of seats stands for.</summary>
     public required Func<string, SeatChooser> ChooserCalled { get; init; }

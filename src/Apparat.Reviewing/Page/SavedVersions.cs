@@ -8,7 +8,12 @@ namespace Apparat.Reviewing.Page;
 /// Holds the saved answers against the document as it is now. It finds their sentences and lists what has changed.
 /// Which answers a change touches is for a person to say.
 /// </summary>
-internal sealed class SavedVersions(ImportedDocument document, SavedAnswers all, PassageIndex passages)
+internal sealed class SavedVersions(
+    ImportedDocument document,
+    SavedAnswers all,
+    PassageIndex passages,
+    Func<string, IEnumerable<Passage>>? sentencesOn = null
+)
 {
     /// <summary>Begins a mark that says which of several equal sentences was quoted.</summary>
     private const char Place = '@';
@@ -141,12 +146,16 @@ internal sealed class SavedVersions(ImportedDocument document, SavedAnswers all,
                         .OrderBy(found => !WasSeen(PlaceOf(found[0])))
                         .ThenBy(found => !MarksOf(found).All(WasSeen))
                         .ThenByDescending(found => MarksOf(found).Count(WasSeen))
+                        .ThenBy(found => !IsOnItsQuestion(found[0]))
                         .Take(1 + saved.Quotes.Take(index).Count(earlier => PassageIndex.Letters(earlier) == PassageIndex.Letters(quote)))
                         .LastOrDefault()
             ),
         ];
 
         bool WasSeen(string mark) => saved.Seen?.Contains(mark) == true;
+
+        bool IsOnItsQuestion(Passage sentence) =>
+            all.Confirmed.Concat(all.Suggested).Any(one => one.Value == saved && sentencesOn?.Invoke(one.Key).Contains(sentence) == true);
     }
 
     private IEnumerable<string> MarksOf(IEnumerable<Passage> sentences) => sentences.SelectMany(passages.MarksOfClause);

@@ -273,8 +273,9 @@ public sealed class AgreementLaws
             isVote ? "Put it to"
             : fact.Question == MembersCallMeeting ? "hand in signatures"
             : "a quorum of";
+        var sized = asked.Assuming(asked.Forum == Forum.Board ? Counted.Seats : Counted.Members, size);
         // A body without the power gets the steps of the other one.
-        var steps = Procedure.For(rules, asked.Assuming(Counted.Members, size)) is var way && way.Forum == asked.Forum ? way.Steps : [];
+        var steps = Procedure.For(rules, sized) is var way && way.Forum == asked.Forum ? way.Steps : [];
         var text = steps.Select(step => step.Text).FirstOrDefault(step => step.Contains(opening, StringComparison.Ordinal)) ?? "";
         // A quorum for one decision, from a sentence of its own, is not the one that the page asks about.
         if (

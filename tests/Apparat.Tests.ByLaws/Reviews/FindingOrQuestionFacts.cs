@@ -168,14 +168,16 @@ public sealed class FindingOrQuestionFacts : AtTheConsole
     }
 
     [Fact]
-    public void A_yes_to_a_silence_lasts_until_the_document_changes()
+    public void A_yes_to_a_silence_stays_with_a_mark_when_the_document_changes()
     {
         var draft = Draft(Read(Text()));
         var question = Linted(draft).Review!.Questions.Single(q => q.Key == "GAP006:Board");
         var choices = draft.Choices with { Answers = Reviewing.Page.SavedAnswersEditor.Verdict(draft, question, isThere: true) };
 
         Assert.Contains("GAP006", StatedIn(Linted(Import.Draft(draft.Source, choices))));
-        Assert.DoesNotContain("GAP006", StatedIn(Linted(Import.Draft(Read(Text("No two directors share a roof.")), choices))));
+        var amended = Linted(Import.Draft(Read(Text("No two directors share a roof.")), choices));
+        Assert.Contains("GAP006", StatedIn(amended));
+        Assert.Contains(amended.Alerts, alert => alert.Code == "APP155");
     }
 
     [Fact]

@@ -46,6 +46,7 @@ public sealed class OutputFileFacts : AtTheConsole
         $"robustness {Party} --html",
         "seats seats/sailing-club --on 2027-01-04 --calendar",
         "seats seats/sailing-club --on 2027-01-04 --html",
+        "seats seats/sailing-club --on 2027-01-04 --svg",
         "rules RULES --html",
         $"run {Board} --runs 2 --out",
         $"sensitivity {Board} --html",

@@ -18,7 +18,8 @@ writeFileSync(join(folder, "trust.md"), trust);
 await visit(await onWebHost(), async (page, { drop, press, settled, findings, rules, inspect }) => {
   await drop("trust.md", trust);
   await findings();
-  assert.match(await page.locator(".summary").textContent(), /Chair appoints 5 of the 9 seats/);
+  assert.match(await page.locator(".board-seats summary").textContent(), /Is it right that the Chair appoints 5 of the 9 seats/);
+  assert.equal(await page.locator(".board-seats .inside").count(), 0);
   await inspect("seats");
 
   await press("Get a better review with a chatbot");

@@ -59,7 +59,9 @@ await visit(host, async (page, { press, settled, drop, findings, settleAll, down
   await page.getByLabel("Which law").selectOption("england-guarantee");
   await settled();
   assert.match(await page.locator(".afterword").textContent(), /Companies Act|limited by guarantee/);
-  assert.match((await page.locator(".finding").allTextContents()).join(), /640/);
+  await press("Download");
+  assert.match(await download("Scenario"), /count: +640/);
+  await press("Close");
 
   assert.match(await page.locator(".added-by-law").textContent(), /303/);
 
