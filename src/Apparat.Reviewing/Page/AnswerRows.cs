@@ -43,7 +43,7 @@ internal sealed class AnswerRows(RoleNames names, ImmutableArray<Row> known)
     public IEnumerable<Row> WithoutFigures(RuleQuestion question, PageAnswer answer, Certainty certainty) =>
         answer is { Value.IsSilent: true, Row: null }
             ? [new GapRow(KeyOf(question)) { Certainty = certainty }]
-            : Of(question, answer, certainty).Where(row => row is not RuleRow || answer.Row is not null);
+            : Of(question, answer, certainty).Where(row => row is not RuleRow || answer.Row is not null || answer.Passages.IsEmpty);
 
     private static Row Cite(Row row, PageAnswer answer, Certainty certainty)
     {

@@ -41,7 +41,10 @@ internal sealed class BuiltInReader : IRuleSource
     public RuleReading Read()
     {
         var frames = new FrameAnswers(Frames, PageBodies.NamesIn(Bodies, Learned.Names), _learned);
-        var (answers, confirmed) = (NoSurerThanNames(frames.AddTo(Learned)), frames.Chosen(Learned).SetItems(Given.Confirmed));
+        var (answers, confirmed) = (
+            NoSurerThanNames(frames.AddTo(Learned)),
+            frames.Chosen(Learned).SetItems(Given.Confirmed.Select(WithSentence))
+        );
         var (pointed, rows) = (PointedTo(answers, confirmed), new AnswerRows(answers.Names, []));
         IEnumerable<Row?> read =
         [
@@ -77,6 +80,12 @@ internal sealed class BuiltInReader : IRuleSource
             ? own.Aggregate(answers, (page, fact) => page.With(fact with { Certainty = Certainty.PleaseCheck, IsRoughlySure = false }))
             : answers;
     }
+
+    // An answer whose quotation is not found takes the sentence in which the reader finds the same.
+    private KeyValuePair<string, PageAnswer> WithSentence(KeyValuePair<string, PageAnswer> given) =>
+        given.Value.Passages.IsEmpty && Learned[given.Key].Answer is var read && read.Value == given.Value.Value
+            ? new(given.Key, given.Value with { Passages = read.Passages })
+            : given;
 
     // Where a person has named a sentence, that is the one in which to read the exact figure and what stands beside it.
     private static RulesPage PointedTo(RulesPage answers, ImmutableDictionary<string, PageAnswer> confirmed) =>

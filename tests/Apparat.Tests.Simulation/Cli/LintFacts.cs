@@ -72,7 +72,7 @@ public sealed class LintFacts : AtTheConsole
     {
         var file = Write(
             "club.yaml",
-            Closed.Replace("term: 3 years", $"term: at pleasure, turnover: \"{turnover}\"", StringComparison.Ordinal)
+            Closed.Replace("term: 3 years", $"term: for life, turnover: \"{turnover}\"", StringComparison.Ordinal)
         );
         var said = await Run("lint", file);
 
