@@ -18,7 +18,13 @@ function run(job, file, ...args) {
 }
 
 function replyTo(request) {
-  const at = (words) => `[${request.split("\n").findLast((line) => line.includes(words)).match(/\d+/)[0]}]`;
+  const at = (words) =>
+    `[${
+      request
+        .split("\n")
+        .findLast((line) => line.includes(words))
+        .match(/\d+/)[0]
+    }]`;
   const committees = [...request.matchAll(/The (\w+) Committee consists of five/g)].map(
     ([words, name]) => `BODY ${name.toLowerCase()} = ${name} Committee ${at(words)}
 seats: 5 ${at(words)}
@@ -63,7 +69,11 @@ writeFileSync(join(cwd, "reply.txt"), replyTo(run("reply", program, "rules", "re
 run("reply", program, "rules", "read.md", "--reply", "reply.txt");
 
 for (const [command, ...options] of [["lint", "--fail-on", "never"], ["rules"]]) {
-  const jobs = [[program, "read.md"], [program, "unread.md"], [earlier, "unread.md"]]
+  const jobs = [
+    [program, "read.md"],
+    [program, "unread.md"],
+    [earlier, "unread.md"],
+  ]
     .filter(([file]) => file)
     .map(([file, document]) => [file, command, document, ...options]);
   // The jobs take turns, since a shared computer changes its pace.
