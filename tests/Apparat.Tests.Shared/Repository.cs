@@ -6,6 +6,16 @@ internal static class Repository
     /// <summary>The folder that holds the solution.</summary>
     public static string Root => Golden.Root;
 
+    /// <summary>The folder of each project of the program, by its name.</summary>
+    public static IReadOnlyDictionary<string, string> Projects { get; } =
+        Directory
+            .EnumerateFiles(
+                Path.Combine(Root, "src"),
+                "*.csproj",
+                new EnumerationOptions { RecurseSubdirectories = true, MaxRecursionDepth = 2 }
+            )
+            .ToDictionary(file => Path.GetFileNameWithoutExtension(file), file => Path.GetDirectoryName(file)!);
+
     /// <summary>The text of every source file of the program by its path from the root.</summary>
     public static IEnumerable<(string Path, string Text)> Sources => Files("*.cs");
 

@@ -14,28 +14,28 @@ internal sealed record WeightSet(
 {
     public static WeightSet Reader { get; } =
         new(
-            "src/Apparat.ByLaws/Questions/Model/weights.gz",
+            "src/by-laws/Apparat.ByLaws/Questions/Model/weights.gz",
             folder => [.. LabelRow.ListGold(folder), Path.Combine(folder, "labels.tsv")],
             SampleFeatures.DescribeReader
         );
 
     public static WeightSet Loopholes { get; } =
         new(
-            "src/Apparat.ByLaws/Questions/Model/loopholes.gz",
+            "src/by-laws/Apparat.ByLaws/Questions/Model/loopholes.gz",
             folder => [Path.Combine(folder, "loopholes.tsv"), Path.Combine(folder, "invented-loopholes.tsv")],
             SampleFeatures.DescribeLoopholes
         );
 
     public static WeightSet Questions { get; } =
         new(
-            "src/Apparat.Reviewing/Asking/Choosing/asking.gz",
+            "src/by-laws/Apparat.Reviewing/Asking/Choosing/asking.gz",
             folder => [Path.Combine(folder, "asked.tsv")],
             SampleFeatures.DescribeQuestions
         );
 
     public static WeightSet Procedures { get; } =
         new(
-            "src/Apparat.Reviewing/Asking/Duties/procedures.gz",
+            "src/by-laws/Apparat.Reviewing/Asking/Duties/procedures.gz",
             folder =>
                 [Path.Combine(folder, Duties.LabelledProcedures.Table), Path.Combine(folder, Duties.LabelledProcedures.InventedTable)],
             SampleFeatures.DescribeProcedures

@@ -23,7 +23,9 @@ public sealed class NamedWordingFacts
     public static TheoryData<string, string> Examples => [.. All];
 
     private static IEnumerable<string> Sources =>
-        Folders.SelectMany(folder => Directory.EnumerateFiles(Path.Combine(Golden.Root, "src", "Apparat.ByLaws", folder), "*.cs"));
+        Folders.SelectMany(folder =>
+            Directory.EnumerateFiles(Path.Combine(Golden.Root, "src", "by-laws", "Apparat.ByLaws", folder), "*.cs")
+        );
 
     [Theory]
     [MemberData(nameof(Examples))]

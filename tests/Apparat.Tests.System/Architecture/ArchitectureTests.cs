@@ -43,13 +43,7 @@ public sealed partial class ArchitectureTests
 
     private static readonly Dictionary<string, string[]> Drawing = ReadDrawing();
 
-    public static TheoryData<string> Projects =>
-        [
-            .. Directory
-                .EnumerateDirectories(Path.Combine(Repository.Root, "src"))
-                .Where(d => Directory.EnumerateFiles(d, "*.csproj").Any())
-                .Select(d => Path.GetFileName(d)!),
-        ];
+    public static TheoryData<string> Projects => [.. Repository.Projects.Keys];
 
     [Theory]
     [MemberData(nameof(Projects))]
@@ -58,7 +52,7 @@ public sealed partial class ArchitectureTests
         Assert.True(Drawing.TryGetValue(project, out var drawn), $"{project} is not in the table of docs/development/architecture.md");
 
         var built = XDocument
-            .Load(Path.Combine(Repository.Root, "src", project, project + ".csproj"))
+            .Load(Path.Combine(Repository.Projects[project], project + ".csproj"))
             .Descendants("ProjectReference")
             .Where(r => r.Attribute("OutputItemType")?.Value != "Analyzer")
             .Select(r => Path.GetFileNameWithoutExtension(r.Attribute("Include")!.Value.Replace('\\', '/')));
@@ -85,11 +79,43 @@ public sealed partial class ArchitectureTests
     }
 
     [Fact]
+    public void Only_these_references_lead_into_a_job_from_another_or_from_what_they_share()
+    {
+        string[] jobs = ["by-laws", "seats", "simulation"];
+        var crossing =
+            from project in Drawing.Keys
+            where jobs.Append("shared").Contains(FolderOf(project))
+            from used in Drawing[project]
+            where jobs.Contains(FolderOf(used)) && FolderOf(used) != FolderOf(project)
+            select $"{project} > {used}".Replace("Apparat.", "", StringComparison.Ordinal);
+
+        Assert.Equal(
+            [
+                // A scenario may be written in the words of by-laws.
+                "Language > ByLaws",
+                // Seats take their terms and majorities from the rulebook.
+                "Recounting > Rulebooks",
+                // The reports of every job are released types of one assembly.
+                "Reporting > Analysis",
+                "Reporting > FactChecking",
+                "Reporting > Linting",
+                "Reporting > Reaching",
+                "Reporting > Simulation",
+                "Reporting > Takeovers",
+                "Reporting > Voting",
+                // Only for saving an import.
+                "Reviewing > Simulation",
+            ],
+            crossing.Order(StringComparer.Ordinal)
+        );
+    }
+
+    [Fact]
     public void The_rulebook_can_see_no_reader_of_text() =>
         Assert.Equal(["Apparat.English", "Apparat.Model"], Drawing["Apparat.Rulebooks"]);
 
     [Fact]
-    public void Only_the_verbs_and_the_two_jobs_stand_on_the_vocabulary() =>
+    public void Only_the_public_calls_reviews_and_claims_stand_on_the_vocabulary() =>
         Assert.Equal(
             ["Apparat.Reviewing", "Apparat.FactChecking", "Apparat"],
             Drawing.Where(d => d.Value.Contains("Apparat.Vocabulary")).Select(d => d.Key)
@@ -174,8 +200,9 @@ public sealed partial class ArchitectureTests
         Assert.All(Drawing.Keys, p => Assert.DoesNotContain(p, Reached(p)));
     }
 
-    private static bool Between(string path, params string[] boxes) =>
-        boxes.Any(b => path.StartsWith(Path.Combine("src", b) + Path.DirectorySeparatorChar, StringComparison.Ordinal));
+    private static bool Between(string path, params string[] boxes) => path.Split(Path.DirectorySeparatorChar).Intersect(boxes).Any();
+
+    private static string FolderOf(string project) => Directory.GetParent(Repository.Projects[project])!.Name;
 
     private static HashSet<string> Reached(string project)
     {

@@ -12,8 +12,5 @@ public sealed class PublicSurfaceFacts
     private static bool IsType(string line) => !line.StartsWith('#') && !line.Contains("->", StringComparison.Ordinal);
 
     private static IEnumerable<string> Lines(string list) =>
-        Directory
-            .EnumerateDirectories(Path.Combine(Repository.Root, "src"))
-            .SelectMany(project => Directory.EnumerateFiles(project, list))
-            .SelectMany(File.ReadLines);
+        Repository.Projects.Values.SelectMany(project => Directory.EnumerateFiles(project, list)).SelectMany(File.ReadLines);
 }

@@ -19,7 +19,7 @@ await visit(await onWebHost(), async (page, { press, drop, settled, inspect, dow
   assert.doesNotMatch(await shown(), /You can change that|Open a row/);
   await page.emulateMedia({ media: "screen" });
 
-  await drop("council.xlsx", projectFile("tests/Apparat.Tests.ByLaws/Recounting/council.xlsx"));
+  await drop("council.xlsx", projectFile("tests/Apparat.Tests.Seats/Recounting/council.xlsx"));
   await page.locator(".question", { hasText: 'which side is meant by "1" and "0"' }).waitFor();
   await page.getByRole("button", { name: "See an example" }).waitFor();
   await page.getByLabel("“1” means").selectOption("for");
