@@ -103,8 +103,6 @@ public sealed partial class ArchitectureTests
                 "Reporting > Simulation",
                 "Reporting > Takeovers",
                 "Reporting > Voting",
-                // Only for saving an import.
-                "Reviewing > Simulation",
             ],
             crossing.Order(StringComparer.Ordinal)
         );

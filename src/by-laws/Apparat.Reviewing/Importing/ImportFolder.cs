@@ -7,7 +7,6 @@ using System.Text.Json.Serialization;
 using Apparat.Documents;
 using Apparat.Language;
 using Apparat.Model;
-using Apparat.Simulation;
 using Apparat.Simulation.Storage;
 using Apparat.Vocabulary;
 
