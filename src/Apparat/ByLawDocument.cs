@@ -183,7 +183,13 @@ public sealed class ByLawDocument
         CancellationToken cancel
     )
     {
-        var draft = DraftFor(document, file, import?.Choices(options.Today).Choices ?? new(options.Today), options, cancel);
+        var draft = DraftFor(
+            document,
+            file,
+            import?.Choices(options.Today).Choices ?? SavedCopy.ChoicesFor(file, options.Today),
+            options,
+            cancel
+        );
         return new(draft, file, draft.Choices.Answers);
     }
 

@@ -60,7 +60,7 @@ internal sealed class ImportCommand(Terminal terminal)
                 if (!parse.GetValue(json) && !isNewVersion && (folder.DocumentName is not null || File.Exists(folder.ScenarioPath)))
                     throw new UsageException($"The folder \"{path}\" already holds another scenario. Choose a new folder with --out.");
                 var today = DateOnly.FromDateTime(DateTime.Now);
-                var (earlier, notKept) = isNewVersion ? folder.Choices(today) : (new(today), []);
+                var (earlier, notKept) = isNewVersion ? folder.Choices(today) : (SavedCopy.ChoicesFor(files[0], today), []);
                 if (model.Options.Model(parse) is not null)
                     model.Read(ByLawDocument.Open(document, files[0], null, new(), cancel), parse, cancel);
                 var draft = ByLawDocument.DraftFor(document, files[0], earlier, options.Read(parse), cancel);

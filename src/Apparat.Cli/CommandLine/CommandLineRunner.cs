@@ -59,7 +59,7 @@ internal sealed class CommandLineRunner(Terminal terminal)
             var parsed = program.Parse(args);
             return Guesses(args, parsed, cancel) switch
             {
-                [] => await Invoke(parsed, cancel),
+                [] => await Invoke(WithSavedOptions(parsed, args), cancel),
                 [{ IsOnlyAdvice: false } guess] => await Invoke(Take(guess), cancel),
                 var several => Offer(several),
             };
@@ -122,8 +122,13 @@ internal sealed class CommandLineRunner(Terminal terminal)
     {
         terminal.Say($"Taken as: {guess.Line}");
         terminal.Files.KeepsEarlierOutput = true;
-        return MakeFor(guess.Words).Parse(guess.Words);
+        return WithSavedOptions(MakeFor(guess.Words).Parse(guess.Words), guess.Words);
     }
+
+    private ParseResult WithSavedOptions(ParseResult parsed, string[] args) =>
+        parsed.Errors is [] && SavedTableOptions.For(parsed, terminal) is [_, ..] saved
+            ? parsed.RootCommandResult.Command.Parse([.. args, .. saved])
+            : parsed;
 
     private int Offer(List<GuessedCommandLine> guesses)
     {
