@@ -151,7 +151,7 @@ internal static class ParentSectionFinder
                 || (current.LastParagraph is { } last && ProseHeuristics.OpensList(last.Text))
             );
         if ((isCitable || !opensList) && alike.Find(pair => pair.Count.Value == pair.Section.Count.Value + 1) is { Section: not null } next)
-            return next;
+            return IsSlipInOuterList(alike[0].Section, next.Section, alike[0].Count.Value, indent) ? alike[0] : next;
         if (lowest.Value == 1 && !isCitable)
             return (
                 opensList
@@ -163,6 +163,10 @@ internal static class ParentSectionFinder
             );
         return alike.Count > 0 ? (alike[0].Section, isCitable ? lowest : alike[0].Count) : (null, lowest);
     }
+
+    // People skip or repeat a number, which may then happen to follow the last item of a list that stands further in.
+    private static bool IsSlipInOuterList(OutlineSection outer, OutlineSection inner, int value, int indent) =>
+        outer.Indent == indent && inner.Indent > indent + SameIndent && outer.Depth < inner.Depth && value - outer.Count.Value is 0 or 2;
 
     private static OutlineSection Leave(OutlineSection section, Func<OutlineSection, bool> ends)
     {
