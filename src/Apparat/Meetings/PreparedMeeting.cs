@@ -87,9 +87,8 @@ internal sealed record PreparedMeeting(string FileName, string[] Notices, bool U
     private static CountView? Mark(CountView? count) =>
         count is null
             ? null
-            : count with
+            : count.Marked($" [Not confirmed. {DocumentChange.Mark}]") with
             {
                 Text = $"{count.Text} {DocumentChange.Mark}",
-                Minutes = count.Minutes.Length == 0 ? "" : $"{count.Minutes} [Not confirmed. {DocumentChange.Mark}]",
             };
 }

@@ -60,7 +60,7 @@ public sealed class AgendaFacts : AtTheConsole
     public async Task The_prompts_lead_to_minutes_for_Word()
     {
         var typed =
-            $"1|1||20 April 2027|7pm|Shed|Buy a mower|{Election}||v|Cy|Eve|60|30|||what|25-2|y|y|Ada|Bo|present 31|15 15|y|2|9pm|1 March 2027";
+            $"1|1||20 April 2027|7pm|Shed|Buy a mower|{Election}||v|Cy|Eve|60|30||||y|what|25-2|y|Ada|Bo|present 31|15 15|y|2|9pm|1 March 2027";
 
         var said = await AtAKeyboard(typed.Replace('|', '\n'), "meeting", Rules);
 
@@ -88,6 +88,8 @@ public sealed class AgendaFacts : AtTheConsole
     [InlineData("Elect a Chair", "Ada elected", "Ada was elected")]
     [InlineData("Elect a Chair: Flat 3=", "unopposed", "Flat 3 was elected")]
     [InlineData(Election, "12 14, Ada elected, counted by ranked ballot", "Ada Lee was elected")]
+    [InlineData("Elect 3 auditors: Di, Ed, Flo, Gus", "Di, Ed and Flo elected, nominated by Bo", "Di, Ed and Flo were elected")]
+    [InlineData(Election, "Ada elected, counted by STV, ballots 25", "The 25 ballots were counted by STV")]
     [InlineData("Report", "noted, note: All is well", "All is well.")]
     public async Task A_result_is_recorded_without_invented_figures(string item, string result, string expected) =>
         Assert.Contains(expected, await Minutes([.. Room, "--add", item, "--vote", $"1={result}"]));

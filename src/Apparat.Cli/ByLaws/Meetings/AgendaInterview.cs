@@ -19,6 +19,7 @@ internal sealed class AgendaInterview(Terminal terminal, MeetingByLaws byLaws, K
         ["members"] = "How many may vote, present or not",
         ["present"] = "How many are present",
         ["proxies"] = "How many more by proxy",
+        ["names"] = "Names of those present",
         ["apologies"] = "Apologies from",
         ["closed"] = "The meeting closed at",
     };
@@ -89,9 +90,10 @@ internal sealed class AgendaInterview(Terminal terminal, MeetingByLaws byLaws, K
     private void TakeVotes()
     {
         if (!Meeting.Attendance.IsKnown)
-            AskIfEmpty("chair", "secretary", "members", "present", "proxies", "apologies");
+            AskIfEmpty("chair", "secretary", "members", "present", "proxies", "names", "apologies");
+        var room = byLaws.Settle(Meeting.Form);
         terminal.SayAll([
-            byLaws.Rules.WorkOut(Meeting.Form).Door?.Text ?? "",
+            byLaws.Rules.WorkOut(room).Door?.Text ?? "",
             "\nType each result like this. If people come or go, type \"present 31\" first.",
             ResultReader.Help,
         ]);
@@ -111,7 +113,7 @@ internal sealed class AgendaInterview(Terminal terminal, MeetingByLaws byLaws, K
             var item = Meeting[number];
             terminal.Say($"   {kept.Count(number).Needs}");
             var example =
-                !item.IsElection ? "for-against-abstaining, or agreed"
+                !item.IsElection ? "for-against-abstaining, agreed, or noted"
                 : item.Candidates is [] ? "Ada 16, Bo 14; or Ada unopposed"
                 : item.Candidates.Length <= (item.Places ?? 1) ? "unopposed, or the votes"
                 : $"votes for {string.Join(", ", item.Candidates.Select(one => one.Name))}";

@@ -9,7 +9,6 @@ namespace Apparat.Agendas;
 /// <summary>An item as the planner counts it by the rules of today, and whether that can be recorded.</summary>
 internal sealed class ItemCount
 {
-    private const string StartOfMarks = " [Not ";
     private const string RankedCount = @"\b(rank|prefer|transfer|alternative|run-?off|round|stv|irv|rcv|condorcet|schulze|borda)";
 
     private readonly PreparedMeeting _rules;
@@ -104,14 +103,13 @@ internal sealed class ItemCount
         if (_item.IsWithoutVote)
             return _item with { Recorded = new($"{_item.Outcome}", $"This item was {$"{_item.Outcome}".ToLowerInvariant()}.") };
         var count = View.Count!;
-        var minutes = count.Minutes.Length > 0 ? count.Minutes : count.Text;
-        var end = minutes.IndexOf(StartOfMarks, StringComparison.Ordinal) is >= 0 and var at ? at : minutes.Length;
+        var minutes = count.Minutes.Length > 0 ? count.Minutes[..^count.Marks.Length] : count.Text;
         var rule = $"{(Form.UsesMajority ? $"{View.Chosen!.Rule.Words}; " : "")}quorum {(View.Chosen!.Quorum ?? View.Quorum).Words}";
         return _item with
         {
             Decision = Decision,
             Attendance = Headcount.Of(Form.Tally),
-            Recorded = new(InBrief(count), minutes[..end], rule, minutes[end..].Trim()),
+            Recorded = new(InBrief(count), minutes, rule, count.Marks.Trim()),
         };
     }
 

@@ -30,6 +30,7 @@ internal static class ResultReader
         ["blank"] = "abstain",
         ["spoilt"] = "abstain",
         ["proposed by"] = "moved by",
+        ["nominated by"] = "moved by",
         ["moved"] = "moved by",
         ["seconded"] = "seconded by",
         ["by post"] = "postal",
@@ -85,7 +86,7 @@ internal static class ResultReader
             Regex.InfiniteMatchTimeout
         );
         var (takesNewNames, isCorrection) = (item.Candidates is [], item.HasFigures);
-        foreach (var part in parts.Select(part => part.Trim()).Where(part => part.Length > 0))
+        foreach (var part in JoinNames(item, parts.Select(part => part.Trim()).Where(part => part.Length > 0)))
         {
             var given = TotalsOf(item);
             item = AddPart(item, part, takesNewNames);
@@ -95,6 +96,22 @@ internal static class ResultReader
         if (item is { IsElection: true, Candidates: [] })
             item = item with { Candidates = Array.ConvertAll(item.Elected, name => new Nominee(name)) };
         return halves["key"].Success ? Set(item, halves["key"].Value, halves["text"].Value) : item;
+    }
+
+    // The comma in "Ada, Bo and Cy elected" starts no new part.
+    private static List<string> JoinNames(AgendaItem item, IEnumerable<string> parts)
+    {
+        var joined = new List<string>();
+        foreach (var part in parts.Reverse())
+        {
+            var isName =
+                item.IsElection && !Outcomes.ContainsKey(part) && !ItemReader.Match(part, $@"[0-9=]|\b({AnyKey}|unopposed)\b").Success;
+            if (isName && joined is [var next, ..] && ItemReader.Match(next, @" (elected|unopposed|by lot)$").Success)
+                joined[0] = $"{part}, {next}";
+            else
+                joined.Insert(0, part);
+        }
+        return joined;
     }
 
     private static Nominee[] TotalsOf(AgendaItem item) =>

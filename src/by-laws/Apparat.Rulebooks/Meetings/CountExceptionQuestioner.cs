@@ -139,11 +139,10 @@ internal sealed class CountExceptionQuestioner(MeetingForm form)
             _ when count.Verdict == CountVerdict.Open => count,
             true => Withhold(count, view, $"The usual rule does not hold in this case. Read the clause{Excerpt.Cite(view.Clauses)}.", []),
             false => count with { Exceptions = [.. count.Exceptions, view] },
-            null => count with
+            null => count.Marked($" [Not settled: {view.Question}]") with
             {
                 Text =
                     $"{count.Text} {(count.Exceptions.Any(one => one.Applies is null) ? "Or to this" : "That holds unless the answer to this is yes")}: {Ask(view)}",
-                Minutes = count.Minutes.Length > 0 ? $"{count.Minutes} [Not settled: {view.Question}]" : "",
                 Exceptions = [.. count.Exceptions, view],
             },
         };

@@ -218,6 +218,11 @@ public sealed record CountView(CountVerdict Verdict, string Text, string[] Sums)
 
     /// <summary>The candidates who are level, also once that tie is broken.</summary>
     internal string[] Level { get; init; } = [];
+
+    /// <summary>The end of the <see cref="Minutes"/>, which says in brackets what somebody must still check.</summary>
+    internal string Marks { get; private init; } = "";
+
+    internal CountView Marked(string mark) => Minutes.Length == 0 ? this : this with { Minutes = Minutes + mark, Marks = Marks + mark };
 }
 
 /// <summary>A rule, and a sentence that no rule cites and that may hold in its place.</summary>

@@ -114,15 +114,15 @@ internal sealed class MeetingPlanner(ResolvedMeetingRules rules, MeetingForm for
     private CountView OutOfOrder(ResolvedDecision decision, RowCondition occasion)
     {
         var reason = $"{occasion.Text}{Excerpt.Cite(occasion.Sources)}.";
-        return new(
+        return new CountView(
             form.Tally.Candidates.IsEmpty ? CountVerdict.Lost : CountVerdict.NobodyElected,
             $"Not valid at this meeting, whatever the votes. {reason}",
             []
         )
         {
             Notes = [.. occasion.Sources.Select(clause => clause.WithCitation)],
-            Minutes = $"The vote was out of order. {reason}{VoteMinutesWriter.Mark(decision.Majority, AnyNumber, CountVerdict.Quorate)}",
-        };
+            Minutes = $"The vote was out of order. {reason}",
+        }.Marked(VoteMinutesWriter.Mark(decision.Majority, AnyNumber, CountVerdict.Quorate));
     }
 
     private CountView CountWithoutQuorum(ResolvedDecision decision)
@@ -197,10 +197,9 @@ internal sealed class MeetingPlanner(ResolvedMeetingRules rules, MeetingForm for
             return new(CountVerdict.Open, "Your rules allow no proxies here. Count again without their votes.", []) { Notes = count.Notes };
         count = CheckNotice(count, decision);
         return count.Verdict == CountVerdict.Carried
-            ? count with
+            ? count.Marked(VoteMinutesWriter.MarkConditions(decision)) with
             {
                 Notes = [.. decision.FurtherNeeds, .. count.Notes],
-                Minutes = count.Minutes + VoteMinutesWriter.MarkConditions(decision),
             }
             : count;
     }

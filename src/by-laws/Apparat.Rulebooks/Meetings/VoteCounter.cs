@@ -13,13 +13,11 @@ internal sealed class VoteCounter(ResolvedMeetingRules rules, MeetingForm form)
 
     private MeetingTally BeforeTheVote => _tally with { Yes = null, No = null, Abstain = null, Cast = null, Candidates = [] };
 
-    public CountView CountQuorum(RuleRow rule) =>
-        CountQuorum(rule, BeforeTheVote) is var count && count.Minutes.Length > 0
-            ? count with
-            {
-                Minutes = count.Minutes + VoteMinutesWriter.Mark(null, rule, count.Verdict),
-            }
-            : count;
+    public CountView CountQuorum(RuleRow rule)
+    {
+        var count = CountQuorum(rule, BeforeTheVote);
+        return count.Marked(VoteMinutesWriter.Mark(null, rule, count.Verdict));
+    }
 
     /// <summary>For the chair: the votes that a decision takes if all who came vote.</summary>
     public string SayNeeded(ResolvedDecision decision)
@@ -70,19 +68,19 @@ internal sealed class VoteCounter(ResolvedMeetingRules rules, MeetingForm form)
             : CountWith(applies.Value ? withPostal : quorum);
         return count with { Exceptions = [question] };
 
-        CountView CountWith(CountView door) =>
-            form.Declared is { } declared ? TakeDeclared(declared, decision, quorumRule, door) : CountFigures(decision, quorumRule, door);
+        CountView CountWith(CountView door)
+        {
+            var count = form.Declared is { } declared
+                ? TakeDeclared(declared, decision, quorumRule, door)
+                : CountFigures(decision, quorumRule, door);
+            return count.Marked(VoteMinutesWriter.Mark(form.UsesMajority ? decision : null, quorumRule, door.Verdict));
+        }
     }
 
     private CountView TakeDeclared(DeclaredResult declared, RuleRow decision, RuleRow quorumRule, CountView quorum)
     {
-        var mark = VoteMinutesWriter.Mark(form.UsesMajority ? decision : null, quorumRule, quorum.Verdict);
         if (quorum.Verdict == CountVerdict.NoQuorum)
-            return quorum with
-            {
-                Text = $"Nothing is decided. {quorum.Text}",
-                Minutes = $"Nothing could be decided. {quorum.Minutes}{mark}",
-            };
+            return quorum with { Text = $"Nothing is decided. {quorum.Text}", Minutes = $"Nothing could be decided. {quorum.Minutes}" };
         if (quorum.Ambiguous is not null)
             return quorum;
         var room = _tally.Range(MeetingNumber.Present, heads: false).Most - (_tally.Abstain ?? 0);
@@ -102,7 +100,7 @@ internal sealed class VoteCounter(ResolvedMeetingRules rules, MeetingForm form)
         {
             Elected = declared.Elected,
             Notes = [.. NotesOn(declared.Verdict, quorum, quorumRule)],
-            Minutes = $"{said} {quorum.Minutes}".TrimEnd() + mark,
+            Minutes = $"{said} {quorum.Minutes}".TrimEnd(),
         };
     }
 
@@ -155,9 +153,7 @@ internal sealed class VoteCounter(ResolvedMeetingRules rules, MeetingForm form)
             ? view
             : view with
             {
-                Minutes =
-                    _minutes.Write(verdict, decision, ways[0].Reading, first, quorum.Minutes)
-                    + VoteMinutesWriter.Mark(decision, quorumRule, quorum.Verdict),
+                Minutes = _minutes.Write(verdict, decision, ways[0].Reading, first, quorum.Minutes),
             };
     }
 

@@ -26,7 +26,7 @@ internal sealed class VoteMinutesWriter(MeetingForm form, string body)
                 $"{(Named.Length == 0 ? "" : $"In the election{Named}, ")}{WereElected(declared.Elected)} unopposed.{OnOpenPlaces(declared.Elected.Length)}",
             _ => $"{OnCandidates} {WereElected(declared.Elected)}.{OnOpenPlaces(declared.Elected.Length)}",
         };
-        return $"{result}{(declared.CountedBy is { } means ? $" The votes were counted by {means}." : "")}{OnPostal}";
+        return $"{result}{(declared.CountedBy is { } means ? $" The {Ballots} were counted by {means}." : "")}{OnPostal}";
     }
 
     /// <summary>What follows the sentences if they rest on a rule that nobody has confirmed, or on no test of the quorum.</summary>
@@ -100,6 +100,8 @@ internal sealed class VoteMinutesWriter(MeetingForm form, string body)
             return $"{opening} votes were: {totals}{Figures(("against", Some(_tally.No)), ("blank or spoilt", Some(_tally.Abstain)))}.";
         }
     }
+
+    private string Ballots => _tally.Cast is > 1 and { } cast ? $"{Figure(cast)} ballots" : "votes";
 
     private string OnPostal => form.Postal > 0 ? $" Of the votes, {Figure(form.Postal)} came by post." : "";
 
