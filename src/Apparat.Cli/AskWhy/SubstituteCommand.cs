@@ -31,12 +31,13 @@ internal sealed class SubstituteCommand(Terminal terminal)
             "A,B",
             "The other offices, or bodies where the person takes one seat, separated by commas."
         );
+        var full = SharedOptions.Flag("--full", "Also print the other tables, and what exactly was compared.");
         var command = new Command(
             "substitute",
             "Office or person? Put each contender, and an ordinary newcomer, in the office in turn, with and without its powers. Nobody else moves."
         );
         study.AddTo(command);
-        command.AddOptions(office, outcome, man, offices);
+        command.AddOptions(office, outcome, man, offices, full);
         command.SetAction(
             async (parse, cancel) =>
             {
@@ -77,11 +78,17 @@ internal sealed class SubstituteCommand(Terminal terminal)
                     ]
                 );
                 var report = SubstitutionReport.Of(answer, new Frame(ProgramVersion.Line, again, Explain.Provisions(scenario)));
-                return study.Tell(parse, report, () => ToJson(answer), answer.IsComplete);
+                return study.Tell(parse, report, () => ToJson(answer), answer.IsComplete, parse.GetValue(full) ? null : Shortened(report));
             }
         );
         return command;
     }
+
+    private static Report Shortened(Report report) =>
+        ReportShortener.Of(report) with
+        {
+            Colophon = ["For the other tables, and what exactly was compared, add --full.", .. report.Colophon],
+        };
 
     private static JsonObject ToJson(Substitution a)
     {

@@ -85,19 +85,20 @@ internal sealed class StudyOptions(Terminal terminal, int standard, string what)
     }
 
     /// <summary>Prints the answer in the requested format and returns the exit code.</summary>
-    public int Tell(ParseResult parse, Report report, Func<JsonObject> json, bool isComplete) =>
-        Tell(parse, report, () => terminal.Write(json()), isComplete);
+    /// <remarks>The terminal gets <paramref name="shortened"/> if there is one; a saved page is always whole.</remarks>
+    public int Tell(ParseResult parse, Report report, Func<JsonObject> json, bool isComplete, Report? shortened = null) =>
+        Tell(parse, report, shortened ?? report, () => terminal.Write(json()), isComplete);
 
     /// <summary>The same of an answer whose report is all that machines need.</summary>
     public int Tell(ParseResult parse, Report report, bool isComplete) =>
-        Tell(parse, report, () => terminal.Data(JsonRenderer.Render(report)), isComplete);
+        Tell(parse, report, report, () => terminal.Data(JsonRenderer.Render(report)), isComplete);
 
-    private int Tell(ParseResult parse, Report report, Action json, bool isComplete)
+    private int Tell(ParseResult parse, Report report, Report shown, Action json, bool isComplete)
     {
         if (parse.GetValue(Json))
             json();
         else
-            terminal.Show(report);
+            terminal.Show(shown);
         var files = new OutputFiles(terminal, isComplete);
         if (
             parse.GetValue(_html) is { } file

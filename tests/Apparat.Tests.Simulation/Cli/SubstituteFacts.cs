@@ -11,10 +11,20 @@ public sealed class SubstituteFacts : AtTheConsole
     [Fact]
     public async Task A_substitution_says_who_comes_out_by_who_sits_there_and_splits_it_exactly()
     {
-        var said = await Run([.. Chair, "--offices", "Chair,Director"]);
+        var said = await Run([.. Chair, "--offices", "Chair,Director", "--full"]);
 
         Assert.Equal(ExitCode.Done, said.Code);
         Golden.Holds(said.Out, "tests", "Cases", "cli", "substitute.txt");
+    }
+
+    [Fact]
+    public async Task The_terminal_gets_two_screens_and_the_page_everything()
+    {
+        var said = await Run([.. Chair, "--html", Path("page.html")]);
+
+        Assert.InRange(said.Out.Count(c => c == '\n'), 20, 60);
+        Assert.Contains("add --full", said.Out, StringComparison.Ordinal);
+        Assert.Contains("Does anyone win, and who?", await File.ReadAllTextAsync(Path("page.html")), StringComparison.Ordinal);
     }
 
     [Fact]

@@ -22,7 +22,11 @@ public static class SubstitutionReport
             [
                 new("man", "How often each contender wins, by who holds the office", [.. Matrix(answer)]),
                 new("someone", "Does anyone win, and who?", [.. WhetherAndWho(answer)]),
-                new("split", "Office, person and their interaction", [Split(answer.Matrix)]),
+                new(
+                    "split",
+                    "Office, person and their interaction",
+                    [new Folded("How much each of them adds", [Split(answer.Matrix)], Printed: true)]
+                ),
                 .. answer.Elsewhere.IsEmpty
                     ? ImmutableArray<Section>.Empty
                     : [new("elsewhere", $"{answer.Man} in another office", [.. Elsewhere(answer)])],
@@ -43,18 +47,38 @@ public static class SubstitutionReport
     private static IEnumerable<string> Lead(Substitution a)
     {
         var m = a.Matrix;
+        yield return m.Mean.IsDefined ? $"{OfPowers(a)} {OfPeople(m)}" : "There are too few runs to compare the office with the person.";
         if (a.PowersFor.FirstOrDefault(p => p.Who == a.Holder) is { Who: not null } holder)
             yield return $"As {m.Office} with the powers, {InText.Say(a.Outcome, a.Scenario, a.Holder!)} {Figures.InHundredNamed(holder.Difference.First)}. Without the powers, it happens {Figures.InHundred(holder.Difference.Second)}.";
-        if (
-            m.Rows.Where(r => r.Contender != a.Holder).MaxBy(r => r.InOfficeWithPowers.Value) is { InOfficeWithPowers.IsDefined: true } best
-        )
-            yield return $"Of the others, {best.Contender} does best in the office and wins {Figures.InHundred(best.InOfficeWithPowers)}. {Writing.Capital(a.NewcomerName)}, who has no supporters, wins {Figures.InHundred(a.Newcomer.Subject)}.";
-        if (m.Mean.IsDefined)
+        var others = m.Rows.Where(r => r.Contender != a.Holder).ToList();
+        if (others.MaxBy(r => r.InOfficeWithPowers.Value)?.InOfficeWithPowers is { IsDefined: true } best)
         {
-            var (low, high) = (m.Rows.MinBy(r => r.Person.Value)!, m.Rows.MaxBy(r => r.Person.Value)!);
-            yield return $"On average, the powers add {Figures.OfHundred(Between(m.OfficeEffects[0], m.OfficeEffects[1]))}. {(high.Person.Low > 0 || low.Person.High < 0 ? $"The person matters: {high.Contender} is above the average contender by {Figures.OfHundred(high.Person)}, and {low.Contender} below by {Figures.OfHundred(Figures.Size(low.Person))}." : "Which contender holds the office makes no clear difference.")}";
+            var names = others.Where(r => r.InOfficeWithPowers.Value >= best.Value).Select(r => r.Contender).ToList();
+            var rivals =
+                best.Value <= 0
+                    ? "None of the others wins a single run in the office."
+                    : $"Of the others, {Writing.List(names)} {(names.Count == 1 ? "does best in the office and" : "do best in the office, and each")} wins {Figures.InHundred(best)}.";
+            yield return $"{rivals} {Writing.Capital(a.NewcomerName)}, who has no supporters, wins {Figures.InHundred(a.Newcomer.Subject)}.";
         }
         yield return "These results follow from assumed inputs; the model has not been fitted to real data.";
+    }
+
+    private static string OfPowers(Substitution a)
+    {
+        if (a.Powers.IsEmpty)
+            return "The rules give this office no powers.";
+        var effect = Between(a.Matrix.OfficeEffects[0], a.Matrix.OfficeEffects[1]);
+        return effect.Low > 0 || effect.High < 0
+            ? $"In the model, the office matters: on average, its powers {(effect.Value > 0 ? "raise" : "lower")} the holder's chance of winning by {Figures.OfHundred(Figures.Size(effect))}."
+            : $"These runs do not show that the office matters: on average, its powers change the holder's chance of winning by {Figures.OfHundred(effect)}.";
+    }
+
+    private static string OfPeople(OfficeOrManMatrix m)
+    {
+        var (low, high) = (m.Rows.MinBy(r => r.Person.Value)!, m.Rows.MaxBy(r => r.Person.Value)!);
+        return high.Person.Low > 0 || low.Person.High < 0
+            ? $"The person matters: {high.Contender} is above the average contender by {Figures.OfHundred(high.Person)}, and {low.Contender} below by {Figures.OfHundred(Figures.Size(low.Person))}."
+            : "Which contender holds it makes no clear difference.";
     }
 
     private static IEnumerable<Block> Matrix(Substitution a)
@@ -90,10 +114,11 @@ public static class SubstitutionReport
         yield return new Paragraph(
             "Rules can explain why there is a single winner without explaining who it is. \"Anyone\" shows how often any contender wins. The next columns show how often the office-holder wins, and how many of all wins that is."
         );
-        yield return Someone([
+        var someone = Someone([
             .. a.Matrix.Rows.Select((r, i) => (r.Contender, a.Matrix.WithPowers[i], a.Matrix.Without[i])),
             (a.NewcomerName, a.Newcomer, a.NewcomerWithout),
         ]);
+        yield return new Folded("With and without the powers", [someone], Printed: true);
         yield return new Folded(
             "Who wins when someone else holds the office",
             [
