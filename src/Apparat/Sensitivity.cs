@@ -1,3 +1,4 @@
+using Apparat.Analysis;
 using Apparat.Analysis.Sensitivity;
 using Apparat.Language;
 using Apparat.Simulation;
@@ -91,6 +92,10 @@ public static class Sensitivity
             return SensitivityAnswer.Of(Read(y), chosen.Select(Read), CancellationToken.None) with
             {
                 IsOfRuns = true,
+                Sentence = scenario
+                    .Outcomes.SelectMany(o => scenario.Cast.Contenders.Select(c => Statement.Of(o, scenario[c], scenario)))
+                    .FirstOrDefault(s => s.Text == y.Name)
+                    ?.Sentence,
                 IsComplete = runs.IsComplete,
             };
         }

@@ -127,21 +127,8 @@ internal sealed class AmendCommand(Terminal terminal)
     private string ToText(AmendAnswer answer, string? document)
     {
         var text = new StringBuilder();
-        Wrap(
-            text,
-            "",
-            $"{answer.Finding.Rule.Id} {answer.Finding.Message}.{(answer.Finding.Measured.Length > 0 ? $" Now: {answer.Finding.Measured}." : "")}"
-        );
-        if (answer.Remedies.IsEmpty)
-            text.Append(
-                CultureInfo.InvariantCulture,
-                $"  Apparat tried {answer.Candidates.Length} changes{(answer.Tried == 1 ? "" : $", up to {answer.Tried} together")}, and none is enough. To combine more changes, use a larger --most.\n"
-            );
-        else
-            text.Append(
-                CultureInfo.InvariantCulture,
-                $"  {(answer.Remedies.Length == 1 ? "One amendment" : $"Any one of these {answer.Remedies.Length} amendments")} with {Number(answer.Remedies[0].Changes.Length)} is enough: {answer.Goal.Text(answer.Finding)}. Apparat tried {answer.Candidates.Length} changes.\n"
-            );
+        Wrap(text, "", Opening(answer));
+        Wrap(text, "  ", $"{(answer.Finding.Measured.Length > 0 ? $"Now: {answer.Finding.Measured}. " : "")}{Search(answer)}");
         for (var i = 0; i < Math.Min(Told, answer.Remedies.Length); i++)
             Append(text, answer, i, withVote: document is null);
         if (answer.Remedies.Length > Told)
@@ -168,6 +155,24 @@ internal sealed class AmendCommand(Terminal terminal)
         }
         return text.ToString();
     }
+
+    private static string Opening(AmendAnswer answer)
+    {
+        var aim = answer.Goal is { Below: null, Cost: null } ? "fix this weak point" : "reduce this weak point as far as you asked";
+        var found = answer.Remedies.IsEmpty
+            ? "Apparat found no way to"
+            : $"{Writing.Capital(Number(answer.Remedies[0].Changes.Length))} to the rules can";
+        return $"{found} {aim}: {answer.Finding.Message} ({answer.Finding.Rule.Id}).";
+    }
+
+    private static string Search(AmendAnswer answer) =>
+        answer.Remedies.Length switch
+        {
+            0 =>
+                $"Apparat tried {Writing.Count(answer.Candidates.Length, "change")}{(answer.Tried == 1 ? "" : $", up to {answer.Tried} together")}, and none is enough. To combine more changes, use a larger --most.",
+            1 => "This amendment is enough:",
+            var count => $"Any one of these {count} amendments is enough:",
+        };
 
     private void Append(StringBuilder text, AmendAnswer answer, int i, bool withVote)
     {

@@ -35,6 +35,8 @@ internal sealed class ReadCommand(Terminal terminal)
             );
             return ExitCode.Done;
         }
+        Write("", Opening(scenario.Charter.Coverage));
+        terminal.DataLine();
         var width = clauses.IsEmpty ? 0 : clauses.SelectMany(c => c.Sentences.Select(s => s.Name.Length).Append(c.Id.Length)).Max() + 2;
         foreach (var clause in clauses)
         {
@@ -51,8 +53,22 @@ internal sealed class ReadCommand(Terminal terminal)
             )
                 Write((clause.Sentences.IsEmpty ? clause.Id : "").PadRight(width), words);
         }
-        terminal.DataLine($"{scenario.Charter.Coverage}. Not legal advice.");
+        terminal.DataLine("Not legal advice.");
         return ExitCode.Done;
+    }
+
+    private static string Opening(Coverage coverage)
+    {
+        if (coverage.Clauses == 0)
+            return "These rules have no clauses.";
+        if (coverage.Read == coverage.Clauses)
+            return $"Apparat read {(coverage.Read == 1 ? "the only clause" : $"all {coverage.Read} clauses")}. This is what it understood.";
+        List<string> rest = [];
+        if (coverage.Aside > 0)
+            rest.Add($"set {coverage.Aside} aside");
+        if (coverage.Open > 0)
+            rest.Add($"could not understand {coverage.Open}");
+        return $"Apparat read {coverage.Read} of {Writing.Count(coverage.Clauses, "clause")}. It {Writing.List(rest)}, so it may miss weak points there.";
     }
 
     private static JsonObject ToJson(Coverage coverage) =>

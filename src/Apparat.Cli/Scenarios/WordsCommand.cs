@@ -35,12 +35,18 @@ internal sealed class WordsCommand(Terminal terminal)
         else if (pages.Length == 1)
             Tell(pages[0]);
         else
-            List(pages);
+            List(pages, asked);
         return ExitCode.Done;
     }
 
-    private void List(IReadOnlyCollection<WordPage> pages)
+    private void List(IReadOnlyCollection<WordPage> pages, string asked)
     {
+        terminal.DataLine(
+            asked.Length == 0
+                ? $"You write a scenario in sentences, and Apparat knows these {pages.Count} sentence patterns."
+                : $"{pages.Count} sentence patterns match \"{asked}\"."
+        );
+        terminal.DataLine();
         var width = pages.Max(p => p.Name.Length) + 2;
         foreach (var (title, about) in WordPage.Order)
         {
@@ -58,17 +64,20 @@ internal sealed class WordsCommand(Terminal terminal)
             }
             terminal.DataLine();
         }
-        terminal.DataLine($"{pages.Count} sentence patterns. To read more about one: apparat words NAME");
+        terminal.DataLine("To read more about one: apparat words NAME");
     }
 
     private void Tell(WordPage page)
     {
-        terminal.DataLine(
-            $"{page.Name}: {page.Family.ToLowerInvariant()}, {(page.Played ? "simulated" : "checked by lint, not simulated")}{(page.Standard ? ", used unless the scenario chooses its own" : "")}"
-        );
-        foreach (var line in Writing.Lines(page.Meaning, Wrap - 2))
-            terminal.DataLine($"  {line}");
+        foreach (var line in Writing.Lines($"{page.Name}: {page.Meaning}", Wrap))
+            terminal.DataLine(line);
         terminal.DataLine();
+        Row(
+            "kind",
+            [
+                $"{page.Family.ToLowerInvariant()}, {(page.Played ? "simulated" : "checked by lint, not simulated")}{(page.Standard ? ", used unless the scenario chooses its own" : "")}",
+            ]
+        );
         Row("sentence", page.Sentences);
         Row("example", page.Example is { } example ? [example] : []);
         Row("in by-laws", page.Wording is { } wording ? [wording] : []);

@@ -204,12 +204,38 @@ internal sealed class RunCommand(Terminal terminal)
         return new(
             scenario.Name,
             [
+                Finding(order, summary),
                 $"{summary.Runs} runs with random seed {order.Seed}{(order.Slice is { } s ? $", slice {s}" : "")}, from {scenario.Calendar.From:yyyy-MM-dd} to {scenario.Calendar.Until:yyyy-MM-dd}. These results follow from assumed inputs; the model has not been fitted to real data.",
             ],
             [.. sections],
             [.. Unplayed(NotPlayed.In(scenario)), $"Fingerprint {summary.Fingerprint}. {ProgramVersion.Line}"]
         );
     }
+
+    private static string Finding(RunOrder order, RunSummary summary)
+    {
+        if (summary.Runs == 0)
+            return "No run was finished.";
+        var scenario = order.Source.Scenario;
+        var shares = summary.Worlds.Where(w => w.Runs > 0).SelectMany(w => w.Shares).ToLookup(s => s.Statement, s => s.Share);
+        if (MainOutcome(scenario, shares) is not { } main || !shares.Contains(main.Text))
+            return "The runs show no winner or loser, because this scenario names no outcome for anyone.";
+        var (least, most) = (shares[main.Text].MinBy(s => s.Value)!, shares[main.Text].MaxBy(s => s.Value)!);
+        var said =
+            $"In the model{(order.With.Concat(order.Set).Any() ? " with your changes" : "")}, {main.Sentence} at the end {Figures.InHundredNamed(most)}";
+        return order.Design is null ? $"{said}."
+            : least.Value < most.Value
+                ? $"{said} with the setting that favours this most. With the one that favours it least, it happens {Figures.InHundred(least)}."
+            : $"{said}, with every setting tried.";
+    }
+
+    // Without a question, the first outcome stands in, said of the person for whom it holds most often.
+    private static Statement? MainOutcome(Scenario scenario, ILookup<string, Estimate> shares) =>
+        scenario.Outcomes.IsEmpty ? null
+        : scenario.Question is not null ? Counterfactual.About(scenario, null)
+        : scenario
+            .Cast.Contenders.Select(c => Statement.Of(scenario.Outcomes[0], scenario[c], scenario))
+            .MaxBy(s => shares[s.Text].Sum(share => share.Value));
 
     private static IEnumerable<string> Unplayed(ImmutableArray<NotPlayed> all) =>
         all.IsEmpty ? [] : all.Select(n => n.Text).Prepend(NotPlayed.Heading);

@@ -85,7 +85,7 @@ await visit(host, async (page, { press, settled, inspect, printedPages, kept }) 
 
   for (const [part, words] of Object.entries({
     model: "if 40% backed Stalin",
-    beliefs: "Would Stalin have lost these votes",
+    beliefs: "Stalin would still have won",
     answer: "Partly.",
   })) {
     await page.evaluate((part) => (location.hash = `page=explain&part=${part}`), part);

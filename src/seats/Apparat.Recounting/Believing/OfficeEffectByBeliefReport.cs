@@ -12,9 +12,9 @@ internal sealed class OfficeEffectByBeliefReport(OfficeEffectByBelief table)
 
     public ImmutableArray<string> Lead =>
         [
-            $"Would {table.Holder} have lost these votes without the powers of the office? {Tally()}",
+            Tally(),
             $"It depends on two things that the record does not show: how many supported {table.Holder} before the office, "
-                + $"and how far members deferred to any motion of the leadership. {WorldWithoutPowers()}",
+                + $"and how far members went along with whatever the leaders proposed (deference). {WorldWithoutPowers()}",
         ];
 
     public ImmutableArray<string> Limits =>
@@ -147,25 +147,31 @@ internal sealed class OfficeEffectByBeliefReport(OfficeEffectByBelief table)
         var verdicts = Later(0).CountBy(v => table.Verdict(0, v)).OrderBy(v => v.Key);
         return string.Join(
             ' ',
-            verdicts.Select(v =>
-                Says(v.Key, v.Value == table.Votes.Length && v.Value > 1 ? $"all {v.Value}" : $"{v.Value} of {table.Votes.Length}")
+            verdicts.Select(
+                (v, i) => Says(v.Key, i == 0 ? $"{Votes(v.Value)} without the powers of the office" : Writing.Count(v.Value, "other"))
             )
         );
 
-        static string Says(BeliefVerdict verdict, string votes) =>
+        string Votes(int count) =>
+            count < table.Votes.Length ? $"{count} of these {table.Votes.Length} votes"
+            : count == 1 ? "this vote"
+            : $"these {count} votes";
+
+        string Says(BeliefVerdict verdict, string votes) =>
             verdict switch
             {
-                BeliefVerdict.Decided => $"In the model, the powers decided {votes}.",
-                BeliefVerdict.NotNeeded => $"In the model, they were not needed in {votes}.",
-                BeliefVerdict.CannotTell => $"For {votes}, the model cannot tell.",
-                _ => $"For {votes}, too few runs match the record to say.",
+                BeliefVerdict.Decided => $"In the model, {table.Holder} would have lost {votes}.",
+                BeliefVerdict.NotNeeded => $"In the model, {table.Holder} would still have won {votes}.",
+                BeliefVerdict.CannotTell => $"The model cannot tell how {table.Holder} would have done in {votes}.",
+                _ => $"Too few runs match the record to say how {table.Holder} would have done in {votes}.",
             };
     }
 
     private string WorldWithoutPowers()
     {
-        var (without, with) = (table.Versions.Where(v => !v.HasPowers).MaxBy(v => v.Fit)!, WithPowers.Max(v => v.Fit));
-        var fits = table.Fitting().Contains(without) ? "is not ruled out" : "fits clearly worse";
-        return $"A world in which the office had no powers at all {fits}: its best fit is {Number(without.Fit)}, compared with {Number(with)} with them.";
+        var best = table.Versions.Where(v => !v.HasPowers).MaxBy(v => v.Fit)!;
+        return table.Fitting().Contains(best)
+            ? "The recorded votes do not rule out that the office had no powers at all."
+            : "An office with no powers at all fits the recorded votes clearly worse.";
     }
 }

@@ -1,5 +1,6 @@
 using System.Globalization;
 using Apparat.Analysis;
+using Apparat.English;
 using Apparat.Numerics;
 
 namespace Apparat.Reporting;
@@ -55,39 +56,41 @@ public static class AccountsReport
 
     private static IEnumerable<string> Lead(AccountsAnswer answer)
     {
+        yield return Finding(answer);
+        if (answer.Confusion is { } confusion)
+            yield return Worth(answer, confusion);
         yield return $"In the full model, before any comparison with the record, {answer.Sentence} {Figures.InHundredNamed(answer.Model.Headline)}.";
         if (answer.Accounts.Any(a => a.Predictive.Headline.IsDefined))
         {
             var least = answer.Accounts.Where(a => a.Predictive.Headline.IsDefined).MinBy(a => a.Predictive.Headline.Value)!;
             var most = answer.Accounts.Where(a => a.Predictive.Headline.IsDefined).MaxBy(a => a.Predictive.Headline.Value)!;
-            yield return $"Under the different interpretations it ranges from {Hundred(least.Predictive.Headline)}% for {Named(least)} to {Hundred(most.Predictive.Headline)}% for {Named(most)}.";
+            yield return Hundred(least.Predictive.Headline) == Hundred(most.Predictive.Headline)
+                ? $"Under every interpretation it is {Hundred(most.Predictive.Headline)}%."
+                : $"Under the different interpretations it ranges from {Hundred(least.Predictive.Headline)}% for {Named(least)} to {Hundred(most.Predictive.Headline)}% for {Named(most)}.";
         }
-        foreach (var line in Verdict(answer))
-            yield return line;
+        if (answer.Confusion is not null)
+            yield return "These results follow from assumed inputs; no interpretation has been fitted to real data.";
     }
 
-    /// <summary>Which account scores best, and what that is worth.</summary>
-    internal static IEnumerable<string> Verdict(AccountsAnswer answer)
+    private static string Finding(AccountsAnswer answer)
     {
-        if (answer.Confusion is not { } confusion)
-        {
-            yield return "There is no record to test the interpretations on.";
-            yield break;
-        }
-        yield return (answer.CanBeToldApart ? "" : "These data cannot separate the interpretations. ")
-            + $"The interpretation that predicts the recorded facts best is {Named(answer.Accounts[answer.Best])}. {Worth(answer, confusion)}";
-        yield return "These results follow from assumed inputs; no interpretation has been fitted to real data.";
+        if (answer.Confusion is null)
+            return "There is no record to test the interpretations on.";
+        var best = answer
+            .Accounts.Where((a, i) => i == answer.Best || a.Score?.Value >= answer.Accounts[answer.Best].Score?.Value)
+            .Select(Named)
+            .ToList();
+        return best.Count > 1 ? $"The recorded facts cannot show which interpretation is right: {Writing.List(best)} fit them equally well."
+            : answer.CanBeToldApart ? $"The interpretation {best[0]} fits the recorded facts best."
+            : $"The recorded facts cannot show which interpretation is right. {best[0]} fits them best, but that may be chance.";
     }
 
     private static string Worth(AccountsAnswer answer, ConfusionMatrix confusion)
     {
+        var id = answer.Accounts[answer.Best].Account.Id;
         var itself = confusion.MadeBy(answer.Best)[answer.Best];
         return $"In tests on simulated runs, this method picked the right interpretation {Hundred(confusion.Recovered)}% of the time. "
-            + (
-                double.IsNaN(itself)
-                    ? "It never picked this one."
-                    : $"When it picked this one, it was right {Percent(itself)}% of the time."
-            );
+            + (double.IsNaN(itself) ? $"It never picked {id}." : $"When it picked {id}, it was right {Percent(itself)}% of the time.");
     }
 
     private static Section Predictive(AccountsAnswer answer) =>

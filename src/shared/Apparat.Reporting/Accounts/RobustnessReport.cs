@@ -1,4 +1,5 @@
 using Apparat.Analysis;
+using Apparat.English;
 
 namespace Apparat.Reporting;
 
@@ -72,19 +73,35 @@ public static class RobustnessReport
     private static IEnumerable<string> Lead(RobustnessAnswer answer)
     {
         var standard = answer.Standard;
-        yield return $"In the standard model, {answer.Sentence} {Figures.InHundredNamed(standard.First)}. The effect of {answer.Followed} is {Figures.OfHundred(standard.Change)}.";
         var told = answer.Choices.Where(c => c.Office.IsDefined).ToList();
+        yield return Finding(answer, told);
+        yield return $"In the standard model, {answer.Sentence} {Figures.InHundredNamed(standard.First)}. The effect of {answer.Followed} is {Figures.OfHundred(standard.Change)}.";
         if (told.Count == 0)
             yield break;
         var (least, most) = (told.MinBy(c => c.Office.Value)!, told.MaxBy(c => c.Office.Value)!);
-        yield return $"Apparat tried {told.Count} alternative models. The effect is smallest with \"{Named(least)}\": {Figures.OfHundred(least.Office)}. It is largest with \"{Named(most)}\": {Figures.OfHundred(most.Office)}.";
+        yield return least == most
+            ? $"It is {Figures.OfHundred(most.Office)} in every other design."
+            : $"The effect is smallest with \"{Named(least)}\": {Figures.OfHundred(least.Office)}. It is largest with \"{Named(most)}\": {Figures.OfHundred(most.Office)}.";
         var best = told.MaxBy(c => c.WithoutThePowers.Value)!;
         yield return $"Without {answer.Followed}, it happens {Figures.InHundred(standard.Second)} in the standard model, and at most {Figures.InHundred(best.WithoutThePowers)}, with \"{Named(best)}\".";
-        var turned = told.Where(c => c.Turns(standard.Change)).ToList();
         var moved = told.Count(c => c.OfficeChange.Low > 0 || c.OfficeChange.High < 0);
-        yield return turned.Count == 0
-            ? $"None of the alternative models reverses the effect; {moved} of them change its size by more than chance explains."
-            : $"The effect is reversed by: {string.Join(", ", turned.Select(Named))}.";
+        yield return $"In {(moved == 0 ? "none" : Figures.Count(moved))} of the other designs, the size of the effect changes by more than chance explains.";
+    }
+
+    private static string Finding(RobustnessAnswer answer, List<ChoiceEffect> told)
+    {
+        if (told.Count == 0)
+            return "No other design of the model has a result, so the answer is untested.";
+        var standard = answer.Standard.Change;
+        var designs = $"{Writing.Count(told.Count, "other design")} of the model";
+        var clear = told.Count(c => c.Office.Low > 0 || c.Office.High < 0);
+        if (!(standard.Low > 0 || standard.High < 0))
+            return $"These runs show no clear effect of {answer.Followed} in the standard model. They show one in {clear} of {designs}.";
+        var turned = told.Where(c => c.Turns(standard)).Select(c => $"\"{Named(c)}\"").ToList();
+        var holding = clear - turned.Count;
+        return $"The answer holds in {(holding == told.Count && holding > 1 ? "all" : $"{holding} of")} {designs}: with {answer.Followed}, it is {(standard.Value > 0 ? "more" : "less")} likely that {answer.Sentence}."
+            + (turned.Count > 0 ? $" The opposite is true with {Writing.List(turned)}." : "")
+            + (clear < told.Count ? $" In {told.Count - clear}, these runs show no clear effect." : "");
     }
 
     private static string Named(ChoiceEffect c) => $"{c.Choice.Name}: {c.Choice.Alternative}";

@@ -1,4 +1,5 @@
 using Apparat.Analysis.Fitting;
+using Apparat.English;
 using static Apparat.Reporting.Fitting.FitWording;
 
 namespace Apparat.Reporting.Fitting;
@@ -6,6 +7,8 @@ namespace Apparat.Reporting.Fitting;
 /// <summary>The report of a fit. A failed check takes the place of the fitted answer.</summary>
 public static class FitReport
 {
+    private const int MostNamed = 3;
+
     /// <summary>The fit of a scenario.</summary>
     public static Report Of(FitResult fit, string scenario, string colophon)
     {
@@ -40,7 +43,8 @@ public static class FitReport
         return new(
             $"{table}: fitted to what was observed",
             [
-                $"Apparat accepted {Figures.Count(fit.Accepted)} of {Figures.Count(fit.Rows)} rows, an acceptance rate of {Number(100 * fit.Acceptance)}%. The effective sample size is {Number(fit.EffectiveSize)}.",
+                .. Findings(fit),
+                $"This rests on the {Figures.Count(fit.Accepted)} of {Figures.Count(fit.Rows)} rows that come closest, an acceptance rate of {Number(100 * fit.Acceptance)}%. The effective sample size is {Number(fit.EffectiveSize)}.",
             ],
             [.. sections.Where(s => s.Blocks is [Table { Rows.IsEmpty: false }])],
             [colophon]
@@ -59,12 +63,26 @@ public static class FitReport
         yield return new("inputs", "What the facts say about the inputs", [.. Inputs(fit)]);
     }
 
+    private static IEnumerable<string> Findings(TableFit fit)
+    {
+        if (fit.Models.MaxBy(m => m.Probability) is { } best)
+        {
+            var chance = Number(100 * best.Probability);
+            var names = fit.Models.Where(m => Number(100 * m.Probability) == chance).Select(m => $"\"{m.Name}\"").ToList();
+            yield return names.Count == 1
+                ? $"Given what was observed, {names[0]} is the most likely model, with a chance of {chance}%."
+                : $"Given what was observed, the models {Writing.List(names)} are equally likely, with a chance of {chance}% each.";
+        }
+        foreach (var p in fit.Parameters.Take(MostNamed))
+            yield return $"The best estimate of {p.Name} is {Number(p.Range.Median)}{(p.Range.Low < p.Range.High ? $", with a 90% chance that it lies between {Number(p.Range.Low)} and {Number(p.Range.High)}" : "")}.";
+    }
+
     private static string Verdict(FitResult fit) =>
         fit switch
         {
             { Outcome: { After: { } after } outcome } =>
-                $"The fit passes all {fit.Gates.Length} checks. At the end, {outcome.Sentence} {Figures.InHundredNamed(after)}. Before fitting, it was {Figures.Runs(outcome.Before)}.",
-            { Passed: true } => $"The fit passes all {fit.Gates.Length} checks.",
+                $"Once the model is fitted to what really happened, {outcome.Sentence} at the end {Figures.InHundredNamed(after)}. Before fitting, it was {Figures.Runs(outcome.Before)}. The fit passes all {fit.Gates.Length} checks.",
+            { Passed: true } => $"The model can match what really happened: the fit passes all {fit.Gates.Length} checks.",
             _ =>
                 $"The record does not decide {(fit.Outcome is { } o ? $"how likely it was that {o.Sentence}" : "the inputs of this model")}, because {Why(fit)}. "
                     + $"The fit fails {fit.Gates.Count(g => !g.Passed)} of its {fit.Gates.Length} checks, so Apparat gives no fitted answer.",

@@ -24,7 +24,10 @@ public static class ScoreReport
         );
         return new(
             "How good were these probabilities?",
-            [$"Their Brier score is {Number(scores.Brier)}. Lower is better: 0 is perfect, and always saying 50% scores 0.25."],
+            [
+                Finding(scores),
+                $"The average error (Brier score) is {Number(scores.Brier)}. Lower is better: 0 is perfect, and always saying 50% scores 0.25.",
+            ],
             [new("scores", "Scores", [table])],
             [colophon]
         );
@@ -44,6 +47,23 @@ public static class ScoreReport
             ["uncertainty"] = scores.Uncertainty,
             ["log_score"] = double.IsFinite(scores.Log) ? scores.Log : null,
         };
+    }
+
+    private static string Finding(ProbabilityScores scores)
+    {
+        var forecasts = scores.Count == 1 ? "This forecast was" : $"These {Figures.Count(scores.Count)} forecasts were";
+        if (scores.Brier <= 0)
+            return $"{forecasts} perfect.";
+        var finding = $"{forecasts} {Against(0.25)} always saying 50%.";
+        // If all events ended alike, their frequency is a perfect forecast in hindsight, and no fair yardstick.
+        return scores.Uncertainty is > 0 and < 0.25
+            ? $"{finding} They were {Against(scores.Uncertainty)} always saying how often these events happened overall."
+            : finding;
+
+        string Against(double brier) =>
+            Number(scores.Brier) == Number(brier) ? "no better than"
+            : scores.Brier < brier ? "better than"
+            : "worse than";
     }
 
     private static string Number(double value) =>

@@ -50,7 +50,7 @@ public static class CoalitionReport
         var game = findings.Game;
         return new(
             game.Name,
-            [Invariant($"{Writing.Count(game.Size, "player")}. Needed to win: {game.Rule}")],
+            [string.Join(' ', Findings(findings)), Invariant($"{Writing.Count(game.Size, "player")}. Needed to win: {game.Rule}")],
             [OfWinning(findings, listed), OfStability(findings), OfRuling(findings, listed)],
             [.. new[] { game.Source }.Where(s => s.Length > 0).Select(s => $"Source: {s}")]
         );
@@ -94,6 +94,21 @@ public static class CoalitionReport
                 : new JsonArray([.. ruling.Smallest.Take(listed).Select(c => Names(findings, c))]),
             ["is_fragile"] = ruling?.IsFragile,
         };
+    }
+
+    private static IEnumerable<string> Findings(CoalitionFindings findings)
+    {
+        yield return findings.Boundary switch
+        {
+            null => "These voters can form too many groups for Apparat to find the smallest that wins.",
+            { MinimalWinning.IsEmpty: true } => "No group of voters can win a vote.",
+            var boundary =>
+                $"The smallest group that can win a vote has {Figures.Count(boundary.MinimalWinning.Min(c => c.Sum()))} of the {Writing.Count(findings.Game.Size, "voter")}.",
+        };
+        if (findings.Nakamura is { } number)
+            yield return number == int.MaxValue ? "At least one voter is in every winning group, and so has a veto." : "Nobody has a veto.";
+        if (findings.Ruling is { Ties: 1, Ultimate: [var ruling] })
+            yield return $"If members could expel one another, {(ruling.Length == findings.Members.Length ? "all" : Writing.List(ruling.Select(i => findings.Members[i])))} would remain.";
     }
 
     private static Section OfWinning(CoalitionFindings findings, int listed)

@@ -87,7 +87,7 @@ public static class PowerReport
         sections.Add(OfMethod(answer));
         return new(
             game.Name,
-            Lead(findings),
+            [.. PowerFindingWording.Of(answer), .. Background(findings)],
             sections.ToImmutable(),
             [.. new[] { game.Source }.Where(s => s.Length > 0).Select(s => $"Source: {s}")]
         );
@@ -189,7 +189,7 @@ public static class PowerReport
         return string.Concat(lines.Prepend(string.Join(',', columns.Select(c => c.Heading))).Select(l => l + "\n"));
     }
 
-    private static ImmutableArray<string> Lead(PowerFindings findings)
+    private static ImmutableArray<string> Background(PowerFindings findings)
     {
         var (answer, game) = (findings.Power, findings.Power.Game);
         var lead = ImmutableArray.CreateBuilder<string>();
@@ -204,15 +204,6 @@ public static class PowerReport
         lead.Add(
             $"If everyone voted yes or no at random, a proposal would pass with probability {Digits(answer.Passage)} (Coleman's power of a collectivity to act)."
         );
-        var s = answer.Structure;
-        if (s.Dictator is { } dictator)
-            lead.Add($"{Names(game, answer.Simple.Classes[dictator].Members)} can decide everything alone.");
-        else if (!s.Vetoers.IsEmpty)
-            lead.Add($"Who has a veto: {All(answer, s.Vetoers)}.");
-        else
-            lead.Add("Nobody has a veto.");
-        if (s.Dummies is { IsEmpty: false } dummies)
-            lead.Add($"Whose vote never makes a difference (dummies): {All(answer, dummies)}.");
         return lead.ToImmutable();
     }
 
@@ -372,9 +363,6 @@ public static class PowerReport
         entries.Length <= 3
             ? string.Join(", ", entries.Select(i => game.Players[i].Name))
             : $"{game.Players[entries[0]].Name} .. {game.Players[entries[^1]].Name}";
-
-    private static string All(PowerAnswer answer, ImmutableArray<int> classes) =>
-        string.Join(", ", classes.Select(c => Names(answer.Game, answer.Simple.Classes[c].Members)));
 
     private static JsonArray People(PowerAnswer answer, ImmutableArray<int> classes) =>
         new([.. classes.SelectMany(c => answer.Simple.Classes[c].Members).Select(i => answer.Game.Players[i].Name)]);

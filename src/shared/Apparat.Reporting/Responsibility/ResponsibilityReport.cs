@@ -28,10 +28,14 @@ public static class ResponsibilityReport
         return new Report(
             $"{title}: who was responsible for each vote",
             [
-                $"{divisions.Count} votes are recorded, {counted.Count} of them with their results. The record gives no names, so the answer holds for each voter on the winning side.",
                 counted.Count == 0
-                    ? "Without results, nothing can be said."
-                    : $"The closest vote was {Short(counted.MaxBy(k => k.Answerability!.Most).Division)}. There, each voter on the winning side has a degree of responsibility of {Degree(counted.Max(k => k.Answerability!.Most))}.",
+                    ? "The record gives no vote's result, so it cannot show who was responsible."
+                    : Finding([
+                        .. counted.Select(k =>
+                            ($"on {Figures.Day(k.Division.Date)} ({k.Division.Body}: {k.Division.Question})", k.Answerability!)
+                        ),
+                    ]),
+                $"The record has {Writing.Count(divisions.Count, "vote")}, {counted.Count} with a result. It gives no names, so the answer holds for each voter on the winning side.",
             ],
             [
                 new(
@@ -98,7 +102,7 @@ public static class ResponsibilityReport
             [
                 verdict is null
                     ? $"The record does not give the full result{(division.Note.Length > 0 ? $": {division.Note}" : "")}. So nothing can be said about responsibility."
-                    : Sentence(verdict),
+                    : $"{Finding(verdict)} {Count(verdict)}",
                 .. division.Needed is null && verdict is not null
                     ? [$"The record does not say how many votes were needed. Apparat assumes {rule}."]
                     : Array.Empty<string>(),
@@ -135,7 +139,7 @@ public static class ResponsibilityReport
             [
                 divisions.Count == 0
                     ? "There was no vote in this run."
-                    : $"There were {divisions.Count} votes. A single voter decided {divisions.Count(d => d.Answerability.Most >= 1)} of them. To see one in detail, add --division and its number.",
+                    : $"{Finding([.. divisions.Select(d => ($"number {d.Number}", d.Answerability))])} To see one in detail, add --division and its number.",
             ],
             [
                 new(
@@ -178,7 +182,7 @@ public static class ResponsibilityReport
         ArgumentNullException.ThrowIfNull(frame);
         return new Report(
             $"Run {run}, vote {division.Number}, {Figures.Month(division.Day)}",
-            [division.Text, Sentence(division.Answerability)],
+            [Finding(division.Answerability), division.Text],
             [Voters(division.Answerability), Passports.Section([PassportOf(division.Text, division.Answerability)])],
             Close(frame)
         );
@@ -242,14 +246,32 @@ public static class ResponsibilityReport
         return Passport.OfVote(division, verdict.IsCarried, verdict.Needed);
     }
 
-    private static string Sentence(Answerability v) =>
-        $"{(v.IsCarried ? "Carried" : "Lost")} {Figures.Count(v.For)} to {Figures.Count(v.Against)}, with {Figures.Count(v.Needed)} needed. "
-        + (
-            v.Most >= 1 ? "Some voters could have changed the result alone."
-            : v.Most > 0
-                ? $"No single vote decided it: each voter on the winning side has a degree of responsibility of at most {Degree(v.Most)}."
-            : "No votes could have changed it."
-        );
+    private static string Finding(IReadOnlyList<(string Which, Answerability Verdict)> votes)
+    {
+        var (which, closest) = votes.MaxBy(v => v.Verdict.Most);
+        if (votes.Count == 1)
+            return Finding(closest);
+        if (closest.Most >= 1)
+            return $"A single voter could have changed the result in {votes.Count(v => v.Verdict.Most >= 1)} of these {votes.Count} votes.";
+        var none = $"No single voter could have changed the result in any of these {votes.Count} votes.";
+        return closest.Most > 0 ? $"{none} At least {Switchers(closest)} would have had to change sides, as in the vote {which}." : none;
+    }
+
+    private static string Finding(Answerability verdict) =>
+        verdict.Voters.Where(v => v.Responsibility >= 1).Sum(v => v.Group.Count) switch
+        {
+            1 => "One voter could have changed the result alone, and so is fully responsible for it.",
+            > 1 and var count =>
+                $"Any one of {Figures.Count(count)} voters could have changed the result alone, so each is fully responsible for it.",
+            _ when verdict.Most > 0 => $"No single voter decided this vote: at least {Switchers(verdict)} would have had to change sides.",
+            _ => "No voter is responsible: the result would have been the same however they had voted.",
+        };
+
+    // A degree of 1/n means that this voter and n - 1 others must switch.
+    private static string Switchers(Answerability verdict) => Figures.Count((long)Math.Round(1 / verdict.Most));
+
+    private static string Count(Answerability v) =>
+        $"It was {(v.IsCarried ? "carried" : "lost")} {Figures.Count(v.For)} to {Figures.Count(v.Against)}, with {Figures.Count(v.Needed)} needed.";
 
     /// <summary>A degree as the fraction it is: <c>1/6</c>.</summary>
     private static string Degree(double degree) =>

@@ -14,7 +14,7 @@ public static class SensitivityReport
     {
         ArgumentNullException.ThrowIfNull(answer);
         return new(
-            $"What does {answer.Result.Name} depend on?",
+            answer.Sentence is { } sentence ? $"What decides whether {sentence}?" : $"What does {answer.Result.Name} depend on?",
             [.. Lead(answer)],
             [new("inputs", "The inputs", [.. Blocks(answer)])],
             [colophon]
@@ -63,16 +63,28 @@ public static class SensitivityReport
 
     private static IEnumerable<string> Lead(SensitivityAnswer answer)
     {
-        var (top, shares) = answer.Ranked.First();
-        yield return shares.Total.Value > 0
-            ? $"{top.Name}{(top.Meaning.Length > 0 ? $" ({top.Meaning})" : "")} matters most. It accounts for {Figures.Percent(shares.Total)} of the variation in {answer.Result.Name}, its interactions included."
-            : $"No input stands out in these {Sample(answer)}.";
+        yield return Finding(answer);
         var rest = Invariant($"{100 * answer.Indices.Unexplained:0.#}% of the variation is left unexplained.");
         if (answer.Indices.Unexplained >= Noticeable)
             yield return answer.IsOfRuns
                 ? $"{rest} That is chance within the runs, and effects too small to see in {Sample(answer)}."
                 : $"{rest} That is noise, or effects too small or too abrupt to see in {Sample(answer)}. If the result has no noise, any share below may be too low by that much.";
     }
+
+    private static string Finding(SensitivityAnswer answer)
+    {
+        var ranked = answer.Ranked.Where(x => x.Shares.Total.Value > 0).ToList();
+        if (ranked is not [var top, ..])
+            return $"No input has a visible effect on the result in these {Sample(answer)}.";
+        var share = Figures.Percent(top.Shares.Total);
+        if (top.Shares.Total.Low <= 0)
+            return $"No input clearly matters in these {Sample(answer)}. The likeliest is {Named(top.Input)}, with {share} of the variation in the result.";
+        return ranked is [_, var next, ..] && next.Shares.Total.High + Noticeable >= top.Shares.Total.Low
+            ? $"No single input clearly matters most. Alone or with others, {Named(top.Input)} explains {share} of the variation in the result, and {Named(next.Input)} explains {Figures.Percent(next.Shares.Total)}."
+            : $"The input that matters most is {Named(top.Input)}. Alone or with others, it explains {share} of the variation in the result.";
+    }
+
+    private static string Named(Variable input) => input.Meaning.Length > 0 ? $"\"{input.Meaning}\" ({input.Name})" : input.Name;
 
     private static IEnumerable<Block> Blocks(SensitivityAnswer answer)
     {

@@ -67,7 +67,7 @@ public static class DecidedReport
             "When was it decided?",
             [
                 // If no month stands out, the part on turning points says so.
-                .. Lead(answer).Skip(1).Where(l => answer.Largest is not null || l != Turn(answer)).Select(l => new Paragraph(l)),
+                .. Lead(answer).SkipLast(1).Where(l => answer.Largest is not null || l != Turn(answer)).Select(l => new Paragraph(l)),
                 .. Path(answer),
                 .. answer.Points.IsEmpty ? [] : Turning(answer, acts),
                 .. answer.Moves.IsEmpty
@@ -102,13 +102,20 @@ public static class DecidedReport
             yield return "Nothing was finished.";
             yield break;
         }
-        yield return $"The question is whether {a.Sentence} at the end. Apparat restarts {a.Path.Name} from many dates to see how likely that still was. From the first day, it happens {Figures.InHundredNamed(a.Points[0].Value)}. From the last, {Figures.InHundred(a.Points[^1].Value)}. {Inputs(a)}";
-        yield return a.Settled(Settled) is not { } settled ? "The outcome stays open to the end: it never settles above 90% or below 10%."
-        : a.BroughtAbout is { } brought && settled.Day > brought.Day
-            ? $"The outcome stays open until {DateText.MonthOf(brought.Day)}, when it really happens."
-        : $"The outcome is decided by {Figures.Day(settled.Day)}: from then on it happens in {(settled.Holds ? "at least 90%" : "at most 10%")} of runs.";
+        yield return Finding(a);
         if (Turn(a) is { } turn)
             yield return turn;
+        yield return $"Apparat restarts {a.Path.Name} from many dates to see how likely the outcome still was. From the first day, it happens {Figures.InHundredNamed(a.Points[0].Value)}. From the last, {Figures.InHundred(a.Points[^1].Value)}. {Inputs(a)}";
+    }
+
+    private static string Finding(Decided a)
+    {
+        if (a.Settled(Settled) is not { } settled)
+            return $"In the model, it stays open to the end whether {a.Sentence}. The chance never settles above 90% or below 10%.";
+        if (a.BroughtAbout is { } brought && settled.Day > brought.Day)
+            return $"In the model, it stays open whether {a.Sentence} until {DateText.MonthOf(brought.Day)}, when it really happens.";
+        var day = $"{(settled.Day == a.Points[0].Day ? "from the start, on" : "by")} {Figures.Day(settled.Day)}";
+        return $"In the model, the outcome is decided {day}. From then on, {a.Sentence} at the end in {(settled.Holds ? "at least 90%" : "at most 10%")} of runs.";
     }
 
     /// <summary>The largest turn in a sentence, or that no month stands out; null if none was looked at.</summary>

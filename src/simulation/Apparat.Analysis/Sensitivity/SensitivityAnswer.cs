@@ -21,6 +21,9 @@ public sealed record SensitivityAnswer(Variable Result, IReadOnlyList<Variable> 
     /// <summary>Whether the points are runs of a scenario.</summary>
     public bool IsOfRuns { get; init; }
 
+    /// <summary>The result as a plain sentence, if it is an outcome of a scenario.</summary>
+    internal string? Sentence { get; init; }
+
     /// <summary>False if it was cancelled before all runs were finished.</summary>
     public bool IsComplete { get; init; } = true;
 
