@@ -8,7 +8,7 @@ import { linkTo, useAddress } from "../shell/address";
 import { Dialog } from "../shell/Dialog";
 import { download } from "../shell/files";
 import { Footer, type Door } from "../shell/Site";
-import { TaskStatus, useTask } from "../shell/task";
+import { FloatingStatus, useTask } from "../shell/task";
 import { takeFiles } from "./intake";
 import { indexOf, notHere } from "./organisation";
 import { Start } from "./Start";
@@ -30,9 +30,7 @@ function Page() {
       <main>
         {id && title === undefined && <p class="notice problem">{notHere}</p>}
         {id && title !== undefined ? <Overview key={id} id={id} title={title} onFiles={take} /> : <Start onFiles={take} />}
-        <div class="floating">
-          <TaskStatus task={task} />
-        </div>
+        <FloatingStatus task={task} />
       </main>
       <Footer />
     </>

@@ -7,7 +7,7 @@ import { linkTo } from "./address";
 import { useDrop } from "./files";
 import { Ring } from "./Ring";
 import { Footer, type Door } from "./Site";
-import { TaskStatus, useTask } from "./task";
+import { FloatingStatus, useTask } from "./task";
 
 export const home: Door = { id: "home", title: "Who can take control?", Page: Home };
 
@@ -35,9 +35,7 @@ function Home() {
           control.
         </p>
         <Doors />
-        <div class="floating">
-          <TaskStatus task={task} />
-        </div>
+        <FloatingStatus task={task} />
       </main>
       <Footer />
     </>

@@ -50,8 +50,20 @@ export function useTask() {
   return { running, problem, run, cancel, dismiss: () => setProblem("") };
 }
 
+interface StatusProps {
+  task: Task;
+  onEnd?(): void;
+}
+
+/** The status of a whole page, at the foot of the screen. */
+export const FloatingStatus = (props: StatusProps) => (
+  <div class="floating">
+    <TaskStatus {...props} />
+  </div>
+);
+
 /** The progress of a task with a button that cancels it, or what went wrong. */
-export function TaskStatus({ task: { running, problem, cancel, dismiss }, onEnd }: { task: Task; onEnd?: () => void }) {
+export function TaskStatus({ task: { running, problem, cancel, dismiss }, onEnd }: StatusProps) {
   return (
     <>
       <div role="status">
