@@ -33,6 +33,7 @@ await visit(await onWebHost(), async (page, { press, drop, settled, inspect, pri
   await check("Was it luck?");
   await timed("1,500 words once the record is read", () => check(long));
 
+  page.once("dialog", (replace) => replace.accept());
   await drop("essay.html", `<p>${essay.replaceAll("\n\n", "</p><p>")}</p><p>His cunning helped Stalin to power: &lt;img src=x&gt;</p>`);
   await summary(/^Apparat could not judge 7 of 10 sentences.*1 wrong \(✗\), 1 disputed \(≠\), 1 in line with the record/);
   await settled();

@@ -6,7 +6,7 @@ import { readNote, readText, useStore, write, writeNote } from "../organisation/
 import { linkTo } from "../shell/address";
 import { useDrop } from "../shell/files";
 import { ModelExchange } from "../shell/ModelExchange";
-import { TaskStatus, useTask } from "../shell/task";
+import { FloatingStatus, useTask } from "../shell/task";
 import { EssayMarks } from "./EssayMarks";
 import { scenario } from "./explanation";
 
@@ -28,11 +28,13 @@ function replyTo(text?: string) {
   return kept?.text === text ? kept?.replyText : undefined;
 }
 
+const mayReplace = (what: string) => !readText(folder, "essay.txt")?.trim() || confirm(`Check ${what} in place of your last essay?`);
+
 let isWaiting = false;
 
 /** Opens this part with a text that was too long for the search box. */
 export function checkAsEssay(text: string) {
-  if (readText(folder, "essay.txt") && !confirm("Check this text in place of your last essay?")) return;
+  if (!mayReplace("this text")) return;
   setText(text);
   setResult();
   isWaiting = true;
@@ -73,7 +75,10 @@ export function Essay() {
       const call = { scenario, name: file.name, bytes: await base64(await file.arrayBuffer()) };
       const view = await askShipped("essay", { ...call, replyText: replyTo(typed) }, watch);
       if (watch.signal.aborted) return;
-      if (typed === undefined) setText(view.text);
+      if (typed === undefined && view.text !== readText(folder, "essay.txt")) {
+        if (!mayReplace(file.name)) return;
+        setText(view.text);
+      }
       setResult({ call, text: typed ?? view.text, view });
     });
   }
@@ -110,9 +115,7 @@ export function Essay() {
         </p>
         <input ref={picker} type="file" hidden onChange={(e) => picked(e.currentTarget)} />
       </div>
-      <div class="floating">
-        <TaskStatus task={task} />
-      </div>
+      <FloatingStatus task={task} />
       {result && (
         <div class="essay-marks">
           <h2 ref={heading} tabIndex={-1}>
