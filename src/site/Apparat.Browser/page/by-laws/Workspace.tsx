@@ -1,8 +1,8 @@
 import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import type { ClauseView, MotionView, QuotedClause } from "../engine/calls";
-import { today } from "../engine/engine";
 import { amendAddress, type Address } from "../shell/address";
 import { useDrop } from "../shell/files";
+import { KeptSince } from "../shell/KeptSince";
 import { Ask } from "./Ask";
 import { BringAnswers } from "./BringAnswers";
 import type { Settle } from "./Check";
@@ -98,15 +98,7 @@ export function Workspace({ opened, session, at, isBusy }: Props) {
           </h1>
           <span class="hint">
             {fileNames(version.source)}
-            {day !== today() && (
-              <>
-                {" "}
-                · reviewed on {inWords(day)} ·{" "}
-                <button class="link" onClick={session.reviewAgain}>
-                  Review it again
-                </button>
-              </>
-            )}
+            <KeptSince day={day} done="reviewed" again="Review it again" onAgain={session.reviewAgain} />
           </span>
         </div>
         <div class="actions">
@@ -191,8 +183,6 @@ export function Workspace({ opened, session, at, isBusy }: Props) {
     </div>
   );
 }
-
-const inWords = (day: string) => new Date(`${day}T12:00`).toLocaleDateString("en-GB", { dateStyle: "long" });
 
 function quotable(clauses: ClauseView[]) {
   const all = clauses.flatMap(({ number, headings, sentences }) =>

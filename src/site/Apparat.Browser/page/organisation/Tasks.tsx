@@ -1,10 +1,13 @@
 import { historyOf, keptReview } from "../by-laws/history";
 import { toSettle } from "../by-laws/Questions";
-import type { CheckView, RecountView, SeatsView } from "../engine/calls";
+import type { CheckView, RecountView } from "../engine/calls";
+import { today } from "../engine/engine";
 import { isMeeting, lineOf } from "../meeting/files";
+import { keptSeats } from "../seats/count";
 import { linkTo, type Address } from "../shell/address";
-import { namesIn, readNote, readText } from "./store";
-import { namesOf, tablesOf, type Table } from "./tables";
+import { inWords } from "../shell/KeptSince";
+import { namesIn, readText } from "./store";
+import { keptCount, namesOf, tablesOf, type Table } from "./tables";
 
 /** Where each job of an organisation stands. It shows kept results, and computes nothing. */
 export function Tasks({ id }: { id: string }) {
@@ -22,8 +25,8 @@ export function Tasks({ id }: { id: string }) {
       {version &&
         row("Rules", { part: "rules" }, view && toSettle(view).length > 0 ? `${toSettle(view).length} to check` : "All on one page")}
       {lists.length === 0 && row("Seats", { page: "seats" }, "Add a list of your board, to see who appointed whom")}
-      {lists.map((table) => row("Seats", { page: "seats", ...table }, lastVerdict(table)))}
-      {tablesOf(id, "votes").map((table) => row("Votes", { page: "votes", ...table }, lastVerdict(table)))}
+      {lists.map((table) => row("Seats", { page: "seats", ...table }, onSeats(table)))}
+      {tablesOf(id, "votes").map((table) => row("Votes", { page: "votes", ...table }, onVotes(table)))}
       {meetings.length === 0 && row("Meetings", { page: "meeting" }, "Plan one, from the notice to the minutes")}
       {meetings.map((meeting) => row("Meetings", { page: "meeting", meeting }, lineOf(readText(id, meeting)!)))}
     </ul>
@@ -35,8 +38,16 @@ function weakPoints({ points, control, alerts }: CheckView) {
   return points.length > 0 ? `${points.length} found. ${gravest}` : (gravest ?? "None found");
 }
 
-function lastVerdict(table: Table) {
-  const result = readNote<{ result: Pick<SeatsView, "count"> & Partial<RecountView> }>(table.document, table.list)?.result;
-  const page = Object.assign(document.createElement("template"), { innerHTML: result?.count?.opening ?? result?.answer ?? "" });
-  return page.content.querySelector(".verdict")?.textContent ?? namesOf(table).join(", ");
+const toCount = (table: Table) => `Count ${namesOf(table).join(", ")}`;
+
+const verdictIn = (innerHTML = "") =>
+  Object.assign(document.createElement("template"), { innerHTML }).content.querySelector(".verdict")?.textContent;
+
+const onVotes = (table: Table) => verdictIn(keptCount<RecountView>(table)?.answer) ?? toCount(table);
+
+function onSeats(table: Table) {
+  const kept = keptSeats(table);
+  const verdict = verdictIn(kept?.view.count?.opening);
+  if (!kept || !verdict) return toCount(table);
+  return kept.day === today() ? verdict : `Counted on ${inWords(kept.day)}: ${verdict}`;
 }

@@ -71,9 +71,13 @@ export function removeTable(table: Table) {
   for (const note of [table.list, `${table.list} counted`]) writeNote(table.document, note, undefined);
 }
 
-/** Counts a table, unless that was done with the same files and the same other input. */
-export async function countOnce<T>(table: Table, otherInput: unknown, count: () => Promise<T>) {
-  const { document, list } = table;
-  const input = [fingerprintsOf(table), otherInput];
-  return keptResult<T>(document, list, input) ?? keepResult(document, list, input, await count());
+const inputOf = (table: Table, otherInput: unknown) => [fingerprintsOf(table), settingsOf(table), otherInput];
+
+/** Its last count, if that had the same files, settings and other input. */
+export const keptCount = <T>(table: Table, otherInput?: unknown) => keptResult<T>(table.document, table.list, inputOf(table, otherInput));
+
+export async function countAndKeep<T>(table: Table, count: () => Promise<T>, otherInput?: unknown) {
+  // The table may change during the count.
+  const input = inputOf(table, otherInput);
+  return keepResult(table.document, table.list, input, await count());
 }

@@ -7,10 +7,11 @@ import { useStore } from "../organisation/store";
 import { addTable, tableAt, type Table } from "../organisation/tables";
 import { address, linkTo, useAddress } from "../shell/address";
 import { download, useDrop } from "../shell/files";
+import { KeptSince } from "../shell/KeptSince";
 import { Markup } from "../shell/Markup";
 import { Footer, type Door } from "../shell/Site";
 import { TableQuestion } from "../shell/TableQuestion";
-import { TaskStatus, useTask } from "../shell/task";
+import { FloatingStatus, useTask } from "../shell/task";
 import { formOf, useCount } from "./count";
 import { ListTable } from "./ListTable";
 import { OverTime } from "./OverTime";
@@ -51,9 +52,7 @@ function Seats() {
           <p class="on-to-votes">
             Did the appointees decide any vote? <a href={linkTo({ page: "votes", document: at.document })}>Recount votes</a>
           </p>
-          <div class="floating">
-            <TaskStatus task={task} />
-          </div>
+          <FloatingStatus task={task} />
         </div>
       </main>
       <Footer />
@@ -63,7 +62,11 @@ function Seats() {
 
 function Count({ table, example, onFiles }: { table?: Table; example?: (typeof examples)[number]; onFiles(files: File[]): void }) {
   const task = useTask();
-  const { name, leadersName, byLaws, said, shown, say, change, setLeaders, forSaving } = useCount(table, example?.name ?? "", task);
+  const { name, leadersName, byLaws, said, shown, say, change, setLeaders, countAgain, forSaving } = useCount(
+    table,
+    example?.name ?? "",
+    task,
+  );
   useDrop(onFiles);
 
   const save = (name: string, part: "page" | "calendar" | "svg" | "csv") =>
@@ -77,7 +80,7 @@ function Count({ table, example, onFiles }: { table?: Table; example?: (typeof e
     else change({ reading: [...said.reading, given] });
   }
 
-  const form = formOf(said);
+  const form = formOf(said, shown?.day);
   const { question, count: counted } = shown?.view ?? {};
   const asRead = shown?.view.table && <ListTable table={shown.view.table} form={form} change={change} />;
   return (
@@ -85,6 +88,7 @@ function Count({ table, example, onFiles }: { table?: Table; example?: (typeof e
       {!counted && <h1>Who owes a seat to whom?</h1>}
       <div class="actions">
         <strong>{example?.title ?? name}</strong>
+        {shown && <KeptSince day={shown.day} done="counted" again="Count for today" onAgain={countAgain} />}
         <button onClick={() => turnTo(newTable)}>Another list</button>
         {table && <ClearTable table={table} />}
         {leadersName && <button onClick={() => setLeaders()}>Remove {leadersName}</button>}
@@ -127,9 +131,7 @@ function Count({ table, example, onFiles }: { table?: Table; example?: (typeof e
           </div>
         </article>
       )}
-      <div class="floating">
-        <TaskStatus task={task} />
-      </div>
+      <FloatingStatus task={task} />
     </>
   );
 }

@@ -4,15 +4,29 @@ import type { SeatsForm, SeatsView } from "../engine/calls";
 import { askSeatsWithRules, askShipped, today } from "../engine/engine";
 import type { Watch } from "../engine/transport";
 import { readNote, writeNote } from "../organisation/store";
-import { change, contentsOf, countOnce, filesOf, fingerprintsOf, namesOf, settingsOf, type Table } from "../organisation/tables";
+import {
+  change,
+  contentsOf,
+  countAndKeep,
+  filesOf,
+  fingerprintsOf,
+  keptCount,
+  namesOf,
+  settingsOf,
+  type Table,
+} from "../organisation/tables";
 import type { Task } from "../shell/task";
 
 /** What the visitor has said about a list. */
-export type Said = Omit<SeatsForm, "today"> & { usesByLaws?: boolean };
+type Said = Omit<SeatsForm, "today"> & { usesByLaws?: boolean };
 
-interface Shown {
-  said: Said;
+interface Counted {
   view: SeatsView;
+  day: string;
+}
+
+interface Shown extends Counted {
+  said: Said;
   /** While a question is open: what was said at the last count, to go back to. */
   before?: Said;
 }
@@ -20,7 +34,17 @@ interface Shown {
 const leadersFolder = "leaders/";
 const isLeaders = (name: string) => name.startsWith(leadersFolder);
 
-export const formOf = (said: Said): SeatsForm => ({ ...said, today: today() });
+export const formOf = (said: Said, day = today()): SeatsForm => ({ ...said, today: day });
+
+const rulesOf = (table?: Table) => (table && settingsOf<Said>(table).usesByLaws !== false ? historyOf(table.document)?.version : undefined);
+
+function rulesKey(table: Table) {
+  const rules = rulesOf(table);
+  return rules && keyOf(rules);
+}
+
+/** The count of a list and its by-laws as they are now, though perhaps of an earlier day. */
+export const keptSeats = (table: Table) => keptCount<Counted>(table, rulesKey(table));
 
 /** Counts a kept list, or else a shipped example, again after every change. */
 export function useCount(table: Table | undefined, example: string, task: Task) {
@@ -29,29 +53,41 @@ export function useCount(table: Table | undefined, example: string, task: Task) 
   const lastCounted = useRef(table && readNote<Said>(table.document, `${table.list} counted`));
   const saidNow = (): Said => ({ succeeds: [], reading: [], usesByLaws: true, ...(table ? settingsOf<Said>(table) : ofExample) });
   const said = saidNow();
-  const names = table ? namesOf(table) : [example];
-  const [name, leaders] = [names.find((name) => !isLeaders(name)) ?? "", names.find(isLeaders)];
-  const leadersName = leaders?.slice(leadersFolder.length);
   const byLaws = historyOf(table?.document)?.version;
-  const rules = said.usesByLaws ? byLaws : undefined;
-  const input = [formOf(said), rules && keyOf(rules)];
 
-  async function ask(isForSaving: boolean, watch: Watch) {
+  function namesNow() {
+    const names = table ? namesOf(table) : [example];
+    const leaders = names.find(isLeaders);
+    return { name: names.find((name) => !isLeaders(name)) ?? "", leaders, leadersName: leaders?.slice(leadersFolder.length) };
+  }
+  const { name, leaders, leadersName } = namesNow();
+
+  async function ask(isForSaving: boolean, watch: Watch, day = today()): Promise<Counted> {
+    const [{ leaders, leadersName }, form, rules] = [namesNow(), formOf(saidNow(), day), rulesOf(table)];
     const files = table ? await filesOf(table) : {};
-    const list = { name, bytes: files[name], leaders: leaders ? { [leadersName!]: files[leaders]! } : {}, form: formOf(said), isForSaving };
-    return rules ? askSeatsWithRules(rules, list, watch) : askShipped("seats", list, watch);
+    const list = { name, bytes: files[name], leaders: leaders ? { [leadersName!]: files[leaders]! } : {}, form, isForSaving };
+    return { day, view: await (rules ? askSeatsWithRules(rules, list, watch) : askShipped("seats", list, watch)) };
   }
 
-  useLayoutEffect(() => {
+  function keptOrNew(isForToday: boolean, watch: Watch) {
+    if (!table) return ask(false, watch);
+    const kept = keptSeats(table);
+    return kept && (!isForToday || kept.day === today()) ? kept : countAndKeep(table, () => ask(false, watch), rulesKey(table));
+  }
+
+  const count = (isForToday: boolean) =>
     task.run("Counting the seats", async (watch) => {
-      const view = await (table ? countOnce(table, input, () => ask(false, watch)) : ask(false, watch));
+      const said = saidNow();
+      const { view, day } = await keptOrNew(isForToday, watch);
       const last = lastCounted.current;
       if (!last || view.question || said.body !== last.body) scrollTo(0, 0);
       if (!view.question) lastCounted.current = said;
       if (table) writeNote(table.document, `${table.list} counted`, lastCounted.current);
-      setShown({ said, view, before: view.question && last });
+      setShown({ said, view, day, before: view.question && last });
     });
-  }, [JSON.stringify([input, table && fingerprintsOf(table)])]);
+
+  // By-laws are slow to read, so a new day alone is no reason to read them again.
+  useLayoutEffect(() => void count(!rulesOf(table)), [JSON.stringify([said, table && [rulesKey(table), fingerprintsOf(table)]])]);
 
   const say = (next: Said) => (table ? change(table, next) : setOfExample(next));
 
@@ -72,6 +108,7 @@ export function useCount(table: Table | undefined, example: string, task: Task) 
     say,
     setLeaders,
     change: (part: Partial<Said>) => say({ ...saidNow(), ...part }),
-    forSaving: (watch: Watch) => ask(true, watch),
+    countAgain: () => count(true),
+    forSaving: async (watch: Watch) => (await ask(true, watch, shown?.day)).view,
   };
 }

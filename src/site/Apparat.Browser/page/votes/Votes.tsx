@@ -10,7 +10,7 @@ import { linkTo, useAddress, type Address } from "../shell/address";
 import { download, useDrop } from "../shell/files";
 import { Markup } from "../shell/Markup";
 import { Footer, type Door } from "../shell/Site";
-import { TaskStatus, useTask } from "../shell/task";
+import { FloatingStatus, useTask } from "../shell/task";
 import { Appointers, Reading, Rules } from "./Setup";
 
 export const votes: Door = { id: "votes", title: "Recount votes", Page: Votes, parts: ["history"] };
@@ -69,7 +69,7 @@ function Recount({ at, table }: { at: Address; table?: tables.Table }) {
     task.run("Counting", async (watch) => {
       const chosen = optionsNow();
       const count = () => ask(table, chosen, false, watch);
-      show({ view: await (table ? tables.countOnce(table, chosen, count) : count()) });
+      show({ view: await (table ? (tables.keptCount<RecountView>(table) ?? tables.countAndKeep(table, count)) : count()) });
       scrollTo(0, 0);
     });
 
@@ -177,9 +177,7 @@ function Recount({ at, table }: { at: Address; table?: tables.Table }) {
               <KeptTables id={at.document} kind="votes" />
             </>
           )}
-          <div class="floating">
-            <TaskStatus task={task} />
-          </div>
+          <FloatingStatus task={task} />
         </div>
       </main>
       <Footer>
