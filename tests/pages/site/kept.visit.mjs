@@ -144,6 +144,75 @@ await inNewBrowser(async (page, { drop, press, follow, download, settled }) => {
   await settled();
 });
 
+// On a later day, and with changes that are cut off while they are checked.
+await inNewBrowser(async (page, { drop, press, follow, settled, rules }) => {
+  await drop("copy.zip", copy);
+  await assertWhole(page);
+  const calls = [];
+  page.on("request", (request) => request.method() === "POST" && calls.push(request.postData()));
+  await page.clock.setFixedTime("2040-03-01T12:00");
+  await follow("Overview");
+  await shows(page, /Counted on .*Imrie appointed 3 of/);
+  await follow("Seats");
+  await shows(page, "Count for today");
+  assert.deepEqual(calls, []);
+  await press("Count for today");
+  await page.getByText("Count for today").waitFor({ state: "hidden" });
+
+  async function cutOff(change, end) {
+    await rules();
+    await page.route("**/call", () => {}, { times: 1 });
+    await Promise.all([page.waitForRequest("**/call"), change()]);
+    await page.locator("html:not([data-saving])").waitFor();
+    await end();
+  }
+  const answer = (id) => () =>
+    page
+      .locator(`#rule-${id}`)
+      .press("Enter")
+      .then(() => page.keyboard.press("1"));
+  const [cancelled, reloaded, left] = Object.keys(confirmedRules).filter((id) => confirmedRules[id][1] !== "confirmed");
+  await follow("By-laws");
+  await cutOff(answer(cancelled), () => press("Cancel"));
+  await cutOff(answer(reloaded), () => page.reload());
+  await confirmed(page, reloaded);
+  await cutOff(answer(left), () => follow("Overview"));
+  // The count was made under other answers.
+  await shows(page, "Count board.csv");
+  await follow("Rules");
+  await confirmed(page, left);
+  assert.deepEqual((await rules())[cancelled], confirmedRules[cancelled]);
+  await page.getByText("Your law and your numbers").click();
+  await cutOff(
+    () => page.getByLabel("Which law").selectOption("england-guarantee"),
+    () => page.reload(),
+  );
+  await page.locator(".added-by-law", { hasText: "303" }).waitFor({ state: "attached" });
+
+  // A dropped file replaces the essay only if the writer agrees.
+  await page.evaluate(() => (location.hash = "page=explain&part=essay"));
+  await page.getByLabel("Paste your essay").fill("Was it luck?");
+  await Promise.all([page.waitForEvent("dialog").then((replace) => replace.dismiss()), drop("other.txt", "He lost in 1926.")]);
+  await settled();
+  assert.equal(await page.getByLabel("Paste your essay").inputValue(), "Was it luck?");
+});
+
+// Settings or answers that the engine refuses are set aside, and the rest opens.
+await inNewBrowser(async (page, { drop, press, follow, rules, download }) => {
+  const index = JSON.parse(Buffer.from(files["apparat.json"]));
+  for (const [name, text, keepsAnswers] of [
+    ["apparat.json", JSON.stringify({ ...index, choices: { ...index.choices, law: "atlantis" } }), true],
+    ["Règles.answers.yaml", "answers: [", false],
+  ]) {
+    await drop("edited.zip", zipSync({ ...files, [name]: Buffer.from(text) }));
+    await follow("Weak points");
+    await press("Set them aside");
+    await page.locator(".workspace").waitFor();
+    assert.equal((await rules()).proxies[1] === "confirmed", keepsAnswers);
+    assert.equal(`${Buffer.from(unzipSync(await download("Save a copy", null))[`refused-${name}`])}`, text);
+  }
+});
+
 // A full store, and room again.
 await inNewBrowser(async (page, { drop, press, download, inspect, settled }) => {
   const browser = await page.context().newCDPSession(page);

@@ -3,7 +3,8 @@ import { hasByLaws, indexOf } from "../organisation/organisation";
 import { Start } from "../organisation/Start";
 import { linkTo, useAddress } from "../shell/address";
 import { Footer, type Door } from "../shell/Site";
-import { TaskStatus, useTask } from "../shell/task";
+import { FloatingStatus, useTask } from "../shell/task";
+import { RefusedChoices } from "./RuleQuestions";
 import { useSession } from "./session";
 import { Workspace } from "./Workspace";
 
@@ -29,9 +30,8 @@ function ByLaws() {
         ) : (
           <Start onFiles={session.take} />
         )}
-        <div class="floating">
-          <TaskStatus task={task} onEnd={opened ? undefined : leave} />
-        </div>
+        <RefusedChoices session={session} />
+        <FloatingStatus task={task} onEnd={opened ? undefined : leave} />
       </main>
       <Footer>{opened && <span>{opened.view.version}</span>}</Footer>
     </>

@@ -21,6 +21,22 @@ export function ChangedDocument({ change, session }: { change?: DocumentChange; 
   );
 }
 
+/** Why kept work does not open, and the way on. */
+export function RefusedChoices({ session: { refusal, setAsideRefused } }: { session: Session }) {
+  if (!refusal) return null;
+  return (
+    <section class="card changed-document">
+      <p role="alert">
+        <b>Apparat cannot use your saved settings or answers.</b> {refusal}
+      </p>
+      <button class="primary" onClick={setAsideRefused}>
+        Set them aside and open
+      </button>
+      <p class="hint">They stay among the files in the overview.</p>
+    </section>
+  );
+}
+
 /** The menu that follows a correction which leaves something open, such as "two thirds". */
 export function RuleChoices({ session: { question, settle, dropQuestion } }: { session: Session }) {
   if (!question) return null;

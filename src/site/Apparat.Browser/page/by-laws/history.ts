@@ -22,7 +22,7 @@ export interface Review {
 /** A step holds a document only if that is not the present one. */
 type Step = Pick<Version, "choices"> & { source?: Source };
 
-const answersName = (source: Source) => nameAfter(source, ".answers.yaml");
+export const answersName = (source: Source) => nameAfter(source, ".answers.yaml");
 
 export const keyOf = ({ source, choices: { readings, sizes, motions, law, turnout, answers } }: Version) =>
   JSON.stringify([source.id, readings, sizes, motions, law, turnout, answers || ""]);

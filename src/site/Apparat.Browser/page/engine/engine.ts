@@ -28,6 +28,9 @@ export type Details<N extends Name> = Omit<Extract<Call, { call: N }>, "call" | 
 /** Whether `apparat open` serves this page and does its work. */
 export const isNative = document.querySelector<HTMLMetaElement>("meta[name=apparat-engine]")?.content === "native";
 
+/** The engine has answered, and said no. Any other failure may pass. */
+export class Refusal extends Error {}
+
 let queue: Promise<unknown> | undefined;
 
 export const hasBeenAsked = () => !!queue;
@@ -83,7 +86,7 @@ function inTurn<N extends Name>(call: N, work: () => Promise<Reply>) {
   const answer = Promise.resolve(queue)
     .then(work)
     .then((reply) => {
-      if (reply.problem) throw new Error(reply.problem);
+      if (reply.problem) throw new Refusal(reply.problem);
       return reply[call]!;
     });
   queue = answer.catch(() => {});
