@@ -272,13 +272,19 @@ public sealed class ByLawDocument
         ).After(Draft.Page.Saved.Versions);
     }
 
+    /// <summary>The bodies that can meet, besides the members and the board.</summary>
+    internal List<(string Id, string Name)> OtherBodies() =>
+        [.. from one in Book.Bodies where one.Id is not (BodyIds.Members or BodyIds.Board or BodyIds.Chair) select (one.Id, one.Name)];
+
     /// <summary>The meeting of a body other than the members and the board, by its name or its id.</summary>
     /// <exception cref="ByLawException">The rulebook has no such body.</exception>
     internal PreparedMeeting PrepareMeeting(string body, CancellationToken cancel)
     {
         var book = Index(cancel).Book;
-        var others = book.Bodies.Where(one => one.Id is not (BodyIds.Members or BodyIds.Board or BodyIds.Chair)).ToList();
-        if (others.Find(one => new[] { one.Id, one.Name }.Contains(body.Trim(), StringComparer.OrdinalIgnoreCase)) is { } found)
+        var others = OtherBodies();
+        if (
+            others.Find(one => new[] { one.Id, one.Name }.Contains(body.Trim(), StringComparer.OrdinalIgnoreCase)) is { Id: not null } found
+        )
             return new PreparedMeeting(
                 Draft.Source.Document.FileName,
                 [.. Notices],

@@ -24,7 +24,17 @@ internal sealed record MeetingCall(
         var bytes = Paper is { } paper
             ? new MeetingPaperWriter(RulesOf(meeting), meeting, meeting.Form).Write(paper, ".docx", DateTime.UtcNow)
             : null;
-        return new(AgendaView.Of(clerk, meeting), bytes);
+        return new(
+            AgendaView.Of(clerk, meeting),
+            bytes,
+            [
+                .. meeting.Items.Select(item =>
+                    item is { Recorded: null, HasFigures: true } ? clerk.Count(meeting, item).RivalDecisions() : []
+                ),
+            ],
+            [.. byLaws.OtherBodies().Select(body => body.Name)],
+            RulesOf(meeting).BodyId
+        );
 
         PreparedMeeting RulesOf(MeetingRecord one) =>
             prepared.GetValueOrDefault((one.Kind, one.Body))
@@ -36,7 +46,8 @@ internal sealed record MeetingCall(
     }
 }
 
-internal sealed record MeetingReply(AgendaView Agenda, byte[]? Paper);
+/// <summary>Each item has its <see cref="ItemCount.RivalDecisions"/>. There is an id if one of the other bodies meets.</summary>
+internal sealed record MeetingReply(AgendaView Agenda, byte[]? Paper, RuleView[][] Rivals, string[] OtherBodies, string? BodyId);
 
 /// <summary>Count a list of members. Nothing keeps it.</summary>
 internal sealed record AttendanceCall(string Name, byte[] Bytes, TableAnswerView[] Answers, DateOnly? Day = null) : Call

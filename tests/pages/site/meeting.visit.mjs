@@ -3,13 +3,33 @@ import assert from "node:assert/strict";
 import ICAL from "ical.js";
 import { rowingClub, underApparatOpen, visit } from "./visitor.mjs";
 
+const gardens = `# Rules of the Canal Gardens
+
+1. The members shall elect a Committee of five at the annual general meeting.
+2. The quorum of a general meeting is thirty members.
+3. The Water Panel has six seats, and four are its quorum.
+4. It may drain the canal by three quarters of those present.
+`;
+const gardenRows = `BODY members = Members [1]
+quorum: 30 [2]
+BODY board = Committee [1]
+seats: 5 [1]
+filled: 5 by members [1]
+BODY panel = Water Panel [3]
+seats: 6 [3]
+quorum: 4 [3]
+DECISION drain = drain the canal
+by: panel [4]
+vote: 3/4 of present [4]
+END`;
+
 await visit(await underApparatOpen(), async (page, { press, drop, settled, download, inspect, follow, printedPages }) => {
   const shows = (text) => page.locator(".meeting-result, .recorded", { hasText: text }).first().waitFor();
   const fill = (label, value) => page.getByLabel(label, { exact: true }).fill(value);
   const atHand = page.locator(".at-hand");
   const pick = (group, name) => page.getByRole("group", { name: group }).getByRole("button", { name }).click();
   async function confirm(id) {
-    const yes = page.locator(`[data-rule=${id}]`).getByRole("button", { name: "Yes" });
+    const yes = page.locator(`[data-rule=${id}]`).getByRole("button", { name: "Right", exact: true });
     await yes.click();
     await yes.waitFor({ state: "hidden" });
   }
@@ -70,7 +90,7 @@ await visit(await underApparatOpen(), async (page, { press, drop, settled, downl
   await fill("Against", "5");
   await shows("Lost. It takes 10 votes");
   await inspect("meeting-count");
-  await atHand.locator("[data-rule=amend]").getByRole("button", { name: "Change" }).click();
+  await atHand.locator("[data-rule=amend]").getByRole("button", { name: "Change", exact: true }).click();
   await page.getByRole("button", { name: "A majority", exact: true }).click();
   await page.getByRole("dialog", { name: "Which do you mean?" }).getByRole("button", { name: "A majority of the votes cast" }).click();
   await shows("Carried.");
@@ -145,4 +165,37 @@ await visit(await underApparatOpen(), async (page, { press, drop, settled, downl
     () => (location.hash += `&form=${encodeURIComponent("kind=Annual&decision=amend&members=40&present=18&yes=7&no=8")}`),
   );
   await shows("Lost. It takes 8 votes");
+
+  // A guessed kind of decision that turns the result, and a third body.
+  await follow("Overview");
+  await page.getByText("Drop more files").waitFor();
+  await drop("gardens.md", gardens);
+  await press("chatbot");
+  const [heading] = (await download("Download the request")).match(/RULEBOOK \w+/);
+  await page.getByLabel("Paste its whole reply").fill(`${heading}\n${gardenRows}`);
+  await press("Use this reply");
+  await page.locator("dialog:not(:has(.refused p))").waitFor({ state: "hidden" });
+  await page.keyboard.press("Escape");
+  await settled();
+  await follow("Meeting");
+  await page.getByLabel("Which meeting").selectOption("Meeting of the Water Panel");
+  await page.getByRole("heading", { name: "Water Panel meeting" }).waitFor();
+  await page.getByLabel("New items").fill("Let the water out");
+  await press("Add to the agenda");
+  await press("Take the votes");
+  await fill("People in the room", "6");
+  await fill("For", "4");
+  await fill("Against", "2");
+  await shows("Carried.");
+  await shows("Which kind of motion is it? That decides the result.");
+  await inspect("meeting-guessed");
+  await press("Drain the canal:");
+  await shows("Lost. It takes 5 votes");
+  assert.equal(await page.getByText("Which kind of motion").count(), 0);
+  await atHand.getByText("More:").click();
+  await atHand.locator("[data-rule=drain] .rule-card .line").click();
+  await fill("The rule", "two thirds of those present");
+  await inspect("meeting-correction");
+  await press(/^Save$/);
+  await record({}, "Carried 4-2");
 });

@@ -8,7 +8,7 @@ export const pleaseCheck = "please check";
 export const whoIsWho = "who-is-who";
 
 /** Makes a change to the answers, and says whether it was accepted. */
-export type Settle = (change: AnswersChange) => Promise<boolean>;
+export type Settle<Change = AnswersChange> = (change: Change) => Promise<boolean>;
 
 export function CheckNames({ roles, settle }: { roles: RoleNameChoicesView[]; settle: Settle }) {
   const [typed, setTyped] = useState<Record<number, string>>({});

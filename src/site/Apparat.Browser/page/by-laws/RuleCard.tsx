@@ -1,23 +1,23 @@
 import type { ComponentChildren } from "preact";
 import { useRef, useState } from "preact/hooks";
-import type { AnswersChange, RulesSheetLineView } from "../engine/calls";
+import type { RulesSheetLineView } from "../engine/calls";
 import { CheckFact, pleaseCheck, pressByDigit, type Settle } from "./Check";
 
-interface Props {
+interface Props<Change> {
   rule: Pick<RulesSheetLineView, "id" | "text" | "certainty"> & Partial<RulesSheetLineView>;
-  settle: Settle;
+  settle: Settle<Change>;
   /** The change that confirms it as it stands. */
-  asItStands?: AnswersChange;
+  asItStands?: NoInfer<Change>;
   /** The ways to correct it. */
-  children(settle: Settle): ComponentChildren;
+  children(settle: Settle<Change>): ComponentChildren;
 }
 
 /** A rule as it was read, which opens to be corrected. Only a doubt is marked. */
-export function RuleCard({ rule: { id, text, certainty, citation, isSilent }, settle, asItStands, children }: Props) {
+export function RuleCard<Change>({ rule: { id, text, certainty, citation, isSilent }, settle, asItStands, children }: Props<Change>) {
   const [isOpen, setOpen] = useState(false);
   const line = useRef<HTMLButtonElement>(null);
 
-  const settleAndClose: Settle = async (change) => {
+  const settleAndClose: Settle<Change> = async (change) => {
     if (!(await settle(change))) return false;
     line.current?.focus({ preventScroll: true });
     setOpen(false);

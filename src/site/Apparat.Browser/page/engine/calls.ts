@@ -380,6 +380,9 @@ export interface AskView {
 export interface MeetingReply {
   agenda: AgendaView;
   paper?: string;
+  rivals: RuleView[][];
+  otherBodies: string[];
+  bodyId?: string;
 }
 
 export interface MotionsView {
@@ -815,6 +818,20 @@ export interface AgendaView {
   outdated: number[];
 }
 
+export interface RuleView {
+  id: string;
+  title: string;
+  words: string;
+  readings: string[];
+  clauses: Excerpt[];
+  caution: string;
+  isConfirmed: boolean;
+  examples: string;
+  status: string;
+  figures: string[];
+  others: Excerpt[];
+}
+
 export interface MotionView {
   wording: string;
   changes: string[];
@@ -1181,20 +1198,6 @@ export interface AgendaItemView {
 export interface PaperLine {
   style: PaperStyle;
   text: string;
-}
-
-export interface RuleView {
-  id: string;
-  title: string;
-  words: string;
-  readings: string[];
-  clauses: Excerpt[];
-  caution: string;
-  isConfirmed: boolean;
-  examples: string;
-  status: string;
-  figures: string[];
-  others: Excerpt[];
 }
 
 export interface AmendedClause {

@@ -1,13 +1,13 @@
 import { useEffect, useMemo, useState } from "preact/hooks";
 import { DocumentInput } from "../by-laws/DocumentInput";
-import { ChangedDocument, RuleChoices } from "../by-laws/RuleQuestions";
+import { ChangedDocument, RefusedChoices, RuleChoices } from "../by-laws/RuleQuestions";
 import { useSession, type Opened, type Session } from "../by-laws/session";
 import { Shelf } from "../organisation/Shelf";
 import { read, readText, write, writeNote } from "../organisation/store";
 import { amendAddress, linkTo, useAddress } from "../shell/address";
 import { Dialog } from "../shell/Dialog";
 import { Footer, type Door } from "../shell/Site";
-import { TaskStatus, useTask, type Task } from "../shell/task";
+import { FloatingStatus, useTask, type Task } from "../shell/task";
 import { meetingsIn, moveOutOfTab, newName, votesInTab, type MeetingPlace } from "./edit";
 import { lineOf } from "./files";
 import { editsIn } from "./form";
@@ -33,10 +33,9 @@ function Meeting() {
   return (
     <>
       <main class="meeting">
+        <RefusedChoices session={session} />
         {opened ? <Meetings key={opened.id} {...{ opened, session, task }} /> : <Choose session={session} />}
-        <div class="floating">
-          <TaskStatus task={task} />
-        </div>
+        <FloatingStatus task={task} />
       </main>
       <Footer>
         <span>This is not legal advice.</span>
@@ -84,7 +83,7 @@ function OneMeeting({ opened: { view: document }, session, task, place }: Props 
   if (!agenda) return <h1>{document.title}</h1>;
 
   const part = chosen ?? first;
-  const body = agenda.get(0, "body");
+  const body = agenda.bodyId;
   const confirm = async (id: string, words?: string, clause?: string) =>
     (await session.settle({ rule: { kind: kindOf(agenda), id: body ? `${body} ${id}` : id, words, clause } })) && agenda.apply();
   const shared = { agenda, by: { clauses: document.clauses, task, confirm } };

@@ -21,7 +21,7 @@ export function Plan({ agenda, by, id, onDone }: PartProps & { id: string; onDon
   const { items, meeting } = agenda.view;
   return (
     <>
-      <ChoiceField label="Which meeting" value={kindOf(agenda)} onChange={(kind) => agenda.set(0, "kind", kind)} choices={kinds} />
+      <WhoMeets agenda={agenda} />
       <Fields agenda={agenda} kind="date" labels={{ day: "Day of the meeting" }} />
       <Fields agenda={agenda} labels={{ time: "Time", place: "Place" }} />
       <h2>Agenda</h2>
@@ -64,6 +64,26 @@ export function Plan({ agenda, by, id, onDone }: PartProps & { id: string; onDon
       </div>
       <Fields agenda={agenda} kind="date" labels={{ "notice sent": "The notice went out on" }} />
     </>
+  );
+}
+
+function WhoMeets({ agenda }: { agenda: Agenda }) {
+  const body = agenda.get(0, "body");
+  // A file may name its body in another way than the rules do.
+  const bodies = [...new Set([...agenda.otherBodies, body])].filter(Boolean);
+  const asChoice = (name: string): [string, string] => [`Board:${name}`, `Meeting of the ${name}`];
+  function choose(choice: string) {
+    const [kind, name = ""] = choice.split(/:(.*)/);
+    agenda.set(0, "body", name);
+    agenda.set(0, "kind", kind!);
+  }
+  return (
+    <ChoiceField
+      label="Which meeting"
+      value={body ? asChoice(body)[0] : kindOf(agenda)}
+      onChange={choose}
+      choices={[...kinds, ...bodies.map(asChoice)]}
+    />
   );
 }
 

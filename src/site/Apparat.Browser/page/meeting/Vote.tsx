@@ -53,6 +53,7 @@ export function Vote(given: PartProps & ItemProps) {
       </div>
       <Result count={count} problem={obstacle} />
       {remark && <p class="hint">{remark} Correct that under “More”.</p>}
+      <GuessedKind {...props} />
       <Questions {...props} />
       <Tie {...props} />
       {!isElection(props) && <Movers {...props} />}
@@ -107,6 +108,25 @@ function Figures(props: Props) {
         <p class="hint">Include the votes by proxy{isWeighted && ", and add up the weights"}.</p>
       )}
     </>
+  );
+}
+
+function GuessedKind({ agenda, item, open }: Props) {
+  const rivals = agenda.rivalsOf(item);
+  const guessed = agenda.view.meeting.decisions.map(({ rule }) => rule).filter(({ id }) => id === open.decision);
+  return (
+    <div aria-live="polite">
+      {rivals.length > 0 && (
+        <div class="meeting-result Open">
+          <b>Which kind of motion is it? That decides the result.</b>
+          {[...guessed, ...rivals].map(({ id, title, words }) => (
+            <button key={id} class="offer" onClick={() => agenda.set(item, "decision", id)}>
+              {title}: {words}
+            </button>
+          ))}
+        </div>
+      )}
+    </div>
   );
 }
 

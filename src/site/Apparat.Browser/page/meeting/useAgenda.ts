@@ -1,7 +1,8 @@
 import { useEffect, useRef, useState } from "preact/hooks";
 import { keyOf } from "../by-laws/history";
-import type { AgendaView, MeetingEdit, MeetingPaper } from "../engine/calls";
+import type { MeetingEdit, MeetingPaper, MeetingReply } from "../engine/calls";
 import { unwatched } from "../engine/engine";
+import { keepResult, keptResult } from "../organisation/results";
 import { readNote, readText, writeNote } from "../organisation/store";
 import { download } from "../shell/files";
 import type { Task } from "../shell/task";
@@ -18,9 +19,8 @@ interface Typed {
   value: string;
 }
 
-/** A view, and the rules that it was worked out by. */
-interface Shown {
-  view: AgendaView;
+/** A reply, and the rules that it was worked out by. */
+interface Shown extends MeetingReply {
   rules: string;
 }
 
@@ -30,7 +30,7 @@ export type Agenda = NonNullable<ReturnType<typeof useAgenda>>;
 export function useAgenda(place: MeetingPlace, task: Task) {
   const { id, name } = place;
   const [file, rules] = [readText(id, name), keyOf(place.version)];
-  const [shown, setShown] = useState(() => [readNote<Shown>(id, name)].find((kept) => kept?.view.file === file));
+  const [shown, setShown] = useState(() => keptResult<Shown>(id, name, file));
   const [problem, setProblem] = useState("");
   const now = useRef({ place, typed: readNote<Typed[]>(id, `${name} typed`) ?? [], last: Promise.resolve(), hasAnswer: false }).current;
   now.place = place;
@@ -40,11 +40,11 @@ export function useAgenda(place: MeetingPlace, task: Task) {
     void writeNote(id, `${name} typed`, typed.length > 0 ? typed : undefined);
   }
 
-  function show(view: AgendaView, { version }: MeetingPlace) {
-    const next = { view, rules: keyOf(version) };
+  function show(reply: MeetingReply, { version }: MeetingPlace) {
+    const next = { ...reply, paper: undefined, rules: keyOf(version) };
     now.hasAnswer = true;
     setShown(next);
-    void writeNote(id, name, next);
+    keepResult(id, name, reply.agenda.file, next);
   }
 
   function inTurn(work: (place: MeetingPlace) => Promise<void>) {
@@ -58,7 +58,7 @@ export function useAgenda(place: MeetingPlace, task: Task) {
     let mistake = "";
     for (const one of now.typed) {
       try {
-        show((await edit(place, unwatched, [{ action: "Set", item: one.item, fields: { [one.key]: one.value } }])).agenda, place);
+        show(await edit(place, unwatched, [{ action: "Set", item: one.item, fields: { [one.key]: one.value } }]), place);
         setTyped(now.typed.filter((other) => other !== one));
       } catch (failure) {
         mistake = (failure as Error).message;
@@ -73,7 +73,7 @@ export function useAgenda(place: MeetingPlace, task: Task) {
       inTurn(async (place) => {
         await saveTyped(place);
         const reply = await edit(place, watch, edits, paper);
-        show(reply.agenda, place);
+        show(reply, place);
         if (paper)
           download(
             reply.agenda.stem + endings[paper],
@@ -90,25 +90,27 @@ export function useAgenda(place: MeetingPlace, task: Task) {
   useEffect(() => () => void inTurn(saveTyped).catch(() => {}), []);
 
   const isCurrent = useRef(false);
-  isCurrent.current = shown?.rules === rules && shown.view.file === file;
+  isCurrent.current = shown?.rules === rules && shown.agenda.file === file;
   useEffect(() => {
     void now.last.then(
-      () =>
-        isCurrent.current ||
-        task.run("Opening the meeting", (watch) => inTurn(async (place) => show((await look(place, watch)).agenda, place))),
+      () => isCurrent.current || task.run("Opening the meeting", (watch) => inTurn(async (place) => show(await look(place, watch), place))),
     );
   }, [file, rules]);
 
   const isFor = (item: number, key: string) => (one: Typed) => one.item === item && one.key === key;
   return (
     shown && {
-      view: shown.view,
+      view: shown.agenda,
+      otherBodies: shown.otherBodies,
+      bodyId: shown.bodyId,
+      /** The kinds of decision that would turn the result of an item whose kind was guessed. */
+      rivalsOf: (item: number) => shown.rivals[item - 1]!,
       isBusy: now.typed.length > 0 && !problem,
       /** Why something that was typed is not saved. */
       problem,
       dropTyped: () => setTyped([]),
       get: (item: number, key: string) =>
-        now.typed.find(isFor(item, key))?.value ?? (item ? shown.view.items[item - 1] : shown.view)?.fields[key] ?? "",
+        now.typed.find(isFor(item, key))?.value ?? (item ? shown.agenda.items[item - 1] : shown.agenda)?.fields[key] ?? "",
       set: (item: number, key: string, value: string) =>
         setTyped([...now.typed.filter((one) => !isFor(item, key)(one)), { item, key, value }]),
       apply: (...edits: MeetingEdit[]) => run(edits),

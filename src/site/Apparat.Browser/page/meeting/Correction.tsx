@@ -1,0 +1,76 @@
+import { useState } from "preact/hooks";
+import type { Settle } from "../by-laws/Check";
+import type { ClauseView, GivenRule, RuleView } from "../engine/calls";
+import { TextField } from "../votes/fields";
+
+const mostFound = 6;
+
+/** With neither, a rule is confirmed as it stands. */
+export type Corrected = Pick<GivenRule, "words" | "clause">;
+
+interface Props {
+  rule: Pick<RuleView, "readings" | "others" | "examples" | "figures">;
+  clauses: ClauseView[];
+  settle: Settle<Corrected>;
+}
+
+export const capital = (text: string) => text.charAt(0).toUpperCase() + text.slice(1);
+
+/** The ways to give a rule of a meeting: a reading, a sentence, a usual figure, or one's own words. */
+export function Correction({ rule, clauses, settle }: Props) {
+  const [words, setWords] = useState("");
+  const [search, setSearch] = useState("");
+  const [clause, setClause] = useState<string>();
+  const save = (typed: string) => settle({ words: typed.trim() || undefined, clause });
+  const wanted = search.toLowerCase().split(" ").filter(Boolean);
+  const found = clauses
+    .flatMap(({ number, headings, sentences }) => sentences.map(({ text }) => ({ number, heading: headings.at(-1), text })))
+    .filter(
+      ({ number, text }) => wanted.length > 0 && (number === search.trim() || wanted.every((word) => text.toLowerCase().includes(word))),
+    );
+  return (
+    <>
+      {rule.readings.length > 1 &&
+        rule.readings.map((reading) => (
+          <button class="offer" onClick={() => save(reading)}>
+            {capital(reading)}
+          </button>
+        ))}
+      {rule.others.map(({ place, quote }) => (
+        <button class="offer" onClick={() => settle({ clause: quote })}>
+          <span>
+            Take it from <b>{place}</b> “{quote}”
+          </span>
+        </button>
+      ))}
+      <TextField label="Another clause: type its number or a word" value={search} onChange={setSearch} />
+      {found.slice(0, mostFound).map(({ number, heading, text }) => (
+        <button class="offer" aria-pressed={clause === text} onClick={() => setClause(clause === text ? undefined : text)}>
+          <span>
+            <b>
+              {number} {heading}
+            </b>{" "}
+            {text}
+          </span>
+        </button>
+      ))}
+      {found.length > mostFound && <p class="hint">Add a word to see others.</p>}
+      <div class="actions" role="group" aria-label="Usual figures">
+        {rule.figures.map((figure) => (
+          <button onClick={() => save(figure)}>{capital(figure)}</button>
+        ))}
+      </div>
+      <p>
+        <TextField
+          label={clause ? "The rule (leave it empty to take it from that clause)" : "The rule"}
+          value={words}
+          onChange={setWords}
+        />
+        <span class="hint">Such as {rule.examples}. Type "none" if there is no such rule.</span>
+      </p>
+      <button class="primary" disabled={!words.trim() && !clause} onClick={() => save(words)}>
+        Save
+      </button>
+    </>
+  );
+}
