@@ -45,8 +45,15 @@ public sealed record RulePage(string Markdown)
         return start < 0 ? "" : string.Join('\n', lines.Skip(start + 1).TakeWhile(l => !l.StartsWith('#'))).Trim();
     }
 
-    /// <summary>The scenarios shown under a heading: its fenced blocks.</summary>
+    /// <summary>The scenarios shown under a heading: its fenced blocks. One that shows only clauses gets the bodies from "Before".</summary>
     public IReadOnlyList<string> Examples(string heading)
+    {
+        const string clauses = "clauses:";
+        var bodies = Blocks("Before") is [var before, ..] ? before.Split(clauses)[0] : "";
+        return Blocks(heading).ConvertAll(block => block.StartsWith(clauses, StringComparison.Ordinal) ? bodies + block : block);
+    }
+
+    private List<string> Blocks(string heading)
     {
         var parts = Section(heading).Split("```");
         return [.. parts.Where((_, i) => i % 2 == 1).Select(p => p[(p.IndexOf('\n') + 1)..])];
