@@ -69,6 +69,22 @@ public sealed class TrainingScoreFacts : IDisposable
     }
 
     [Fact]
+    public void In_the_manuals_page_only_the_measured_cells_change()
+    {
+        var (manual, page) = ($"{Golden.Root}/docs/accuracy.md", $"{_folder}/page.md");
+        File.Copy(manual, page);
+        File.WriteAllLines($"{_folder}/labels.tsv", ["document\tid\tanswer\tquote", "club\tmembers_quorum\t8\teight members"]);
+
+        Assert.Equal(0, ScoreCommand.Run([_folder, "--page", page], TextWriter.Null, TextWriter.Null));
+
+        Assert.Contains("| stated answers that are right | 1 of 1: 100% (21 to 100) |", File.ReadAllText(page), StringComparison.Ordinal);
+        Assert.Equal(WithoutBuiltIn(manual), WithoutBuiltIn(page));
+
+        static IEnumerable<string> WithoutBuiltIn(string path) =>
+            File.ReadAllLines(path).Select(line => string.Join('|', line.Split('|').Where((_, at) => at != 2)));
+    }
+
+    [Fact]
     public void A_shown_point_counts_only_where_every_accepted_answer_settles_it()
     {
         var draft = Rowers.Draft(Rowers.Read(Rowers.Text("The Board may amend these by-laws by a majority vote.")));
