@@ -35,7 +35,7 @@ const jobs = [
     command: "meeting rules.md --members 60 --present 30 --decision amend --for 18 --against 6",
     after: 'meeting rules.md --confirm quorum --confirm "amend=two thirds of those present"',
   },
-  { command: "seats board.csv", isNew: true },
+  { command: "seats board.csv" },
   { command: `explain ${flagship}` },
   { command: `tell ${flagship}` },
   { command: `claims ${flagship} --essay essay.txt` },
@@ -56,17 +56,17 @@ function seconds(program, { command, after }) {
 
 // The programs take turns, since a shared computer changes its pace.
 function row(job) {
-  const { command, after, times = 7, isNew } = job;
-  const timed = programs.slice(0, isNew ? 2 : 3);
-  const rounds = Array.from({ length: times }, () => timed.map((program) => seconds(program, job)));
-  const [release, clone, earlier] = timed.map((_, p) => rounds.map((round) => round[p]).sort((a, b) => a - b)[times >> 1]);
+  const { command, after, times = 7 } = job;
+  const rounds = Array.from({ length: times }, () => programs.map((program) => seconds(program, job)));
+  const [release, clone, earlier] = programs.map((_, p) => rounds.map((round) => round[p]).sort((a, b) => a - b)[times >> 1]);
   if (earlier) console.error(`${command}: ${(clone / earlier).toFixed(2)} of ${earlier.toFixed(1)} s`);
   return `| \`${command}\`${after ? ", with saved rules" : ""} | ${release.toFixed(1)} | ${clone.toFixed(1)} |`;
 }
 
+const [version] = /\d+\.\d+\.\d+/.exec(execFileSync(programs[0], ["--version"]));
 console.log(`# Speed
 
-Seconds by the clock, for the tool [installed](install.md) in two ways. Each is a median. The computer had ${cpus().length} threads of this processor: ${cpus()[0].model}.
+Seconds by the clock, for version ${version} [installed](install.md) in two ways. Each is a median. The computer had ${cpus().length} threads of this processor: ${cpus()[0].model}.
 
 | command | from a release | from a clone |
 | --- | ---: | ---: |
