@@ -42,6 +42,10 @@ public sealed class RecordQuestionFacts : AtTheConsole
     public void A_question_beyond_the_records_gets_no_row(string question) => Assert.Empty(Records.Ask(question).Rows);
 
     [Fact]
+    public void Asked_when_the_row_with_the_day_comes_before_one_with_the_month() =>
+        Assert.StartsWith("Lenin died", Records.Ask("When did Lenin die?").Rows[0].Fact.Text, StringComparison.Ordinal);
+
+    [Fact]
     public void A_near_miss_names_the_word_that_is_missing() =>
         Assert.Equal(["dog"], Records.Ask("What was the name of Stalin's dog?").Lacks);
 

@@ -38,6 +38,7 @@ internal sealed class RecordSearch(ClauseFactChecker finder)
     private const double OfKind = 0.2;
     private const double ManyWordings = 60;
     private const double WithoutWantedDetail = 0.75;
+    private const double WithoutExactDay = 0.97;
     private const double WithoutName = 0.75;
     private const double OfOtherDays = 0.8;
     private const double OfSeatWithoutSource = 0.95;
@@ -84,6 +85,7 @@ internal sealed class RecordSearch(ClauseFactChecker finder)
             + (OfKind * KindFit(row, question));
         var lacking = Array.FindAll(words, word => word.IsTelling && anywhere[word] < LeastMention);
         score *= row.Has(question.Wanted, question.Words) ? 1 : WithoutWantedDetail;
+        score *= question.Wanted == WantedDetail.Date && row is { Seat: null, Row.Fact.When.IsDay: false } ? WithoutExactDay : 1;
         score *= lacking.Any(word => word.IsName) ? WithoutName : 1;
         score *= dateFit == 0 ? OfOtherDays : 1;
         score *=
