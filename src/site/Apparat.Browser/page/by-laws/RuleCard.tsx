@@ -6,14 +6,14 @@ import { CheckFact, pleaseCheck, pressByDigit, type Settle } from "./Check";
 interface Props<Change> {
   rule: Pick<RulesSheetLineView, "id" | "text" | "certainty"> & Partial<RulesSheetLineView>;
   settle: Settle<Change>;
-  /** The change that confirms it as it stands. */
-  asItStands?: NoInfer<Change>;
+  /** Each reading with the change that confirms it. Of several, one must be chosen. */
+  readings: [words: string, change: NoInfer<Change>][];
   /** The ways to correct it. */
   children(settle: Settle<Change>): ComponentChildren;
 }
 
 /** A rule as it was read, which opens to be corrected. Only a doubt is marked. */
-export function RuleCard<Change>({ rule: { id, text, certainty, citation, isSilent }, settle, asItStands, children }: Props<Change>) {
+export function RuleCard<Change>({ rule: { id, text, certainty, citation, isSilent }, settle, readings, children }: Props<Change>) {
   const [isOpen, setOpen] = useState(false);
   const line = useRef<HTMLButtonElement>(null);
 
@@ -43,11 +43,13 @@ export function RuleCard<Change>({ rule: { id, text, certainty, citation, isSile
         )}
       </button>
       {isOpen && <div class="check">{children(settleAndClose)}</div>}
-      {!isOpen && certainty === pleaseCheck && asItStands && (
+      {!isOpen && certainty === pleaseCheck && readings.length > 0 && (
         <div class="actions">
-          <button aria-describedby={`rule-${id}`} onClick={() => settleAndClose(asItStands)}>
-            Right
-          </button>
+          {readings.map(([words, change]) => (
+            <button aria-describedby={`rule-${id}`} onClick={() => settleAndClose(change)}>
+              {readings.length === 1 ? "Right" : words}
+            </button>
+          ))}
           <button aria-describedby={`rule-${id}`} onClick={open}>
             Change
           </button>
@@ -66,7 +68,7 @@ export function FactCard({ fact, settle, isBesideClause }: { fact: RulesSheetLin
     <RuleCard
       rule={fact}
       settle={settle}
-      asItStands={shown && { answer: { id: fact.id, answer: shown.answer, sentences: shown.sentences } }}
+      readings={shown ? [[shown.text, { answer: { id: fact.id, answer: shown.answer, sentences: shown.sentences } }]] : []}
     >
       {(settleAndClose) => (
         <>

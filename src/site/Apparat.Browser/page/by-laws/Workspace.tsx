@@ -167,7 +167,11 @@ export function Workspace({ opened, session, at, isBusy }: Props) {
       <div class={isInReview ? "floating" : "floating left"} role="status">
         {before && dismissed !== opened && !isBusy && !session.question && (
           <div class="notice effect" tabIndex={0}>
-            <Difference before={before} after={view} />
+            {view.isReadByModel && !before.isReadByModel ? (
+              <p class="difference">The review now follows the reply.</p>
+            ) : (
+              <Difference before={before} after={view} />
+            )}
             {canUndo && <button onClick={session.undo}>Undo</button>}
             <button onClick={() => setDismissed(opened)}>OK</button>
           </div>

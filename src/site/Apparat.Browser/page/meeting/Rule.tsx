@@ -31,7 +31,7 @@ export function Rule({ rule, by, children }: { rule: RuleView; by: Corrector; ch
       <RuleCard<Corrected>
         rule={{ id, text: `${capital(words)}.`, certainty: isConfirmed ? status : pleaseCheck }}
         settle={(given) => by.confirm(rule.id, given.words, given.clause)}
-        asItStands={readings.length > 0 ? {} : undefined}
+        readings={readings.map((one) => [capital(one), readings.length === 1 ? {} : { words: one }])}
       >
         {(settle) => <Correction rule={rule} clauses={by.clauses} settle={settle} />}
       </RuleCard>
