@@ -174,6 +174,19 @@ public sealed class RouteFacts
         Assert.InRange(shown.Sum(one => one.Clause!.Text.Split(' ').Length), 150, 360);
     }
 
+    [Theory]
+    [InlineData("admit", "The Board can admit new members, but that counts as control only where it also has the last word on expulsions")]
+    [InlineData("add", "The Board can fill extra seats, but it has at most 9 seats")]
+    public void A_power_of_the_board_that_makes_no_route_is_named_with_the_reason(string decision, string text) =>
+        Assert.Equal(
+            text,
+            Assert.Single(With($"{Elected}|DECISION {decision} = take in|by: board|free: yes").Control(Cancel).NotCounted).Text
+        );
+
+    [Fact]
+    public void A_membership_that_lapses_is_expelled_by_nobody() =>
+        Assert.True(With($"{Elected}|DECISION expel = lapse|by: automatic|free: no").Draft.Page["expelled_by"].Answer.Value.IsSilent);
+
     [Fact]
     public void The_search_refuses_past_its_limits_and_can_be_stopped()
     {

@@ -115,8 +115,9 @@ internal sealed class RulebookAnswers(Rulebook book, Func<Excerpt, Passage> sent
             ? new(answer, book.Powers(decision).Append<Row>(seats).Max(row => row.Certainty))
             : Who(decision);
 
+    // What follows from the rules themselves, as when a membership lapses, is nobody's power.
     private Found? Who(string decision) =>
-        book.Powers(decision).ToList() is [_, ..] ways
+        book.Powers(decision).Where(way => way.Key.Body != BodyIds.Automatic || decision == RuleIds.Admit).ToList() is [_, ..] ways
             ? new(
                 Name(ways.Select(way => way.Key.Body), ways.SelectMany(way => way.Sources)) with
                 {

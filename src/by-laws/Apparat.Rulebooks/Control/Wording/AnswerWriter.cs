@@ -51,6 +51,7 @@ internal sealed class AnswerWriter(Organisation organisation, ImmutableArray<Con
                         organisation.Book.Find<FreeRow>(power) is { IsFree: false } && Organisation.Discretionary.Contains(power.Id)
                     )
                     .Select(NotCounted),
+                .. Without.Contains(ControlGroup.Directors) ? NotEnough() : [],
             ],
             Assumed = searched.IsEmpty ? [] : [.. new Assumptions(organisation, routes).All()],
         };
@@ -96,6 +97,19 @@ internal sealed class AnswerWriter(Organisation organisation, ImmutableArray<Con
             yield return $"The members' way back: {way.Who}, {way.When}. {way.How}";
         else if (organisation.HasMembers && searched.Contains(ControlGroup.Members))
             yield return $"Apparat found no way for the members to change control.{OnQuorum}";
+    }
+
+    // The review warns of these powers, so a reader must learn why they make no route.
+    private IEnumerable<ControlStep> NotEnough()
+    {
+        if (OwnPower(RuleIds.Admit) is { } admission)
+            yield return But(admission, "that counts as control only where it also has the last word on expulsions");
+        if (OwnPower(RuleIds.Add) is { } addition && organisation.Board is { Room: { } room, Size: var size } && room <= size)
+            yield return But(addition, $"it has at most {Writing.Count(size + room, "seat")}");
+
+        PowerRow? OwnPower(string id) => organisation.Ways(id).FirstOrDefault(way => way.Body.IsBoard && !way.Consents.Any())?.Power;
+        ControlStep But(PowerRow power, string limit) =>
+            new($"{Writing.Capital(Board)} can {Deeds.Of(power.Id, Board)}, but {limit}", [.. power.Sources.Take(1)], []);
     }
 
     private ControlStep NotCounted(PowerRow power)
