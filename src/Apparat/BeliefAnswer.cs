@@ -1,11 +1,9 @@
-using System.Diagnostics.CodeAnalysis;
 using Apparat.Recounting.Believing;
 using Apparat.Reporting;
 
 namespace Apparat;
 
 /// <summary>Recorded votes, replayed without the powers of an office.</summary>
-[Experimental(ExperimentalApi.Id)]
 public sealed class BeliefAnswer
 {
     private readonly BeliefFile _file;
@@ -53,5 +51,4 @@ public sealed class BeliefAnswer
 /// <param name="PowersEnd">The day on which the powers end.</param>
 /// <param name="Verdict">What holds under all beliefs that fit the record.</param>
 /// <param name="Fails">The chance that the motion fails with the chosen beliefs, from 0 to 1.</param>
-[Experimental(ExperimentalApi.Id)]
 public sealed record VoteWithoutPowers(string Title, DateOnly Date, DateOnly PowersEnd, BeliefVerdict Verdict, double Fails);

@@ -1,10 +1,8 @@
-using System.Diagnostics.CodeAnalysis;
 using Apparat.Recounting.Evidence;
 
 namespace Apparat;
 
 /// <summary>What to believe, and how long to simulate. These are the options of <c>apparat beliefs</c>.</summary>
-[Experimental(ExperimentalApi.Id)]
 public sealed record BeliefOrder
 {
     internal const int UsualRuns = 1000;

@@ -1,4 +1,3 @@
-using System.Diagnostics.CodeAnalysis;
 using Apparat.Analysis;
 using Apparat.Language.Changes;
 using Apparat.Numerics;
@@ -9,7 +8,6 @@ using Apparat.Simulation.History;
 namespace Apparat;
 
 /// <summary>What would one have to believe for an office to have decided the recorded votes?</summary>
-[Experimental(ExperimentalApi.Id)]
 public sealed class Beliefs
 {
     private readonly Scenario _scenario;

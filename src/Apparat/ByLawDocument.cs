@@ -23,7 +23,6 @@ namespace Apparat;
 /// By-laws with all that their user has confirmed. The commands and the site work through it, so a program gets the same results.
 /// It never changes: each answer gives a new one.
 /// </summary>
-[Experimental(ExperimentalApi.Id)]
 public sealed class ByLawDocument
 {
     private readonly string _file;
@@ -100,6 +99,7 @@ public sealed class ByLawDocument
 
     /// <summary>Who can take or keep control of the board, by which steps, and how soon. Answer its questions with <see cref="Confirm(string, MeetingKind?, CancellationToken)"/>.</summary>
     /// <exception cref="ByLawException">There are more members, bodies or seats than the search takes.</exception>
+    [Experimental(ExperimentalApi.Id)]
     public ControlAnswer Control(CancellationToken cancel = default) => DocumentControl.Answer(Draft, DocumentControl.Study(Draft, cancel));
 
     /// <summary>Answers a question in words. Deadlines are counted back from the day of the meeting.</summary>
@@ -322,5 +322,4 @@ public sealed class ByLawDocument
 /// <param name="Citation">Its clause.</param>
 /// <param name="Sentences">The whole sentences that it is from.</param>
 /// <param name="Doubt">How a cut may have turned their meaning; null if none did.</param>
-[Experimental(ExperimentalApi.Id)]
 public sealed record CheckedQuotation(string Citation, string Sentences, string? Doubt);

@@ -1,4 +1,3 @@
-using System.Diagnostics.CodeAnalysis;
 using Apparat.ByLaws;
 using Apparat.Importing;
 using Apparat.Reviewing.Page;
@@ -6,7 +5,6 @@ using Apparat.Reviewing.Page;
 namespace Apparat;
 
 /// <summary>What a document does not say and its user knows. What is left out stays as it was saved, or as Apparat assumes it.</summary>
-[Experimental(ExperimentalApi.Id)]
 public sealed record ByLawOptions
 {
     /// <summary>The day from which dates count.</summary>

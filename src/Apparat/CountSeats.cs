@@ -9,7 +9,6 @@ using Apparat.Rulebooks.Control;
 namespace Apparat;
 
 /// <summary>Counts who appointed the members of a body, when one appointer can have a majority, and what would stop it.</summary>
-[Experimental(ExperimentalApi.Id)]
 public static class CountSeats
 {
     /// <summary>Reads a list of members as it was published, and counts it.</summary>
@@ -33,6 +32,7 @@ public static class CountSeats
     }
 
     /// <summary>The same options with by-laws, which supply the terms and appointers that a list lacks.</summary>
+    [Experimental(ExperimentalApi.Id)]
     public static SeatOptions WithRules(SeatOptions options, ByLawDocument rules)
     {
         ArgumentNullException.ThrowIfNull(options);

@@ -1,4 +1,3 @@
-using System.Diagnostics.CodeAnalysis;
 using Apparat.Documents;
 using Apparat.FactChecking.Essays;
 using Apparat.FactChecking.Requests;
@@ -11,7 +10,6 @@ namespace Apparat;
 /// An essay on a case, with the reply of a language model if it has one. The command, the site and assistants work through it.
 /// It sends nothing anywhere, and never changes: <see cref="WithReply"/> gives a new one.
 /// </summary>
-[Experimental(ExperimentalApi.Id)]
 public sealed class Essay
 {
     private readonly ModelEssayMarker? _reading;

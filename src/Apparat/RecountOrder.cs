@@ -1,10 +1,8 @@
-using System.Diagnostics.CodeAnalysis;
 using Apparat.Recounting.Evidence;
 
 namespace Apparat;
 
 /// <summary>Who counts as new, and what the files of votes do not say. These are the options of <c>apparat recount</c>, in the same words.</summary>
-[Experimental(ExperimentalApi.Id)]
 public sealed record RecountOrder
 {
     /// <summary>Members who came in after this day, month or year are new: "2019-12-31" or "2019".</summary>

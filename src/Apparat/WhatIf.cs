@@ -9,7 +9,6 @@ namespace Apparat.WhatIfs;
 /// <summary>A line of the menu of what-ifs.</summary>
 /// <param name="Group">The heading that it stands under.</param>
 /// <param name="Question">Its words.</param>
-[Experimental(ExperimentalApi.Id)]
 public sealed record OfferedWhatIf(string Group, string Question);
 
 /// <summary>Turns a what-if in everyday words into a change, or says why the model has no answer. It simulates nothing.</summary>

@@ -1,5 +1,4 @@
 // Does each job of the library on the files of the current folder, and prints the values as JSON. See compare.mjs.
-#pragma warning disable APPARAT001
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using Apparat;

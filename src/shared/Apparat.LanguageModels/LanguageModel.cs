@@ -1,4 +1,3 @@
-using System.Diagnostics.CodeAnalysis;
 using System.Text;
 using Apparat.Language.Files;
 using Microsoft.Extensions.AI;
@@ -6,7 +5,6 @@ using Microsoft.Extensions.AI;
 namespace Apparat.LanguageModels;
 
 /// <summary>Asks any language model, and accepts only a whole reply to the whole request.</summary>
-[Experimental(ExperimentalApi.Id)]
 public static class LanguageModel
 {
     /// <summary>The code under which chat clients report that a model refuses.</summary>

@@ -1,10 +1,8 @@
-using System.Diagnostics.CodeAnalysis;
 using Apparat.Language.Files;
 
 namespace Apparat.LanguageModels;
 
 /// <summary>Why a language model gave no reply that can be used.</summary>
-[Experimental(ExperimentalApi.Id)]
 public enum ModelFailure
 {
     /// <summary>The name, the address, the key or the server is not as it must be.</summary>
@@ -42,7 +40,6 @@ public enum ModelFailure
 }
 
 /// <summary>A language model gave no reply that can be used. The message says why, and what to do.</summary>
-[Experimental(ExperimentalApi.Id)]
 public sealed class LanguageModelException : Exception
 {
     private const int LongestQuotation = 400;

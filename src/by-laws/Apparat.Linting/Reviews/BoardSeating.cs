@@ -1,5 +1,3 @@
-using System.Diagnostics.CodeAnalysis;
-
 namespace Apparat.Linting.Reviews;
 
 /// <summary>Who fills the seats of the governing body.</summary>
@@ -8,7 +6,6 @@ namespace Apparat.Linting.Reviews;
 /// <param name="Shares">The seats of each filler, the most first; empty if they cannot be counted.</param>
 /// <param name="Words">The same as <c>--confirm seats=…</c> takes it.</param>
 /// <param name="Certainty">As on the page of rules.</param>
-[Experimental(ExperimentalApi.Id)]
 public sealed record BoardSeating(string Body, string Text, ImmutableArray<SeatShare> Shares, string Words, string Certainty)
 {
     /// <summary>More seats than this are not drawn as dots.</summary>
@@ -38,7 +35,6 @@ public sealed record BoardSeating(string Body, string Text, ImmutableArray<SeatS
 /// <param name="Filler">Its name, or "?" for the seats that nothing accounts for.</param>
 /// <param name="Seats">How many they are at most.</param>
 /// <param name="IsInside">Whether it is one of those who govern.</param>
-[Experimental(ExperimentalApi.Id)]
 public sealed record SeatShare(string Filler, int Seats, bool IsInside)
 {
     internal const string Unknown = "?";

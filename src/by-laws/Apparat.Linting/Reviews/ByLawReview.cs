@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Diagnostics.CodeAnalysis;
 using Apparat.English;
 using Apparat.Model;
 
@@ -26,7 +25,6 @@ public sealed record ByLawReview(
     public string Opening { get; init; } = "";
 
     /// <summary>Who fills the seats of the governing body; null if that is not known.</summary>
-    [Experimental(ExperimentalApi.Id)]
     public BoardSeating? Seats { get; init; }
 
     /// <summary>The routes to control; null while the rulebook lacks rows that they need.</summary>

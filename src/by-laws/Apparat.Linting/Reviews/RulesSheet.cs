@@ -1,9 +1,6 @@
-using System.Diagnostics.CodeAnalysis;
-
 namespace Apparat.Linting.Reviews;
 
 /// <summary>The rules of a document on one page, as finished sentences.</summary>
-[Experimental(ExperimentalApi.Id)]
 public sealed record RulesSheet(string Title, SheetLine WhoIsWho, ImmutableArray<SheetSection> Sections)
 {
     internal const string PleaseCheck = "please check";
@@ -24,7 +21,6 @@ public sealed record RulesSheet(string Title, SheetLine WhoIsWho, ImmutableArray
 }
 
 /// <summary>The answers on one subject.</summary>
-[Experimental(ExperimentalApi.Id)]
 public sealed record SheetSection(string Title, ImmutableArray<SheetLine> Lines);
 
 /// <summary>One answer.</summary>
@@ -32,7 +28,6 @@ public sealed record SheetSection(string Title, ImmutableArray<SheetLine> Lines)
 /// <param name="Text">The answer as a sentence.</param>
 /// <param name="Citation">Its clauses; empty if it has none.</param>
 /// <param name="Certainty">"sure", "please check" or "confirmed".</param>
-[Experimental(ExperimentalApi.Id)]
 public sealed record SheetLine(string Id, string Text, string Citation, string Certainty)
 {
     /// <summary>The document's own words.</summary>

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Diagnostics.CodeAnalysis;
 using Apparat.English;
 using Apparat.Importing;
 using Apparat.Rulebooks.Control;
@@ -10,7 +9,6 @@ namespace Apparat.Reviewing.Comparing;
 /// <param name="Powers">The answers that changed together with their clauses.</param>
 /// <param name="Passages">Every changed sentence, those on power first.</param>
 /// <param name="Notices">The parts of either version that could not be read, and so were not compared.</param>
-[Experimental(ExperimentalApi.Id)]
 public sealed record VersionChanges(
     ImmutableArray<PowerChange> Powers,
     ImmutableArray<PassageChange> Passages,
@@ -73,7 +71,6 @@ public sealed record VersionChanges(
 /// <param name="After">The new answer, as a sentence.</param>
 /// <param name="Citation">The changed clauses that it rests on.</param>
 /// <param name="IsSure">Whether both answers are sure or confirmed.</param>
-[Experimental(ExperimentalApi.Id)]
 public sealed record PowerChange(string Id, string Text, string Before, string After, string Citation, bool IsSure);
 
 /// <summary>A sentence or heading that was added, removed or reworded.</summary>
@@ -82,7 +79,6 @@ public sealed record PowerChange(string Id, string Text, string Before, string A
 /// <param name="Statements">What changed, in words.</param>
 /// <param name="Before">Its old words; empty if it was added.</param>
 /// <param name="After">Its new words; empty if it was removed.</param>
-[Experimental(ExperimentalApi.Id)]
 public sealed record PassageChange(
     string Citation,
     Bearing Bearing,
@@ -102,11 +98,9 @@ public sealed record PassageChange(
 }
 
 /// <summary>A part of a sentence, and whether the other version lacks it.</summary>
-[Experimental(ExperimentalApi.Id)]
 public sealed record MarkedWords(string Text, bool IsChanged);
 
 /// <summary>What a changed passage has to do with power.</summary>
-[Experimental(ExperimentalApi.Id)]
 public enum Bearing
 {
     /// <summary>It changes an answer of the page of rules.</summary>

@@ -211,7 +211,6 @@ internal sealed record ImportRecord(
 );
 
 /// <summary>A file that was imported, with its path from the folder of the import.</summary>
-[Experimental(ExperimentalApi.Id)]
 public sealed record ImportedFile(string Path, string Sha256);
 
 [JsonSourceGenerationOptions(

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Diagnostics.CodeAnalysis;
 using System.Text;
 using System.Text.RegularExpressions;
 using Apparat.Importing;
@@ -11,7 +10,6 @@ using Apparat.Reviewing.Replies;
 namespace Apparat.Reviewing.Page;
 
 /// <summary>A file of answers that cannot be used, with the place and what to do.</summary>
-[Experimental(ExperimentalApi.Id)]
 public sealed class AnswersException(string message) : Exception(message);
 
 /// <summary>Reads and writes <see cref="SavedAnswers"/> as YAML for people.</summary>

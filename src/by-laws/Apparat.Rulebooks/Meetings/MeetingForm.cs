@@ -1,10 +1,8 @@
-using System.Diagnostics.CodeAnalysis;
 using Apparat.Rulebooks;
 
 namespace Apparat.Reviewing.Meetings;
 
 /// <summary>Who meets, and on what occasion.</summary>
-[Experimental(ExperimentalApi.Id)]
 public enum MeetingKind
 {
     /// <summary>The annual meeting of the members.</summary>
@@ -36,7 +34,6 @@ public enum MeetingKind
 /// <param name="Sent">The day on which the notice went out.</param>
 /// <param name="OnTheList">How a list of members was counted, if the numbers come from one.</param>
 /// <param name="Exceptions">The answers to the questions on exceptions.</param>
-[Experimental(ExperimentalApi.Id)]
 public sealed record MeetingForm(
     MeetingKind Kind,
     MeetingTally Tally,
@@ -72,7 +69,6 @@ public sealed record MeetingForm(
 /// <summary>Whether an exception applies to this vote.</summary>
 /// <param name="Id">That of its <see cref="ExceptionView"/>.</param>
 /// <param name="Applies">The answer to its question.</param>
-[Experimental(ExperimentalApi.Id)]
 public sealed record ExceptionAnswer(string Id, bool Applies);
 
 /// <summary>A case in which a rule of a count does not hold.</summary>
@@ -80,7 +76,6 @@ public sealed record ExceptionAnswer(string Id, bool Applies);
 /// <param name="Question">A yes means that this is such a case.</param>
 /// <param name="Clauses">Its quotations.</param>
 /// <param name="Applies">The answer; null if none was given.</param>
-[Experimental(ExperimentalApi.Id)]
 public sealed record ExceptionView(string Id, string Question, Excerpt[] Clauses, bool? Applies);
 
 /// <summary>A meeting, worked out as far as its form is filled in.</summary>
@@ -93,7 +88,6 @@ public sealed record ExceptionView(string Id, string Question, Excerpt[] Clauses
 /// <param name="Decisions">Each kind of decision.</param>
 /// <param name="Count">The result of the vote; null without any votes.</param>
 /// <param name="OnTies">What holds if a vote is tied.</param>
-[Experimental(ExperimentalApi.Id)]
 public sealed record MeetingView(
     string Title,
     string Name,
@@ -131,7 +125,6 @@ public sealed record MeetingView(
 /// <param name="Caution">What the clauses also say; mostly empty.</param>
 /// <param name="IsConfirmed">Whether the user has confirmed it.</param>
 /// <param name="Examples">What could be typed in its place.</param>
-[Experimental(ExperimentalApi.Id)]
 public sealed record RuleView(
     string Id,
     string Title,
@@ -162,7 +155,6 @@ public sealed record RuleView(
 /// <param name="SafeDay">The last day that is in time however the days are counted.</param>
 /// <param name="LastDay">The last day if that day itself counts.</param>
 /// <param name="FirstDay">The first day, if the rule has a longest period.</param>
-[Experimental(ExperimentalApi.Id)]
 public sealed record DeadlineView(RuleView Rule, string Text, DateOnly? SafeDay = null, DateOnly? LastDay = null, DateOnly? FirstDay = null)
 {
     /// <summary>Whether it is the notice of the meeting itself.</summary>
@@ -175,7 +167,6 @@ public sealed record DeadlineView(RuleView Rule, string Text, DateOnly? SafeDay 
 }
 
 /// <summary>A kind of decision, its own quorum if it has one, and the votes that it takes of those who came.</summary>
-[Experimental(ExperimentalApi.Id)]
 public sealed record DecisionView(RuleView Rule, RuleView? Quorum, string Needed)
 {
     /// <summary>Stands in place of the votes that it takes if too few came.</summary>
@@ -186,7 +177,6 @@ public sealed record DecisionView(RuleView Rule, RuleView? Quorum, string Needed
 /// <param name="Verdict">Open if the readings differ.</param>
 /// <param name="Text">The result in a sentence or two.</param>
 /// <param name="Sums">The arithmetic of each reading.</param>
-[Experimental(ExperimentalApi.Id)]
 public sealed record CountView(CountVerdict Verdict, string Text, string[] Sums)
 {
     /// <summary>The fewest who are enough on each reading; null if that is not known.</summary>
@@ -221,5 +211,4 @@ public sealed record CountView(CountVerdict Verdict, string Text, string[] Sums)
 }
 
 /// <summary>A rule, and a sentence that no rule cites and that may hold in its place.</summary>
-[Experimental(ExperimentalApi.Id)]
 public sealed record RuleDoubt(RuleView Rule, Excerpt Sentence);

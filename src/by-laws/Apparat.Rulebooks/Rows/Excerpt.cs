@@ -1,4 +1,3 @@
-using System.Diagnostics.CodeAnalysis;
 using Apparat.English;
 
 namespace Apparat.Reviewing.Asking;
@@ -7,7 +6,6 @@ namespace Apparat.Reviewing.Asking;
 /// <param name="Id">The id of the sentence.</param>
 /// <param name="Citation">"clause 4.2".</param>
 /// <param name="Quote">The words. " … " stands between paragraphs and where words are left out.</param>
-[Experimental(ExperimentalApi.Id)]
 public sealed record Excerpt(string Id, string Citation, string Quote)
 {
     /// <summary>The headings above it; empty if it has none, or if its citation names them.</summary>

@@ -1,4 +1,3 @@
-using System.Diagnostics.CodeAnalysis;
 using Apparat.Recounting.Counting;
 using Apparat.Recounting.Reports;
 using Apparat.Reporting;
@@ -6,7 +5,6 @@ using Apparat.Reporting;
 namespace Apparat.Recounting.Answers;
 
 /// <summary>Recorded votes, counted again without the new members.</summary>
-[Experimental(ExperimentalApi.Id)]
 public sealed class RecountAnswer
 {
     internal RecountAnswer(RecountResults recounted, OfficeHolderVotes? contest) =>
@@ -50,7 +48,6 @@ public sealed class RecountAnswer
 /// <param name="Verdict">Whether it took the new members.</param>
 /// <param name="Old">The sides of the old members.</param>
 /// <param name="New">The sides of the new members.</param>
-[Experimental(ExperimentalApi.Id)]
 public sealed record VoteRecount(string Title, DateOnly? Date, string Body, RecountVerdict Verdict, Headcount Old, Headcount New)
 {
     internal static VoteRecount Of(RecountedVote counted)

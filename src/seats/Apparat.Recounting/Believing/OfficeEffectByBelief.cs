@@ -1,4 +1,3 @@
-using System.Diagnostics.CodeAnalysis;
 using System.Text.Json.Serialization;
 
 namespace Apparat.Recounting.Believing;
@@ -34,7 +33,6 @@ internal sealed record BeliefVersion(
 }
 
 /// <summary>Whether the powers of an office decided a vote, under all beliefs that fit the record.</summary>
-[Experimental(ExperimentalApi.Id)]
 public enum BeliefVerdict
 {
     /// <summary>Without them, the motion fails with a chance above 90%.</summary>

@@ -1,4 +1,3 @@
-using System.Diagnostics.CodeAnalysis;
 using Apparat.Model;
 using Apparat.Recounting.Evidence;
 
@@ -15,7 +14,6 @@ internal enum VoteResult
 }
 
 /// <summary>How many of a group stand on each side. A member with several votes counts as that many.</summary>
-[Experimental(ExperimentalApi.Id)]
 public readonly record struct Headcount(int For, int Against, int Abstain = 0, int Absent = 0, int Unknown = 0)
 {
     internal int Members => For + Against + Abstain + Absent + Unknown;

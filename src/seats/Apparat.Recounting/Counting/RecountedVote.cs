@@ -1,10 +1,8 @@
-using System.Diagnostics.CodeAnalysis;
 using Apparat.Recounting.Evidence;
 
 namespace Apparat.Recounting.Counting;
 
 /// <summary>What a recount shows. It concerns seats, and never says why anybody voted as they did.</summary>
-[Experimental(ExperimentalApi.Id)]
 public enum RecountVerdict
 {
     /// <summary>The old members alone give the same result, even with all who had left against them.</summary>

@@ -1,4 +1,3 @@
-using System.Diagnostics.CodeAnalysis;
 using System.Globalization;
 using System.Text;
 using Apparat.English;
@@ -9,7 +8,6 @@ using Apparat.Recounting.Published;
 namespace Apparat.Recounting.Evidence;
 
 /// <summary>Something that the user chose does not fit the votes. The message says what to choose instead.</summary>
-[Experimental(ExperimentalApi.Id)]
 public sealed class VoteChoiceException(string message) : Exception(message)
 {
     internal static VoteChoiceException Unknown(string message, string name, IEnumerable<string> known) =>

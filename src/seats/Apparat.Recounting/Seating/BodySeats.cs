@@ -1,5 +1,3 @@
-using System.Diagnostics.CodeAnalysis;
-
 namespace Apparat.Recounting.Seating;
 
 /// <summary>Who appointed the members of one body, counted on one day.</summary>
@@ -8,7 +6,6 @@ namespace Apparat.Recounting.Seating;
 /// <param name="Seats">With the empty ones; null if their number is not known.</param>
 /// <param name="Needed">How many make the majority, or the share that was asked for.</param>
 /// <param name="Appointers">The one with most seats first.</param>
-[Experimental(ExperimentalApi.Id)]
 public sealed record BodySeats(
     string Name,
     IReadOnlyList<SittingMember> Members,
@@ -53,13 +50,11 @@ public sealed record BodySeats(
 /// <param name="FirstAppointedBy">The first, if that was another.</param>
 /// <param name="TermEnds">The end of the term, or the eve of the age limit.</param>
 /// <param name="HoldsOver">Whether that has passed, so that they can be replaced at once.</param>
-[Experimental(ExperimentalApi.Id)]
 public sealed record SittingMember(string Name, string AppointedBy, string? FirstAppointedBy, ListedDate? TermEnds, bool HoldsOver);
 
 /// <summary>The sitting members who owe their seats to one appointer.</summary>
 /// <param name="AppointedBy">As the list has it.</param>
 /// <param name="Seats">How many they are.</param>
-[Experimental(ExperimentalApi.Id)]
 public sealed record AppointerSeats(string AppointedBy, int Seats)
 {
     /// <summary>The fewest that they can be, where the list gives only the year or month of a change.</summary>
@@ -81,14 +76,12 @@ public sealed record AppointerSeats(string AppointedBy, int Seats)
 /// <param name="Of">Out of how many.</param>
 /// <param name="TippedBy">Whose arrival made it; null if others left, or if the list begins with it.</param>
 /// <param name="Lost">When it was gone; null if it lasts.</param>
-[Experimental(ExperimentalApi.Id)]
 public sealed record MajoritySpell(string AppointedBy, ListedDate From, int Seats, int Of, string? TippedBy, ListedDate? Lost = null);
 
 /// <summary>How many of a leader's colleagues had no seat when the leader took office. It does not say who chose them.</summary>
 /// <param name="Leader">The name.</param>
 /// <param name="Steps">The count on taking office and after each change.</param>
 /// <param name="Until">When the leader left, if they have.</param>
-[Experimental(ExperimentalApi.Id)]
 public sealed record JoinedUnder(string Leader, IReadOnlyList<JoinedCount> Steps, ListedDate? Until)
 {
     /// <summary>When they first were the majority of the colleagues; null if never.</summary>
@@ -103,5 +96,4 @@ public sealed record JoinedUnder(string Leader, IReadOnlyList<JoinedCount> Steps
 /// <param name="On">From when.</param>
 /// <param name="Joined">Those who joined under the leader.</param>
 /// <param name="Colleagues">All members but the leader.</param>
-[Experimental(ExperimentalApi.Id)]
 public sealed record JoinedCount(ListedDate On, int Joined, int Colleagues);

@@ -1,4 +1,3 @@
-using System.Diagnostics.CodeAnalysis;
 using Apparat.English;
 
 namespace Apparat.Recounting.Seating;
@@ -6,7 +5,6 @@ namespace Apparat.Recounting.Seating;
 /// <summary>A date as exactly as a list gives it: a day, a month or a year.</summary>
 /// <param name="First">The first day that it can mean.</param>
 /// <param name="Last">The last such day.</param>
-[Experimental(ExperimentalApi.Id)]
 public sealed record ListedDate(DateOnly First, DateOnly Last)
 {
     /// <summary>Whether the very day is known.</summary>

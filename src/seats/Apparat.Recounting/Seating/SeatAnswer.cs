@@ -1,10 +1,8 @@
-using System.Diagnostics.CodeAnalysis;
 using Apparat.Rulebooks;
 
 namespace Apparat.Recounting.Seating;
 
 /// <summary>Who owes a seat to whom, for each body of a list.</summary>
-[Experimental(ExperimentalApi.Id)]
 public sealed class SeatAnswer
 {
     internal SeatAnswer(AppointmentList list, SeatOptions options, DateOnly on, RequiredCount share, IReadOnlyList<BodySeats> bodies) =>

@@ -1,4 +1,3 @@
-using System.Diagnostics.CodeAnalysis;
 using Apparat.Files.Tables;
 using Apparat.Recounting.Evidence;
 using Apparat.Rulebooks;
@@ -7,7 +6,6 @@ namespace Apparat.Recounting.Seating;
 
 /// <summary>What a list of members does not say. These are the options of <c>apparat seats</c>.</summary>
 /// <param name="Today">Dates up to this day can be facts. Later ones are plans.</param>
-[Experimental(ExperimentalApi.Id)]
 public sealed record SeatOptions(DateOnly Today)
 {
     /// <summary>The day to count; by default today.</summary>

@@ -1,5 +1,3 @@
-using System.Diagnostics.CodeAnalysis;
-
 namespace Apparat.Recounting.Seating;
 
 /// <summary>What one appointer can gain as terms end, if nobody leaves early.</summary>
@@ -7,7 +5,6 @@ namespace Apparat.Recounting.Seating;
 /// <param name="Succeeds">The other appointers whose seats they are taken to fill.</param>
 /// <param name="Course">With the current rules.</param>
 /// <param name="Remedies">The rules that would stop, delay or end a majority, and those that were asked for.</param>
-[Experimental(ExperimentalApi.Id)]
 public sealed record SeatOutlook(string By, IReadOnlyList<string> Succeeds, SeatCourse Course, IReadOnlyList<SeatRemedy> Remedies)
 {
     /// <summary>The other case, where the list cannot tell whether the appointers held one office or several; otherwise null.</summary>
@@ -29,7 +26,6 @@ public sealed record SeatOutlook(string By, IReadOnlyList<string> Succeeds, Seat
 /// <param name="Start">Before any seat is filled.</param>
 /// <param name="Steps">Each change.</param>
 /// <param name="Needed">How many make the majority.</param>
-[Experimental(ExperimentalApi.Id)]
 public sealed record SeatCourse(SeatStep Start, IReadOnlyList<SeatStep> Steps, int Needed)
 {
     /// <summary>The first step with the majority, which may be the start; null if there is none.</summary>
@@ -52,7 +48,6 @@ public sealed record SeatCourse(SeatStep Start, IReadOnlyList<SeatStep> Steps, i
 /// <param name="On">The date.</param>
 /// <param name="Held">The appointer's seats from then on, with their own.</param>
 /// <param name="SeatsOf">Whose seats change hands. A vacant one has an empty name.</param>
-[Experimental(ExperimentalApi.Id)]
 public sealed record SeatStep(ListedDate On, int Held, IReadOnlyList<string> SeatsOf)
 {
     /// <summary>The members that the appointer's appointees placed. They are not among those held.</summary>
@@ -65,11 +60,9 @@ public sealed record SeatStep(ListedDate On, int Held, IReadOnlyList<string> Sea
 /// <param name="Kind">Which change.</param>
 /// <param name="Number">Its seats or years; 0 for an election.</param>
 /// <param name="Course">The appointer's seats under it.</param>
-[Experimental(ExperimentalApi.Id)]
 public sealed record SeatRemedy(SeatRemedyKind Kind, int Number, SeatCourse Course);
 
 /// <summary>The changes of the rules that are tried.</summary>
-[Experimental(ExperimentalApi.Id)]
 public enum SeatRemedyKind
 {
     /// <summary>The appointer fills a seat only while fewer than a number of their appointees sit.</summary>

@@ -1,9 +1,6 @@
-using System.Diagnostics.CodeAnalysis;
-
 namespace Apparat.Language.Files;
 
 /// <summary>The reply of a language model cannot be used. Nothing of it was saved.</summary>
-[Experimental(ExperimentalApi.Id)]
 public sealed class ReplyException(string message) : Exception(message);
 
 /// <summary>One line of a reply, with its number there.</summary>

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Diagnostics.CodeAnalysis;
 using Apparat.English;
 
 namespace Apparat.FactChecking.Essays;
@@ -7,7 +6,6 @@ namespace Apparat.FactChecking.Essays;
 /// <summary>An essay, marked sentence by sentence.</summary>
 /// <param name="Paragraphs">Its sentences.</param>
 /// <param name="NextSteps">At most three things to do next.</param>
-[Experimental(ExperimentalApi.Id)]
 public sealed record MarkedEssay(ImmutableArray<ImmutableArray<MarkedSentence>> Paragraphs, ImmutableArray<string> NextSteps)
 {
     /// <summary>What to know of how the file and the reply were read.</summary>

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Diagnostics.CodeAnalysis;
 using Apparat.English;
 using Apparat.FactChecking.Comparing;
 using Apparat.FactChecking.Reading;
@@ -8,7 +7,6 @@ using Apparat.Model;
 namespace Apparat.FactChecking.Essays;
 
 /// <summary>The verdict on a sentence of an essay.</summary>
-[Experimental(ExperimentalApi.Id)]
 public enum SentenceMark
 {
     /// <summary>The record says otherwise.</summary>
@@ -32,7 +30,6 @@ public enum SentenceMark
 /// <param name="Mark">The verdict.</param>
 /// <param name="Facts">What bears it out, what is right instead, or who holds what.</param>
 /// <param name="Notes">What differs, and what was not checked.</param>
-[Experimental(ExperimentalApi.Id)]
 public sealed record MarkedSentence(string Text, SentenceMark Mark, ImmutableArray<RecordedFact> Facts, ImmutableArray<string> Notes)
 {
     private const int MostFacts = 4;

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Diagnostics.CodeAnalysis;
 using Apparat.English;
 using Apparat.Reviewing.Meetings;
 using Apparat.Reviewing.Page;
@@ -9,7 +8,6 @@ namespace Apparat.Reviewing.Asking;
 /// <summary>The answer to a question about the rules.</summary>
 /// <param name="Text">The answer in a sentence or two.</param>
 /// <param name="Verdict">"yes", "no", "silent" or a number; null if nothing is claimed.</param>
-[Experimental(ExperimentalApi.Id)]
 public sealed record RuleAnswer(string Text, string? Verdict = null)
 {
     internal const string Yes = "yes";

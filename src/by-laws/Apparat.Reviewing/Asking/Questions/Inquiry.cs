@@ -1,11 +1,9 @@
 using System.Collections.Immutable;
-using System.Diagnostics.CodeAnalysis;
 using Apparat.Reviewing.Page;
 
 namespace Apparat.Reviewing.Asking;
 
 /// <summary>What sort of answer a question wants.</summary>
-[Experimental(ExperimentalApi.Id)]
 public enum InquiryKind
 {
     /// <summary>Any other subject: a line of the page of rules, or else passages.</summary>
@@ -28,7 +26,6 @@ public enum InquiryKind
 }
 
 /// <summary>What a number in a question counts.</summary>
-[Experimental(ExperimentalApi.Id)]
 public enum Counted
 {
     /// <summary>The members of the body: for a board, those in office.</summary>

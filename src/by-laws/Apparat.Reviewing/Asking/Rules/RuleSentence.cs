@@ -1,4 +1,3 @@
-using System.Diagnostics.CodeAnalysis;
 using Apparat.ByLaws.Figures;
 using Apparat.ByLaws.Questions.Text;
 using Apparat.Importing;
@@ -7,7 +6,6 @@ using Passage = Apparat.Reviewing.Page.Passage;
 namespace Apparat.Reviewing.Asking;
 
 /// <summary>Who meets, votes or signs.</summary>
-[Experimental(ExperimentalApi.Id)]
 public enum Forum
 {
     /// <summary>It is not said.</summary>
