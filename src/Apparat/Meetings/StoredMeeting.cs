@@ -15,11 +15,10 @@ namespace Apparat;
 /// </summary>
 internal sealed class StoredMeeting
 {
-    private const string Extension = ".meeting";
     private const int MostKept = 100;
 
     /// <summary>A type of each assembly that has a part in reading a document.</summary>
-    private static readonly Type[] Readers =
+    public static readonly ImmutableArray<Type> Readers =
     [
         typeof(ByLawDocument),
         typeof(ScenarioDraft),
@@ -29,38 +28,41 @@ internal sealed class StoredMeeting
         typeof(English.Writing),
         typeof(Language.ScenarioReader),
         typeof(Vocabulary.StandardLexicon),
+        typeof(Linting.CharterLinter),
+        typeof(Linting.VoteHoldings),
+        typeof(Numerics.Chance),
+        typeof(WholeFile),
         typeof(Scenario),
     ];
 
     private readonly string _store;
     private readonly string[] _documents;
     private readonly MeetingKind _kind;
-    private readonly string _file;
+    private readonly string _name;
     private readonly string? _sourcesAtStart;
 
     /// <summary>Make it before the documents are opened, so that it can tell whether they change meanwhile.</summary>
     public StoredMeeting(string store, string[] documents, MeetingKind kind)
     {
         (_store, _documents, _kind) = (store, documents, kind);
-        _file = Path.Combine(FolderIn(store), DigestOf([$"{kind}", .. documents.Select(Path.GetFullPath)]) + Extension);
+        _name = DigestOf([$"{kind}", .. documents.Select(Path.GetFullPath)]);
         _sourcesAtStart = DigestOfSources();
     }
 
     private string AnswersPath => AnswersFile.PathFor(_documents[0]);
 
-    public static int CountIn(string store) => FilesIn(store).Length;
+    public static int CountIn(string store) => CacheIn(store).ListFiles().Length;
 
     /// <summary>Removes every stored meeting; other files in the store stay.</summary>
-    public static void Clear(string store) => Prune(store, kept: 0);
+    public static void Clear(string store) => CacheIn(store).Clear();
 
     /// <summary>Null if none was stored, if it is damaged, or if anything that it came from has changed.</summary>
     public PreparedMeeting? Find()
     {
-        if (_sourcesAtStart is null || TryRead(AnswersPath) is not { } answers || TryRead(_file) is not { } entry)
+        if (_sourcesAtStart is null || TryRead(AnswersPath) is not { } answers)
             return null;
-        return Encoding.UTF8.GetString(entry).Split('\n', 2) is [var seal, var json] && seal == SealOf(answers, json)
-            ? JsonSerializer.Deserialize(json, PreparedMeetingJson.Default.PreparedMeeting)
-            : null;
+        return CacheIn(_store)
+            .Read(_name, OriginWith(answers), stream => JsonSerializer.Deserialize(stream, PreparedMeetingJson.Default.PreparedMeeting));
     }
 
     /// <summary>Stores the meeting of these documents as they were opened, if their files still say the same.</summary>
@@ -75,10 +77,12 @@ internal sealed class StoredMeeting
         {
             if (AnswersFile.Write(AnswersFile.Read(AnswersPath, answers)) != byLaws.Answers)
                 return;
-            var json = JsonSerializer.Serialize(byLaws.PrepareMeeting(_kind, cancel), PreparedMeetingJson.Default.PreparedMeeting);
+            var meeting = byLaws.PrepareMeeting(_kind, cancel);
+            var json = JsonSerializer.SerializeToUtf8Bytes(meeting, PreparedMeetingJson.Default.PreparedMeeting);
             MakePrivateFolder(FolderIn(_store));
-            WholeFile.Write(_file, stream => stream.Write(Encoding.UTF8.GetBytes($"{SealOf(answers, json)}\n{json}")), lasting: false);
-            Prune(_store, MostKept);
+            var cache = CacheIn(_store);
+            cache.Write(_name, OriginWith(answers), stream => stream.Write(json));
+            cache.Prune(MostKept, _ => 1);
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or AnswersException)
         {
@@ -88,14 +92,7 @@ internal sealed class StoredMeeting
 
     private static string FolderIn(string store) => Path.Combine(store, "meetings");
 
-    private static FileInfo[] FilesIn(string store) =>
-        new DirectoryInfo(FolderIn(store)) is { Exists: true } folder ? folder.GetFiles($"*{Extension}") : [];
-
-    private static void Prune(string store, int kept)
-    {
-        foreach (var file in FilesIn(store).OrderByDescending(file => file.LastWriteTimeUtc).Skip(kept))
-            file.Delete();
-    }
+    private static SealedCache CacheIn(string store) => new(FolderIn(store), ".meeting");
 
     // Entries quote clauses, which other users of the computer may have no right to read.
     private static void MakePrivateFolder(string folder)
@@ -106,8 +103,7 @@ internal sealed class StoredMeeting
             Directory.CreateDirectory(folder, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
     }
 
-    // Ties an entry to what it came from, and shows any damage to it.
-    private string SealOf(byte[] answers, string json) => DigestOf([Path.GetFileName(_file), _sourcesAtStart!, DigestOf(answers), json]);
+    private string OriginWith(byte[] answers) => _sourcesAtStart + DigestOf(answers);
 
     // Of the program, the documents and their import. Null if a change to them could go unnoticed.
     private string? DigestOfSources()

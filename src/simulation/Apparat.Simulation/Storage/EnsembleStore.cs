@@ -1,7 +1,6 @@
 using System.Globalization;
 using System.Reflection;
 using System.Runtime.InteropServices;
-using System.Security.Cryptography;
 using System.Text;
 using Apparat.Model;
 using Apparat.Numerics;
@@ -20,7 +19,7 @@ namespace Apparat.Simulation;
 public sealed class EnsembleStore(string folder, params Assembly[] words)
 {
     private const uint Magic = 0x32455041;
-    private const string Pattern = "*.ensemble";
+    private readonly SealedCache _cache = new(folder, ".ensemble");
     private readonly string _code = string.Concat(
         words
             .Concat([typeof(EnsembleStore).Assembly, typeof(Scenario).Assembly, typeof(Chance).Assembly])
@@ -41,7 +40,7 @@ public sealed class EnsembleStore(string folder, params Assembly[] words)
     {
         get
         {
-            var files = Files();
+            var files = _cache.ListFiles();
             return (files.Length, files.Sum(f => f.Length));
         }
     }
@@ -57,31 +56,11 @@ public sealed class EnsembleStore(string folder, params Assembly[] words)
     }
 
     /// <summary>Whether there is a file for a plan; it may still turn out to be damaged.</summary>
-    internal bool Has(EnsemblePlan plan) => File.Exists(FileOf(plan)) || File.Exists(FileOf(WatchingAll(plan)));
+    internal bool Has(EnsemblePlan plan) => _cache.Has(NameOf(plan)) || _cache.Has(NameOf(WatchingAll(plan)));
 
     private static EnsemblePlan WatchingAll(EnsemblePlan plan) => plan with { Watched = plan.Watched.And(Watched.All) };
 
-    private Ensemble? Stored(EnsemblePlan plan)
-    {
-        var file = FileOf(plan);
-        if (!File.Exists(file))
-            return null;
-        try
-        {
-            using var stream = new FileStream(file, FileMode.Open, FileAccess.Read, FileShare.Read | FileShare.Delete, 1 << 16);
-            var stated = new byte[SHA256.HashSizeInBytes];
-            stream.ReadExactly(stated);
-            if (!SHA256.HashData(stream).AsSpan().SequenceEqual(stated))
-                return null;
-            stream.Position = stated.Length;
-            using var reader = new BinaryReader(stream, Encoding.UTF8);
-            return reader.ReadString() == Path.GetFileName(file) ? Read(plan, reader) : null;
-        }
-        catch (Exception e) when (e is IOException or ArgumentException or UnauthorizedAccessException or OverflowException)
-        {
-            return null;
-        }
-    }
+    private Ensemble? Stored(EnsemblePlan plan) => _cache.Read(NameOf(plan), _code, stream => Read(plan, stream));
 
     /// <summary>Stores a finished table; one that was cancelled is not kept.</summary>
     /// <exception cref="IOException">The folder cannot be written to.</exception>
@@ -90,52 +69,23 @@ public sealed class EnsembleStore(string folder, params Assembly[] words)
         ArgumentNullException.ThrowIfNull(ensemble);
         if (!ensemble.IsComplete)
             return;
-        var file = FileOf(ensemble.Plan);
-        WholeFile.Write(
-            file,
-            stream =>
-            {
-                // The checksum of all that follows it comes first; the name is part of that, so that no file passes for another.
-                stream.Write(new byte[SHA256.HashSizeInBytes]);
-                using var sha = SHA256.Create();
-                using (var summed = new CryptoStream(stream, sha, CryptoStreamMode.Write, leaveOpen: true))
-                using (var writer = new BinaryWriter(summed, Encoding.UTF8))
-                {
-                    writer.Write(Path.GetFileName(file));
-                    Write(ensemble, writer);
-                }
-                stream.Position = 0;
-                stream.Write(sha.Hash);
-            },
-            lasting: false
-        );
-        _size = (_size ?? Size.Bytes) + new FileInfo(file).Length;
-        if (_size > Limit)
-            Prune(Limit / 2);
+        _size = (_size ?? Size.Bytes) + _cache.Write(NameOf(ensemble.Plan), _code, stream => Write(ensemble, stream));
+        if (_size <= Limit)
+            return;
+        // Down to half of what may be, so that it is not done for every table.
+        _cache.Prune(Limit / 2, file => file.Length);
+        _size = null;
     }
 
     /// <summary>Removes every table; other files in the folder stay.</summary>
     /// <exception cref="IOException">The folder cannot be written to.</exception>
-    public void Clear() => Prune(0);
-
-    // Down to half of what may be, so that it is not done for every table.
-    private void Prune(long most)
+    public void Clear()
     {
-        var size = 0L;
-        foreach (var file in Files().OrderByDescending(f => f.LastAccessTimeUtc))
-        {
-            size += file.Length;
-            if (size > most)
-                file.Delete();
-        }
-        if (Directory.Exists(folder))
-            WholeFile.RemoveUnfinished(folder);
+        _cache.Clear();
         _size = null;
     }
 
-    private FileInfo[] Files() => Directory.Exists(folder) ? new DirectoryInfo(folder).GetFiles(Pattern) : [];
-
-    private string FileOf(EnsemblePlan plan) => Path.Combine(folder, $"{KeyOf(plan)}.ensemble");
+    private string NameOf(EnsemblePlan plan) => $"{KeyOf(plan)}";
 
     /// <summary>What identifies the results of a plan: plans with one key give one table.</summary>
     public Fingerprint KeyOf(EnsemblePlan plan)
@@ -149,8 +99,9 @@ public sealed class EnsembleStore(string folder, params Assembly[] words)
         return Fingerprint.Of(key.ToString());
     }
 
-    private static void Write(Ensemble ensemble, BinaryWriter writer)
+    private static void Write(Ensemble ensemble, Stream stream)
     {
+        using var writer = new BinaryWriter(stream, Encoding.UTF8, leaveOpen: true);
         writer.Write(Magic);
         writer.Write(ensemble.Runs);
         writer.Write(ensemble.Columns.Length);
@@ -178,8 +129,9 @@ public sealed class EnsembleStore(string folder, params Assembly[] words)
         writer.Write(Magic);
     }
 
-    private static Ensemble? Read(EnsemblePlan plan, BinaryReader reader)
+    private static Ensemble? Read(EnsemblePlan plan, Stream stream)
     {
+        using var reader = new BinaryReader(stream, Encoding.UTF8, leaveOpen: true);
         var columns = RunRecorder.Columns(new CompiledScenario(plan.World), plan.Watched);
         if (
             reader.ReadUInt32() != Magic
