@@ -19,8 +19,6 @@ internal sealed class ResultRowBuffer(string table, ImmutableArray<Column> colum
 
     public ResultRowBatch Rows => _rows;
 
-    public string Table => table;
-
     /// <summary>Hands on what has been gathered if the group is full: to be called before a row is added.</summary>
     public ValueTask MakeRoom() => _rows.IsFull ? new ValueTask(HandOn()) : ValueTask.CompletedTask;
 

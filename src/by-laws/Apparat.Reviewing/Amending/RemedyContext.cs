@@ -19,7 +19,7 @@ internal sealed class RemedyContext
 
     public RemedyContext(Scenario scenario, LintContext charter, Finding finding)
     {
-        (Charter, Finding) = (charter, finding);
+        Charter = charter;
         _writer = new SentenceWriter(ActiveLexicon.Of(scenario), scenario);
         About = [.. charter.Graph.Organs.Where(o => finding.Organs.Contains(o.Name)).Select(o => o.Id)];
         var nodes = About.Select(o => charter.Graph[o].Index).ToHashSet();
@@ -46,8 +46,6 @@ internal sealed class RemedyContext
     }
 
     public LintContext Charter { get; }
-
-    public Finding Finding { get; }
 
     /// <summary>The organs the finding is about.</summary>
     public ImmutableArray<OrganId> About { get; }

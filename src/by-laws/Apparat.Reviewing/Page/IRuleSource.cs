@@ -6,9 +6,6 @@ namespace Apparat.Reviewing.Page;
 /// <summary>What gives the rows of a document: the built-in reader, or a model's reply.</summary>
 internal interface IRuleSource
 {
-    /// <summary>The saved answers, with their sentences in this version of the document.</summary>
-    GivenAnswers Given { get; }
-
     /// <summary>The bodies that a scenario will have. They are known before the rows are.</summary>
     ImmutableArray<Body> Bodies { get; }
 

@@ -66,12 +66,6 @@ internal sealed partial class WordCursor
         return false;
     }
 
-    /// <summary>Moves over such phrases for as long as one follows.</summary>
-    public void TakeAll(params ReadOnlySpan<string> phrases)
-    {
-        while (Take(phrases)) { }
-    }
-
     /// <summary>Whether one of the phrases stands here.</summary>
     public bool Sees(params ReadOnlySpan<string> phrases)
     {

@@ -49,6 +49,4 @@ internal readonly record struct NoticeLength(int Count, DayKind Kind)
         );
 
     public DateOnly Before(DateOnly day) => DayCount.Before(day, Count, Kind);
-
-    public DateOnly SafelyBefore(DateOnly day) => DayCount.SafelyBefore(day, Count, Kind);
 }

@@ -56,8 +56,6 @@ internal sealed class TableReadingOptions
         }
     }
 
-    public static TableReadingOptions None { get; } = new([]);
-
     /// <summary>The sheets that count.</summary>
     public List<string> Tabs { get; } = [];
 

@@ -19,8 +19,6 @@ internal sealed record StatedLeadTime(RuleSentence Source, NoticeLength Least, N
 
     public LeadTime Time => new(Least, Most);
 
-    public string InWords => Time.InWords;
-
     public static IEnumerable<StatedLeadTime> In(RuleSentence sentence)
     {
         var (text, tokens) = (sentence.Words, sentence.Words.Tokens);
