@@ -1,4 +1,3 @@
-using System.Diagnostics.CodeAnalysis;
 using Apparat.Files.Tables;
 using Apparat.Language;
 using Apparat.Model;
@@ -35,7 +34,6 @@ public sealed class Recount
     /// <exception cref="FileNotFoundException">There are no such tables.</exception>
     /// <exception cref="ScenarioException">They have errors, or it is not clear how to read them.</exception>
     /// <exception cref="VoteChoiceException">The order does not fit the votes.</exception>
-    [Experimental(ExperimentalApi.Id)]
     public static RecountAnswer Run(
         string name,
         RecountOrder? order = null,

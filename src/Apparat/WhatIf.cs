@@ -1,4 +1,3 @@
-using System.Diagnostics.CodeAnalysis;
 using Apparat.Language;
 using Apparat.Language.Files;
 using Apparat.Model.Deeds;
@@ -30,7 +29,6 @@ public static class WhatIf
     }
 
     /// <summary>The what-ifs that a scenario offers, under their headings. <see cref="Read"/> takes each question.</summary>
-    [Experimental(ExperimentalApi.Id)]
     public static ImmutableArray<OfferedWhatIf> Menu(Scenario scenario)
     {
         ArgumentNullException.ThrowIfNull(scenario);

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Diagnostics.CodeAnalysis;
 using Apparat.ByLaws;
 using Apparat.Model.Charters;
 
@@ -26,7 +25,6 @@ public sealed record DraftSentence(ImportedSentence Source, SentenceStatus Statu
     public string? Problem { get; init; }
 
     /// <summary>What its clause in the scenario means.</summary>
-    [Experimental(ExperimentalApi.Id)]
     public ImmutableArray<string> Rules { get; init; } = [];
 
     /// <summary>Whether Apparat's own reading stands, perhaps with more that the user chose.</summary>

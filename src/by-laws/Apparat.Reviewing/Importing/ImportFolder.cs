@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Diagnostics.CodeAnalysis;
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
@@ -47,12 +46,10 @@ public sealed class ImportFolder
     }
 
     /// <summary>The name that the folder of a document gets, unless the user gives one.</summary>
-    [Experimental(ExperimentalApi.Id)]
     public static string NameFor(string document) =>
         Path.GetFileNameWithoutExtension(document) + (Path.HasExtension(document) ? "" : "-scenario");
 
     /// <summary>The folder of that name, here or beside the document, if the document was imported into it.</summary>
-    [Experimental(ExperimentalApi.Id)]
     public static ImportFolder? FindFor(string document) =>
         new[] { "", Path.GetDirectoryName(document)! }
             .Select(parent => new ImportFolder(Path.Combine(parent, NameFor(document))))
@@ -69,19 +66,16 @@ public sealed class ImportFolder
     public string? DocumentName => record?.Document;
 
     /// <summary>The full paths of the files that were imported. Older records have only a name, which is looked for here and one folder up.</summary>
-    [Experimental(ExperimentalApi.Id)]
     public string[] DocumentPaths =>
         record is null ? []
         : record.Files is { } files ? [.. files.Select(file => FullPath(file.Path))]
         : [.. new[] { record.Document, $"../{record.Document}" }.Select(FullPath).Where(File.Exists).Take(1)];
 
     /// <summary>Whether some files are those that were imported, to the last byte.</summary>
-    [Experimental(ExperimentalApi.Id)]
     public bool WasImportedFrom(IEnumerable<string> paths) =>
         record?.Files?.Select(file => file.Sha256).SequenceEqual(paths.Select(DigestOf)) == true;
 
     /// <summary>Whether an older record, which cannot compare bytes, differs from a document only in headings and numbers.</summary>
-    [Experimental(ExperimentalApi.Id)]
     public bool WasOnlyReadDifferently(ImportedDocument document) =>
         record is { Files: null } && ReimportMatcher.FormerIds(Sentences, document) is not null;
 
@@ -131,12 +125,10 @@ public sealed class ImportFolder
     public string? Save(ScenarioDraft draft) => Save(draft, files: null);
 
     /// <summary>What to record of some files as they are now.</summary>
-    [Experimental(ExperimentalApi.Id)]
     public ImportedFile[] Describe(IEnumerable<string> paths) =>
         [.. paths.Select(path => new ImportedFile(Path.GetRelativePath(folder, path).Replace('\\', '/'), DigestOf(path)))];
 
     /// <summary>Writes a draft, and records the files that it was read from.</summary>
-    [Experimental(ExperimentalApi.Id)]
     public string? Save(ScenarioDraft draft, ImportedFile[]? files)
     {
         ArgumentNullException.ThrowIfNull(draft);
@@ -183,7 +175,6 @@ public sealed class ImportFolder
     private string FullPath(string path) => Path.GetFullPath(Path.Combine(folder, path));
 
     /// <summary>Whether somebody has changed its scenario by hand.</summary>
-    [Experimental(ExperimentalApi.Id)]
     public bool IsEdited() =>
         File.Exists(ScenarioPath)
         && !File.ReadAllText(ScenarioPath).ReplaceLineEndings("\n").Split('\n').SequenceEqual(record?.Written ?? []);

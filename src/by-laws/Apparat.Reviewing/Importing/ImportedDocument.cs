@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
-using System.Diagnostics.CodeAnalysis;
 using Apparat.ByLaws;
 using Apparat.ByLaws.Words;
 using Apparat.Documents;
@@ -58,7 +57,6 @@ public sealed record ImportedDocument(
     internal List<SourceSentence> Sources => SourcesOf([.. Sentences.Where(s => !s.Clause.IsNote).Select(s => (s.Clause, s.Sentence))]);
 
     /// <summary>Where a sentence stands. Formats for code know only lines, so in a PDF the page stands for the line.</summary>
-    [Experimental(ExperimentalApi.Id)]
     public Model.SourceSpan PlaceOf(ImportedSentence sentence) =>
         new(
             sentence.Clause.FileName is [_, ..] file ? file : Document.FileName,
