@@ -29,7 +29,7 @@ internal sealed class BuiltInReader : IRuleSource
         );
     }
 
-    public GivenAnswers Given { get; }
+    private GivenAnswers Given { get; }
 
     public ImmutableArray<Body> Bodies => field.IsDefault ? field = PageBodies.Of(_document, PointedTo(Learned, Given.Confirmed)) : field;
 

@@ -11,7 +11,7 @@ internal sealed class NoReading(ImportedDocument document, SavedAnswers saved) :
     private readonly RoleNames _names = AnswerRoles.NamesBy(role => saved.Names.GetValueOrDefault(role) ?? Writing.Capital(role));
     private readonly PassageIndex _passages = new(document);
 
-    public GivenAnswers Given =>
+    private GivenAnswers Given =>
         field ??= new(
             new(document, saved, _passages, _names) { ChooserCalled = new SeatReader(document, _names, _passages).FillerOf },
             saved

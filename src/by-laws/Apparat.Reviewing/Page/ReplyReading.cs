@@ -36,7 +36,7 @@ internal sealed class ReplyReading : IRuleSource
         Given = new(_answers, saved);
     }
 
-    public GivenAnswers Given { get; }
+    private GivenAnswers Given { get; }
 
     public ImmutableArray<Body> Bodies => new RulebookBodies(Read().ToPage(_passages).Rulebook, _names, [], []).All();
 
