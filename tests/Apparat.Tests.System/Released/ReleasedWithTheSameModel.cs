@@ -1,8 +1,6 @@
 using System.Text.Json.Nodes;
 using Apparat.Answering;
 using Apparat.Cli;
-using Apparat.Cli.Assisting;
-using ModelContextProtocol.Client;
 
 namespace Apparat.Tests;
 
@@ -10,23 +8,8 @@ namespace Apparat.Tests;
 /// What version 0.4.0 stored and printed. It had today's results version, so its results still count. <see cref="ReleasedStoredFiles"/>
 /// has its file of answers, and <c>released.visit.mjs</c> its game link.
 /// </summary>
-public sealed class ReleasedWithTheSameModel : OnReleasedFiles
+public sealed class ReleasedWithTheSameModel() : OnOneRelease("0.4.0", "rowing.txt")
 {
-    private string ByLaws => Then("rowing.txt");
-
-    [Fact]
-    public async Task A_result_folder_verifies_and_its_plan_gives_the_same_tables()
-    {
-        Assert.Equal(ExitCode.Done, (await Run("verify", Then("result"))).Code);
-
-        await Run("run", Then("council"), "--runs", "5", "--out", Path("now"));
-
-        Assert.All(
-            ["runs.csv", "turns.csv", "people.csv"],
-            table => Assert.Equal(File.ReadAllText(Then($"result/{table}")), File.ReadAllText(Path($"now/{table}")))
-        );
-    }
-
     [Fact]
     public async Task Saved_results_are_used()
     {
@@ -88,9 +71,6 @@ public sealed class ReleasedWithTheSameModel : OnReleasedFiles
 
         Assert.Equal(await File.ReadAllLinesAsync(Then("notice.txt")), await File.ReadAllLinesAsync(Path("notice.txt")));
         Assert.Equal(Events(Then("meeting.ics")), Events(Path("meeting.ics")));
-
-        static IEnumerable<string> Events(string file) =>
-            File.ReadLines(file).Where(line => line.Split(':', ';')[0] is "UID" or "DTSTART" or "SUMMARY");
     }
 
     [Fact]
@@ -126,56 +106,5 @@ public sealed class ReleasedWithTheSameModel : OnReleasedFiles
             ask["steps"]!
                 .AsArray()
                 .Select(step => $"{string.Concat($"{step!["text"]}".Where(char.IsDigit))} {step["clauses"]} {step["quotes"]}");
-    }
-
-    [Fact]
-    public async Task Assistants_find_every_tool_and_argument_and_need_no_new_one()
-    {
-        string[] arguments = [typeof(McpCommand).Assembly.Location, "mcp", Then(".")];
-        await using var client = await McpClient.CreateAsync(
-            new StdioClientTransport(
-                new()
-                {
-                    Command = "dotnet",
-                    Arguments = arguments,
-                    ShutdownTimeout = TimeSpan.Zero,
-                }
-            )
-        );
-        var tools = (await client.ListToolsAsync()).ToDictionary(tool => tool.Name, tool => JsonObject.Create(tool.JsonSchema)!);
-
-        foreach (var tool in JsonNode.Parse(await File.ReadAllTextAsync(Then("mcp-tools-list.json")))!["tools"]!.AsArray())
-        {
-            var (then, now) = (tool!["inputSchema"]!, tools[$"{tool["name"]}"]);
-            Assert.Empty(new JsonShape(then["properties"]).Paths().Except(new JsonShape(now["properties"]).Paths()));
-            Assert.Subset(Required(then), Required(now));
-        }
-
-        static HashSet<string> Required(JsonNode schema) => [.. (schema["required"]?.AsArray() ?? []).Select(name => $"{name}")];
-    }
-
-    private static HashSet<string> Each(JsonNode? list, string key, string value) =>
-        [.. list!.AsArray().Select(item => $"{item![key]} {item[value]}")];
-
-    private string Then(string name) => Path($"0.4.0/{name}");
-
-    private JsonNode Printed(string name) => JsonNode.Parse(File.ReadAllText(Then($"json/{name}.json")))!;
-
-    private async Task<JsonNode> Meeting(params string[] options) => (await Run(["meeting", ByLaws, .. options, "--json"])).Json;
-
-    private void KeepsFieldsAndValues(string printed, JsonNode now, params string[] values)
-    {
-        var (then, fields) = (Printed(printed), new JsonShape(now).Paths().ToList());
-        // A field that was null or empty then has no type, and may have one now.
-        Assert.DoesNotContain(
-            new JsonShape(then).Paths(),
-            path =>
-                !fields.Exists(field =>
-                    field.StartsWith(path, StringComparison.Ordinal) && field.ElementAtOrDefault(path.Length) is '\0' or ':' or '[' or '.'
-                )
-        );
-        Assert.All(values, path => Assert.Equal(At(then, path), At(now, path)));
-
-        static string At(JsonNode? json, string path) => $"{path.Split('.').Aggregate(json, (node, name) => node![name])}";
     }
 }

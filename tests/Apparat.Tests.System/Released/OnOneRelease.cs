@@ -1,0 +1,82 @@
+using System.Text.Json.Nodes;
+using Apparat.Cli;
+using Apparat.Cli.Assisting;
+using ModelContextProtocol.Client;
+
+namespace Apparat.Tests;
+
+/// <summary>What holds for the folder of each release that had today's results version.</summary>
+public abstract class OnOneRelease(string version, string byLaws) : OnReleasedFiles
+{
+    internal string ByLaws => Then(byLaws);
+
+    [Fact]
+    public async Task A_result_folder_verifies_and_its_plan_gives_the_same_tables()
+    {
+        Assert.Equal(ExitCode.Done, (await Run("verify", Then("result"))).Code);
+
+        var plan = JsonNode.Parse(await File.ReadAllTextAsync(Then("result/plan.json")))!;
+        await Run("run", Path("0.4.0/council"), "--runs", $"{plan["runs"]}", "--out", Path("now"));
+
+        Assert.All(
+            ["runs.csv", "turns.csv", "people.csv"],
+            table => Assert.Equal(File.ReadAllText(Then($"result/{table}")), File.ReadAllText(Path($"now/{table}")))
+        );
+    }
+
+    [Fact]
+    public async Task Assistants_find_every_tool_and_argument_and_need_no_new_one()
+    {
+        string[] arguments = [typeof(McpCommand).Assembly.Location, "mcp", Then(".")];
+        await using var client = await McpClient.CreateAsync(
+            new StdioClientTransport(
+                new()
+                {
+                    Command = "dotnet",
+                    Arguments = arguments,
+                    ShutdownTimeout = TimeSpan.Zero,
+                }
+            )
+        );
+        var tools = (await client.ListToolsAsync()).ToDictionary(tool => tool.Name, tool => JsonObject.Create(tool.JsonSchema)!);
+
+        foreach (var tool in JsonNode.Parse(await File.ReadAllTextAsync(Then("mcp-tools-list.json")))!["tools"]!.AsArray())
+        {
+            var (then, now) = (tool!["inputSchema"]!, tools[$"{tool["name"]}"]);
+            Assert.Empty(new JsonShape(then["properties"]).Paths().Except(new JsonShape(now["properties"]).Paths()));
+            Assert.Subset(Required(then), Required(now));
+        }
+
+        static HashSet<string> Required(JsonNode schema) => [.. (schema["required"]?.AsArray() ?? []).Select(name => $"{name}")];
+    }
+
+    internal static IEnumerable<string> Events(string file) =>
+            File.ReadLines(file).Where(line => line.Split(':', ';')[0] is "UID" or "DTSTART" or "SUMMARY");
+
+    internal static HashSet<string> Each(JsonNode? list, string key, string value) =>
+        [.. list!.AsArray().Select(item => $"{item![key]} {item[value]}")];
+
+    internal string Then(string name) => Path($"{version}/{name}");
+
+    internal JsonNode Printed(string name) => JsonNode.Parse(File.ReadAllText(Then($"json/{name}.json")))!;
+
+    internal async Task<JsonNode> Meeting(params string[] options) => (await Run(["meeting", ByLaws, .. options, "--json"])).Json;
+
+    internal void KeepsFieldsAndValues(string printed, JsonNode now, params string[] values) => KeepsFieldsAndValues(Printed(printed), now, values);
+
+    internal static void KeepsFieldsAndValues(JsonNode then, JsonNode now, params string[] values)
+    {
+        var fields = new JsonShape(now).Paths().ToList();
+        // A field that was null or empty then has no type, and may have one now.
+        Assert.DoesNotContain(
+            new JsonShape(then).Paths(),
+            path =>
+                !fields.Exists(field =>
+                    field.StartsWith(path, StringComparison.Ordinal) && field.ElementAtOrDefault(path.Length) is '\0' or ':' or '[' or '.'
+                )
+        );
+        Assert.All(values, path => Assert.Equal(At(then, path), At(now, path)));
+
+        static string At(JsonNode? json, string path) => $"{path.Split('.').Aggregate(json, (node, name) => node![name])}";
+    }
+}
