@@ -7,13 +7,13 @@ namespace Apparat.Reviewing.Page;
 /// <summary>The roles that an answer can name.</summary>
 internal static class AnswerRoles
 {
-    public const string Members = "members";
-    public const string Board = "board";
-    public const string Chair = "chair";
-    public const string Officer = "officer";
-    public const string Committee = "committee";
-    public const string Deputy = "deputy";
-    public const string Outside = "outside";
+    public const string Members = BodyIds.Members;
+    public const string Board = BodyIds.Board;
+    public const string Chair = BodyIds.Chair;
+    public const string Officer = BodyIds.Officer;
+    public const string Committee = BodyIds.Committee;
+    public const string Deputy = BodyIds.Deputy;
+    public const string Outside = BodyIds.Outside;
 
     /// <summary>The roles that have one name in a document.</summary>
     public static readonly string[] Named = [Board, Members, Chair];
