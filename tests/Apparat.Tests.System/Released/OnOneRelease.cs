@@ -51,7 +51,7 @@ public abstract class OnOneRelease(string version, string byLaws) : OnReleasedFi
     }
 
     internal static IEnumerable<string> Events(string file) =>
-            File.ReadLines(file).Where(line => line.Split(':', ';')[0] is "UID" or "DTSTART" or "SUMMARY");
+        File.ReadLines(file).Where(line => line.Split(':', ';')[0] is "UID" or "DTSTART" or "SUMMARY");
 
     internal static HashSet<string> Each(JsonNode? list, string key, string value) =>
         [.. list!.AsArray().Select(item => $"{item![key]} {item[value]}")];
@@ -62,7 +62,8 @@ public abstract class OnOneRelease(string version, string byLaws) : OnReleasedFi
 
     internal async Task<JsonNode> Meeting(params string[] options) => (await Run(["meeting", ByLaws, .. options, "--json"])).Json;
 
-    internal void KeepsFieldsAndValues(string printed, JsonNode now, params string[] values) => KeepsFieldsAndValues(Printed(printed), now, values);
+    internal void KeepsFieldsAndValues(string printed, JsonNode now, params string[] values) =>
+        KeepsFieldsAndValues(Printed(printed), now, values);
 
     internal static void KeepsFieldsAndValues(JsonNode then, JsonNode now, params string[] values)
     {
