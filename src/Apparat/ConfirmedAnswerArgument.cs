@@ -71,12 +71,15 @@ internal sealed record ConfirmedAnswerArgument(string Id, string? Words = null, 
 
     private SavedAnswers AddVerdict(ByLawDocument byLaws, CancellationToken cancel)
     {
-        var open = byLaws.Review(cancel).Questions;
-        if (open.FirstOrDefault(q => q.Key.Equals(Id, StringComparison.OrdinalIgnoreCase)) is not { } question)
+        var (open, verdict) = (byLaws.Review(cancel).Questions, Words?.ToLowerInvariant());
+        var question = open.FirstOrDefault(q => q.Key.Equals(Id, StringComparison.OrdinalIgnoreCase));
+        if (question is null && verdict == SavedAnswer.No && SavedAnswersEditor.DenyLoophole(byLaws.Draft, Id) is { } denied)
+            return denied;
+        if (question is null)
             throw new ByLawException(
                 $"There is no open question \"{Id}\". Use one of: {string.Join(", ", [.. open.Select(q => q.Key), .. AnswerRoles.Named, .. RuleQuestion.All.Select(q => q.Id)])}."
             );
-        return Words?.ToLowerInvariant() is (SavedAnswer.Yes or SavedAnswer.No) and var verdict
+        return verdict is SavedAnswer.Yes or SavedAnswer.No
             ? SavedAnswersEditor.Verdict(byLaws.Draft, question, verdict == SavedAnswer.Yes)
             : throw new ByLawException($"Answer {Id} with =yes or =no. {question.Text}");
     }

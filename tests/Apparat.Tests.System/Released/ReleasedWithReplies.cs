@@ -55,6 +55,7 @@ public sealed class ReleasedWithReplies() : OnOneRelease("0.5.0", "allotment.txt
             Assert.Equal((rule, ExitCode.Done), (rule, (await Run(command, ByLaws, "--confirm", rule)).Code));
 
         Assert.Empty(then.Except(Saved()));
+        Assert.False(ByLawDocument.Open([ByLaws]).Draft.Page.Verdicts["MTG002:handful"]);
 
         // Comments and notes were added by hand.
         List<string> Saved() =>

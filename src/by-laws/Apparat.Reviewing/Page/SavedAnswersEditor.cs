@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Apparat.Importing;
 using Apparat.Linting.Reviews;
+using Apparat.Reviewing.Stories;
 
 namespace Apparat.Reviewing.Page;
 
@@ -43,6 +44,15 @@ internal static class SavedAnswersEditor
         ImmutableArray<Passage> quoted = [.. question.Clauses.Select(clause => passages.WithId(clause.Id)).OfType<Passage>()];
         var verdict = draft.Page.Saved.Versions.ToSave(isThere ? SavedAnswer.Yes : SavedAnswer.No, quoted);
         return saved with { Verdicts = saved.Verdicts.SetItem(question.Key, verdict with { Asked = question.Asked }) };
+    }
+
+    /// <summary>A no to a loophole that the review does not ask about. Unlike a yes, it needs no sentence. Null if the key names none.</summary>
+    public static SavedAnswers? DenyLoophole(ScenarioDraft draft, string key)
+    {
+        var (saved, keys) = (draft.Choices.Answers, LoopholeScorer.All.Select(SuspectedLoopholeStories.KeyOf));
+        if (keys.FirstOrDefault(one => one.Equals(key, StringComparison.OrdinalIgnoreCase)) is not { } known)
+            return null;
+        return saved with { Verdicts = saved.Verdicts.SetItem(known, draft.Page.Saved.Versions.ToSave(SavedAnswer.No, [])) };
     }
 
     /// <summary>A row of the rulebook. It replaces a shorter answer to the same question.</summary>
