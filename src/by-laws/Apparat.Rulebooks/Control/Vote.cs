@@ -1,3 +1,4 @@
+using System.Numerics;
 using Apparat.Model;
 
 namespace Apparat.Rulebooks.Control;
@@ -87,10 +88,16 @@ internal sealed class Vote
             {
                 Majority = Rows.Majority with
                 {
-                    Readings = [new(new CountTest(MeetingNumber.Yes, new Quantity(seats, of + 1, MoreThan: true), MeetingNumber.Cast))],
+                    Readings = [new(new CountTest(MeetingNumber.Yes, MoreThan(seats, of + 1), MeetingNumber.Cast))],
                 },
             }
         );
+
+    private static Quantity MoreThan(int part, int whole)
+    {
+        var common = (int)BigInteger.GreatestCommonDivisor(part, whole);
+        return new(part / common, whole / common, MoreThan: true);
+    }
 
     private static RuleRow FigureOf(RuleRow row) => new(row.Key, row.Part) { Readings = row.Readings, Certainty = Certainty.Confirmed };
 

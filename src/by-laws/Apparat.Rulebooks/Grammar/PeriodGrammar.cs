@@ -49,8 +49,9 @@ internal static class PeriodGrammar
     public static NoticeLength? TakeLength(this WordCursor words) =>
         words.Try(() =>
         {
+            var isOne = words.Sees("a clear");
             var isClear = words.Take("[a] clear");
-            var number = words.TakeNumber() ?? (words.Take("a|an") || words.Next == "fortnight" ? 1 : null);
+            var number = words.TakeNumber() ?? (isOne || words.Take("a|an") || words.Next == "fortnight" ? 1 : null);
             return words.Try(() => isClear ? null : WithAHalf(words, number)) ?? Unit(words, number, isClear);
         });
 

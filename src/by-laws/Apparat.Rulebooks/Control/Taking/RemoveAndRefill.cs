@@ -101,7 +101,7 @@ internal sealed class RemoveAndRefill : IMove
                 count,
                 new(ActKind.Refill, way, way.Vote, Days.After(called, WaitFor(way))) { Remaining = meeting },
                 seats,
-                seats.Seats - count.Held[seats]
+                seats.Seats - Math.Max(then.Held[seats], count.Held[seats])
             );
             count.Held[seats] = seats.Seats;
         }
