@@ -47,14 +47,14 @@ switch (args)
     case ["--reach", ..]:
         Apparat.Bench.ReachCost.Print();
         return;
-    case ["--mutants", var mutated, var seed, .. var stages]:
-        await Apparat
-            .Bench.MutationScore.Print(
-                mutated,
-                ulong.Parse(seed, System.Globalization.CultureInfo.InvariantCulture),
-                stages is [var only, ..] ? only : ""
-            )
-            .ConfigureAwait(false);
+    case ["--mutants", .. var words]:
+        if (Apparat.Bench.MutationOptions.Read(words) is { } options)
+            Apparat.Bench.MutationScore.Print(options);
+        else
+        {
+            await Console.Error.WriteLineAsync(Apparat.Bench.MutationOptions.Usage).ConfigureAwait(false);
+            Environment.ExitCode = 2;
+        }
         return;
     default:
         BenchmarkSwitcher.FromAssembly(typeof(Apparat.Bench.Worlds).Assembly).Run(args);

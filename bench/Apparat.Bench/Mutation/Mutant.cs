@@ -12,7 +12,7 @@ namespace Apparat.Bench;
 /// <param name="After">The text put in its place.</param>
 internal sealed record Mutant(string Project, string Path, TextSpan Span, int Line, string Kind, string Before, string After)
 {
-    /// <summary>From 1, in the seeded order of all mutants: those numbered 1 to n are the sample of n.</summary>
+    /// <summary>From 1, in the seeded order of all mutants.</summary>
     public int Number { get; init; }
 
     /// <summary>Where and what, on one line.</summary>
@@ -26,25 +26,18 @@ internal sealed record Mutant(string Project, string Path, TextSpan Span, int Li
     }
 }
 
-/// <summary>What became of a mutant.</summary>
+/// <summary>What became of a mutant that compiles.</summary>
 internal enum Fate
 {
-    /// <summary>The compiler refused it: no mutant at all.</summary>
-    NotCompiled,
+    /// <summary>A test fails with it twice, and passes without it.</summary>
+    Caught,
 
-    /// <summary>A test failed.</summary>
-    Killed,
+    /// <summary>Its time ran out before a test noticed. It counts as survived.</summary>
+    Capped,
 
-    /// <summary>The tests did not end: noticed too.</summary>
-    TimedOut,
-
-    /// <summary>No test noticed.</summary>
+    /// <summary>No quick test noticed.</summary>
     Survived,
 }
 
-/// <summary>A mutant with its fate.</summary>
-/// <param name="Mutant">The mutant.</param>
-/// <param name="Fate">What became of it.</param>
-/// <param name="Stage">The set of tests that noticed it; empty if none did.</param>
-/// <param name="Test">The first test that failed, where one is named.</param>
-internal sealed record Tried(Mutant Mutant, Fate Fate, string Stage, string Test);
+/// <summary>A mutant with its fate, and the test that caught it.</summary>
+internal sealed record Tried(Mutant Mutant, Fate Fate, string Test = "");

@@ -1,7 +1,5 @@
-using System.Reflection;
 using Apparat.Numerics;
 using Microsoft.CodeAnalysis;
-using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.Text;
 
 namespace Apparat.Bench;
@@ -10,43 +8,22 @@ namespace Apparat.Bench;
 internal sealed class MutantSource
 {
     private static readonly Purpose Drawn = Purpose.Of("mutant");
-    private static readonly CSharpParseOptions Language = new(LanguageVersion.Latest);
-    private readonly Dictionary<string, SyntaxTree> _files = [];
-    private readonly CSharpCompilation _whole;
+    private readonly Dictionary<string, SyntaxTree> _files;
+    private readonly BuiltProject _built;
 
-    /// <summary>Reads a project that was built in Release before.</summary>
-    /// <param name="root">The root of the repository.</param>
-    /// <param name="project">The name of the project, which is that of its folder and assembly.</param>
-    public MutantSource(string root, string project)
+    /// <summary>Reads a project file that was built in Release before.</summary>
+    public MutantSource(string root, string projectFile)
     {
-        Project = project;
-        var folder = Path.Combine(root, "src", project);
-        var made = Directory.EnumerateFiles(Path.Combine(folder, "obj", "Release", "net10.0"), $"{project}.*.cs");
-        var written = Directory
-            .EnumerateFiles(folder, "*.cs", SearchOption.AllDirectories)
-            .Where(f => !Path.GetRelativePath(folder, f).StartsWith($"obj{Path.DirectorySeparatorChar}", StringComparison.Ordinal))
-            .Order(StringComparer.Ordinal);
-        foreach (var file in written)
-            _files[Path.GetRelativePath(root, file)] = Parse(file);
-        var others = ((string)AppContext.GetData("TRUSTED_PLATFORM_ASSEMBLIES")!)
-            .Split(Path.PathSeparator)
-            .Where(f => Path.GetFileNameWithoutExtension(f) != project)
-            .Select(f => MetadataReference.CreateFromFile(f));
-        _whole = CSharpCompilation.Create(
-            project,
-            [.. made.Select(Parse), .. _files.Values],
-            others,
-            new CSharpCompilationOptions(
-                OutputKind.DynamicallyLinkedLibrary,
-                optimizationLevel: OptimizationLevel.Release,
-                allowUnsafe: true,
-                nullableContextOptions: NullableContextOptions.Enable
-            )
-        );
+        _built = new(projectFile);
+        _files = _built.Written.ToDictionary(tree => Path.GetRelativePath(root, tree.FilePath).Replace('\\', '/'));
+        Unchanged = _built.Emit(_built.Compilation) ?? throw new InvalidOperationException($"{Project} does not compile as it stands.");
     }
 
     /// <summary>The name of the project.</summary>
-    public string Project { get; }
+    public string Project => _built.Compilation.AssemblyName!;
+
+    /// <summary>The assembly without a mutant. Like a mutant's, its build id is not that of the usual build.</summary>
+    public byte[] Unchanged { get; }
 
     /// <summary>Every mutant, each with its draw in [0,1), addressed by the seed and by what the mutant is.</summary>
     public IEnumerable<(Mutant Mutant, double Draw)> All(ulong seed)
@@ -65,23 +42,15 @@ internal sealed class MutantSource
         }
     }
 
-    /// <summary>Writes the assembly with a mutant in it, or as it stands; false if it does not compile.</summary>
-    public bool Emit(Mutant? mutant, string file)
+    /// <summary>The assembly with a mutant in it, or null if it does not compile.</summary>
+    public byte[]? Compile(Mutant mutant)
     {
-        var changed = _whole;
-        if (mutant is not null)
-        {
-            var tree = _files[mutant.Path];
-            var text = tree.GetText().WithChanges(new TextChange(mutant.Span, mutant.After));
-            changed = _whole.ReplaceSyntaxTree(tree, CSharpSyntaxTree.ParseText(text, Language, tree.FilePath));
-        }
-        using var image = new MemoryStream();
-        if (!changed.Emit(image).Success)
-            return false;
-        File.WriteAllBytes(file, image.ToArray());
-        return true;
+        var before = _files[mutant.Path];
+        var after = before.WithChangedText(before.GetText().WithChanges(new TextChange(mutant.Span, mutant.After)));
+        var changed = _built.Compilation.ReplaceSyntaxTree(before, after);
+        // One file is refused much sooner than the whole project.
+        return changed.GetSemanticModel(after).GetDiagnostics().Any(one => one.Severity == DiagnosticSeverity.Error)
+            ? null
+            : _built.Emit(changed);
     }
-
-    private static SyntaxTree Parse(string file) =>
-        CSharpSyntaxTree.ParseText(SourceText.From(File.ReadAllText(file), System.Text.Encoding.UTF8), Language, file);
 }

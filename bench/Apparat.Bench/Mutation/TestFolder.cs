@@ -1,103 +1,49 @@
-using System.Collections.Concurrent;
-using System.ComponentModel;
-using System.Diagnostics;
+using System.Text.Json;
 
 namespace Apparat.Bench;
 
-/// <summary>A copy of the built tests, in which one assembly after another is put in the place of its original.</summary>
+/// <summary>One worker's copy of the built tests, in which an assembly can be replaced.</summary>
 internal sealed class TestFolder
 {
-    private const string Built = "tests/Apparat.Tests.Simulation/bin/Release/net10.0";
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(20);
-    private static readonly TimeSpan Standstill = TimeSpan.FromMinutes(10);
-    private readonly string _original;
+    private static readonly string[] Quick = ["-trait-", "Speed=Slow", "-noColor", "-noLogo", "-noAutoReporters"];
     private readonly string _copy;
 
-    /// <summary>Copies the tests, which were built in Release before.</summary>
-    /// <param name="root">The root of the repository: the copy must lie within it, as the tests look for its files.</param>
-    /// <param name="number">The number of the copy.</param>
+    /// <summary>Copies the tests to a folder within the repository, since they look for its files.</summary>
     public TestFolder(string root, int number)
     {
-        _original = Path.Combine(root, Built);
         _copy = Path.Combine(root, "artifacts", "mutants", $"{number}");
-        foreach (var file in Directory.EnumerateFiles(_original, "*", SearchOption.AllDirectories))
+        foreach (var folder in Directory.EnumerateDirectories(Path.Combine(root, "tests"), "Apparat.Tests.*").Order(StringComparer.Ordinal))
         {
-            var to = Path.Combine(_copy, Path.GetRelativePath(_original, file));
-            Directory.CreateDirectory(Path.GetDirectoryName(to)!);
-            File.Copy(file, to, overwrite: true);
-        }
-    }
-
-    /// <summary>The file of an assembly.</summary>
-    public string Assembly(string project) => Path.Combine(_copy, $"{project}.dll");
-
-    /// <summary>Puts the original of an assembly back.</summary>
-    public void Restore(string project) => File.Copy(Path.Combine(_original, $"{project}.dll"), Assembly(project), overwrite: true);
-
-    /// <summary>Runs a set of tests: whether all passed, none if they did not end in time, and the first that failed.</summary>
-    /// <param name="stage">The set.</param>
-    /// <param name="usual">
-    /// The processor time it takes without a mutant. Four times as much and twenty seconds is granted, or ten minutes in which nothing
-    /// is computed: a busy machine is not a test that never ends.
-    /// </param>
-    public async Task<(bool? Passed, string Failed, TimeSpan Took)> Run(TestStage stage, TimeSpan usual)
-    {
-        var start = new ProcessStartInfo(Path.Combine(_copy, "Apparat.Tests.Simulation"))
-        {
-            WorkingDirectory = _copy,
-            UseShellExecute = false,
-            RedirectStandardOutput = true,
-            RedirectStandardError = true,
-        };
-        foreach (var name in stage.Classes)
-        {
-            start.ArgumentList.Add("-class");
-            start.ArgumentList.Add($"Apparat.Tests.{name}");
-        }
-        foreach (var option in new[] { "-stopOnFail", "-noColor", "-noLogo", "-maxThreads", "1" })
-            start.ArgumentList.Add(option);
-        start.Environment["DOTNET_DbgEnableMiniDump"] = "0";
-        // Too short-lived for what profiling would gain.
-        start.Environment["DOTNET_TieredPGO"] = "0";
-
-        using var tests = Process.Start(start)!;
-        var lines = new ConcurrentQueue<string>();
-        tests.OutputDataReceived += (_, e) => lines.Enqueue(e.Data ?? "");
-        tests.ErrorDataReceived += (_, _) => { };
-        tests.BeginOutputReadLine();
-        tests.BeginErrorReadLine();
-        var took = TimeSpan.Zero;
-        var (atStandstill, since) = (took, Stopwatch.StartNew());
-        while (!tests.WaitForExit(TimeSpan.FromMilliseconds(100)))
-        {
-            await Task.Delay(100).ConfigureAwait(false);
-            took = Computed(tests, took);
-            if (took - atStandstill > Patience / 20)
-                (atStandstill, since) = (took, Stopwatch.StartNew());
-            if (took < (4 * usual) + Patience && since.Elapsed < Standstill)
+            var (project, built) = (Path.GetFileName(folder), Path.Combine(folder, "bin", "Release", "net10.0"));
+            if (!File.Exists(Path.Combine(built, $"{project}.runtimeconfig.json")))
                 continue;
-            tests.Kill(entireProcessTree: true);
-            return (null, "", took);
+            Projects.Add(project);
+            foreach (var file in Directory.EnumerateFiles(built, "*", SearchOption.AllDirectories))
+            {
+                var to = Path.Combine(_copy, project, Path.GetRelativePath(built, file));
+                Directory.CreateDirectory(Path.GetDirectoryName(to)!);
+                File.Copy(file, to, overwrite: true);
+            }
         }
-        await tests.WaitForExitAsync().ConfigureAwait(false);
-        var failed = lines.FirstOrDefault(l => l.EndsWith("[FAIL]", StringComparison.Ordinal)) ?? "";
-        return (
-            tests.ExitCode == 0,
-            failed.Replace("[FAIL]", "", StringComparison.Ordinal).Replace("Apparat.Tests.", "", StringComparison.Ordinal).Trim(),
-            took
-        );
+        if (Projects is [])
+            throw new InvalidOperationException("The tests are not built. Run ./test first.");
     }
 
-    // A process that has ended no longer tells.
-    private static TimeSpan Computed(Process tests, TimeSpan before)
+    public List<string> Projects { get; } = [];
+
+    public void Replace(string assembly, byte[] image)
     {
-        try
-        {
-            return tests.TotalProcessorTime;
-        }
-        catch (Exception e) when (e is InvalidOperationException or Win32Exception)
-        {
-            return before;
-        }
+        foreach (var project in Projects)
+            File.WriteAllBytes(Path.Combine(_copy, project, $"{assembly}.dll"), image);
     }
+
+    /// <summary>The full names of the classes that have a quick test.</summary>
+    public string[] ClassesOf(string project) =>
+        JsonSerializer.Deserialize<string[]>(
+            Dotnet.Ask(Path.Combine(_copy, project), [$"{project}.dll", .. Quick, "-list", "classes/json"])
+        )!;
+
+    /// <summary>Runs the quick tests that pass a filter of xUnit, up to the first failure.</summary>
+    public Finished Run(string project, string[] filter, TimeSpan limit) =>
+        Dotnet.Run(Path.Combine(_copy, project), [$"{project}.dll", .. Quick, .. filter, "-stopOnFail", "-parallelMode", "none"], limit);
 }
