@@ -1,0 +1,140 @@
+using Apparat.Files.Tables;
+using Apparat.Recounting.Seating;
+using static Apparat.Tests.SeatLists;
+
+namespace Apparat.Tests;
+
+/// <summary>Counts on each side of a limit. Today is 15 January 2025.</summary>
+public sealed class SeatCountFacts
+{
+    private const string Three = "Name,Appointed by,Term ends|Ada,Holt,2025-01-14|Bo,Holt,2025-01-15|Cy,Imrie,2030-01-01";
+
+    [Theory]
+    [InlineData("Grey 2020,Holt 2022", false)]
+    [InlineData("Grey 2021,Holt 2022", true)]
+    [InlineData("Grey 2018,Holt 2020,Imrie 2022", false)]
+    [InlineData("Grey 2019,Holt 2020,Imrie 2022", true)]
+    [InlineData("Grey 2010,Holt 2014,Imrie 2018,Grey 2022", true)]
+    [InlineData("Joss 2006,Grey 2010,Holt 2014,Imrie 2018,Grey 2022", false)]
+    [InlineData("Grey 2018,Grey 2022,Holt 2022", false)]
+    [InlineData("Grey 2018,Holt 2018,Grey 2022,Holt 2022", true)]
+    public void Appointers_hold_one_office_if_they_take_turns_of_two_years(string appointments, bool mayBeSeveral) =>
+        Assert.Equal(mayBeSeveral, OutlookOf(appointments).Office!.MayBeSeveral);
+
+    [Theory]
+    [InlineData("Grey 2010-01-01,Holt 2021-01-15", false)]
+    [InlineData("Grey 2010-01-01,Holt 2021-01-14", true)]
+    public void After_four_years_without_an_appointment_the_holder_is_a_guess(string appointments, bool isGuess)
+    {
+        var outlook = OutlookOf(appointments);
+
+        Assert.Equal(("Holt", isGuess), (outlook.By, outlook.Office!.IsPresentGuessed));
+    }
+
+    [Theory]
+    [InlineData(10, 5, 1)]
+    [InlineData(11, 5, 2)]
+    public void The_usual_remedies_stop_short_of_a_majority_and_renew_a_body_in_ten_years(int seats, int cap, int perYear)
+    {
+        var outlook = OutlookOf(string.Join(',', Enumerable.Repeat("Grey 2015", seats - 1).Append("Holt 2024")));
+
+        Assert.Equal([cap, 0, 2, perYear], outlook.Remedies.Select(remedy => remedy.Number));
+    }
+
+    [Fact]
+    public void A_member_holds_over_from_the_day_after_the_term() =>
+        Assert.Equal(
+            [true, false, false],
+            Count(Three, Usual with { Reading = [("ended", "stay")] }).Bodies[0].Members.Select(member => member.HoldsOver)
+        );
+
+    [Fact]
+    public void A_body_may_be_full_and_the_appointer_may_leave_today()
+    {
+        var options = Usual with { Seats = 3, Leaves = Usual.Today, Reading = [("ended", "stay")] };
+
+        Assert.Equal(0, Count(Three, options).Bodies[0].Vacant);
+        Assert.Contains("more than 2 seats", Assert.Throws<TableException>(() => Count(Three, options with { Seats = 2 })).Message);
+        Assert.Contains(
+            "leaves before",
+            Assert.Throws<TableException>(() => Count(Three, options with { Leaves = new(2025, 1, 14) })).Message
+        );
+    }
+
+    [Fact]
+    public void Bodies_are_ranked_by_the_largest_share_and_then_by_size() =>
+        Assert.Equal(
+            ["Zoo", "Port", "Parks"],
+            Count("Body,Name,Appointed by|Parks,Ada,Holt|Parks,Bo,Holt|Parks,Cy,Grey|Port,Di,Holt|Zoo,Ed,Grey|Zoo,Flo,Grey")
+                .Bodies.Select(body => body.Name)
+        );
+
+    [Fact]
+    public void A_change_within_the_year_counted_gives_a_range()
+    {
+        const string List = "Name,Appointed by,From,Until|Ada,Holt,2010,|Bo,Holt,2010,2020|Cy,Holt,2020,|Di,Holt,2021,";
+
+        var holt = Count(List, Usual with { On = new(2020, 6, 1) }).Bodies[0].Appointers[0];
+
+        Assert.Equal((1, 2, 3), (holt.AtLeast, holt.Seats, holt.AtMost));
+    }
+
+    [Fact]
+    public void Who_comes_on_a_leaders_first_day_joined_under_neither_leader()
+    {
+        const string List =
+            "Name,From,Until|Ada,2000-01-01,|Bo,2000-01-01,2011-02-28|Cy,2010-01-01,|Di,2011-03-01,|Ed,2012-04-01,|Flo,2015-01-01,";
+
+        var leaders = Count(List, leaders: "Leader,From|Ada,2010-01-01|Kay,2015-01-01").Bodies[0].Leaders;
+
+        Assert.Equal([(0, 2), (1, 2), (2, 3)], leaders[0].Steps.Select(step => (step.Joined, step.Colleagues)));
+        Assert.Equal([(0, 5)], leaders[1].Steps.Select(step => (step.Joined, step.Colleagues)));
+        Assert.Equal([(27, "2015-01-01"), (null, null)], leaders.Select(one => (one.MonthsToMajority, one.Until?.Iso)));
+    }
+
+    [Theory]
+    [InlineData("Body,Name,From|Parks,Ada,2000|Parks,Bo,2020", "Ada")]
+    [InlineData("Name,From|Kay,2000|Bo,2020", "Kay")]
+    public void A_table_of_leaders_may_cover_other_bodies(string list, string leader) =>
+        Assert.Equal(leader, Assert.Single(Count(list, leaders: "Body,Leader,From|Parks,Ada,2010|Zoo,Kay,2010").Bodies[0].Leaders).Leader);
+
+    [Fact]
+    public void A_majority_names_the_member_who_tipped_it()
+    {
+        const string List =
+            "Name,Appointed by,From,Until|Ada,Grey,2000-01-01,2009-12-31|Bo,Grey,2001-01-01,|Cy,Holt,2002-01-01,|Di,Holt,2010-01-01,";
+
+        Assert.Equal(
+            ["Grey 2002-01-01 2/3 ", "Holt 2010-01-01 2/3 Di"],
+            Count(List)
+                .Bodies[0]
+                .Majorities!.Select(spell => $"{spell.AppointedBy} {spell.From.Iso} {spell.Seats}/{spell.Of} {spell.TippedBy}")
+        );
+    }
+
+    [Theory]
+    [InlineData("Holt", "fits 2 names")]
+    [InlineData("Nora Hotl", "The list has no")]
+    public void A_typed_name_that_could_be_anothers_is_asked_about(string typed, string message)
+    {
+        var question = Assert.Throws<TableException>(() =>
+            Count("Name,Appointed by|Ada,Nora Holt|Bo,Piers Holt", Usual with { By = typed })
+        );
+
+        Assert.Contains(message, question.Message);
+        Assert.Equal(("by", "Nora Holt"), (question.Answers[0].Option, question.Answers[0].Value));
+    }
+
+    [Theory]
+    [InlineData("Body,Name,From|Parks,Ada,2000", "Body,Leader,From|Zoo,Kay,2010", "no leader of these bodies")]
+    [InlineData("Name,From|Ada,2000", "Body,Leader,From|Zoo,Kay,2010|Port,Joss,2010", "leaders of several bodies")]
+    [InlineData("Name,From|Ada,2000|Bo,", "Leader,From|Kay,2010", "Bo (line 3) has no start")]
+    public void Leaders_who_cannot_be_matched_are_refused(string list, string leaders, string message) =>
+        Assert.Contains(message, Assert.Throws<TableException>(() => Count(list, leaders: leaders)).Message);
+
+    private static SeatOutlook OutlookOf(string appointments)
+    {
+        var rows = appointments.Split(',').Select((one, at) => $"|Person {at},{one.Replace(' ', ',')},2030");
+        return Count($"Name,Appointed by,From,Term ends{string.Concat(rows)}").Bodies[0].Outlook!;
+    }
+}
