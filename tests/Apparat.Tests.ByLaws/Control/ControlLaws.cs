@@ -7,24 +7,24 @@ namespace Apparat.Tests;
 /// <summary>What must hold of the routes in any rulebook, on seeded small ones.</summary>
 public sealed class ControlLaws
 {
-    [Fact]
-    public void People_and_days_equal_those_of_a_plain_search() => For(0, 30, EqualsPlainSearch);
+    private const int Clubs = 500;
 
     [Fact]
-    public void Each_vote_of_a_route_carries_at_a_meeting_and_the_cheapest_fails_with_one_fewer() => For(0, 60, Replays);
+    public void People_and_days_equal_those_of_a_plain_search() => For(SampleCount.Of(Clubs, few: 30), EqualsPlainSearch);
 
     [Fact]
-    public void A_further_consent_or_a_higher_majority_never_makes_a_route_cheaper() => For(0, 20, HurdlesNeverHelp);
+    public void Each_vote_of_a_route_carries_at_a_meeting_and_the_cheapest_fails_with_one_fewer() =>
+        For(SampleCount.Of(Clubs, few: 60), Replays);
 
     [Fact]
-    public void Every_step_has_a_clause_and_every_fix_changes_the_answer() => For(0, 40, IsTold);
+    public void A_further_consent_or_a_higher_majority_never_makes_a_route_cheaper() =>
+        For(SampleCount.Of(Clubs, few: 20), HurdlesNeverHelp);
 
     [Fact]
-    [Trait("Speed", "Slow")]
-    public void All_that_holds_on_many_more() => For(100, 400, EqualsPlainSearch, Replays, HurdlesNeverHelp, IsTold);
+    public void Every_step_has_a_clause_and_every_fix_changes_the_answer() => For(SampleCount.Of(Clubs, few: 40), IsTold);
 
-    private static void For(int first, int count, params Action<SmallClub, int>[] laws) =>
-        Assert.All(Enumerable.Range(first, count), seed => Array.ForEach(laws, law => law(SmallClub.Draw(seed), seed)));
+    private static void For(int clubs, Action<SmallClub, int> law) =>
+        Assert.All(Enumerable.Range(0, clubs), seed => law(SmallClub.Draw(seed), seed));
 
     private static List<Route> Dated(ControlStudy study, ControlGroup kind) =>
         study.Routes.FindAll(route => route.Group.Kind == kind && !route.IsFurther);

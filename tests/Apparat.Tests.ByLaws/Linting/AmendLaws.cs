@@ -16,7 +16,6 @@ public sealed class AmendLaws
     );
 
     [Fact]
-    [Trait("Speed", "Slow")]
     public void An_amendment_is_enough_when_linted_anew_and_none_with_fewer_changes_is() =>
         AnyTask.Sample(
             task =>
@@ -34,7 +33,7 @@ public sealed class AmendLaws
                         Assert.True(alone.Count >= Amend.MostRemedies);
                 }
             },
-            iter: 60
+            iter: SampleCount.Of(60)
         );
 
     [Fact]
@@ -53,7 +52,7 @@ public sealed class AmendLaws
                         Assert.False(IsEnough(scenario, [one, other], answer.Finding, new AmendGoal(Cost: 9)));
                 }
             },
-            iter: 40
+            iter: SampleCount.Of(40)
         );
 
     [Fact]
@@ -67,7 +66,7 @@ public sealed class AmendLaws
                 var after = Lint.Run(scenario);
                 return before.Findings.Select(f => f.Fingerprint).SequenceEqual(after.Findings.Select(f => f.Fingerprint));
             },
-            iter: 20
+            iter: SampleCount.Of(20)
         );
 
     private static bool IsEnough(Scenario scenario, IEnumerable<string> changes, Finding finding, AmendGoal goal)

@@ -30,7 +30,6 @@ public sealed class CaptureLaws
         );
 
     [Fact]
-    [Trait("Speed", "Slow")]
     public void Capture_cost_is_that_of_exhaustive_search() =>
         AnyGame.Sample(
             x =>
@@ -39,7 +38,7 @@ public sealed class CaptureLaws
                 var (size, _) = Exhaustive(x.Game, x.Target);
                 return answer.IsExact && answer.Size == size && answer.Sets.All(s => s.Sum(c => c.Seats) == size && Captures(x, s));
             },
-            iter: 20_000,
+            iter: SampleCount.Of(20_000),
             print: x => Print(x.Game, x.Target)
         );
 
@@ -98,12 +97,11 @@ public sealed class CaptureLaws
                     var much = closure.Of([.. few.Zip(more, Math.Max).Take(n)]);
                     return less.Zip(much).All(p => p.First <= p.Second) && closure.Of(less).Zip(less).All(p => p.First >= p.Second);
                 },
-                iter: 5_000
+                iter: SampleCount.Of(5_000)
             );
 
     /// <summary>Companies that hold votes of one another, each with a board: what a captor needs, straight from the sentences.</summary>
     [Fact]
-    [Trait("Speed", "Slow")]
     public void The_cost_of_a_group_of_companies_is_that_of_every_set_of_votes_and_seats() =>
         Gen.Select(Gen.Int[1, 4].Array[2, 3], Gen.Int[0, 3].Array[9])
             .Sample(
@@ -125,7 +123,7 @@ public sealed class CaptureLaws
                     var answer = MinimalCaptureSet.Of(game, game.FillAll());
                     return answer.IsExact && answer.Size == FewestOfGroup(sizes, held);
                 },
-                iter: 3_000
+                iter: SampleCount.Of(3_000)
             );
 
     /// <summary>A body that removes its own members and also fills the seats that fall empty: whoever carries both votes has all seats.</summary>

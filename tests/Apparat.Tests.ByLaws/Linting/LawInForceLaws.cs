@@ -34,7 +34,7 @@ public sealed class LawInForceLaws
                         Assert.Equal(LoopGain.Of(matrix, node.Index), left.Gains.AtMeans(left.Graph[node.Organs[0]].Index), 1e-12);
                 }
             },
-            iter: 100
+            iter: SampleCount.Of(100)
         );
 
     private static string Text(int[] seats, int[] by, bool[] appoints, int[] list, int[] removes)

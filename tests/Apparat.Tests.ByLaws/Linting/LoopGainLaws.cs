@@ -5,7 +5,6 @@ using CsCheck;
 namespace Apparat.Tests;
 
 /// <summary>Laws of loop gain and capture cost over random charters of up to six seats.</summary>
-[Trait("Speed", "Slow")]
 public sealed class LoopGainLaws
 {
     [Fact]
@@ -22,7 +21,7 @@ public sealed class LoopGainLaws
                 foreach (var node in before.Graph.Nodes)
                     Assert.Equal(before.Gains.AtMeans(node.Index), after.Gains.AtMeans(node.Index));
             },
-            iter: 200
+            iter: SampleCount.Of(200)
         );
 
     [Fact]
@@ -34,7 +33,7 @@ public sealed class LoopGainLaws
                     var (strong, weak) = (Gains(text, which, Math.Min(one, other)), Gains(text, which, Math.Max(one, other)));
                     return strong.Zip(weak).All(g => g.First <= g.Second + 1e-12);
                 },
-                iter: 500
+                iter: SampleCount.Of(500)
             );
 
     [Fact]
@@ -46,7 +45,7 @@ public sealed class LoopGainLaws
                     Assert.Equal(share, OfListed("{office of: Council}", share), 1e-9);
                     Assert.Equal(share, OfListed("{seats: 1, term: 12 months}", share), 1e-9);
                 },
-                iter: 100
+                iter: SampleCount.Of(100)
             );
 
     [Fact]

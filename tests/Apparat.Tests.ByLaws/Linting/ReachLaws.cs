@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Globalization;
 using System.Runtime.CompilerServices;
 using Apparat.Linting;
 using Apparat.Model;
@@ -11,7 +10,6 @@ using CsCheck;
 namespace Apparat.Tests;
 
 /// <summary>Laws of reachability, held against every state of small charters of every shape it reads.</summary>
-[Trait("Speed", "Slow")]
 public sealed class ReachLaws
 {
     private const int People = 3;
@@ -93,13 +91,12 @@ public sealed class ReachLaws
             1_000
         );
 
-    // The same charters at every run; the environment variable APPARAT_LAWS multiplies how many.
+    // The same charters at every run.
     private static void Always(Gen<Small> charters, Func<Small, bool> law, int tried, [CallerMemberName] string name = "")
     {
-        var factor = int.TryParse(Environment.GetEnvironmentVariable("APPARAT_LAWS"), CultureInfo.InvariantCulture, out var f) ? f : 1;
         Parallel.For(
             0,
-            tried * factor,
+            SampleCount.Of(tried),
             i =>
             {
                 var charter = charters.Generate(new PCG((uint)i, Key.Of(name)), null, out _);

@@ -7,7 +7,7 @@ namespace Apparat.Tests;
 /// <summary>The count equals a roll call of each member, in whole hundredths of a vote and without any division.</summary>
 public sealed class CountLaws
 {
-    private const int Meetings = 4000;
+    private static readonly int Meetings = SampleCount.Of(4000, few: 600);
 
     private static readonly Quantity[] Amounts =
     [
@@ -119,7 +119,7 @@ public sealed class CountLaws
     public void Deadlines_equal_the_days_ticked_off_on_a_calendar()
     {
         var random = new Random(1);
-        for (var trial = 0; trial < 1000; trial++)
+        for (var trial = 0; trial < SampleCount.Of(1000); trial++)
         {
             var (meeting, length) = (new DateOnly(2027, 1, 1).AddDays(random.Next(800)), random.Next(1, 45));
             DateOnly[] holidays = [.. Enumerable.Range(0, 4).Select(_ => meeting.AddDays(-random.Next(40)))];

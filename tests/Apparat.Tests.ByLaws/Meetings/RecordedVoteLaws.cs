@@ -12,14 +12,9 @@ public sealed class RecordedVoteLaws : AtTheConsole
     private static readonly string[] Items = ["Buy “plot” #3: now", "Amend rule 2", "Elect a Chair: Zoë O'Neil, Bo"];
 
     [Fact]
-    public void A_recorded_vote_stays_as_it_was_announced() => Hold(meetings: 8);
-
-    [Fact]
-    [Trait("Speed", "Slow")]
-    public void So_it_does_in_many_meetings() => Hold(meetings: 300);
-
-    private void Hold(int meetings)
+    public void A_recorded_vote_stays_as_it_was_announced()
     {
+        var meetings = SampleCount.Of(300, few: 4);
         var versions = Versions();
         var wouldHaveTurned = Enumerable.Range(0, meetings).Sum(seed => HoldOne(seed, versions));
 

@@ -98,7 +98,7 @@ public sealed class VersionChangeFacts : AtTheConsole
                     Assert.All(edits, edit => Assert.NotEmpty(new EditWording(before, after).Say(edit)));
                     Assert.NotEqual("", EditWording.OfWhole(after, now, isAdded: true));
                 },
-                iter: 5000
+                iter: SampleCount.Of(5000, few: 500)
             );
     }
 

@@ -35,7 +35,7 @@ public sealed class DraftRowLaws
                     Assert.Contains(count.Text, answer.Text, StringComparison.OrdinalIgnoreCase);
                     Assert.Equal(count.Verdict == CountVerdict.Open, answer.Verdict is null);
                 },
-                iter: 12,
+                iter: SampleCount.Of(12),
                 threads: 1
             );
     }

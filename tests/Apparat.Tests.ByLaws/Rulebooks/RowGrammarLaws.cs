@@ -39,7 +39,7 @@ public sealed class RowGrammarLaws
     [Fact]
     public void A_row_that_is_written_and_read_again_is_the_same()
     {
-        for (var round = 0; round < 1500; round++)
+        for (var round = 0; round < SampleCount.Of(1500, few: 600); round++)
         {
             var row = round % 3 == 0 ? AnyFact() : AnyRule();
             var read = RowGrammar.Read(row.Key, FactWording.Of(row), RowContext.Usual);
@@ -70,7 +70,7 @@ public sealed class RowGrammarLaws
             "and the Treasurer",
             "after",
         ];
-        for (var round = 0; round < 3000; round++)
+        for (var round = 0; round < SampleCount.Of(3000, few: 600); round++)
         {
             var row = AnyRule() with { Proviso = "" };
             var words = row.Words.Split(' ').ToList();
@@ -90,7 +90,7 @@ public sealed class RowGrammarLaws
     public void What_copying_does_to_a_reply_is_mended()
     {
         var clean = Read(KiteClub.Lines);
-        for (var round = 0; round < 60; round++)
+        for (var round = 0; round < SampleCount.Of(60, few: 10); round++)
         {
             var (bullet, ends) = (OneOf("", "- ", "* ", "12. ", "> "), OneOf<string[]>(["\n"], [" "], ["\r\n\r\n", " "]));
             var copied = string.Concat(KiteClub.Lines.Split('\n').Select(line => bullet + OneOf(Marks)(line) + OneOf(ends)));

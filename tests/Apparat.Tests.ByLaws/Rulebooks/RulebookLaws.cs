@@ -13,8 +13,7 @@ namespace Apparat.Tests;
 /// <summary>A rule that was confirmed, saved and opened again is the same on the page, in an answer, at a meeting and in the scenario.</summary>
 public sealed class RulebookLaws
 {
-    private const int Few = 5;
-    private const int Many = 60;
+    private static readonly int Rules = SampleCount.Of(65);
 
     private static readonly ImportedDocument Document = Rowers.Read(
         Rowers.Text(
@@ -26,9 +25,8 @@ public sealed class RulebookLaws
 
     private static readonly Gen<int> Sizes = Gen.Int[60, 900];
 
-    [Theory]
-    [InlineData(Few)]
-    public void A_quorum_is_one_head_count(int samples) =>
+    [Fact]
+    public void A_quorum_is_one_head_count() =>
         Gen.Select(Shares(5, 60), Gen.Int[0, 2], Gen.Int[5, 50], Sizes)
             .Sample(
                 (share, form, number, members) =>
@@ -50,12 +48,11 @@ public sealed class RulebookLaws
                     );
                     Assert.Equal(needed, Assert.Single(RulesOf(byLaws).OfType<Quorum>()).Least.Quantity.In(members));
                 },
-                iter: samples
+                iter: Rules
             );
 
-    [Theory]
-    [InlineData(Few)]
-    public void A_majority_has_one_share_and_one_base(int samples) =>
+    [Fact]
+    public void A_majority_has_one_share_and_one_base() =>
         Gen.Select(Shares(51, 95), Gen.Int[0, 2], Sizes)
             .Sample(
                 (share, form, members) =>
@@ -96,12 +93,11 @@ public sealed class RulebookLaws
                         (share.Under * inTheScenario.Numerator, inTheScenario.Base)
                     );
                 },
-                iter: samples
+                iter: Rules
             );
 
-    [Theory]
-    [InlineData(Few)]
-    public void A_notice_is_one_period(int samples) =>
+    [Fact]
+    public void A_notice_is_one_period() =>
         Gen.OneOf(
                 Gen.Int[2, 90].Select(days => (Count: days, Unit: "days")),
                 Gen.Int[2, 6].Select(months => (Count: months, Unit: "months"))
@@ -128,17 +124,8 @@ public sealed class RulebookLaws
                         Assert.Single(RulesOf(byLaws).SelectMany(rule => rule.Tails).OfType<Notice>()).Days
                     );
                 },
-                iter: samples
+                iter: Rules
             );
-
-    [Fact]
-    [Trait("Speed", "Slow")]
-    public void So_are_many_more()
-    {
-        A_quorum_is_one_head_count(Many);
-        A_majority_has_one_share_and_one_base(Many);
-        A_notice_is_one_period(Many);
-    }
 
     private static Gen<TypedShare> Shares(int leastPercent, int mostPercent) =>
         Gen.OneOf(

@@ -9,9 +9,6 @@ namespace Apparat.Tests;
 /// <summary>A meeting, an answer and the steps follow the rows, whoever gave them and whatever the words of their sentences.</summary>
 public sealed class SameRowsLaws
 {
-    private const int Few = 8;
-    private const int Many = 120;
-
     private static readonly DateOnly Day = new(2027, 6, 1);
 
     private static readonly Gen<Vote> Votes =
@@ -24,13 +21,25 @@ public sealed class SameRowsLaws
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public void The_same_rows_give_the_same_result_in_any_words(bool byModel) => Sample(byModel, Few);
-
-    [Theory]
-    [InlineData(true)]
-    [InlineData(false)]
-    [Trait("Speed", "Slow")]
-    public void So_do_many_more(bool byModel) => Sample(byModel, Many);
+    public void The_same_rows_give_the_same_result_in_any_words(bool byModel) =>
+        Gen.Select(InventedRulebook.Any, Votes.Array[3])
+            .Sample(
+                (rules, votes) =>
+                {
+                    var (plain, filler) = byModel
+                        ? (rules.ReadByModel(inFiller: false), rules.ReadByModel(inFiller: true))
+                        : (rules.Confirmed(inFiller: false), rules.Confirmed(inFiller: true));
+                    foreach (var vote in votes)
+                    {
+                        var isOutOfOrder =
+                            byModel && vote.Kind == MeetingKind.Special && rules.Hurdles.Contains(InventedRulebook.OnlyAnnual);
+                        Assert.Equal(Agreed(plain, rules, vote, isOutOfOrder), Agreed(filler, rules, vote, isOutOfOrder));
+                    }
+                    if (byModel)
+                        Array.ForEach([plain, filler], byLaws => HasAStepForEachRow(byLaws, rules));
+                },
+                iter: SampleCount.Of(128, few: 4)
+            );
 
     // A few random rulebooks may miss one.
     [Fact]
@@ -123,27 +132,7 @@ public sealed class SameRowsLaws
                         Assert.Equal(verdict, answer.Verdict);
                     }
                 },
-                iter: Few
-            );
-
-    private static void Sample(bool byModel, int samples) =>
-        Gen.Select(InventedRulebook.Any, Votes.Array[3])
-            .Sample(
-                (rules, votes) =>
-                {
-                    var (plain, filler) = byModel
-                        ? (rules.ReadByModel(inFiller: false), rules.ReadByModel(inFiller: true))
-                        : (rules.Confirmed(inFiller: false), rules.Confirmed(inFiller: true));
-                    foreach (var vote in votes)
-                    {
-                        var isOutOfOrder =
-                            byModel && vote.Kind == MeetingKind.Special && rules.Hurdles.Contains(InventedRulebook.OnlyAnnual);
-                        Assert.Equal(Agreed(plain, rules, vote, isOutOfOrder), Agreed(filler, rules, vote, isOutOfOrder));
-                    }
-                    if (byModel)
-                        Array.ForEach([plain, filler], byLaws => HasAStepForEachRow(byLaws, rules));
-                },
-                iter: samples
+                iter: SampleCount.Of(40, few: 4)
             );
 
     // Checks the three against each other and against the test's own sums, and returns the answer.

@@ -241,7 +241,7 @@ public sealed class WholeRulebookFacts
     public void The_same_rows_give_the_same_page_and_findings_in_any_words() =>
         InventedRulebook.Any.Sample(
             rules => Assert.Equal(Shown(rules.ReadByModel(inFiller: false)), Shown(rules.ReadByModel(inFiller: true))),
-            iter: 8
+            iter: SampleCount.Of(8)
         );
 
     [Fact]
@@ -249,7 +249,7 @@ public sealed class WholeRulebookFacts
     {
         InventedRulebook.Any.Sample(
             rules => Assert.Equal(Written(rules.Confirmed(inFiller: false)), Written(rules.Confirmed(inFiller: true))),
-            iter: 6
+            iter: SampleCount.Of(6)
         );
 
         static string Written(ByLawDocument byLaws) =>
@@ -282,7 +282,7 @@ public sealed class WholeRulebookFacts
             .Select(line => atWill.Contains(line) ? $"{line}\nfree: yes {line[^4..]}" : line);
         var random = new Random(2);
 
-        for (var round = 0; round < 6; round++)
+        for (var round = 0; round < SampleCount.Of(6); round++)
         {
             var rows = string.Join('\n', lines.Where(line => round == 0 || !optional.Contains(line.Split(':')[0]) || random.Next(2) > 0));
             Assert.Equal(Counted(Replied(German, rows)), Counted(Replied(english, rows)));

@@ -28,7 +28,6 @@ public sealed class PowerLaws
         select game;
 
     [Fact]
-    [Trait("Speed", "Slow")]
     public void Indices_are_those_of_their_definitions() =>
         AnyGame.Sample(
             game =>
@@ -40,7 +39,7 @@ public sealed class PowerLaws
                         .SequenceEqual(swings.Select(s => (BigInteger)s))
                     && answer["shapley_shubik"]!.Fractions!.Value.SequenceEqual(pivots);
             },
-            iter: 300
+            iter: SampleCount.Of(300)
         );
 
     [Fact]
@@ -58,11 +57,10 @@ public sealed class PowerLaws
                     && (!simple.IsOneRule || Same(counted, CoalitionWeightCounting.Swings(simple, null, default)))
                     && (!simple.IsOneRule || Near(counted.Exact(), WeightedQuadrature.Swings(simple, null, default)));
             },
-            iter: 500
+            iter: SampleCount.Of(500)
         );
 
     [Fact]
-    [Trait("Speed", "Slow")]
     public void Weighted_bodies_of_many_members_have_the_same_power_by_every_algorithm() =>
         Gen.Select(Gen.Long[1, 40].Array[20, 70], Gen.Double[0.3, 0.95])
             .Sample(
@@ -75,7 +73,7 @@ public sealed class PowerLaws
                         && Near(counted.Exact(), WeightedQuadrature.Swings(simple, null, default))
                         && Near(counted.Exact(), StateProbabilities.Swings(layers, null, default));
                 },
-                iter: 20
+                iter: SampleCount.Of(20)
             );
 
     [Fact]
@@ -88,7 +86,7 @@ public sealed class PowerLaws
                     Total(game, answer[id]!) == Fraction.Of(1)
                 );
             },
-            iter: 300
+            iter: SampleCount.Of(300)
         );
 
     [Fact]
@@ -100,7 +98,7 @@ public sealed class PowerLaws
                 var dummies = answer.Structure.Dummies!.Value.SelectMany(c => answer.Simple.Classes[c].Members).ToHashSet();
                 return answer.Indices.All(index => index.Fractions!.Value.Select((f, i) => f.IsZero == dummies.Contains(i)).All(x => x));
             },
-            iter: 300
+            iter: SampleCount.Of(300)
         );
 
     [Fact]
@@ -114,7 +112,7 @@ public sealed class PowerLaws
                     .Fractions!.Value.Select((f, i) => (f == Fraction.Of(1)) == vetoers.Contains(i))
                     .All(x => x);
             },
-            iter: 300
+            iter: SampleCount.Of(300)
         );
 
     [Fact]
@@ -127,7 +125,7 @@ public sealed class PowerLaws
                 var (a, b) = (VotingPower.Of(game), VotingPower.Of(turned));
                 return a.Indices.Zip(b.Indices).All(x => x.First.Fractions!.Value.SequenceEqual(x.Second.Fractions!.Value.Reverse()));
             },
-            iter: 200
+            iter: SampleCount.Of(200)
         );
 
     [Fact]
@@ -148,7 +146,7 @@ public sealed class PowerLaws
                         return values.SequenceEqual(values.Order());
                     });
                 },
-                iter: 300
+                iter: SampleCount.Of(300)
             );
 
     [Fact]
@@ -167,7 +165,7 @@ public sealed class PowerLaws
                     )
                     .All(x => x);
             },
-            iter: 200
+            iter: SampleCount.Of(200)
         );
 
     [Fact]
@@ -182,7 +180,7 @@ public sealed class PowerLaws
                 var fewer = Math.Min(winning, 1 - winning) * Math.Pow(2, n);
                 return Total(game, answer["banzhaf_raw_swings"]!).ToDouble() >= (fewer * (n - Math.Log2(fewer))) - 1e-9;
             },
-            iter: 200
+            iter: SampleCount.Of(200)
         );
 
     [Fact]
@@ -195,7 +193,7 @@ public sealed class PowerLaws
                 return FactionPower.Of(game, [new OwenValue()])[0].SequenceEqual(shapley)
                     && FactionPower.Of(all, [new OwenValue()])[0].SequenceEqual(shapley);
             },
-            iter: 200
+            iter: SampleCount.Of(200)
         );
 
     [Fact]
@@ -223,7 +221,7 @@ public sealed class PowerLaws
                         )
                         .SequenceEqual(between);
                 },
-                iter: 200
+                iter: SampleCount.Of(200)
             );
 
     [Fact]
@@ -236,7 +234,7 @@ public sealed class PowerLaws
                 return half.Decides.Zip(banzhaf["banzhaf_absolute"]!.Values).All(x => Math.Abs(x.First - x.Second.Value) < 1e-12)
                     && Math.Abs(half.Passes - banzhaf.Passage.Value) < 1e-12;
             },
-            iter: 200
+            iter: SampleCount.Of(200)
         );
 
     [Fact]
@@ -259,7 +257,7 @@ public sealed class PowerLaws
                             ) < 1e-12
                         );
                 },
-                iter: 200
+                iter: SampleCount.Of(200)
             );
 
     [Fact]
@@ -276,7 +274,7 @@ public sealed class PowerLaws
                         && alone.Banzhaf == answer["banzhaf_absolute"]!.Fractions!.Value[i]
                     );
             },
-            iter: 100
+            iter: SampleCount.Of(100)
         );
 
     internal static bool Wins(VotingGame game, int[] counts) => Wins(game.Wins, counts);

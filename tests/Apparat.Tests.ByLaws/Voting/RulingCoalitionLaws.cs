@@ -29,7 +29,7 @@ public sealed class RulingCoalitionLaws
                     return naive[^1].SequenceEqual(found[..count])
                         && Enumerable.Range(1, naive.Length - 1).All(x => self[x] == (naive[x] is [var only] && only == x));
                 },
-                iter: 400
+                iter: SampleCount.Of(400)
             );
 
     [Fact]
@@ -45,7 +45,7 @@ public sealed class RulingCoalitionLaws
                     return count == again
                         && forwards[..count].Order().SequenceEqual(backwards[..again].Select(x => Mirror(x, powers.Length)).Order());
                 },
-                iter: 200
+                iter: SampleCount.Of(200)
             );
 
     [Fact]
@@ -60,7 +60,7 @@ public sealed class RulingCoalitionLaws
                     var again = UltimateRulingCoalition.Find([.. powers, 0], alpha, with);
                     return without[..count].SequenceEqual(with[..again]);
                 },
-                iter: 200
+                iter: SampleCount.Of(200)
             );
 
     [Fact]

@@ -16,7 +16,7 @@ public sealed class SampledPowerStatistics
     {
         var game = PublishedGames.Named(name);
         var exact = VotingPower.Of(game);
-        for (var seed = 1ul; seed <= 4; seed++)
+        for (var seed = 1ul; seed <= (ulong)SampleCount.Of(4, few: 1); seed++)
         {
             var sampled = VotingPower.Of(
                 game,

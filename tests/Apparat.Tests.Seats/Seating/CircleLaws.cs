@@ -29,14 +29,9 @@ public sealed class CircleLaws
     }
 
     [Fact]
-    public void Direct_and_indirect_seats_and_the_forecast_equal_those_of_every_day() => Check(towns: 20);
-
-    [Fact]
-    [Trait("Speed", "Slow")]
-    public void The_same_holds_for_many_towns() => Check(towns: 400);
-
-    private static void Check(int towns)
+    public void Direct_and_indirect_seats_and_the_forecast_equal_those_of_every_day()
     {
+        var towns = SampleCount.Of(400);
         var gains = 0;
         for (var seed = 0; seed < towns; seed++)
         {

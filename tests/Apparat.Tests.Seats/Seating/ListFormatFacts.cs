@@ -35,10 +35,7 @@ public sealed class ListFormatFacts
                 + "<table-cell><p>Bo</p></table-cell><table-cell o:value-type='date' o:date-value='2027-06-01'><p>Jun 27</p></table-cell></table-row>"
         );
 
-        Assert.Equal(
-            "2027-06",
-            CountSeats.In(file, SeatLists.Usual, null, TestContext.Current.CancellationToken).Bodies[0].Members[0].TermEnds!.Iso
-        );
+        Assert.Equal("2027-06", SeatLists.Count(file).Bodies[0].Members[0].TermEnds!.Iso);
     }
 
     [Fact]

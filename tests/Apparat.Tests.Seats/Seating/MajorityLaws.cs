@@ -29,9 +29,10 @@ public sealed class MajorityLaws
             [Path.Combine(Repository.Root, "scenarios", "by-laws", "rowing-club.md")],
             cancel: TestContext.Current.CancellationToken
         );
-        foreach (
-            var words in amounts.Select((amount, at) => $"{amount} of {bases[at % bases.Length]}").Append("half of those present plus one")
-        )
+        var majorities = Enumerable
+            .Range(0, SampleCount.Of(3 * amounts.Length * bases.Length, few: amounts.Length))
+            .Select(at => $"{amounts[at % amounts.Length]} of {bases[(at + (at / amounts.Length)) % bases.Length]}");
+        foreach (var words in majorities.Append("half of those present plus one"))
         {
             var size = random.Next(40, 90);
             var needed = Count("Name,Appointed by|Ada,Holt", Usual with { Share = words, Seats = size }).Bodies[0].Needed;

@@ -7,11 +7,11 @@ namespace Apparat.Tests;
 /// <summary>Random lists go in as CSV, and the answers are held against a count of every single day.</summary>
 public sealed class SeatLaws
 {
-    private const int Lists = 150;
     private const int DaysBack = 900;
     private const int DaysAhead = 5500;
     private const string Chief = "Ann Holt";
 
+    private static readonly int Lists = SampleCount.Of(150, few: 12);
     private static readonly DateOnly Today = new(2026, 6, 1);
     private static readonly string[] Appointers = [Chief, "Imrie", "Joss"];
     private static readonly string[] Sources = [.. Appointers, Chief, "Imrie", "Members", ""];
@@ -25,7 +25,6 @@ public sealed class SeatLaws
     private sealed record Row(string Name, string By, DateOnly? From, DateOnly? Until = null, DateOnly? TermEnds = null);
 
     [Fact]
-    [Trait("Speed", "Slow")]
     public void Counts_and_past_majorities_equal_those_of_every_day()
     {
         var spells = 0;
@@ -54,7 +53,6 @@ public sealed class SeatLaws
     }
 
     [Fact]
-    [Trait("Speed", "Slow")]
     public void The_day_of_the_majority_and_each_remedy_equal_those_of_every_day()
     {
         var tipped = 0;
@@ -120,11 +118,19 @@ public sealed class SeatLaws
     [InlineData("name,appointed_by,from,to")]
     public void A_recount_has_the_same_members_on_every_day(string headings)
     {
-        for (var seed = 0; seed < Lists / 5; seed++)
+        for (var seed = 0; seed < Lists; seed++)
             SeatLists.AssertSameMembersInARecount(
-                headings + string.Concat(WithAPast(new(seed)).Select(row => $"|{row.Name},{row.By},{row.From:O},{row.Until:O}"))
+                SeatLists.Pasted(
+                    headings + string.Concat(WithAPast(new(seed)).Select(row => $"|{row.Name},{row.By},{row.From:O},{row.Until:O}"))
+                )
             );
     }
+
+    [Theory]
+    [InlineData("seats/us-supreme-court")]
+    [InlineData("seats/garden-society")]
+    public void So_it_has_for_a_shipped_list(string name) =>
+        SeatLists.AssertSameMembersInARecount(TableInputFile.At(CountSeats.PathOf(name)));
 
     private static BodySeats Count(List<Row> rows, SeatOptions options)
     {

@@ -92,7 +92,6 @@ public sealed class SeatListFacts
     {
         var answer = Count(list);
 
-        AssertSameMembersInARecount(list);
         Assert.Equal(3, answer.Bodies.Single().Sitting);
         Assert.Equal([("Imrie", 2), ("Holt", 1)], answer.Bodies[0].Appointers.Select(a => (a.AppointedBy, a.Seats)));
         Assert.Contains(said, answer.ToText(1000), StringComparison.Ordinal);

@@ -11,8 +11,16 @@ internal static class SeatLists
 
     public static TableInputFile Pasted(string rows) => TableInputFile.Pasted(rows.Replace('|', '\n'));
 
+    /// <summary>Each list that is counted must also give a recount the same members.</summary>
     public static SeatAnswer Count(string list, SeatOptions? options = null, string? leaders = null) =>
-        CountSeats.In(Pasted(list), options ?? Usual, leaders is null ? null : Pasted(leaders), TestContext.Current.CancellationToken);
+        Count(Pasted(list), options, leaders);
+
+    public static SeatAnswer Count(TableInputFile list, SeatOptions? options = null, string? leaders = null)
+    {
+        var answer = CountSeats.In(list, options ?? Usual, leaders is null ? null : Pasted(leaders), TestContext.Current.CancellationToken);
+        AssertSameMembersInARecount(list, options?.Reading ?? []);
+        return answer;
+    }
 
     /// <summary>The options with the first answer to each question of one round.</summary>
     public static SeatOptions Answered(string list, SeatOptions options)
@@ -22,15 +30,15 @@ internal static class SeatLists
     }
 
     /// <summary>On each day around a change. Within a year or month of leaving, a recount also has those whom seats gives as a range.</summary>
-    public static void AssertSameMembersInARecount(string list)
+    public static void AssertSameMembersInARecount(TableInputFile list, params IReadOnlyList<(string Option, string Value)> reading)
     {
-        var answer = Count(list, new(DateOnly.FromDateTime(DateTime.Now)));
-        var folder = new RecountFileLoader(
-            [Pasted(list) with { Table = RecountFileLoader.Members }],
-            [],
-            TestContext.Current.CancellationToken
-        );
-        if (!answer.List.Appointments.Any(seat => seat.From is not null))
+        var cancel = TestContext.Current.CancellationToken;
+        var answer = CountSeats.In(list, new(DateOnly.FromDateTime(DateTime.Now)) { Reading = reading }, null, cancel);
+        var folder = new RecountFileLoader([list with { Table = RecountFileLoader.Members }], [], cancel)
+        {
+            MembersReading = [.. reading.Select(said => $"{said.Option} {said.Value}")],
+        };
+        if (reading is [] && !answer.List.Appointments.Any(seat => (seat.From ?? seat.Gone) is not null))
         {
             Assert.Null(new ListedMemberships(folder).Read());
             return;

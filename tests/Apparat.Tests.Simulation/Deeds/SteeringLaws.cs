@@ -40,6 +40,9 @@ public sealed class SteeringLaws
     }
 
     [Fact]
+    public void So_is_a_run_of_one_small_board() => A_steered_run_is_the_run_with_its_deeds_written_out(AtTheConsole.Board);
+
+    [Fact]
     public void The_past_cannot_be_changed()
     {
         var run = new SteeredRun(ScenarioFile.Load(AtTheConsole.Board));

@@ -8,7 +8,6 @@ using CsCheck;
 namespace Apparat.Tests;
 
 /// <summary>Laws of sentences, for every word of the lexicon: what the templates can say is read in exactly one way, whatever the order of its tails.</summary>
-[Trait("Speed", "Slow")]
 public sealed class SentenceLaws
 {
     private static readonly DeclaredNames Known = Declared();
@@ -36,7 +35,7 @@ public sealed class SentenceLaws
                             $"{said.InOrder}\n{said.Shuffled}\n{Rules.Write(plain)}\n{Rules.Write(other)}"
                         );
                 },
-                iter: 3_000
+                iter: SampleCount.Of(3_000)
             );
 
     [Fact]
@@ -51,7 +50,7 @@ public sealed class SentenceLaws
                     Assert.Equal(Rules.ReadBack(word), Rules.ReadBack(again));
                     Assert.Equal(word.GetType(), again.GetType());
                 },
-                iter: 3_000
+                iter: SampleCount.Of(3_000)
             );
 
     [Fact]
@@ -63,7 +62,7 @@ public sealed class SentenceLaws
                     var word = OneReading(Speaker.Sentence(Heads[head], new Random(seed)).Shuffled);
                     Assert.Equal(Rules.Write(word), Rules.Write(OneReading(Rules.ReadBack(word))));
                 },
-                iter: 3_000
+                iter: SampleCount.Of(3_000)
             );
 
     [Fact]

@@ -98,7 +98,7 @@ internal static class AnyScenario
     /// <summary>The scenario of a number.</summary>
     public static Draft Number(uint number) => WithSeed.Generate(new PCG(number, 1), null, out _).Draft;
 
-    /// <summary>Tries a law on a number of scenarios; the environment variable APPARAT_LAWS multiplies how many.</summary>
+    /// <summary>Tries a law on a number of scenarios, or on a few of them in a quick run.</summary>
     public static void Obeys(
         this Gen<(Draft Draft, ulong Seed)> scenarios,
         Action<Draft, ulong> law,
@@ -106,8 +106,7 @@ internal static class AnyScenario
         [CallerMemberName] string name = ""
     )
     {
-        var factor = int.TryParse(Environment.GetEnvironmentVariable("APPARAT_LAWS"), CultureInfo.InvariantCulture, out var f) ? f : 1;
-        for (var i = 0; i < scenariosTried * factor; i++)
+        for (var i = 0; i < SampleCount.Of(scenariosTried); i++)
         {
             var (draft, seed) = scenarios.Generate(new PCG((uint)i, Key.Of(name)), null, out _);
             try

@@ -4,7 +4,6 @@ using Apparat.Simulation;
 namespace Apparat.Tests;
 
 /// <summary>What no history may do, whatever its charter. Strangers' words watch every turn and every vote.</summary>
-[Trait("Speed", "Slow")]
 public sealed class ConservationLaws
 {
     [Fact]

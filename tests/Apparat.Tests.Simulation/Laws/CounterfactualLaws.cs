@@ -6,7 +6,6 @@ using Apparat.Vocabulary;
 namespace Apparat.Tests;
 
 /// <summary>What makes a comparison of two worlds mean anything: only the consequences of a change differ.</summary>
-[Trait("Speed", "Slow")]
 public sealed class CounterfactualLaws
 {
     [Theory]
@@ -94,6 +93,7 @@ public sealed class CounterfactualLaws
         );
 
     [Fact]
+    [Trait("Speed", "Slow")]
     public void Striking_what_was_used_sooner_or_later_changes_something()
     {
         // The counterpart of the laws above: not every provision matters in every run, but each kind must in some run.

@@ -9,11 +9,10 @@ using CsCheck;
 namespace Apparat.Tests;
 
 /// <summary>Play and reach agree on who may hold a seat, over charters drawn by number with every kind of rule about it.</summary>
-[Trait("Speed", "Slow")]
 public sealed class EligibilityLaws
 {
-    private const int Charters = 60;
     private const int Runs = 4;
+    private static readonly int Charters = SampleCount.Of(60);
     private static readonly string[] Organs = ["Board", "Chair", "Audit", "Clerk", "Panel"];
     private static readonly string[] People = ["Anna", "Bert", "Carl", "Dora"];
 
@@ -75,7 +74,7 @@ public sealed class EligibilityLaws
                 }
             }
         }
-        Assert.True(steps > 300, $"{steps} steps");
+        Assert.True(steps > 5 * Charters, $"{steps} steps");
     }
 
     // Makes room as the step says, asks whether the person may be chosen, and seats it.

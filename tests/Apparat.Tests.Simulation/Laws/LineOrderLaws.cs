@@ -6,7 +6,6 @@ using Apparat.Model;
 namespace Apparat.Tests;
 
 /// <summary>What is known of a charter without playing it does not depend on the order of lines, nor on what organs and people are called.</summary>
-[Trait("Speed", "Slow")]
 public sealed class LineOrderLaws
 {
     [Fact]

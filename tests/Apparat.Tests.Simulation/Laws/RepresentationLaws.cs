@@ -6,7 +6,6 @@ using Apparat.Simulation;
 namespace Apparat.Tests;
 
 /// <summary>Names, order, threads and slices are ways of writing a scenario down or of running it; none of them is history.</summary>
-[Trait("Speed", "Slow")]
 public sealed class RepresentationLaws
 {
     private const int Runs = 7;

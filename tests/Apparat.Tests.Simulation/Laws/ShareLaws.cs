@@ -7,7 +7,6 @@ using static Apparat.Tests.HandMadeWorlds;
 namespace Apparat.Tests;
 
 /// <summary>What must hold of shares whatever the outcome.</summary>
-[Trait("Speed", "Slow")]
 public sealed class ShareLaws
 {
     private static readonly Factor[] Five =
@@ -33,7 +32,7 @@ public sealed class ShareLaws
                 Assert.Equal(shares.Factors.Take(2).Sum(p => p.Numerator), shares.OfOffice!.Numerator);
                 Assert.Equal(1, shares.Parts.Sum(p => p.Value.Value), 1e-12);
             },
-            iter: 20
+            iter: SampleCount.Of(20)
         );
 
     [Theory]
@@ -98,6 +97,7 @@ public sealed class ShareLaws
     }
 
     [Fact]
+    [Trait("Speed", "Slow")]
     public void Drawn_orders_agree_with_every_setting_within_their_doubt()
     {
         var drawn = Answer(Study(exact: false, 2000), (w, c, p) => Votes(w, c), out _);
@@ -140,6 +140,7 @@ public sealed class ShareLaws
     }
 
     [Fact]
+    [Trait("Speed", "Slow")]
     public void Counting_many_and_following_few_gives_the_same_shares_with_less_doubt()
     {
         var every = Answer(Study(exact: true, 4000), Rarely, out _);
@@ -177,6 +178,7 @@ public sealed class ShareLaws
     }
 
     [Fact]
+    [Trait("Speed", "Slow")]
     public void Interactions_from_drawn_orders_agree_with_the_index_of_the_game()
     {
         // One family only: then orders are free, and the index is that of Grabisch and Roubens.
@@ -199,6 +201,7 @@ public sealed class ShareLaws
     }
 
     [Fact]
+    [Trait("Speed", "Slow")]
     public void The_doubt_of_an_interaction_is_as_large_as_its_scatter_over_seeds()
     {
         Factor[] rules = [.. "abc".Select(c => Factor(c.ToString(), FactorKind.Rules))];

@@ -8,7 +8,6 @@ using Apparat.Vocabulary;
 namespace Apparat.Tests;
 
 /// <summary>What is given by the month stays what it is, however long a turn is.</summary>
-[Trait("Speed", "Slow")]
 public sealed class StepLaws
 {
     public static TheoryData<string> Steps => ["month", "week", "day", "meeting", "meeting of Council"];
@@ -61,6 +60,7 @@ public sealed class StepLaws
 
     [Theory]
     [MemberData(nameof(Steps))]
+    [Trait("Speed", "Slow")]
     public void Seats_fall_vacant_at_the_same_rate_at_every_step(string step)
     {
         var hazard = 0.0;
@@ -134,6 +134,7 @@ public sealed class StepLaws
     [InlineData("month")]
     [InlineData("week")]
     [InlineData("day")]
+    [Trait("Speed", "Slow")]
     public void Waiting_is_as_likely_a_month_at_every_step(string step)
     {
         var scenario = Club(step, "9: Clerk convenes Council").Set("delay", 0.4);
@@ -183,6 +184,7 @@ public sealed class StepLaws
     }
 
     [Fact]
+    [Trait("Speed", "Slow")]
     public void A_party_ends_up_about_where_it_does_by_the_month_when_it_is_played_by_the_week()
     {
         var (month, week) = (Patronage(Step.Month), Patronage(Step.Week));

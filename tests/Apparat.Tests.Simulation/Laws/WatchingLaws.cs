@@ -8,7 +8,6 @@ namespace Apparat.Tests;
 public sealed class WatchingLaws
 {
     [Fact]
-    [Trait("Speed", "Slow")]
     public void What_is_watched_changes_no_history_and_no_column() =>
         AnyScenario.WithSeed.Obeys(
             (draft, seed) =>
