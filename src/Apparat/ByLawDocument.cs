@@ -118,7 +118,8 @@ public sealed class ByLawDocument
     public MeetingView Meeting(MeetingForm form, CancellationToken cancel = default)
     {
         ArgumentNullException.ThrowIfNull(form);
-        return PrepareMeeting(form.Kind, cancel).WorkOut(form);
+        cancel.ThrowIfCancellationRequested();
+        return PrepareMeeting(form.Kind).WorkOut(form);
     }
 
     /// <summary>The same document with one rule confirmed or corrected.</summary>
@@ -264,7 +265,7 @@ public sealed class ByLawDocument
 
     internal RuleIndex Index(CancellationToken cancel) => Prepare(cancel).Rules;
 
-    internal PreparedMeeting PrepareMeeting(MeetingKind kind, CancellationToken cancel)
+    internal PreparedMeeting PrepareMeeting(MeetingKind kind)
     {
         var body = Draft
             .Bodies.Select(one => one.Source)

@@ -77,7 +77,7 @@ internal sealed class AskCommand(Terminal terminal)
         var answer = pasted is null ? Answer(byLaws, question, day, parse, cancel) : byLaws.AskByReply(question, pasted, day, cancel);
         terminal.SayAll(byLaws.Notices);
         if (parse.GetValue(json))
-            terminal.Write(AskOutput.Json(terminal, byLaws.Draft, question, answer));
+            terminal.Write(AskOutput.Json(byLaws.Draft, question, answer));
         else
             terminal.Prose(AskOutput.Text(terminal, answer, documents, parse.GetValue(quotes)));
         return ExitCode.Done;

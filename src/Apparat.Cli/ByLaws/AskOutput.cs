@@ -51,7 +51,7 @@ internal static class AskOutput
         void Wrap(string words, string first, string further) => Writing.Wrap(text, words, terminal.Fit(Width), first, further);
     }
 
-    public static JsonObject Json(Terminal terminal, ScenarioDraft draft, string question, RuleAnswer answer) =>
+    public static JsonObject Json(ScenarioDraft draft, string question, RuleAnswer answer) =>
         new()
         {
             ["schema"] = "apparat/ask/1",

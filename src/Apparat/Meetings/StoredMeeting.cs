@@ -66,7 +66,7 @@ internal sealed class StoredMeeting
     }
 
     /// <summary>Stores the meeting of these documents as they were opened, if their files still say the same.</summary>
-    public void Keep(ByLawDocument byLaws, CancellationToken cancel)
+    public void Keep(ByLawDocument byLaws)
     {
         // Pages that could not be read may be read next time, once another program is installed.
         if (byLaws.Draft.Source.Document.Unread is not [])
@@ -77,7 +77,7 @@ internal sealed class StoredMeeting
         {
             if (AnswersFile.Write(AnswersFile.Read(AnswersPath, answers)) != byLaws.Answers)
                 return;
-            var meeting = byLaws.PrepareMeeting(_kind, cancel);
+            var meeting = byLaws.PrepareMeeting(_kind);
             var json = JsonSerializer.SerializeToUtf8Bytes(meeting, PreparedMeetingJson.Default.PreparedMeeting);
             MakePrivateFolder(FolderIn(_store));
             var cache = CacheIn(_store);
@@ -115,9 +115,10 @@ internal sealed class StoredMeeting
         // A scenario that was edited by hand may draw on any other file.
         if (import?.IsEdited() == true)
             return null;
+        var choices = import?.Paths ?? (SavedCopy.Of(_documents[0]) is { } copy ? [copy.IndexPath] : []);
         return DigestOf([
             .. Readers.Select(type => $"{type.Module.ModuleVersionId}"),
-            .. documents.Concat(import?.Paths.Select(TryRead) ?? []).Select(bytes => DigestOf(bytes ?? [])),
+            .. documents.Concat(choices.Select(TryRead)).Select(bytes => DigestOf(bytes ?? [])),
         ]);
     }
 

@@ -40,7 +40,7 @@ internal sealed record MeetingCall(
             prepared.GetValueOrDefault((one.Kind, one.Body))
             ?? (
                 prepared[(one.Kind, one.Body)] = one.Body is null
-                    ? byLaws.PrepareMeeting(one.Kind, cancel)
+                    ? byLaws.PrepareMeeting(one.Kind)
                     : byLaws.PrepareMeeting(one.Body, cancel)
             );
     }

@@ -97,6 +97,6 @@ public sealed class RecordedVoteLaws : AtTheConsole
             confirmed.Confirm("quorum=half of the members"),
             ByLawDocument.Open([Write("rules.md", text.Replace("two thirds", "nine tenths", StringComparison.Ordinal))]),
         ];
-        return Array.ConvertAll(versions, byLaws => byLaws.PrepareMeeting(MeetingKind.Annual, CancellationToken.None));
+        return Array.ConvertAll(versions, byLaws => byLaws.PrepareMeeting(MeetingKind.Annual));
     }
 }

@@ -97,7 +97,7 @@ public sealed class StoredMeetingFacts : AtTheConsole
         var byLaws = ByLawDocument.Open([Document]);
 
         Write("kites.md", KiteClub.Text + "13. There are no proxies.\n");
-        place.Keep(byLaws, TestContext.Current.CancellationToken);
+        place.Keep(byLaws);
 
         Assert.Empty(Entries);
     }
@@ -144,10 +144,10 @@ public sealed class StoredMeetingFacts : AtTheConsole
         var source = whole.Draft.Source;
         var inPart = source with { Document = source.Document with { Unread = [new("kites.md", [2], "Page 2 is a picture.")] } };
 
-        place.Keep(ByLawDocument.Of(inPart, whole.Draft.Choices, whole.Answers), TestContext.Current.CancellationToken);
+        place.Keep(ByLawDocument.Of(inPart, whole.Draft.Choices, whole.Answers));
         Assert.Empty(Entries);
 
-        place.Keep(whole, TestContext.Current.CancellationToken);
+        place.Keep(whole);
         Assert.Single(Entries);
     }
 

@@ -79,4 +79,13 @@ await visit({ ...host, address: `${host.address}other.html` }, async (page, { pr
     [],
   );
   assert.doesNotMatch(text, /another version|edition/);
+
+  const classroom = JSON.parse(released("0.5.0/game-link.json"));
+  await page.goto(host.address + classroom.link);
+  await page.getByText("How do you answer?").waitFor();
+  const round = await page.locator("main").innerText();
+  assert.deepEqual(
+    classroom.shown.filter((line) => !round.includes(line)),
+    [],
+  );
 });

@@ -60,9 +60,9 @@ internal sealed class MeetingByLaws(Terminal terminal, string[] files, MeetingKi
             return;
         var saved = _loader.SaveChanges(_opened, Document, cancel);
         _loader.SaySaved(_opened, saved);
-        _stored?.Keep(saved, cancel);
+        _stored?.Keep(saved);
     }
 
     private PreparedMeeting Prepare(ByLawDocument byLaws) =>
-        body is null ? byLaws.PrepareMeeting(kind, cancel) : byLaws.PrepareMeeting(body, cancel);
+        body is null ? byLaws.PrepareMeeting(kind) : byLaws.PrepareMeeting(body, cancel);
 }
