@@ -158,7 +158,9 @@ internal sealed class AmendCommand(Terminal terminal)
 
     private static string Opening(AmendAnswer answer)
     {
-        var aim = answer.Goal is { Below: null, Cost: null } ? "fix this weak point" : "reduce this weak point as far as you asked";
+        var aim = answer.Goal is { Below: null, Cost: null }
+            ? "fix this weak point"
+            : $"reduce this weak point so that {answer.Goal.Text(answer.Finding)}";
         var found = answer.Remedies.IsEmpty
             ? "Apparat found no way to"
             : $"{Writing.Capital(Number(answer.Remedies[0].Changes.Length))} to the rules can";

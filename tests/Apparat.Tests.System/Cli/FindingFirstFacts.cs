@@ -7,7 +7,10 @@ public sealed class FindingFirstFacts : AtTheConsole
 {
     [Theory]
     [InlineData("words", "You write a scenario in sentences")]
-    [InlineData($"amend {Board} --finding CAP001 --cost 3", "A single change to the rules can reduce this weak point as far as you asked")]
+    [InlineData(
+        $"amend {Board} --finding CAP001 --cost 3",
+        "A single change to the rules can reduce this weak point so that control takes"
+    )]
     [InlineData($"run {Board} --runs 2 --no-files --with \"strike B1/slate\"", "In the model with your changes, First trustee is")]
     [InlineData($"substitute {Board} --runs 2 --office Director", "The rules give this office no powers.")]
     [InlineData($"robustness {Board} --runs 1 --channels", "These runs show no clear effect")]

@@ -80,12 +80,12 @@ public static class RobustnessReport
             yield break;
         var (least, most) = (told.MinBy(c => c.Office.Value)!, told.MaxBy(c => c.Office.Value)!);
         yield return least == most
-            ? $"It is {Figures.OfHundred(most.Office)} in every other design."
+            ? $"With \"{Named(most)}\" it is {Figures.OfHundred(most.Office)}{(told.Count > 1 ? ", and the other results are the same size" : "")}."
             : $"The effect is smallest with \"{Named(least)}\": {Figures.OfHundred(least.Office)}. It is largest with \"{Named(most)}\": {Figures.OfHundred(most.Office)}.";
         var best = told.MaxBy(c => c.WithoutThePowers.Value)!;
         yield return $"Without {answer.Followed}, it happens {Figures.InHundred(standard.Second)} in the standard model, and at most {Figures.InHundred(best.WithoutThePowers)}, with \"{Named(best)}\".";
         var moved = told.Count(c => c.OfficeChange.Low > 0 || c.OfficeChange.High < 0);
-        yield return $"In {(moved == 0 ? "none" : Figures.Count(moved))} of the other designs, the size of the effect changes by more than chance explains.";
+        yield return $"The size of the effect changes by more than chance explains in {(moved == 0 ? "none" : Figures.Count(moved))} of the other designs.";
     }
 
     private static string Finding(RobustnessAnswer answer, List<ChoiceEffect> told)

@@ -250,7 +250,7 @@ public static class ResponsibilityReport
     {
         var (which, closest) = votes.MaxBy(v => v.Verdict.Most);
         if (votes.Count == 1)
-            return Finding(closest);
+            return $"{Finding(closest)} That is the vote {which}.";
         if (closest.Most >= 1)
             return $"A single voter could have changed the result in {votes.Count(v => v.Verdict.Most >= 1)} of these {votes.Count} votes.";
         var none = $"No single voter could have changed the result in any of these {votes.Count} votes.";

@@ -68,9 +68,10 @@ public static class SubstitutionReport
         if (a.Powers.IsEmpty)
             return "The rules give this office no powers.";
         var effect = Between(a.Matrix.OfficeEffects[0], a.Matrix.OfficeEffects[1]);
+        var chance = $"the chance that {InText.Say(a.Outcome, a.Scenario, "the holder")}";
         return effect.Low > 0 || effect.High < 0
-            ? $"In the model, the office matters: on average, its powers {(effect.Value > 0 ? "raise" : "lower")} the holder's chance of winning by {Figures.OfHundred(Figures.Size(effect))}."
-            : $"These runs do not show that the office matters: on average, its powers change the holder's chance of winning by {Figures.OfHundred(effect)}.";
+            ? $"In the model, the powers of the office matter. On average they {(effect.Value > 0 ? "raise" : "lower")} {chance} by {Figures.OfHundred(Figures.Size(effect))}."
+            : $"These runs do not show that the powers of the office matter. On average they change {chance} by {Figures.OfHundred(effect)}.";
     }
 
     private static string OfPeople(OfficeOrManMatrix m)
