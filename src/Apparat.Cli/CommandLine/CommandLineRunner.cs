@@ -126,8 +126,10 @@ internal sealed class CommandLineRunner(Terminal terminal)
     }
 
     private ParseResult WithSavedOptions(ParseResult parsed, string[] args) =>
-        parsed.Errors is [] && SavedTableOptions.For(parsed, terminal) is [_, ..] saved
-            ? parsed.RootCommandResult.Command.Parse([.. args, .. saved])
+        parsed.Errors is []
+        && Array.IndexOf(args, parsed.CommandResult.Command.Name) + 1 is > 0 and var start
+        && SavedTableOptions.For(parsed, terminal) is [_, ..] saved
+            ? parsed.RootCommandResult.Command.Parse([.. args[..start], .. saved, .. args[start..]])
             : parsed;
 
     private int Offer(List<GuessedCommandLine> guesses)

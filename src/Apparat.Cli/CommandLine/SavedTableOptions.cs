@@ -12,8 +12,9 @@ internal static class SavedTableOptions
     private static readonly string[] SeatFields =
         "on by succeeds leaves share body seats ageLimit cap longer perYear term title source".Split(' ');
     private static readonly string[] SeatAnswers = "tab column leave-out keep only ended same apart cell sections read-as".Split(' ');
+    private static readonly string[] Corrections = "cell column same apart leave-out keep side".Split(' ');
 
-    /// <summary>The words to add to a line. An option that was typed replaces the saved one of its name.</summary>
+    /// <summary>The words to put before the typed ones. A typed option replaces the saved one, but corrections add up.</summary>
     public static string[] For(ParseResult parse, Terminal terminal)
     {
         var command = parse.CommandResult.Command;
@@ -34,7 +35,9 @@ internal static class SavedTableOptions
         string[] words =
         [
             .. from one in saved ?? []
-            where one.Value.Length > 0 && parse.GetResult($"--{one.Option}") is not { Tokens.Count: > 0 }
+            where
+                one.Value.Length > 0
+                && (Corrections.Contains(one.Option) || parse.GetResult($"--{one.Option}") is not { Tokens.Count: > 0 })
             select $"--{one.Option}={one.Value}",
         ];
         if (words is not [])

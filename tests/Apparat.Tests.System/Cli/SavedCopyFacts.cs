@@ -13,7 +13,7 @@ public sealed class SavedCopyFacts : AtTheConsole
     {
         Write("seats.json", File.ReadAllText(Path("seats.json")).Replace("true", "false", StringComparison.Ordinal));
 
-        var saved = await Run("seats", Path("seats/board.csv"), "--on", "2030-01-01");
+        var saved = await Run("seats", "--on", "2030-01-01", "--cell", "A2=Zoe Fenn", "--", Path("seats/board.csv"));
         var typed = await Run("seats", Path("seats/board.csv"), "--on", "2030-01-01", "--cell", "B4=Holt");
 
         Assert.Contains("--cell=B4=Imrie", saved.Error);
