@@ -43,6 +43,7 @@ public sealed class AgendaFacts : AtTheConsole
 
         Assert.True(said.Code == ExitCode.Done, said.Out + said.Error);
         Assert.Contains("7. Election of a Treasurer\n    Standing: Ada Lee and Bo", Read("n.txt"));
+        Assert.Contains("clauses: clause 5 and clause 2", Read(Kept));
         Golden.Holds(Read("m.txt"), "tests", "Cases", "meeting", "minutes.txt");
     }
 
@@ -53,21 +54,62 @@ public sealed class AgendaFacts : AtTheConsole
 
         var said = await Run(Write("old.meeting.yaml", Case("format-1.meeting.yaml")), "--json");
 
-        Assert.Equal(Case("minutes.txt"), (string?)said.Json["minutes"]);
+        Assert.Equal(Case("format-1-minutes.txt"), (string?)said.Json["minutes"]);
     }
+
+    [Fact]
+    public async Task A_skipped_rule_is_not_asked_again_at_the_next_vote()
+    {
+        await Run(
+            "meeting",
+            Rules,
+            "--on",
+            "2027-04-20",
+            "--members",
+            "60",
+            "--present",
+            "30",
+            "--add",
+            "Dig",
+            "--add",
+            "Sow",
+            "--add",
+            "Reap"
+        );
+
+        var said = await AtAKeyboard("v||agreed||agreed|".Replace('|', '\n'), "meeting", Path(Kept));
+
+        Assert.Contains("2 of 3 items recorded", said.Error);
+        Assert.Equal(1, said.Error.AsSpan().Count("c change, Enter skip"));
+    }
+
+    [Fact]
+    public async Task The_minutes_say_why_a_candidate_with_a_majority_lost() =>
+        Assert.Matches(
+            "The votes on 30 ballots were.*that is 16. Of those who had enough, the most votes decided.",
+            await Minutes([
+                .. Room,
+                "--confirm",
+                "elect=a majority of the votes cast",
+                "--add",
+                "Elect 2 auditors: Di, Ed, Flo",
+                "--vote",
+                "1=22 20 16, ballots 30",
+            ])
+        );
 
     [Fact]
     public async Task The_prompts_lead_to_minutes_for_Word()
     {
         var typed =
-            $"1|1||20 April 2027|7pm|Shed|Buy a mower|{Election}||v|Cy|Eve|60|30||||y|what|25-2|y|Ada|Bo|present 31|15 15|y|2|9pm|1 March 2027";
+            $"1|1||20 April 2027|7pm|Shed|Buy a mower|{Election}||v|Cy|Eve|60|30||Ada, Bo||y|what|25-2|y|Ada|Bo|present 31|15 15|y|2|Kim|9pm|1 March 2027";
 
         var said = await AtAKeyboard(typed.Replace('|', '\n'), "meeting", Rules);
 
         Assert.True(File.Exists(Path("annual-2027-04-20-minutes.docx")), said.Error);
         Assert.DoesNotContain("still lack", said.Error);
         Assert.Matches(
-            @"(?s)Notice sent: 1 March.*Moved by Ada, seconded by Bo.*carried.*Now present: 31.*by lot\. Bo was elected.*closed at 9pm",
+            @"(?s)Ada, Bo; from item 2, Kim.*Notice sent: 1 March.*Moved by Ada, seconded by Bo.*carried.*Now present: 31.*by lot\. Bo was elected.*closed at 9pm",
             await Minutes()
         );
     }

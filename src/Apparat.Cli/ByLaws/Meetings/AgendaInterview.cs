@@ -76,6 +76,7 @@ internal sealed class AgendaInterview(Terminal terminal, MeetingByLaws byLaws, K
     private void SaveMinutes()
     {
         AskIfEmpty("organisation", "day", "place", "chair", "closed", "notice sent");
+        byLaws.Skipped.Clear();
         foreach (var item in Meeting.Items.Where(item => item.Recorded is { Marks: not "" }))
             byLaws.Settle(kept.Clerk.Count(Meeting, item).Form);
         kept.Apply(new MeetingEdit(MeetingAction.RecordAll));
@@ -91,9 +92,9 @@ internal sealed class AgendaInterview(Terminal terminal, MeetingByLaws byLaws, K
     {
         if (!Meeting.Attendance.IsKnown)
             AskIfEmpty("chair", "secretary", "members", "present", "proxies", "names", "apologies");
-        var room = byLaws.Settle(Meeting.Form);
+        byLaws.ConfirmRules(Meeting.Form);
         terminal.SayAll([
-            byLaws.Rules.WorkOut(room).Door?.Text ?? "",
+            byLaws.Rules.WorkOut(Meeting.Form).Door?.Text ?? "",
             "\nType each result like this. If people come or go, type \"present 31\" first.",
             ResultReader.Help,
         ]);
@@ -104,7 +105,7 @@ internal sealed class AgendaInterview(Terminal terminal, MeetingByLaws byLaws, K
     // Whether the item ends up recorded.
     private bool Take(int number)
     {
-        var (wasRecorded, items) = (Meeting[number].Recorded, Meeting.Items.Count);
+        var (wasRecorded, items, present) = (Meeting[number].Recorded, Meeting.Items.Count, Meeting.Attendance.Present);
         terminal.Say($"\n{number}. {Meeting[number].Heading}{(wasRecorded is null ? "" : $"\n   Recorded: {wasRecorded.Result}")}");
         if (Meeting[number] is { IsElection: true, Candidates: [] })
             Answer("   Candidates", names => kept.Set(number, "candidates", ItemReader.NamesIn(names)));
@@ -125,6 +126,8 @@ internal sealed class AgendaInterview(Terminal terminal, MeetingByLaws byLaws, K
             && Answer("   Moved by", name => kept.Set(number, "moved by", name))
         )
             Answer("   Seconded by", name => kept.Set(number, "seconded by", name));
+        if (Meeting.Names is { } named && Meeting.Attendance.Present > present)
+            Answer("   Who came in", names => kept.Set(0, "names", $"{named}; from item {number}, {names}"));
         return true;
     }
 

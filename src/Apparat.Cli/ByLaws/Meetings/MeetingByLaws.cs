@@ -17,6 +17,9 @@ internal sealed class MeetingByLaws(Terminal terminal, string[] files, MeetingKi
 
     public required RuleQuestionPrompt Prompt { get; init; }
 
+    /// <inheritdoc cref="MeetingRuleConfirmer.Skipped"/>
+    public HashSet<string> Skipped { get; } = [];
+
     public PreparedMeeting Rules => _rules ??= Prepare(Document);
 
     private ByLawDocument Document
@@ -46,12 +49,15 @@ internal sealed class MeetingByLaws(Terminal terminal, string[] files, MeetingKi
     /// <summary>Asks about the rules and exceptions that a form uses, if somebody is there. Gives the form with their answers.</summary>
     public MeetingForm Settle(MeetingForm form, bool writesDates = false)
     {
-        if (!Prompt.CanAsk)
-            return form;
-        var confirmer = new MeetingRuleConfirmer(terminal, form, cancel) { Prepare = Prepare, WritesDates = writesDates };
-        if (confirmer.HasRuleToSettle(Rules))
+        ConfirmRules(form, writesDates);
+        return Prompt.CanAsk ? Confirmer(form, writesDates).AskForExceptions(Rules) : form;
+    }
+
+    /// <summary>The same without the exceptions, whose answers belong to one vote.</summary>
+    public void ConfirmRules(MeetingForm form, bool writesDates = false)
+    {
+        if (Prompt.CanAsk && Confirmer(form, writesDates) is var confirmer && confirmer.HasRuleToSettle(Rules))
             Document = confirmer.Run(Document);
-        return confirmer.AskForExceptions(Rules);
     }
 
     public void Save()
@@ -62,6 +68,14 @@ internal sealed class MeetingByLaws(Terminal terminal, string[] files, MeetingKi
         _loader.SaySaved(_opened, saved);
         _stored?.Keep(saved);
     }
+
+    private MeetingRuleConfirmer Confirmer(MeetingForm form, bool writesDates) =>
+        new(terminal, form, cancel)
+        {
+            Prepare = Prepare,
+            WritesDates = writesDates,
+            Skipped = Skipped,
+        };
 
     private PreparedMeeting Prepare(ByLawDocument byLaws) =>
         body is null ? byLaws.PrepareMeeting(kind) : byLaws.PrepareMeeting(body, cancel);

@@ -2,6 +2,7 @@ using Apparat.Agendas;
 using Apparat.Cli.Importing;
 using Apparat.Reviewing.Asking;
 using Apparat.Reviewing.Meetings;
+using Apparat.Tallying;
 
 namespace Apparat.Cli.Meetings;
 
@@ -17,6 +18,9 @@ internal sealed class MeetingRuleConfirmer(Terminal terminal, MeetingForm form, 
 
     /// <summary>Whether a notice or a calendar is written, so that every deadline is in use.</summary>
     public bool WritesDates { get; init; }
+
+    /// <summary>The rules that the user has skipped. They come up again only where a result waits for them.</summary>
+    public required HashSet<string> Skipped { get; init; }
 
     public bool HasRuleToSettle(PreparedMeeting prepared) =>
         prepared.Change is not null
@@ -62,7 +66,11 @@ internal sealed class MeetingRuleConfirmer(Terminal terminal, MeetingForm form, 
     private static RuleDoubt? DoubtIn(MeetingView meeting) => (meeting.Count ?? meeting.Door)?.Doubt;
 
     private IEnumerable<RuleView> ToSettle(MeetingView meeting) =>
-        InUse(meeting).Where(rule => !rule.IsConfirmed || rule.Id == DoubtIn(meeting)?.Rule.Id);
+        InUse(meeting)
+            .Where(rule =>
+                (!rule.IsConfirmed && (!Skipped.Contains(rule.Id) || meeting.Count?.Verdict == CountVerdict.Open))
+                || rule.Id == DoubtIn(meeting)?.Rule.Id
+            );
 
     private IEnumerable<RuleView> InUse(MeetingView meeting)
     {
@@ -119,6 +127,7 @@ internal sealed class MeetingRuleConfirmer(Terminal terminal, MeetingForm form, 
                 terminal.Say(refusal.Message);
             }
         }
+        Skipped.Add(rule.Id);
         return byLaws;
     }
 

@@ -30,7 +30,8 @@ internal sealed record Nominee(string Name, decimal? Votes = null)
 /// <param name="Minutes">Its sentences.</param>
 /// <param name="Rule">The majority and the quorum by which it was counted.</param>
 /// <param name="Marks">What nobody has confirmed, in brackets.</param>
-internal sealed record RecordedResult(string Result = "", string Minutes = "", string Rule = "", string Marks = "")
+/// <param name="Clauses">Where the rule was read.</param>
+internal sealed record RecordedResult(string Result = "", string Minutes = "", string Rule = "", string Marks = "", string Clauses = "")
 {
     private string[] Readings => Rule.Split(["; or ", "; ", "quorum "], StringSplitOptions.RemoveEmptyEntries);
 

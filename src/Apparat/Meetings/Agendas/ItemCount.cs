@@ -24,7 +24,7 @@ internal sealed class ItemCount
         try
         {
             var room = rules.WithSavedSize(meeting.Form with { Tally = meeting.AttendanceAt(item).Tally, OnTheList = null });
-            var form = (item.IsWithoutVote ? new() : item).AddTo(room) with { Decision = Decision };
+            var form = (item.IsWithoutVote ? new() : item).AddTo(room) with { Decision = Decision, IsForRecord = true };
             (View, Form) = (rules.WorkOut(form), form);
         }
         catch (ByLawException refusal)
@@ -104,12 +104,14 @@ internal sealed class ItemCount
             return _item with { Recorded = new($"{_item.Outcome}", $"This item was {$"{_item.Outcome}".ToLowerInvariant()}.") };
         var count = View.Count!;
         var minutes = count.Minutes.Length > 0 ? count.Minutes[..^count.Marks.Length] : count.Text;
-        var rule = $"{(Form.UsesMajority ? $"{View.Chosen!.Rule.Words}; " : "")}quorum {(View.Chosen!.Quorum ?? View.Quorum).Words}";
+        var (majority, quorum) = (Form.UsesMajority ? View.Chosen!.Rule : null, View.Chosen!.Quorum ?? View.Quorum);
+        var rule = $"{(majority is null ? "" : $"{majority.Words}; ")}quorum {quorum.Words}";
+        var clauses = (majority?.Clauses ?? []).Concat(quorum.Clauses).Select(clause => clause.Citation).Distinct();
         return _item with
         {
             Decision = Decision,
             Attendance = Headcount.Of(Form.Tally),
-            Recorded = new(InBrief(count), minutes, rule, count.Marks.Trim()),
+            Recorded = new(InBrief(count), minutes, rule, count.Marks.Trim(), Writing.List(clauses)),
         };
     }
 

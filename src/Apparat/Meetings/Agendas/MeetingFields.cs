@@ -89,6 +89,7 @@ internal static class MeetingFields
         new([
             new("result", recorded => recorded.Result, (recorded, value) => recorded with { Result = value.Line ?? "" }),
             new("rule", recorded => recorded.Rule, (recorded, value) => recorded with { Rule = value.Line ?? "" }),
+            new("clauses", recorded => recorded.Clauses, (recorded, value) => recorded with { Clauses = value.Line ?? "" }),
             new("minutes", recorded => recorded.Minutes, (recorded, value) => recorded with { Minutes = value.Line ?? "" }),
             new("marks", recorded => recorded.Marks, (recorded, value) => recorded with { Marks = value.Line ?? "" }),
         ]);

@@ -61,6 +61,9 @@ public sealed record MeetingForm(
     /// <summary>How many of the votes came by post from absent members.</summary>
     internal decimal Postal { get; init; }
 
+    /// <summary>Whether the vote goes into a meeting's file. That keeps its clauses, so the minutes that go out cite none.</summary>
+    internal bool IsForRecord { get; init; }
+
     /// <summary>Whether the result rests on a majority rule. A declared one does so only where the room may be too small for that.</summary>
     internal bool UsesMajority =>
         Declared is null || (Declared is { Verdict: CountVerdict.Carried, CountedBy: null } && Decision != RuleIds.Ordinary);

@@ -266,7 +266,7 @@ internal sealed class VoteCounter(ResolvedMeetingRules rules, MeetingForm form)
             Minutes =
                 verdict == CountVerdict.Open
                     ? ""
-                    : $"{(verdict == CountVerdict.Quorate ? "A" : "No")} quorum was present{(rule.IsCorrected ? "" : Excerpt.Cite(rule.Sources))}.",
+                    : $"{(verdict == CountVerdict.Quorate ? "A" : "No")} quorum was present{_minutes.Cite(rule)}.",
         };
     }
 

@@ -48,17 +48,23 @@ internal sealed class VoteMinutesWriter(MeetingForm form, string body)
             select $" [Not checked: {condition.Text}{Excerpt.Cite(condition.Sources)}.]"
         );
 
+    // A correction may mean that the clause is not the right one.
+    public string Cite(RuleRow rule) => rule.IsCorrected || form.IsForRecord ? "" : Excerpt.Cite(rule.Sources);
+
     private string OnRule(RuleRow decision, CountReading reading, CountResult result)
     {
-        // A correction may mean that the clause is not the right one.
-        var cited = decision.IsCorrected ? "" : Excerpt.Cite(decision.Sources);
+        var cited = Cite(decision);
         // Of several readings with one result, the minutes need not choose.
         // Nor do they name a number that the winner of a tie did not reach.
         var fellShort = _tally.Candidates.Any(one => result.Elected.Contains(one.Name) && one.Votes < result.Needed);
         if (RowWording.Of(decision).Length != 1 || fellShort)
             return cited.Length == 0 ? "" : $"The vote was taken under {cited[2..^1]}.";
         var number = result.Needed is { } needed && reading.Tests[0].Amount.IsShare ? $", that is {Figure(needed)}" : "";
-        return $"{(_tally.Candidates.IsEmpty ? "It" : "A candidate")} {(reading.IsRejection ? "" : "needed ")}{RowWording.Of(reading, body)}{number}{cited}.";
+        var ranking =
+            _tally.Candidates.Count(one => one.Votes >= result.Needed) > _tally.Places && number.Length > 0
+                ? " Of those who had enough, the most votes decided."
+                : "";
+        return $"{(_tally.Candidates.IsEmpty ? "It" : "A candidate")} {(reading.IsRejection ? "" : "needed ")}{RowWording.Of(reading, body)}{number}{cited}.{ranking}";
     }
 
     private string OnMotion(CountVerdict verdict, CountResult result)
@@ -97,7 +103,8 @@ internal sealed class VoteMinutesWriter(MeetingForm form, string body)
             if (form.Declared is not null && _tally.Candidates.All(c => c.Votes == 0))
                 return $"{opening} {(_tally.Candidates.Length == 1 ? "candidate was" : "candidates were")} {Writing.List(_tally.Candidates.Select(c => c.Name))}.";
             var totals = Writing.List(_tally.Candidates.OrderByDescending(c => c.Votes).Select(c => $"{c.Name} {Figure(c.Votes)}"));
-            return $"{opening} votes were: {totals}{Figures(("against", Some(_tally.No)), ("blank or spoilt", Some(_tally.Abstain)))}.";
+            var ballots = _tally is { Places: > 1, Cast: > 1 } && form.Declared is null ? $" on {Ballots}" : "";
+            return $"{opening} votes{ballots} were: {totals}{Figures(("against", Some(_tally.No)), ("blank or spoilt", Some(_tally.Abstain)))}.";
         }
     }
 
