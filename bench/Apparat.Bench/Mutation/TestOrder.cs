@@ -57,13 +57,16 @@ internal sealed class TestOrder
         var folders = file.Split('/', '.')[..^2];
         var nearest = folders.LastOrDefault(folder => _classes.Exists(one => one.Folders.Contains(folder)), "");
         var isNear = folders.Intersect(test.Folders).Any();
+        var isInProject = _classes.Exists(one => one.Project == test.Project && one.Folders.Contains(nearest));
         var namesType = test.Words.Contains(type);
         var namesFolder = test.Name.Contains(folders[^1].TrimEnd('s'), StringComparison.Ordinal);
         var caught = _catches.Where(one => one.Class == test.Name).Select(one => one.File).ToList();
         bool[] signs =
         [
             caught.Contains(file) || (namesType && isNear),
-            (namesFolder && isNear) || caught.Exists(other => Path.GetDirectoryName(other) == Path.GetDirectoryName(file)),
+            (namesFolder && isNear)
+                || (namesType && isInProject)
+                || caught.Exists(other => Path.GetDirectoryName(other) == Path.GetDirectoryName(file)),
             test.Folders.Contains(nearest),
             isNear || namesType,
         ];
