@@ -88,7 +88,7 @@ public sealed class ControlFacts
                             )
                         );
                 },
-                iter: 200
+                iter: SampleCount.Of(200)
             );
 
     [Fact]

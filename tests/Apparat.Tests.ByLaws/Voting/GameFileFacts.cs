@@ -104,7 +104,7 @@ public sealed class GameFileFacts
                 var read = GameReader.ReadText(text);
                 return read.Game is not null ? Usable(read.Game) : read.Diagnostics.Length > 0;
             },
-            iter: 3000
+            iter: SampleCount.Of(3000)
         );
 
     [Theory]

@@ -164,6 +164,7 @@ public sealed class ShareLaws
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
+    [Trait("Speed", "Slow")]
     public void What_needs_each_other_is_complementary_and_what_replaces_each_other_redundant(bool exact)
     {
         var shares = Answer(Study(exact, 800), (world, chance, _) => Both(world, chance) || Either(world, chance), out _);
