@@ -57,6 +57,27 @@ public sealed class ControlTextFacts
         Golden.Holds($"{string.Join('\n', orders)}\n\n{string.Concat(menus.Distinct())}", "tests", "Cases", "control", "questions.txt");
     }
 
+    [Fact]
+    public void RemoveAndRefill_takes_two_groups_of_seats_in_one_step() =>
+        Assert.Equal(
+            ["They force a meeting", "They remove everybody on the Board", "They fill nine empty seats"],
+            Unasked($"board seats=5 by the members; 4 by the Guild|{Recall}|vacancy-by=members|vacancy-free=yes")
+                .Routes[0]
+                .Steps.Select(step => step.Text)
+        );
+
+    [Fact]
+    public void An_amendment_alone_rests_on_the_day_of_the_annual_meeting() =>
+        Assert.Contains("The next annual meeting is half a year away, on day 182.", Unasked($"board seats=5 ex officio|{Amend}").Assumed);
+
+    // Three seats come up first, and two a year later. All three take more than three quarters.
+    [Fact]
+    public void A_Campaign_needs_the_quota_of_the_round_that_it_wins() =>
+        Assert.StartsWith(
+            "It takes 16 of 20 votes",
+            Unasked("board seats=5 by the members|board retire=half|board method=proportional").Routes[^1].Steps[0].Needs
+        );
+
     [Theory]
     [InlineData("14 months", 425)]
     [InlineData("3 working days", 5)]
@@ -81,9 +102,11 @@ public sealed class ControlTextFacts
     }
 
     // What a model's reading leaves out is silence, so nothing is asked.
+    private static ControlAnswer Unasked(string rows) => Answer(TypedRulebook.Of(rows) with { IsReadByModel = true, IsComplete = true });
+
     private static IEnumerable<string> Told(string rows)
     {
-        var answer = Answer(TypedRulebook.Of(rows) with { IsReadByModel = true, IsComplete = true });
+        var answer = Unasked(rows);
         string[] lines =
         [
             $"# {rows}",

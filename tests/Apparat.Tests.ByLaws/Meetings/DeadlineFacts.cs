@@ -19,6 +19,7 @@ public sealed class DeadlineFacts
         "10 clear days and at most 13 days|delivery=2 days",
         "By 18 March 2027 to be safe (20 March 2027 if it arrives at once). It must not count as given before 18 March 2027."
     )]
+    [InlineData("10 to 19 clear days; or 10 to 29 clear days", "By 20 March 2027, and not before 11 March 2027.")]
     [InlineData("5 school days; or 3 days", "Count those days in your own calendar.")]
     public void A_notice_has_its_days(string notice, string text) => Assert.Equal(text, Plan(notice, Form).Deadlines[0].Text);
 
@@ -89,6 +90,23 @@ public sealed class DeadlineFacts
             (new DateOnly(2027, 3, 11), new DateOnly(2027, 3, 21)),
             new MeetingPlanner(rules, Form).DaysAfter(new(2027, 3, 1), rules.Notice)
         );
+    }
+
+    [Theory]
+    [InlineData("notice=14 days", null, "at least 14 days before")]
+    [InlineData("notice=14 days", MeetingKind.Special, "at least 14 days before")]
+    [InlineData("special notice=7 days", null, "at least 7 days before a special meeting")]
+    [InlineData(
+        "notice=14 days|special notice=7 days",
+        null,
+        "at least 7 days before a special meeting, or at least 14 days before any other meeting"
+    )]
+    public void NoticeSteps_name_the_meeting_only_where_periods_differ(string rows, MeetingKind? kind, string when)
+    {
+        var book = TypedRulebook.Of($"{rows}|amend-by=members");
+        var card = DecisionCard.Of(book, book.Powers(RuleIds.Amend).Single(), kind);
+
+        Assert.Equal($"Give notice of the meeting and its business {when}.", CardSteps.Of(card, Form with { Day = null }).First().Text);
     }
 
     private static ResolvedMeetingRules Rules(string notice) => TypedRulebook.Of($"notice={notice}").Meeting(BodyIds.Members, Form.Kind);

@@ -26,6 +26,7 @@ public sealed class VoteCountFacts
     )]
     [InlineData("passes unless 10 vote against", 0, 9, null, "Carried. It takes 10 votes against to reject it.")]
     [InlineData("passes unless 10 vote against", 10, 10, null, "Lost. It takes 10 votes against to reject it.")]
+    [InlineData("10 votes", 9, 5, null, "Lost. It takes 10 votes, and it has 9.")]
     [InlineData("2/3", 14, 1, null, "Carried. It takes 10 or 14 votes, and it has 14.")]
     [InlineData(
         "2/3",
@@ -178,6 +179,7 @@ public sealed class VoteCountFacts
             by => Room with { No = -by },
             by => Room with { Yes = 10, No = 5, Abstain = 5 + by },
             by => Room with { Yes = 10, No = 5 + by, Cast = 15 },
+            by => Room with { Present = 50 + by, Weights = new(100, 40) },
             by => Room with { Weights = new(100, 90, 10 + by) },
             by => Room with { Yes = 0.00000001m / (1 + by) },
             by => new() { Members = 1 - by },
@@ -201,6 +203,30 @@ public sealed class VoteCountFacts
 
         Assert.All(wrong, one => Assert.Contains(one.Message, Assert.Throws<ByLawException>(() => Plan("", one.Form)).Message));
     }
+
+    [Fact]
+    public void Without_a_clause_the_minutes_cite_none() =>
+        Assert.Equal(
+            "The votes were: Ada 9. Ada was elected. [Not confirmed: the majority and the quorum.]",
+            Plan("", Form(Room with { Candidates = [new("Ada", 9)] }) with { Decision = RuleIds.Elect }).Count!.Minutes
+        );
+
+    [Fact]
+    public void The_chosen_decision_shows_its_own_number() =>
+        Assert.Equal("14", Plan("amend=2/3 of present", Form(Room) with { Decision = RuleIds.Amend }).Chosen!.Needed);
+
+    [Theory]
+    [InlineData("half of the members", "Half of 50 members is 25.")]
+    [InlineData("half of all votes", "Half of 90 votes in all is 45.")]
+    public void With_weights_a_sum_says_whether_heads_or_votes_count(string quorum, string sum) =>
+        Assert.Equal([sum], Plan($"quorum={quorum}", Form(Room with { Weights = new(90, 40) })).Door!.Sums);
+
+    [Theory]
+    [InlineData(0, 1, 2)]
+    [InlineData(10, 1, 2)]
+    [InlineData(30, 8, 0)]
+    public void A_capped_share_goes_into_a_scenario_as_a_number_once_the_cap_bites(int members, int number, int outOf) =>
+        Assert.Equal(new(number, outOf), new RequiredCount(new(1, 2)) { OrNumber = 8, TakesFewer = true }.At(members));
 
     private static MeetingForm Form(MeetingTally tally) => new(MeetingKind.Annual, tally, [], Decision: RuleIds.Ordinary);
 

@@ -34,6 +34,7 @@ public sealed class RowGrammarFacts
     [InlineData("quorum=10%, but at least 20", "10% of the members or 20, whichever is more")]
     [InlineData("quorum=10%, but never fewer than 20", "10% of the members or 20, whichever is more")]
     [InlineData("quorum=10%, capped at 20", "10% of the members or 20, whichever is fewer")]
+    [InlineData("quorum=12 parishioners", "12 members")]
     [InlineData("quorum=12 minimum", "12 members")]
     [InlineData("quorum=25% of the shares", "one quarter of all votes")]
     [InlineData("amend=a majority of at least two thirds of the votes cast", "two thirds of the votes cast")]
@@ -89,6 +90,7 @@ public sealed class RowGrammarFacts
 
     [Theory]
     [InlineData("notice=written notice of a fortnight", "at least 14 days")]
+    [InlineData("notice=5 B days", "at least 5 B days")]
     [InlineData("notice=a clear week", "at least 7 clear days")]
     [InlineData("notice=7 days clear", "at least 7 clear days")]
     [InlineData("notice=2 and a half weeks", "at least 18 days")]
@@ -201,6 +203,9 @@ public sealed class RowGrammarFacts
     [InlineData("meets=0 days")]
     [InlineData("amend-meetings=11")]
     public void What_is_out_of_range_or_contradicts_itself_is_refused(string typed) => Assert.Null(MeaningOf(typed));
+
+    [Fact]
+    public void WordCursor_passes_over_quotation_marks_and_a_full_stop() => Assert.Equal("12 members", MeaningOf("quorum=“12 members”."));
 
     private static string? MeaningOf(string typed) => TypedRulebook.Read(typed).Value is { } row ? FactWording.Of(row) : null;
 }

@@ -33,6 +33,13 @@ public sealed class SeatSumFacts
         Assert.Equal((total, isFixed, leftOver, excess), (sum.Total, sum.IsFixed, sum.LeftOver, sum.Excess));
     }
 
+    [Fact]
+    public void One_limit_among_a_choosers_seats_makes_their_sum_a_limit() =>
+        Assert.Equal(
+            [(6, false), (3, true)],
+            Sum("1 by the board; up to 2 by the board; 6 by the members", 7, 9).Shares.Select(share => (share.Seats!.Value, share.IsLimit))
+        );
+
     private static SeatSumCheck Sum(string seats, int least, int? most) =>
         new((SeatRow)TypedRulebook.Read($"board seats={seats}").Value!, (least, most));
 }

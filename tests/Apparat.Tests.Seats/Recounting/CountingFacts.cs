@@ -186,6 +186,21 @@ public sealed class CountingFacts
         Assert.Equal("1 of 1", $"{contest.AlliesNeeded(contest.Votes)}");
     }
 
+    [Fact]
+    public void A_member_has_the_votes_of_their_latest_seat_or_else_of_their_first()
+    {
+        var ada = new Member("Ada");
+        var roster = new Roster(
+            "",
+            [new(ada, Start, Start.AddDays(9)) { Weight = 2 }, new(ada, Start.AddYears(1), DateOnly.MaxValue) { Weight = 5 }]
+        );
+
+        Assert.Equal(
+            [2, 2, 5],
+            Enumerable.Range(-1, 3).Select(year => new RecountedVote(VoteOf(roster, "", year), OfTheMayor).VotesOf([ada]).All)
+        );
+    }
+
     private static Roster RosterOf(string sides) =>
         new(
             "",

@@ -4,7 +4,7 @@ using static Apparat.Tests.SeatLists;
 
 namespace Apparat.Tests;
 
-/// <summary>Counts on each side of a limit. Today is 15 January 2025.</summary>
+/// <summary>SeatCounter, AppointingOffices and JoinedUnderLeaderCounter on each side of a limit. Today is 15 January 2025.</summary>
 public sealed class SeatCountFacts
 {
     private const string Three = "Name,Appointed by,Term ends|Ada,Holt,2025-01-14|Bo,Holt,2025-01-15|Cy,Imrie,2030-01-01";
@@ -102,10 +102,10 @@ public sealed class SeatCountFacts
     public void A_majority_names_the_member_who_tipped_it()
     {
         const string List =
-            "Name,Appointed by,From,Until|Ada,Grey,2000-01-01,2009-12-31|Bo,Grey,2001-01-01,|Cy,Holt,2002-01-01,|Di,Holt,2010-01-01,";
+            "Name,Appointed by,From,Until|Ada,Grey,2000-01-01,2009-12-31|Bo,Grey,2001-01-01,|Cy,Holt,2002-01-01,|Di,Holt,2010-06-01,";
 
         Assert.Equal(
-            ["Grey 2002-01-01 2/3 ", "Holt 2010-01-01 2/3 Di"],
+            ["Grey 2002-01-01 2/3 ", "Holt 2010-06-01 2/3 Di"],
             Count(List)
                 .Bodies[0]
                 .Majorities!.Select(spell => $"{spell.AppointedBy} {spell.From.Iso} {spell.Seats}/{spell.Of} {spell.TippedBy}")
@@ -132,9 +132,20 @@ public sealed class SeatCountFacts
     public void Leaders_who_cannot_be_matched_are_refused(string list, string leaders, string message) =>
         Assert.Contains(message, Assert.Throws<TableException>(() => Count(list, leaders: leaders)).Message);
 
-    private static SeatOutlook OutlookOf(string appointments)
+    [Theory]
+    [InlineData(2013, true)]
+    [InlineData(2014, false)]
+    public void A_listed_leader_has_a_last_day_and_follows_those_who_were_done_before_the_table(int lastYear, bool followsGrey)
+    {
+        var outlook = OutlookOf($"Grey 2010,Grey {lastYear},Holt 2022", "Leader,From,Until|Holt,2014-01-01,2029-06-30");
+
+        Assert.Equal(followsGrey, outlook.Office!.Holders.SetEquals(["Grey", "Holt"]));
+        Assert.Equal(followsGrey ? new DateOnly(2029, 6, 30) : null, outlook.Leaves);
+    }
+
+    private static SeatOutlook OutlookOf(string appointments, string? leaders = null)
     {
         var rows = appointments.Split(',').Select((one, at) => $"|Person {at},{one.Replace(' ', ',')},2030");
-        return Count($"Name,Appointed by,From,Term ends{string.Concat(rows)}").Bodies[0].Outlook!;
+        return Count($"Name,Appointed by,From,Term ends{string.Concat(rows)}", leaders: leaders).Bodies[0].Outlook!;
     }
 }
