@@ -24,6 +24,7 @@ internal static class Dotnet
         var start = new ProcessStartInfo("dotnet", words)
         {
             WorkingDirectory = folder,
+            UseShellExecute = false,
             RedirectStandardInput = true,
             RedirectStandardOutput = true,
             RedirectStandardError = true,

@@ -70,10 +70,10 @@ internal sealed class VoteCounter(ResolvedMeetingRules rules, MeetingForm form)
 
         CountView CountWith(CountView door)
         {
-            var count = form.Declared is { } declared
+            var vote = form.Declared is { } declared
                 ? TakeDeclared(declared, decision, quorumRule, door)
                 : CountFigures(decision, quorumRule, door);
-            return count.Marked(VoteMinutesWriter.Mark(form.UsesMajority ? decision : null, quorumRule, door.Verdict));
+            return vote.Marked(VoteMinutesWriter.Mark(form.UsesMajority ? decision : null, quorumRule, door.Verdict));
         }
     }
 

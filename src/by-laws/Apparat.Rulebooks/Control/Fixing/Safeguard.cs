@@ -30,8 +30,9 @@ internal static class Safeguards
         {
             Safeguard.ConsentToAmend => $"Let every change of the rules need the approval of {others}.",
             Safeguard.ConsentToAdd => $"Let every extra seat need the approval of {others}.",
-            Safeguard.ElectMostSeats =>
-                $"Let {others} elect at least {StepWriter.Number(organisation.Board.Majority)} of the {StepWriter.Number(organisation.Board.Size)} seats.",
+            Safeguard.ElectMostSeats => organisation.Board.Majority == organisation.Board.Size
+                ? $"Let {others} fill every seat."
+                : $"Let {others} elect at least {StepWriter.Number(organisation.Board.Majority)} of the {StepWriter.Number(organisation.Board.Size)} seats.",
             Safeguard.ElectAllSeats => $"Let {others} elect {board}.",
             Safeguard.OpenNominations => "Let members put up candidates too.",
             Safeguard.RemoveOnlyForCause =>

@@ -7,13 +7,13 @@ interface Props<Change> {
   rule: Pick<RulesSheetLineView, "id" | "text" | "certainty"> & Partial<RulesSheetLineView>;
   settle: Settle<Change>;
   /** Each reading with the change that confirms it. Of several, one must be chosen. */
-  readings: [words: string, change: NoInfer<Change>][];
+  readings?: [words: string, change: NoInfer<Change>][];
   /** The ways to correct it. */
   children(settle: Settle<Change>): ComponentChildren;
 }
 
 /** A rule as it was read, which opens to be corrected. Only a doubt is marked. */
-export function RuleCard<Change>({ rule: { id, text, certainty, citation, isSilent }, settle, readings, children }: Props<Change>) {
+export function RuleCard<Change>({ rule: { id, text, certainty, citation, isSilent }, settle, readings = [], children }: Props<Change>) {
   const [isOpen, setOpen] = useState(false);
   const line = useRef<HTMLButtonElement>(null);
 
