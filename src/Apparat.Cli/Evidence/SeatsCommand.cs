@@ -205,9 +205,13 @@ internal sealed class SeatsCommand(Terminal terminal)
             Cap = parse.GetValue(_cap),
             Longer = parse.GetValue(_longer),
             PerYear = parse.GetValue(_perYear),
+            // In the order of the line, since a later answer about a row overrules an earlier one.
             Reading =
             [
-                .. _reading.SelectMany(option => (parse.GetValue(option) ?? []).Select(value => (option.Name.TrimStart('-'), value))),
+                .. from token in parse.Tokens
+                from option in _reading
+                where parse.GetResult(option)?.Tokens.Contains<object>(token, ReferenceEqualityComparer.Instance) == true
+                select (option.Name.TrimStart('-'), token.Value),
             ],
         };
 }

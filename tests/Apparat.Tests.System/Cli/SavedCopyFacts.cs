@@ -22,6 +22,15 @@ public sealed class SavedCopyFacts : AtTheConsole
     }
 
     [Fact]
+    public async Task A_typed_answer_about_a_row_overrules_the_saved_one()
+    {
+        Write("seats.json", """{"usesByLaws": false, "reading": [{"option": "keep", "value": "4"}]}""");
+
+        Assert.Contains("Holt", (await Run("seats", Path("seats/board.csv"), "--on", "2030-01-01")).Out);
+        Assert.DoesNotContain("Holt", (await Run("seats", Path("seats/board.csv"), "--on", "2030-01-01", "--leave-out", "4")).Out);
+    }
+
+    [Fact]
     public async Task Votes_are_read_with_the_words_that_were_explained()
     {
         Directory.CreateDirectory(Path("votes"));
