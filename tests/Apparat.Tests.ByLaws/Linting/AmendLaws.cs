@@ -33,7 +33,7 @@ public sealed class AmendLaws
                         Assert.True(alone.Count >= Amend.MostRemedies);
                 }
             },
-            iter: SampleCount.Of(60)
+            iter: SampleCount.Of(60, few: 10)
         );
 
     [Fact]
@@ -52,7 +52,7 @@ public sealed class AmendLaws
                         Assert.False(IsEnough(scenario, [one, other], answer.Finding, new AmendGoal(Cost: 9)));
                 }
             },
-            iter: SampleCount.Of(40)
+            iter: SampleCount.Of(40, few: 10)
         );
 
     [Fact]

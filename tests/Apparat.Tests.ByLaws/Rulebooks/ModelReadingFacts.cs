@@ -375,7 +375,7 @@ public sealed class ModelReadingFacts
             "\0",
             "\ud800",
         ];
-        for (var round = 0; round < SampleCount.Of(12); round++)
+        for (var round = 0; round < SampleCount.Of(12, few: 4); round++)
         {
             var lines = Lines.Split('\n').Where(_ => random.Next(12) > 0).Select(line => random.Next(4) > 0 ? line : Damage(line));
 

@@ -282,7 +282,7 @@ public sealed class WholeRulebookFacts
             .Select(line => atWill.Contains(line) ? $"{line}\nfree: yes {line[^4..]}" : line);
         var random = new Random(2);
 
-        for (var round = 0; round < SampleCount.Of(6); round++)
+        for (var round = 0; round < SampleCount.Of(6, few: 4); round++)
         {
             var rows = string.Join('\n', lines.Where(line => round == 0 || !optional.Contains(line.Split(':')[0]) || random.Next(2) > 0));
             Assert.Equal(Counted(Replied(German, rows)), Counted(Replied(english, rows)));

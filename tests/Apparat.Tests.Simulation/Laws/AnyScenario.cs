@@ -103,10 +103,11 @@ internal static class AnyScenario
         this Gen<(Draft Draft, ulong Seed)> scenarios,
         Action<Draft, ulong> law,
         int scenariosTried = 40,
+        int? few = null,
         [CallerMemberName] string name = ""
     )
     {
-        for (var i = 0; i < SampleCount.Of(scenariosTried); i++)
+        for (var i = 0; i < SampleCount.Of(scenariosTried, few); i++)
         {
             var (draft, seed) = scenarios.Generate(new PCG((uint)i, Key.Of(name)), null, out _);
             try

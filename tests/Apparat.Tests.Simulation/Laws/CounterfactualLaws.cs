@@ -116,7 +116,8 @@ public sealed class CounterfactualLaws
                         mattered.Add(kind);
                 }
             },
-            120
+            120,
+            few: 120
         );
         // Anyone may be nominated unless a list says otherwise, so that the tail says what holds anyway.
         var idle = string.Join(", ", used.Except([nameof(Nominations)]).Except(mattered).Order());

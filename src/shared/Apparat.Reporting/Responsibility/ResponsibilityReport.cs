@@ -32,7 +32,7 @@ public static class ResponsibilityReport
                     ? "The record gives no vote's result, so it cannot show who was responsible."
                     : Finding([
                         .. counted.Select(k =>
-                            ($"on {Figures.Day(k.Division.Date)} ({k.Division.Body}: {k.Division.Question})", k.Answerability!)
+                            ($"the vote on {Figures.Day(k.Division.Date)} ({k.Division.Body}: {k.Division.Question})", k.Answerability!)
                         ),
                     ]),
                 $"The record has {Writing.Count(divisions.Count, "vote")}, {counted.Count} with a result. It gives no names, so the answer holds for each voter on the winning side.",
@@ -139,7 +139,7 @@ public static class ResponsibilityReport
             [
                 divisions.Count == 0
                     ? "There was no vote in this run."
-                    : $"{Finding([.. divisions.Select(d => ($"number {d.Number}", d.Answerability))])} To see one in detail, add --division and its number.",
+                    : $"{Finding([.. divisions.Select(d => ($"vote {d.Number}", d.Answerability))])} To see one in detail, add --division and its number.",
             ],
             [
                 new(
@@ -250,11 +250,11 @@ public static class ResponsibilityReport
     {
         var (which, closest) = votes.MaxBy(v => v.Verdict.Most);
         if (votes.Count == 1)
-            return $"{Finding(closest)} That is the vote {which}.";
+            return $"{Finding(closest)} That is {which}.";
         if (closest.Most >= 1)
             return $"A single voter could have changed the result in {votes.Count(v => v.Verdict.Most >= 1)} of these {votes.Count} votes.";
         var none = $"No single voter could have changed the result in any of these {votes.Count} votes.";
-        return closest.Most > 0 ? $"{none} At least {Switchers(closest)} would have had to change sides, as in the vote {which}." : none;
+        return closest.Most > 0 ? $"{none} At least {Switchers(closest)} would have had to change sides, as in {which}." : none;
     }
 
     private static string Finding(Answerability verdict) =>
