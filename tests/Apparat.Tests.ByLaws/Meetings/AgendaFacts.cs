@@ -84,6 +84,27 @@ public sealed class AgendaFacts : AtTheConsole
     }
 
     [Fact]
+    public async Task The_minutes_have_the_bare_name_and_the_share_on_which_all_readings_agree()
+    {
+        File.WriteAllText(
+            Rules,
+            """
+            # Fenside Chess Club Constitution as adopted in 2021
+
+            1. The members shall elect the Committee at the annual general meeting.
+            2. The quorum at a general meeting is eight members, or one fifth of the membership, whichever is the lower.
+            3. These rules may be amended by a two-thirds majority at a general meeting.
+            """
+        );
+
+        var minutes = await Minutes("--members", "35", "--present", "30", "--add", "Amend rule 2", "--vote", "1=28-1-1");
+
+        Assert.Contains("Fenside Chess Club\n", minutes);
+        Assert.Contains("It needed two thirds.", minutes);
+        Assert.DoesNotContain("another size", minutes);
+    }
+
+    [Fact]
     public async Task The_minutes_say_why_a_candidate_with_a_majority_lost() =>
         Assert.Matches(
             "The votes on 30 ballots were.*that is 16. Of those who had enough, the most votes decided.",
@@ -132,6 +153,7 @@ public sealed class AgendaFacts : AtTheConsole
     [InlineData(Election, "12 14, Ada elected, counted by ranked ballot", "Ada Lee was elected")]
     [InlineData("Elect 3 auditors: Di, Ed, Flo, Gus", "Di, Ed and Flo elected, nominated by Bo", "Di, Ed and Flo were elected")]
     [InlineData(Election, "Ada elected, counted by STV, ballots 25", "The 25 ballots were counted by STV")]
+    [InlineData(Election, "16 13, abstain 1", "with 1 voting for no candidate")]
     [InlineData("Report", "noted, note: All is well", "All is well.")]
     public async Task A_result_is_recorded_without_invented_figures(string item, string result, string expected) =>
         Assert.Contains(expected, await Minutes([.. Room, "--add", item, "--vote", $"1={result}"]));

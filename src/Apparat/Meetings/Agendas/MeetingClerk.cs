@@ -195,7 +195,7 @@ internal sealed class MeetingClerk(Func<MeetingRecord, PreparedMeeting> rulesOf)
         && now.Marks.Length < kept.Marks.Length
             ? item with
             {
-                Recorded = kept with { Marks = now.Marks },
+                Recorded = kept with { Marks = now.Marks, Clauses = now.Clauses },
             }
             : item;
 
@@ -212,7 +212,7 @@ internal sealed class MeetingClerk(Func<MeetingRecord, PreparedMeeting> rulesOf)
         const string Rules = @"(rules|bye?[- ]?laws|constitution|statutes|articles( of \w+)?|charter)";
         var name = ItemReader.Match(
             title,
-            $@"^(.{{0,40}}\b{Rules} (of|for) (the )?)?(?<name>.*?)([\s:,–-]*\b{Rules}( (and|&) {Rules})?)?$"
+            $@"^(.{{0,40}}\b{Rules} (of|for) (the )?)?(?<name>.*?)([\s:,–-]*\b{Rules}( (and|&) {Rules})?(,? (as |adopted|amended|revised|\().*)?)?$"
         );
         return new FieldValue("organisation", name.Groups["name"].Value).Line;
     }

@@ -30,10 +30,10 @@ internal static class MinutesWriter
             var hasChanged = item is { Recorded: not null, IsWithoutVote: false } && item.Attendance.Words != room;
             room = hasChanged ? item.Attendance.Words : room;
             paper.Add(Invariant($"{at + 1}. {item.Heading}"), PaperStyle.Heading);
+            paper.Add("Now present", hasChanged ? $"{room}." : null);
             paper.Add(item.Wording, PaperStyle.Wording);
             paper.Add(Movers(item));
             paper.Add(item.Note is [.., var last] && char.IsLetterOrDigit(last) ? $"{item.Note}." : item.Note);
-            paper.Add("Now present", hasChanged ? $"{room}." : null);
             paper.Add(Result(item, hasChanged ? "" : quorum));
         }
         paper.Add(meeting.Closed is { } closed ? $"The meeting closed at {closed.TrimEnd('.')}." : null, PaperStyle.Apart);

@@ -58,7 +58,9 @@ internal sealed class VoteMinutesWriter(MeetingForm form, string body)
         // Nor do they name a number that the winner of a tie did not reach.
         var fellShort = _tally.Candidates.Any(one => result.Elected.Contains(one.Name) && one.Votes < result.Needed);
         if (RowWording.Of(decision).Length != 1 || fellShort)
-            return cited.Length == 0 ? "" : $"The vote was taken under {cited[2..^1]}.";
+            return cited.Length > 0 ? $"The vote was taken under {cited[2..^1]}."
+                : _tally.Candidates.IsEmpty && ShareOfEveryReading(decision) is { } share ? $"It needed {share}."
+                : "";
         var number = result.Needed is { } needed && reading.Tests[0].Amount.IsShare ? $", that is {Figure(needed)}" : "";
         var ranking =
             _tally.Candidates.Count(one => one.Votes >= result.Needed) > _tally.Places && number.Length > 0
@@ -66,6 +68,20 @@ internal sealed class VoteMinutesWriter(MeetingForm form, string body)
                 : "";
         return $"{(_tally.Candidates.IsEmpty ? "It" : "A candidate")} {(reading.IsRejection ? "" : "needed ")}{RowWording.Of(reading, body)}{number}{cited}.{ranking}";
     }
+
+    // Readings often differ only in whom the share is taken of.
+    private static string? ShareOfEveryReading(RuleRow decision) =>
+        decision
+            .Readings.Select(reading =>
+                reading is { IsRejection: false, Tests: [{ Amount.IsShare: true } test] } && test.Amount != new Model.Quantity(1, 1)
+                    ? test.Required.InWords
+                    : null
+            )
+            .Distinct()
+            .ToList()
+            is [var only]
+            ? only
+            : null;
 
     private string OnMotion(CountVerdict verdict, CountResult result)
     {
@@ -104,7 +120,7 @@ internal sealed class VoteMinutesWriter(MeetingForm form, string body)
                 return $"{opening} {(_tally.Candidates.Length == 1 ? "candidate was" : "candidates were")} {Writing.List(_tally.Candidates.Select(c => c.Name))}.";
             var totals = Writing.List(_tally.Candidates.OrderByDescending(c => c.Votes).Select(c => $"{c.Name} {Figure(c.Votes)}"));
             var ballots = _tally is { Places: > 1, Cast: > 1 } && form.Declared is null ? $" on {Ballots}" : "";
-            return $"{opening} votes{ballots} were: {totals}{Figures(("against", Some(_tally.No)), ("blank or spoilt", Some(_tally.Abstain)))}.";
+            return $"{opening} votes{ballots} were: {totals}{Figures(("against", Some(_tally.No)), ("voting for no candidate", Some(_tally.Abstain)))}.";
         }
     }
 

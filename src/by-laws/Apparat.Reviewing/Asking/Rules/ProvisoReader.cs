@@ -99,6 +99,7 @@ internal sealed class ProvisoReader(RuleIndex rules)
                 .Index()
                 .Any(word =>
                     word.Item is { Symbol: Token.Number, Value: > 2 }
+                    && word.Item.Value != count.Count?.OrNumber
                     && tokens[word.Index..comma].Take(4).ToArray().Has("member")
                     && !rules.Requirements.Any(other => other.Source == count.Source && other.Place == word.Index)
                 );
