@@ -6,16 +6,17 @@ namespace Apparat.Tests.Importing;
 public sealed class NumberingFacts
 {
     [Theory]
-    [InlineData(2, 4)]
-    [InlineData(4, 4)]
-    public void A_slip_in_the_count_does_not_put_an_article_inside_the_one_before(int before, int after)
+    [InlineData("2", 4)]
+    [InlineData("4", 4)]
+    [InlineData("    4", 4)]
+    public void A_slip_in_the_count_does_not_put_an_article_inside_the_one_before(string before, int after)
     {
         var text = $"""
             {before}. Meetings
 
-                1. The members shall meet in May.
-                2. The Secretary shall give notice.
-                3. The Chair shall preside.
+                    1. The members shall meet in May.
+                    2. The Secretary shall give notice.
+                    3. The Chair shall preside.
 
             {after}. Board
 

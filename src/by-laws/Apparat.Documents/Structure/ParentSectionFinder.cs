@@ -166,7 +166,10 @@ internal static class ParentSectionFinder
 
     // People skip or repeat a number, which may then happen to follow the last item of a list that stands further in.
     private static bool IsSlipInOuterList(OutlineSection outer, OutlineSection inner, int value, int indent) =>
-        outer.Indent == indent && inner.Indent > indent + SameIndent && outer.Depth < inner.Depth && value - outer.Count.Value is 0 or 2;
+        indent <= outer.Indent
+        && inner.Indent > outer.Indent + SameIndent
+        && outer.Depth < inner.Depth
+        && value - outer.Count.Value is 0 or 2;
 
     private static OutlineSection Leave(OutlineSection section, Func<OutlineSection, bool> ends)
     {
