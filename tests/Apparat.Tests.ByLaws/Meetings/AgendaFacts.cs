@@ -153,7 +153,7 @@ public sealed class AgendaFacts : AtTheConsole
     [InlineData(Election, "12 14, Ada elected, counted by ranked ballot", "Ada Lee was elected")]
     [InlineData("Elect 3 auditors: Di, Ed, Flo, Gus", "Di, Ed and Flo elected, nominated by Bo", "Di, Ed and Flo were elected")]
     [InlineData(Election, "Ada elected, counted by STV, ballots 25", "The 25 ballots were counted by STV")]
-    [InlineData(Election, "16 13, abstain 1", "with 1 voting for no candidate")]
+    [InlineData(Election, "14 13, abstain 1, spoilt 2", "with 1 abstaining and 2 blank or spoilt")]
     [InlineData("Report", "noted, note: All is well", "All is well.")]
     public async Task A_result_is_recorded_without_invented_figures(string item, string result, string expected) =>
         Assert.Contains(expected, await Minutes([.. Room, "--add", item, "--vote", $"1={result}"]));

@@ -61,6 +61,9 @@ internal sealed record AgendaItem
     public decimal? For { get; init; }
     public decimal? Against { get; init; }
     public decimal? Abstain { get; init; }
+
+    /// <summary>Blank and spoilt ballots. They count as abstentions, but the minutes tell them apart.</summary>
+    public decimal? Blank { get; init; }
     public decimal? Ballots { get; init; }
     public decimal? Postal { get; init; }
     public ItemOutcome? Outcome { get; init; }
@@ -100,6 +103,7 @@ internal sealed record AgendaItem
             For = null,
             Against = null,
             Abstain = null,
+            Blank = null,
             Outcome = null,
             Elected = [],
             CountedBy = null,
@@ -125,12 +129,23 @@ internal sealed record AgendaItem
     {
         var form = meeting with
         {
-            Tally = meeting.Tally with { Yes = For, No = Against, Abstain = Abstain, Cast = Ballots, Places = Places ?? 1 },
+            Tally = meeting.Tally with
+            {
+                Yes = For,
+                No = Against,
+                Abstain = (Abstain + Blank) ?? Abstain ?? Blank,
+                Cast = Ballots,
+                Places = Places ?? 1,
+            },
             Decision = Decision,
             Exceptions = Exceptions,
             Postal = Postal ?? 0,
+            Blank = Blank ?? 0,
         };
-        if (Postal > (For ?? 0) + (Against ?? 0) + (Abstain ?? 0) + (ForNobody ?? 0) + Candidates.Sum(one => one.Votes) && HasFigures)
+        if (
+            Postal > (For ?? 0) + (Against ?? 0) + (form.Tally.Abstain ?? 0) + (ForNobody ?? 0) + Candidates.Sum(one => one.Votes)
+            && HasFigures
+        )
             throw new ByLawException("There are more postal votes than votes. Include them in the totals.");
         return !HasResult ? form
             : IsElection ? AddElection(form)

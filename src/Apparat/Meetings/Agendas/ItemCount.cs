@@ -24,7 +24,7 @@ internal sealed class ItemCount
         try
         {
             var room = rules.WithSavedSize(meeting.Form with { Tally = meeting.AttendanceAt(item).Tally, OnTheList = null });
-            var form = (item.IsWithoutVote ? new() : item).AddTo(room) with { Decision = Decision, IsForRecord = true };
+            var form = (item.IsWithoutVote ? new() : item).AddTo(room) with { Decision = Decision };
             (View, Form) = (rules.WorkOut(form), form);
         }
         catch (ByLawException refusal)
@@ -102,7 +102,7 @@ internal sealed class ItemCount
             throw new ByLawException(obstacle);
         if (_item.IsWithoutVote)
             return _item with { Recorded = new($"{_item.Outcome}", $"This item was {$"{_item.Outcome}".ToLowerInvariant()}.") };
-        var count = View.Count!;
+        var count = _rules.WorkOut(Form with { IsForRecord = true }).Count!;
         var minutes = count.Minutes.Length > 0 ? count.Minutes[..^count.Marks.Length] : count.Text;
         var (majority, quorum) = (Form.UsesMajority ? View.Chosen!.Rule : null, View.Chosen!.Quorum ?? View.Quorum);
         var rule = $"{(majority is null ? "" : $"{majority.Words}; ")}quorum {quorum.Words}";

@@ -55,6 +55,8 @@ internal sealed class MeetingClerk(Func<MeetingRecord, PreparedMeeting> rulesOf)
         var recorded = meeting.Items.Count(item => item.Recorded is not null);
         var state = meeting switch
         {
+            { IsFinished: true } when meeting.Items.Exists(item => item.Recorded is { Marks: not "" }) =>
+                "confirm the rules for the minutes",
             { IsFinished: true } => "the minutes are ready",
             _ when recorded > 0 => Invariant($"{recorded} of {meeting.Items.Count} items recorded"),
             { NoticeSent: null, Attendance.IsKnown: false } when Array.Find(view.Deadlines, one => one.IsNotice)?.SafeDay is { } last =>

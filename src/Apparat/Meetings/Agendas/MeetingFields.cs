@@ -53,6 +53,7 @@ internal static class MeetingFields
             new("for", item => item.For, (item, value) => item with { For = value.Votes() }),
             new("against", item => item.Against, (item, value) => item with { Against = value.Votes() }),
             new("abstain", item => item.Abstain, (item, value) => item with { Abstain = value.Votes() }),
+            new("blank", item => item.Blank, (item, value) => item with { Blank = value.Votes() }),
             new("ballots", item => item.Ballots, (item, value) => item with { Ballots = value.Votes() }),
             new("postal", item => item.Postal, (item, value) => item with { Postal = value.FewVotes() }),
             new("result", item => item.Outcome, (item, value) => item with { Outcome = value.Choice<ItemOutcome>() }),

@@ -12,7 +12,7 @@ internal static class ResultReader
                        Ada elected, counted by ranked ballot
           No vote:     noted | withdrawn | postponed
           After a comma: moved by Ada | seconded by Bo | present 31 | postal 4 (in the totals) | decision amend
-                       places 2 | ballots 30 | candidates Ada and Bo | note: any text
+                       places 2 | ballots 30 | blank 1 | candidates Ada and Bo | note: any text
         """;
 
     private const string Number = @"[0-9]+(\.[0-9]+)?";
@@ -27,8 +27,8 @@ internal static class ResultReader
         ["abstained"] = "abstain",
         ["abstention"] = "abstain",
         ["abstentions"] = "abstain",
-        ["blank"] = "abstain",
-        ["spoilt"] = "abstain",
+        ["spoilt"] = "blank",
+        ["spoiled"] = "blank",
         ["proposed by"] = "moved by",
         ["nominated by"] = "moved by",
         ["moved"] = "moved by",

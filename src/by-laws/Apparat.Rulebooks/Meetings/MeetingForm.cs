@@ -61,6 +61,9 @@ public sealed record MeetingForm(
     /// <summary>How many of the votes came by post from absent members.</summary>
     internal decimal Postal { get; init; }
 
+    /// <summary>How many of the abstentions were blank or spoilt ballots.</summary>
+    internal decimal Blank { get; init; }
+
     /// <summary>Whether the vote goes into a meeting's file. That keeps its clauses, so the minutes that go out cite none.</summary>
     internal bool IsForRecord { get; init; }
 

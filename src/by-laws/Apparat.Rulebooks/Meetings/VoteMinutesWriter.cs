@@ -109,7 +109,9 @@ internal sealed class VoteMinutesWriter(MeetingForm form, string body)
         };
     }
 
-    private string WithVotes => Figures(("for", _tally.Yes), ("against", _tally.No), ("abstaining", Some(_tally.Abstain)));
+    private string WithVotes => Figures([("for", _tally.Yes), ("against", _tally.No), .. WithoutSide]);
+
+    private (string, decimal?)[] WithoutSide => [("abstaining", Some(_tally.Abstain - form.Blank)), ("blank or spoilt", Some(form.Blank))];
 
     private string OnCandidates
     {
@@ -120,7 +122,7 @@ internal sealed class VoteMinutesWriter(MeetingForm form, string body)
                 return $"{opening} {(_tally.Candidates.Length == 1 ? "candidate was" : "candidates were")} {Writing.List(_tally.Candidates.Select(c => c.Name))}.";
             var totals = Writing.List(_tally.Candidates.OrderByDescending(c => c.Votes).Select(c => $"{c.Name} {Figure(c.Votes)}"));
             var ballots = _tally is { Places: > 1, Cast: > 1 } && form.Declared is null ? $" on {Ballots}" : "";
-            return $"{opening} votes{ballots} were: {totals}{Figures(("against", Some(_tally.No)), ("voting for no candidate", Some(_tally.Abstain)))}.";
+            return $"{opening} votes{ballots} were: {totals}{Figures([("against", Some(_tally.No)), .. WithoutSide])}.";
         }
     }
 
@@ -141,7 +143,7 @@ internal sealed class VoteMinutesWriter(MeetingForm form, string body)
 
     private static decimal? Some(decimal? votes) => votes > 0 ? votes : null;
 
-    private static string Figures(params (string Side, decimal? Votes)[] sides) =>
+    private static string Figures((string Side, decimal? Votes)[] sides) =>
         sides.Where(one => one.Votes is not null).Select(one => $"{Figure(one.Votes!.Value)} {one.Side}").ToList() is [_, ..] known
             ? $", with {Writing.List(known)}"
             : "";

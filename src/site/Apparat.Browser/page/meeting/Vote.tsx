@@ -86,7 +86,8 @@ function Figures(props: Props) {
   const besideCandidates = {
     "none of these": "None of these",
     against: !!agenda.get(item, "against") && "Against all",
-    abstain: "Blank or spoilt",
+    abstain: "Abstaining",
+    blank: "Blank or spoilt",
     ballots: Number(agenda.get(item, "places")) > 1 && "Valid ballots",
   };
   const isWeighted = !!agenda.get(0, "all votes");
