@@ -68,7 +68,7 @@ for (const [name, bytes] of Object.entries(files)) {
   writeFileSync(join(folder, name), bytes);
 }
 assertSameRules(confirmedRules, "Règles.md");
-assert.match(apparat("seats", "seats/board.csv"), /Imrie appointed 2 of 3/);
+assert.match(apparat("seats", "seats/board.csv"), /Imrie appointed 3 of 3/);
 
 async function assertWhole(page) {
   const { follow, rules, settled } = visitorOf(page);
