@@ -104,10 +104,12 @@ public sealed class AgendaFacts : AtTheConsole
         Assert.DoesNotContain("another size", minutes);
     }
 
-    [Fact]
-    public async Task The_minutes_say_why_a_candidate_with_a_majority_lost() =>
+    [Theory]
+    [InlineData("22 20 16", "The votes on 30 ballots were.*that is 16. Of those who had enough, the most votes decided.")]
+    [InlineData("22 17 17, Ed by lot", @"decided by lot.*that is 16\.(?! Of those)")]
+    public async Task The_minutes_say_why_a_candidate_with_a_majority_lost(string votes, string pattern) =>
         Assert.Matches(
-            "The votes on 30 ballots were.*that is 16. Of those who had enough, the most votes decided.",
+            pattern,
             await Minutes([
                 .. Room,
                 "--confirm",
@@ -115,7 +117,7 @@ public sealed class AgendaFacts : AtTheConsole
                 "--add",
                 "Elect 2 auditors: Di, Ed, Flo",
                 "--vote",
-                "1=22 20 16, ballots 30",
+                $"1={votes}, ballots 30",
             ])
         );
 

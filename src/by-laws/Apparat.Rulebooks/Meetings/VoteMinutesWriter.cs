@@ -63,7 +63,7 @@ internal sealed class VoteMinutesWriter(MeetingForm form, string body)
                 : "";
         var number = result.Needed is { } needed && reading.Tests[0].Amount.IsShare ? $", that is {Figure(needed)}" : "";
         var ranking =
-            _tally.Candidates.Count(one => one.Votes >= result.Needed) > _tally.Places && number.Length > 0
+            _tally.Candidates.Count(one => one.Votes >= result.Needed) > _tally.Places && number.Length > 0 && result.Tied.IsEmpty
                 ? " Of those who had enough, the most votes decided."
                 : "";
         return $"{(_tally.Candidates.IsEmpty ? "It" : "A candidate")} {(reading.IsRejection ? "" : "needed ")}{RowWording.Of(reading, body)}{number}{cited}.{ranking}";
