@@ -1,17 +1,12 @@
 using Apparat.Recounting.Counting;
 using Apparat.Recounting.Evidence;
+using static Apparat.Tests.Recounting.TypedVotes;
 
 namespace Apparat.Tests.Recounting;
 
-/// <summary>
-/// The figures of a recount, worked out by hand. A vote has one letter for each member: y, n, a for an abstention, or u for an unknown
-/// side. The Mayor's appointees have capitals.
-/// </summary>
+/// <summary>The figures of <see cref="RecountResults"/>, worked out by hand on <see cref="TypedVotes"/>.</summary>
 public sealed class CountingFacts
 {
-    private static readonly DateOnly Start = new(2000, 1, 1);
-    private static readonly AppointedByCriterion OfTheMayor = new(["Mayor"], []);
-
     [Theory]
     [InlineData("yyyYY", "votes")]
     [InlineData("ynY", "contested votes ties made")]
@@ -24,6 +19,7 @@ public sealed class CountingFacts
     [InlineData("yuYY", "votes doubt open")]
     [InlineData("ynU", "contested doubt open")]
     [InlineData("yuA", "")]
+    [InlineData("nnN", "")]
     [InlineData("yU", "open")]
     [InlineData("yyyuY", "votes")]
     public void A_vote_adds_one_to_each_total_that_it_belongs_to(string sides, string totals)
@@ -85,21 +81,33 @@ public sealed class CountingFacts
         Assert.Null(loyalty.Appointees.GapBeyondTheGroup);
     }
 
-    // The residuals are 1/3, 1/3, -2/3 and their opposites, so the variance is 8/45 by person and by ballot.
+    // Support falls by 1 among the five appointees in the Mayor's group, by 0.6 among the other five, and by 0.1 among the old members.
     [Fact]
-    public void A_slope_has_the_error_of_its_residuals()
+    public void Loyalty_is_told_from_being_in_the_group_of_the_holder()
     {
-        RegressionBallot[] ballots =
-        [
-            .. Enumerable.Range(0, 6).Select(person => new RegressionBallot(0, person, person < 3, person is 0 or 1 or 3)),
-        ];
+        var seats = RosterOf("yyyyynnnnnYYYYYYYYYY").Memberships;
+        var roster = new Roster("", seats.Select((seat, at) => at < 15 ? seat : seat with { Group = "D" }));
+        var first = VoteOf(roster, "yyyyynnnnnYYYYYYYYYY") with { HolderGroup = "d" };
+        var second = VoteOf(roster, "yyyynnnnnnYYNNNNNNNN") with { Holder = "" };
 
-        var slope = new FixedEffectsRegression(ballots, perVote: false, perPerson: false).Slope()!;
+        var loyalty = AppointeeLoyalty.Of([new(first, OfTheMayor), new(second, OfTheMayor)])!;
 
-        Assert.Equal(1 / 3.0, (slope.Low + slope.High) / 2, 9);
-        Assert.Equal(Math.Sqrt(8 / 45.0), slope.StandardError, 9);
-        Assert.Equal(1, slope.Factor!.Value, 9);
-        Assert.Null(new FixedEffectsRegression(ballots[..3], perVote: false, perPerson: false).Slope());
+        Assert.Equal(0.7, loyalty.AgainstThemselves!.Value, 9);
+        Assert.Equal(0.5, loyalty.Appointees.GapBeyondTheGroup!.Value, 9);
+        Assert.Equal(10, loyalty.Appointees.SeenBothWays);
+        Assert.Equal(0.15, loyalty.NewAgainstOld!.Value, 9);
+    }
+
+    [Fact]
+    public void Presumed_sides_and_the_ballot_of_the_holder_show_no_loyalty()
+    {
+        var vote = VoteOf("YYNPyn");
+        var sitting = new RecountedVote(vote with { SittingHolder = vote.Stances[0].Seat.Member }, OfTheMayor);
+
+        var loyalty = AppointeeLoyalty.Of([sitting, Recounted("pP"), Recounted("yn"), Recounted("nY")])!;
+
+        Assert.Equal(("2 of 3", "2 of 5"), ($"{loyalty.Appointees.Theirs}", $"{loyalty.Appointees.Others}"));
+        Assert.Equal((3, 2, "0 of 1"), (loyalty.Appointees.Votes, loyalty.NewMembers.Votes, $"{loyalty.WinsThatNeedAppointees}"));
     }
 
     // Newcombe 1998, table II, method 10.
@@ -155,35 +163,77 @@ public sealed class CountingFacts
         Assert.Equal("1 of 2", $"{lost.LostInElections(StanceTowardsHolder.Opponents)}");
     }
 
+    // A opposes before the first election only, and loses the second. D dies on the day of the first.
     [Fact]
-    public void An_ally_is_one_who_votes_with_the_holder_and_is_beaten_later()
+    public void Each_election_counts_the_living_by_their_sides_since_the_one_before()
     {
-        string[] names = ["Ada", "Beria", "Khrushchev", "Molotov", "Zoe"];
-        var roster = new Roster("", names.Select(name => new Membership(new(name), Start, DateOnly.MaxValue)));
-        var record = new VotingRecord([VoteOf(roster, "ynyya"), VoteOf(roster, "nanya", 1), VoteOf(roster, "nayan", 2)], [roster], []);
+        var roster = new Roster("", [Seat("A", to: 2003), Seat("B", to: 2003), Seat("C"), Seat("D", to: 2001), Seat("E", 2002)]);
+        roster.Memberships[3].Member.UnableFrom = Start.AddYears(2);
+        var record = RecordOf(VoteOf(roster, "nyyn"), VoteOf(roster, "yny-y", 2), VoteOf(roster, "yya-y", 3)) with
+        {
+            Renewals = [new(Start.AddYears(2), roster, [], "", IsChecked: true), new(Start.AddYears(4), roster, [], "", IsChecked: false)],
+        };
 
-        var contest = OfficeHolderVotes.Of(new(record, OfTheMayor), ScenarioFile.Load("history/cpsu-1953"))!;
-        var (first, second, before) = (
-            LineUp.In(contest.Votes[0], contest),
-            LineUp.In(contest.Votes[1], contest),
-            LineUp.On(Start, roster, contest)!
-        );
+        var lost = SeatLossRates.Of(record, "C")!;
+
+        Assert.Equal(("1 of 2", "1 of 5", "2002 to 2004"), ($"{lost.Opponents}", $"{lost.Others}", lost.Years));
+        Assert.Equal(0.3, lost.Difference.Value, 9);
+        Assert.False(lost.Opponents.IsChecked);
+    }
+
+    [Theory]
+    [InlineData("yn", true)]
+    [InlineData("yu", false)]
+    [InlineData("un", false)]
+    public void Lost_seats_are_compared_only_with_both_opponents_and_others(string sides, bool areCompared)
+    {
+        var vote = VoteOf(sides);
+        var record = RecordOf(vote) with { Renewals = [new(Start.AddYears(1), vote.Roster, [], "", IsChecked: true)] };
+
+        var results = new RecountResults(record with { Before = record }, OfTheMayor);
+
+        Assert.Equal((areCompared, areCompared), (results.Seats is not null, results.SeatsBefore is not null));
+    }
+
+    [Fact]
+    public void Appointers_and_groups_are_counted_where_they_sat_and_a_result_in_doubt_stays_open()
+    {
+        var roster = new Roster("", [Seat("Ann") with { Group = "Green" }, Seat("Bob"), Seat("Cy", by: "Mayor")]);
+        var (won, without) = (VoteOf(roster, "yny"), VoteOf(roster, "yy"));
+
+        var results = new RecountResults(RecordOf(won, without, VoteOf(roster, "yan"), won with { RecordedAsCarried = false }), OfTheMayor);
 
         Assert.Equal(
-            [(true, false), (true, false), (false, true)],
-            contest.Votes.Select(vote => (contest.IsWon(vote), contest.IsLost(vote)))
+            [("Mayor", 3, 2, 1), ("Green", 4, 1, 1)],
+            results.Appointers.Concat(results.Groups).Select(count => (count.Appointer, count.Sat, count.Decided, count.Open))
         );
+        Assert.Equal((3, "2 of 3"), (results.WithNew.Length, $"{results.Following!.Appointees.Theirs}"));
+    }
+
+    [Fact]
+    public void Another_cut_off_recounts_only_the_bodies_that_voted_after_it()
+    {
+        var board = new Roster("Board", [Seat("Ann"), Seat("Bob"), Seat("Cy", 2001)]);
+        var record = RecordOf(VoteOf("yy") with { RosterOn = new(2000, 12, 31) }, VoteOf(board, "yny", 2));
+
         Assert.Equal(
-            ["Khrushchev With", "Beria Against", "Molotov Ally", "Ada With", "Zoe Neither"],
-            first.Seats.Select(seat => $"{seat.Name} {seat.Position}")
+            ["Board 2000-12-31 MadeTheMajority", "Board 2001-12-31 NoNewMembers"],
+            new RecountResults(record, OfTheMayor).OtherCutOffs.Select(cut => $"{cut.Body} {cut.Day:O} {cut.Votes.Single().Verdict}")
         );
-        Assert.Equal(first.Seats.Select(seat => seat.Name), before.Seats.Select(seat => seat.Name));
-        Assert.Equal(
-            [("1-0", true), ("3-1", true), ("2-2", false), ("2-1", true)],
-            new[] { before, first, first.Switched, second }.Select(table => (table.Count.InShort, table.Count.Leads))
-        );
-        Assert.Equal((true, false, false), (first.IsWon, first.LeadsOnlyByPresumption, second.HasAllies));
-        Assert.Equal("1 of 1", $"{contest.AlliesNeeded(contest.Votes)}");
+    }
+
+    [Theory]
+    [InlineData("yY", true)]
+    [InlineData("yy", false)]
+    [InlineData("YY", false)]
+    [InlineData("ynU", false)]
+    public void A_close_vote_is_shown_only_with_old_and_new_members_and_a_known_result(string sides, bool isShown)
+    {
+        var close = VoteOf(sides);
+
+        var results = new RecountResults(RecordOf([.. Enumerable.Repeat(VoteOf("yyyYY"), 30), close]), OfTheMayor);
+
+        Assert.Equal(isShown, results.Shown.Any(one => one.Vote == close));
     }
 
     [Fact]
@@ -200,31 +250,4 @@ public sealed class CountingFacts
             Enumerable.Range(-1, 3).Select(year => new RecountedVote(VoteOf(roster, "", year), OfTheMayor).VotesOf([ada]).All)
         );
     }
-
-    private static Roster RosterOf(string sides) =>
-        new(
-            "",
-            sides.Select(
-                (side, at) => new Membership(new($"Member {(char)('A' + at)}"), Start, DateOnly.MaxValue, char.IsUpper(side) ? "Mayor" : "")
-            )
-        );
-
-    private static RecountedVote Recounted(string sides) => new(VoteOf(RosterOf(sides), sides), OfTheMayor);
-
-    private static Vote VoteOf(Roster roster, string sides, int year = 0) =>
-        new("Motion", Start.AddYears(year), roster, MajorityRule.Simple)
-        {
-            Holder = "Mayor",
-            HolderSide = Side.For,
-            Stances = [.. roster.Memberships.Zip(sides, (seat, side) => new MemberStance(seat, SideOf(side), SideEvidenceKind.Ballot))],
-        };
-
-    private static Side SideOf(char letter) =>
-        char.ToLowerInvariant(letter) switch
-        {
-            'y' => Side.For,
-            'n' => Side.Against,
-            'a' => Side.Abstain,
-            _ => Side.Unknown,
-        };
 }
