@@ -59,6 +59,7 @@ public sealed class DeadlineFacts
     [InlineData("10 to 20 days", "20 days", CountVerdict.Carried)]
     [InlineData("10 to 20 days", "21 days", CountVerdict.Lost)]
     [InlineData("10 days|delivery=2 days", "11 days", CountVerdict.Open)]
+    [InlineData("10 days; or 5 days|delivery=2 days", "11 days", CountVerdict.Open)]
     [InlineData("10 days|delivery=2 days", "12 days", CountVerdict.Carried)]
     public void A_NoticeLength_is_judged_only_where_every_calendar_agrees(string notice, string given, CountVerdict verdict) =>
         Assert.Equal(verdict, Judge(notice, given, day: null).Verdict);
@@ -80,6 +81,30 @@ public sealed class DeadlineFacts
         Assert.Equal(["Working days are Monday to Friday. Add your public holidays."], Plan("5 working days", Form).OnDays);
         Assert.Empty(Plan("5 working days", Form with { Holidays = [new(2027, 3, 29)] }).OnDays);
     }
+
+    [Fact]
+    public void Working_days_skip_the_weekend_and_the_holidays() =>
+        Assert.Equal(
+            "By 24 March 2027 to be safe (25 March 2027 if the day of sending counts).",
+            Plan("3 working days", Form with { Holidays = [new(2027, 3, 29)] }).Deadlines[0].Text
+        );
+
+    [Theory]
+    [InlineData("in March")]
+    [InlineData("in May", "Check the month of the meeting. Clause 9: “in May”")]
+    public void A_meeting_outside_its_month_gets_a_note(string quote, params string[] notes)
+    {
+        var rules = Rules("10 days") with { Month = new(BodyIds.Members) { Sources = [new("9", "clause 9", quote)] } };
+
+        Assert.Equal(notes, new MeetingPlanner(rules, Form).WorkOut().OnDays);
+    }
+
+    [Fact]
+    public void The_time_for_delivery_gets_a_note() =>
+        Assert.Equal(
+            ["The dates allow 2 days for a notice to count as given. Clause 2: “delivery=2 days”"],
+            Plan("10 days|delivery=2 days", Form).OnDays
+        );
 
     [Fact]
     public void A_notice_that_has_gone_out_gives_the_first_and_last_day_for_the_meeting()
@@ -108,6 +133,23 @@ public sealed class DeadlineFacts
 
         Assert.Equal($"Give notice of the meeting and its business {when}.", CardSteps.Of(card, Form with { Day = null }).First().Text);
     }
+
+    [Theory]
+    [InlineData("2 clear days", "1 day", "it was 1 day, which leaves 0 clear days.", "Clear")]
+    [InlineData("2 working days", "1 day", "it was 1 day.", "Working")]
+    public void Only_the_kind_of_days_in_the_rule_is_explained(string notice, string given, string text, string kind)
+    {
+        var count = Judge(notice, given, day: null);
+
+        Assert.EndsWith(text, count.Text);
+        Assert.StartsWith(kind, Assert.Single(count.Sums));
+    }
+
+    [Theory]
+    [InlineData("10 to 12 days", 19)]
+    [InlineData("10 to 11 days", null)]
+    public void A_first_day_is_shown_only_before_the_safe_day(string notice, int? first) =>
+        Assert.Equal(first, Plan(notice, Form).Deadlines.Single(one => one.IsNotice).FirstDay?.Day);
 
     private static ResolvedMeetingRules Rules(string notice) => TypedRulebook.Of($"notice={notice}").Meeting(BodyIds.Members, Form.Kind);
 

@@ -1,13 +1,12 @@
 using Apparat.Reviewing.Meetings;
 using Apparat.Tallying;
+using static Apparat.Tests.SmallMeeting;
 
 namespace Apparat.Tests;
 
 /// <summary>What <see cref="VoteCounter"/> announces and <see cref="VoteMinutesWriter"/> records, when 20 of 50 members come.</summary>
 public sealed class VoteCountFacts
 {
-    private static readonly MeetingTally Room = new() { Members = 50, Present = 20 };
-
     [Theory]
     [InlineData("a majority of cast", 1, 0, null, "Carried. It takes 1 vote, and it has 1.")]
     [InlineData("a majority of cast", 0, 0, null, "Lost. It takes 1 vote, and it has 0.")]
@@ -168,29 +167,6 @@ public sealed class VoteCountFacts
     }
 
     [Fact]
-    public void A_MeetingTally_may_reach_each_limit_but_not_pass_it()
-    {
-        Func<int, MeetingTally>[] beyond =
-        [
-            by => Room with { Guests = 20 + by },
-            by => Room with { Proxies = 30 + by },
-            by => Room with { Signed = 50 + by },
-            by => Room with { Places = 1 - by },
-            by => Room with { No = -by },
-            by => Room with { Yes = 10, No = 5, Abstain = 5 + by },
-            by => Room with { Yes = 10, No = 5 + by, Cast = 15 },
-            by => Room with { Present = 50 + by, Weights = new(100, 40) },
-            by => Room with { Weights = new(100, 90, 10 + by) },
-            by => Room with { Yes = 0.00000001m / (1 + by) },
-            by => new() { Members = 1 - by },
-            by => new() { Yes = 1_000_000_000_000m + by },
-        ];
-
-        Assert.All(beyond, tally => Assert.Null(tally(0).FindContradiction()));
-        Assert.All(beyond, tally => Assert.NotNull(tally(1).FindContradiction()));
-    }
-
-    [Fact]
     public void A_form_that_cannot_be_counted_says_what_to_correct()
     {
         (MeetingForm Form, string Message)[] wrong =
@@ -228,10 +204,36 @@ public sealed class VoteCountFacts
     public void A_capped_share_goes_into_a_scenario_as_a_number_once_the_cap_bites(int members, int number, int outOf) =>
         Assert.Equal(new(number, outOf), new RequiredCount(new(1, 2)) { OrNumber = 8, TakesFewer = true }.At(members));
 
-    private static MeetingForm Form(MeetingTally tally) => new(MeetingKind.Annual, tally, [], Decision: RuleIds.Ordinary);
+    [Fact]
+    public void Candidates_are_counted_by_the_rule_on_elections_unless_another_is_chosen()
+    {
+        var count = Plan("quorum=20|elect=12 votes", Election(12, 3) with { Decision = null }).Count!;
 
-    private static CountView Count(string rule, MeetingForm form) => Plan($"quorum=20|ordinary={rule}", form).Count!;
+        Assert.Equal("Ada is elected. It takes 12 votes, and the leader has 12.", count.Text);
+        Assert.Equal(["Ada"], count.Elected);
+        Assert.Equal(12, count.Needed);
+    }
 
-    private static MeetingView Plan(string rows, MeetingForm form) =>
-        new MeetingPlanner(TypedRulebook.Of(rows).Meeting(BodyIds.Members, form.Kind), form).WorkOut();
+    [Theory]
+    [InlineData("Cy", CountVerdict.Elected)]
+    [InlineData("Di", CountVerdict.Tied)]
+    public void Every_winner_of_a_lot_must_have_been_level(string drawn, CountVerdict verdict)
+    {
+        var form = Form(Room with { Places = 2, Candidates = [new("Ada", 5), new("Bo", 5), new("Cy", 5), new("Di", 4)] });
+        var count = Count("most", form with { BrokenTie = new(["Ada", drawn], "by lot") });
+
+        Assert.Equal(verdict, count.Verdict);
+        Assert.Equal(["Ada", "Bo", "Cy"], count.Level);
+    }
+
+    [Theory]
+    [InlineData("41 votes", CountVerdict.Carried, null)]
+    [InlineData("42 votes", CountVerdict.Open, null)]
+    [InlineData("41 votes; or 42 votes", CountVerdict.Open, "ordinary")]
+    public void A_declared_result_may_rest_on_weights_and_postal_votes(string rule, CountVerdict verdict, string? ambiguous)
+    {
+        var count = Count(rule, Form(Room with { Weights = new(90, 40) }) with { Postal = 1, Declared = new(CountVerdict.Carried, []) });
+
+        Assert.Equal((verdict, ambiguous), (count.Verdict, count.Ambiguous?.Id));
+    }
 }
