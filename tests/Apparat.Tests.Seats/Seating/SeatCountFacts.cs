@@ -143,6 +143,116 @@ public sealed class SeatCountFacts
         Assert.Equal(followsGrey ? new DateOnly(2029, 6, 30) : null, outlook.Leaves);
     }
 
+    [Theory]
+    [InlineData("2020-01-01", 1)]
+    [InlineData("2020-01-02", 2)]
+    [InlineData("2025-01-15", 2)]
+    public void Present_members_joined_under_a_leader_until_the_day_of_the_next(string handover, int joined)
+    {
+        const string List = "Name,From|Ada,2000-01-01|Bo,2015-01-01|Cy,2020-01-01|Kay,2016-01-01";
+
+        var kay = CountOnly(List, leaders: $"Leader,From|Joss,{handover}|Kay,2010-01-01").Bodies[0].Leaders[0];
+
+        Assert.Equal((joined, 3, handover), (kay.Steps[0].Joined, kay.Steps[0].Colleagues, kay.Until?.Iso));
+    }
+
+    [Theory]
+    [InlineData("2025-01-14", "2025-01-15")]
+    [InlineData("2025-01-15", null)]
+    public void A_leader_has_left_from_the_day_after_their_last(string last, string? gone)
+    {
+        var answer = CountOnly("Name,From,Until|Ada,2000,2012|Bo,2012,", leaders: $"Leader,From,Until|Kay,2010,{last}");
+
+        Assert.Equal(gone, answer.Bodies[0].Leaders[0].Until?.Iso);
+    }
+
+    [Theory]
+    [InlineData("Body,Name,From|Parks,Ada,2020", "Leader,From|Kay,2010", 1)]
+    [InlineData("Name,Appointed by,From|Ada,Kay,2020", "Body,Leader,From|Zoo,Kay,2010", 1)]
+    [InlineData("Body,Name,Appointed by,From|A,Ada,Kay,2020", "Body,Leader,From|A,Kay,2010|B,Joss,2010", 1)]
+    [InlineData("Body,Name,From|Parks,Ada,2020|Zoo,Bo,2020", "Body,Leader,From|zoo,Kay,2010", 1)]
+    [InlineData("Name,From|Kay,2000", "Body,Leader,From|Zoo,Kay,2010|Zoo,Joss,2015|Port,Holt,2010", 2)]
+    [InlineData("Name,Appointed by,From|Ada,Kay,2020", "Body,Leader,From|Zoo,Kay,2010|Port,Joss,2010", 0)]
+    [InlineData("Name,Appointed by,From|Ada,Kay,2020|Bo,Kay,", "Leader,From|Kay,2010", 0)]
+    public void Leaders_are_counted_where_their_body_and_all_starts_are_known(string list, string leaders, int counted) =>
+        Assert.Equal(counted, CountOnly(list, leaders: leaders).Bodies.Sum(body => body.Leaders.Count));
+
+    [Fact]
+    public void A_number_of_seats_is_for_one_body()
+    {
+        const string List = "Body,Name,Appointed by|Parks,Ada,Holt|Zoo,Bo,Holt";
+
+        Assert.Equal("Which body has 5 seats?", Assert.Throws<TableException>(() => CountOnly(List, Usual with { Seats = 5 })).Message);
+        Assert.Equal(4, Assert.Single(CountOnly(List, Usual with { Seats = 5, Body = "Zoo" }).Bodies).Vacant);
+    }
+
+    [Theory]
+    [InlineData("Bo,Holt,2010,", 3, false)]
+    [InlineData("Bo,Holt,2020-06-01,", 3, false)]
+    [InlineData("Bo,Holt,2025-01-15,", 2, true)]
+    [InlineData("Bo,Holt,2025-01-16,", 2, false)]
+    [InlineData("Bo,Holt,2010,2015|Cy,Holt,2015,", 3, false)]
+    [InlineData("Bo,Holt,2010,2022|Cy,Holt,2022,", null, false)]
+    public void On_an_earlier_day_a_vacancy_counts_unless_the_list_has_the_changes_since(string rows, int? seats, bool isIncomplete)
+    {
+        var list = $"Name,Appointed by,From,Until|Ada,Holt,2010,|Vacant,Holt,,|{rows}";
+
+        var body = CountOnly(list, Usual with { On = new(2020, 6, 1) }).Bodies[0];
+
+        Assert.Equal((seats, isIncomplete), (body.Seats, body.IsIncomplete));
+    }
+
+    [Theory]
+    [InlineData("Bo,Holt,2010,2023", "2022", "2023")]
+    [InlineData("Bo,Holt,2010,", null, null)]
+    [InlineData("Bo,Holt,2010,2023|Cy,Holt,2023,", null, null)]
+    public void Later_departures_were_planned_if_all_have_one_and_nobody_followed(string rows, string? first, string? second)
+    {
+        var body = CountOnly($"Name,Appointed by,From,Until|{rows}|Ada,Holt,2010,2022", Usual with { On = new(2020, 6, 1) }).Bodies[0];
+
+        Assert.Equal([first, second], body.Members.Select(member => member.TermEnds?.Iso));
+    }
+
+    [Theory]
+    [InlineData("Bo,Holt,2025,1970", 2, 2)]
+    [InlineData("Bo,Holt,2010,1955", 1, 2)]
+    [InlineData("Bo,Holt,2010,1954", 1, 1)]
+    public void This_years_arrival_has_happened_but_this_years_birthday_may_not_have(string row, int atLeast, int atMost)
+    {
+        var body = CountOnly($"Name,Appointed by,From,Born|Ada,Holt,2010,1970|{row}", Usual with { AgeLimit = 70 }).Bodies[0];
+
+        Assert.Equal((atLeast, atMost), (body.Appointers[0].AtLeast, body.Appointers[0].AtMost));
+    }
+
+    [Theory]
+    [InlineData("Holt", null, "Holt", 2)]
+    [InlineData("Di", null, "Grey", 2)]
+    [InlineData("Nora Holt", "Nora Holt", "Holt", 2)]
+    [InlineData("Kay", "Kay", "Kay", 1)]
+    [InlineData("Di", "Kay", "Kay", 0)]
+    public void An_appointers_own_seat_counts_for_them_and_breaks_a_tie(string member, string? by, string foremost, int held)
+    {
+        var body = CountOnly($"Name,Appointed by|Ada,Grey|Bo,Grey|Cy,Holt|{member},Elected", Usual with { By = by }).Bodies[0];
+
+        Assert.Equal((foremost, held), (body.Foremost!.AppointedBy, body.Foremost.Held));
+    }
+
+    [Fact]
+    public void A_member_who_was_appointed_again_within_the_year_counted_is_in_no_doubt()
+    {
+        var body = CountOnly("Name,Appointed by,From,Until|Ada,X,2010,2020|Ada,X,2020,", Usual with { On = new(2020, 6, 1) }).Bodies[0];
+
+        Assert.Equal([new("X", 1)], body.Appointers);
+    }
+
+    [Fact]
+    public void A_body_without_an_appointer_comes_last() =>
+        Assert.Equal("Zoo", CountOnly("Body,Name,Appointed by|Zoo,Ada,Elected|Parks,Bo,Holt|Parks,Cy,Elected").Bodies[^1].Name);
+
+    [Fact]
+    public void An_export_that_ends_every_seat_on_one_day_is_counted_on_that_day() =>
+        Assert.Equal(new(2023, 5, 4), CountOnly("Name,Appointed by,From,Until|Ada,Holt,2010,2023-05-04|Bo,Holt,2012,2023-05-04").On);
+
     private static SeatOutlook OutlookOf(string appointments, string? leaders = null)
     {
         var rows = appointments.Split(',').Select((one, at) => $"|Person {at},{one.Replace(' ', ',')},2030");

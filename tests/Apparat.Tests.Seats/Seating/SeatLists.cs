@@ -22,6 +22,10 @@ internal static class SeatLists
         return answer;
     }
 
+    /// <summary>Without the comparison with a recount, for tests that are not about reading a list.</summary>
+    public static SeatAnswer CountOnly(string list, SeatOptions? options = null, string? leaders = null) =>
+        CountSeats.In(Pasted(list), options ?? Usual, leaders is null ? null : Pasted(leaders), TestContext.Current.CancellationToken);
+
     /// <summary>The options with the first answer to each question of one round.</summary>
     public static SeatOptions Answered(string list, SeatOptions options)
     {
