@@ -1,3 +1,5 @@
+using static Apparat.Tests.ShownRow;
+
 namespace Apparat.Tests;
 
 /// <summary>Ways to type a row, and the words in which it is shown again.</summary>
@@ -207,5 +209,18 @@ public sealed class RowGrammarFacts
     [Fact]
     public void WordCursor_passes_over_quotation_marks_and_a_full_stop() => Assert.Equal("12 members", MeaningOf("quorum=“12 members”."));
 
-    private static string? MeaningOf(string typed) => TypedRulebook.Read(typed).Value is { } row ? FactWording.Of(row) : null;
+    [Theory]
+    [InlineData("quorum=two thrids", "two thirds of the members")]
+    [InlineData("quorum=a minority", null)]
+    [InlineData("quorum=thirty", "30 members")]
+    public void WordCursor_mends_one_slip_within_a_common_word(string typed, string? meaning) => Assert.Equal(meaning, MeaningOf(typed));
+
+    [Fact]
+    public void WordCursor_reads_at_most_2000_letters()
+    {
+        var longest = "12".PadRight(2000, '.');
+
+        Assert.Equal("12 members", MeaningOf($"quorum={longest}"));
+        AssertRefused($"quorum={longest}.", $"{longest}.");
+    }
 }
