@@ -1,61 +1,124 @@
 using Apparat.Rulebooks.Control;
+using static Apparat.Tests.ControlRows;
 
 namespace Apparat.Tests;
 
-/// <summary>
-/// What AnswerWriter, RouteWriter, StepWriter, Assumptions and each Safeguard say, and what NeededRows, QuestionWriter and DeciderMenu
-/// ask, kept to the letter. Of an assumed 100 members, 20 vote.
-/// </summary>
+/// <summary>What AnswerWriter, RouteWriter and Assumptions say. Of an assumed 100 members, 20 vote.</summary>
 public sealed class ControlTextFacts
 {
-    private const string Elected = "board size=9|board seats=9 by the members|board term=3 years|board retire=3";
-    private const string Recall = "call-by=members|request=10|remove-by=members|remove-free=yes";
-    private const string Refill = "vacancy-by=board|board vacancy-free=yes";
-    private const string Amend = "amend-by=members|amend-free=yes";
+    private static readonly string Folder = Path.Combine(Golden.Root, "tests", "Cases", "control", "routes");
 
-    private static readonly string[] Rulebooks =
-    [
-        $"{Elected}|board method=proportional|board lead=1 month",
-        $"{Elected}|quorum=50|remove-by=board|board remove-free=no|admit-by=automatic|automatic admit-free=no",
-        $"{Elected}|quorum=101",
-        $"{Elected}|{Recall}|call-within=6 weeks|notice=14 days|delivery=2 days|admit-by=automatic|automatic admit-free=yes|wait=48 days",
-        $"{Elected}|{Recall}|{Refill}|board quorum=3|board notice=6 clear days",
-        $"{Elected}|{Amend}|amend=2/3 of members, provided the clerk is there|amend-meetings=2|meets=3 months",
-        $"{Elected}|{Amend}|amend-request=30|nominate-by=members|nominate-request=25",
-        $"{Elected}|{Refill}|remove-by=board|board remove-free=yes|board remove=2/3 of the other members|board notice=1 day|board remove-at=regular",
-        $"{Elected}|admit-by=board|board admit-free=yes|expel-by=board|board expel-free=yes",
-        $"{Elected}|nominate-by=Panel|panel seats=3 by the board",
-        "board size=5 to 11|board seats=up to 2 by the board; the rest by the members|add-by=board|board add-free=yes",
-        "board size=7|board seats=4 by the chair; 2 by the members|board term=2 years|chair seats=1 by the members|chair term=1 year",
-        "board seats=2 by the Mayor, confirmed by the Senate; 2 by the Guild; 1 ex officio|board retire=1|mayor size=1|senate size=10|guild size=3",
-        "board seats=5 by the Synod|board term=1 year",
-        "board seats=2 by the board",
-    ];
+    public static TheoryData<string> Cases => [.. new DirectoryInfo(Folder).GetFiles("*.txt").Select(file => file.Name)];
 
-    [Fact]
-    public void Routes_are_told_step_by_step() =>
-        Golden.Holds(string.Join('\n', Rulebooks.SelectMany(Told)), "tests", "Cases", "control", "routes.txt");
+    // The first line of a case gives its rows.
+    [Theory]
+    [MemberData(nameof(Cases))]
+    public void Routes_are_told_step_by_step(string name) =>
+        Golden.Holds(string.Join('\n', Told(File.ReadLines(Path.Combine(Folder, name)).First()["# ".Length..])), Folder, name);
+
+    [Theory]
+    [InlineData("", "Apparat needs some answers to say who can control the Board.")]
+    [InlineData(
+        $"{Elected}|amend-by=nobody|remove-by=nobody|nominate-by=nobody|{Join}",
+        "Apparat found no route for one person or for the Board, but has yet to try the members and newcomers."
+    )]
+    [InlineData(
+        $"{Elected}|amend-by=nobody|remove-by=nobody|nominate-by=nobody|{Join}|board method=majority|quorum=5",
+        "Apparat found no route for one person or for the Board, but has yet to try newcomers."
+    )]
+    public void An_unfinished_answer_says_who_is_left_to_try(string rows, string headline) =>
+        Assert.Equal(headline, Answer(TypedRulebook.Of(rows)).Headline);
 
     [Fact]
-    public void Each_choice_settles_its_question_and_leads_to_the_next()
+    public void Of_the_routes_of_others_the_summary_adds_only_the_cheapest()
     {
-        var interviews = new[]
-        {
-            Interview(0),
-            Interview(1),
-            Interview(2),
-            Interview(0, "board size=5 to 9|board seats=5 by the members; 2 by the Guild"),
-            Interview(2, Elected),
-        };
-        var orders = interviews.Select(asked => string.Join(", ", asked.Select(question => question.Id)));
-        var menus = interviews
-            .SelectMany(asked => asked)
-            .Select(question =>
-                $"{question.Text}\n{string.Concat(question.Choices.Select(one => $"  {one.Label}: {string.Join(", ", one.Rules)}\n"))}"
-            );
+        var answer = Unasked(
+            "board seats=5 by the Guild|board term=1 year|guild size=3|amend-by=members or guild|amend-free=yes|guild amend-free=yes"
+                + "|guild amend=3/4 of those present"
+        );
 
-        Golden.Holds($"{string.Join('\n', orders)}\n\n{string.Concat(menus.Distinct())}", "tests", "Cases", "control", "questions.txt");
+        Assert.Equal("The members decide, but others can too.", answer.Headline);
+        Assert.Equal(
+            ["Two of the three in the Guild can take control when the seats next come up, with 5 of 5 seats (clauses 1, 2)."],
+            answer.Summary.Skip(1)
+        );
     }
+
+    [Fact]
+    public void One_row_from_a_model_is_enough_to_advise_checking_the_clauses()
+    {
+        var book = TypedRulebook.Of("board size=5");
+        var mixed = book with { Rows = book.Rows.Add(new TermRow(BodyIds.Board, 12) { Certainty = Certainty.ReadByModel }) };
+
+        Assert.Equal("This rests on the saved answers.", Answer(book).Basis);
+        Assert.Equal("This rests on a language model's reading, so check the clauses.", Answer(mixed).Basis);
+    }
+
+    [Theory]
+    [InlineData("add-by=board|board add-free=yes", "The Board can fill extra seats, but it has at most 14 seats (clause 3).")]
+    [InlineData("add-by=board|board add-free=yes|board add-needs=members")]
+    [InlineData("add-by=members|add-free=yes")]
+    [InlineData("expel-by=automatic|automatic expel-free=no", "In set cases, the rules themselves expel a member (clauses 3, 4).")]
+    public void A_power_that_looks_dangerous_and_makes_no_route_is_explained(string rows, params string[] sentences) =>
+        Assert.Equal(sentences, Unasked($"board size=7 to 14|board seats=7 ex officio|{rows}").NotCounted.Select(step => step.Sentence));
+
+    [Theory]
+    [InlineData("", 200, 0.5, "51 of 100 voters")]
+    [InlineData("", 200, null, "A majority of voters")]
+    [InlineData("amend=100% of those present", 200, 0.5, "All voters together")]
+    [InlineData("amend=2/3 of members", 300, 0.5, "200 of the 300 members")]
+    [InlineData("amend=1/3 of members|quorum=90", null, null, "70 of an assumed 100 members")]
+    [InlineData("amend=3/4 of those present|amend-at=special|call-by=members|request=15", null, null, "Three quarters of voters")]
+    public void Voters_are_counted_by_heads_only_if_the_turnout_is_known(string rows, int? members, double? turnout, string who) =>
+        Assert.StartsWith($"{who} can change", Unasked($"{Fixed}|{Amends}|{rows}", new(members, turnout)).Routes[0].Text);
+
+    [Theory]
+    [InlineData("Board of Trustees", "trustees")]
+    [InlineData("Committee", "people on the Committee")]
+    public void Directors_are_called_after_their_body(string name, string people)
+    {
+        var book = Complete("board seats=5 by the board");
+
+        Assert.Equal(
+            $"Three of the five {people} can keep control by themselves.",
+            Answer(book with { Rows = [new BodyRow(BodyIds.Board, name), .. book.Rows] }).Headline
+        );
+    }
+
+    [Theory]
+    [InlineData($"{Fixed}|{Amends}|amend-meetings=2", 547, "A majority of voters can change control in two annual meetings.")]
+    [InlineData($"{Fixed}|{ChairAmends}", 0, "The Chair alone can take control at once.")]
+    [InlineData($"{Elected}|board lead=183 days", 730, "A majority of voters can change control in 730 days.")]
+    [InlineData("board seats=5 by the chair", null, "The Chair alone can take control as seats fall vacant, with 5 of 5 seats.")]
+    [InlineData($"{Fixed}|amend-by=Guild|guild amend-free=yes|guild size=2", 0, "Two of the two in the Guild can take control at once.")]
+    public void A_route_says_when_it_ends(string rows, int? days, string text) =>
+        Assert.Equal([(days, text)], Unasked(rows).Routes.Select(route => (route.Days, route.Text)));
+
+    [Theory]
+    [InlineData(1500, null, "There are 1,500 members, and 300 of them vote.")]
+    [InlineData(null, 0.5, "There are 100 members, and 50 of them vote.")]
+    [InlineData(1500, 0.5)]
+    public void Voters_are_assumed_until_both_figures_are_given(int? members, double? turnout, params string[] assumed) =>
+        Assert.Equal(assumed, Study(Complete(Elected), new(members, turnout)).MainAssumptions);
+
+    [Theory]
+    [InlineData("board seats=the rest by the Synod", "There are 7 seats on the Board.")]
+    [InlineData("board seats=5 by the Guild|guild size=3 to 5", "There are 5 seats on the Guild.")]
+    [InlineData("board size=5|board seats=3 by the chair", "Nobody can win 2 seats on the Board: Apparat does not know who fills them.")]
+    [InlineData("board size=5|board seats=up to 5 by the chair")]
+    public void Seats_that_the_rules_leave_open_are_named_as_assumed(string rows, params string[] assumed) =>
+        Assert.Equal(assumed, Study(Complete(rows)).MainAssumptions);
+
+    [Theory]
+    [InlineData($"{Yearly}|{Join}", "New members can vote at once.", true)]
+    [InlineData("board seats=5 by the chair|board term=1 year|chair seats=1 by the members", "All present terms of the Chair end", true)]
+    [InlineData($"{Yearly}|{Recall}|call-within=none", "as soon as its notice allows", true)]
+    [InlineData($"{Yearly}|{Recall}|call-within=1 day", "as soon as its notice allows", false)]
+    [InlineData($"{Fixed}|{ChairAmends}", "no period of notice", false)]
+    [InlineData("board seats=2 by the board|amend-by=board|board amend-free=yes", "no period of notice", true)]
+    [InlineData($"{Yearly}|quorum=none", "no quorum", false)]
+    public void An_assumption_is_named_only_if_a_route_rests_on_it(string rows, string words, bool isNamed) =>
+        Assert.Equal(isNamed, Unasked(rows).Assumed.Any(sentence => sentence.Contains(words, StringComparison.Ordinal)));
 
     [Fact]
     public void RemoveAndRefill_takes_two_groups_of_seats_in_one_step() =>
@@ -68,7 +131,7 @@ public sealed class ControlTextFacts
 
     [Fact]
     public void An_amendment_alone_rests_on_the_day_of_the_annual_meeting() =>
-        Assert.Contains("The next annual meeting is half a year away, on day 182.", Unasked($"board seats=5 ex officio|{Amend}").Assumed);
+        Assert.Contains("The next annual meeting is half a year away, on day 182.", Unasked($"board seats=5 ex officio|{Amends}").Assumed);
 
     // Three seats come up first, and two a year later. All three take more than three quarters.
     [Fact]
@@ -84,25 +147,6 @@ public sealed class ControlTextFacts
     [InlineData("5 working days", 7)]
     public void A_period_is_counted_in_whole_days(string period, int days) =>
         Assert.Equal(days, Days.In(new WordCursor(period).TakeLength()));
-
-    private static ControlAnswer Answer(Rulebook book) =>
-        new ControlStudy(book, new(), TestContext.Current.CancellationToken).Answer(_ => []);
-
-    // Takes the choice in one place of every menu.
-    private static List<ControlQuestion> Interview(int place, string rows = "")
-    {
-        var asked = new List<ControlQuestion>();
-        while (Answer(TypedRulebook.Of(rows)).Questions is [var question, ..])
-        {
-            Assert.DoesNotContain(question.Id, asked.Select(one => one.Id));
-            asked.Add(question);
-            rows += string.Concat(question.Choices[place % question.Choices.Length].Rules.Select(rule => $"|{rule.Split('@')[0]}"));
-        }
-        return asked;
-    }
-
-    // What a model's reading leaves out is silence, so nothing is asked.
-    private static ControlAnswer Unasked(string rows) => Answer(TypedRulebook.Of(rows) with { IsReadByModel = true, IsComplete = true });
 
     private static IEnumerable<string> Told(string rows)
     {

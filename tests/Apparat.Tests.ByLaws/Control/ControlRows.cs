@@ -1,0 +1,40 @@
+using Apparat.Reviewing.Asking;
+using Apparat.Rulebooks.Control;
+
+namespace Apparat.Tests;
+
+/// <summary>Typed rows on who controls a board, and what Apparat makes of them.</summary>
+internal static class ControlRows
+{
+    public const string Elected = "board size=9|board seats=9 by the members|board term=3 years|board retire=3";
+    public const string Yearly = "board seats=5 by the members";
+    public const string Fixed = "board seats=5 ex officio";
+    public const string Recall = "call-by=members|request=10|remove-by=members|remove-free=yes";
+    public const string Refill = "vacancy-by=board|board vacancy-free=yes";
+    public const string Amends = "amend-by=members|amend-free=yes";
+    public const string BoardAmends = "amend-by=board|board amend-free=yes";
+    public const string ChairAmends = "amend-by=chair|chair amend-free=yes";
+    public const string Join = "admit-by=automatic|automatic admit-free=yes";
+
+    /// <summary>What a model's reading leaves out is silence, so nothing is asked.</summary>
+    public static Rulebook Complete(string rows) => TypedRulebook.Of(rows) with { IsReadByModel = true, IsComplete = true };
+
+    public static Organisation Organise(string rows) => new(TypedRulebook.Of(rows), new(), TestContext.Current.CancellationToken);
+
+    public static ControlStudy Study(Rulebook book, ControlFacts? facts = null) =>
+        new(book, facts ?? new(), TestContext.Current.CancellationToken);
+
+    public static ControlAnswer Answer(Rulebook book) => Study(book).Answer(_ => []);
+
+    public static ControlAnswer Unasked(string rows, ControlFacts? facts = null) => Study(Complete(rows), facts).Answer(_ => []);
+
+    public static Excerpt Clause(int number) => new($"{number}", $"clause {number}", "");
+
+    /// <summary>Changes every row, those of meetings too.</summary>
+    public static Rulebook Change(Rulebook book, Func<Row, Row> change) =>
+        book with
+        {
+            Rows = [.. book.Rows.Select(change)],
+            Meetings = [.. book.Meetings.Select(meeting => meeting with { Rows = [.. meeting.Rows.Select(row => (RuleRow)change(row))] })],
+        };
+}
