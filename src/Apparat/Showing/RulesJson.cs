@@ -68,25 +68,11 @@ internal static class RulesJson
                 MajorityBase.Present => "those present",
                 _ => "all",
             },
-            ["figure"] =
-                fact.Question.Kind is AnswerKind.Vote or AnswerKind.Amount && fact.Answer.Count is { } count ? Figure(count) : null,
+            ["figure"] = fact.Question.Kind is AnswerKind.Vote or AnswerKind.Amount ? fact.Answer.Count?.ToJson() : null,
             ["kind_of_days"] = fact.Answer.KindOfDays is [_, ..] kind ? kind : null,
             ["clauses"] = JsonArrays.Of(fact.Passages, passage => passage.Id),
             ["quotes"] = JsonArrays.Of(fact.Passages, passage => passage.InContext),
             ["others"] = JsonArrays.Of(fact.Choices.Skip(1), other => Other(fact.Question, other, wording)),
-        };
-
-    private static JsonObject Figure(RequiredCount count) =>
-        new()
-        {
-            ["text"] = count.InWords,
-            ["number"] = count.Amount.Number,
-            ["out_of"] = count.Amount.IsShare ? count.Amount.OutOf : null,
-            ["more_than"] = count.Amount.MoreThan,
-            ["plus"] = count.Plus,
-            ["rounds_down"] = count.RoundsDown,
-            ["at_most"] = count.TakesFewer ? count.OrNumber : null,
-            ["at_least"] = count.TakesFewer ? null : count.OrNumber,
         };
 
     private static JsonObject Other(RuleQuestion question, PageAnswer other, PageWording wording) =>

@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using Apparat.English;
 using Apparat.Model;
 
@@ -105,6 +106,21 @@ internal sealed record RequiredCount(Quantity Amount)
             _ when OrNumber is { } number =>
                 $"{Writing.Count(number, "member")} or {Share} of them, whichever is {(TakesFewer ? "fewer" : "more")}",
             _ => $"{Part} of {people}{Rest}{Rounding}",
+        };
+
+    /// <summary>The <c>figure</c> of <c>rules --json</c>: all that a program needs to work out <see cref="Needed"/>.</summary>
+    public JsonObject ToJson() =>
+        new()
+        {
+            ["text"] = InWords,
+            ["number"] = Amount.Number,
+            ["out_of"] = Amount.IsShare ? Amount.OutOf : null,
+            ["more_than"] = Amount.MoreThan,
+            ["plus"] = Plus,
+            ["rounds_down"] = RoundsDown,
+            ["rounds_to_nearest"] = RoundsToNearest,
+            ["at_most"] = TakesFewer ? OrNumber : null,
+            ["at_least"] = TakesFewer ? null : OrNumber,
         };
 
     private decimal PartOf(decimal size, decimal step, bool atMost)
