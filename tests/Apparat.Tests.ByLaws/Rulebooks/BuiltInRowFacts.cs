@@ -35,6 +35,24 @@ public sealed class BuiltInRowFacts
         AssertStandsAlone(ByLawDocument.Of(draft.Source, draft.Choices));
     }
 
+    [Theory]
+    [InlineData("Membership fees shall be set at the annual general meeting by a majority decision of those present.")]
+    [InlineData("The club may borrow money only by a majority vote of the members present at a general meeting.")]
+    public void A_majority_of_those_present_is_a_decision_of_its_own_where_others_go_by_the_votes_cast(string clause)
+    {
+        var club = KiteClub.Open($"{Club}\n7. Questions at a general meeting are decided by a majority of the votes cast.\n8. {clause}");
+
+        Assert.Equal("a majority of those present", club.Book.Meeting(BodyIds.Members).Find("clause-8")?.Words);
+    }
+
+    [Fact]
+    public void The_figure_for_programs_says_how_it_is_rounded()
+    {
+        var count = KiteClub.Open(Club).Confirm("quorum=a third, rounded to the nearest").Draft.Page["members_quorum"].Answer.Count!;
+
+        Assert.True((bool)count.ToJson()["rounds_to_nearest"]!);
+    }
+
     [Fact]
     public void With_nothing_confirmed_a_rulebook_has_bodies_powers_and_figures()
     {

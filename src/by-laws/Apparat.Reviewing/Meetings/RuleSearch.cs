@@ -331,9 +331,7 @@ internal sealed class RuleSearch(RuleIndex rules, Forum forum, Subject? occasion
         var listed = all.SelectMany(rule => rules.Of(rule)).ToArray();
         var others =
             from r in rules.Requirements
-            where
-                r is { Purpose: CountPurpose.Vote, Amount: { IsShare: true } share }
-                && (2L * share.Number > share.OutOf || (share.MoreThan && r.Of == MajorityBase.Members))
+            where r.Purpose == CountPurpose.Vote && TakesMoreThan(ordinary, r)
             where r.Cues.Contains(Cue.UseVote) || r.Source.Subjects.Contains(Subject.Vote)
             where
                 IsForThisBody(r)
@@ -345,6 +343,14 @@ internal sealed class RuleSearch(RuleIndex rules, Forum forum, Subject? occasion
         return [.. all, .. others.Select(same => Fill(Further(same[0].Source), same))];
 
         static string OpeningOf(RuleSentence sentence) => sentence.Sentence.Sentence.LeadIn?.Id ?? sentence.Sentence.Id;
+    }
+
+    // A majority of those present is more than one of the votes cast, since abstentions count against it.
+    private static bool TakesMoreThan(RuleRow ordinary, StatedCount vote)
+    {
+        var countsVotesCast = ordinary.Readings.SelectMany(reading => reading.Tests).Any(test => test.Base == MajorityBase.Voting);
+        var hasWiderBase = vote.Of == MajorityBase.Members || (vote.Of == MajorityBase.Present && countsVotesCast);
+        return vote.Amount is { IsShare: true } share && (2L * share.Number > share.OutOf || (share.MoreThan && hasWiderBase));
     }
 
     private RuleRow FindMajority(Subject? matter)
