@@ -43,6 +43,7 @@ public sealed class MemberRouteFacts
 
     [Theory]
     [InlineData("", "members call on 0, members remove 9 on 42, members refill 9 on 42")]
+    [InlineData("remove-at=annual", "members remove 9 on 182, members refill 9 on 182")]
     [InlineData("remove-notice=60 days", "members call on 0, members remove 9 on 60, members refill 9 on 60")]
     [InlineData("vacancy-by=board|board vacancy-free=no", "members call on 0, members remove 9 on 42, members refill 9 on 42")]
     [InlineData("vacancy-by=members|vacancy-free=no", "members elect 6 on 547")]
@@ -53,6 +54,16 @@ public sealed class MemberRouteFacts
     )]
     public void A_removal_counts_only_if_the_group_can_fill_the_seats(string rows, string steps) =>
         Assert.Equal(steps, Steps(Members, $"{Staggered}|{MembersCall}|{MembersRemove}|{rows}"));
+
+    [Fact]
+    public void The_seat_from_which_the_board_is_refilled_counts_too() =>
+        Assert.Equal(
+            (5, 5),
+            Routes(
+                Office,
+                $"board seats=1 by mayor; 4 by members|mayor size=1|board term=1 year|remove-by=mayor|mayor remove-free=yes|{BoardRefills}"
+            )[0].Seats
+        );
 
     [Theory]
     [InlineData("2 by members; 3 by mayor; 1 ex officio", "all", "members remove 5 on 182, members refill 5 on 182")]

@@ -17,7 +17,7 @@ internal sealed class RemoveAndRefill : IMove
         {
             var ways = campaign.Organisation.RefillsOf(seats);
             if (campaign.Uses(ActKind.Refill, ways.Where(way => !way.Body.IsBoard)) is [var first, ..])
-                _refills.Add((seats, first with { Day = Math.Max(first.Day, RemovalOf(seats, _removals)!.Day) }));
+                _refills.Add((seats, NotBefore(RemovalOf(seats, _removals)!, first)));
             _byTheBoard.AddRange(ways.Where(way => way.Body.IsBoard).Select(way => (seats, way)));
         }
     }
@@ -68,6 +68,21 @@ internal sealed class RemoveAndRefill : IMove
             count.Acts[at] = known with { Classes = known.Classes.Add(seats), Seats = known.Seats + number };
     }
 
+    // Where the meeting that empties the seats may fill them too, no other is forced.
+    private Act NotBefore(Act removal, Act refill)
+    {
+        if (refill.Day >= removal.Day)
+            return refill;
+        var (way, meeting) = (refill.Decision, removal.Vote.Kind);
+        var canShareMeeting =
+            way is { Body.IsMembers: true, Meetings: 1 }
+            && removal.Vote.Body.IsMembers
+            && (way.Occasions.IsEmpty || way.Occasions.Contains(meeting))
+            && _campaign.HoldsFrom(way.At(meeting)) <= removal.Day;
+        var later = refill with { Day = removal.Day };
+        return canShareMeeting ? later with { Call = removal.Call, Vote = way.At(meeting) } : later;
+    }
+
     private void RefillDirectly(BoardCount count, int day)
     {
         foreach (var (seats, refill) in _refills.Where(one => one.Act.Day <= day && count.Held[one.Seats] < one.Seats.Seats))
@@ -89,10 +104,10 @@ internal sealed class RemoveAndRefill : IMove
             .MaxBy(purge => Gain(purge.Emptied));
         if (Gain(emptied) == 0)
             return;
-        count.Acts.InsertRange(
-            0,
-            then.Acts.FindAll(act => act.Kind == ActKind.Elect && !count.Acts.Exists(known => known.Decision == act.Decision))
-        );
+        var elections = then.Acts.FindAll(act => act.Kind == ActKind.Elect && !count.Acts.Exists(known => known.Decision == act.Decision));
+        count.Acts.InsertRange(0, elections);
+        foreach (var seats in elections.SelectMany(act => act.Classes))
+            count.Held[seats] = Math.Max(count.Held[seats], then.Held[seats]);
         foreach (var seats in emptied)
             Record(count, RemovalOf(seats, removals)! with { Day = called }, seats, seats.Seats - then.Held[seats]);
         foreach (var seats in emptied.Intersect(refillable))

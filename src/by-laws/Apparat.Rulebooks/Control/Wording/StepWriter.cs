@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using Apparat.English;
 
 namespace Apparat.Rulebooks.Control;
@@ -103,7 +104,8 @@ internal sealed class StepWriter(Organisation organisation, Route route)
             ActKind.Add => $"{Does(act, "appoint")} {Count(act.Seats, "extra member")} to {(act.Vote.Body.IsBoard ? "itself" : Board)}",
             ActKind.Amend => $"{Does(act, "change")} the rules on who sits on {(act.Vote.Body.IsBoard ? "it" : Board)}",
             ActKind.Admit => $"{Does(act, "decide")} who may join",
-            _ => $"{Does(act, "expel")} members, and Apparat found no appeal to anybody else",
+            ActKind.Expel => $"{Does(act, "expel")} members, and Apparat found no appeal to anybody else",
+            _ => throw new UnreachableException($"There are no words for a step of the kind {act.Kind}."),
         };
 
     // Of those who are in office already, a step says what they can do, so that it accuses nobody.
@@ -121,7 +123,7 @@ internal sealed class StepWriter(Organisation organisation, Route route)
             body.HasSize || body.IsBoard ? $" {Number(body.Size)}" : ""
         );
         return body == act.Vote.Body
-            ? $"{part} its{size} seats itself"
+            ? $"{part} its{size} seats{(act.Kind == ActKind.Nominate ? "" : " itself")}"
             : $"{part}{(act.Seats == body.Size ? "" : " the")}{size} seats on {organisation.The(body.Id)}";
     }
 

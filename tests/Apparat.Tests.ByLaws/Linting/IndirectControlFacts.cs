@@ -8,7 +8,7 @@ using CsCheck;
 namespace Apparat.Tests;
 
 /// <summary>Who controls whom by held votes, worked out by hand and from the definition.</summary>
-public sealed class ControlFacts
+public sealed class IndirectControlFacts
 {
     private static readonly Fraction Half = new(1, 2);
 
