@@ -40,6 +40,7 @@ public sealed class VoteCountFacts
     [Theory]
     [InlineData("a majority of cast", "carried on a casting vote", "It needed a majority of the votes cast, that is 10 (clause 2)")]
     [InlineData("a majority of present", "lost", "It needed a majority of those present, that is 11 (clause 2)")]
+    [InlineData("half of cast", "carried", "It needed half of the votes cast, that is 9 (clause 2)")]
     [InlineData("12 votes", "lost", "It needed 12 votes (clause 2)")]
     [InlineData("2/3", "lost", "The vote was taken under clause 2")]
     public void The_minutes_name_a_casting_vote_only_if_it_decided(string rule, string result, string needed) =>
@@ -83,6 +84,13 @@ public sealed class VoteCountFacts
             text,
             Count(rule, Form(Room with { Candidates = [new("Ada", 9), new("Bo", 9)] }) with { BrokenTie = new([drawn], "by lot") }).Text
         );
+
+    [Fact]
+    public void A_casting_vote_is_among_the_votes_of_which_two_thirds_are_needed()
+    {
+        Assert.Equal("Lost. It takes 3 votes, and it has 2.", Count("2/3 of cast", Vote(2, 2) with { CastingVote = true }).Text);
+        Assert.Empty(Count("2/3 of cast", Election(2, 2) with { BrokenTie = new(["Bo"], "on a casting vote") }).Elected);
+    }
 
     [Theory]
     [InlineData("20 votes", 0, "The motion was declared carried.")]

@@ -106,7 +106,10 @@ internal sealed class ItemCount
         var minutes = count.Minutes.Length > 0 ? count.Minutes[..^count.Marks.Length] : count.Text;
         var (majority, quorum) = (Form.UsesMajority ? View.Chosen!.Rule : null, View.Chosen!.Quorum ?? View.Quorum);
         var rule = $"{(majority is null ? "" : $"{majority.Words}; ")}quorum {quorum.Words}";
-        var clauses = (majority?.Clauses ?? []).Concat(quorum.Clauses).Select(clause => clause.Citation).Distinct();
+        var clauses = new[] { majority, quorum }
+            .SelectMany(used => used is { IsCorrected: false } ? used.Clauses : [])
+            .Select(clause => clause.Citation)
+            .Distinct();
         return _item with
         {
             Decision = Decision,

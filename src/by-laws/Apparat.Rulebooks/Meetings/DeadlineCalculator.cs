@@ -15,7 +15,9 @@ internal sealed class DeadlineCalculator(ResolvedMeetingRules rules, MeetingForm
         var (window, times) = (WindowBefore(day, rule), rule.Times.OrderBy(Safe).ToList());
         var shorter = times
             .Where(time => Safe(time) > window.Safe)
-            .Select(time => $" If {time.Least} are enough, by {DateText.Said(Safe(time))}.");
+            .Select(time =>
+                $" If {time.Least} {((time.Least.Hours ?? time.Least.Count) == 1 ? "is" : "are")} enough, by {DateText.Said(Safe(time))}."
+            );
         var text = SayLastDay(window, times[0].Least) + SayFirstDay(window) + string.Concat(shorter);
         var view = new DeadlineView(rule.View, text, window.Safe, window.Last, window.First < window.Safe ? window.First : null)
         {
@@ -95,11 +97,13 @@ internal sealed class DeadlineCalculator(ResolvedMeetingRules rules, MeetingForm
     private SendingWindow WindowBefore(DateOnly day, RuleRow rule)
     {
         var times = rule.Times.OrderBy(time => SafeDay(day, time.Least, rule)).ToList();
+        var firstDays = times.ConvertAll(time => time.Most is { } most ? FirstDay(day, most) : (DateOnly?)null);
         return new(
             SafeDay(day, times[0].Least, rule),
             LastDay(day, times[0].Least),
             LastDay(day, times[^1].Least),
-            times.Max(time => time.Most is { } most ? FirstDay(day, most) : (DateOnly?)null),
+            firstDays.Max(),
+            firstDays.Contains(null) ? null : firstDays.Min(),
             IsDelayed: DelayOf(rule) is not null
         );
     }
@@ -156,11 +160,12 @@ internal sealed class DeadlineCalculator(ResolvedMeetingRules rules, MeetingForm
     // Null unless the notice fails on every reading.
     private static string? FaultOf(DateOnly sent, SendingWindow window) =>
         sent > window.LastOnAnyReading ? "too late"
-        : sent < window.First && !window.IsDelayed ? "too early"
+        : sent < window.FirstOnAnyReading && !window.IsDelayed ? "too early"
         : null;
 
     private static string SayHowSafe(DateOnly sent, SendingWindow window) =>
-        sent <= window.Safe && !(sent < window.First) ? "in time"
+        sent < window.First ? "perhaps too early"
+        : sent <= window.Safe ? "in time"
         : sent <= window.Last && !window.IsDelayed ? "in time, unless your rules count clear days"
         : "perhaps not in time";
 }

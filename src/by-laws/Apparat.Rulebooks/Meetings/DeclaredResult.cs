@@ -17,7 +17,8 @@ internal sealed record BrokenTie(string[] Winners, string Means)
         result.Verdict == CountVerdict.NobodyElected
         && tally is { Places: 1, Candidates: [{ IsNobody: false } one, { IsNobody: false } other] }
         && one.Votes == other.Votes
-        && result.Needed <= one.Votes + tally.Step
+        && result.Majority is [_, ..] tests
+        && tests.All(counted => MeetingCount.Apply(counted.Test, WithOneMoreForFirst(tally)).Holds == true)
             ? [one.Name, other.Name]
             : [.. result.Tied];
 
@@ -31,4 +32,11 @@ internal sealed record BrokenTie(string[] Winners, string Means)
                 Tied = [.. LevelIn(result, tally)],
             }
             : result;
+
+    // The further vote is also one of those cast.
+    private static MeetingTally WithOneMoreForFirst(MeetingTally tally)
+    {
+        var first = tally.Candidates[0] with { Votes = tally.Candidates[0].Votes + tally.Step };
+        return tally with { Yes = first.Votes, Cast = tally.Cast + tally.Step, Candidates = tally.Candidates.SetItem(0, first) };
+    }
 }

@@ -153,6 +153,9 @@ public sealed record RuleView(
 
     /// <summary>Up to three other sentences that may give the rule, the likeliest first.</summary>
     public Excerpt[] Others { get; init; } = [];
+
+    /// <summary>Whether the user has given another figure than its clauses have.</summary>
+    internal bool IsCorrected { get; init; }
 }
 
 /// <summary>A deadline. Its days are null until the meeting has one.</summary>

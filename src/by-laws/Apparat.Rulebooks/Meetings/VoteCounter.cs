@@ -279,6 +279,7 @@ internal sealed class VoteCounter(ResolvedMeetingRules rules, MeetingForm form)
             ? result with
             {
                 Verdict = isFor ? CountVerdict.Carried : CountVerdict.Lost,
+                IsByCastingVote = form.CastingVote is not null,
             }
             : result;
 
@@ -311,8 +312,7 @@ internal sealed class VoteCounter(ResolvedMeetingRules rules, MeetingForm form)
             SayAll(ways.Select(way => way.Result.Needed)),
             _tally.Candidates.IsEmpty ? _tally.Yes : _tally.Candidates.Max(c => c.Votes)
         );
-        return form.CastingVote is not null && IsLevel && ways.TrueForAll(way => way.Result.Needed <= best + 1)
-                ? " The casting vote decided it."
+        return ways.TrueForAll(way => way.Result.IsByCastingVote) ? " The casting vote decided it."
             : ways.SelectMany(way => way.Result.Majority).FirstOrDefault(test => test is { Test.AtMost: true, Holds: false }) is { } ceiling
                 ? $" At most {Figure(ceiling.Needed!.Value)} may be against."
             : needed.Length == 0 || best is null ? ""

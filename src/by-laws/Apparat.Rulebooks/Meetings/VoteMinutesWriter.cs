@@ -86,13 +86,7 @@ internal sealed class VoteMinutesWriter(MeetingForm form, string body)
     private string OnMotion(CountVerdict verdict, CountResult result)
     {
         var outcome = verdict == CountVerdict.NoQuorum ? "could not be decided" : $"was {verdict.ToString().ToLowerInvariant()}";
-        var casting =
-            verdict is CountVerdict.Carried or CountVerdict.Lost
-            && form.CastingVote is not null
-            && _tally.Yes == _tally.No
-            && result.Needed <= _tally.Yes + 1
-                ? " on a casting vote"
-                : "";
+        var casting = verdict == result.Verdict && result.IsByCastingVote ? " on a casting vote" : "";
         return $"The motion{Named} {outcome}{casting}{WithVotes}.";
     }
 

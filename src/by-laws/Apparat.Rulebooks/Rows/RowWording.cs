@@ -107,6 +107,7 @@ internal static class RowWording
                 row.IsConfirmed ? "confirmed"
                 : row.IsGiven ? "read by a language model"
                 : RuleView.NotConfirmed,
+            IsCorrected = row.IsCorrected,
             Others = [.. row.Others],
             Figures = FiguresFor(row),
         };

@@ -64,4 +64,7 @@ public sealed record CountResult(CountVerdict Verdict, ImmutableArray<CountedTes
 
     /// <summary>The numbers that would decide the open tests.</summary>
     public ImmutableArray<MeetingNumber> Missing => [.. Quorum.Concat(Majority).Select(r => r.Missing).OfType<MeetingNumber>().Distinct()];
+
+    /// <summary>Whether the motion was tied, and a casting vote gave the verdict.</summary>
+    internal bool IsByCastingVote { get; init; }
 }
