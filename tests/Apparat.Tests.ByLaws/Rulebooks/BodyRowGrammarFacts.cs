@@ -49,6 +49,8 @@ public sealed class BodyRowGrammarFacts
     public void What_is_no_number_name_or_remark_is_named(string typed, string unread) => AssertRefused(typed, unread);
 
     [Theory]
+    [InlineData("board term=2 to 3 years", "3 years")]
+    [InlineData("call-within=14 to 28 days", "28 days")]
     [InlineData("board limit=no limit", "none")]
     [InlineData("board limit=no more than 2 consecutive terms", "2 terms")]
     [InlineData("board limit=1 month", "1 month")]
@@ -76,6 +78,7 @@ public sealed class BodyRowGrammarFacts
     [Theory]
     [InlineData("board size=9 ?? at least 5", "at least 5")]
     [InlineData("board seats=1 by the chair ?? 2 by the board", "2 by the Board")]
+    [InlineData("board limit=3 terms ?? 1 year", "3 terms")]
     [InlineData("board limit=2 terms ?? 3 terms", "3 terms")]
     [InlineData("board limit=9 years ?? none", "none")]
     [InlineData("board retire=2/3 ?? 1/4", "two thirds")]

@@ -20,6 +20,7 @@ public sealed class CountGrammarFacts
     [InlineData("quorum=a third, to the nearest member", "one third of the members, rounded to the nearest")]
     [InlineData("quorum=the lesser of 20 or a third", "one third of the members or 20, whichever is fewer")]
     [InlineData("quorum=20 or 10%, whichever is less, in person", "10% of the members or 20, whichever is fewer, in person")]
+    [InlineData("quorum=10% (rounded down) or 20, whichever is fewer", "10% of the members, rounded down or 20, whichever is fewer")]
     [InlineData("quorum=20 present or 10%, whichever is more", "10% of the members or 20, whichever is more")]
     [InlineData("quorum=20 votes or 10% of all votes, whichever is more", "10% of all votes or 20, whichever is more")]
     [InlineData("amend=a two-thirds majority of those present", "two thirds of those present")]

@@ -8,6 +8,7 @@ public sealed class RuleGrammarFacts
     [Theory]
     [InlineData("amend=carried by 2/3 of cast ?? 20", "two thirds of the votes cast; or 20 votes")]
     [InlineData("amend=2/3 of cast and half of all members", "two thirds of the votes cast and half of all members")]
+    [InlineData("amend=2/3 of cast (no more than 5 against)", "two thirds of the votes cast and at most 5 against")]
     [InlineData("amend=2/3 of cast, with no more than 5 against", "two thirds of the votes cast and at most 5 against")]
     [InlineData("amend=2/3 and half of those present", "two thirds of the votes cast and half of those present")]
     [InlineData("amend=it passes unless 20 members object", "passes unless 20 votes are against")]

@@ -164,7 +164,7 @@ internal sealed class CountGrammar(WordCursor words, RuleKey key, RowContext con
     private RequiredCount? Either(RequiredCount first)
     {
         var start = words.At;
-        if (!words.Take("[,] or") || Term() is not { } second)
+        if (!words.Take("[)] [,] or") || Term() is not { } second)
             return null;
         var takesFewer = TakeWhichever(Fewer);
         if (!takesFewer && !TakeWhichever(More))

@@ -41,7 +41,7 @@ internal static class RowGrammar
             SizeRow size => size.Most ?? int.MaxValue,
             SeatRow seats => seats.Groups.Sum(group => group.Seats > 0 ? group.Seats : SeatGrammar.MostSeats),
             TermRow term => term.Months ?? int.MaxValue,
-            TermLimitRow limit => limit.Terms ?? limit.Months ?? int.MaxValue,
+            TermLimitRow limit => (limit.Terms * (double)NoticeLength.MonthsInAYear) ?? limit.Months ?? int.MaxValue,
             RetirementRow { Yearly: var yearly } => (double)yearly.Number / Math.Max(1, yearly.OutOf),
             IPeriodRow period => period.Length.Days.Least,
             DeliveryRow delivery => delivery.Delay?.Days.Most ?? 0,
@@ -75,7 +75,7 @@ internal static class RowGrammar
             "method" when words.Take("majority|plurality", "[the] most [vote]", "first past the post") => new MethodRow(body, false),
             "lead" when Delay(words) is { } length => new LeadRow(body, length),
             "wait" when Delay(words) is { } length => new WaitRow(body, length),
-            "meets" when (words.TakeRange()?.Least ?? Interval(words)) is { Count: > 0 } length => new IntervalRow(body, length),
+            "meets" when (Longest(words) ?? Interval(words)) is { Count: > 0 } length => new IntervalRow(body, length),
             "proxies" => Proxies(body, words),
             "delivery" when words.Take(RowWording.None) => new DeliveryRow(body, null),
             "delivery" when words.TakeRange() is { } range => new DeliveryRow(
@@ -127,7 +127,7 @@ internal static class RowGrammar
         if (words.Take("none|indefinite", "[for] life", "no [fixed] term"))
             return new(body, null);
         words.Take("[they] [are] [elected|serve] [for]");
-        var length = words.TakeRange()?.Least ?? Interval(words);
+        var length = Longest(words) ?? Interval(words);
         words.Take("term|each", "at a time");
         return length is { Kind: DayKind.Months, Count: > 0 and var months } ? new(body, months) : null;
     }
@@ -164,8 +164,11 @@ internal static class RowGrammar
     private static NoticeLength? Within(WordCursor words)
     {
         _ = words.Take("within") || words.TakeAtMost();
-        return Delay(words);
+        return Longest(words) ?? Delay(words);
     }
+
+    // As of two readings, the larger end of a range counts.
+    private static NoticeLength? Longest(WordCursor words) => words.TakeRange() is { } range ? range.Most ?? range.Least : null;
 
     private static NoticeLength? Interval(WordCursor words)
     {

@@ -186,7 +186,7 @@ internal sealed class RuleGrammar
 
     private List<CountTest>? Ceiling() =>
         _part == MeetingRuleKind.Majority
-        && _words.Take("[)] [,] [and|with|but]")
+        && _words.Take("[)] [,|(] [and|with|but]")
         && _words.TakeAtMost()
         && _words.TakeNumber() is { } most
         && _words.Take($"[member] {Against}")
