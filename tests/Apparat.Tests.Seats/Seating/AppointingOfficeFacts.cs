@@ -63,6 +63,7 @@ public sealed class AppointingOfficeFacts
     [Theory]
     [InlineData("Holt,2020-01-01,", "Holt after Grey")]
     [InlineData("Nora Holt,2020-01-01,2028-12-31", "Holt after Grey, until 2028-12-31")]
+    [InlineData("Holt,2021-07-01,2025-06-30|Holt,2025-07-01,2029-06-30", "Holt after Grey, until 2029-06-30")]
     [InlineData("Holt,2020-01-01,2025-01-15", "Holt after Grey, until 2025-01-15")]
     [InlineData("Holt,2020-01-01,2025-01-14", "Holt after Grey, gone")]
     [InlineData("Holt,2020-01-01,|Kay,2025-01-15,", "Kay after Grey after Holt")]

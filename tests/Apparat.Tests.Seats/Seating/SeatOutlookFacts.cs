@@ -36,6 +36,13 @@ public sealed class SeatOutlookFacts
         Assert.Equal(remedies, Outlook(rows, Heir).Remedies.Select(Said));
 
     [Fact]
+    public void Longer_terms_put_off_no_mandatory_retirement() =>
+        Assert.DoesNotContain(
+            CountOnly("Name,Appointed by,Mandatory retirement|Ada,Grey,2027|Bo,Grey,2028|Cy,Holt,2030", Heir).Bodies[0].Outlook!.Remedies,
+            remedy => remedy.Kind == SeatRemedyKind.Longer
+        );
+
+    [Fact]
     public void A_remedy_that_was_asked_for_is_shown_even_if_it_does_not_help() =>
         Assert.Equal(
             ["Cap 4: 1 2027:4", "Election 0: 1 2026:0", "Longer 1: 1 2028:4 2034:5", "Staggered 2: 1 2027:3 2028:4 2033:5"],

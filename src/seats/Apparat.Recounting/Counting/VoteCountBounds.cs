@@ -24,7 +24,7 @@ internal sealed record VoteCountBounds(Headcount Worst, Headcount Best, Majority
         : AtBest == VoteResult.Carried ? null
         : false;
 
-    /// <summary>How many must change sides to turn the result; null if the result is open.</summary>
+    /// <summary>How many must change sides to turn the result while a casting vote stays as it is; null if the result is open.</summary>
     public (int Least, int Most)? BreakEven =>
         Carries switch
         {

@@ -116,7 +116,10 @@ internal sealed class AppointingOffices
             .SelectMany(office => office.Holders)
             .Where(name => _seats[name].All(seat => seat.Start < begins));
         var follower = terms.Appointments.Where(term => term.Start > _day && term.Person != last.Person).MinBy(term => term.Start);
-        var end = ListedDate.Earlier(last.ListedEnd ?? last.TermEnds, follower?.From?.Before)?.Last;
+        var final = terms
+            .Appointments.Where(term => term.Person == last.Person && !(term.Start > follower?.Start))
+            .MaxBy(term => term.Start)!;
+        var end = ListedDate.Earlier(final.ListedEnd ?? final.TermEnds, follower?.From?.Before)?.Last;
         var present = namesOf(last).FirstOrDefault(last.Name);
         holders = [.. holders, .. earlier, present];
         foreach (var office in inferred)

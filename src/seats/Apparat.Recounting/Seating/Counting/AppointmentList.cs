@@ -116,6 +116,9 @@ internal sealed record HeldSeat(string Name, string AppointedBy)
     /// <summary>The planned last day. It ends no seat by itself.</summary>
     public ListedDate? TermEnds { get; init; }
 
+    /// <summary>The day of mandatory retirement. Nobody holds over past it, even if terms are made longer.</summary>
+    public ListedDate? Retires { get; init; }
+
     /// <summary>The length of a term, if it is known.</summary>
     public int? TermMonths { get; init; }
 
@@ -131,7 +134,10 @@ internal sealed record HeldSeat(string Name, string AppointedBy)
 
     /// <summary>When the seat can next be filled; null if it has no end. An ended term can be filled at once.</summary>
     public ListedDate? FreeFrom(DateOnly day, int extraYears = 0) =>
-        ListedDate.Earlier(TermEnds?.Last < day ? ListedDate.Of(day) : TermEnds?.AddYears(extraYears).After, Gone);
+        ListedDate.Earlier(
+            TermEnds?.Last < day ? ListedDate.Of(day) : ListedDate.Earlier(TermEnds?.AddYears(extraYears), Retires)?.After,
+            Gone
+        );
 
     public bool CountsFor(string appointer) => AppointedBy == appointer || AsAppointer == appointer;
 }

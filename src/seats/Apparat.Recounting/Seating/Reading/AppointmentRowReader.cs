@@ -17,8 +17,7 @@ internal sealed record AppointmentRow(PersonRow Row, string Body, HeldSeat Seat)
 
     public ListedDate? Born { get; init; }
 
-    /// <summary>The day of mandatory retirement, past which nobody holds over.</summary>
-    public ListedDate? Retires { get; init; }
+    public ListedDate? Retires => Seat.Retires;
 
     /// <summary>Whether the end of the term was worked out from its length.</summary>
     public bool HasComputedEnd { get; init; }
@@ -90,6 +89,7 @@ internal sealed class AppointmentRowReader(SeatColumns columns, DateCellReader d
             FirstAppointedBy = by.Length > 1 && by[0] != by[^1] ? by[0] : null,
             From = ListedDate.Earlier(Starts(row).FirstOrDefault(), dates.In(row, columns.One(Recess), YearsToStart).FirstOrDefault()),
             TermEnds = Earliest(row, TermEnds, YearsOfTerm),
+            Retires = dates.In(row, _retirement, YearsOfTerm).LastOrDefault(),
             IsEligible = CellTextReader.YesOrNo(row[columns.One(Eligible)]),
         };
         var states = columns.All(Status).ConvertAll(column => row[column]);
@@ -100,7 +100,6 @@ internal sealed class AppointmentRowReader(SeatColumns columns, DateCellReader d
             Until = Earliest(row, Until, YearsToLeave) ?? DeathInOffice(row, seat),
             Senior = dates.In(row, columns.One(Senior), YearsToStart).FirstOrDefault(),
             Born = options.AgeLimit is not null ? dates.In(row, columns.One(Born), 0).FirstOrDefault() ?? BirthByAge(row) : null,
-            Retires = dates.In(row, _retirement, YearsOfTerm).LastOrDefault(),
             IsSitting = IsSitting(row, states),
             StrangeEnd = _ends.Select(column => row[column]).FirstOrDefault(IsStrangeEnd),
             NoVote =
