@@ -13,7 +13,7 @@ public sealed class ControlFixFacts
     [InlineData($"{Fixed}|{BoardAmends}", "Let every change of the rules need the approval of an independent body.", TwoThirds)]
     [InlineData("board seats=5 by the chair", "Let an independent body elect at least three of the five seats.")]
     [InlineData(
-        $"board seats=5 by the Guild|{Refill}|remove-by=board|board remove-free=yes",
+        $"board seats=5 by the Guild|{BoardRefills}|remove-by=board|board remove-free=yes",
         "Allow a removal from the Board only on stated grounds.",
         TwoThirds
     )]
@@ -43,7 +43,7 @@ public sealed class ControlFixFacts
     // New members wait 90 days already.
     [Fact]
     public void A_change_that_leaves_the_warning_as_it_was_is_not_offered() =>
-        Assert.Empty(Unasked($"{Yearly}|{Recall}|{Join}|wait=90 days").Fixes);
+        Assert.Empty(Unasked($"{Yearly}|{Recall}|{AnyoneJoins}|wait=90 days").Fixes);
 
     [Fact]
     public void A_fix_tells_only_the_cheapest_new_route_of_the_members() =>

@@ -9,17 +9,21 @@ internal static class ControlRows
     public const string Elected = "board size=9|board seats=9 by the members|board term=3 years|board retire=3";
     public const string Yearly = "board seats=5 by the members";
     public const string Fixed = "board seats=5 ex officio";
+    public const string Staggered = "board seats=9 by members|board retire=3";
+    public const string MembersCall = "call-by=members|request=10|call-within=42 days";
+    public const string MembersRemove = "remove-by=members|remove-free=yes";
     public const string Recall = "call-by=members|request=10|remove-by=members|remove-free=yes";
-    public const string Refill = "vacancy-by=board|board vacancy-free=yes";
-    public const string Amends = "amend-by=members|amend-free=yes";
+    public const string BoardRefills = "vacancy-by=board|board vacancy-free=yes";
+    public const string MembersAmend = "amend-by=members|amend-free=yes";
     public const string BoardAmends = "amend-by=board|board amend-free=yes";
     public const string ChairAmends = "amend-by=chair|chair amend-free=yes";
-    public const string Join = "admit-by=automatic|automatic admit-free=yes";
+    public const string AnyoneJoins = "admit-by=automatic|automatic admit-free=yes";
 
     /// <summary>What a model's reading leaves out is silence, so nothing is asked.</summary>
     public static Rulebook Complete(string rows) => TypedRulebook.Of(rows) with { IsReadByModel = true, IsComplete = true };
 
-    public static Organisation Organise(string rows) => new(TypedRulebook.Of(rows), new(), TestContext.Current.CancellationToken);
+    public static Organisation Organise(string rows, ControlFacts? facts = null) =>
+        new(TypedRulebook.Of(rows), facts ?? new(), TestContext.Current.CancellationToken);
 
     public static ControlStudy Study(Rulebook book, ControlFacts? facts = null) =>
         new(book, facts ?? new(), TestContext.Current.CancellationToken);

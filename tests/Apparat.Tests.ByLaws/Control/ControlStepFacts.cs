@@ -18,8 +18,8 @@ public sealed class ControlStepFacts
     )]
     [InlineData("board seats=the rest by the members", "They win all seven seats on the Board")]
     [InlineData($"{Yearly}|nominate-by=Panel|panel seats=the rest by the board", "The Board fills all seats on the Panel")]
-    [InlineData($"{Yearly}|{Join}", "They join")]
-    [InlineData($"{Yearly}|{Join}|wait=1 day", "They join and wait 1 day")]
+    [InlineData($"{Yearly}|{AnyoneJoins}", "They join")]
+    [InlineData($"{Yearly}|{AnyoneJoins}|wait=1 day", "They join and wait 1 day")]
     public void A_step_says_who_does_what(string rows, string text) =>
         Assert.Contains(text, Unasked(rows).Routes.SelectMany(route => route.Steps).Select(step => step.Text));
 
@@ -27,13 +27,13 @@ public sealed class ControlStepFacts
     public void Newcomers_join_on_the_first_day_and_add_to_the_turnout() =>
         Assert.Equal(
             [(0, ""), (182, "They have 21 of 41 votes at the annual meeting.")],
-            Unasked($"{Yearly}|{Join}").Routes[^1].Steps.Select(step => (step.Day!.Value, step.Needs))
+            Unasked($"{Yearly}|{AnyoneJoins}").Routes[^1].Steps.Select(step => (step.Day!.Value, step.Needs))
         );
 
     [Fact]
     public void One_person_and_one_seat_are_told_in_the_singular()
     {
-        var steps = Unasked($"board seats=2 by the members|board retire=1|{Recall}|{Refill}").Routes[0].Steps;
+        var steps = Unasked($"board seats=2 by the members|board retire=1|{Recall}|{BoardRefills}").Routes[0].Steps;
 
         Assert.Equal("They remove the holder of one of the two seats on the Board", steps[^2].Text);
         Assert.Equal("The one whom they have on the Board fills one empty seat", steps[^1].Text);
@@ -42,9 +42,9 @@ public sealed class ControlStepFacts
 
     [Theory]
     [InlineData($"{Yearly}|notice=14 days", "It takes 11 of 20 votes at the annual meeting.")]
-    [InlineData($"{Fixed}|{Amends}|amend=1/2 of those present", "It takes 11 of 20 votes at the annual meeting.")]
-    [InlineData($"{Fixed}|{Amends}|amend-request=11", "It takes 11 of 20 votes at the annual meeting.")]
-    [InlineData($"{Fixed}|{Amends}|amend-request=12", "It takes 12 signatures, and then a vote at the annual meeting.")]
+    [InlineData($"{Fixed}|{MembersAmend}|amend=1/2 of those present", "It takes 11 of 20 votes at the annual meeting.")]
+    [InlineData($"{Fixed}|{MembersAmend}|amend-request=11", "It takes 11 of 20 votes at the annual meeting.")]
+    [InlineData($"{Fixed}|{MembersAmend}|amend-request=12", "It takes 12 signatures, and then a vote at the annual meeting.")]
     [InlineData($"{Yearly}|nominate-by=members", "")]
     [InlineData("board seats=the rest by the board|board lead=1 month", "It takes 4 of 7 votes.")]
     public void A_step_names_only_the_hurdles_that_count(string rows, string needs) =>
@@ -59,7 +59,7 @@ public sealed class ControlStepFacts
     [Theory]
     [InlineData(Yearly, "quorum", "Quorum: Check it.")]
     [InlineData(Yearly, "notice")]
-    [InlineData($"{Fixed}|{Amends}", "notice", "Notice of the meeting: Check it.")]
+    [InlineData($"{Fixed}|{MembersAmend}", "notice", "Notice of the meeting: Check it.")]
     [InlineData($"{Yearly}|{Recall}", "quorum")]
     public void A_step_repeats_the_cautions_of_the_rows_that_it_uses(string rows, string id, params string[] conditions)
     {
@@ -85,8 +85,8 @@ public sealed class ControlStepFacts
     }
 
     [Theory]
-    [InlineData($"{Elected}|{Recall}|{Refill}|board quorum=3|remove=2/3 of those present|notice=7 days")]
-    [InlineData($"{Yearly}|{Join}|quorum=50")]
+    [InlineData($"{Elected}|{Recall}|{BoardRefills}|board quorum=3|remove=2/3 of those present|notice=7 days")]
+    [InlineData($"{Yearly}|{AnyoneJoins}|quorum=50")]
     [InlineData($"{Yearly}|admit-by=board|board admit-free=yes|expel-by=board|board expel-free=no")]
     public void A_power_or_a_rule_of_a_meeting_is_cited_by_its_first_sentence_alone(string rows)
     {

@@ -1,4 +1,5 @@
 using Apparat.Rulebooks.Control;
+using static Apparat.Tests.ControlRows;
 using static Apparat.Tests.TypedRoutes;
 
 namespace Apparat.Tests;
@@ -11,7 +12,7 @@ public sealed class ControlStudyFacts
     [InlineData($"{Staggered}|amend-by=guild|guild amend-free=yes", ControlGroup.Members)]
     [InlineData("board seats=5 by guild|board term=1 year", ControlGroup.Office)]
     public void The_answer_opens_with_a_warning_or_else_with_the_members(string rows, ControlGroup group) =>
-        Assert.Equal(group, Study(Read(rows)).Foremost?.Group.Kind);
+        Assert.Equal(group, Study(Complete(rows)).Foremost?.Group.Kind);
 
     [Theory]
     [InlineData(true, 0)]
@@ -19,7 +20,7 @@ public sealed class ControlStudyFacts
     public void A_damaged_reading_is_mentioned_once(bool isComplete, int times) =>
         Assert.Equal(
             times,
-            Study(Read(Staggered) with { IsComplete = isComplete })
+            Study(Complete(Staggered) with { IsComplete = isComplete })
                 .WithUntriedMotion()
                 .MainAssumptions.Count(line => line.StartsWith("Apparat could not use some lines", StringComparison.Ordinal))
         );
@@ -27,14 +28,14 @@ public sealed class ControlStudyFacts
     [Fact]
     public void A_guessed_power_opens_no_route()
     {
-        var book = Read($"{Staggered}|{BoardAmends}");
+        var book = Complete($"{Staggered}|{BoardAmends}");
         var rows = book.Rows.Select(row => row is PowerRow ? row with { Certainty = Certainty.Sure } : row);
 
         Assert.Equal("11 members on 547", Figures(Study(book with { Rows = [.. rows] }).Routes));
     }
 
     [Fact]
-    public void That_the_members_can_win_is_no_warning() => Assert.Null(Study(Read(Staggered)).Warning);
+    public void That_the_members_can_win_is_no_warning() => Assert.Null(Study(Complete(Staggered)).Warning);
 
     [Theory]
     [InlineData(true, 14)]
@@ -53,7 +54,7 @@ public sealed class ControlStudyFacts
 
         Assert.Equal(
             "Apparat works out control for up to 10,000 seats in one body, and here there are 10,001. Check that figure.",
-            Refusal(Read("board seats=10000 by members; 1 by mayor"))
+            Refusal(Complete("board seats=10000 by members; 1 by mayor"))
         );
     }
 
@@ -74,12 +75,8 @@ public sealed class ControlStudyFacts
     [InlineData(ControlGroup.Members)]
     public void Each_search_can_be_stopped(ControlGroup group) =>
         Assert.Throws<OperationCanceledException>(() =>
-            new RouteSearch(new(Read(Staggered), new(), new(canceled: true))).By(group).ToList()
+            new RouteSearch(new(Complete(Staggered), new(), new(canceled: true))).By(group).ToList()
         );
-
-    private static Rulebook Read(string rows) => TypedRulebook.Of(rows) with { IsReadByModel = true, IsComplete = true };
-
-    private static ControlStudy Study(Rulebook book) => new(book, new(), CancellationToken.None);
 
     private static string Refusal(Rulebook book) => Assert.Throws<ByLawException>(() => Study(book)).Message;
 }

@@ -19,11 +19,11 @@ public sealed class ControlTextFacts
     [Theory]
     [InlineData("", "Apparat needs some answers to say who can control the Board.")]
     [InlineData(
-        $"{Elected}|amend-by=nobody|remove-by=nobody|nominate-by=nobody|{Join}",
+        $"{Elected}|amend-by=nobody|remove-by=nobody|nominate-by=nobody|{AnyoneJoins}",
         "Apparat found no route for one person or for the Board, but has yet to try the members and newcomers."
     )]
     [InlineData(
-        $"{Elected}|amend-by=nobody|remove-by=nobody|nominate-by=nobody|{Join}|board method=majority|quorum=5",
+        $"{Elected}|amend-by=nobody|remove-by=nobody|nominate-by=nobody|{AnyoneJoins}|board method=majority|quorum=5",
         "Apparat found no route for one person or for the Board, but has yet to try newcomers."
     )]
     public void An_unfinished_answer_says_who_is_left_to_try(string rows, string headline) =>
@@ -70,7 +70,7 @@ public sealed class ControlTextFacts
     [InlineData("amend=1/3 of members|quorum=90", null, null, "70 of an assumed 100 members")]
     [InlineData("amend=3/4 of those present|amend-at=special|call-by=members|request=15", null, null, "Three quarters of voters")]
     public void Voters_are_counted_by_heads_only_if_the_turnout_is_known(string rows, int? members, double? turnout, string who) =>
-        Assert.StartsWith($"{who} can change", Unasked($"{Fixed}|{Amends}|{rows}", new(members, turnout)).Routes[0].Text);
+        Assert.StartsWith($"{who} can change", Unasked($"{Fixed}|{MembersAmend}|{rows}", new(members, turnout)).Routes[0].Text);
 
     [Theory]
     [InlineData("Board of Trustees", "trustees")]
@@ -86,7 +86,7 @@ public sealed class ControlTextFacts
     }
 
     [Theory]
-    [InlineData($"{Fixed}|{Amends}|amend-meetings=2", 547, "A majority of voters can change control in two annual meetings.")]
+    [InlineData($"{Fixed}|{MembersAmend}|amend-meetings=2", 547, "A majority of voters can change control in two annual meetings.")]
     [InlineData($"{Fixed}|{ChairAmends}", 0, "The Chair alone can take control at once.")]
     [InlineData($"{Elected}|board lead=183 days", 730, "A majority of voters can change control in 730 days.")]
     [InlineData("board seats=5 by the chair", null, "The Chair alone can take control as seats fall vacant, with 5 of 5 seats.")]
@@ -110,7 +110,7 @@ public sealed class ControlTextFacts
         Assert.Equal(assumed, Study(Complete(rows)).MainAssumptions);
 
     [Theory]
-    [InlineData($"{Yearly}|{Join}", "New members can vote at once.", true)]
+    [InlineData($"{Yearly}|{AnyoneJoins}", "New members can vote at once.", true)]
     [InlineData("board seats=5 by the chair|board term=1 year|chair seats=1 by the members", "All present terms of the Chair end", true)]
     [InlineData($"{Yearly}|{Recall}|call-within=none", "as soon as its notice allows", true)]
     [InlineData($"{Yearly}|{Recall}|call-within=1 day", "as soon as its notice allows", false)]
@@ -131,7 +131,10 @@ public sealed class ControlTextFacts
 
     [Fact]
     public void An_amendment_alone_rests_on_the_day_of_the_annual_meeting() =>
-        Assert.Contains("The next annual meeting is half a year away, on day 182.", Unasked($"board seats=5 ex officio|{Amends}").Assumed);
+        Assert.Contains(
+            "The next annual meeting is half a year away, on day 182.",
+            Unasked($"board seats=5 ex officio|{MembersAmend}").Assumed
+        );
 
     // Three seats come up first, and two a year later. All three take more than three quarters.
     [Fact]

@@ -34,8 +34,8 @@ public sealed class NeededRowsFacts
 
     [Theory]
     [InlineData(BoardAmends, "")]
-    [InlineData(Amends, "call-by, meets")]
-    [InlineData($"{Amends}|request=none", "meets")]
+    [InlineData(MembersAmend, "call-by, meets")]
+    [InlineData($"{MembersAmend}|request=none", "meets")]
     [InlineData(Recall, "vacancy-by, meets")]
     public void Meetings_of_the_members_matter_only_if_they_can_do_more_than_elect(string rows, string asked) =>
         Assert.Equal(asked, Told(new NeededRows(Organise($"{Yearly}|{rows}")).Before(ControlGroup.Members)));
@@ -46,16 +46,16 @@ public sealed class NeededRowsFacts
     [InlineData(ControlGroup.Office, $"{Fixed}|{ChairAmends}", "chair amend-needs")]
     [InlineData(ControlGroup.Office, "board seats=5 by the Guild|board term=1 year|guild seats=the rest by the members", "guild size")]
     [InlineData(ControlGroup.Members, Yearly, "board term, board method, quorum")]
-    [InlineData(ControlGroup.Members, $"{Fixed}|{Amends}", "amend-needs, amend, quorum")]
-    [InlineData(ControlGroup.Members, $"{Fixed}|{Amends}|meets=1 month|quorum=5", "amend-needs, amend, amend-at, regular notice")]
+    [InlineData(ControlGroup.Members, $"{Fixed}|{MembersAmend}", "amend-needs, amend, quorum")]
+    [InlineData(ControlGroup.Members, $"{Fixed}|{MembersAmend}|meets=1 month|quorum=5", "amend-needs, amend, amend-at, regular notice")]
     [InlineData(ControlGroup.Members, $"{Yearly}|{Recall}", "call-within, remove, quorum, special notice")]
     [InlineData(ControlGroup.Members, $"{Yearly}; 2 by the Guild|{Recall}|quorum=5|notice=7 days", "call-within, remove-of, remove")]
     [InlineData(
         ControlGroup.Members,
-        $"{Elected}|{Refill}|remove-by=members|remove-free=yes",
+        $"{Elected}|{BoardRefills}|remove-by=members|remove-free=yes",
         "board method, quorum, remove, board quorum"
     )]
-    [InlineData(ControlGroup.Newcomers, $"{Elected}|{Join}|quorum=5", "wait, board method")]
+    [InlineData(ControlGroup.Newcomers, $"{Elected}|{AnyoneJoins}|quorum=5", "wait, board method")]
     public void A_route_needs_the_rows_that_could_make_it_harder(ControlGroup group, string rows, string asked)
     {
         var organisation = Organise(rows);
@@ -72,7 +72,10 @@ public sealed class NeededRowsFacts
     [Fact]
     public void A_majority_from_a_model_is_asked_for_only_if_it_has_no_figure()
     {
-        var read = Change(Complete($"{Fixed}|{Amends}|amend=2/3 of those present"), row => row with { Certainty = Certainty.ReadByModel });
+        var read = Change(
+            Complete($"{Fixed}|{MembersAmend}|amend=2/3 of those present"),
+            row => row with { Certainty = Certainty.ReadByModel }
+        );
         var unreadable = Change(read, row => row is RuleRow rule ? rule with { Readings = [] } : row);
 
         Assert.Empty(Study(read).Missing);

@@ -1,5 +1,6 @@
 using Apparat.Rulebooks.Control;
 using static Apparat.Rulebooks.Control.ControlGroup;
+using static Apparat.Tests.ControlRows;
 using static Apparat.Tests.TypedRoutes;
 
 namespace Apparat.Tests;

@@ -1,5 +1,5 @@
 using Apparat.Rulebooks.Control;
-using static Apparat.Tests.TypedRoutes;
+using static Apparat.Tests.ControlRows;
 
 namespace Apparat.Tests;
 

@@ -5,18 +5,7 @@ namespace Apparat.Tests;
 /// <summary>The routes that typed rows allow. Of 100 members 20 vote, and they meet on days 182, 547, 912 and so on.</summary>
 internal static class TypedRoutes
 {
-    public const string Staggered = "board seats=9 by members|board retire=3";
-    public const string MembersCall = "call-by=members|request=10|call-within=42 days";
-    public const string MembersAmend = "amend-by=members|amend-free=yes";
-    public const string MembersRemove = "remove-by=members|remove-free=yes";
-    public const string BoardAmends = "amend-by=board|board amend-free=yes";
-    public const string BoardRefills = "vacancy-by=board|board vacancy-free=yes";
-    public const string AnyoneJoins = "admit-by=automatic|automatic admit-free=yes";
-
-    public static Organisation Organise(string rows, ControlFacts? facts = null) =>
-        new(TypedRulebook.Of(rows), facts ?? new(), CancellationToken.None);
-
-    public static List<Route> Routes(ControlGroup kind, string rows) => [.. new RouteSearch(Organise(rows)).By(kind)];
+    public static List<Route> Routes(ControlGroup kind, string rows) => [.. new RouteSearch(ControlRows.Organise(rows)).By(kind)];
 
     /// <summary>The people in each body and the day: "2 guild + 1 mayor on 182".</summary>
     public static string Figures(IEnumerable<Route> routes) =>

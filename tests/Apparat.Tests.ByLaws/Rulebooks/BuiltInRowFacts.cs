@@ -36,13 +36,15 @@ public sealed class BuiltInRowFacts
     }
 
     [Theory]
-    [InlineData("Membership fees shall be set at the annual general meeting by a majority decision of those present.")]
-    [InlineData("The club may borrow money only by a majority vote of the members present at a general meeting.")]
-    public void A_majority_of_those_present_is_a_decision_of_its_own_where_others_go_by_the_votes_cast(string clause)
+    [InlineData("Membership fees shall be set at the annual general meeting by a majority decision of those present.", true)]
+    [InlineData("The club may borrow money only by a majority vote of the members present at a general meeting.", true)]
+    [InlineData("A general meeting may be adjourned by a vote of a majority of the members present.", false)]
+    [InlineData("A secret ballot shall be held if a majority of the members present vote for it.", false)]
+    public void A_majority_of_those_present_is_a_decision_of_its_own_where_others_go_by_the_votes_cast(string clause, bool isDecision)
     {
         var club = KiteClub.Open($"{Club}\n7. Questions at a general meeting are decided by a majority of the votes cast.\n8. {clause}");
 
-        Assert.Equal("a majority of those present", club.Book.Meeting(BodyIds.Members).Find("clause-8")?.Words);
+        Assert.Equal(isDecision ? "a majority of those present" : null, club.Book.Meeting(BodyIds.Members).Find("clause-8")?.Words);
     }
 
     [Fact]

@@ -73,7 +73,7 @@ public sealed class AppointingOfficeFacts
     [InlineData("Grey,2014-01-01,|Nora Holt,2022-01-02,", "Nora Holt after Grey")]
     [InlineData("Holt,2020-01-01,|Nora Holt,2021-01-01,", "Nora Holt after Grey after Holt")]
     [InlineData("Nora Holt,2020,2023|Kay,2023,2024|Nora Holt,2024,2028", "Holt after Grey, until 2028-12-31")]
-    [InlineData("Kay,2010-01-01,|Holt,2020-01-01,", "Grey, guessed")]
+    [InlineData("Holt,2021-07-01,2025-06-30|Holt,2029-07-01,2033-06-30", "Holt after Grey, until 2025-06-30")]
     [InlineData("Kay,2020-01-01,2028-12-31", "Holt after Grey")]
     public void A_table_of_leaders_settles_the_holder_if_it_names_an_appointer(string leaders, string holder) =>
         Assert.Equal(holder, Holder(CountOnly(GreyThenHolt, leaders: $"Leader,From,Until|{leaders}")));

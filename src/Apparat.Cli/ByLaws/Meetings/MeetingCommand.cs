@@ -180,7 +180,7 @@ internal sealed class MeetingCommand(Terminal terminal)
             var count = kept.Count(number);
             foreach (var rule in count.RivalDecisions())
                 terminal.Say(
-                    $"Item {number} is counted as “{count.View.Chosen!.Rule.Title}”. Under “{rule.Title}” it would be {(count.View.Count!.Verdict == CountVerdict.Carried ? "lost" : "carried")}. If that applies, add --change \"{number}=decision {rule.Id}\"."
+                    $"Item {number} is counted as “{count.View.Chosen!.Rule.Title}”. As “{rule.Title}” it would be {(count.View.Count!.Verdict == CountVerdict.Carried ? "lost" : "carried")}. If that applies, add --change \"{number}=decision {rule.Id}\"."
                 );
         }
         kept.Apply(new MeetingEdit(MeetingAction.RecordAll));

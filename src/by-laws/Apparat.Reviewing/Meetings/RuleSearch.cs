@@ -345,11 +345,13 @@ internal sealed class RuleSearch(RuleIndex rules, Forum forum, Subject? occasion
         static string OpeningOf(RuleSentence sentence) => sentence.Sentence.Sentence.LeadIn?.Id ?? sentence.Sentence.Id;
     }
 
-    // A majority of those present is more than one of the votes cast, since abstentions count against it.
+    // A majority of those present is more than one of the votes cast, since abstentions count against it. It is also the usual way to
+    // adjourn or to demand a ballot, and those are no decisions.
     private static bool TakesMoreThan(RuleRow ordinary, StatedCount vote)
     {
         var countsVotesCast = ordinary.Readings.SelectMany(reading => reading.Tests).Any(test => test.Base == MajorityBase.Voting);
-        var hasWiderBase = vote.Of == MajorityBase.Members || (vote.Of == MajorityBase.Present && countsVotesCast);
+        var isOnBusiness = vote.Source.Subjects.Overlaps(DecisionSubjects.Routine);
+        var hasWiderBase = vote.Of == MajorityBase.Members || (vote.Of == MajorityBase.Present && countsVotesCast && isOnBusiness);
         return vote.Amount is { IsShare: true } share && (2L * share.Number > share.OutOf || (share.MoreThan && hasWiderBase));
     }
 

@@ -73,7 +73,8 @@ internal static class RowGrammar
             "method" when words.Take("proportional [representation]", "stv", "single transferable vote", "cumulative [voting]") =>
                 new MethodRow(body, true),
             "method" when words.Take("majority|plurality", "[the] most [vote]", "first past the post") => new MethodRow(body, false),
-            "lead" when Delay(words) is { } length => new LeadRow(body, length),
+            // In a window for nominations, the last day counts.
+            "lead" when (words.TakeRange()?.Least ?? Delay(words)) is { } length => new LeadRow(body, length),
             "wait" when Delay(words) is { } length => new WaitRow(body, length),
             "meets" when (Longest(words) ?? Interval(words)) is { Count: > 0 } length => new IntervalRow(body, length),
             "proxies" => Proxies(body, words),
@@ -158,13 +159,12 @@ internal static class RowGrammar
         return amount;
     }
 
-    private static NoticeLength? Delay(WordCursor words) =>
-        words.TakeRange()?.Least ?? (words.Take("none|0") ? new(0, DayKind.Plain) : null);
+    private static NoticeLength? Delay(WordCursor words) => Longest(words) ?? (words.Take("none|0") ? new(0, DayKind.Plain) : null);
 
     private static NoticeLength? Within(WordCursor words)
     {
         _ = words.Take("within") || words.TakeAtMost();
-        return Longest(words) ?? Delay(words);
+        return Delay(words);
     }
 
     // As of two readings, the larger end of a range counts.

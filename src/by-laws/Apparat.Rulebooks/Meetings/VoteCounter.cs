@@ -153,7 +153,16 @@ internal sealed class VoteCounter(ResolvedMeetingRules rules, MeetingForm form)
             ? view
             : view with
             {
-                Minutes = _minutes.Write(verdict, decision, ways[0].Reading, first, quorum.Minutes),
+                Minutes = _minutes.Write(
+                    verdict,
+                    decision,
+                    ways[0].Reading,
+                    first with
+                    {
+                        IsByCastingVote = IsByCastingVote(ways),
+                    },
+                    quorum.Minutes
+                ),
             };
     }
 
@@ -312,7 +321,7 @@ internal sealed class VoteCounter(ResolvedMeetingRules rules, MeetingForm form)
             SayAll(ways.Select(way => way.Result.Needed)),
             _tally.Candidates.IsEmpty ? _tally.Yes : _tally.Candidates.Max(c => c.Votes)
         );
-        return ways.TrueForAll(way => way.Result.IsByCastingVote) ? " The casting vote decided it."
+        return IsByCastingVote(ways) ? " The casting vote decided it."
             : ways.SelectMany(way => way.Result.Majority).FirstOrDefault(test => test is { Test.AtMost: true, Holds: false }) is { } ceiling
                 ? $" At most {Figure(ceiling.Needed!.Value)} may be against."
             : needed.Length == 0 || best is null ? ""
@@ -344,6 +353,8 @@ internal sealed class VoteCounter(ResolvedMeetingRules rules, MeetingForm form)
 
     private static IEnumerable<string> SumsOf(List<CountedReading> ways, Func<CountedReading, ImmutableArray<CountedTest>> tests) =>
         new Requirement([.. ways.Select(way => tests(way).ToArray())]).Sums;
+
+    private static bool IsByCastingVote(List<CountedReading> ways) => ways.TrueForAll(way => way.Result.IsByCastingVote);
 
     private static bool DependsOnReading(CountVerdict verdict, List<CountedReading> ways) =>
         verdict == CountVerdict.Open && MissingFor(verdict, ways) is null;

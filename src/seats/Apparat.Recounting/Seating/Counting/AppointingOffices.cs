@@ -116,10 +116,7 @@ internal sealed class AppointingOffices
             .SelectMany(office => office.Holders)
             .Where(name => _seats[name].All(seat => seat.Start < begins));
         var follower = terms.Appointments.Where(term => term.Start > _day && term.Person != last.Person).MinBy(term => term.Start);
-        var final = terms
-            .Appointments.Where(term => term.Person == last.Person && !(term.Start > follower?.Start))
-            .MaxBy(term => term.Start)!;
-        var end = ListedDate.Earlier(final.ListedEnd ?? final.TermEnds, follower?.From?.Before)?.Last;
+        var end = ListedDate.Earlier(EndOfUnbrokenTerms(terms, last), follower?.From?.Before)?.Last;
         var present = namesOf(last).FirstOrDefault(last.Name);
         holders = [.. holders, .. earlier, present];
         foreach (var office in inferred)
@@ -133,6 +130,15 @@ internal sealed class AppointingOffices
         );
         return true;
     }
+
+    private static ListedDate? EndOfUnbrokenTerms(ListedBody terms, HeldSeat first) =>
+        terms
+            .Appointments.Where(term => term.Person == first.Person && term.Start > first.Start)
+            .OrderBy(term => term.Start)
+            .Aggregate(
+                first.ListedEnd ?? first.TermEnds,
+                (end, next) => next.Start > end?.After.Last ? end : next.ListedEnd ?? next.TermEnds
+            );
 
     // The governors of several states have one title, but neither follow one another nor share a body.
     private void AddInferred(string? title, List<string> names)
