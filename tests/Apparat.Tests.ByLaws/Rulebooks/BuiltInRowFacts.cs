@@ -47,6 +47,21 @@ public sealed class BuiltInRowFacts
         Assert.Equal(isDecision ? "a majority of those present" : null, club.Book.Meeting(BodyIds.Members).Find("clause-8")?.Words);
     }
 
+    [Theory]
+    [InlineData("a third", 6)]
+    [InlineData("a third, rounded to the nearest", null)]
+    public void Half_of_a_quorum_is_worked_out_only_if_that_is_a_plain_share(string first, int? needed)
+    {
+        var club = KiteClub.Open(
+            $"{Club}\n7. If no quorum is present, the meeting is adjourned. "
+                + "The quorum at the adjourned meeting shall be one half of the quorum required at the preceding meeting."
+        );
+
+        var second = club.Confirm($"quorum={first}").Book.Meeting(BodyIds.Members, MeetingKind.Adjourned).Quorum;
+
+        Assert.Equal(needed, second.Readings.FirstOrDefault()?.Tests[0].Required.Needed(32));
+    }
+
     [Fact]
     public void The_figure_for_programs_says_how_it_is_rounded()
     {

@@ -41,7 +41,7 @@ internal sealed class AdjournedRules(RuleIndex rules, RuleSearch search, RuleRow
     // "Half of the first quorum". Null where no single figure gives the same head count at every size.
     private static CountReading? Divide(CountReading first, int divisor)
     {
-        if (first.Tests is not [{ Plus: 0, RoundsDown: false, OrNumber: null, Amount: var amount } test])
+        if (first.Tests is not [{ Required.IsPlain: true, Amount: var amount } test])
             return null;
         var part = amount.IsShare
             ? CanonicalAnswer.Reduced(amount.Number, amount.OutOf * divisor) with

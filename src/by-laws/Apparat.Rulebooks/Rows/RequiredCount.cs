@@ -24,6 +24,12 @@ internal sealed record RequiredCount(Quantity Amount)
     /// <summary>What a share is taken of; null if the words leave that open.</summary>
     public MajorityBase? Base { get; init; }
 
+    /// <summary>Whether <see cref="Amount"/> says it all: nothing is added, rounded in a special way or offered in its place.</summary>
+    public bool IsPlain => this == new RequiredCount(Amount) { Base = Base };
+
+    /// <summary>The same without <see cref="OrNumber"/>.</summary>
+    public RequiredCount WithoutChoice() => this with { OrNumber = null, TakesFewer = false };
+
     /// <summary>"Two thirds", "10% or 20, whichever is fewer".</summary>
     public string InWords => OrNumber is { } number ? $"{Share} or {number}, whichever is {(TakesFewer ? "fewer" : "more")}" : Share;
 
@@ -93,9 +99,7 @@ internal sealed record RequiredCount(Quantity Amount)
 
     /// <summary>For a scenario, which has no sums: the share itself where that gives the same at this size, and otherwise the head count.</summary>
     public Quantity At(int size) =>
-        Amount.IsShare && Plus == 0 && !RoundsDown && !RoundsToNearest && (Amount.In(size) == Needed(size) || size == 0)
-            ? Amount
-            : new(Needed(size));
+        Amount.IsShare && WithoutChoice().IsPlain && (Amount.In(size) == Needed(size) || size == 0) ? Amount : new(Needed(size));
 
     /// <summary>The same in words with whom it counts: "one third of the members plus 1".</summary>
     public string Say(string people) =>

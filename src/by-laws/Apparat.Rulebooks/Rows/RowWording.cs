@@ -44,7 +44,7 @@ internal static class RowWording
     {
         if (test.AtMost)
             return $"at most {test.Amount.Number} against";
-        var (count, isVote) = (test.Required with { OrNumber = null }, test.Counted == MeetingNumber.Yes);
+        var (count, isVote) = (test.Required.WithoutChoice(), test.Counted == MeetingNumber.Yes);
         var isWeighted = test is { Counted: MeetingNumber.Present or MeetingNumber.InPerson, CountsHeads: false, Amount.Number: > 0 };
         var whom = (test.Of, test.LeavesOut > 0) switch
         {

@@ -59,7 +59,7 @@ internal sealed partial record MajorityRule(RequiredCount Least, MajorityBase Of
         CountGrammar.ReadLeading(text) is { Unread: [_, ..] words } ? $" It cannot use \"{words}\"." : "";
 
     public static string InWords(RequiredCount count) =>
-        count == new RequiredCount(count.Amount) ? QuantitySyntax.Of(count.Amount) : count.InWords;
+        count is { IsPlain: true, Base: null } ? QuantitySyntax.Of(count.Amount) : count.InWords;
 
     /// <summary>Whether the group of this condition is the one that the list of members names.</summary>
     public bool IsOf(string group) => Group == Meaningful(group);
@@ -98,7 +98,7 @@ internal sealed partial record MajorityRule(RequiredCount Least, MajorityBase Of
     private static MajorityRule From(LeadingCount said)
     {
         var least = said.Count with { Base = null };
-        var isBareHalf = 2 * least.Amount.Number == least.Amount.OutOf && least.Plus == 0 && !least.RoundsDown && !said.SaysAtLeast;
+        var isBareHalf = 2 * least.Amount.Number == least.Amount.OutOf && least.WithoutChoice().IsPlain && !said.SaysAtLeast;
         return new(isBareHalf ? least with { Amount = Quantity.Majority } : least, said.Count.Base ?? MajorityBase.Voting);
     }
 

@@ -47,7 +47,7 @@ internal static class TallyAndDeadlineAnswers
         )
             return null;
         var rule = HeuristicAnswers.FindRule(inquiry, rules);
-        if (rule is not { Unread: [], Readings: [{ Tests: [{ CountsHeads: false, Amount.IsShare: true, Plus: 0, OrNumber: null }] }] })
+        if (rule is not { Unread: [], Readings: [{ Tests: [{ CountsHeads: false, Amount.IsShare: true, Required.IsPlain: true }] }] })
             return null;
         var percentages = inquiry.Stems.Where((_, at) => inquiry.Stems.ElementAtOrDefault(at + 1) == "%").Select(StemTokenizer.Number);
         if (percentages.ToList() is not [{ } held] || held > Whole)
@@ -130,7 +130,7 @@ internal static class TallyAndDeadlineAnswers
             // A number of people cannot be held against a share.
             if (
                 !rule.Unread.IsEmpty
-                || rule.Readings.SelectMany(r => r.Tests).Any(test => test is not { Amount.IsShare: true, Plus: 0, OrNumber: null })
+                || rule.Readings.SelectMany(r => r.Tests).Any(test => test is not { Amount.IsShare: true, Required.IsPlain: true })
             )
                 return null;
             var answer = new PlannerAnswers(inquiry, rules).Say(count, rule);
