@@ -27,9 +27,6 @@ internal sealed record RequiredCount(Quantity Amount)
     /// <summary>Whether <see cref="Amount"/> says it all: nothing is added, rounded in a special way or offered in its place.</summary>
     public bool IsPlain => this == new RequiredCount(Amount) { Base = Base };
 
-    /// <summary>The same without <see cref="OrNumber"/>.</summary>
-    public RequiredCount WithoutChoice() => this with { OrNumber = null, TakesFewer = false };
-
     /// <summary>"Two thirds", "10% or 20, whichever is fewer".</summary>
     public string InWords => OrNumber is { } number ? $"{Share} or {number}, whichever is {(TakesFewer ? "fewer" : "more")}" : Share;
 
@@ -65,6 +62,18 @@ internal sealed record RequiredCount(Quantity Amount)
         RoundsDown ? ", rounded down"
         : RoundsToNearest ? ", rounded to the nearest"
         : "";
+
+    /// <summary>The same without <see cref="OrNumber"/>.</summary>
+    public RequiredCount WithoutChoice() => this with { OrNumber = null, TakesFewer = false };
+
+    /// <summary>The same where one vote counts as several.</summary>
+    public RequiredCount Times(int scale) =>
+        this with
+        {
+            Amount = Amount.IsShare ? Amount : Amount with { Number = Amount.Number * scale },
+            Plus = Plus * scale,
+            OrNumber = OrNumber * scale,
+        };
 
     /// <summary>The fewest people who are enough out of so many.</summary>
     public int Needed(int size) => (int)Limit(size, step: 1, atMost: false);

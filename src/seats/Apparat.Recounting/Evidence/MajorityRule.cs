@@ -68,19 +68,7 @@ internal sealed partial record MajorityRule(RequiredCount Least, MajorityBase Of
     public bool CountsTwice(Membership seat) => Also is { Group: var group } && (group.Length == 0 || group == seat.Group);
 
     /// <summary>The same where one vote counts as several.</summary>
-    public MajorityRule Times(int scale) =>
-        scale == 1
-            ? this
-            : this with
-            {
-                Least = Least with
-                {
-                    Amount = Least.Amount.IsShare ? Least.Amount : Least.Amount with { Number = Least.Amount.Number * scale },
-                    Plus = Least.Plus * scale,
-                    OrNumber = Least.OrNumber * scale,
-                },
-                Also = Also?.Times(scale),
-            };
+    public MajorityRule Times(int scale) => scale == 1 ? this : this with { Least = Least.Times(scale), Also = Also?.Times(scale) };
 
     public override string ToString()
     {
