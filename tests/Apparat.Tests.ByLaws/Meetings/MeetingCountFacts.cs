@@ -20,6 +20,23 @@ public sealed class MeetingCountFacts
         Assert.Equal(verdict, MeetingCount.Of(rule, Room with { Present = present, Yes = yes }).Verdict);
     }
 
+    [Fact]
+    public void A_count_with_only_the_votes_in_favour_is_still_open()
+    {
+        var rule = new CountRule { Quorum = [new(Present, new(20))], Majority = [new(Yes, new(10)), new(No, new(5)) { AtMost = true }] };
+
+        Assert.Equal(CountVerdict.Open, MeetingCount.Of(rule, Room with { Yes = 10 }).Verdict);
+    }
+
+    [Theory]
+    [InlineData("Ron", CountVerdict.Elected)]
+    [InlineData("R.O.N.", CountVerdict.NobodyElected)]
+    [InlineData("No one", CountVerdict.NobodyElected)]
+    [InlineData("None of the above", CountVerdict.NobodyElected)]
+    [InlineData("Re-open nominations", CountVerdict.NobodyElected)]
+    public void The_choice_to_leave_a_place_open_is_never_elected(string name, CountVerdict verdict) =>
+        Assert.Equal(verdict, MeetingCount.Of(new(), Room with { Candidates = [new("Ada", 5), new(name, 9)] }).Verdict);
+
     [Theory]
     [InlineData(-1, 0)]
     [InlineData(2, 1)]
