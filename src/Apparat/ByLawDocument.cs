@@ -15,6 +15,7 @@ using Apparat.Reviewing.Comparing;
 using Apparat.Reviewing.Meetings;
 using Apparat.Reviewing.Page;
 using Apparat.Reviewing.Replies;
+using Apparat.Rulebooks.Chains;
 using Apparat.Rulebooks.Control;
 
 namespace Apparat;
@@ -93,6 +94,10 @@ public sealed class ByLawDocument
         var saved = ReadAnswers(answers);
         return new(Import.Draft(document, choices with { Answers = saved }, cancel), AnswersFileStore.NoFile, saved);
     }
+
+    /// <summary>Who chooses whom, and where that chain ends. Correct it by confirming "link=…" or "unlink=…".</summary>
+    [Experimental(ExperimentalApi.Id)]
+    public ChainAnswer Chain() => DocumentChain.Of(Draft);
 
     /// <summary>Who is in control, and the weak points.</summary>
     public ByLawReview Review(CancellationToken cancel = default) => Apparat.Review.Of(Draft.Scenario, Draft.ReviewSource, cancel);

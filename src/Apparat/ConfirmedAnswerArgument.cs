@@ -5,6 +5,7 @@ using Apparat.Reviewing.Asking;
 using Apparat.Reviewing.Meetings;
 using Apparat.Reviewing.Page;
 using Apparat.Reviewing.Rulebooks;
+using Apparat.Rulebooks.Chains;
 
 namespace Apparat;
 
@@ -33,6 +34,12 @@ internal sealed record ConfirmedAnswerArgument(string Id, string? Words = null, 
     public SavedAnswers AddTo(ByLawDocument byLaws, MeetingKind? meeting, CancellationToken cancel)
     {
         var draft = byLaws.Draft;
+        if (Id is TypedLink.Add or TypedLink.Delete)
+            return SavedAnswersEditor.Rows(
+                draft,
+                LinkConfirmer.RowsOf(byLaws.Index(cancel), Name ?? "", isDeleted: Id == TypedLink.Delete)
+            );
+
         // "quorum=20; board quorum=5" gives two rules.
         if (Id != AnswersFile.TitleKey && Words?.Split('=', 2) is [var first, var second] && first.LastIndexOf(';') is > 0 and var end)
             return (this with { Id = first[(end + 1)..].Trim(), Words = second.Trim() }).AddTo(

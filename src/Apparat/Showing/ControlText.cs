@@ -1,5 +1,6 @@
 using System.Text;
 using Apparat.English;
+using Apparat.Linting.Reviews;
 using Apparat.Reviewing.Meetings;
 using Apparat.Rulebooks.Control;
 
@@ -19,6 +20,8 @@ internal sealed class ControlText(int width, bool withQuotes)
             .ToList();
         if (answer.Change is not null)
             Line(DocumentChange.Mark, "! ");
+        if (answer.Chain is { } chain)
+            _text.Append(ChainText.Of(chain, width)).Append("\nHow control could change\n");
         if (routes.FirstOrDefault()?.Text != answer.Headline)
             Line(answer.Headline);
         foreach (var route in routes)

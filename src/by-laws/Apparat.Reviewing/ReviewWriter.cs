@@ -6,6 +6,7 @@ using Apparat.Linting.Reviews;
 using Apparat.Linting.Rules;
 using Apparat.Model;
 using Apparat.Reviewing.Proofreading;
+using Apparat.Rulebooks.Chains;
 using Apparat.Vocabulary;
 
 namespace Apparat.Reviewing;
@@ -52,7 +53,8 @@ internal static class ReviewWriter
             rules.Source,
             control
         );
-        var canJudge = control is not null || rules.Scenario.Checks?.IsLittleUnderstood != true;
+        var chain = rules.Source.Chain();
+        var canJudge = control is not null || chain is { Ends: not ChainEnd.Unknown } || rules.Scenario.Checks?.IsLittleUnderstood != true;
         return new ByLawReview(
             rules.Source.Sheet?.Title ?? rules.Scenario.Name,
             string.Join(' ', Bearings(rules).Prepend(Summary(points.Length, questions.Length, canJudge))),
@@ -62,7 +64,9 @@ internal static class ReviewWriter
         )
         {
             Control = control,
-            Opening = control is { IsWarning: true } ? control.Opening : new ControlSummaryWriter(rules).Say(),
+            Chain = chain,
+            Opening =
+                $"{chain?.Text ?? new ControlSummaryWriter(rules).Say()}\n{(control is { IsWarning: true } ? control.Opening : "")}".Trim(),
             Seats = canJudge ? rules.Source.Seating : null,
             IsReadByModel = rules.Source.ModelPoints is not null,
             ModelPoints = rules.Source.ModelPoints ?? [],
@@ -71,7 +75,13 @@ internal static class ReviewWriter
             Sheet = rules.Source.Sheet,
             Day = rules.Source.Sheet is null ? null : rules.Scenario.Calendar.From,
             Questions = questions,
-            Alerts = [.. DocumentAlerts.Of(rules.Scenario).Select(a => a.Message)],
+            Alerts =
+            [
+                .. DocumentAlerts
+                    .Of(rules.Scenario)
+                    .Where(alert => !canJudge || alert.Code != LintedCharter.NotJudged)
+                    .Select(a => a.Message),
+            ],
             NotUnderstood = [.. rules.Source.Sentences.Where(s => s.IsOpen).Select(rules.Document.Quote)],
             CommonFindings = [.. common.SelectMany(t => t.Findings)],
         };

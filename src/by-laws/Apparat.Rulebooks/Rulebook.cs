@@ -87,6 +87,37 @@ internal sealed record Rulebook(ImmutableArray<Row> Rows, ImmutableArray<Resolve
     /// <summary>Each way to a decision, by any body.</summary>
     public IEnumerable<PowerRow> Powers(string decision) => Rows.OfType<PowerRow>().Where(power => power.Id == decision);
 
+    /// <summary>The ids of the decisions whose meaning Apparat knows, with those that act on each body.</summary>
+    [JsonIgnore]
+    public IEnumerable<string> KnownDecisions =>
+        RuleIds.KnownDecisions.Union(Bodies.SelectMany(_ => RuleIds.OnBodies, (body, decision) => RuleIds.On(decision, body.Id)));
+
+    /// <summary>Who fills the seats of a body today; null if nothing says so. Without a row on seats, those who elect it do.</summary>
+    public SeatRow? SeatsOf(string body)
+    {
+        var first = Find<HandoverRow>(body) is { HasHappened: true } ? null : Find<FirstPeriodRow>(body);
+        if ((first?.Seats ?? Find<SeatRow>(body)) is { } seats)
+            return seats;
+        var elections = Powers(RuleIds.On(RuleIds.Elect, body)).DistinctBy(power => power.Key).ToList();
+        var amount = elections is [_] ? SeatCountQualifier.Rest : SeatCountQualifier.Some;
+        return elections is []
+            ? null
+            : new(body, [.. elections.Select(power => new SeatGroup(ChooserOf(power.Key.Body), amount))])
+            {
+                Sources = [.. elections.SelectMany(power => power.Sources).Distinct()],
+                Certainty = elections.Min(power => power.IsGiven ? power.Certainty : Certainty.PleaseCheck),
+            };
+    }
+
+    /// <summary>Whether a body is the ordinary members or voters. A general meeting whose seats others fill is not.</summary>
+    public bool IsElectorate(string body) =>
+        body != BodyIds.Board
+        && (
+            Find<ElectorateRow>(body)?.IsElectorate ?? (body == BodyIds.Members && (SeatsOf(body)?.Choosers ?? []).All(by => by.Id == body))
+        );
+
+    public bool IsOnePerson(string body) => RoleOf(body) is BodyIds.Chair or BodyIds.Officer || Find<SizeRow>(body) is { Most: 1 };
+
     public string RoleOf(string body) => Find<BodyRow>(body)?.Role ?? body;
 
     public SeatChooser ChooserOf(string body) => new(RoleOf(body), NameOf(body)) { Id = body };

@@ -9,7 +9,7 @@ namespace Apparat.Linting;
 /// <summary>Findings as text for a terminal.</summary>
 public static class TextFindings
 {
-    private const int Width = 112;
+    internal const int Width = 112;
     private const int Title = 58;
     private const int Text = 74;
 

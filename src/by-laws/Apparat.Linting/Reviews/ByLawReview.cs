@@ -1,6 +1,8 @@
 using System.Collections.Immutable;
+using System.Diagnostics.CodeAnalysis;
 using Apparat.English;
 using Apparat.Model;
+using Apparat.Rulebooks.Chains;
 
 namespace Apparat.Linting.Reviews;
 
@@ -21,7 +23,11 @@ public sealed record ByLawReview(
     /// <summary>Goes with every review and every motion.</summary>
     public const string NoLegalAdvice = "This is not legal advice. Check the quoted clauses and the law before you act.";
 
-    /// <summary>Who controls the organisation in two sentences, or else a route to control to warn of.</summary>
+    /// <summary>Who chooses whom, and where that chain ends; null for a scenario without its document.</summary>
+    [Experimental(ExperimentalApi.Id)]
+    public ChainAnswer? Chain { get; init; }
+
+    /// <summary>Where the chain of choosers ends, and any route to control to warn of.</summary>
     public string Opening { get; init; } = "";
 
     /// <summary>Who fills the seats of the governing body; null if that is not known.</summary>
@@ -77,9 +83,9 @@ public sealed record ByLawReview(
 
     /// <summary>What to say where there is no point to show.</summary>
     internal string NoPoint =>
-        !Top.IsEmpty || !CouldJudge || Control is { IsWarning: true } ? ""
-        : Suspects is [] || Control is not null ? "Apparat found no grave weak point."
-        : $"Apparat found no grave weak point, but it can miss one. Read these yourself: {string.Join("; ", Suspects)}.";
+        !Top.IsEmpty || !CouldJudge || Control is { IsWarning: true } || Chain is { IsWarning: true } or { Ends: ChainEnd.Unknown } ? ""
+        : Chain is null || IsReadByModel || Control is not null ? "Apparat found no grave weak point."
+        : $"By itself, Apparat misses many weak points.{(Suspects is [] ? "" : $" Read these yourself: {string.Join("; ", Suspects)}.")}";
 
     // The clauses behind the points that came closest to being shown, and then those that were not understood.
     private List<string> Suspects =>

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Apparat.Rulebooks.Chains;
 using Apparat.Rulebooks.Control;
 
 namespace Apparat.Linting.Reviews;
@@ -10,6 +11,7 @@ internal static class ControlJson
         new()
         {
             ["schema"] = "apparat/board-control/1",
+            ["chain"] = Of(answer.Chain),
             ["headline"] = answer.Headline,
             ["summary"] = Texts(answer.Summary),
             ["routes"] = JsonFindings.Array(answer.Routes.Where(route => !route.IsFurther), Of),
@@ -30,7 +32,31 @@ internal static class ControlJson
             ["questions"] = JsonFindings.Array(answer.Questions, Of),
         };
 
+    public static JsonObject? Of(ChainAnswer? chain) =>
+        chain is null
+            ? null
+            : new()
+            {
+                ["ends"] = chain.Ends.ToString().ToLowerInvariant(),
+                ["warn"] = chain.IsWarning,
+                ["text"] = chain.Text,
+                ["question"] = chain.Question is { } question ? Of(question) : null,
+                ["links"] = JsonFindings.Array(chain.Links, Of),
+            };
+
     public static string IdOf(ControlGroup group) => group.ToString().ToLowerInvariant();
+
+    private static JsonObject Of(ChainLink link) =>
+        new()
+        {
+            ["from"] = link.From,
+            ["does"] = link.Does,
+            ["to"] = link.To,
+            ["clauses"] = Texts(link.Clauses.Select(Citations.NumberOf).Distinct()),
+            ["quotes"] = Texts(link.Clauses.Select(clause => clause.Quote)),
+            ["confirmed"] = link.IsConfirmed,
+            ["words"] = link.Words,
+        };
 
     private static JsonObject Of(ControlRoute route) =>
         new()

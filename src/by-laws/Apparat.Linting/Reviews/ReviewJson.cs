@@ -13,6 +13,7 @@ public static class ReviewJson
         return new JsonObject
         {
             ["title"] = review.Title,
+            ["chain"] = ControlJson.Of(review.Chain),
             ["alerts"] = Texts(review.Alerts),
             ["summary"] = review.Summary,
             ["opening"] = review.Opening,

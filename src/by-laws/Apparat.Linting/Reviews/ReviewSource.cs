@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Apparat.Model;
+using Apparat.Rulebooks.Chains;
 using Apparat.Rulebooks.Control;
 
 namespace Apparat.Linting.Reviews;
@@ -46,6 +47,9 @@ public sealed record ReviewSource(ImmutableArray<CitedSentence> Sentences)
 
     /// <summary>Works out the steps by which the document can be amended; null if only the scenario is at hand.</summary>
     internal Func<CancellationToken, ImmutableArray<AdoptionStep>>? StepsToAmend { get; init; }
+
+    /// <summary>Works out who chooses whom; null if only the scenario is at hand.</summary>
+    internal Func<ChainAnswer?> Chain { get; init; } = () => null;
 
     /// <summary>Works out who can control the board; null if only the scenario is at hand, or the rulebook is past a limit.</summary>
     internal Func<CancellationToken, ControlStudy?> Control { get; init; } = _ => null;

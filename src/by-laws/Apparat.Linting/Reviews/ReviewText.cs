@@ -14,9 +14,7 @@ public static class ReviewText
     public static string InBrief(ByLawReview review, Severity? failOn = Severity.Warning)
     {
         var text = Head(review);
-        if (review.CouldJudge)
-            Opening(text, review, review.NoPoint);
-        RestOfWarning(text, review.Control);
+        Opening(text, review, review.NoPoint);
         Seats(text, review.Seats);
         foreach (var (index, point) in review.Top.Index())
             Point(text, index + 1, point);
@@ -60,7 +58,7 @@ public static class ReviewText
     {
         var text = Head(review);
         Opening(text, review, review.Summary);
-        RestOfWarning(text, review.Control);
+
         Seats(text, review.Seats);
         foreach (var (index, point) in review.WeakPoints.Index())
         {
@@ -89,7 +87,12 @@ public static class ReviewText
     {
         ArgumentNullException.ThrowIfNull(review);
         var text = new StringBuilder();
-        TextFindings.Wrap(text, review.CouldJudge ? review.Title : $"Apparat could not judge: {review.Title}", "", "");
+        TextFindings.Wrap(
+            text,
+            review.CouldJudge || review.Chain is not null ? review.Title : $"Apparat could not judge: {review.Title}",
+            "",
+            ""
+        );
         foreach (var alert in review.Alerts)
             TextFindings.Wrap(text, alert, "! ", "  ");
         return text;
@@ -97,13 +100,15 @@ public static class ReviewText
 
     private static void Opening(StringBuilder text, ByLawReview review, string verdict)
     {
-        foreach (var line in $"{review.Opening}\n{verdict}".Split('\n', StringSplitOptions.RemoveEmptyEntries))
-            TextFindings.Wrap(text, line, "", review.Control is { IsWarning: true } ? "" : "  ");
-    }
-
-    private static void RestOfWarning(StringBuilder text, ControlBrief? control)
-    {
-        foreach (var paragraph in control is { IsWarning: true } ? control.Text.Skip(1) : [])
+        text.Append(review.Chain is { } chain ? ChainText.Of(chain, TextFindings.Width) : "");
+        foreach (
+            var line in $"{(review.Chain is null ? review.Opening : "")}\n{verdict}".Split('\n', StringSplitOptions.RemoveEmptyEntries)
+        )
+            TextFindings.Wrap(text, line, "", "  ");
+        if (review.Control is not { IsWarning: true } control)
+            return;
+        text.Append("\nHow control could change\n");
+        foreach (var paragraph in control.Text)
             TextFindings.Wrap(text, paragraph, "", "  ");
     }
 

@@ -9,20 +9,24 @@ internal static class DocumentControl
     /// <exception cref="ByLawException">The rulebook is past a limit of the search.</exception>
     public static ControlStudy Study(ScenarioDraft draft, CancellationToken cancel, SittingTerms? terms = null)
     {
-        var book = draft.Page.Rulebook;
-        var sizes = (
+        var sizes = SizesOf(draft);
+        var facts = new ControlFacts(sizes.TryGetValue(BodyIds.Members, out var members) ? members : null, draft.Choices.Turnout);
+        return new(draft.Page.Rulebook, facts with { Seats = sizes, Terms = terms }, cancel);
+    }
+
+    /// <summary>By the ids of their bodies.</summary>
+    public static ImmutableDictionary<string, int> SizesOf(ScenarioDraft draft) =>
+        (
             from body in draft.Bodies.Select(one => one.Source)
             where draft.Choices.Sizes.ContainsKey(body.Name)
             let id = body.Kind == ByLaws.BodyKind.Membership ? BodyIds.Members
             : body.Governs ? BodyIds.Board
-            : book.Bodies.FirstOrDefault(row => row.Name.Equals(body.Name, StringComparison.OrdinalIgnoreCase))?.Id ?? body.Name
+            : draft.Page.Rulebook.Bodies.FirstOrDefault(row => row.Name.Equals(body.Name, StringComparison.OrdinalIgnoreCase))?.Id
+                ?? body.Name
             select KeyValuePair.Create(id, draft.Choices.Sizes[body.Name])
         )
             .DistinctBy(size => size.Key)
             .ToImmutableDictionary();
-        var facts = new ControlFacts(sizes.TryGetValue(BodyIds.Members, out var members) ? members : null, draft.Choices.Turnout);
-        return new(book, facts with { Seats = sizes, Terms = terms }, cancel);
-    }
 
     /// <summary>The same for a caller that goes on without it; null past a limit.</summary>
     public static ControlStudy? TryStudy(ScenarioDraft draft, CancellationToken cancel)
@@ -40,6 +44,7 @@ internal static class DocumentControl
     public static ControlAnswer Answer(ScenarioDraft draft, ControlStudy study) =>
         study.Answer(new SentencesToRead(draft).For) with
         {
+            Chain = DocumentChain.Of(draft),
             Change = draft.Page.Saved.Versions.Change,
         };
 }

@@ -54,7 +54,8 @@ internal static class RulebookReading
         }
     }
 
-    private static bool IsDeclared(Row row) => row is BodyRow or SizeRow or TermRow { Months: not null };
+    private static bool IsDeclared(Row row) =>
+        row is BodyRow or OutsideRow or ElectorateRow or VerdictRow or SizeRow or TermRow { Months: not null };
 
     private static (Type, RuleKey) IdentityOf(Row row) => (row.GetType(), row.Key);
 

@@ -75,6 +75,7 @@ public sealed record ScenarioDraft(
             Places = ClausePlaces.Of(Source),
             IsAdopterPlain = Page.Reply is not null || SoleAdopterChecker.IsPlain(Page),
             StepsToAmend = cancel => AmendingSteps.Of(this, cancel),
+            Chain = () => DocumentChain.Of(this),
             Control = cancel => DocumentControl.TryStudy(this, cancel),
         };
 

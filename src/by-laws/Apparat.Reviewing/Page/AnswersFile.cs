@@ -88,7 +88,7 @@ internal static partial class AnswersFile
             Names = ConfirmedNamesIn(root[NamesKey], Refuse),
             Confirmed = AnswersIn(root[AnswersKey], Refuse, root[VersionsKey]),
             Verdicts = Section(root[VerdictsKey], root[VersionsKey], Verdict),
-            Rules = Section(root[rulesKey], root[VersionsKey], Row),
+            Rules = RulesIn(root[rulesKey], root[VersionsKey]),
             Reading = root[ReadingKey] is { IsEmpty: false } reading ? ReadingIn(reading, root[VersionsKey]) : null,
             SuggestedNames = NamesIn(root[SuggestedKey], Refuse),
             Suggested = AnswersIn(root[SuggestedKey]?[AnswersKey], Refuse, root[VersionsKey]),
@@ -118,13 +118,17 @@ internal static partial class AnswersFile
             };
         }
 
-        static SavedAnswer? Row(Node key, SavedAnswer entry)
+        static ImmutableSortedDictionary<string, SavedAnswer> RulesIn(Node? section, Node? versions)
+        {
+            var names = (SavedAnswers.None with { Rules = Section(section, versions, (_, entry) => entry) }).BodyNames();
+            var context = RowContext.Usual.With(names.Select(name => new NameRow(name.Key, name.Value)));
+            return Section(section, versions, (key, entry) => Row(key, entry, context));
+        }
+
+        static SavedAnswer? Row(Node key, SavedAnswer entry, RowContext context)
         {
             // Words that are left over may be names from the document, so they are named only when that is at hand.
-            if (
-                RuleKey.Parse(key.Text) is { } known
-                && RowGrammar.Read(known, entry.Answer, RowContext.Usual) is { Value: null, Beginning: null }
-            )
+            if (RuleKey.Parse(key.Text) is { } known && RowGrammar.Read(known, entry.Answer, context) is { Value: null, Beginning: null })
             {
                 var example = RowKind.Of(known) is { } kind ? $"in {TypedRow.ExamplesOf(kind)}" : "\"apparat meeting\" shows it";
                 Refuse(key, $"\"{entry.Answer}\" is no rule for {key.Text}. Write it as {example}, or delete the entry.");

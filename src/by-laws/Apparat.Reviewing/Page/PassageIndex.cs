@@ -78,6 +78,24 @@ internal sealed class PassageIndex
         return other >= 0 && other < _clauses.Length && _clauses[other] == _clauses[own] ? this[other] : null;
     }
 
+    /// <summary>The sentences of the section that a cited one stands in. Of a very long section, those nearest to it.</summary>
+    public IEnumerable<Passage> SectionOf(Excerpt cited)
+    {
+        var own = _byId[cited.Id];
+        var near = Enumerable
+            .Range(own - (MostItems / 3), MostItems)
+            .Where(at => at >= 0 && at < _sentences.Length)
+            .Where(IsInSection)
+            .ToList();
+
+        // A sentence that opens a list is quoted with its items.
+        return near.Where(at => _sentences[at].Sentence.LeadIn is not { } leadIn || !near.Contains(_byId[leadIn.Id]))
+            .Select(at => this[at]);
+
+        bool IsInSection(int at) =>
+            _clauses[at] == _clauses[own] || (_sentences[at].Heading is [_, ..] heading && heading == _sentences[own].Heading);
+    }
+
     /// <summary>A mark of the words of a sentence, wherever and however often they stand.</summary>
     public string MarkOf(Passage passage) => _marks.Value[_byId[passage.Id]];
 

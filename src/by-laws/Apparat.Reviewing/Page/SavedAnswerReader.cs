@@ -22,19 +22,29 @@ internal sealed class SavedAnswerReader(ImportedDocument document, SavedAnswers 
     /// <summary>Whom a name in a row of seats stands for.</summary>
     public required Func<string, SeatChooser> ChooserCalled { get; init; }
 
-    /// <summary>The bodies that a row may name: the three of the page, and those of a reply.</summary>
+    /// <summary>The bodies that a row may name: the three of the page, those of the reading, and those that a person named.</summary>
     public RowContext Context =>
         field ??= new([
             .. AnswerRoles.Named.Select(role => new SeatChooser(role, names.Of(role))),
             new(BodyIds.Automatic, BodyIds.Automatic),
-            .. OtherBodies.Where(body => !BodyIds.IsMain(body.Id)).Select(body => new SeatChooser(body.Role, body.Name) { Id = body.Id }),
+            .. OtherBodies
+                .Concat(NamedBodies)
+                .Where(body => !BodyIds.IsMain(body.Id))
+                .Select(body => new SeatChooser(body.Role, body.Name) { Id = body.Id }),
         ])
         {
             OtherBody = ChooserCalled,
             Title = document.Document.Title,
         };
 
-    /// <summary>Those that a reply has.</summary>
+    private Dictionary<string, string> SavedNames => field ??= all.BodyNames();
+
+    private IEnumerable<BodyRow> NamedBodies =>
+        SavedNames
+            .Where(named => IdNow(named.Key) == named.Key && !BodyIds.IsMain(named.Key) && OtherBodies.All(body => body.Id != named.Key))
+            .Select(named => new BodyRow(named.Key, named.Value) { Role = BodyIds.Committee, Certainty = Certainty.Confirmed });
+
+    /// <summary>Those that the reading has.</summary>
     public IEnumerable<BodyRow> OtherBodies { get; init; } = [];
 
     /// <summary>What has changed in the document, and which answers cannot be used.</summary>
@@ -66,8 +76,8 @@ internal sealed class SavedAnswerReader(ImportedDocument document, SavedAnswers 
             _unused.Add(SayUnused($"{stray.Key}", AskForBody));
             saved.Remove(stray);
         }
-        rows.AddRange(added);
-        foreach (var fact in saved.Where(row => row is not RuleRow))
+        rows.AddRange(added.Concat(NamedBodies));
+        foreach (var fact in saved.Where(row => row is not (RuleRow or NameRow)))
         {
             if (fact is SeatRow { Body: BodyIds.Board } seats && seats.AsAnswer(passages.Of(seats.Sources)) is { } chosenBy)
                 answers = answers.SetItem(BoardChosenBy.Id, chosenBy);
@@ -118,6 +128,26 @@ internal sealed class SavedAnswerReader(ImportedDocument document, SavedAnswers 
             Certainty = row.Certainty,
         };
 
+    // A later reading may know a body under another id.
+    private string IdNow(string id) =>
+        AnswerRoles
+            .Named.Select(role => new BodyRow(role, names.Of(role)))
+            .Concat(OtherBodies)
+            .FirstOrDefault(body => body.Name.Equals(SavedNames.GetValueOrDefault(id), StringComparison.OrdinalIgnoreCase))
+            ?.Id
+        ?? id;
+
+    private RuleKey KeyNow(RuleKey key)
+    {
+        var ids =
+            from body in SavedNames.Keys
+            from decision in RuleIds.OnBodies
+            from kind in RowKind.OfDecisions
+            where key.Id == $"{RuleIds.On(decision, body)}-{kind.Name}"
+            select $"{RuleIds.On(decision, IdNow(body))}-{kind.Name}";
+        return key with { Body = IdNow(key.Body), Id = ids.FirstOrDefault(key.Id) };
+    }
+
     private static string SayUnused(string name, string reason) => $"The saved rule “{name}” is not used{reason}";
 
     private Row? ReadRow(string name, SavedAnswer saved)
@@ -139,7 +169,7 @@ internal sealed class SavedAnswerReader(ImportedDocument document, SavedAnswers 
             _unused.Add(SayUnused(name, $". Did you mean “{key with { Id = meant }}”? Correct its name in the file."));
             return null;
         }
-        var read = RowGrammar.Read(key, saved.Answer, Context);
+        var read = RowGrammar.Read(KeyNow(key), saved.Answer, Context);
         if (read.Value is not { } row)
         {
             _unused.Add(

@@ -46,6 +46,14 @@ internal sealed record SavedAnswers
     /// <summary>Those of all sections.</summary>
     public IEnumerable<SavedAnswer> Entries => new[] { Confirmed, Verdicts, Rules, Suggested }.SelectMany(section => section.Values);
 
+    /// <summary>The names that the user gave to further bodies, by their ids.</summary>
+    public Dictionary<string, string> BodyNames() =>
+        Rules
+            .Select(entry => (Key: RuleKey.Parse(entry.Key), Name: entry.Value.Answer))
+            .Where(entry => entry.Key is { Id: RuleIds.Name, Case: null })
+            .DistinctBy(entry => entry.Key)
+            .ToDictionary(entry => entry.Key!.Body, entry => entry.Name);
+
     /// <summary>The same with each entry changed, or left out for null.</summary>
     public SavedAnswers Map(Func<SavedAnswer, SavedAnswer?> change)
     {

@@ -56,9 +56,18 @@ internal static class SavedAnswersEditor
     }
 
     /// <summary>A row of the rulebook. It replaces a shorter answer to the same question.</summary>
-    public static SavedAnswers Row(ScenarioDraft draft, Row row)
+    public static SavedAnswers Row(ScenarioDraft draft, Row row) => Rows(draft, [row]);
+
+    /// <summary>Several rows that belong together. Some may give the names that the others use.</summary>
+    public static SavedAnswers Rows(ScenarioDraft draft, IReadOnlyList<Row> rows)
     {
-        var (saved, key) = (draft.Choices.Answers, $"{row.Key}");
+        var context = draft.Page.Saved.Context.With(rows.OfType<NameRow>());
+        return rows.Aggregate(draft.Choices.Answers, (saved, row) => WithRow(draft, saved, row, context));
+    }
+
+    private static SavedAnswers WithRow(ScenarioDraft draft, SavedAnswers saved, Row row, RowContext context)
+    {
+        var key = $"{row.Key}";
         foreach (
             var question in RuleQuestion.All.Where(question =>
                 SavedAnswers.RowOf(question) == key || Contradicts(row, draft.Page[question])
@@ -68,7 +77,7 @@ internal static class SavedAnswersEditor
         if (row is RuleRow { Key.Question: not null } rule)
             saved = WithDecider(draft, saved, rule.Key, rule.HasFigure);
         var words = row is SeatRow seats ? SeatRowTextFormat.Of(seats, draft.Page.Names) : FactWording.Of(row);
-        if (RowGrammar.Read(row.Key, words, draft.Page.Saved.Context) is { Value: null, Unread: var unread })
+        if (RowGrammar.Read(row.Key, words, context) is { Value: null, Unread: var unread })
             throw new ByLawException(
                 $"Apparat could not read \"{unread}\" again in \"{words}\", so it saves nothing. Say that in other words."
             );

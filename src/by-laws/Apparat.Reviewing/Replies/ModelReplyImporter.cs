@@ -31,7 +31,7 @@ internal static class ModelReplyImporter
         )
             return ModelQuestionnaire.Take(document, saved, "The reply", Encoding.UTF8.GetBytes(reply));
         var reading = new ParsedModelRulebook(SavedModelRulebook.Of(lines, passages.Marks, model), passages);
-        if (!reading.Blocks.Exists(block => block.Kind != BlockKind.Weak && block.Rows.Exists(row => row.IsCited)))
+        if (!reading.Blocks.Exists(block => block.HasRules && block.Rows.Exists(row => row.IsCited)))
             throw new ReplyException(
                 $"Apparat can read no rule in this rulebook.{string.Concat(reading.LeftOut.Take(1).Select(line => $" {line}"))} Copy it with the chat's copy button, or ask the model to write it again."
             );

@@ -1,6 +1,7 @@
 using Apparat.English;
 using Apparat.Reviewing.Asking;
 using Apparat.Reviewing.Page;
+using Apparat.Rulebooks.Chains;
 
 namespace Apparat.Reviewing.Replies;
 
@@ -16,6 +17,7 @@ internal sealed class ParsedModelRulebook
     public ParsedModelRulebook(SavedModelRulebook saved, PassageIndex passages)
     {
         (Saved, _parsed) = (saved, new(saved, passages));
+        Blocks = _parsed.Blocks;
         IsOfThisVersion = saved.Sentences.SequenceEqual(passages.Marks, StringComparer.Ordinal);
         Context = new([.. BodyIdsInUse.Union([BodyIds.Chair]).Select(id => new SeatChooser(RoleOf(id), NameOf(id)) { Id = id })])
         {
@@ -24,11 +26,12 @@ internal sealed class ParsedModelRulebook
             IsReply = true,
         };
         Blocks.ForEach(FindBodies);
+        Blocks = [.. Blocks.SelectMany(OnEachBody)];
         // What only a weak point cites has no place among the rules.
-        _cited = [.. Blocks.Where(block => block.Kind != BlockKind.Weak).SelectMany(block => block.Rows).SelectMany(row => row.Sources)];
+        _cited = [.. Blocks.Where(block => block.HasRules).SelectMany(block => block.Rows).SelectMany(row => row.Sources)];
         var rules = new ReplyRules(this);
         // The rules come last, so that they know every line that was left out.
-        Rows = [.. new ReplyFacts(this).OfBodies(), .. rules.Powers(), .. rules.All()];
+        Rows = [.. new ReplyFacts(this).OfBodies(), .. Verdict(), .. rules.Powers(), .. rules.All()];
         if (!passages.IsEnglish)
             Rows = [.. Rows.Select(CitedFigureChecker.Withdraw)];
         Points = [.. Blocks.Where(block => block.Kind == BlockKind.Weak).Select(PointOf).OfType<ReplyWeakPoint>()];
@@ -42,9 +45,9 @@ internal sealed class ParsedModelRulebook
     public bool IsOfThisVersion { get; }
 
     /// <summary>Whether a body or decision that it lacks is not in the document either, if the model is right.</summary>
-    public bool IsComplete => !_parsed.HasGaps && !Blocks.Exists(block => block is { IsDamaged: true, Kind: not BlockKind.Weak });
+    public bool IsComplete => !_parsed.HasGaps && !Blocks.Exists(block => block is { IsDamaged: true, HasRules: true });
 
-    public List<ReplyBlock> Blocks => _parsed.Blocks;
+    public List<ReplyBlock> Blocks { get; }
 
     public List<LeftOutLine> LeftOut => _parsed.LeftOut;
 
@@ -113,10 +116,32 @@ internal sealed class ParsedModelRulebook
         foreach (
             var row in rows.Where(row =>
                 block.Kind == BlockKind.Body
-                && row.Key is "request" or "needs" or "rejected" or "meetings" or "at" or "of" or "free" or "within"
+                && row.Key is "request" or "needs" or "rejected" or "meetings" or "at" or "on" or "of" or "free" or "within"
             )
         )
             LeaveOut(block, row, "it belongs under a DECISION");
+    }
+
+    // "remove" with "on: chair" is "remove-chair". A power over somebody unknown must not read as one over the board.
+    private IEnumerable<ReplyBlock> OnEachBody(ReplyBlock block)
+    {
+        if (block.Kind != BlockKind.Decision || !RuleIds.OnBodies.Contains(block.Id) || block.Row("on") is not { } row)
+            return [block];
+        var words = new WordCursor(row.Value);
+        if (words.TakeBodies(Context, "[,] and|or", ",|/") is { } bodies && words.Rest.Length == 0)
+            return bodies.Select(body => block with { Id = RuleIds.On(block.Id, body.Id) });
+        LeaveOut(block, row, "it needs the id of a body");
+        return [block with { Id = RuleIds.On(block.Id, SeatChooser.Unknown.Id) }];
+    }
+
+    private IEnumerable<VerdictRow> Verdict()
+    {
+        if (Blocks.FindLast(block => block.Kind == BlockKind.Control) is not { } own || own.Row("ends") is not { } row)
+            yield break;
+        if (Enum.GetValues<ChainEnd>().Where(end => new WordCursor(row.Value).Sees($"{end}".ToLowerInvariant())).ToList() is [var ends])
+            yield return new(ends, own.Name) { Sources = own.Sources.Union(row.Sources).Excerpts(), Certainty = Certainty.ReadByModel };
+        else
+            LeaveOut(own, row, "write circle, appointer, members, shared or unknown");
     }
 
     // A decision by nobody who is known must not read as one that nobody has.

@@ -8,6 +8,9 @@ internal enum BlockKind
     Body,
     Decision,
     Weak,
+
+    /// <summary>The model's own verdict on the chain of choosers.</summary>
+    Control,
 }
 
 /// <summary>A line of the form <c>key (case): value [sentences]</c>.</summary>
@@ -41,6 +44,9 @@ internal sealed record ReplyRow(string Line, string Key, string Case, string Val
 internal sealed record ReplyBlock(BlockKind Kind, string Id, string Name, ImmutableArray<Passage> Sources)
 {
     public List<ReplyRow> Rows { get; } = [];
+
+    /// <summary>Whether it states rules, and no opinion on them.</summary>
+    public bool HasRules => Kind is BlockKind.Body or BlockKind.Decision;
 
     /// <summary>Its lines that could not be read.</summary>
     public List<LeftOutLine> LeftOut { get; } = [];

@@ -34,13 +34,13 @@ internal sealed class ReplyFacts(ParsedModelRulebook reading)
             .Blocks.SelectMany(block => block.Rows)
             .SelectMany(line => line.Bodies, (line, body) => (Body: body, Sources: line.Sources.Excerpts()));
         var choosing =
-            from seats in rows.OfType<SeatRow>()
+            from seats in rows.Select(row => (row as FirstPeriodRow)?.Seats ?? row).OfType<SeatRow>()
             from some in seats.Groups
             from body in new[] { some.By, some.Consent }.OfType<SeatChooser>()
             select (Body: body, Sources: some.Source is { } own ? [own] : seats.Sources);
         return choosing
             .Concat(deciding)
-            .Where(one => one.Body != SeatChooser.ByOffice && one.Body.Id != BodyIds.Automatic && reading.Body(one.Body.Id) is null)
+            .Where(one => one.Body.IsBody && one.Body.Id != BodyIds.Automatic && reading.Body(one.Body.Id) is null)
             .DistinctBy(one => one.Body.Id)
             .Select(one => new BodyRow(one.Body.Id, one.Body.Name) { Role = one.Body.Role, Sources = one.Sources });
     }
@@ -48,13 +48,34 @@ internal sealed class ReplyFacts(ParsedModelRulebook reading)
     private IEnumerable<Row> OfBody(ReplyBlock body) =>
         RowKind
             .OfBodies.Select(kind => Read(body, new(body.Id, kind.Name), kind))
+            .Append(FirstPeriod(body))
             .OfType<Row>()
             .Prepend(new BodyRow(body.Id, body.Name) { Role = reading.RoleOf(body.Id), Sources = body.Grounds.Excerpts() });
 
-    // A rulebook has one row for each key, so the lines for single cases stay beside it in words.
+    private static bool IsOfFirstPeriod(ReplyRow line) =>
+        line.Key == "filled" && new WordCursor(line.Case).Sees("until|while|during", "[for] as|so long as");
+
+    private FirstPeriodRow? FirstPeriod(ReplyBlock body)
+    {
+        var (key, lines) = (new RuleKey(body.Id, RuleIds.Seats), body.Rows.FindAll(IsOfFirstPeriod));
+        var earliest = lines.Where(line => line.Case == lines[0].Case).Select(line => line with { Case = "" });
+        return Read(body, key, RowKind.Of(key)!, [.. earliest]) is SeatRow seats
+            ? new(seats, lines[0].Case) { Sources = seats.Sources }
+            : null;
+    }
+
     private Row? Read(ReplyBlock block, RuleKey key, RowKind kind)
     {
-        var lines = block[KeyOf(kind)].ToList();
+        var row = Read(block, key, kind, [.. block[KeyOf(kind)].Where(line => !IsOfFirstPeriod(line))]);
+        var exceptions = block["unless"]
+            .Where(line => line.Case == KeyOf(kind))
+            .Select(line => new RowException(line.Value, line.Sources.Excerpts()));
+        return row is SeatRow ? row with { Exceptions = [.. exceptions] } : row;
+    }
+
+    // A rulebook has one row for each key, so the lines for single cases stay beside it in words.
+    private Row? Read(ReplyBlock block, RuleKey key, RowKind kind, List<ReplyRow> lines)
+    {
         var read = lines.Select(line => (Line: line, Row: Read(block, key, kind, line))).Where(one => one.Row is not null).ToList();
         if (read.Count == 0)
             return null;
@@ -84,7 +105,7 @@ internal sealed class ReplyFacts(ParsedModelRulebook reading)
             ?? (
                 kind.Name == "term" && !read.Unread.Any(char.IsDigit) ? InWords(read.Beginning ?? new TermRow(key.Body, null), line) : null
             );
-        if (row is null || !(line.IsCited || row is WayRow))
+        if (row is null || !(line.IsCited || row is WayRow or OutsideRow or ElectorateRow or SeatRow { Groups: [{ By.IsBody: false }] }))
         {
             reading.LeaveOut(block, line, read, $"write it as in {Writing.List(kind.Examples.Take(2), "or")}");
             return null;

@@ -10,11 +10,11 @@ internal static partial class ReplyLineMender
     public const string TextKeys = "voters|unless|fails|note|how|fix";
 
     public const string ValueKeys =
-        "seats|filled|term|limit|retire|method|lead|wait|meets|quorum|vote|tie|proxies|notice|delivery|due|by|request|within|needs|meetings|rejected|at|of|free";
+        "seats|filled|term|limit|retire|method|lead|wait|meets|quorum|vote|tie|proxies|notice|delivery|due|by|request|within|needs|meetings|rejected|at|of|free|on|outside|electorate|ends";
 
     private const RegexOptions Options = RegexOptions.ExplicitCapture;
     private const string Bullet = @"([-*+•>]|#{1,6}|[0-9]{1,3}[.)]) ";
-    private const string Heading = @"((BODY|DECISION) +[\w-]{1,40}|WEAK( ?[0-9])?) ?=";
+    private const string Heading = @"((BODY|DECISION) +[\w-]{1,40}|WEAK( ?[0-9])?|CONTROL) ?=";
     private const string Key = $@"(?i:{ValueKeys}|{TextKeys}) ?(\([^:\[]{{0,200}}\))? ?:";
 
     [GeneratedRegex(
@@ -24,13 +24,13 @@ internal static partial class ReplyLineMender
     )]
     private static partial Regex Start { get; }
 
-    [GeneratedRegex($@"^(?i:({TextKeys}) ?[(:]|WEAK)", Options, Timeout.Infinite)]
+    [GeneratedRegex($@"^(?i:({TextKeys}) ?[(:]|WEAK|CONTROL)", Options, Timeout.Infinite)]
     private static partial Regex FreeText { get; }
 
     [GeneratedRegex($@"^{Key}", Options, Timeout.Infinite)]
     private static partial Regex Row { get; }
 
-    [GeneratedRegex($@"[:=]|^(?i:END\.?$|(BODY|DECISION|WEAK|RULEBOOK)\b)", Options, Timeout.Infinite)]
+    [GeneratedRegex($@"[:=]|^(?i:END\.?$|(BODY|DECISION|WEAK|CONTROL|RULEBOOK)\b)", Options, Timeout.Infinite)]
     private static partial Regex OwnLine { get; }
 
     public static List<string> Mend(IEnumerable<string> lines)

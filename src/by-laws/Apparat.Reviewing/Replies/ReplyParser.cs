@@ -50,7 +50,11 @@ internal sealed partial class ReplyParser
     /// <summary>The headings, and the lines whose sentences all stand as they did.</summary>
     public List<string> UnchangedLines { get; } = [];
 
-    [GeneratedRegex(@"^((?<kind>BODY|DECISION) +(?<id>[a-z0-9_-]{1,40})|(?<kind>WEAK)( *\d)?) *= *(?<name>.+)$", Options, Timeout.Infinite)]
+    [GeneratedRegex(
+        @"^((?<kind>BODY|DECISION) +(?<id>[a-z0-9_-]{1,40})|(?<kind>WEAK|CONTROL)( *\d)?) *= *(?<name>.+)$",
+        Options,
+        Timeout.Infinite
+    )]
     private static partial Regex Heading { get; }
 
     [GeneratedRegex(@"^(?<key>[a-z]{2,12}) *(\((?<case>[^:]{0,200})\))? *: *(?<value>.+)$", Options, Timeout.Infinite)]
@@ -113,7 +117,7 @@ internal sealed partial class ReplyParser
         _open = Blocks.Find(known => known.Kind == BlockKind.Body && (known.Kind, known.Id) == (block.Kind, block.Id));
         if (_open is null)
             Blocks.Add(_open = block);
-        if (block.Kind != BlockKind.Weak && JoinedRow.IsMatch(block.Name))
+        if (block.HasRules && JoinedRow.IsMatch(block.Name))
             LeaveOut(line, "each row needs a line of its own");
     }
 
@@ -121,7 +125,7 @@ internal sealed partial class ReplyParser
     {
         if (LacksHeading(block, row.Key))
             LeaveOut(row.Line, "it needs a heading of its own", mayBeHeading: true);
-        else if (block.Kind != BlockKind.Weak && JoinedRow.IsMatch(row.Value))
+        else if (block.HasRules && JoinedRow.IsMatch(row.Value))
             LeaveOut(row.Line, "each row needs a line of its own");
         else
             block.Rows.Add(row);
@@ -131,8 +135,9 @@ internal sealed partial class ReplyParser
         block.Kind switch
         {
             BlockKind.Weak => key is not ("how" or "fix" or "note"),
-            BlockKind.Body => key is "by" or "how",
-            _ => key is "filled" or "how" || (key == "by" && block.Row("by") is not null),
+            BlockKind.Control => key is not ("ends" or "note"),
+            BlockKind.Body => key is "by" or "how" or "ends",
+            _ => key is "filled" or "how" or "ends" || (key == "by" && block.Row("by") is not null),
         };
 
     private static bool MayBeHeading(string words) => words.Contains('=', StringComparison.Ordinal) || words.Take(4).All(char.IsUpper);

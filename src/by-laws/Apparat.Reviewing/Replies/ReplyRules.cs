@@ -12,12 +12,13 @@ internal sealed class ReplyRules(ParsedModelRulebook reading)
     private const string NoMajority = "The document gives no majority for this, so Apparat takes the usual rule.";
 
     // These are no vote, unless the model gives them a majority.
-    private static readonly string[] Acts = ["nominate", "call", "call-board"];
+    private static readonly string[] Acts = [RuleIds.Nominate, RuleIds.Vet, RuleIds.Regulate];
 
     // Any other row of a decision stays with it as a note.
     private static readonly string[] KeysOfDecisions =
     [
         "by",
+        "on",
         "needs",
         "vote",
         "rejected",
@@ -154,7 +155,7 @@ internal sealed class ReplyRules(ParsedModelRulebook reading)
     private IEnumerable<RuleRow> OfDecision(RuleKey key, ReplyBlock block, List<RuleRow> ordinary)
     {
         var name = block.Row("rejected") is null ? "vote" : "rejected";
-        if (block.Row(name) is null && Acts.Contains(block.Id, StringComparer.Ordinal))
+        if (block.Row(name) is null && IsAct(block))
             return block.Id == RuleIds.Nominate ? Preliminaries(key, block)
                 : key.Id == block.Id ? []
                 : Rule(key with { Id = RuleIds.RequestOf(key.Id) }, MeetingRuleKind.Request, block, "request");
@@ -245,6 +246,9 @@ internal sealed class ReplyRules(ParsedModelRulebook reading)
             .Select(line => line.AsNote);
         return row with { Conditions = [.. consents, .. notes], Exceptions = [.. row.Exceptions, .. refusals] };
     }
+
+    private bool IsAct(ReplyBlock block) =>
+        IsMereCall(block) || reading.Context.Bodies.Any(body => Acts.Any(act => RuleIds.On(act, body.Id) == block.Id));
 
     private static bool IsMereCall(ReplyBlock block) => block.Id is RuleIds.Call or RuleIds.CallBoard && block.Row("vote") is null;
 

@@ -51,7 +51,7 @@ internal sealed class RowNameResolver(Rulebook book, RowContext context, Resolve
                     Id = row.Id,
                 }
                 : null;
-        var decisions = RuleIds
+        var decisions = book
             .KnownDecisions.Concat(rules[MeetingRuleKind.Majority].Select(one => one.Id))
             .Concat(book.Rows.OfType<PowerRow>().Select(power => power.Way));
         var ids = decisions.SelectMany(IdsOf).Concat(RowKind.OfBodies.Select(kind => kind.Name)).Append(RuleIds.Tie);

@@ -1,5 +1,6 @@
 using System.Diagnostics.CodeAnalysis;
 using Apparat.English;
+using Apparat.Rulebooks.Chains;
 
 namespace Apparat.Rulebooks.Control;
 
@@ -26,6 +27,9 @@ public enum ControlGroup
 [Experimental(ExperimentalApi.Id)]
 public sealed record ControlAnswer(string Headline, ImmutableArray<string> Summary)
 {
+    /// <summary>Who chooses whom. It comes before the routes, and needs none of their answers.</summary>
+    public ChainAnswer? Chain { get; init; }
+
     /// <summary>For each group, the route with the fewest people and, if that is another, the quickest one.</summary>
     public ImmutableArray<ControlRoute> Routes { get; init; } = [];
 

@@ -13,7 +13,7 @@ internal sealed class SeatedBody
             (Size, Attendance, HasSize) = (facts.Roll, facts.Voters, true);
             return;
         }
-        var (range, row) = (book.Find<SizeRow>(id), book.Find<SeatRow>(id) ?? FromElection(id, book));
+        var (range, row) = (book.Find<SizeRow>(id), book.SeatsOf(id));
         var stated = facts.Seats.TryGetValue(id, out var given) ? given : StatedSize(id, range, row);
         var groups = row?.Groups ?? [];
         var exact = (int)
@@ -26,7 +26,7 @@ internal sealed class SeatedBody
         [
             .. from seats in Share(groups, Size - exact).Index()
             let own = groups[seats.Index]
-            where seats.Item > 0 && own.By != SeatChooser.ByOffice
+            where seats.Item > 0 && own.By.IsBody
             select new SeatClass(this, own, seats.Index, seats.Item, own.Source is { } source ? [source] : row!.Sources),
         ];
         Unexplained = Size - Share(groups, Size - exact).Sum();
@@ -65,13 +65,6 @@ internal sealed class SeatedBody
         : range.Least == range.Most ? range.Least
         : null;
 
-    // Without a row on seats, the one body that elects fills them all.
-    private static SeatRow? FromElection(string id, Rulebook book) =>
-        BodyIds.IsMain(id)
-        && book.Powers(id == BodyIds.Board ? RuleIds.Elect : RuleIds.ElectChair).DistinctBy(power => power.Key).ToList() is [var only]
-            ? new(id, [new(book.ChooserOf(only.Key.Body), SeatCountQualifier.Rest)]) { Sources = only.Sources }
-            : null;
-
     // Limits that exceed the room share it in proportion. What is left goes to the group without a number, unless several have one.
     private static int[] Share(ImmutableArray<SeatGroup> groups, int left)
     {
@@ -87,7 +80,7 @@ internal sealed class SeatedBody
                 limits -= group.Seats;
             }
         }
-        var open = groups.Where(group => group.Amount is SeatCountQualifier.Rest or SeatCountQualifier.Some);
+        var open = groups.Where(group => !group.IsCounted);
         if (open.DistinctBy(group => group.By.Id).ToList() is [var rest])
             seats[groups.IndexOf(rest)] = left;
         return seats;

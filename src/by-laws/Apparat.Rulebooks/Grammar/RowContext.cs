@@ -20,5 +20,11 @@ internal sealed record RowContext(ImmutableArray<SeatChooser> Bodies)
     /// <summary>Whether the words answer the request to a language model, which defines "of votes" as all votes.</summary>
     public bool IsReply { get; init; }
 
+    public RowContext With(IEnumerable<NameRow> names) =>
+        this with
+        {
+            Bodies = Bodies.AddRange(names.Select(body => new SeatChooser(BodyIds.Committee, body.Name) { Id = body.Body })),
+        };
+
     public string NameOf(string id) => Bodies.FirstOrDefault(body => body.Id == id)?.Name ?? id;
 }

@@ -24,6 +24,8 @@ internal static class RowGrammar
     /// <summary>The same where its kind is known. Of several readings with "??" between them, the largest holds.</summary>
     public static Parsed<Row> Read(RuleKey key, RowKind kind, string text, RowContext context)
     {
+        if (kind.Name == RuleIds.Name && text.Any(char.IsLetterOrDigit))
+            return new(new NameRow(key.Body, text) { Certainty = Certainty.Confirmed, Title = kind.Title });
         var (words, rows) = (new WordCursor(text), new List<Row>());
         words.TakeOpening();
         while (words.Try(() => rows.Count == 0 || words.Take("??") ? One(key, kind, words, context) : null) is { } row)
@@ -67,6 +69,10 @@ internal static class RowGrammar
         {
             "size" when new SeatGrammar(words, context).Size() is var (least, most) => new SizeRow(body, least, most),
             RuleIds.Seats when new SeatGrammar(words, context).Groups() is { } groups => new SeatRow(body, [.. groups]),
+            "outside" when YesOrNo(words) is { } yes => new OutsideRow(body, yes),
+            "electorate" when YesOrNo(words) is { } yes => new ElectorateRow(body, yes),
+            "handover" when YesOrNo(words) is { } yes => new HandoverRow(body, yes),
+            "unread" when words.Take(RowWording.None) => new GapRow(new(body, name)),
             "term" => Term(body, words),
             "limit" => Limit(body, words),
             "retire" when Yearly(words) is { } yearly => new RetirementRow(body, yearly),
@@ -101,8 +107,7 @@ internal static class RowGrammar
                 way,
                 [.. bodies.Select(one => one.Id)]
             ),
-            "free" when words.Take("yes") => new FreeRow(body, way, true),
-            "free" when words.Take("no") => new FreeRow(body, way, false),
+            "free" when YesOrNo(words) is { } yes => new FreeRow(body, way, yes),
             "at" when Occasions(words) is { } kinds => new OccasionRow(body, way, [.. kinds]),
             "meetings" when Counted(words, "[consecutive|successive] [meeting]") is <= MostMeetings and var number => new RepeatRow(
                 body,
@@ -116,6 +121,11 @@ internal static class RowGrammar
     private static ImmutableArray<SeatChooser>? Bodies(WordCursor words, RowContext context, string empty, params string[] links) =>
         words.Take(empty) ? [] : words.TakeBodies(context, links)?.Distinct().ToImmutableArray();
 
+    private static bool? YesOrNo(WordCursor words) =>
+        words.Take("yes") ? true
+        : words.Take("no") ? false
+        : null;
+
     private static int? Counted(WordCursor words, params string[] nouns)
     {
         var number = words.TakeNumber();
@@ -125,7 +135,9 @@ internal static class RowGrammar
 
     private static TermRow? Term(string body, WordCursor words)
     {
-        if (words.Take("none|indefinite", "[for] life", "no [fixed] term"))
+        if (words.Take("[for] life"))
+            return new(body, null) { IsForLife = true };
+        if (words.Take("none|indefinite", "no [fixed] term"))
             return new(body, null);
         words.Take("[they] [are] [elected|serve] [for]");
         var length = Longest(words) ?? Interval(words);

@@ -19,6 +19,11 @@ internal sealed record RowKind(string Name, string Title, params string[] Exampl
         new("meets", "Time between regular meetings", "1 month", "3 months", "1 year"),
         new("proxies", "Proxies", "yes", "no", "at most 2 each"),
         new("delivery", "Delivery", "2 days", RowWording.None),
+        new(RuleIds.Name, "Name", "Regional Council"),
+        new("outside", "Whether nobody under these rules chooses it", "yes", "no"),
+        new("electorate", "Whether they are ordinary members or voters", "yes", "no"),
+        new("handover", "Whether its first period is over", "yes", "no"),
+        new("unread", "Powers over it in the sentences that were not understood", RowWording.None),
     ];
 
     public static ImmutableArray<RowKind> OfDecisions { get; } =

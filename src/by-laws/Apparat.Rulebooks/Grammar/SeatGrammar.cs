@@ -60,7 +60,7 @@ internal sealed class SeatGrammar(WordCursor words, RowContext context)
         var isCoopted = words.Take("co opted", "coopted");
         var by =
             !words.Sees("elected by [the] agm") && words.Take("[elected|appointed|chosen|picked|filled|named|voted] [in|on] by")
-                ? words.TakeBody(context, mayHaveAnd: true)
+                ? (words.Take("unknown") ? SeatChooser.Unknown : words.TakeBody(context, mayHaveAnd: true))
             : isCoopted ? Main(BodyIds.Board)
             : words.Take("elected|voted|chosen [in] at|by [the] agm", "elected at the annual [general] meeting") ? Main(BodyIds.Members)
             : null;
@@ -91,6 +91,12 @@ internal sealed class SeatGrammar(WordCursor words, RowContext context)
 
     private (SeatCountQualifier Amount, int Seats)? OneAmount()
     {
+        if (words.Take($"[a] most|majority {Seats}"))
+            return (SeatCountQualifier.Most, 0);
+        if (words.Take($"[a] minority|few {Seats}"))
+            return (SeatCountQualifier.Few, 0);
+        if (words.Try(() => words.TakeNumber() is not null && words.Take("for|from each", "per|each") && TakeUpToChooser()))
+            return (SeatCountQualifier.Rest, 0);
         var isRest = words.Take("[all] [the] rest|other|remainder|remaining", "[them] all [of] [them]", "everyone|everybody");
         if (words.Try(Size) is var (least, most))
             return most is not { } seats
@@ -100,6 +106,14 @@ internal sealed class SeatGrammar(WordCursor words, RowContext context)
             return null;
         words.Take(Seats);
         return (isRest ? SeatCountQualifier.Rest : SeatCountQualifier.Some, 0);
+    }
+
+    // Of "one for each branch", the number of branches is not known.
+    private bool TakeUpToChooser()
+    {
+        while (words.Next.Length > 0 && !words.Sees("by|;"))
+            words.At++;
+        return words.Sees("by");
     }
 
     private SeatChooser Main(string id) => context.Bodies.First(body => body.Id == id);

@@ -20,5 +20,18 @@ internal static class BodyIds
     public static string For(string name) =>
         string.Join('-', name.ToLowerInvariant().Split([' ', '_'], StringSplitOptions.RemoveEmptyEntries));
 
+    /// <summary>An id of letters, digits and hyphens for a further body, which means nothing else in a rulebook.</summary>
+    public static string NewFor(string name, Func<string, bool> isTaken)
+    {
+        var plain = For(string.Concat(name.Select(sign => char.IsLetterOrDigit(sign) ? sign : ' ')));
+        return Enumerable
+            .Range(1, int.MaxValue)
+            .Select(number => number == 1 ? plain : $"{plain}-{number}")
+            .First(id => !IsReserved(id) && !isTaken(id));
+    }
+
+    private static bool IsReserved(string id) =>
+        IsMain(id) || id is Automatic or Outside || id == SeatChooser.Unknown.Id || Enum.TryParse<MeetingKind>(id, ignoreCase: true, out _);
+
     public static bool IsMain(string id) => id is Members or Board or Chair;
 }

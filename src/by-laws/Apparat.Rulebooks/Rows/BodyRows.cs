@@ -10,13 +10,19 @@ internal sealed record BodyRow(string Body, string Name) : Row(new RuleKey(Body,
 
     /// <summary>One of <see cref="BodyIds"/>: what sort of body it is.</summary>
     public string Role { get; init; } = Body;
+
+    /// <summary>Whether its name takes no article, as that of a person does.</summary>
+    public bool IsProperName { get; init; }
 }
 
 /// <summary>The fewest and the most seats of a body; null where there is no bound.</summary>
 internal sealed record SizeRow(string Body, int? Least, int? Most) : Row(new RuleKey(Body, "size"));
 
 /// <summary>How long a seat is held; null if no length is set.</summary>
-internal sealed record TermRow(string Body, int? Months) : Row(new RuleKey(Body, "term"));
+internal sealed record TermRow(string Body, int? Months) : Row(new RuleKey(Body, "term"))
+{
+    public bool IsForLife { get; init; }
+}
 
 /// <summary>Whether the number of terms is limited, and to how many if that is known.</summary>
 internal sealed record TermLimitRow(string Body, bool IsLimited, int? Terms = null) : Row(new RuleKey(Body, "limit"))

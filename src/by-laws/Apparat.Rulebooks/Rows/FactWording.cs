@@ -14,6 +14,8 @@ internal static class FactWording
             SizeRow { Least: { } least, Most: null } => $"at least {least}",
             SizeRow { Least: { } least, Most: { } most } => least == most ? $"{most}" : $"{least} to {most}",
             SeatRow seats => Of(seats, chooser => Organ.WithArticle(chooser.Name)),
+            NameRow body => body.Name,
+            TermRow { IsForLife: true } => "life",
             TermRow { Months: { } months } => InMonths(months),
             TermLimitRow { Terms: { } terms } => Writing.Count(terms, "term"),
             TermLimitRow { Months: { } months } => InMonths(months),
@@ -23,7 +25,8 @@ internal static class FactWording
             DeliveryRow { Delay: { } delay } => $"{delay}",
             ProxyRow { MostHeld: { } most } => $"at most {most} each",
             ProxyRow { AreAllowed: true } or FreeRow { IsFree: true } or TermLimitRow { IsLimited: true } => "yes",
-            ProxyRow { AreAllowed: false } or FreeRow => "no",
+            OutsideRow { IsOutside: true } or ElectorateRow { IsElectorate: true } or HandoverRow { HasHappened: true } => "yes",
+            ProxyRow { AreAllowed: false } or FreeRow or OutsideRow or ElectorateRow or HandoverRow => "no",
             DecidersRow deciders => Join(deciders.Bodies.Select(NameOf), "or", "nobody"),
             ConsentRow consent => Join(consent.Bodies.Select(NameOf), "and", "nobody"),
             ScopeRow scope => Join(scope.Choosers, "and", "all"),
@@ -42,9 +45,11 @@ internal static class FactWording
             SeatCountQualifier.Exactly => $"{group.Seats}",
             SeatCountQualifier.AtMost => $"up to {group.Seats}",
             SeatCountQualifier.Rest => "the rest",
+            SeatCountQualifier.Most => "most",
+            SeatCountQualifier.Few => "a minority",
             _ => "some",
         };
-        var by = group.By == SeatChooser.ByOffice ? group.By.Name : $"by {nameOf(group.By)}";
+        var by = group.By == SeatChooser.ByOffice ? group.By.Name : $"by {(group.By.IsBody ? nameOf(group.By) : group.By.Name)}";
         var label = group.Label.Length > 0 ? $" ({group.Label})" : "";
         return $"{amount} {by}{label}{(group.Consent is { } consent ? $", confirmed by {nameOf(consent)}" : "")}";
     }

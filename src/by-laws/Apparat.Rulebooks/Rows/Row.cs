@@ -28,6 +28,13 @@ namespace Apparat.Rulebooks;
 [JsonDerivedType(typeof(RepeatRow), "repeat")]
 [JsonDerivedType(typeof(WithinRow), "within")]
 [JsonDerivedType(typeof(ConsentRow), "consent")]
+[JsonDerivedType(typeof(NameRow), "name")]
+[JsonDerivedType(typeof(OutsideRow), "outside")]
+[JsonDerivedType(typeof(ElectorateRow), "electorate")]
+[JsonDerivedType(typeof(FirstPeriodRow), "firstperiod")]
+[JsonDerivedType(typeof(HandoverRow), "handover")]
+[JsonDerivedType(typeof(VerdictRow), "verdict")]
+[JsonDerivedType(typeof(UnreadRow), "unread")]
 internal abstract record Row(RuleKey Key)
 {
     public ImmutableArray<Excerpt> Sources { get; init; } = [];

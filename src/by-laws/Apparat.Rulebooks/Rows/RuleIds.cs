@@ -13,8 +13,11 @@ internal static class RuleIds
     public const string Elect = "elect";
     public const string ElectChair = "elect-chair";
     public const string Seats = "seats";
+    public const string Name = "body-name";
     public const string Written = "written";
     public const string Nominate = "nominate";
+    public const string Vet = "vet";
+    public const string Regulate = "regulate";
     public const string Vacancy = "vacancy";
     public const string Add = "add";
     public const string Remove = "remove";
@@ -35,7 +38,14 @@ internal static class RuleIds
 
     /// <summary>The decisions that mean the same in every rulebook.</summary>
     public static ImmutableArray<string> KnownDecisions { get; } =
-    [.. UsualDecisions, ElectChair, RemoveChair, Nominate, Vacancy, Add, Admit, Appeal, Call, CallBoard, Written];
+    [.. UsualDecisions, ElectChair, RemoveChair, Nominate, Vet, Regulate, Vacancy, Add, Admit, Appeal, Call, CallBoard, Written];
+
+    /// <summary>The decisions that can act on any body.</summary>
+    public static ImmutableArray<string> OnBodies { get; } = [Elect, Nominate, Vet, Regulate, Remove, Vacancy, Add, Admit, Expel, Appeal];
+
+    /// <summary>Such a decision on one body: "remove-chair". By itself, "expel" acts on the members, and "remove" on the board.</summary>
+    public static string On(string decision, string body) =>
+        body == (decision is Admit or Expel or Appeal ? BodyIds.Members : BodyIds.Board) ? decision : $"{decision}-{body}";
 
     /// <summary>Whether an id names a rule of the whole meeting, so that no decision can have it.</summary>
     public static bool IsOfMeeting(string id) =>

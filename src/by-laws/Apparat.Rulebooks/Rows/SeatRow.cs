@@ -8,6 +8,12 @@ internal sealed record SeatChooser(string Role, string Name)
     /// <summary>Those who sit because they hold another office.</summary>
     public static SeatChooser ByOffice { get; } = new("ex officio", "ex officio");
 
+    /// <summary>Somebody whom the document does not name.</summary>
+    public static SeatChooser Unknown { get; } = new("unknown", "unknown");
+
+    [JsonIgnore]
+    public bool IsBody => this != ByOffice && this != Unknown;
+
     /// <summary>That of its body.</summary>
     public string Id { get; init; } = BodyIds.IsMain(Role) ? Role : BodyIds.For(Name);
 
@@ -26,6 +32,12 @@ internal enum SeatCountQualifier
 
     /// <summary>It is not known.</summary>
     Some,
+
+    /// <summary>More than half.</summary>
+    Most,
+
+    /// <summary>At most half.</summary>
+    Few,
 }
 
 /// <summary>The voting seats that one body fills. Its number counts only if it is exact or a limit.</summary>
@@ -39,6 +51,12 @@ internal sealed record SeatGroup(SeatChooser By, SeatCountQualifier Amount, int 
 
     /// <summary>Its own sentence, if that is known.</summary>
     public Excerpt? Source { get; init; }
+
+    /// <summary>"elect" or "appoint", if the document is known to say so.</summary>
+    public string? Verb { get; init; }
+
+    [JsonIgnore]
+    public bool IsCounted => Amount is SeatCountQualifier.Exactly or SeatCountQualifier.AtMost;
 }
 
 /// <summary>Who fills the seats of a body.</summary>
@@ -52,5 +70,5 @@ internal sealed record SeatRow(string Body, ImmutableArray<SeatGroup> Groups) : 
 
     /// <summary>All who choose somebody.</summary>
     [JsonIgnore]
-    public IEnumerable<SeatChooser> Choosers => Groups.Select(group => group.By).Where(by => by != SeatChooser.ByOffice);
+    public IEnumerable<SeatChooser> Choosers => Groups.Select(group => group.By).Where(by => by.IsBody);
 }

@@ -9,7 +9,7 @@ internal sealed class SeatSumCheck
     public SeatSumCheck(SeatRow row, (int? Least, int? Most) size)
     {
         var counted = row.Groups.Sum(group => group.Seats);
-        var open = row.Groups.Where(group => group.Amount is SeatCountQualifier.Rest or SeatCountQualifier.Some).ToList();
+        var open = row.Groups.Where(group => !group.IsCounted).ToList();
         Total =
             open is [] ? Math.Max(counted, size.Least ?? 0)
             : size.Most > counted ? size.Most
@@ -20,13 +20,15 @@ internal sealed class SeatSumCheck
             row.Groups.Where(group => group.Amount == SeatCountQualifier.Exactly).Sum(group => group.Seats) - (size.Most ?? int.MaxValue)
         );
         var rest =
-            open.DistinctBy(group => group.By).Count() == 1 && open.Exists(group => group.Amount == SeatCountQualifier.Rest)
+            open.DistinctBy(group => group.By).Count() == 1
+            && open.Exists(group => group.Amount is SeatCountQualifier.Rest or SeatCountQualifier.Most)
                 ? Total - counted
                 : null;
         Shares =
         [
             .. row
-                .Groups.GroupBy(group => group.By)
+                .Groups.Where(group => group.By != SeatChooser.Unknown)
+                .GroupBy(group => group.By)
                 .Select(same => new Share(
                     same.Key,
                     same.Intersect(open).Any() ? rest + same.Sum(group => group.Seats) : same.Sum(group => group.Seats),

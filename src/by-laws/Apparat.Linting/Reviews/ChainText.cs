@@ -1,0 +1,83 @@
+using System.Text;
+using Apparat.English;
+using Apparat.Rulebooks.Chains;
+using Apparat.Rulebooks.Control;
+
+namespace Apparat.Linting.Reviews;
+
+/// <summary>A chain of choosers for the terminal: the answer, and under it each arrow with its sentence.</summary>
+internal sealed class ChainText(ChainAnswer chain, int width)
+{
+    private const string Indent = "  ";
+
+    private readonly StringBuilder _text = new();
+    private readonly HashSet<string> _quoted = [];
+
+    public static string Of(ChainAnswer chain, int width) => new ChainText(chain, width).Write();
+
+    private string Write()
+    {
+        Writing.Wrap(_text, chain.Headline, width, "", "");
+        if (chain.Links.Where(link => link.IsOnMainLine).ToList() is [_, ..] line)
+            Draw(line);
+        if (chain.Links.Any(link => !link.IsOnMainLine))
+            _text.Append('\n');
+        foreach (var link in chain.Links.Where(link => !link.IsOnMainLine))
+        {
+            Writing.Wrap(_text, $"{link.From} ─ {link.Does} ─▶ {link.To}", width, Indent, Indent);
+            Quote(link, Indent + Indent, Indent + Indent);
+        }
+
+        _text.Append(chain.Links.IsEmpty ? "" : "\n");
+        foreach (var paragraph in chain.Notes.Append(chain.Basis).Where(text => text.Length > 0))
+            Writing.Wrap(_text, paragraph, width, "", "");
+        if (chain.Question is { } question)
+            Ask(question);
+        return _text.ToString();
+    }
+
+    private void Ask(ControlQuestion question)
+    {
+        if (question.Text != chain.Headline || !chain.Links.IsEmpty)
+            Writing.Wrap(_text.Append('\n'), question.Text, width, "", "");
+        foreach (var clause in question.Clauses.ExceptBy(_quoted, one => one.Id).GroupBy(one => one.Citation, one => one.Quote))
+            Writing.Wrap(_text, $"{Writing.Capital(clause.Key)}: “{string.Join(' ', clause)}”", width, $"{Indent}> ", Indent + Indent);
+        foreach (var (at, choice) in question.Choices.Index())
+            Writing.Wrap(_text, choice.Label, width, $"{Indent}[{at + 1}] ", Indent + Indent + Indent);
+    }
+
+    private void Draw(List<ChainLink> line)
+    {
+        var isRing = line[0].From == line[^1].To;
+        var column = line.Max(link => link.Does.Length) + 2;
+        _text.Append('\n');
+        foreach (var (at, link) in line.Index())
+        {
+            var (box, arrow, below) =
+                !isRing ? ("", "  ↓ ", "    ")
+                : at < line.Count - 1 ? (at == 0 ? "┌─▶ " : "│   ", "│     ", "│     ")
+                : (at == 0 ? "┌─▶ " : "│   ", "└──── ", "      ");
+            _text.Append(Indent).Append(box).Append(link.From).Append('\n');
+            Quote(link, Indent + arrow + link.Does.PadRight(column), Indent + below + new string(' ', column));
+        }
+
+        if (!isRing)
+            _text.Append(Indent).Append(line[^1].To).Append('\n');
+    }
+
+    // A sentence that gives several links is quoted at the first.
+    private void Quote(ChainLink link, string first, string further)
+    {
+        var quotes = link.Clauses.Select(clause =>
+            _quoted.Add(clause.Id)
+                ? $"{Writing.Capital(clause.Citation)}: “{clause.Quote}”"
+                : $"{Writing.Capital(clause.Citation)}, as above."
+        );
+        string[] mark =
+            link.IsConfirmed ? ["(saved answer)"]
+            : link.Clauses.IsEmpty ? ["(no clause)"]
+            : [];
+        foreach (var (at, quote) in quotes.Concat(mark).Index())
+            Writing.Wrap(_text, quote, width, at == 0 ? first : further, further);
+    }
+}

@@ -1,0 +1,93 @@
+using System.Diagnostics.CodeAnalysis;
+using Apparat.English;
+using Apparat.Rulebooks.Control;
+
+namespace Apparat.Rulebooks.Chains;
+
+/// <summary>Where one arrives by asking who chooses most of the governing body, then who chooses them, and so on.</summary>
+[Experimental(ExperimentalApi.Id)]
+public enum ChainEnd
+{
+    /// <summary>Some link is not known.</summary>
+    Unknown,
+
+    /// <summary>Somebody chooses, directly or through others, those who choose them.</summary>
+    Circle,
+
+    /// <summary>At somebody whom nobody under these rules chooses, or who sits for life.</summary>
+    Appointer,
+
+    /// <summary>At the ordinary members or voters.</summary>
+    Members,
+
+    /// <summary>Several sources fill the seats, and none fills most.</summary>
+    Shared,
+}
+
+/// <summary>The ways in which one body can decide who sits in another.</summary>
+[Experimental(ExperimentalApi.Id)]
+public enum LinkKind
+{
+    /// <summary>It elects or appoints them.</summary>
+    Chooses,
+
+    /// <summary>Nobody else may put up candidates.</summary>
+    Nominates,
+
+    /// <summary>It may bar any candidate at will.</summary>
+    Vets,
+
+    /// <summary>It may remove them at will, and fill the empty seats.</summary>
+    Replaces,
+
+    /// <summary>It alone admits the ordinary members, may expel them at will, and hears any appeal.</summary>
+    Admits,
+}
+
+/// <summary>Who chooses whom, from the governing body back to where that chain ends.</summary>
+/// <param name="Ends">Where it ends.</param>
+/// <param name="Headline">The answer in one sentence.</param>
+/// <param name="Links">First the main line, in the direction of its arrows, and then the links beside it.</param>
+[Experimental(ExperimentalApi.Id)]
+public sealed record ChainAnswer(ChainEnd Ends, string Headline, ImmutableArray<ChainLink> Links)
+{
+    /// <summary>True for a circle, and for an appointer who sits for life.</summary>
+    public bool IsWarning { get; init; }
+
+    /// <summary>What qualifies the headline, such as a consent or a power over the electors. Each is a sentence or two.</summary>
+    public ImmutableArray<string> Notes { get; init; } = [];
+
+    /// <summary>Who read or gave the links, as a sentence; empty if there are none.</summary>
+    public string Basis { get; init; } = "";
+
+    /// <summary>What a person should say next; null if nothing is open.</summary>
+    public ControlQuestion? Question { get; init; }
+
+    /// <summary>The names of all known bodies, the governing one first.</summary>
+    public ImmutableArray<string> Bodies { get; init; } = [];
+
+    /// <summary>The headline with its notes.</summary>
+    public string Text => string.Join(' ', Notes.Prepend(Headline));
+}
+
+/// <summary>One arrow of a chain.</summary>
+/// <param name="From">The name of the body that has the power.</param>
+/// <param name="Does">The words between the two names, such as "appoints" or "elect 5 of".</param>
+/// <param name="To">The name of the body whose seats it decides.</param>
+/// <param name="Kind">How it decides them.</param>
+/// <param name="Clauses">The sentences that say so.</param>
+[Experimental(ExperimentalApi.Id)]
+public sealed record ChainLink(string From, string Does, string To, LinkKind Kind, ImmutableArray<Excerpt> Clauses)
+{
+    /// <summary>Whether it is on the main line. For a circle that is the ring, and otherwise it leads to the governing body.</summary>
+    public bool IsOnMainLine { get; init; }
+
+    /// <summary>Whether a person has confirmed it.</summary>
+    public bool IsConfirmed { get; init; }
+
+    /// <summary>How many seats it fills, if those are counted and are not all.</summary>
+    public int? Seats { get; init; }
+
+    /// <summary>The same as <c>--confirm</c> takes it after "link=" or "unlink=".</summary>
+    public string Words => $"{new TypedLink(From, Kind, To, Seats)}";
+}

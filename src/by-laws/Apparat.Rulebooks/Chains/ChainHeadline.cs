@@ -1,0 +1,86 @@
+using Apparat.English;
+
+namespace Apparat.Rulebooks.Chains;
+
+/// <summary>Says in one sentence where a complete chain ends.</summary>
+internal sealed class ChainHeadline(Chain chain)
+{
+    private readonly LinkWording _words = new(chain.Book);
+
+    private string Top => chain.MainLine[0].From;
+
+    private string Board => _words.The(BodyIds.Board);
+
+    /// <summary>Without a capital or a full stop.</summary>
+    public string Say() =>
+        chain.Ends switch
+        {
+            ChainEnd.Circle => OfCircle(),
+            ChainEnd.Appointer => OfLine() + (chain.IsWarning ? $", and {_words.Verb(Top, "serve")} for life" : ""),
+            ChainEnd.Members => OfLine(),
+            ChainEnd.Shared => OfShares(),
+            _ => $"it is not clear who has the last word on {Board}",
+        };
+
+    private string OfCircle()
+    {
+        var own = _words.IsPlural(Top) || chain.Book.IsOnePerson(Top) ? "their own" : "its own";
+        return chain.MainLine switch
+        {
+            [{ Kind: LinkKind.Chooses, To: BodyIds.Board } link] =>
+                $"{_words.Does(Top, "choose")} {(_words.ShareOf(link) is null ? "" : "most of ")}{own} successors",
+            [{ Kind: LinkKind.Chooses }] =>
+                $"there is a circle: {_words.Does(Top, "choose")} {own} {(chain.Book.IsOnePerson(Top) ? "successor" : "successors")}, and {_words.Verb(Top, "decide")} who sits on {Board}",
+            [_] => $"there is a circle: {_words.Does(Top, "decide")} who may stand in {own} election",
+            [.., { Kind: LinkKind.Nominates or LinkKind.Vets }] =>
+                $"there is a circle: {_words.Does(Top, "choose")} the people who decide who may stand against {_words.The(Top)}",
+            _ => $"there is a circle: {_words.Does(Top, "choose")} the people who choose {_words.The(Top)}",
+        };
+    }
+
+    private string OfLine()
+    {
+        var (last, between) = (
+            chain.MainLine[^1],
+            chain.Holdings.Skip(1).Reverse().Select(holding => _words.The(holding.Body.Id)).ToList()
+        );
+        var verb = chain.Ends == ChainEnd.Members && between is [] ? "elect" : "choose";
+        var deed = last.Kind switch
+        {
+            LinkKind.Chooses => $"{_words.Verb(Top, verb)} {Part(last)}",
+            LinkKind.Replaces => "can replace ",
+            _ => $"{_words.Verb(Top, "decide")} who may stand for ",
+        };
+        var through = between is []
+            ? ""
+            : $", {(chain.Links.Exists(link => (link.From, link.To) == (Top, BodyIds.Board)) ? "partly " : "")}through {Writing.List(between)}";
+        return $"{_words.The(Top)} {deed}{Board}{through}";
+    }
+
+    private string Part(Link link)
+    {
+        var groups = chain.Board.Split.Groups;
+        var own = chain.Holdings[0].Grips;
+        var total =
+            chain.Book.Find<SizeRow>(BodyIds.Board) is { Least: { } least } size && size.Most == least ? least : chain.Board.Seats?.Sum;
+        return own.Count == groups.Length ? ""
+            : own is [_] && _words.SeatsOf(link) < total ? $"{_words.ShareOf(link)} of the {NumberWords.Of(total!.Value)} people on "
+            : "most of ";
+    }
+
+    private string OfShares()
+    {
+        var shares = chain.Links.Select(
+            (link, at) =>
+                at == 0
+                    ? $"{_words.Does(link.From, "fill")} {_words.ShareOf(link)} of the seats"
+                    : $"{_words.The(link.From)} {_words.ShareOf(link)}"
+        );
+        string[] byOffice = chain.Board.Split.Groups.Any(group => group.By == SeatChooser.ByOffice)
+            ? ["some seats go with other offices"]
+            : [];
+        return chain.Links is [var only] && _words.ShareOf(only) is null
+            ? $"{_words.Clause(only)}, and nobody chooses most of {_words.The(only.From)}"
+            : $"nobody chooses most of {Board}: {Writing.List([.. shares, .. byOffice])}";
+    }
+}

@@ -1,0 +1,99 @@
+using Apparat.English;
+using Apparat.Rulebooks.Control;
+
+namespace Apparat.Rulebooks.Chains;
+
+/// <summary>What qualifies the end of a chain: who can check a circle or an appointer, and what the leaders can do to their electors.</summary>
+internal sealed class ChainNotes(Chain chain)
+{
+    private static readonly string[] OverSeats = [RuleIds.Nominate, RuleIds.Vet, RuleIds.Regulate, RuleIds.Remove, RuleIds.Add];
+    private static readonly string[] OverMembers = [RuleIds.Admit, RuleIds.Expel];
+
+    private readonly Rulebook _book = chain.Book;
+    private readonly LinkWording _words = new(chain.Book);
+
+    private List<string> Bodies => [.. chain.Holdings.Select(holding => holding.Body.Id).Union(chain.Proof?.Start ?? [BodyIds.Board])];
+
+    public IEnumerable<string> All() =>
+        chain.Ends switch
+        {
+            ChainEnd.Circle or ChainEnd.Appointer => [.. OnCoopting(), .. Consents(), .. Removals()],
+            ChainEnd.Members or ChainEnd.Shared => [.. Consents(), .. PowersOfLeaders()],
+            _ => Consents(),
+        };
+
+    private IEnumerable<string> OnCoopting()
+    {
+        if (chain.MainLine is [{ From: BodyIds.Board, Kind: LinkKind.Chooses } link])
+            yield return $"Many charities work this way. It means that nobody outside {_words.The(link.To)} elects {(_words.ShareOf(link) is null ? "" : "most of ")}{(_words.IsPlural(link.To) ? "them" : "it")}.";
+    }
+
+    private IEnumerable<string> Consents() =>
+        (
+            from link in chain.Links
+            from body in link
+                .Rows.SelectMany(row => row.Conditions)
+                .SelectMany(condition => condition.Bodies)
+                .Append(link.Group?.Consent?.Id)
+                .OfType<string>()
+            select $"{Writing.Capital(_words.The(body))} must agree to the choice made by {_words.The(link.From)}{Citations.Of(link.Sources)}."
+        ).Distinct();
+
+    private IEnumerable<string> Removals() =>
+        from body in Bodies
+        from power in Stated(RuleIds.Remove, body)
+        where !Bodies.Contains(power.Key.Body)
+        select $"{Writing.Capital(_words.The(power.Key.Body))} can {Say(RuleIds.Remove, body, power)}.";
+
+    private IEnumerable<string> PowersOfLeaders()
+    {
+        var known =
+            from body in Bodies
+            from decision in _book.IsElectorate(body) ? OverMembers : OverSeats
+            from power in Stated(decision, body)
+            where !chain.Links.Exists(link => link.From != link.To && (link.From, link.To) == (power.Key.Body, body))
+            select (power.Key.Body, Deed: Say(decision, body, power));
+
+        // A reply makes up an id for a power that fits no row, so the search cannot weigh it.
+        var others =
+            from power in _book.Rows.OfType<PowerRow>()
+            where _book.Find<FreeRow>(power) is { IsFree: true } && !_book.KnownDecisions.Contains(power.Id)
+            select (
+                power.Key.Body,
+                Deed: $"{char.ToLowerInvariant(power.Title[0])}{power.Title[1..]}{Citations.Of(power.Sources.Take(1))}"
+            );
+        return known
+            .Concat(others)
+            .Where(power => !_book.IsElectorate(power.Body) && power.Body != BodyIds.Automatic)
+            .GroupBy(power => power.Body, (body, own) => $"{_words.The(body)} can {Writing.List(own.Select(power => power.Deed))}.")
+            .Select((sentence, at) => at == 0 ? $"But {sentence}" : Writing.Capital(sentence));
+    }
+
+    private IEnumerable<PowerRow> Stated(string decision, string body) =>
+        _book
+            .Powers(RuleIds.On(decision, body))
+            .Where(power => power is { Certainty: not Certainty.PleaseCheck, IsShared: false, Key.Body: not BodyIds.Automatic })
+            .OrderBy(IsLimited)
+            .DistinctBy(power => power.Key);
+
+    private bool IsLimited(PowerRow power) =>
+        !_book.Find<FreeRow>(power)?.IsFree ?? power.Conditions.Any(condition => condition.Kind == ConditionKind.Grounds);
+
+    private string Say(string decision, string body, PowerRow power)
+    {
+        var whom = _words.The(body);
+        var deed = decision switch
+        {
+            RuleIds.Nominate => $"put up candidates for {whom}",
+            RuleIds.Vet => $"bar candidates for {whom}",
+            RuleIds.Regulate => $"set the rules for electing {whom}",
+            RuleIds.Remove when _book.Find<ScopeRow>(power) is { Choosers: [_, ..] choosers } =>
+                $"remove those on {whom} who were chosen by {Writing.List(choosers.Select(_words.The), "or")}",
+            RuleIds.Remove => _book.IsOnePerson(body) ? $"remove {whom}" : $"remove somebody from {whom}",
+            RuleIds.Add => "fill extra seats",
+            RuleIds.Admit => "refuse new members",
+            _ => "expel members",
+        };
+        return $"{deed}{(IsLimited(power) ? " within set limits" : "")}{Citations.Of(power.Sources.Take(1))}";
+    }
+}

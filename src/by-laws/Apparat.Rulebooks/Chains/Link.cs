@@ -1,0 +1,25 @@
+namespace Apparat.Rulebooks.Chains;
+
+/// <summary>What one body can do to the seats of another.</summary>
+/// <param name="From">The id of the first.</param>
+/// <param name="Kind">What it can do.</param>
+/// <param name="To">The id of the second.</param>
+/// <param name="Rows">The row of seats, or else the powers, that it rests on.</param>
+internal sealed record Link(string From, LinkKind Kind, string To, ImmutableArray<Row> Rows)
+{
+    /// <summary>The seats that it fills, if it chooses.</summary>
+    public SeatGroup? Group { get; init; }
+
+    public bool IsFromUnknown => From == SeatChooser.Unknown.Id;
+
+    public ImmutableArray<Excerpt> Sources =>
+        Group?.Source is { } own ? [own] : [.. Rows.SelectMany(row => row.Sources.Take(row is SeatRow ? 1 : 2)).Distinct()];
+}
+
+/// <summary>One way to a group of seats. A side needs all its links, as when one body removes and another refills.</summary>
+/// <param name="Links">One for each body that takes part.</param>
+/// <param name="Doubted">A row that it needs and that is not settled; null if there is none.</param>
+internal sealed record Grip(ImmutableArray<Link> Links, Row? Doubted)
+{
+    public bool IsSure => Doubted is null && !Links[0].IsFromUnknown;
+}

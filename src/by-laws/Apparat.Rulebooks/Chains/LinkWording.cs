@@ -1,0 +1,76 @@
+using Apparat.English;
+
+namespace Apparat.Rulebooks.Chains;
+
+/// <summary>The bodies and links of one rulebook in words.</summary>
+internal sealed class LinkWording(Rulebook book)
+{
+    /// <summary>The name on its box. A meeting of the ordinary members stands for them.</summary>
+    public string Name(string body) =>
+        body == BodyIds.Members && book.IsElectorate(body) && !Inflection.IsPlural(book.NameOf(body))
+            ? "Members"
+            : Writing.Capital(book.NameOf(body));
+
+    /// <summary>"the Committee", "the members", "Stalin".</summary>
+    public string The(string body) =>
+        book.Find<BodyRow>(body) is { IsProperName: true } ? Name(body)
+        : book.IsElectorate(body) && Name(body) is var name && !name[1..].Any(char.IsUpper) ? $"the {name.ToLowerInvariant()}"
+        : Model.Organ.WithArticle(Name(body));
+
+    public bool IsPlural(string body) => book.Find<BodyRow>(body) is not { IsProperName: true } && Inflection.IsPlural(Name(body));
+
+    /// <summary>"elects" for a committee, "elect" for trustees.</summary>
+    public string Verb(string body, string verb) => IsPlural(body) ? verb : Inflection.Plural(verb);
+
+    /// <summary>"the Committee elects".</summary>
+    public string Does(string body, string verb) => $"{The(body)} {Verb(body, verb)}";
+
+    /// <summary>The words between the two names.</summary>
+    public string Deed(Link link) =>
+        link.Kind switch
+        {
+            LinkKind.Chooses => Verb(link.From, VerbOf(link)) + (ShareOf(link) is { } share ? $" {share} of" : ""),
+            LinkKind.Nominates => $"alone {Verb(link.From, "nominate")}",
+            LinkKind.Vets => "can bar candidates for",
+            LinkKind.Replaces when !Has(link, RuleIds.Vacancy) => "can remove",
+            LinkKind.Replaces => Has(link, RuleIds.Remove) ? "can replace" : $"{Verb(link.From, "fill")} vacancies of",
+            _ when Has(link, RuleIds.Admit) => Verb(link.From, "admit") + (Has(link, RuleIds.Expel) ? " and can expel" : ""),
+            _ => Has(link, RuleIds.Expel) ? "can expel" : $"{Verb(link.From, "hear")} appeals of",
+        };
+
+    /// <summary>"the Chair appoints the Board".</summary>
+    public string Clause(Link link) => $"{The(link.From)} {Deed(link)} {The(link.To)}";
+
+    /// <summary>"five", "up to two", "most" or "the rest"; null if the link is for all seats.</summary>
+    public string? ShareOf(Link link) =>
+        GroupsOf(link) switch
+        {
+            [] => null,
+            var own when own.TrueForAll(group => group.IsCounted) => (
+                own.Exists(group => group.Amount == SeatCountQualifier.AtMost) ? "up to " : ""
+            ) + NumberWords.Of(own.Sum(group => group.Seats)),
+            var own when own.Exists(group => group.Amount == SeatCountQualifier.Most) => "most",
+            var own => own.Exists(group => group.Amount == SeatCountQualifier.Rest) ? "the rest" : "some",
+        };
+
+    /// <summary>Null if they are not counted, or are all.</summary>
+    public int? SeatsOf(Link link) =>
+        GroupsOf(link) is [_, ..] own && own.TrueForAll(group => group.IsCounted) ? own.Sum(group => group.Seats) : null;
+
+    private static bool Has(Link link, string decision) => link.Rows.Any(row => row.Id == RuleIds.On(decision, link.To));
+
+    // None unless the chooser shares the body with others.
+    private List<SeatGroup> GroupsOf(Link link)
+    {
+        var all = link.Rows is [SeatRow seats] ? new SeatSplit(seats.Groups, book.Find<SizeRow>(link.To)).Groups : [];
+        return all.All(group => group.By.Id == link.From) ? [] : [.. all.Where(group => group.By.Id == link.From)];
+    }
+
+    private string VerbOf(Link link) =>
+        link.Group?.Verb
+        ?? (
+            book.IsElectorate(link.From) ? "elect"
+            : book.IsOnePerson(link.From) ? "appoint"
+            : "choose"
+        );
+}

@@ -1,0 +1,60 @@
+namespace Apparat.Rulebooks.Chains;
+
+/// <summary>The powers by which others can decide who sits in a body without electing it.</summary>
+internal sealed class PowersOver(string body, Rulebook book)
+{
+    private readonly Dictionary<string, List<PowerRow>> _known = [];
+
+    /// <summary>To be the only nominator for some seats, to bar their candidates, or to empty and refill them.</summary>
+    public IEnumerable<Grip> On(SeatGroup seats)
+    {
+        if (OnBallot(RuleIds.Nominate, seats) is var nominations && nominations.Exists(IsUnlimited))
+            yield return new(LinksOf(LinkKind.Nominates, nominations), nominations.Find(IsGuessed));
+        foreach (var vetting in OnBallot(RuleIds.Vet, seats).Where(IsUnlimited))
+            yield return AtWill(LinkKind.Vets, [vetting]);
+        foreach (var removal in Reaching(RuleIds.Remove, seats).Where(IsUnlimited).Where(IsOfOthers))
+        {
+            foreach (var refill in Reaching(RuleIds.Vacancy, seats).Where(IsUnlimited).Where(IsOfOthers))
+                yield return AtWill(LinkKind.Replaces, [removal, refill]);
+        }
+    }
+
+    /// <summary>To admit the ordinary members alone, to expel them, and to hear any appeal.</summary>
+    public IEnumerable<Grip> OnMembers()
+    {
+        var admissions = Known(RuleIds.Admit).FindAll(power => power.Key.Body != BodyIds.Automatic || IsUnlimited(power));
+        return Known(RuleIds.Expel)
+            .Where(expulsion => IsUnlimited(expulsion) && admissions.Exists(IsUnlimited))
+            .Select(expulsion => AtWill(LinkKind.Admits, [.. admissions, expulsion], Known(RuleIds.Appeal)));
+    }
+
+    // The learned reader only finds that a body has some part in a decision. That is no link.
+    private List<PowerRow> Known(string decision) =>
+        _known.TryGetValue(decision, out var known)
+            ? known
+            : _known[decision] = [
+                .. book.Powers(RuleIds.On(decision, body)).Where(power => power.IsGiven || book.Find<FreeRow>(power) is not null),
+            ];
+
+    private List<PowerRow> Reaching(string decision, SeatGroup seats) =>
+        Known(decision).FindAll(power => book.Find<ScopeRow>(power) is not { Choosers: [_, ..] scope } || scope.Contains(seats.By.Id));
+
+    // A chair whom the members elect stands on the same ballot as the board, unless it has rules of its own.
+    private List<PowerRow> OnBallot(string decision, SeatGroup seats) =>
+        body == BodyIds.Chair && book.IsElectorate(seats.By.Id) && !book.Rows.Any(row => row.Id == RuleIds.On(decision, body))
+            ? new PowersOver(BodyIds.Board, book).Reaching(decision, seats)
+            : Reaching(decision, seats);
+
+    private bool IsOfOthers(PowerRow power) => power.Key.Body != body;
+
+    private bool IsUnlimited(PowerRow power) =>
+        book.Find<FreeRow>(power)?.IsFree ?? !power.Conditions.Any(condition => condition.Kind == ConditionKind.Grounds);
+
+    private bool IsGuessed(PowerRow power) => book.Find<FreeRow>(power) is { Certainty: Certainty.PleaseCheck };
+
+    private Grip AtWill(LinkKind kind, List<PowerRow> powers, params List<PowerRow> appeals) =>
+        new(LinksOf(kind, [.. powers, .. appeals]), powers.Find(power => book.Find<FreeRow>(power) is null || IsGuessed(power)));
+
+    private ImmutableArray<Link> LinksOf(LinkKind kind, List<PowerRow> powers) =>
+        [.. powers.GroupBy(power => power.Key.Body, (holder, own) => new Link(holder, kind, body, [.. own]))];
+}

@@ -1,0 +1,65 @@
+namespace Apparat.Rulebooks.Chains;
+
+internal enum Likelihood
+{
+    No,
+    Maybe,
+    Yes,
+}
+
+/// <summary>The groups of seats of one body, and whether some of them are a majority at every size that it can have.</summary>
+internal sealed class SeatSplit
+{
+    // Assumed: a body whose size the rules leave open has at least this many seats.
+    private const int FewestAssumed = 5;
+
+    private readonly long _fewestUncounted;
+    private readonly long _mostUncounted;
+
+    public SeatSplit(ImmutableArray<SeatGroup> groups, SizeRow? size)
+    {
+        var counted = groups.Sum(group => (long)group.Seats);
+        var exact = groups.Where(group => group.Amount == SeatCountQualifier.Exactly).Sum(group => (long)group.Seats);
+        Groups =
+            groups.IsEmpty ? [new(SeatChooser.Unknown, SeatCountQualifier.Rest)]
+            : groups.All(group => group.IsCounted) && size?.Least - counted is > 0 and var left
+                ? groups.Add(new(SeatChooser.Unknown, SeatCountQualifier.Exactly, (int)left))
+            : groups;
+
+        // Seats that need not be filled come on top of the smallest size, as far as there is room.
+        _mostUncounted = Math.Max(1, (size?.Most ?? int.MaxValue) - counted);
+        _fewestUncounted = Math.Clamp((size?.Least ?? FewestAssumed) - exact, 1, _mostUncounted);
+    }
+
+    /// <summary>Seats for which no row accounts are a group of their own, whose chooser is unknown.</summary>
+    public ImmutableArray<SeatGroup> Groups { get; }
+
+    /// <summary>Whether the size of the body would tell how many seats each chooser fills.</summary>
+    public bool FollowsFromSize => Groups.Where(group => !group.IsCounted).DistinctBy(group => group.By.Id).Count() <= 1;
+
+    /// <param name="isWon">For each group, whether a side has it.</param>
+    public Likelihood IsMajority(bool[] isWon)
+    {
+        var (won, lost) = (new List<SeatGroup>(), new List<SeatGroup>());
+        for (var at = 0; at < isWon.Length; at++)
+            (isWon[at] ? won : lost).Add(Groups[at]);
+        if (IsMinority(won) || lost.Exists(group => group.Amount == SeatCountQualifier.Most))
+            return Likelihood.No;
+        if (IsMinority(lost) || won.Exists(group => group.Amount == SeatCountQualifier.Most))
+            return Likelihood.Yes;
+
+        var lead = won.Sum(group => (long)group.Seats) - lost.Sum(group => (long)group.Seats);
+        var (least, most) = (won.TrueForAll(group => group.IsCounted), lost.TrueForAll(group => group.IsCounted)) switch
+        {
+            (true, true) => (lead, lead),
+            (false, true) => (lead + _fewestUncounted, lead + _mostUncounted),
+            (true, false) => (lead - _mostUncounted, lead - _fewestUncounted),
+            (false, false) => (lead - _mostUncounted, lead + _mostUncounted),
+        };
+        return least > 0 ? Likelihood.Yes
+            : most > 0 ? Likelihood.Maybe
+            : Likelihood.No;
+    }
+
+    private static bool IsMinority(List<SeatGroup> groups) => groups is [] or [{ Amount: SeatCountQualifier.Few }];
+}

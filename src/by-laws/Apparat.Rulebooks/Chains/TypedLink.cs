@@ -1,0 +1,36 @@
+using System.Globalization;
+using System.Text.RegularExpressions;
+
+namespace Apparat.Rulebooks.Chains;
+
+/// <summary>A link as a person gives it: "Mayor > chooses 5 > Board". The names may be any text.</summary>
+/// <param name="From">A name or an id.</param>
+/// <param name="Kind">What it does.</param>
+/// <param name="To">A name or an id.</param>
+/// <param name="Seats">How many it chooses; null for all.</param>
+internal sealed partial record TypedLink(string From, LinkKind Kind, string To, int? Seats = null)
+{
+    /// <summary>The ids under which <c>--confirm</c> adds a link, and deletes one.</summary>
+    public const string Add = "link",
+        Delete = "unlink";
+
+    [GeneratedRegex(
+        @"^(?<from>.+?) > ((?<kind>chooses)( (?<seats>[1-9][0-9]{0,3}))?|(?<kind>nominates|vets|replaces|admits)) > (?<to>.+)$",
+        RegexOptions.ExplicitCapture | RegexOptions.IgnoreCase,
+        Timeout.Infinite
+    )]
+    private static partial Regex Form { get; }
+
+    /// <summary>Null for words in any other form.</summary>
+    public static TypedLink? Parse(string words) =>
+        Form.Match(words) is { Success: true, Groups: var parts }
+            ? new(
+                parts["from"].Value.Trim(),
+                Enum.Parse<LinkKind>(parts["kind"].Value, ignoreCase: true),
+                parts["to"].Value.Trim(),
+                parts["seats"].Success ? int.Parse(parts["seats"].Value, CultureInfo.InvariantCulture) : null
+            )
+            : null;
+
+    public override string ToString() => $"{From} > {Kind.ToString().ToLowerInvariant()}{(Seats is null ? "" : $" {Seats}")} > {To}";
+}
