@@ -29,7 +29,7 @@ internal sealed class ChainText(ChainAnswer chain, int width)
         }
 
         _text.Append(chain.Links.IsEmpty ? "" : "\n");
-        foreach (var paragraph in chain.Notes.Append(chain.Basis).Where(text => text.Length > 0))
+        foreach (var paragraph in chain.Notes.Append(chain.Fix).Append(chain.Basis).Where(text => text.Length > 0))
             Writing.Wrap(_text, paragraph, width, "", "");
         if (chain.Question is { } question)
             Ask(question);

@@ -40,6 +40,7 @@ internal static class ControlJson
                 ["ends"] = chain.Ends.ToString().ToLowerInvariant(),
                 ["warn"] = chain.IsWarning,
                 ["text"] = chain.Text,
+                ["fix"] = chain.Fix,
                 ["question"] = chain.Question is { } question ? Of(question) : null,
                 ["links"] = JsonFindings.Array(chain.Links, Of),
             };

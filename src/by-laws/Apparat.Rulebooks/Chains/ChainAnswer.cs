@@ -57,6 +57,9 @@ public sealed record ChainAnswer(ChainEnd Ends, string Headline, ImmutableArray<
     /// <summary>What qualifies the headline, such as a consent or a power over the electors. Each is a sentence or two.</summary>
     public ImmutableArray<string> Notes { get; init; } = [];
 
+    /// <summary>The tested change that breaks a circle, or the hold of an appointer for life, as a sentence; empty if there is none.</summary>
+    public string Fix { get; init; } = "";
+
     /// <summary>Who read or gave the links, as a sentence; empty if there are none.</summary>
     public string Basis { get; init; } = "";
 
