@@ -1,6 +1,7 @@
 using Apparat.English;
 using Apparat.Model;
 using Apparat.Reporting.Chronicles;
+using Apparat.Reporting.Rings;
 using Apparat.Simulation;
 
 namespace Apparat.Game;
@@ -53,6 +54,7 @@ internal sealed class OutcomeExplainer
             Question,
             _course.IsCutShort ? [Cause(), Circle()] : [Cause(), Numbers(), Circle()],
             [.. _setup.Circle.Select(Station)],
+            DrawRing(),
             Tip()
         );
 
@@ -66,7 +68,7 @@ internal sealed class OutcomeExplainer
             return null;
         return new(
             $"{setup.Name(first.OfficeHolder!.Value)} has a majority in {setup.Decisive.NameInText}. This is how the office helps.",
-            [.. setup.Circle.Select(why.Station)]
+            why.DrawRing()
         );
     }
 
@@ -208,6 +210,14 @@ internal sealed class OutcomeExplainer
     }
 
     private int RoundsBacking(int other) => _course.ChoicesOf(_chair).Count(choice => choice.Backs(_setup.Id(other)));
+
+    private string DrawRing()
+    {
+        var stations =
+            from station in _setup.Circle.Select(Station)
+            select (new RingBox(station.Body) { Note = station.Text, Supporters = [.. station.Piles] }, station.Does);
+        return new RingDrawing(Ring.Of([.. stations]) with { IsWarning = IsCircle }).Figure.ToString();
+    }
 
     private PowerCircleStepView Station(CircleStep step)
     {

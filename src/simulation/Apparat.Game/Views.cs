@@ -163,9 +163,17 @@ internal sealed record SeatTimeline(TimelineSegment[] Stretches, string Text);
 internal sealed record TimelineSegment(double From, double Until);
 
 /// <summary>Why one player's game ended as it did. The stations form a circle if the last one does something to the first.</summary>
-internal sealed record WhyView(int Person, AimView[] Aims, string Question, string[] Reasons, PowerCircleStepView[] Stations, string Tip);
+internal sealed record WhyView(
+    int Person,
+    AimView[] Aims,
+    string Question,
+    string[] Reasons,
+    PowerCircleStepView[] Stations,
+    string Ring,
+    string Tip
+);
 
-internal sealed record PowerCircleView(string Text, PowerCircleStepView[] Stations);
+internal sealed record PowerCircleView(string Text, string Ring);
 
 internal sealed record PowerCircleStepView(string Body, string Does, int[] Piles, string Text);
 

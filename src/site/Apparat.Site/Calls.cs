@@ -9,6 +9,7 @@ namespace Apparat.Site;
 
 /// <summary>What the page asks. A call says everything that its answer depends on, so any engine can answer it.</summary>
 [JsonPolymorphic(TypeDiscriminatorPropertyName = "call")]
+[JsonDerivedType(typeof(HomeCall), "home")]
 [JsonDerivedType(typeof(ShelfCall), "shelf")]
 [JsonDerivedType(typeof(LobbyCall), "lobby")]
 [JsonDerivedType(typeof(GameCall), "game")]
@@ -155,6 +156,8 @@ internal record DocumentCallReply
 /// <summary>The answer to any call. Exactly one property is set.</summary>
 internal sealed record Reply : DocumentCallReply
 {
+    public string[]? Home { get; init; }
+
     public ShelfItem[]? Shelf { get; init; }
 
     public LobbyView? Lobby { get; init; }

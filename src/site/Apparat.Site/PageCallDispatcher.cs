@@ -65,6 +65,7 @@ internal sealed class PageCallDispatcher(IDocumentPrograms? programs = null)
             DraftedScenarioCall { Inner: ScenarioCall inner } call => Read(call.Document, progress, cancel) is { } document
                 ? inner.Answer(document.ToPlay(call, cancel), _ => { }, cancel)
                 : new() { NeedsBytes = true },
+            HomeCall call => new() { Home = call.Answer() },
             ShelfCall => new() { Shelf = ShelfCall.Items() },
             EssayCall call => call.Answer(Open(call.Scenario, files: null), programs, cancel),
             AttendanceCall call => new() { Attendance = call.Answer(cancel) },

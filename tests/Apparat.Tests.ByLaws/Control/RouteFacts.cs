@@ -74,19 +74,13 @@ public sealed class RouteFacts
     }
 
     [Fact]
-    public void The_picture_numbers_the_route_and_marks_the_circle()
+    public void The_page_draws_the_circle_and_numbers_the_route()
     {
         var review = With($"{Elected}|BODY panel = Panel & Co|seats: 3|filled: 3 by board|DECISION nominate = nominate|by: panel")
             .Review(Cancel);
 
-        Assert.Equal(
-            ["board panel 1", "panel board 2"],
-            review
-                .Control!.Map.Arrows.Where(arrow => arrow.IsOnCircle)
-                .Select(arrow => $"{arrow.From} {arrow.To} {arrow.Steps[0]}")
-                .Order(StringComparer.Ordinal)
-        );
-        Assert.Contains("Panel &amp; Co to Board: nominates, step 2, in a circle", ReviewPage.Render(review));
+        Assert.Contains("Board chooses Panel &amp; Co. Panel &amp; Co alone nominates Board.", ReviewPage.Render(review));
+        Assert.Matches("How control could change.*<ol><li>[^<]+</li><li>[^<]*Panel &amp; Co", ReviewPage.Render(review));
     }
 
     [Fact]

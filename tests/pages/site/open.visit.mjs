@@ -11,7 +11,7 @@ await visit(await underApparatOpen(), async (page, { follow, rules, press, findi
     assert.ok((await findings()).length >= 2, example);
     const top = async (part) => (await page.locator(part).last().boundingBox()).y;
     assert.ok((await top(".findings > .finding")) < (await top(".document")), example);
-    assert.ok(await page.locator(".board-control .seat-map").isVisible(), example);
+    assert.ok(await page.locator(".chain .ring").isVisible(), example);
     assert.doesNotMatch(await page.locator("main").textContent(), /[A-Z]{3}\d{3}/);
     await page.getByText("Fix it").nth(1).click();
     assert.match(await download("Download the motion"), /not legal advice/);
@@ -27,7 +27,7 @@ await visit(await underApparatOpen(), async (page, { follow, rules, press, findi
 
   // Without saved answers, a few choices lead to the warning.
   await drop("club.md", rowingClub);
-  await page.getByText("answer a few questions yourself").click();
+  await page.getByText("Answer a few questions").click();
   const questions = page.locator(".control-questions");
   for (const [question, choice] of [
     ["How many voting seats", "7 seats"],

@@ -11,7 +11,7 @@ await visit(onStick(), async (page, { drop, findings, inspect }) => {
   );
 
   assert.deepEqual(await findings(), []);
-  const alerts = (await page.locator(".workspace > .notice").allTextContents()).join(" ");
+  const alerts = (await page.locator(".chain > .notice").allTextContents()).join(" ");
   assert.match(alerts, /^Apparat could not judge.*under “Questions for you”/);
   assert.match(alerts, /"meetings", which was not read.*only asks about gaps/);
   await inspect("unread");

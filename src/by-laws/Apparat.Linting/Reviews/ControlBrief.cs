@@ -1,14 +1,12 @@
 using Apparat.Rulebooks.Control;
-using Apparat.Takeovers;
 
 namespace Apparat.Linting.Reviews;
 
 /// <summary>What a review says of control. A warning opens the review; anything else follows its points.</summary>
 /// <param name="Answer">The whole answer.</param>
 /// <param name="Paragraphs">What follows its headline. The first stands on the same line.</param>
-/// <param name="Map">Who fills whose seats.</param>
-/// <param name="Steps">The steps that the map numbers.</param>
-internal sealed record ControlBrief(ControlAnswer Answer, ImmutableArray<string> Paragraphs, SeatMap Map, ImmutableArray<string> Steps)
+/// <param name="Steps">The steps of the foremost route.</param>
+internal sealed record ControlBrief(ControlAnswer Answer, ImmutableArray<string> Paragraphs, ImmutableArray<string> Steps)
 {
     public bool IsWarning => Answer.Warning is not null;
 
@@ -36,7 +34,6 @@ internal sealed record ControlBrief(ControlAnswer Answer, ImmutableArray<string>
                 .. Labelled("Tested fix", answer.Fixes.Take(1).SelectMany(fix => fix.Changes.Add($"After that: {fix.After}"))),
                 .. Labelled("Assumed", study.MainAssumptions),
             ],
-            new ControlMap(study.Organisation, study.Foremost).Draw(),
             study.Foremost is { } route ? [.. answer.Routes[study.Routes.IndexOf(route)].Steps.Select(step => step.Sentence)] : []
         );
     }

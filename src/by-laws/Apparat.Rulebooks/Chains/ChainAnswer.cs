@@ -69,6 +69,9 @@ public sealed record ChainAnswer(ChainEnd Ends, string Headline, ImmutableArray<
     /// <summary>The names of all known bodies, the governing one first.</summary>
     public ImmutableArray<string> Bodies { get; init; } = [];
 
+    /// <summary>Whether the main line starts at a body whose chooser is not known. Without a main line, that is the governing body.</summary>
+    public bool LacksFirstLink { get; init; }
+
     /// <summary>The headline with its notes.</summary>
     public string Text => string.Join(' ', Notes.Prepend(Headline));
 }

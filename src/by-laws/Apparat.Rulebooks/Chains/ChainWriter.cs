@@ -24,6 +24,7 @@ internal sealed class ChainWriter(Chain chain, Func<string, IEnumerable<Excerpt>
         var answer = new ChainAnswer(chain.Ends, question?.Text ?? Headline(), [.. chain.Links.Select(Show)])
         {
             IsWarning = chain.IsWarning,
+            LacksFirstLink = chain.Proof?.LineTo(BodyIds.Board) is [{ IsFromUnknown: true }, ..],
             Notes = [.. new ChainNotes(chain).All()],
             Question = question,
             Basis = Basis(),

@@ -6,6 +6,7 @@ using Apparat.Recounting.Reports;
 using Apparat.Reporting;
 using Apparat.Reporting.Cards;
 using Apparat.Reporting.Renderers;
+using Apparat.Reporting.Rings;
 
 namespace Apparat.Recounting.Answers;
 
@@ -52,19 +53,34 @@ internal sealed class EvidenceChain(
         Html.In(
             "div.claimed-circle",
             Html.In("h3", $"The claimed circle of power"),
-            Html.In("ol", Html.Each(Links, link => Station(link, figures.GetValueOrDefault(link)))),
-            author.Plain(Links[^1], "also elects") is { } body ? Html.In("p.offshoot", $"<span>elects</span> <b>{body}</b>") : null,
+            new RingDrawing(RingOf(figures), RingLayout.Narrow).Figure,
             Html.In("p.legend", $"Broken arrow: a claim.{(figures.Count > 0 ? " Filled box: a figure from a source." : "")}")
         );
 
-    private Html Station(EvidenceChainLink link, AuthoredPassage? figure) =>
-        Html.In(
-            "li",
-            figure is null
-                ? Html.In("p.station", $"<b>{Who(link)}</b> {author.Plain(link, "role")}")
-                : Html.In("p.station lit", $"<b>{Who(link)}</b> <strong>{figure.Heading}</strong> {figure.Says}"),
-            Html.In("p.claim", $"<span>{Claim(link)} <b>{Verdict(link)}</b></span>")
+    private Ring RingOf(Dictionary<EvidenceChainLink, AuthoredPassage> figures)
+    {
+        var boxes = Links.Select(link => Station(link, figures.GetValueOrDefault(link)));
+        var claims = Links.Select(
+            (link, at) =>
+                new RingArrow(at, Claim(link), (at + 1) % Links.Length)
+                {
+                    Verdict = Verdict(link),
+                    IsOnMainLine = true,
+                    IsDashed = true,
+                }
         );
+        return author.Plain(Links[^1], "also elects") is { } body
+            ? new([.. boxes, new(body)], [.. claims, new(Links.Length - 1, "elects", Links.Length)])
+            : new([.. boxes], [.. claims]);
+    }
+
+    private RingBox Station(EvidenceChainLink link, AuthoredPassage? figure) =>
+        new(Who(link))
+        {
+            Figure = figure?.Heading ?? "",
+            Note = figure?.Says ?? author.Plain(link, "role") ?? "",
+            IsFilled = figure is not null,
+        };
 
     // Only an author can weigh rows.
     private string Verdict(EvidenceChainLink link) =>

@@ -48,7 +48,7 @@ internal sealed record AnswerPage(Report Report, ImmutableArray<PagePart> Parts)
         );
 
     public string Document =>
-        $"{HtmlFragments.Head(Report.Title, "saved-answer.css", "answer.css", "case-story.css", "supporters.css", "sheets.css")}{Article}</main>\n</body>\n</html>\n";
+        $"{HtmlFragments.Head(Report.Title, "saved-answer.css", "answer.css", "ring.css", "case-story.css", "supporters.css", "sheets.css")}{Article}</main>\n</body>\n</html>\n";
 
     /// <summary>A paragraph that opens with a question has that in bold.</summary>
     private Html Paragraph(string text) =>

@@ -11,6 +11,9 @@ internal readonly record struct Point(double X, double Y)
     public Point Toward(Point other, double pixels) =>
         DistanceTo(other) is > 0 and var length ? new(X + ((other.X - X) * pixels / length), Y + ((other.Y - Y) * pixels / length)) : this;
 
+    /// <summary>The place some pixels away, at an angle that runs clockwise from the right.</summary>
+    public Point Moved(double angle, double pixels) => new(X + (pixels * Math.Cos(angle)), Y + (pixels * Math.Sin(angle)));
+
     public double DistanceTo(Point other) => Math.Sqrt(((other.X - X) * (other.X - X)) + ((other.Y - Y) * (other.Y - Y)));
 
     public override string ToString() => $"{SvgCanvas.Number(X)} {SvgCanvas.Number(Y)}";

@@ -1,6 +1,5 @@
 using Apparat.English;
 using Apparat.Linting.Reviews;
-using Apparat.Reporting.Drawing;
 using Apparat.Reporting.Renderers;
 
 namespace Apparat.Reporting.Reviews;
@@ -15,12 +14,8 @@ public static class ReviewPage
         return Whole(
             $"Review: {review.Title}",
             $"""
-            <header><p class="level">Review of the rules{(review.Day is { } day ? $", {DateText.Said(day)}" : "")}</p><h1>{E(
-                review.Title
-            )}</h1>{Alerts(review)}{Opening(review)}</header>
-            {string.Concat(review.Top.Select(Point))}{(
-                review.Control is { IsWarning: false } control ? $"<section class=\"point\">{Control(control)}</section>" : ""
-            )}
+            <header>{Opening(review)}{Seats(review.Seats)}</header>
+            {Control(review.Control)}{string.Concat(review.Top.Select(Point))}
             <footer>
             {Rest(review)}
             <p class="basis">{E(ByLawReview.NoLegalAdvice)}</p>
@@ -45,7 +40,7 @@ public static class ReviewPage
             <meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'"/>
             <title>{E(title)}</title>
             <style>
-            {EmbeddedResourceReader.Text("review.css")}</style>
+            {EmbeddedResourceReader.Text("ring.css")}{EmbeddedResourceReader.Text("review.css")}</style>
             </head>
             <body>
             <main>
@@ -77,16 +72,22 @@ public static class ReviewPage
 
     private static string Alerts(ByLawReview review) => string.Concat(review.Alerts.Select(a => $"<p class=\"alert\">{E(a)}</p>"));
 
-    private static string Opening(ByLawReview review) =>
-        review.Control is { IsWarning: true } warning
-            ? Control(warning)
-            : $"<p>{string.Join("</p><p>", review.Opening.Split('\n').Select(E))} {E(review.NoPoint)}</p>{Seats(review.Seats)}";
-
-    private static string Control(ControlBrief control)
+    private static string Opening(ByLawReview review)
     {
+        var dateline = $"Review of the rules{(review.Day is { } day ? $", {DateText.Said(day)}" : "")}";
+        if (review.Chain is { } chain)
+            return $"<p class=\"basis\"><b>{E(review.Title)}</b> · {dateline}</p>{ChainOpening.Of(chain)}{Alerts(review)}<p>{E(review.NoPoint)}</p>";
+        var summary = string.Join("</p><p>", review.Opening.Split('\n').Select(E));
+        return $"<p class=\"level\">{dateline}</p><h1>{E(review.Title)}</h1>{Alerts(review)}<p>{summary} {E(review.NoPoint)}</p>";
+    }
+
+    private static string Control(ControlBrief? control)
+    {
+        if (control is null)
+            return "";
         var steps = string.Concat(control.Steps.Select(step => $"<li>{E(step)}</li>"));
         var rest = string.Concat(control.BesideSteps.Select(text => $"<p>{E(text)}</p>"));
-        return $"<div class=\"route\"><div><h2>{E(control.Answer.Headline)}</h2><ol>{steps}</ol>{rest}</div>{SeatMapDrawing.Figure(control.Map)}</div>";
+        return $"<section><h2>How control could change</h2><p><b>{E(control.Answer.Headline)}</b></p><ol>{steps}</ol>{rest}</section>\n";
     }
 
     private static string Seats(BoardSeating? seats)

@@ -1,12 +1,11 @@
 using Apparat.English;
-using Apparat.Takeovers;
 
 namespace Apparat.Recounting.Seating;
 
-/// <summary>A circle as one line for each link, and as a map.</summary>
+/// <summary>A circle as one line for each link.</summary>
 internal static class CircleWording
 {
-    private const int MostLinks = 12;
+    public const int MostLinks = 12;
 
     public static IEnumerable<string> Lines(SeatAnswer answer)
     {
@@ -42,40 +41,7 @@ internal static class CircleWording
             yield return $"Days ahead assume that nobody leaves early, and that {circle.By}'s people vote together.";
     }
 
-    /// <summary>A person other than the appointer is drawn as part of the body in which they sit.</summary>
-    public static SeatMap Map(SeatCircle circle)
-    {
-        // No body's name has a line break.
-        const string Appointer = "\n";
-        var arrows = circle
-            .Links.Take(MostLinks)
-            .Select(link => new SeatMapArrow(
-                link.From == circle.By ? Appointer : link.SitsIn ?? link.From,
-                link.To.Name,
-                $"{(link.SitsIn is null ? "" : $"{link.From} ")}named {link.Named} of {link.To.Size}"
-            ))
-            .ToList();
-        var entered = arrows.Where(arrow => arrow.From != arrow.To).Select(arrow => arrow.To).ToHashSet();
-        var bodies = circle.Bodies.FindAll(body =>
-            body == circle.Electors || arrows.Exists(arrow => arrow.From == body.Name || arrow.To == body.Name)
-        );
-        arrows.AddRange(
-            bodies
-                .Where(body => body.Now.Held > 0 && !entered.Contains(body.Name))
-                .Select(body => new SeatMapArrow(Appointer, body.Name, $"holds {body.Now.Held} of {body.Size}"))
-        );
-        if (circle.Electors is { } electors)
-            arrows.Add(new(electors.Name, Appointer, "elects"));
-        var boxes = bodies.Select(body => new SeatMapBody(body.Name, NameOf(body.Name))
-        {
-            Figure = $"{body.Now.People} of {body.Size}",
-            Note = $"are {circle.By}'s people; it takes {body.Majority}",
-            IsHeld = body.Now.People >= body.Majority,
-        });
-        return new SeatMap([new(Appointer, circle.By), .. boxes], [.. arrows]).WithCirclesMarked();
-    }
-
-    private static string NameOf(string body) => body.Length > 0 ? body : "This body";
+    public static string NameOf(string body) => body.Length > 0 ? body : "This body";
 
     private static string In(CircleBody body) => body.Name.Length > 0 ? $" in {body.Name}" : "";
 

@@ -1,7 +1,7 @@
 using Apparat.English;
 using Apparat.Reporting.Answers;
-using Apparat.Reporting.Drawing;
 using Apparat.Reporting.Renderers;
+using Apparat.Reporting.Rings;
 
 namespace Apparat.Recounting.Seating;
 
@@ -19,7 +19,7 @@ internal sealed class SeatPage(SeatAnswer answer)
     private string Title => SeatCaption.Title(answer);
 
     public string Document =>
-        HtmlFragments.Head(Title, "saved-answer.css", "answer.css", "seats.css")
+        HtmlFragments.Head(Title, "saved-answer.css", "answer.css", "ring.css", "seats.css")
         + Html.In("article.answer-page appointers", Opening, answer.Bodies is [var body] ? Pictures(body) : Bodies, Closing)
         + "</main>\n</body>\n</html>\n";
 
@@ -116,12 +116,16 @@ internal sealed class SeatPage(SeatAnswer answer)
         }
     }
 
-    private Html Circle(SeatCircle circle) =>
-        Html.In(
+    private Html Circle(SeatCircle circle)
+    {
+        var ring = AppointerRing.Of(circle);
+        var key = Html.If(ring.Boxes.Any(box => box.IsFilled), Html.In("p.legend", $"Filled box: {circle.By}'s people are over half."));
+        return Html.In(
             "div",
             Html.In("ul.links", Html.Each(CircleWording.Lines(answer), line => $"<li>{line}</li>")),
-            SeatMapDrawing.Figure(CircleWording.Map(circle), $"{circle.By}'s people are over half")
+            Html.In("figure", new RingDrawing(ring).Figure, key)
         );
+    }
 
     private Html? Figure(AppointerChart? lines, string says) =>
         lines is not null && new PageChart(lines, answer.Colours) is var chart ? Html.In("figure", chart.Key, chart.Draw(says)) : null;

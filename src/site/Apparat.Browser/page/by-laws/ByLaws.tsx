@@ -1,4 +1,3 @@
-import { useLayoutEffect } from "preact/hooks";
 import { hasByLaws, indexOf } from "../organisation/organisation";
 import { Start } from "../organisation/Start";
 import { linkTo, useAddress } from "../shell/address";
@@ -15,8 +14,6 @@ function ByLaws() {
   const session = useSession(at.document, task);
   const { opened } = session;
   const leave = () => (location.hash = linkTo({ page: "organisation", document: at.document }));
-
-  useLayoutEffect(() => void (at.sentence || scrollTo(0, 0)), [opened?.id]);
 
   return (
     <>

@@ -1,26 +1,19 @@
 import { useState } from "preact/hooks";
-import type { ControlQuestion, ControlStep, ControlView, Excerpt } from "../engine/calls";
-import { Markup } from "../shell/Markup";
+import type { ControlQuestion, ControlStep, ControlView } from "../engine/calls";
 import type { Settle } from "./Check";
-import { Quote } from "./Quote";
+import { excerpts } from "./Quote";
 
-const excerpts = (clauses: Excerpt[]) =>
-  clauses.map(({ id, citation, quote }) => <Quote id={id} citation={citation} text={quote} isVerbatim shown={`“${quote}”`} />);
-
-/** Who can control the board: the short answer with its picture, and every route one step away. */
-export function Control({ control: { answer, paragraphs, picture, steps } }: { control: ControlView }) {
+/** Who can control the board: the short answer with its steps, and every route one step away. */
+export function Control({ control: { answer, paragraphs, steps } }: { control: ControlView }) {
   return (
     <section class="card board-control" aria-labelledby="board-control">
       {answer.warning && <span class="badge Error">warning</span>}
       <h3 id="board-control">{answer.headline}</h3>
-      <div class="route">
-        <Markup html={picture} />
-        <ol>
-          {steps.map((step) => (
-            <li>{step}</li>
-          ))}
-        </ol>
-      </div>
+      <ol>
+        {steps.map((step) => (
+          <li>{step}</li>
+        ))}
+      </ol>
       {paragraphs.map((text) => (
         <p>{text}</p>
       ))}
@@ -70,36 +63,44 @@ interface QuestionProps {
 /** The next row that the search for routes needs. */
 export function ControlQuestions({ title, startsOpen = false, question, settle }: QuestionProps) {
   const [isOpen, setOpen] = useState(startsOpen);
-  const [typed, setTyped] = useState("");
-  const { id, text, clauses, choices, example } = question;
-  async function submit(event: Event) {
-    event.preventDefault();
-    if (await settle({ rows: [`${id}=${typed}`] })) setTyped("");
-  }
   return (
     <details class="control-questions on-screen" open={isOpen} onToggle={(event) => setOpen(event.currentTarget.open)}>
       <summary>{title}</summary>
       {isOpen && (
         <>
-          <h3 aria-live="polite">{text}</h3>
-          {excerpts(clauses)}
-          <div class="actions">
-            {choices.map(({ label, rules }) => (
-              // The second half of a double click would answer the next question unseen.
-              <button onClick={(event) => event.detail <= 1 && settle({ rows: rules })}>{label}</button>
-            ))}
-          </div>
-          {example && (
-            <form onSubmit={submit}>
-              <label>
-                Another answer, such as “{example}”
-                <input required maxLength={500} value={typed} onInput={(event) => setTyped(event.currentTarget.value)} />
-              </label>
-              <button>Use this answer</button>
-            </form>
-          )}
+          <h3 aria-live="polite">{question.text}</h3>
+          <QuestionForm question={question} settle={settle} />
         </>
       )}
     </details>
+  );
+}
+
+/** The clauses of a question, its choices, and a field for any other answer. */
+export function QuestionForm({ question: { id, clauses, choices, example }, settle }: Pick<QuestionProps, "question" | "settle">) {
+  const [typed, setTyped] = useState("");
+  async function submit(event: Event) {
+    event.preventDefault();
+    if (await settle({ rows: [`${id}=${typed}`] })) setTyped("");
+  }
+  return (
+    <>
+      {excerpts(clauses)}
+      <div class="actions">
+        {choices.map(({ label, rules }) => (
+          // The second half of a double click would answer the next question unseen.
+          <button onClick={(event) => event.detail <= 1 && settle({ rows: rules })}>{label}</button>
+        ))}
+      </div>
+      {example && (
+        <form class="typed-answer" onSubmit={submit}>
+          <label>
+            Another answer, such as “{example}”
+            <input required maxLength={500} value={typed} onInput={(event) => setTyped(event.currentTarget.value)} />
+          </label>
+          <button>Use this answer</button>
+        </form>
+      )}
+    </>
   );
 }

@@ -1,10 +1,14 @@
 import { useRef, useState } from "preact/hooks";
 import { useDrop } from "../shell/files";
 
+export const twoSentences = "For example: The chair appoints the board. The board elects the chair.";
+
 interface Props {
   invitation: string;
   hint?: string;
   pasting?: { label: string; action: string };
+  /** Stands in the empty field. */
+  sample?: string;
   onFiles(files: File[]): void;
 }
 
@@ -13,6 +17,7 @@ export function DocumentInput({
   invitation,
   hint = "Word, OpenDocument, PDF, web page or text. Other languages than English need a chatbot. Several files are read as one set of rules.",
   pasting = { label: "Or paste the text", action: "Check this text" },
+  sample,
   onFiles,
 }: Props) {
   const picker = useRef<HTMLInputElement>(null);
@@ -39,7 +44,7 @@ export function DocumentInput({
         <label>
           {pasting.label}
           {/* Some browsers check spelling on a server. */}
-          <textarea rows={5} spellcheck={false} autocomplete="off" onInput={(e) => setText(e.currentTarget.value)} />
+          <textarea rows={5} placeholder={sample} spellcheck={false} autocomplete="off" onInput={(e) => setText(e.currentTarget.value)} />
         </label>
         <button class={text.trim() && "primary"} disabled={!text.trim()} onClick={() => onFiles([new File([text], "Pasted text")])}>
           {pasting.action}

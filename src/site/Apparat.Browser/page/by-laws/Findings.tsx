@@ -17,34 +17,15 @@ interface Props {
   children: ComponentChildren;
 }
 
-/** Who is in control, the few gravest points, and the other weak points one step away. */
+/** How control could change, the few gravest points, and the other weak points one step away. */
 export function Findings({ view, settle, inMargin, onPoint, onModel, children }: Props) {
-  const { control, controlQuestion } = view;
   const others = view.findings.filter(({ key }) => !view.points.some((point) => point.key === key));
   return (
-    <section class="findings" aria-labelledby="findings">
-      <h2 id="findings">What can go wrong</h2>
+    <section class="findings" aria-label="Review">
       {children}
-      {control && <Control control={control} />}
-      {!control && !view.isReadByModel && (
-        <div class="card next-step on-screen">
-          <h3>Who can take control, and how soon?</h3>
-          <p>A chatbot reads your rules, and Apparat finds the route. One copy, one paste.</p>
-          <button class="primary" onClick={onModel}>
-            Find out with a chatbot
-          </button>
-          {controlQuestion && <ControlQuestions title="Or answer a few questions yourself" question={controlQuestion} settle={settle} />}
-        </div>
-      )}
-      {(control || view.isReadByModel) && controlQuestion && (
-        <ControlQuestions
-          title="Who can take control? Answer what is still open"
-          startsOpen={!control}
-          question={controlQuestion}
-          settle={settle}
-        />
-      )}
-      {!control?.answer.warning && view.opening.split("\n").map((answer) => <p class="summary">{answer}</p>)}
+      <Routes view={view} settle={settle} onModel={onModel} />
+      <h2>What can go wrong</h2>
+      {view.noPoint && <p class="summary">{view.noPoint}</p>}
       {view.points.map((point) =>
         inMargin.includes(point) ? (
           <button key={point.key} class={point.check ? "to-point unsure" : "to-point"} onClick={() => onPoint(point.key)}>
@@ -56,14 +37,7 @@ export function Findings({ view, settle, inMargin, onPoint, onModel, children }:
         ),
       )}
       {view.seats && <BoardSeats key={view.seats.words} seats={view.seats} settle={settle} />}
-      {(control || view.isReadByModel) && (
-        <p class="hint source">
-          {view.isReadByModel && "These rules and points were read by a language model. "}
-          <button class="link on-screen" onClick={onModel}>
-            {view.isReadByModel ? "Let a chatbot read it again" : "Get a better review with a chatbot"}
-          </button>
-        </p>
-      )}
+      {view.isReadByModel && <p class="hint source">These rules and points were read by a language model.</p>}
       <details class="afterword">
         <summary>{view.rest || "What this check rests on"}</summary>
         {view.otherModelPoints.map((point) => (
@@ -76,6 +50,36 @@ export function Findings({ view, settle, inMargin, onPoint, onModel, children }:
         <Remarks title="What this check rests on" texts={[...view.basis, view.noLegalAdvice]} />
       </details>
     </section>
+  );
+}
+
+function Routes({ view: { control, controlQuestion, isReadByModel }, settle, onModel }: Pick<Props, "view" | "settle" | "onModel">) {
+  if (!control && !controlQuestion) return null;
+  const isBegun = !!control || isReadByModel;
+  const questions = controlQuestion && (
+    <ControlQuestions
+      title={isBegun ? "Answer what is still open" : "Answer a few questions"}
+      startsOpen={isBegun && !control}
+      question={controlQuestion}
+      settle={settle}
+    />
+  );
+  return (
+    <>
+      <h2 class={control ? undefined : "on-screen"}>How control could change</h2>
+      {control && <Control control={control} />}
+      {isBegun ? (
+        questions
+      ) : (
+        <div class="card next-step on-screen">
+          <p>To say who could take control, and how soon, Apparat needs to know more of the rules.</p>
+          {questions}
+          <button class="link" onClick={onModel}>
+            Or find out with a chatbot
+          </button>
+        </div>
+      )}
+    </>
   );
 }
 

@@ -1,6 +1,6 @@
 import { createContext } from "preact";
 import { useContext } from "preact/hooks";
-import type { QuotedClause } from "../engine/calls";
+import type { Excerpt, QuotedClause } from "../engine/calls";
 
 /** The sentences of the open document by their ids, and the way to one of them. */
 export const OpenText = createContext({ sentences: new Map<string, QuotedClause>(), show(_id: string) {} });
@@ -21,5 +21,8 @@ export function Quote({ id, citation, shown }: QuotedClause) {
     </blockquote>
   );
 }
+
+export const excerpts = (clauses: Excerpt[]) =>
+  clauses.map(({ id, citation, quote }) => <Quote id={id} citation={citation} text={quote} isVerbatim shown={`“${quote}”`} />);
 
 export const quotes = (clauses: QuotedClause[]) => clauses.map((clause) => <Quote {...clause} />);

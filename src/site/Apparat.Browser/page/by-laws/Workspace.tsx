@@ -1,5 +1,6 @@
 import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
-import type { ClauseView, MotionView, QuotedClause } from "../engine/calls";
+import { Opening, Outcome } from "../chain/Opening";
+import type { AnswersChange, ClauseView, MotionView, QuotedClause } from "../engine/calls";
 import { amendAddress, type Address } from "../shell/address";
 import { useDrop } from "../shell/files";
 import { KeptSince } from "../shell/KeptSince";
@@ -33,7 +34,7 @@ interface Props {
   isBusy: boolean;
 }
 
-/** The findings, beside the document with its margin or the rules on one page. On a narrow screen the findings come first. */
+/** The verdict and its ring. Then the findings, beside the document with its margin or the rules on one page. */
 export function Workspace({ opened, session, at, isBusy }: Props) {
   const { day, undo, redo, version, view, before } = opened;
   const showsRules = at.part === "rules" && !at.sentence;
@@ -42,13 +43,16 @@ export function Workspace({ opened, session, at, isBusy }: Props) {
   const [wanted, setWanted] = useState<{ key: string }>();
   const [dialog, setDialog] = useState<"compare" | "download" | "answers" | "model">();
   const [dismissed, setDismissed] = useState<Opened>();
-  // The note on a change stands on the other side, so that it covers nothing that is in use.
-  const [isInReview, setInReview] = useState(false);
+  // Where the visitor is at work. The note on a change keeps clear of it, so that it covers nothing that is in use.
+  const [place, setPlace] = useState<"opening" | "review" | "document">("document");
+  const isInOpening = place === "opening";
+  const titleBar = useRef<HTMLDivElement>(null);
   const heading = useRef<HTMLHeadingElement>(null);
   const left = useRef<HTMLElement | undefined>(undefined);
   const sentences = useMemo(() => quotable(view.clauses), [view]);
   const [shown, fixed] = [at.show, at.fix].map((key) => view.findings.find((f) => f.key === key));
   const [canUndo, canRedo] = [undo.length > 0, redo.length > 0];
+  const isJustChanged = !!before && dismissed !== opened && !isBusy && !session.question;
 
   useDrop((files) => dialog !== "compare" && session.take(files));
   useUndoKeys(canUndo ? session.undo : undefined, canRedo ? session.redo : undefined);
@@ -56,8 +60,12 @@ export function Workspace({ opened, session, at, isBusy }: Props) {
   useLayoutEffect(() => setDismissed(opened), [at, dialog]);
   // Keyboard users would be lost when what they pressed is gone: the start page, or a finding that is fixed.
   useLayoutEffect(() => {
-    if (document.activeElement === document.body) heading.current!.focus({ preventScroll: true });
+    if (document.activeElement === document.body) heading.current!.focus({ preventScroll: !isInOpening });
   }, [view]);
+  useLayoutEffect(() => {
+    if (showsRules) titleBar.current!.scrollIntoView();
+    else if (!at.sentence) scrollTo(0, 0);
+  }, []);
   // The way back from a sentence ends where the visitor left.
   useLayoutEffect(() => {
     if (at.sentence) return;
@@ -67,6 +75,15 @@ export function Workspace({ opened, session, at, isBusy }: Props) {
 
   // An answer that is given while the last one is at work may be meant for a question that is about to go.
   const settle: Settle = async (change) => !isBusy && session.settle(change);
+
+  function settleInOpening(change: AnswersChange) {
+    setPlace("opening");
+    return settle(change);
+  }
+
+  function enterPane({ target }: FocusEvent) {
+    setPlace((target as Element).closest(".review") ? "review" : "document");
+  }
 
   function close() {
     setDialog(undefined);
@@ -91,34 +108,42 @@ export function Workspace({ opened, session, at, isBusy }: Props) {
 
   return (
     <div class="workspace" data-view={showsRules ? "rules" : "document"}>
-      <div class="title-bar">
-        <div>
-          <h1 ref={heading} tabIndex={-1}>
-            {view.title}
-          </h1>
-          <span class="hint">
-            {fileNames(version.source)}
-            <KeptSince day={day} done="reviewed" again="Review it again" onAgain={session.reviewAgain} />
-          </span>
-        </div>
-        <div class="actions">
-          <button disabled={!canUndo} onClick={session.undo}>
-            Undo
-          </button>
-          <button disabled={!canRedo} onClick={session.redo}>
-            Redo
-          </button>
-          <button onClick={() => setDialog("compare")}>Compare</button>
-          <button onClick={() => setDialog("download")}>Download</button>
-        </div>
-      </div>
-      {view.alerts.map((alert) => (
-        <p key={alert} class="notice problem">
-          {alert}
-        </p>
-      ))}
       <OpenText.Provider value={{ sentences, show: showSentence }}>
-        <div class="panes" onClick={() => setDismissed(opened)} onFocusIn={(e) => setInReview(!!(e.target as Element).closest(".review"))}>
+        <Opening
+          {...{ opened, heading }}
+          settle={settleInOpening}
+          outcome={
+            isJustChanged && isInOpening && <Outcome before={before.chain} after={view.chain} onUndo={canUndo ? session.undo : undefined} />
+          }
+          onModel={() => setDialog("model")}
+        >
+          {view.alerts.map((alert) => (
+            <p key={alert} class="notice problem">
+              {alert}
+            </p>
+          ))}
+          <ChangedDocument change={view.rules.change} session={session} />
+        </Opening>
+        <div ref={titleBar} class="title-bar">
+          <div>
+            <h2>{view.title}</h2>
+            <span class="hint">
+              {fileNames(version.source)}
+              <KeptSince day={day} done="reviewed" again="Review it again" onAgain={session.reviewAgain} />
+            </span>
+          </div>
+          <div class="actions">
+            <button disabled={!canUndo} onClick={session.undo}>
+              Undo
+            </button>
+            <button disabled={!canRedo} onClick={session.redo}>
+              Redo
+            </button>
+            <button onClick={() => setDialog("compare")}>Compare</button>
+            <button onClick={() => setDialog("download")}>Download</button>
+          </div>
+        </div>
+        <div class="panes" onClick={() => setDismissed(opened)} onFocusIn={enterPane}>
           <div class="pane-head">
             <div class="pane-switch">
               <button aria-pressed={!showsRules} onClick={() => turnTo()}>
@@ -131,7 +156,6 @@ export function Workspace({ opened, session, at, isBusy }: Props) {
             <Ask version={version} />
           </div>
           <div class="review">
-            <ChangedDocument change={view.rules.change} session={session} />
             <Findings
               view={view}
               settle={settle}
@@ -164,8 +188,8 @@ export function Workspace({ opened, session, at, isBusy }: Props) {
           )}
         </div>
       </OpenText.Provider>
-      <div class={isInReview ? "floating" : "floating left"} role="status">
-        {before && dismissed !== opened && !isBusy && !session.question && (
+      <div class={place === "review" ? "floating" : "floating left"} role="status">
+        {isJustChanged && !isInOpening && (
           <div class="notice effect" tabIndex={0}>
             {view.isReadByModel && !before.isReadByModel ? (
               <p class="difference">The review now follows the reply.</p>

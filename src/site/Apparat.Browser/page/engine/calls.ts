@@ -3,6 +3,7 @@
 export const mostBytes = 67108864;
 
 export type Call =
+  | ({ call: "home" } & HomeCall)
   | ({ call: "shelf" } & ShelfCall)
   | ({ call: "lobby" } & LobbyCall)
   | ({ call: "game" } & GameCall)
@@ -30,6 +31,7 @@ export type Call =
   | ({ call: "seatsWithRules" } & SeatsWithRulesCall);
 
 export interface Reply {
+  home?: string[];
   shelf?: ShelfItem[];
   lobby?: LobbyView;
   game?: GameView;
@@ -54,6 +56,10 @@ export interface Reply {
   download?: string;
   problem?: string;
   needsBytes?: boolean;
+}
+
+export interface HomeCall {
+  rings: HomeRing[];
 }
 
 export interface ShelfCall {
@@ -339,7 +345,9 @@ export interface CheckView {
   title: string;
   alerts: string[];
   rules: RulesView;
+  chain: ChainView;
   opening: string;
+  noPoint: string;
   seats?: SeatingView;
   isReadByModel: boolean;
   points: ReviewPointView[];
@@ -397,6 +405,12 @@ export interface VersionChanges {
   routes: RouteChange[];
   onRoutes: string;
   summary: string;
+}
+
+export interface HomeRing {
+  names: string[];
+  deeds: string[];
+  width: number;
 }
 
 export interface GameLink {
@@ -558,7 +572,7 @@ export interface MoveResult {
 
 export interface PowerCircleView {
   text: string;
-  stations: PowerCircleStepView[];
+  ring: string;
 }
 
 export interface RoundHeadlineView {
@@ -696,6 +710,12 @@ export interface RulesView {
   change?: DocumentChange;
 }
 
+export interface ChainView {
+  answer: ChainAnswer;
+  ring?: string;
+  ringFile?: string;
+}
+
 export interface SeatingView {
   shares: SeatShare[];
   words: string;
@@ -754,7 +774,6 @@ export interface SettingsView {
 export interface ControlView {
   answer: ControlAnswer;
   paragraphs: string[];
-  picture: string;
   steps: string[];
 }
 
@@ -937,13 +956,6 @@ export interface NewsItem {
 
 export type Tone = "Plain" | "Good" | "Bad";
 
-export interface PowerCircleStepView {
-  body: string;
-  does: string;
-  piles: number[];
-  text: string;
-}
-
 export interface VoteView {
   number: number;
   result: string;
@@ -975,6 +987,7 @@ export interface WhyView {
   question: string;
   reasons: string[];
   stations: PowerCircleStepView[];
+  ring: string;
   tip: string;
 }
 
@@ -1068,6 +1081,20 @@ export interface DocumentChange {
   lines: string[];
 }
 
+export interface ChainAnswer {
+  ends: ChainEnd;
+  headline: string;
+  links: ChainLink[];
+  isWarning: boolean;
+  notes: string[];
+  fix: string;
+  basis: string;
+  question?: ControlQuestion;
+  bodies: string[];
+  lacksFirstLink: boolean;
+  text: string;
+}
+
 export interface SeatShare {
   filler: string;
   seats: number;
@@ -1116,6 +1143,7 @@ export interface SizeView {
 export interface ControlAnswer {
   headline: string;
   summary: string[];
+  chain?: ChainAnswer;
   routes: ControlRoute[];
   noRouteBy: ControlGroup[];
   noRoute: string;
@@ -1234,6 +1262,13 @@ export interface SeatTimeline {
   text: string;
 }
 
+export interface PowerCircleStepView {
+  body: string;
+  does: string;
+  piles: number[];
+  text: string;
+}
+
 export type Prominence = "Landmark" | "Ordinary" | "Doubtful";
 
 export interface SeatsOnDay {
@@ -1270,6 +1305,20 @@ export interface RulesSheetLineView {
 export interface CardLineView {
   text: string;
   citation: string;
+}
+
+export type ChainEnd = "Unknown" | "Circle" | "Appointer" | "Members" | "Shared";
+
+export interface ChainLink {
+  from: string;
+  does: string;
+  to: string;
+  kind: LinkKind;
+  clauses: Excerpt[];
+  isOnMainLine: boolean;
+  isConfirmed: boolean;
+  seats?: number;
+  words: string;
 }
 
 export interface SeatCount {
@@ -1393,6 +1442,8 @@ export interface AnswerForm {
   figure: string;
   typed: string;
 }
+
+export type LinkKind = "Chooses" | "Nominates" | "Vets" | "Replaces" | "Admits";
 
 export type CountVerdict = "Open" | "Quorate" | "NoQuorum" | "Carried" | "Lost" | "Tied" | "Elected" | "NobodyElected";
 

@@ -1,7 +1,7 @@
 import { useState } from "preact/hooks";
 import { DocumentInput } from "../by-laws/DocumentInput";
 import { FileOffers, forProgrammers } from "../by-laws/Downloads";
-import { historyOf } from "../by-laws/history";
+import { historyOf, keptReview } from "../by-laws/history";
 import { examples, exampleVersion } from "../by-laws/sources";
 import { ask, unwatched } from "../engine/engine";
 import { linkTo, useAddress } from "../shell/address";
@@ -40,6 +40,7 @@ function Page() {
 function Overview({ id, title, onFiles }: { id: string; title: string; onFiles(files: File[]): void }) {
   const [isRemoving, setRemoving] = useState(false);
   const byLaws = historyOf(id)?.version;
+  const verdict = byLaws && keptReview(byLaws)?.view.chain.answer.headline;
 
   function removeIt() {
     location.hash = linkTo({ page: overview.id });
@@ -48,7 +49,12 @@ function Overview({ id, title, onFiles }: { id: string; title: string; onFiles(f
 
   return (
     <div class="start">
-      <h1>{title}</h1>
+      <h1>{verdict ?? title}</h1>
+      {verdict && (
+        <p>
+          <b>{title}</b> · <a href={linkTo({ document: id })}>See who chooses whom</a>
+        </p>
+      )}
       <Tasks id={id} />
       <DocumentInput
         invitation="Drop more files here"

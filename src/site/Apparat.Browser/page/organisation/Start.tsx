@@ -1,4 +1,4 @@
-import { DocumentInput } from "../by-laws/DocumentInput";
+import { DocumentInput, twoSentences } from "../by-laws/DocumentInput";
 import { linkTo } from "../shell/address";
 import { Shelf } from "./Shelf";
 import { status } from "./store";
@@ -11,6 +11,7 @@ export const Start = ({ onFiles }: { onFiles(files: File[]): void }) => (
     <DocumentInput
       invitation="Drop your by-laws or constitution here"
       hint="Word, PDF, web page or text. Or a list of your board, a file of votes, or a saved copy."
+      sample={twoSentences}
       onFiles={onFiles}
     />
     <p class="hint">

@@ -10,7 +10,7 @@ import { namesIn, readText } from "./store";
 import { keptCount, namesOf, tablesOf, type Table } from "./tables";
 
 /** Where each job of an organisation stands. It shows kept results, and computes nothing. */
-export function Tasks({ id }: { id: string }) {
+export function Tasks({ id, hasVerdict }: { id: string; hasVerdict?: boolean }) {
   const version = historyOf(id)?.version;
   const view = version && keptReview(version)?.view;
   const [lists, meetings] = [tablesOf(id, "seats"), namesIn(id).filter(isMeeting)];
@@ -21,6 +21,7 @@ export function Tasks({ id }: { id: string }) {
   );
   return (
     <ul class="tasks">
+      {view && hasVerdict && row("Who chooses", {}, view.chain.answer.headline)}
       {row("Weak points", {}, view ? weakPoints(view) : version ? `Review ${version.source.name}` : "Add your by-laws")}
       {version &&
         row("Rules", { part: "rules" }, view && toSettle(view).length > 0 ? `${toSettle(view).length} to check` : "All on one page")}
@@ -33,9 +34,9 @@ export function Tasks({ id }: { id: string }) {
   );
 }
 
-function weakPoints({ points, control, alerts }: CheckView) {
+function weakPoints({ points, control, alerts, noPoint }: CheckView) {
   const gravest = control?.answer.warning ? control.answer.headline : (points[0]?.statement ?? alerts[0]);
-  return points.length > 0 ? `${points.length} found. ${gravest}` : (gravest ?? "None found");
+  return points.length > 0 ? `${points.length} found. ${gravest}` : (gravest ?? (noPoint || "See the review"));
 }
 
 const toCount = (table: Table) => `Count ${namesOf(table).join(", ")}`;

@@ -5,7 +5,7 @@ import { Aftermath } from "../explain/Aftermath";
 import { scenario as explained } from "../explain/explanation";
 import { linkTo, type Address } from "../shell/address";
 import { ToYourBoard } from "../shell/ToYourBoard";
-import { Circle } from "./Circle";
+import { Markup } from "../shell/Markup";
 import { Face } from "./Face";
 import { gameAt, lobbyOf, newGame, roundsOf, unasked } from "./link";
 import { useAnswer, type Origin } from "./origin";
@@ -96,7 +96,10 @@ const Why = ({ why }: { why: WhyView }) => (
         Choose another chair
       </button>
     </div>
-    <Circle stations={why.stations} />
+    <figure>
+      {why.stations.at(-1)!.does && <figcaption>The circle of power</figcaption>}
+      <Markup html={why.ring} />
+    </figure>
   </section>
 );
 

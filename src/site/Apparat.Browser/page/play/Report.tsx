@@ -1,5 +1,5 @@
 import type { GameLink, GameView, LobbyView, NewsItem, RoundView } from "../engine/calls";
-import { Circle } from "./Circle";
+import { Markup } from "../shell/Markup";
 import { Face } from "./Face";
 import { useAnswer, type Origin } from "./origin";
 import { Sourced, useHeading } from "./parts";
@@ -52,7 +52,7 @@ export function Report({ lobby, round: { really }, view, shown, glossary, game, 
             {view.closed && (
               <>
                 <h3>{view.closed.text}</h3>
-                <Circle stations={view.closed.stations} />
+                <Markup html={view.closed.ring} />
               </>
             )}
             {view.results.length === 0 && !news.some(isHeadline) && <p>Nothing changed at the top.</p>}

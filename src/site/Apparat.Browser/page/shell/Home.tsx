@@ -1,11 +1,12 @@
+import { DocumentInput, twoSentences } from "../by-laws/DocumentInput";
+import { prepared } from "../engine/engine";
 import { takeFiles } from "../organisation/intake";
 import { SaveCopy } from "../organisation/Keeping";
 import { ownOrganisations } from "../organisation/organisation";
 import { useStore } from "../organisation/store";
 import { Tasks } from "../organisation/Tasks";
 import { linkTo } from "./address";
-import { useDrop } from "./files";
-import { Ring } from "./Ring";
+import { Markup } from "./Markup";
 import { Footer, type Door } from "./Site";
 import { FloatingStatus, useTask } from "./task";
 
@@ -15,7 +16,6 @@ function Home() {
   useStore();
   const task = useTask();
   const [last] = ownOrganisations();
-  useDrop((files) => takeFiles(task, files, last?.id));
   return (
     <>
       <main class="home">
@@ -23,7 +23,7 @@ function Home() {
           <section class="card last-organisation">
             <h2>{last.title}</h2>
             <SaveCopy id={last.id} />
-            <Tasks id={last.id} />
+            <Tasks id={last.id} hasVerdict />
           </section>
         )}
         <h1>
@@ -35,6 +35,13 @@ function Home() {
           control.
         </p>
         <Doors />
+        <DocumentInput
+          invitation="Drop your rules here"
+          hint="Word, PDF, web page or text. Nothing is uploaded."
+          pasting={{ label: "Or paste them. Two sentences are enough.", action: "Look for a circle" }}
+          sample={twoSentences}
+          onFiles={(files) => takeFiles(task, files, last?.id)}
+        />
         <FloatingStatus task={task} />
       </main>
       <Footer />
@@ -46,14 +53,7 @@ const Doors = () => (
   <div class="doors">
     <section class="card">
       <h2>Moscow, the 1920s</h2>
-      <Ring
-        stations={[
-          ["Stalin", "appoints"],
-          ["Local bosses", "pick"],
-          ["Congress delegates", "elect"],
-          ["Central Committee", "elects"],
-        ]}
-      />
+      <Markup html={prepared("home")[0]!} />
       <a class="door" href={linkTo({ page: "explain" })}>
         Is that how Stalin won?
       </a>
@@ -64,12 +64,7 @@ const Doors = () => (
     </section>
     <section class="card">
       <h2>A club, today</h2>
-      <Ring
-        stations={[
-          ["The Chair", "appoints"],
-          ["The Board", "elects"],
-        ]}
-      />
+      <Markup html={prepared("home")[1]!} />
       <a class="door" href={linkTo({ page: "organisation" })}>
         Could it happen to us?
       </a>

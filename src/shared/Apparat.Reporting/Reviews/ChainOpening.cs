@@ -1,0 +1,41 @@
+using Apparat.English;
+using Apparat.Reporting.Renderers;
+using Apparat.Reviewing.Asking;
+using Apparat.Rulebooks.Chains;
+using Apparat.Rulebooks.Control;
+
+namespace Apparat.Reporting.Reviews;
+
+/// <summary>How the page of a review opens: where the chain of choosers ends, its ring, and the sentence behind each arrow.</summary>
+internal static class ChainOpening
+{
+    public static Html Of(ChainAnswer chain) =>
+        Html.In(
+            "div.chain",
+            Html.In("h1", Html.Verbatim(chain.Headline)),
+            ChainRing.Of(chain)?.Figure,
+            Html.If(!chain.Links.IsEmpty, Html.In("ul", Html.Each(chain.Links, Link))),
+            Html.Each(chain.Notes.Append(chain.Fix).Where(text => text.Length > 0), text => Html.In("p", Html.Verbatim(text))),
+            Html.If(chain.Basis.Length > 0, Html.In("p.basis", Html.Verbatim(chain.Basis))),
+            chain.Question is { } question ? Question(question, chain) : null
+        );
+
+    private static Html Link(ChainLink link) =>
+        Html.In(
+            "li",
+            $"<b>{link.From}</b> {link.Does} <b>{link.To}</b>",
+            Html.If(link.IsConfirmed, $" <span class=\"level\">saved answer</span>"),
+            Html.Each(link.Clauses, Quote)
+        );
+
+    private static Html Question(ControlQuestion question, ChainAnswer chain) =>
+        Html.In(
+            "div",
+            Html.If(question.Text != chain.Headline, Html.In("h2", $"{question.Text}")),
+            Html.Each(question.Clauses.Except(chain.Links.SelectMany(link => link.Clauses)), Quote),
+            Html.In("p.basis", $"To answer, run <code>apparat control</code> on the document.")
+        );
+
+    private static Html Quote(Excerpt clause) =>
+        $"<blockquote><cite>{Writing.Capital(clause.Citation)}</cite> “{Html.Verbatim(clause.Quote)}”</blockquote>";
+}

@@ -1,0 +1,78 @@
+import { useLayoutEffect, useRef, useState } from "preact/hooks";
+import type { Settle } from "../by-laws/Check";
+import { excerpts } from "../by-laws/Quote";
+import type { ChainLink, ChainView } from "../engine/calls";
+import { Markup } from "../shell/Markup";
+import { ArrowForm, GoverningBodyForm } from "./forms";
+
+/** What is being changed, and the button that began it. */
+interface Edit {
+  of: ChainLink | "new arrow" | "governing body";
+  opener: HTMLElement | SVGElement;
+}
+
+/** The ring and the sentence behind each arrow. An arrow is chosen in either, and then changed or deleted. */
+export function Arrows({ chain: { answer, ring }, settle }: { chain: ChainView; settle: Settle }) {
+  const { links, bodies } = answer;
+  const [edit, setEdit] = useState<Edit>();
+  const [picture, adding] = [useRef<HTMLDivElement>(null), useRef<HTMLButtonElement>(null)];
+  const chosen = links.findIndex((link) => link === edit?.of);
+  const begin = (of: Edit["of"]) => (event: Event) => setEdit({ of, opener: event.currentTarget as HTMLElement });
+
+  function close() {
+    if (!edit) return;
+    // A changed chain is drawn again, so the arrow that had the focus may be gone.
+    (edit.opener.isConnected ? edit.opener : adding.current!).focus();
+    setEdit(undefined);
+  }
+
+  function chooseInRing(event: Event) {
+    const arrow = (event.target as Element).closest<SVGElement>("[data-arrow]");
+    if (!arrow) return;
+    event.preventDefault();
+    setEdit({ of: links[Number(arrow.dataset.arrow)]!, opener: arrow });
+  }
+
+  useLayoutEffect(close, [answer]);
+  useLayoutEffect(() => {
+    for (const arrow of picture.current!.querySelectorAll<SVGElement>("[data-arrow]"))
+      arrow.ariaExpanded = `${Number(arrow.dataset.arrow) === chosen}`;
+  }, [ring, chosen]);
+
+  const form = { bodies, onSave: (rows: string[]) => settle({ rows }), onClose: close };
+  return (
+    <>
+      <div ref={picture} onClick={chooseInRing} onKeyDown={(event) => ["Enter", " "].includes(event.key) && chooseInRing(event)}>
+        {ring && <Markup html={ring} />}
+      </div>
+      {chosen >= 0 && <ArrowForm key={chosen} link={links[chosen]} {...form} />}
+      <ul class="arrows">
+        {links.map((link) => (
+          <Sentence link={link} onChange={begin(link)} />
+        ))}
+      </ul>
+      <div class="actions">
+        <button ref={adding} aria-expanded={edit?.of === "new arrow"} onClick={begin("new arrow")}>
+          Add an arrow
+        </button>
+        <button aria-expanded={edit?.of === "governing body"} onClick={begin("governing body")}>
+          Change the governing body
+        </button>
+      </div>
+      {edit?.of === "new arrow" && <ArrowForm {...form} />}
+      {edit?.of === "governing body" && <GoverningBodyForm {...form} />}
+    </>
+  );
+}
+
+const Sentence = ({ link: { from, does, to, clauses, isConfirmed }, onChange }: { link: ChainLink; onChange(event: Event): void }) => (
+  <li>
+    <span>
+      <b>{from}</b> {does} <b>{to}</b> {isConfirmed && <span class="badge">saved answer</span>}
+    </span>
+    <button class="link on-screen" aria-label={`Change: ${from} ${does} ${to}`} onClick={onChange}>
+      Change
+    </button>
+    {excerpts(clauses)}
+  </li>
+);

@@ -1,0 +1,70 @@
+import type { ComponentChildren, Ref } from "preact";
+import type { Settle } from "../by-laws/Check";
+import { QuestionForm } from "../by-laws/Control";
+import type { Opened } from "../by-laws/session";
+import { nameAfter } from "../by-laws/sources";
+import type { ChainView } from "../engine/calls";
+import { linkTo } from "../shell/address";
+import { download } from "../shell/files";
+import { Arrows } from "./Arrows";
+
+interface Props {
+  opened: Opened;
+  heading: Ref<HTMLHeadingElement>;
+  settle: Settle;
+  /** What the last change did, if it was made here. */
+  outcome: ComponentChildren;
+  onModel(): void;
+  /** Warnings about the document. */
+  children: ComponentChildren;
+}
+
+/** Where the chain of choosers ends: the verdict, its ring and sentences, the one open question, and what to do next. */
+export function Opening({ opened: { id, view, version }, heading, settle, outcome, onModel, children }: Props) {
+  const { answer, ringFile } = view.chain;
+  const { headline, notes, fix, basis, question } = answer;
+  return (
+    <div class="chain">
+      <h1 ref={heading} tabIndex={-1}>
+        {headline}
+      </h1>
+      <Arrows chain={view.chain} settle={settle} />
+      <div role="status" class="on-screen">
+        {outcome}
+      </div>
+      {notes.map((note) => (
+        <p key={note}>{note}</p>
+      ))}
+      {fix && <p class="fix">{fix}</p>}
+      {basis && <p class="hint">{basis}</p>}
+      {question && (
+        <section class="card open-link on-screen" aria-label="The open question">
+          <h2>{question.text}</h2>
+          <QuestionForm key={question.text} question={question} settle={settle} />
+        </section>
+      )}
+      {children}
+      <div class="actions further">
+        <button class="link" onClick={onModel}>
+          {view.isReadByModel ? "Let a chatbot read it again" : "Get a second reading from a chatbot"}
+        </button>
+        {ringFile && (
+          <button class="link" onClick={() => download(nameAfter(version.source, "-ring.svg"), ringFile)}>
+            Save the picture
+          </button>
+        )}
+        <a href={linkTo({ page: "play", document: id })}>Play the game on these rules</a>
+      </div>
+    </div>
+  );
+}
+
+/** The verdict after a change, close to where it was made. */
+export const Outcome = ({ before, after, onUndo }: { before: ChainView; after: ChainView; onUndo?(): void }) => (
+  <p class="notice">
+    <span>
+      <b>{before.answer.headline === after.answer.headline ? "As before:" : "Now:"}</b> {after.answer.headline}
+    </span>
+    {onUndo && <button onClick={onUndo}>Undo</button>}
+  </p>
+);
