@@ -53,7 +53,7 @@ await visit({ ...host, address: `${host.address}#page=play` }, async (page, { pr
   }
   [ending, link] = [await endingOf(page), new URL(page.url()).hash];
   assert.equal(linkOf(page).moves.split("-").length, 7);
-  assert.match(ending.join(), /In real history only Stalin did.*The circle of power.*Murdered in Mexico/);
+  assert.match(ending.join(), /In real history only Stalin did.*The circle of power.*Murdered in Mexico/s);
 
   // The replays hold nobody up.
   await page.getByText("so far").first().waitFor();

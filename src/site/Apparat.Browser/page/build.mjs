@@ -6,6 +6,7 @@ import { basename, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { build } from "esbuild";
 import { gzip } from "libdeflate";
+import { byColumns } from "./columns.mjs";
 
 const [framework, out, host] = process.argv.slice(2).map((folder) => resolve(folder));
 const here = fileURLToPath(new URL(".", import.meta.url));
@@ -51,7 +52,7 @@ async function engineFiles() {
 // and every web host serves them without being set up.
 function asScripts(part, files) {
   // From level 10 on, libdeflate searches for the best matches. That makes assemblies about 3% smaller than zlib can.
-  const packed = Buffer.from(gzip(Buffer.concat(files.map(([, bytes]) => bytes)), 10));
+  const packed = Buffer.from(gzip(byColumns(Buffer.concat(files.map(([, bytes]) => bytes))), 10));
   const version = hash([packed]);
   return Array.from({ length: Math.ceil(packed.length / scriptBytes) }, (_, i) => [
     `apparat-engine-${part}-${version}-${i}.js`,

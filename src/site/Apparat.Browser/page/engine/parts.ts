@@ -1,4 +1,5 @@
 // The engine comes in parts, so that a visitor downloads only what their task needs.
+import { byRows } from "./columns";
 import type { Request } from "./transport";
 
 export type Part = "core" | "formats" | "pdf" | "history";
@@ -60,7 +61,8 @@ export function load(part: Part): Promise<Files> {
 
 async function unpack(part: Part): Promise<Files> {
   const packed = new Blob(await Promise.all(ENGINE[part].scripts.map(bytesIn)));
-  const whole = await new Response(packed.stream().pipeThrough(new DecompressionStream("gzip"))).blob();
+  const columns = await new Response(packed.stream().pipeThrough(new DecompressionStream("gzip"))).arrayBuffer();
+  const whole = new Blob([byRows(new Uint8Array(columns))]);
   let at = 0;
   return Object.fromEntries(ENGINE[part].files.map(([name, length]) => [name, whole.slice(at, (at += length), "text/javascript")]));
 }
