@@ -1,4 +1,6 @@
 using Apparat.Linting;
+using Apparat.Reviewing;
+using Apparat.Rulebooks.Control;
 
 namespace Apparat;
 
@@ -17,5 +19,20 @@ public static class ControlOf
                 nameof(scenario)
             );
         return ControlRelation.Of(holdings);
+    }
+
+    /// <summary>Who chooses the governing body, and how it can be taken; null for a scenario of held votes.</summary>
+    /// <exception cref="ArgumentException">It has neither.</exception>
+    internal static ControlAnswer? Seats(Scenario scenario, CancellationToken cancel)
+    {
+        if (!VoteHoldings.Of(scenario.Charter).Bodies.IsEmpty)
+            return null;
+        var chain =
+            ScenarioChain.Of(scenario, Lint.Context(scenario))
+            ?? throw new ArgumentException(
+                "No clause says who chooses the governing body, or who holds votes. Write, for example: \"Members elect Board\", or \"Family Trust holds 30% of the votes of Holding Company\".",
+                nameof(scenario)
+            );
+        return ScenarioControl.Of(chain, Lint.Run(scenario, cancel));
     }
 }

@@ -78,7 +78,7 @@ public static class Lint
     {
         ArgumentNullException.ThrowIfNull(draft);
         // The rows of the document do not follow a change of its scenario.
-        var source = changes.Any() ? draft.ReviewSource with { Control = _ => null } : draft.ReviewSource;
+        var source = changes.Any() ? draft.ReviewSource with { Control = _ => null, Chain = _ => null } : draft.ReviewSource;
         // Without lines no output offers to edit the document as if it were YAML.
         return Of(
             new(ScenarioFile.Amended(draft.Scenario, changes, []), [], ImmutableDictionary<string, ImmutableArray<string>>.Empty, []),
@@ -115,6 +115,7 @@ public static class Lint
             NotPlayed = NotPlayed.In(scenario),
             Scenario = scenario,
             Source = source,
+            Chain = source is null ? ScenarioChain.Of(scenario, Context(scenario)) : null,
         };
         return charter.Source is null ? charter : Review.Narrow(charter, cancel);
     }

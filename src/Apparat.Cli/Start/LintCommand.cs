@@ -248,7 +248,7 @@ internal sealed class LintCommand(Terminal terminal)
     private Task SaveMotions(LintedCharter charter, string? file, bool force, OutputFiles written, CancellationToken cancel)
     {
         var review = charter.Review ?? Review.AddTo(charter, cancel).Review!;
-        if (review.WeakPoints.All(point => point.Motion is null))
+        if (review.WithMotions is [])
         {
             terminal.Say(
                 $"No file of motions was saved, because Apparat has no motion to offer.{(review.Questions.IsEmpty ? "" : " A likely point gets one only when you have accepted it.")}"

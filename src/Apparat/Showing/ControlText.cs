@@ -21,13 +21,16 @@ internal sealed class ControlText(int width, bool withQuotes)
         if (answer.Change is not null)
             Line(DocumentChange.Mark, "! ");
         if (answer.Chain is { } chain)
-            _text.Append(ChainText.Of(chain, width)).Append("\nHow control could change\n");
+            _text.Append(ChainText.Of(chain, width)).Append(ReviewText.RoutesHeading);
+        if (answer.Chain?.Question is not null && routes is not [])
+            Line("Your answer to the question above may change these routes.");
         if (routes.FirstOrDefault()?.Text != answer.Headline)
             Line(answer.Headline);
         foreach (var route in routes)
         {
             var isSecond =
-                answer.Routes.First(first => first.By == route.By) is { Days: not null } cheapest
+                answer.Routes.First(first => first.By == route.By) is var cheapest
+                && route.Days < (cheapest.Days ?? int.MaxValue)
                 && routes.IndexOf(cheapest) < routes.IndexOf(route);
             var label =
                 route.IsWarning ? "Warning: "
@@ -35,37 +38,49 @@ internal sealed class ControlText(int width, bool withQuotes)
                 : route.By == ControlGroup.Members && answer.Warning is not null ? "The members' way back: "
                 : "";
             Paragraph(label + route.Text);
-            foreach (var (index, step) in route.Steps.Index())
-                Step(step, $"  {index + 1}. ", isDated: route.Days > 0);
+            Steps(route, isDrawn: route.FollowsChain && answer.Chain is not null);
         }
         if (answer.NoRoute.Length > 0)
             Paragraph(answer.NoRoute);
         foreach (var (index, fix) in answer.Fixes.Index())
         {
-            List(
-                index > 0 ? "Or at least:"
-                    : fix.Changes is [_] ? "A tested fix:"
-                    : "A tested fix, which takes all of these:",
-                fix.Changes
-            );
+            List(index > 0 ? "Or at least:" : HeadingOf(fix), fix.BeyondChain.Select(change => change.Sentence));
             Line(fix.Before, "  Before: ");
             Line(fix.After, "  After:  ");
         }
         if (!answer.NotCounted.IsEmpty)
             Paragraph("Not counted:");
         foreach (var power in answer.NotCounted)
-            Step(power, "  - ", isDated: false);
+            Step(power, "  - ");
         if (answer.Assumed.IsEmpty)
             return _text.ToString();
         List("Assumed:", answer.Assumed);
-        Paragraph($"{answer.Basis} It shows what the rules allow, not what anybody plans. This is not legal advice.");
+        var basis = answer.Basis == answer.Chain?.Basis ? "" : answer.Basis;
+        Paragraph($"{basis} The routes show what the rules allow, not what anybody plans. This is not legal advice.".TrimStart());
         return _text.ToString();
     }
 
-    private void Step(ControlStep step, string mark, bool isDated)
+    private static string HeadingOf(ControlFix fix) =>
+        fix.BeyondChain.IsEmpty ? "With the fix above:"
+        : fix.BeyondChain.Length < fix.Changes.Length ? "The fix above leaves a route open. Add this:"
+        : fix.Changes is [_] ? "A tested fix:"
+        : "A tested fix, which takes all of these:";
+
+    private void Steps(ControlRoute route, bool isDrawn)
+    {
+        if (isDrawn && route.Steps.All(step => step.Conditions.IsEmpty))
+        {
+            Line("That takes only the links above.", "  ");
+            return;
+        }
+        foreach (var (index, step) in route.Steps.Index())
+            Step(step, $"  {index + 1}. ");
+    }
+
+    private void Step(ControlStep step, string mark)
     {
         var indent = new string(' ', mark.Length);
-        Line($"{(isDated ? Invariant($"Day {step.Day:N0}: ") : "")}{step.Sentence} {step.Needs}".TrimEnd(), mark);
+        Line($"{(step.When.Length > 0 ? $"{step.When}: " : "")}{step.Sentence} {step.Needs}".TrimEnd(), mark);
         foreach (var condition in step.Conditions)
             Line(condition, $"{indent}Note: ");
         foreach (var clause in withQuotes ? step.Clauses : [])

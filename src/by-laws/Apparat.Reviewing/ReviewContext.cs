@@ -4,6 +4,7 @@ using Apparat.Language;
 using Apparat.Linting;
 using Apparat.Linting.Reviews;
 using Apparat.Model;
+using Apparat.Rulebooks.Chains;
 using Apparat.Rulebooks.Control;
 using Apparat.Vocabulary;
 
@@ -43,6 +44,11 @@ internal sealed class ReviewContext
     public FindingDoubts Doubts => field ??= new(this);
 
     public SureFigures Sure => field ??= new(this);
+
+    /// <summary>Who chooses whom, by the document or else by the scenario; null if that names no such body.</summary>
+    public ChainAnswer? Chain => field ??= Source.Chain([]) ?? ScenarioChain.Of(Scenario, Charter);
+
+    public TestedFix TestedFix => field ??= new(this);
 
     /// <summary>The routes to control by the rulebook of a document; null without one.</summary>
     public ControlStudy? Control => field ??= Source.Control(Charter.Cancel);

@@ -20,18 +20,16 @@ internal static class ReviewWriter
         var linted = ConcernBuilder.Tell(rules, rules.Findings.Except(slips).Where(isWanted));
         var others = OtherReadingConcerns.Of(rules, isWanted).ToList();
         var further = ConcernBuilder.TellFurther(rules, linted, others.Select(other => other.Told), isWanted);
-        var all = ConcernBuilder.WithoutNeedlessQuestions(
-            [.. further.Concat(linted).Select(told => (Rules: rules, Told: told)), .. others],
-            one => one.Told
-        );
+        var agreement = new ChainAgreement(rules);
+        List<(ReviewContext Rules, ConcernWithEvidence Told)> found = [.. further.Concat(linted).Select(told => (rules, told)), .. others];
+        var agreeing = from one in found let told = agreement.Of(one.Rules, one.Told) where told is not null select (one.Rules, Told: told);
+        var all = ConcernBuilder.WithoutNeedlessQuestions([.. agreeing], one => one.Told);
+        var modelPoints = rules.Source.ModelPoints?.Select(agreement.Of).ToImmutableArray();
         var stories = all.Select(t => t.Told)
             .Where(told => told.IsWeakPoint)
             .OrderBy(told => ConcernBuilder.RankOf(told.Findings[0]))
             .Select(told =>
-                WeakPoint(rules, told) with
-                {
-                    LacksWording = told.Concern.Fix is null || !linted.Exists(one => one.Key == told.Key),
-                }
+                WithWording(WeakPoint(rules, told), hasOwn: told.Concern.Fix is not null && linted.Exists(one => one.Key == told.Key))
             );
         var proofread = SlipWeakPointWriter.Of(slips.Where(isWanted)).ToList();
         ImmutableArray<WeakPoint> points = [.. stories.Concat(proofread).OrderByDescending(p => p.Severity)];
@@ -50,10 +48,13 @@ internal static class ReviewWriter
         var control = ControlBrief.Of(rules.Control);
         var top = TopPoints.Choose(
             all.Where(t => !t.Told.Concern.IsCommon).Select(t => TopPoints.Of(t.Rules, t.Told)).Concat(proofread.Select(TopPoints.Of)),
-            rules.Source,
+            rules.Source with
+            {
+                ModelPoints = modelPoints,
+            },
             control
         );
-        var chain = rules.Source.Chain();
+        var chain = rules.Chain is { } read ? WithSavedAnswers(read, rules.Source) : null;
         var canJudge = control is not null || chain is { Ends: not ChainEnd.Unknown } || rules.Scenario.Checks?.IsLittleUnderstood != true;
         return new ByLawReview(
             rules.Source.Sheet?.Title ?? rules.Scenario.Name,
@@ -65,11 +66,10 @@ internal static class ReviewWriter
         {
             Control = control,
             Chain = chain,
-            Opening =
-                $"{chain?.Text ?? new ControlSummaryWriter(rules).Say()}\n{(control is { IsWarning: true } ? control.Opening : "")}".Trim(),
+            Opening = $"{chain?.Text}\n{(control is { IsWarning: true } ? control.Opening : "")}".Trim(),
             Seats = canJudge ? rules.Source.Seating : null,
             IsReadByModel = rules.Source.ModelPoints is not null,
-            ModelPoints = rules.Source.ModelPoints ?? [],
+            ModelPoints = modelPoints ?? [],
             Top = top,
             CouldJudge = canJudge,
             Sheet = rules.Source.Sheet,
@@ -85,7 +85,22 @@ internal static class ReviewWriter
             NotUnderstood = [.. rules.Source.Sentences.Where(s => s.IsOpen).Select(rules.Document.Quote)],
             CommonFindings = [.. common.SelectMany(t => t.Findings)],
         };
+
+        WeakPoint WithWording(WeakPoint point, bool hasOwn) =>
+            point with
+            {
+                LacksWording = !hasOwn && rules.TestedFix.For(point.Findings[0].Rule.Id, point.Clauses) is null,
+            };
     }
+
+    // The chain says so itself where one of its own links is saved.
+    private static ChainAnswer WithSavedAnswers(ChainAnswer chain, ReviewSource source) =>
+        source.HasSavedAnswers && !chain.Links.Any(link => link.IsConfirmed)
+            ? chain with
+            {
+                Basis = $"{chain.Basis} The rest of this review also uses the saved answers.".TrimStart(),
+            }
+            : chain;
 
     private static string Summary(int points, int questions, bool canJudge) =>
         (points, questions) switch

@@ -11,7 +11,7 @@ public sealed class ControlFixFacts
     [Theory]
     [InlineData($"{Yearly}|{BoardAmends}", "Let every change of the rules need the approval of the members.")]
     [InlineData($"{Fixed}|{BoardAmends}", "Let every change of the rules need the approval of an independent body.", TwoThirds)]
-    [InlineData("board seats=5 by the chair", "Let an independent body elect at least three of the five seats.")]
+    [InlineData("board seats=5 by the chair", "Let an independent body elect the Board.")]
     [InlineData(
         $"board seats=5 by the Guild|{BoardRefills}|remove-by=board|board remove-free=yes",
         "Allow a removal from the Board only on stated grounds.",
@@ -25,7 +25,7 @@ public sealed class ControlFixFacts
     public void A_change_that_hinders_the_members_is_not_offered()
     {
         var answer = Unasked(
-            "board seats=5 by the chair|board term=1 year|chair seats=1 by the members|nominate-by=members|nominate-request=25"
+            "board seats=5 by the chair|board term=1 year|chair seats=1 by the members|chair term=1 year|nominate-by=members|nominate-request=25"
         );
 
         Assert.NotNull(answer.Warning);
@@ -36,7 +36,7 @@ public sealed class ControlFixFacts
     [Fact]
     public void A_change_that_a_later_one_makes_needless_is_left_out() =>
         Assert.Equal(
-            ["Let an independent body elect at least three of the five seats."],
+            ["Let an independent body elect the Board."],
             Unasked("board seats=5 by the chair|remove-by=chair|chair remove-free=yes").Fixes.SelectMany(fix => fix.Changes)
         );
 
@@ -53,11 +53,11 @@ public sealed class ControlFixFacts
         );
 
     [Theory]
-    [InlineData("1 by the members; 2 by the Guild; 5 by the chair; 1 ex officio", 9, "members 5, chair 1, guild 2")]
-    [InlineData("1 by the members; 2 by the Guild; 3 by the chair; 3 ex officio", 9, "members 5, guild 1")]
-    public void The_members_get_their_majority_from_the_largest_groups_of_seats_first(string before, int size, string after)
+    [InlineData("1 by the members; 2 by the Guild; 5 by the chair; 1 ex officio", 9, "members 1, guild 2, members 5")]
+    [InlineData("1 by the members; 2 by the Guild; 3 by the chair; 3 ex officio", 9, "members 1, guild 2, members 3")]
+    public void The_members_get_the_seats_of_one_chooser_and_all_others_keep_theirs(string before, int size, string after)
     {
-        var board = Safeguard.ElectMostSeats.AddTo(Organise($"board seats={before}")).Board;
+        var board = new Safeguard(SafeguardKind.Elect, Chooser: BodyIds.Chair).AddTo(Organise($"board seats={before}")).Board;
 
         Assert.Equal((size, after), (board.Size, string.Join(", ", board.Classes.Select(seats => $"{seats.Chooser} {seats.Seats}"))));
     }
@@ -71,8 +71,8 @@ public sealed class ControlFixFacts
     {
         var study = Study(Complete($"board seats=12 ex officio|{BoardAmends}|{rows}"));
 
-        Assert.Equal(twoThirds, study.With(Safeguard.TwoThirds).Warning!.Group.Size);
-        Assert.Equal(threeQuarters, study.With(Safeguard.ThreeQuarters).Warning!.Group.Size);
+        Assert.Equal(twoThirds, study.With(new(SafeguardKind.TwoThirds)).Warning!.Group.Size);
+        Assert.Equal(threeQuarters, study.With(new(SafeguardKind.ThreeQuarters)).Warning!.Group.Size);
     }
 
     [Fact]

@@ -23,11 +23,14 @@ public sealed class ControlLaws
     [Fact]
     public void Every_step_has_a_clause_and_every_fix_changes_the_answer() => For(SampleCount.Of(Clubs, few: 40), IsTold);
 
+    [Fact]
+    public void The_fix_of_a_circle_ends_it_and_leaves_every_seat_a_chooser() => For(SampleCount.Of(Clubs, few: 40), FixBreaksCircle);
+
     private static void For(int clubs, Action<SmallClub, int> law) =>
         Assert.All(Enumerable.Range(0, clubs), seed => law(SmallClub.Draw(seed), seed));
 
     private static List<Route> Dated(ControlStudy study, ControlGroup kind) =>
-        study.Routes.FindAll(route => route.Group.Kind == kind && !route.IsFurther);
+        study.Routes.FindAll(route => route.Group.Kind == kind && route is { IsFurther: false, IsDated: true });
 
     private static void EqualsPlainSearch(SmallClub club, int seed)
     {
@@ -63,8 +66,11 @@ public sealed class ControlLaws
                 .All(one =>
                 {
                     var (vote, isKeeping) = (one.Item, group.Kind == ControlGroup.Directors);
+                    bool IsGain(Act other) =>
+                        other.Kind == ActKind.Elect
+                        || (other.Kind == ActKind.Refill && route.Acts.IndexOf(other) < route.Acts.IndexOf(act));
                     var won = route
-                        .Acts.Where(other => other.Kind == ActKind.Elect && other.Classes[0].Body == vote.Body)
+                        .Acts.Where(other => IsGain(other) && other.Classes[0].Body == vote.Body)
                         .GroupBy(other => other.Classes[0])
                         .Sum(same => same.Max(other => other.Seats));
                     var tally =
@@ -100,12 +106,23 @@ public sealed class ControlLaws
                         Needs = [.. way.Needs, SmallClub.Everybody[seed % 5]],
                     };
             var after = (club with { Ways = [.. club.Ways[..at], harder, .. club.Ways[(at + 1)..]] }).Study();
-            foreach (var route in after.Routes.Where(route => route.IsDated))
+            foreach (var route in after.Routes.Where(route => route is { IsDated: true, IsFurther: false }))
             {
                 Assert.Contains(Dated(before, route.Group.Kind), old => old.Group.Size <= route.Group.Size);
                 Assert.Contains(Dated(before, route.Group.Kind), old => old.Day <= route.Day);
             }
         }
+    }
+
+    private static void FixBreaksCircle(SmallClub club, int seed)
+    {
+        var study = club.Study();
+        if (study.Fixes.OfChain is [])
+            return;
+        var after = study.Fixes.OfChain.Aggregate(study.Organisation, (rules, cut) => cut.AddTo(rules));
+
+        Assert.False(after.Chain.IsWarning, $"{seed}");
+        Assert.All(club.Bodies, body => Assert.Equal(body.Size - body.ByOffice, after[body.Id].Classes.Sum(seats => seats.Seats)));
     }
 
     private static void IsTold(SmallClub club, int seed)

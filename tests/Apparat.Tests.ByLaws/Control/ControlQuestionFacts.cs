@@ -6,7 +6,7 @@ namespace Apparat.Tests;
 /// <summary>How QuestionWriter and DeciderMenu word a question, and what they take from a draft.</summary>
 public sealed class ControlQuestionFacts
 {
-    private const string Mixed = $"{Yearly}; 2 by the Guild";
+    private const string Mixed = $"{FiveElected}; 2 by the Guild";
 
     [Fact]
     public void Each_menu_offers_the_usual_answers()
@@ -91,7 +91,8 @@ public sealed class ControlQuestionFacts
 
     private static MissingRow Missing(string key, RowTopic topic, string decision = "") => new(RuleKey.Parse(key)!, topic, decision);
 
-    private static QuestionWriter Writer(Rulebook draft) => new(Organise(Mixed), draft, key => [new(key.Id, $"on {key.Id}", "")]);
+    private static QuestionWriter Writer(Rulebook draft) =>
+        new(Organise(Mixed), new(draft, new(), CancellationToken.None), key => [new(key.Id, $"on {key.Id}", "")]);
 
     private static string Told(ControlChoice choice) => $"{choice.Label}: {string.Join(", ", choice.Rules)}";
 }

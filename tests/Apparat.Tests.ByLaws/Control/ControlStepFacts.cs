@@ -13,10 +13,10 @@ public sealed class ControlStepFacts
     [InlineData($"{Fixed}|{ChairAmends}|chair seats=1 by the members", "The Chair changes the rules on who sits on the Board")]
     [InlineData($"{Fixed}|add-by=members|add-free=yes", "They appoint six extra members to the Board")]
     [InlineData(
-        $"{Yearly}; 2 ex officio|nominate-by=Panel|panel seats=3 by the board",
+        $"{FiveElected}; 2 ex officio|nominate-by=Panel|panel seats=3 by the board",
         "Only the Panel can nominate for five of the seven seats on the Board"
     )]
-    [InlineData("board seats=the rest by the members", "They win all seven seats on the Board")]
+    [InlineData("board seats=the rest by the members|board term=1 year", "They win all seven seats on the Board")]
     [InlineData($"{Yearly}|nominate-by=Panel|panel seats=the rest by the board", "The Board fills all seats on the Panel")]
     [InlineData($"{Yearly}|{AnyoneJoins}", "They join")]
     [InlineData($"{Yearly}|{AnyoneJoins}|wait=1 day", "They join and wait 1 day")]
@@ -52,7 +52,7 @@ public sealed class ControlStepFacts
 
     [Theory]
     [InlineData(1, "It takes 1 of 1 votes at the annual meeting.")]
-    [InlineData(2, "It takes 2 of 2 votes at the annual meeting, to have a quorum (clause 2).")]
+    [InlineData(2, "It takes 2 of 2 votes at the annual meeting, to have a quorum (clause 3).")]
     public void Where_nobody_else_comes_the_quorum_sets_the_number(int quorum, string needs) =>
         Assert.Equal(needs, Unasked($"{Yearly}|quorum={quorum}", new(100, 0)).Routes[0].Steps[0].Needs);
 

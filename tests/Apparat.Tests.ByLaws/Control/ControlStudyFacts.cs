@@ -29,7 +29,7 @@ public sealed class ControlStudyFacts
     public void A_guessed_power_opens_no_route()
     {
         var book = Complete($"{Staggered}|{BoardAmends}");
-        var rows = book.Rows.Select(row => row is PowerRow ? row with { Certainty = Certainty.Sure } : row);
+        var rows = book.Rows.Select(row => row is PowerRow ? row with { Certainty = Certainty.PleaseCheck } : row);
 
         Assert.Equal("11 members on 547", Figures(Study(book with { Rows = [.. rows] }).Routes));
     }

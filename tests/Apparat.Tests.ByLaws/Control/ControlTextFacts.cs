@@ -17,14 +17,14 @@ public sealed class ControlTextFacts
         Golden.Holds(string.Join('\n', Told(File.ReadLines(Path.Combine(Folder, name)).First()["# ".Length..])), Folder, name);
 
     [Theory]
-    [InlineData("", "Apparat needs some answers to say who can control the Board.")]
+    [InlineData("", "Apparat needs some answers to say how control of the Board could change.")]
     [InlineData(
         $"{Elected}|amend-by=nobody|remove-by=nobody|nominate-by=nobody|{AnyoneJoins}",
-        "Apparat found no route for one person or for the Board, but has yet to try the members and newcomers."
+        "Apparat needs some more answers to work out the routes of the members and newcomers."
     )]
     [InlineData(
         $"{Elected}|amend-by=nobody|remove-by=nobody|nominate-by=nobody|{AnyoneJoins}|board method=majority|quorum=5",
-        "Apparat found no route for one person or for the Board, but has yet to try newcomers."
+        "Apparat needs some more answers to work out the routes of newcomers."
     )]
     public void An_unfinished_answer_says_who_is_left_to_try(string rows, string headline) =>
         Assert.Equal(headline, Answer(TypedRulebook.Of(rows)).Headline);
@@ -37,7 +37,7 @@ public sealed class ControlTextFacts
                 + "|guild amend=3/4 of those present"
         );
 
-        Assert.Equal("The members decide, but others can too.", answer.Headline);
+        Assert.Equal("A majority of voters can change control at the next annual meeting.", answer.Headline);
         Assert.Equal(
             ["Two of the three in the Guild can take control when the seats next come up, with 5 of 5 seats (clauses 1, 2)."],
             answer.Summary.Skip(1)
@@ -88,7 +88,7 @@ public sealed class ControlTextFacts
     [Theory]
     [InlineData($"{Fixed}|{MembersAmend}|amend-meetings=2", 547, "A majority of voters can change control in two annual meetings.")]
     [InlineData($"{Fixed}|{ChairAmends}", 0, "The Chair alone can take control at once.")]
-    [InlineData($"{Elected}|board lead=183 days", 730, "A majority of voters can change control in 730 days.")]
+    [InlineData($"{Elected}|board lead=183 days", 730, "A majority of voters can change control 183 days after the second annual meeting.")]
     [InlineData("board seats=5 by the chair", null, "The Chair alone can take control as seats fall vacant, with 5 of 5 seats.")]
     [InlineData($"{Fixed}|amend-by=Guild|guild amend-free=yes|guild size=2", 0, "Two of the two in the Guild can take control at once.")]
     public void A_route_says_when_it_ends(string rows, int? days, string text) =>
@@ -111,7 +111,11 @@ public sealed class ControlTextFacts
 
     [Theory]
     [InlineData($"{Yearly}|{AnyoneJoins}", "New members can vote at once.", true)]
-    [InlineData("board seats=5 by the chair|board term=1 year|chair seats=1 by the members", "All present terms of the Chair end", true)]
+    [InlineData(
+        "board seats=5 by the chair|board term=1 year|chair seats=1 by the members|chair term=2 years",
+        "All present terms of the Chair end",
+        true
+    )]
     [InlineData($"{Yearly}|{Recall}|call-within=none", "as soon as its notice allows", true)]
     [InlineData($"{Yearly}|{Recall}|call-within=1 day", "as soon as its notice allows", false)]
     [InlineData($"{Fixed}|{ChairAmends}", "no period of notice", false)]
@@ -131,10 +135,7 @@ public sealed class ControlTextFacts
 
     [Fact]
     public void An_amendment_alone_rests_on_the_day_of_the_annual_meeting() =>
-        Assert.Contains(
-            "The next annual meeting is half a year away, on day 182.",
-            Unasked($"board seats=5 ex officio|{MembersAmend}").Assumed
-        );
+        Assert.Contains("The next annual meeting is half a year away.", Unasked($"board seats=5 ex officio|{MembersAmend}").Assumed);
 
     // Three seats come up first, and two a year later. All three take more than three quarters.
     [Fact]

@@ -5,7 +5,7 @@ using static Apparat.Tests.TypedRoutes;
 
 namespace Apparat.Tests;
 
-/// <summary>How <see cref="SittingDirectors"/> keep the board, by each <see cref="IKeepingMove"/>.</summary>
+/// <summary>How <see cref="Incumbents"/> keep the board, by each <see cref="IKeepingMove"/>.</summary>
 public sealed class DirectorRouteFacts
 {
     private const string BoardRemoves = "remove-by=board|board remove-free=yes";

@@ -35,12 +35,15 @@ public sealed class MemberRouteFacts
     [InlineData($"{MembersAmend}|amend-needs=chair and mayor", "members elect 6 on 547")]
     [InlineData($"{MembersAmend}|amend-needs=board|board amend-consent=3 votes", "members elect 3 on 182, members amend on 182")]
     [InlineData($"{BoardAmends}|board amend=3 votes|board notice=7 days", "members elect 3 on 182, board amend on 189")]
-    [InlineData("nominate-by=chair or board|chair lead=1 day", "members elect 1 on 182, chair nominate on 183, members elect 6 on 912")]
+    [InlineData(
+        "nominate-by=chair or board|nominate-chair-by=automatic|chair lead=1 day",
+        "members elect 1 on 182, chair nominate on 183, members elect 6 on 912"
+    )]
     [InlineData("nominate-by=board or automatic", "members elect 6 on 547")]
     [InlineData("nominate-by=board", "")]
     [InlineData("elect-by=members|elect-needs=mayor", "")]
     public void The_members_first_win_the_bodies_whose_votes_they_need(string rows, string steps) =>
-        Assert.Equal(steps, Steps(Members, $"{Staggered}|chair seats=1 by members|{rows}"));
+        Assert.Equal(steps, Steps(Members, $"{Staggered}|chair seats=1 by members|chair term=1 year|{rows}"));
 
     [Theory]
     [InlineData("", "members call on 0, members remove 9 on 42, members refill 9 on 42")]
@@ -92,7 +95,7 @@ public sealed class MemberRouteFacts
     [InlineData("board vacancy=4 votes", "members elect 6 on 547")]
     [InlineData("board vacancy-needs=mayor", "members elect 6 on 547")]
     [InlineData(
-        "board vacancy-needs=chair|chair seats=1 by members|chair lead=10 days",
+        "board vacancy-needs=chair|chair seats=1 by members|chair term=1 year|chair lead=10 days",
         "members elect 3 on 182, members elect 1 on 182, members remove 6 on 192, board refill 6 on 192"
     )]
     public void The_directors_who_are_left_fill_the_seats_if_they_can_still_decide(string rows, string steps) =>
@@ -125,7 +128,7 @@ public sealed class MemberRouteFacts
             steps,
             Steps(
                 Members,
-                $"board seats=3 by members; 2 by mayor; 1 by guild|board quorum=4|{BoardRefills}|chair seats=1 by members"
+                $"board seats=3 by members; 2 by mayor; 1 by guild|board quorum=4|{BoardRefills}|chair seats=1 by members|chair term=1 year"
                     + $"|remove-by=members or chair|remove-free=yes|chair remove-free=yes|remove-of={byMembers}|chair remove-of={byChair}"
             )
         );
@@ -133,7 +136,7 @@ public sealed class MemberRouteFacts
     [Fact]
     public void The_group_does_not_remove_the_directors_whom_it_has_elected()
     {
-        const string Seats = "board seats=3 by members; 1 by chair; 3 ex officio|board retire=1|chair seats=1 by members";
+        const string Seats = "board seats=3 by members; 1 by chair; 3 ex officio|board retire=1|chair seats=1 by members|chair term=1 year";
 
         Assert.Equal(
             "members elect 1 on 182, members elect 1 on 182, chair elect 1 on 182, members remove 2 on 182, members refill 2 on 182",
@@ -162,7 +165,7 @@ public sealed class MemberRouteFacts
     [InlineData($"board seats=9 by members|{BoardAmends}|board amend=2 votes", "5 members on 182", 5)]
     public void A_proportional_election_takes_a_quota_for_each_seat(string rows, string figures, int votes)
     {
-        var routes = Routes(Members, $"{rows}|board method=proportional");
+        var routes = Routes(Members, $"{rows}|board term=1 year|board method=proportional");
 
         Assert.Equal(figures, Figures(routes));
         Assert.Equal(votes, routes[0].Acts[0].Vote.Fewest());

@@ -13,20 +13,20 @@ public sealed class NeededRowsFacts
     [Theory]
     [InlineData("", "board size, board seats, amend-by, remove-by")]
     [InlineData(Elected, "amend-by, remove-by, nominate-by, admit-by")]
-    [InlineData($"{Yearly}; 2 by the Guild|board size=7 to 8", "guild seats, amend-by, remove-by, add-by, nominate-by, admit-by")]
+    [InlineData($"{FiveElected}; 2 by the Guild|board size=7 to 8", "guild seats, amend-by, remove-by, add-by, nominate-by, admit-by")]
     [InlineData($"{Fixed}|board size=5|amend-by=nobody|remove-by=board", "board remove-free")]
     [InlineData($"{Fixed}|board size=5|amend-by=nobody|remove-by=board|board remove-free=yes", "vacancy-by")]
-    [InlineData($"{Yearly}|{Settled}|admit-by=automatic|expel-by=automatic", "automatic admit-free")]
-    [InlineData($"{Yearly}|{Settled}|{Admits}", "expel-by")]
-    [InlineData($"{Yearly}|{Settled}|{Admits}|{Expels}", "appeal-by")]
-    [InlineData($"{Yearly}|{Settled}|admit-by=nobody|{Expels}", "")]
+    [InlineData($"{FiveElected}|{Settled}|admit-by=automatic|expel-by=automatic", "automatic admit-free")]
+    [InlineData($"{FiveElected}|{Settled}|{Admits}", "expel-by")]
+    [InlineData($"{FiveElected}|{Settled}|{Admits}|{Expels}", "appeal-by")]
+    [InlineData($"{FiveElected}|{Settled}|admit-by=nobody|{Expels}", "")]
     public void The_directors_are_tried_once_each_power_that_could_serve_them_is_known(string rows, string asked) =>
         Assert.Equal(asked, Told(new NeededRows(Organise(rows)).Before(ControlGroup.Directors)));
 
     [Theory]
-    [InlineData(Yearly, "")]
-    [InlineData($"{Yearly}; 2 by the chair", "board term")]
-    [InlineData($"{Yearly}; 2 by the chair|board retire=1", "")]
+    [InlineData(FiveElected, "")]
+    [InlineData($"{FiveElected}; 2 by the chair", "board term")]
+    [InlineData($"{FiveElected}; 2 by the chair|board retire=1", "")]
     [InlineData("board seats=5 by the Guild|board term=1 year|guild seats=3 by the chair", "")]
     [InlineData("board seats=5 by the Guild|board term=1 year|guild seats=3 by the Synod; 1 by the chair", "guild term")]
     public void Office_holders_are_tried_once_appointed_seats_have_a_term(string rows, string asked) =>
@@ -38,18 +38,18 @@ public sealed class NeededRowsFacts
     [InlineData($"{MembersAmend}|request=none", "meets")]
     [InlineData(Recall, "vacancy-by, meets")]
     public void Meetings_of_the_members_matter_only_if_they_can_do_more_than_elect(string rows, string asked) =>
-        Assert.Equal(asked, Told(new NeededRows(Organise($"{Yearly}|{rows}")).Before(ControlGroup.Members)));
+        Assert.Equal(asked, Told(new NeededRows(Organise($"{FiveElected}|{rows}")).Before(ControlGroup.Members)));
 
     [Theory]
     [InlineData(ControlGroup.Directors, "board seats=5 by the board", "")]
     [InlineData(ControlGroup.Directors, $"{Fixed}|{BoardAmends}", "board amend-needs, board amend")]
     [InlineData(ControlGroup.Office, $"{Fixed}|{ChairAmends}", "chair amend-needs")]
     [InlineData(ControlGroup.Office, "board seats=5 by the Guild|board term=1 year|guild seats=the rest by the members", "guild size")]
-    [InlineData(ControlGroup.Members, Yearly, "board term, board method, quorum")]
+    [InlineData(ControlGroup.Members, FiveElected, "board term, board method, quorum")]
     [InlineData(ControlGroup.Members, $"{Fixed}|{MembersAmend}", "amend-needs, amend, quorum")]
     [InlineData(ControlGroup.Members, $"{Fixed}|{MembersAmend}|meets=1 month|quorum=5", "amend-needs, amend, amend-at, regular notice")]
-    [InlineData(ControlGroup.Members, $"{Yearly}|{Recall}", "call-within, remove, quorum, special notice")]
-    [InlineData(ControlGroup.Members, $"{Yearly}; 2 by the Guild|{Recall}|quorum=5|notice=7 days", "call-within, remove-of, remove")]
+    [InlineData(ControlGroup.Members, $"{FiveElected}|{Recall}", "call-within, remove, quorum, special notice")]
+    [InlineData(ControlGroup.Members, $"{FiveElected}; 2 by the Guild|{Recall}|quorum=5|notice=7 days", "call-within, remove-of, remove")]
     [InlineData(
         ControlGroup.Members,
         $"{Elected}|{BoardRefills}|remove-by=members|remove-free=yes",
@@ -85,7 +85,7 @@ public sealed class NeededRowsFacts
     [Fact]
     public void To_know_that_the_board_cannot_amend_says_nothing_of_the_members()
     {
-        var book = TypedRulebook.Of($"{Yearly}|{Settled}|admit-by=nobody");
+        var book = TypedRulebook.Of($"{FiveElected}|{Settled}|admit-by=nobody");
         var rows = book.Rows.RemoveAll(row => row.Key is { Body: BodyIds.Members, Id: RuleIds.Amend });
 
         Assert.Equal("amend-by", Told(Study(book with { Rows = rows }).Missing));
@@ -96,7 +96,7 @@ public sealed class NeededRowsFacts
     [InlineData(0, "", 16, "members wait")]
     [InlineData(1, "", 5, "board amend")]
     [InlineData(2, "", 20, "regular notice")]
-    [InlineData(0, $"board size=5 to 9|{Yearly}; 2 by the Guild", 17, "members wait")]
+    [InlineData(0, $"board size=5 to 9|{FiveElected}; 2 by the Guild", 18, "members wait")]
     [InlineData(2, Elected, 19, "regular notice")]
     public void Each_choice_settles_its_question_and_leads_to_the_next(int place, string rows, int questions, string last)
     {

@@ -15,9 +15,12 @@ internal sealed class PlainSearch(SmallClub club, Dictionary<string, int> people
     private readonly List<(int Day, Seats Seats, int Held)> _takingOffice = [];
     private readonly Dictionary<string, int> _mostHeld = [];
     private readonly Dictionary<Way, (int Since, int Passed)> _progress = [];
-    private readonly Dictionary<Seats, Way[]> _refills = club[Board]
-        .Groups.ToDictionary(seats => seats, seats => club.Refills(seats).ToArray());
+    private readonly Dictionary<Seats, Way[]> _refills = club
+        .Bodies.SelectMany(body => body.Groups)
+        .ToDictionary(seats => seats, seats => club.Refills(seats).ToArray());
     private readonly Dictionary<Seats, int> _refilledByBoard = [];
+    private readonly List<Way> _started = [];
+    private List<Way> _ways = [];
     private int _day;
 
     private bool IsAnnual => _day % 365 == 182 && _day < 3650;
@@ -60,61 +63,58 @@ internal sealed class PlainSearch(SmallClub club, Dictionary<string, int> people
             Enumerable.Range(1, most).Select(number => new Dictionary<string, int> { [body] = number });
     }
 
-    private static int? Keep(SmallClub club, int directors)
+    private static int? Keep(SmallClub club, int directors) =>
+        club
+            .Ways.Select(way => (int?)(way.Notice * way.Meetings))
+            .Append(0)
+            .Order()
+            .FirstOrDefault(day => Keeps(club, directors, day!.Value));
+
+    private static bool Keeps(SmallClub club, int directors, int day)
     {
         var (board, circle) = (club[Board], new HashSet<string> { Board });
         foreach (var _ in club.Bodies)
             circle.UnionWith(
-                club.Bodies.Where(body => 2 * body.Groups.Where(Fills).Sum(seats => seats.Number) > body.Size)
+                club.Bodies.Where(body => 2 * Count(body, seats => Owns(seats) || Replaces(seats)) > body.Size)
                     .Select(body => body.Id)
                     .ToList()
             );
         var doMembersMatter =
             All("amend").Any(way => way.By == Members) || club.Bodies.Any(body => body.Groups.Any(seats => seats.By == Members));
-        var hasSlate = All("nominate").All(way => circle.Contains(way.By)) && All("nominate").Any(Carries);
-        var own = board.Groups.Where(seats => Fills(seats) || (hasSlate && seats.By == Members)).Sum(seats => seats.Number);
-        return Enumerable
-            .Range(0, 401)
-            .Cast<int?>()
-            .FirstOrDefault(day =>
-            {
-                var replaced = board
-                    .Groups.Where(seats => Can(All("remove").Where(way => way.Covers(seats))) && Can(club.Refills(seats)))
-                    .Sum(seats => seats.Number);
-                return Can(All("amend"))
-                    || 2 * Math.Max(own, replaced) > board.Size
-                    || (Can(All("add")) && (2 * own) + club.Room > board.Size)
-                    || (doMembersMatter && Can(All("admit")) && Can(All("expel")) && All("appeal").All(way => circle.Contains(way.By)));
+        return Can(All("amend"))
+            || 2 * Math.Max(Count(board, Owns), Count(board, Replaces)) > board.Size
+            || (Can(All("add")) && (2 * Count(board, Owns)) + club.MostAdded > board.Size)
+            || (doMembersMatter && Can(All("admit")) && Can(All("expel")) && All("appeal").All(way => circle.Contains(way.By)));
 
-                bool Can(IEnumerable<Way> ways) => ways.Any(way => Carries(way) && way.Notice * way.Meetings <= day);
-            });
-
+        static int Count(Body body, Func<Seats, bool> isTheirs) => body.Groups.Where(isTheirs).Sum(seats => seats.Number);
         IEnumerable<Way> All(string id) => club.Ways.Where(way => way.Id == id);
+        bool Can(IEnumerable<Way> ways) => ways.Any(way => Carries(way) && way.Notice * way.Meetings <= day);
         bool Has(string body, int share = 0) => circle.Contains(body) && (body != Board || directors >= Shares[share].In(board.Size));
-        bool Fills(Seats seats) => Has(seats.By) && Has(seats.Consent ?? seats.By);
-        bool Carries(Way way) => Has(way.By, way.Share) && way.Needs.All(body => Has(body));
+        bool IsVetted(Seats? seats) => seats is null || club.On("vet", seats).All(way => Has(way.By, way.Share));
+        bool Carries(Way way) => Has(way.By, way.Share) && way.Needs.All(body => Has(body)) && IsVetted(way.Ballot);
+        bool Fills(Seats seats) => Has(seats.By) && Has(seats.Consent ?? seats.By) && IsVetted(seats);
+        bool HasSlate(List<Way> ways) => ways.TrueForAll(way => circle.Contains(way.By)) && ways.Exists(Carries);
+        bool Owns(Seats seats) => Fills(seats) || HasSlate([.. club.Nominations(seats, seats.By)]) || club.On("vet", seats).Any(Carries);
+        bool Replaces(Seats seats) => Can(club.On("remove", seats)) && Can(club.Refills(seats));
     }
 
     private int? Take()
     {
-        List<Way> ways =
+        _ways =
         [
-            .. club.Ways.Where(way => way.Id is "amend" or "add" or "remove"),
+            .. club.Ways.Where(way => way.Id is "amend" or "add" or "remove" or "remove-panel"),
             .. _refills.Values.SelectMany(some => some).Distinct(),
         ];
-        List<Way> started = [];
+
         for (_day = 0; _day <= LastDay; _day++)
         {
             // Counting is slow, so it is left out on a day when nothing happens.
             var isNews = IsAnnual || _day == 0 || _day == club.Wait || _takingOffice.Exists(one => one.Day == _day);
+            isNews |= _started.RemoveAll(Passes) > 0 || _refilledByBoard.ContainsValue(_day);
             if (isNews)
-            {
                 TakeOffice();
-                if (IsAnnual)
-                    HoldElections();
-                started.AddRange(ways.FindAll(TryToStart));
-            }
-            isNews |= started.RemoveAll(Passes) > 0 || _refilledByBoard.ContainsValue(_day);
+            if (IsAnnual)
+                HoldElections();
             if (isNews && HasControl())
                 return _day;
         }
@@ -126,11 +126,11 @@ internal sealed class PlainSearch(SmallClub club, Dictionary<string, int> people
             ? IsQuorate && Own >= Shares[share].In(Present)
             : Math.Max(people.GetValueOrDefault(body), _mostHeld.GetValueOrDefault(body)) >= Shares[share].In(club[body].Size);
 
-    private bool IsAgreed(Way way) => way.Needs.All(body => Holds(body));
+    private bool IsAgreed(Way way) => way.Needs.All(body => Holds(body)) && (way.Ballot is null || CanStand(way.Ballot, way.By));
 
-    private bool CanStand() =>
-        club
-            .Ways.Where(way => way.Id == "nominate")
+    private bool CanStand(Seats seats, string electors) =>
+        club.On("vet", seats).All(way => Holds(way.By, way.Share))
+        && club.Nominations(seats, electors)
             .Select(way => (way.By == Members ? Own > 0 : Holds(way.By, way.Share)) && IsAgreed(way))
             .DefaultIfEmpty(true)
             .Contains(true);
@@ -139,11 +139,21 @@ internal sealed class PlainSearch(SmallClub club, Dictionary<string, int> people
     {
         foreach (var (_, seats, held) in _takingOffice.Where(one => one.Day == _day))
             _acting[seats] = held;
-        if (_takingOffice.RemoveAll(one => one.Day == _day) == 0)
-            return;
-        foreach (var body in club.Bodies)
-            _mostHeld[body.Id] = Math.Max(_mostHeld.GetValueOrDefault(body.Id), body.Groups.Sum(_acting.GetValueOrDefault));
+        _takingOffice.RemoveAll(one => one.Day == _day);
+        // A removal from one body may win the vote for the next on the same day.
+        do
+        {
+            foreach (var body in club.Bodies)
+                _mostHeld[body.Id] = Math.Max(
+                    _mostHeld.GetValueOrDefault(body.Id),
+                    body.Groups.Sum(seats => body.Id == Board ? _acting.GetValueOrDefault(seats) : Held(seats))
+                );
+            _started.AddRange(_ways.FindAll(TryToStart));
+        } while (_started.RemoveAll(Passes) > 0);
     }
+
+    private int Held(Seats seats) =>
+        _refills[seats].Any(HasPassed) && club.On("remove", seats).Any(HasPassed) ? seats.Number : _acting.GetValueOrDefault(seats);
 
     // Those that the group can win are held first, since their winners may decide the others.
     private void HoldElections()
@@ -165,13 +175,13 @@ internal sealed class PlainSearch(SmallClub club, Dictionary<string, int> people
         var year = _day / 365;
         if (body.Retire is { } yearly)
             return yearly.IsShare ? yearly.In(seats.Number * (year + 1)) - yearly.In(seats.Number * year) : yearly.Number;
-        return year % (body.Years ?? 1) == 0 && (body.Years is not null || seats.By == Members) ? seats.Number : 0;
+        return year % (body.Years ?? 1) == 0 && body.Years is not null ? seats.Number : 0;
     }
 
     private int Won(Body body, Seats seats)
     {
         var due = Due(body, seats);
-        if ((seats.Consent is { } other && !Holds(other)) || ((body.Id, seats.By) is (Board, Members) && !CanStand()))
+        if ((seats.Consent is { } other && !Holds(other)) || !CanStand(seats, seats.By))
             return 0;
         return body.IsProportional && seats.By == Members
                 ? Enumerable.Range(1, due).Count(won => IsQuorate && Own * (due + 1) > won * Present)
@@ -182,10 +192,7 @@ internal sealed class PlainSearch(SmallClub club, Dictionary<string, int> people
     private bool HasPassed(Way way) => _progress.GetValueOrDefault(way).Passed >= way.Meetings;
 
     private bool TryToStart(Way way) =>
-        Holds(way.By, way.Share)
-        && IsAgreed(way)
-        && (way is not { Id: "vacancy", By: Members } || CanStand())
-        && _progress.TryAdd(way, (_day, 0));
+        !_progress.ContainsKey(way) && Holds(way.By, way.Share) && IsAgreed(way) && _progress.TryAdd(way, (_day, 0));
 
     private bool Passes(Way way)
     {
@@ -217,9 +224,6 @@ internal sealed class PlainSearch(SmallClub club, Dictionary<string, int> people
             }
         }
         var own = board.Groups.Sum(seats => _refilledByBoard.GetValueOrDefault(seats, int.MaxValue) <= _day ? seats.Number : Held(seats));
-        return passed.Any(way => way.Id == "amend") || (2 * own) + (passed.Any(way => way.Id == "add") ? club.Room : 0) > board.Size;
-
-        int Held(Seats seats) =>
-            removals.Any(way => way.Covers(seats)) && _refills[seats].Any(HasPassed) ? seats.Number : _acting.GetValueOrDefault(seats);
+        return passed.Any(way => way.Id == "amend") || (2 * own) + (passed.Any(way => way.Id == "add") ? club.MostAdded : 0) > board.Size;
     }
 }

@@ -23,7 +23,7 @@ public sealed class RouteFacts
     [InlineData(Elected, "Members 11 547")]
     [InlineData($"{Elected}|method: proportional", "Members 11 912, Members 16 547")]
     [InlineData($"{Elected}|lead: 5 working days", "Members 11 554")]
-    [InlineData($"{Members}|quorum: 50|BODY board = Board|seats: 9|filled: 9 by members", "Members 30 182")]
+    [InlineData($"{Members}|quorum: 50|BODY board = Board|seats: 9|filled: 9 by members|term: 1 year", "Members 30 182")]
     [InlineData($"{Elected}|DECISION amend = amend|by: members|vote: 1/2 of cast|free: yes", "Members 11 182")]
     [InlineData(
         $"{Elected}|DECISION amend = amend|by: members|vote: 2/3 of cast ?? 3/4 of cast|free: yes",
@@ -43,7 +43,10 @@ public sealed class RouteFacts
         $"{Elected}|DECISION admit = join|by: automatic|free: yes|DECISION call = call|by: members|DECISION remove = remove|by: members|vote: 2/3 of cast|notice: 28 days|free: yes|DECISION amend = amend|by: members|vote: 2/3 of members|notice: 14 days|free: yes",
         "Members 11 547, Members 67 14, Newcomers 21 547, Newcomers 40 28!, Newcomers 200 14"
     )]
-    [InlineData($"{Members}|BODY board = Board|seats: 5-15|filled: up to 5 by board|filled: up to 10 by members", "Members 11 182")]
+    [InlineData(
+        $"{Members}|BODY board = Board|seats: 5-15|filled: up to 5 by board|filled: up to 10 by members|term: 1 year",
+        "Members 11 182"
+    )]
     [InlineData(Mayor, "Office 1 !, Office 4 182")]
     [InlineData("BODY board = Board|seats: 3-|filled: rest by synod|term: 1 year|BODY synod = Synod", "Office  182")]
     public void A_route_has_its_people_and_days(string rows, string expected) =>
@@ -65,11 +68,14 @@ public sealed class RouteFacts
 
         Assert.DoesNotContain("control", healthy.Opening);
         Assert.Contains(
-            "The members decide. A majority of voters can change control at the next annual meeting",
+            "How control could change\nA majority of voters can change control at the next annual meeting",
             ReviewText.InBrief(healthy)
         );
         Assert.DoesNotContain("two thirds", ReviewText.Render(healthy));
-        Assert.StartsWith("The Mayor alone can take control as seats fall vacant, with 7 of 9 seats.", captured.Opening);
+        Assert.StartsWith(
+            "Who chooses the Mayor?\nThe Mayor alone can take control as seats fall vacant, with 7 of 9 seats.",
+            captured.Opening
+        );
         Assert.DoesNotContain("no grave", ReviewText.InBrief(captured));
     }
 
@@ -174,7 +180,15 @@ public sealed class RouteFacts
     public void A_power_of_the_board_that_makes_no_route_is_named_with_the_reason(string decision, string text) =>
         Assert.Equal(
             text,
-            Assert.Single(With($"{Elected}|DECISION {decision} = take in|by: board|free: yes").Control(Cancel).NotCounted).Text
+            Assert
+                .Single(
+                    With(
+                            $"{Members}|BODY board = Board|seats: 7-9|filled: all by members|DECISION {decision} = take in|by: board|free: yes"
+                        )
+                        .Control(Cancel)
+                        .NotCounted
+                )
+                .Text
         );
 
     [Fact]

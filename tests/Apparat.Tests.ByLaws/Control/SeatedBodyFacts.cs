@@ -8,13 +8,13 @@ public sealed class SeatedBodyFacts
 {
     [Theory]
     [InlineData("", 7, false, true, null)]
-    [InlineData("board size=1", 1, true, false, 0)]
+    [InlineData("board size=1", 1, true, false, null)]
     [InlineData("board size=up to 1", 1, true, true, 0)]
     [InlineData("board size=3 to 5", 5, true, true, 0)]
     [InlineData("board size=3 to 12", 7, true, true, 5)]
     [InlineData("board size=9 or more", 9, true, true, null)]
     [InlineData("board seats=4 by members", 4, true, false, null)]
-    [InlineData("board size=5|board seats=6 by members", 6, true, true, 0)]
+    [InlineData("board size=5|board seats=6 by members", 6, true, true, null)]
     public void An_open_size_is_taken_as_near_to_seven_as_the_rules_allow(string rows, int size, bool isBounded, bool isAssumed, int? room)
     {
         var board = Organise(rows).Board;
@@ -40,7 +40,8 @@ public sealed class SeatedBodyFacts
     }
 
     [Theory]
-    [InlineData("", "7 on 182, 7 on 547, 7 on 912", false)]
+    [InlineData("", "", false)]
+    [InlineData("elect-by=members|elect-at=annual", "7 on 182, 7 on 547, 7 on 912", false)]
     [InlineData("board term=1 year", "7 on 182, 7 on 547, 7 on 912", false)]
     [InlineData("board term=13 months", "7 on 182, 7 on 912, 7 on 1642", true)]
     [InlineData("board term=3 years|board retire=one third", "3 on 182, 2 on 547, 2 on 912", false)]
@@ -60,7 +61,7 @@ public sealed class SeatedBodyFacts
         SittingTerm[] others = [new("panel", 0, "Ada", 1), new("board", 1, "Basil", 2), new("board", 0, "Celia", null)];
         var terms = new SittingTerms(new(2026, 1, 1), [.. others, .. days.Select(day => new SittingTerm("board", 0, "Dora", day))]);
 
-        var schedule = ScheduleOf(Organise("board seats=3 by members; 1 by mayor", new() { Terms = terms }));
+        var schedule = ScheduleOf(Organise("board seats=3 by members; 1 by mayor|board term=1 year", new() { Terms = terms }));
 
         Assert.Equal((rounds, isAssumed), (FirstRounds(schedule), schedule.IsAssumed));
     }

@@ -15,6 +15,10 @@ internal sealed record SmallClub(int Roll, int Voters, int Quorum, SmallClub.Bod
     public static readonly string[] Everybody = [Members, Board, "chair", "panel", "guild"];
 
     public int Room { get; init; }
+
+    /// <summary>Beside a fixed size, a power to add seats has no ceiling.</summary>
+    public int MostAdded => Room == 0 ? 100 : Room;
+
     public int BoardQuorum { get; init; }
     public int? Wait { get; init; }
     public int? Meets { get; init; }
@@ -51,6 +55,10 @@ internal sealed record SmallClub(int Roll, int Voters, int Quorum, SmallClub.Bod
                 "admit",
                 "expel",
                 "appeal",
+                "vet",
+                "remove-panel",
+                "vacancy-panel",
+                "nominate-panel",
             }
             where dice.Next(id is "remove" or "vacancy" ? 3 : 5) < 2
             select new Way(id, Pick([Members, id == "remove" ? Members : Board, .. Everybody]), Pick(0, 0, 1, 2), Pick(0, 14, 200))
@@ -177,15 +185,36 @@ internal sealed record SmallClub(int Roll, int Voters, int Quorum, SmallClub.Bod
     {
         public string[] Needs { get; init; } = [];
         public string? Of { get; init; }
+
+        /// <summary>The seats whose rules on candidates it must meet, if any.</summary>
+        public Seats? Ballot { get; init; }
         public bool IsAnnual { get; init; }
         public int Meetings { get; init; } = 1;
 
         public bool Covers(Seats seats) => Of is null || Of == seats.By;
     }
 
-    /// <summary>The ways to refill some seats of the board.</summary>
+    public Body BodyOf(Seats seats) => Bodies.Single(body => body.Groups.Contains(seats));
+
+    /// <summary>The ways to a decision on some seats.</summary>
+    public IEnumerable<Way> On(string id, Seats seats) =>
+        Ways.Where(way => way.Id == RuleIds.On(id, BodyOf(seats).Id) && way.Covers(seats));
+
+    /// <summary>Where members elect, nominations are for their seats. Others can always find members to nominate for them.</summary>
+    public IEnumerable<Way> Nominations(Seats seats, string electors) =>
+        electors == Members || (BodyOf(seats).Groups.All(one => one.By != Members) && On("nominate", seats).All(way => way.By != Members))
+            ? On("nominate", seats)
+            : [];
+
+    /// <summary>The ways to refill some seats.</summary>
     public IEnumerable<Way> Refills(Seats seats) =>
-        Ways.Where(way => way.Id == "vacancy" && way.Covers(seats))
+        On("vacancy", seats)
             .DefaultIfEmpty(new("vacancy", seats.By))
-            .Select(way => way with { Needs = way.By == seats.By && seats.Consent is { } body ? [.. way.Needs, body] : [.. way.Needs] });
+            .Select(way =>
+                way with
+                {
+                    Needs = way.By == seats.By && seats.Consent is { } body ? [.. way.Needs, body] : [.. way.Needs],
+                    Ballot = way.By == seats.By || way.By == Members ? seats : null,
+                }
+            );
 }

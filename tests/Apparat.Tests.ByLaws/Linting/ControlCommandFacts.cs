@@ -54,7 +54,7 @@ public sealed class ControlCommandFacts : AtTheConsole
     [Fact]
     public async Task Without_held_votes_it_says_how_to_write_them()
     {
-        var said = await Run("control", Board);
+        var said = await Run("control", Board, "--threshold", "1/2");
 
         Assert.Equal(ExitCode.WrongUse, said.Code);
         Assert.Contains("holds 30% of the votes of", said.Error, StringComparison.Ordinal);

@@ -115,7 +115,7 @@ public sealed class WithheldMotionFacts
     [InlineData(" A lone candidate is seated by acclamation.", false)]
     public void No_majority_is_moved_for_an_election_that_may_have_no_vote(string exception, bool hasMotion)
     {
-        var review = Reviewed(
+        var draft = DraftOf(
             $"{BoardOnly}1.2 The Board elects the directors for two years.{exception}",
             "has_members=no=The club has no members",
             "board_chosen_by=board=The Board elects the directors",
@@ -123,7 +123,16 @@ public sealed class WithheldMotionFacts
             "board_size=5=consists of five directors"
         );
 
-        Assert.Equal(hasMotion, Point(review, "CAP001:Board").Motion is not null);
+        // A known circle would have its own fix in place of the majority.
+        var open = draft.ReviewSource with
+        {
+            Chain = _ => new(Rulebooks.Chains.ChainEnd.Unknown, "", []),
+            Control = _ => null,
+        };
+        var cancel = TestContext.Current.CancellationToken;
+        var point = Point(Review.Of(draft.Scenario, open, cancel), "CAP001:Board");
+
+        Assert.Equal(hasMotion, Review.Motions(draft.Scenario, open, point, cancel).Any());
     }
 
     [Fact]
@@ -134,7 +143,11 @@ public sealed class WithheldMotionFacts
             "nominated_by=board=The Board shall nominate"
         );
 
-        Assert.Contains("nominate from the floor", Point(review, "BAL001:Board").WhyNoMotion, StringComparison.Ordinal);
+        Assert.Contains(
+            "any one of the members may also nominate",
+            Point(review, "BAL001:Board").Motion!.Wording,
+            StringComparison.Ordinal
+        );
     }
 
     [Theory]

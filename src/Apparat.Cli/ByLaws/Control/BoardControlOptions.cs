@@ -59,18 +59,24 @@ internal sealed class BoardControlOptions(Terminal terminal)
         var byLaws = (parse.GetValue(choose) ?? []).Aggregate(interview.Confirm(opened, parse.GetValue(confirm) ?? []), interview.Choose);
         byLaws = loader.SaveChanges(opened, byLaws, cancel);
         terminal.SayAll(byLaws.Notices);
+        var answer = AnswerOrShowChain(byLaws, asJson, cancel);
         var asks = terminal.CanAsk && !asJson && !parse.GetValue(noQuestions);
         if (asks)
             byLaws = interview.Run(byLaws);
-        var answer = parse.GetValue(list) is { } members
-            ? WithList(byLaws, members, parse.GetValue(listAs) ?? [], cancel)
-            : byLaws.Control(cancel);
+        if (parse.GetValue(list) is { } members)
+            answer = WithList(byLaws, members, parse.GetValue(listAs) ?? [], cancel);
+        else if (asks)
+            answer = byLaws.Control(cancel);
         if (asJson)
             terminal.Write(ControlJson.Of(answer));
         else
             terminal.Prose(
                 ControlText.Of(answer, terminal.Fit(Width), parse.GetValue(quotes))
-                    + (asks ? "" : string.Concat(answer.Questions.Select(interview.WithOptions)))
+                    + (
+                        asks
+                            ? ""
+                            : string.Concat(answer.Questions.Where(question => !question.IsAskedByChain).Select(interview.WithOptions))
+                    )
             );
         loader.SaySaved(opened, byLaws);
         if (answer.Questions.IsEmpty)
@@ -83,6 +89,23 @@ internal sealed class BoardControlOptions(Terminal terminal)
         );
         terminal.Say($"Or let a language model answer them all: apparat rules {typed} --request");
         return ExitCode.BadInput;
+    }
+
+    // The chain does not depend on the limits of the routes.
+    private ControlAnswer AnswerOrShowChain(ByLawDocument byLaws, bool asJson, CancellationToken cancel)
+    {
+        try
+        {
+            return byLaws.Control(cancel);
+        }
+        catch (ByLawException refused)
+        {
+            if (asJson)
+                terminal.Write(ControlJson.Of(new ControlAnswer(refused.Message, []) { Chain = byLaws.Chain() }));
+            else
+                terminal.Prose(ChainText.Of(byLaws.Chain(), terminal.Fit(Width)));
+            throw;
+        }
     }
 
     private ControlAnswer WithList(ByLawDocument byLaws, string file, string[] answers, CancellationToken cancel)

@@ -1,12 +1,15 @@
 using System.CommandLine;
 using System.Globalization;
 using Apparat.Cli.Importing;
+using Apparat.Linting;
+using Apparat.Linting.Reviews;
 using Apparat.Numerics;
 using Apparat.Reporting;
+using Apparat.Showing;
 
 namespace Apparat.Cli;
 
-/// <summary><c>apparat control</c>: for by-laws, who can control the board; for a scenario, who controls whom by the votes they hold.</summary>
+/// <summary><c>apparat control</c>: who can control the board; for a scenario of held votes, who controls whom by the votes they hold.</summary>
 internal sealed class ControlCommand(Terminal terminal)
 {
     public Command Make()
@@ -21,7 +24,7 @@ internal sealed class ControlCommand(Terminal terminal)
         var json = SharedOptions.Json();
         var command = new Command(
             "control",
-            "Show who can take or keep control of the board under your by-laws, by which steps, and how soon. For a scenario, show which body controls which through the votes it holds, as in a group of companies."
+            "Show who chooses whom under your by-laws or in a scenario, and how control could change. Where bodies hold votes in one another, as in a group of companies, show which controls which."
         )
         {
             files,
@@ -34,7 +37,7 @@ internal sealed class ControlCommand(Terminal terminal)
             (parse, cancel) =>
                 Task.FromResult(
                     parse.GetValue(files) is [var name] && !ScenarioSearch.IsDocument(name)
-                        ? OfScenario(name, parse)
+                        ? OfScenario(name, parse, cancel)
                         : OfByLaws(parse, cancel)
                 )
         );
@@ -47,7 +50,7 @@ internal sealed class ControlCommand(Terminal terminal)
                 )
                 : board.Run(parse.GetValue(files)!, parse, parse.GetValue(json), cancel);
 
-        int OfScenario(string name, ParseResult parse)
+        int OfScenario(string name, ParseResult parse, CancellationToken cancel)
         {
             var read = ScenarioFile.Load(name);
             if (
@@ -56,6 +59,15 @@ internal sealed class ControlCommand(Terminal terminal)
             )
                 throw new UsageException($"{other.Name} applies to a document such as by-laws.docx. Leave it out for a scenario.");
             var part = Part(parse.GetValue(threshold)!);
+            var asksForVotes = parse.GetResult(threshold) is { Implicit: false };
+            if (!asksForVotes && VotingGameOptions.Guarded(() => ControlOf.Seats(read, cancel)) is { } answer)
+            {
+                if (parse.GetValue(json))
+                    terminal.Write(ControlJson.Of(answer));
+                else
+                    terminal.Prose(ControlText.Of(answer, terminal.Fit(TextFindings.Width), withQuotes: false));
+                return ExitCode.Done;
+            }
             var relation = VotingGameOptions.Guarded(() => ControlOf.Votes(read));
             if (parse.GetValue(json))
                 terminal.Write(ControlReport.ToJson(relation, part));

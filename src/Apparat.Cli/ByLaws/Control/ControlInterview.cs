@@ -59,7 +59,13 @@ internal sealed class ControlInterview(Terminal terminal, CancellationToken canc
         var text = new StringBuilder("\n");
         Writing.Wrap(text, question.Text, terminal.Fit(Width), "", "");
         foreach (var clause in question.Clauses)
-            Writing.Wrap(text, $"{Writing.Capital(clause.Citation)}: “{clause.Quote}”", terminal.Fit(Width), "  > ", "    ");
+            Writing.Wrap(
+                text,
+                $"{Writing.Capital(clause.Citation)}{(clause.Id == question.Likely ? " (the likely sentence)" : "")}: “{clause.Quote}”",
+                terminal.Fit(Width),
+                "  > ",
+                "    "
+            );
         foreach (var (index, choice) in question.Choices.Index())
             Writing.Wrap(text, choice.Label, terminal.Fit(Width), $"  [{index + 1}] ", "      ");
         return text.ToString();

@@ -56,6 +56,7 @@ public static class JsonFindings
         {
             ["file"] = c.File,
             ["name"] = c.Name,
+            ["chain"] = ControlJson.Of(c.Review?.Chain ?? c.Chain),
             ["findings"] = Array(c.Result.Findings.Where(f => !f.IsQuestion), f => Finding(c, f)),
             ["capture_cost"] = Cost(c.Result.Cost),
             ["seats"] = c.Result.Seats,

@@ -1,6 +1,7 @@
 using Apparat.Linting.Reviews;
 using Apparat.Linting.Rules;
 using Apparat.Model.Scenarios;
+using Apparat.Rulebooks.Chains;
 
 namespace Apparat.Linting;
 
@@ -57,6 +58,9 @@ public sealed record LintedCharter(string File, string Name, LintResult Result)
 
     /// <summary>The document that it was drafted from; null for a scenario written by hand.</summary>
     public ReviewSource? Source { get; init; }
+
+    /// <summary>Who chooses whom in a scenario written by hand. A review has its own.</summary>
+    internal ChainAnswer? Chain { get; init; }
 
     /// <summary>The same findings written for people; null if that was not asked for.</summary>
     public ByLawReview? Review { get; init; }

@@ -22,13 +22,14 @@ public static class TextFindings
         var text = new StringBuilder();
         foreach (var alert in charter.Alerts)
             Wrap(text, alert.Message, "! ", "  ");
+        text.Append(charter.Chain is { } chain ? ChainText.Of(chain, Width) : "");
         foreach (var group in Groups(charter.Open))
             Append(text, charter, group);
         foreach (var (finding, by) in charter.Waived)
             text.Append(
                 $"{finding.Rule.Id}  accepted: {finding.Sentence} {by.Reason} ({by.Owner}{(by.Expires is { } day ? $", until {DateText.Iso(day)}" : "")})\n"
             );
-        if (charter.Result.Findings.Length > 0)
+        if (charter.Result.Findings.Length > 0 || charter.Chain is not null)
             text.Append('\n');
         text.Append($"{charter.File}: {charter.Count}; {charter.Cost}\n");
         foreach (var chosen in charter.Result.Ultimate.GroupBy(u => Choosers(u.Choosers), u => u.Organ))

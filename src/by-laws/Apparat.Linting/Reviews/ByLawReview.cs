@@ -23,7 +23,7 @@ public sealed record ByLawReview(
     /// <summary>Goes with every review and every motion.</summary>
     public const string NoLegalAdvice = "This is not legal advice. Check the quoted clauses and the law before you act.";
 
-    /// <summary>Who chooses whom, and where that chain ends; null for a scenario without its document.</summary>
+    /// <summary>Who chooses whom, and where that chain ends; null for a scenario in which nobody chooses a governing body.</summary>
     [Experimental(ExperimentalApi.Id)]
     public ChainAnswer? Chain { get; init; }
 
@@ -74,8 +74,12 @@ public sealed record ByLawReview(
     /// <summary>Says how many findings are left out because they were accepted or switched off; empty if none are.</summary>
     internal string Accepted { get; init; } = "";
 
+    /// <summary>What the chain or a route warns of, with the motions of its fix, where no weak point carries those. It has no findings.</summary>
+    internal ImmutableArray<WeakPoint> WarningsOfOpening { get; init; } = [];
+
     /// <summary>The weak points that have a motion, in the order in which to move them.</summary>
-    internal List<WeakPoint> WithMotions => [.. WeakPoints.Where(point => point.Motion is not null).OrderBy(point => point.Motion!.Turn)];
+    internal List<WeakPoint> WithMotions =>
+        [.. WarningsOfOpening.Concat(WeakPoints).Where(point => point.Motion is not null).OrderBy(point => point.Motion!.Turn)];
 
     /// <summary>The steps to pass those motions, each set once. A document has one set for all.</summary>
     internal IEnumerable<ImmutableArray<AdoptionStep>> WaysToPass =>
@@ -305,6 +309,9 @@ public sealed record DraftMotion(
 /// <summary>The order in which motions are put.</summary>
 internal enum MotionOrder
 {
+    /// <summary>It enacts the tested fix.</summary>
+    First = -1,
+
     Any,
 
     /// <summary>It changes a quorum.</summary>

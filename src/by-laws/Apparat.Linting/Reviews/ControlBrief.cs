@@ -25,18 +25,22 @@ internal sealed record ControlBrief(ControlAnswer Answer, ImmutableArray<string>
             return null;
         var answer = study.Answer(_ => []);
         var notes = answer.Warning?.Steps.SelectMany(step => step.Conditions).Distinct() ?? [];
+        var isDrawnAlready = answer.Routes.Any(route => route.Text == answer.Headline && route.FollowsChain);
         return new(
             answer,
             [
-                answer.Summary.FirstOrDefault(""),
+                isDrawnAlready ? "" : answer.Summary.FirstOrDefault(""),
                 .. Labelled("Note", notes),
                 .. answer.Summary.Skip(1),
-                .. Labelled("Tested fix", answer.Fixes.Take(1).SelectMany(fix => fix.Changes.Add($"After that: {fix.After}"))),
+                .. answer.Fixes.Take(1).Where(fix => !fix.BeyondChain.IsEmpty).Select(Tell),
                 .. Labelled("Assumed", study.MainAssumptions),
             ],
             study.Foremost is { } route ? [.. answer.Routes[study.Routes.IndexOf(route)].Steps.Select(step => step.Sentence)] : []
         );
     }
+
+    private static string Tell(ControlFix fix) =>
+        $"{(fix.BeyondChain.Length < fix.Changes.Length ? "Add to the fix above" : "Tested fix")}: {string.Join(' ', fix.BeyondChain.Select(change => change.Sentence))} After that: {fix.After}";
 
     private static string[] Labelled(string label, IEnumerable<string> sentences) =>
         string.Join(' ', sentences) is [_, ..] text ? [$"{label}: {text}"] : [];

@@ -90,6 +90,7 @@ internal static class ControlJson
                 choice => new JsonObject { ["label"] = choice.Label, ["confirm"] = Texts(choice.Rules) }
             ),
             ["example"] = question.Example,
+            ["likely"] = question.Clauses.FirstOrDefault(clause => clause.Id == question.Likely)?.WithCitation,
         };
 
     private static JsonArray Texts(IEnumerable<string> texts) => JsonFindings.Array(texts, text => text);

@@ -23,6 +23,7 @@ public static class ReviewJson
             ["model_points"] = JsonFindings.Array(review.ModelPoints, Of),
             ["top"] = JsonFindings.Array(review.Top, Of),
             ["weak_points"] = JsonFindings.Array(review.WeakPoints, Of),
+            ["opening_motions"] = JsonFindings.Array(review.WarningsOfOpening.Select(point => point.Motion).OfType<DraftMotion>(), Of),
             ["could_judge"] = review.CouldJudge,
             ["questions"] = JsonFindings.Array(review.Questions, Of),
             ["common_gaps"] = review.CommonGaps,

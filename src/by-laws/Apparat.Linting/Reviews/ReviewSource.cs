@@ -48,19 +48,23 @@ public sealed record ReviewSource(ImmutableArray<CitedSentence> Sentences)
     /// <summary>Works out the steps by which the document can be amended; null if only the scenario is at hand.</summary>
     internal Func<CancellationToken, ImmutableArray<AdoptionStep>>? StepsToAmend { get; init; }
 
-    /// <summary>Works out who chooses whom; null if only the scenario is at hand.</summary>
-    internal Func<ChainAnswer?> Chain { get; init; } = () => null;
+    /// <summary>Works out who chooses whom after some changes; null if only the scenario is at hand.</summary>
+    internal Func<ImmutableArray<Safeguard>, ChainAnswer?> Chain { get; init; } = _ => null;
+
+    /// <summary>Whether a person has confirmed any rule.</summary>
+    internal bool HasSavedAnswers { get; init; }
 
     /// <summary>Works out who can control the board; null if only the scenario is at hand, or the rulebook is past a limit.</summary>
     internal Func<CancellationToken, ControlStudy?> Control { get; init; } = _ => null;
 
-    /// <summary>The same with the routes to control after a motion, by its <see cref="DraftMotion.Safeguard"/>.</summary>
+    /// <summary>The same with the chain and the routes to control after a motion, by its <see cref="DraftMotion.Safeguard"/>.</summary>
     internal ReviewSource After(string? safeguard) =>
         this with
         {
+            Chain = later => Chain(Safeguard.Parse(safeguard) is { } first ? [first, .. later] : later),
             Control = cancel =>
                 Control(cancel) is { Missing: [] } study
-                    ? (Enum.TryParse<Safeguard>(safeguard, out var known) ? study.With(known) : study.WithUntriedMotion())
+                    ? (Safeguard.Parse(safeguard) is { } known ? study.With(known) : study.WithUntriedMotion())
                     : null,
         };
 

@@ -6,6 +6,8 @@ namespace Apparat.Linting.Reviews;
 /// <summary>A review as plain text.</summary>
 public static class ReviewText
 {
+    internal const string RoutesHeading = "\nHow control could change\n";
+
     private const string Indent = "   ";
 
     /// <summary>The review as most readers need it: who is in control, the few gravest points, and one line on the rest.</summary>
@@ -46,7 +48,7 @@ public static class ReviewText
             foreach (var line in AdoptionStep.Numbered(steps))
                 TextFindings.Wrap(text, line, Indent, Indent + Indent);
         }
-        foreach (var point in review.WeakPoints.Where(point => point.WhyNoMotion.Length > 0))
+        foreach (var point in review.WarningsOfOpening.Concat(review.WeakPoints).Where(point => point.WhyNoMotion.Length > 0))
             TextFindings.Wrap(text.Append('\n'), $"No motion against: {point.Title}. {point.WhyNoMotion}", "", Indent);
         if (review.Top.Any(point => !point.IsOfModel && !review.WeakPoints.Any(stated => stated.Key == point.Key)))
             TextFindings.Wrap(text.Append('\n'), "Other points may get a motion once you have confirmed them with: apparat rules", "", "");
@@ -101,13 +103,11 @@ public static class ReviewText
     private static void Opening(StringBuilder text, ByLawReview review, string verdict)
     {
         text.Append(review.Chain is { } chain ? ChainText.Of(chain, TextFindings.Width) : "");
-        foreach (
-            var line in $"{(review.Chain is null ? review.Opening : "")}\n{verdict}".Split('\n', StringSplitOptions.RemoveEmptyEntries)
-        )
-            TextFindings.Wrap(text, line, "", "  ");
+        if (verdict.Length > 0)
+            TextFindings.Wrap(text, verdict, "", "  ");
         if (review.Control is not { IsWarning: true } control)
             return;
-        text.Append("\nHow control could change\n");
+        text.Append(RoutesHeading);
         foreach (var paragraph in control.Text)
             TextFindings.Wrap(text, paragraph, "", "  ");
     }
@@ -115,7 +115,7 @@ public static class ReviewText
     private static void ControlWithoutWarning(StringBuilder text, ControlBrief? control)
     {
         if (control is { IsWarning: false })
-            TextFindings.Wrap(text.Append('\n'), string.Join(' ', control.Text), "", "");
+            TextFindings.Wrap(text.Append(RoutesHeading), string.Join(' ', control.Text), "", "");
     }
 
     private static void Seats(StringBuilder text, BoardSeating? seats)

@@ -2,17 +2,22 @@ using Apparat.Importing;
 using Apparat.Reviewing.Asking;
 using Apparat.Reviewing.Page;
 using Apparat.Rulebooks.Chains;
+using Apparat.Rulebooks.Control;
 
 namespace Apparat.Reviewing;
 
 /// <summary>The chain of choosers in the rulebook of a document, at the sizes that its user has given.</summary>
 internal static class DocumentChain
 {
-    public static ChainAnswer Of(ScenarioDraft draft)
+    /// <param name="draft">The document.</param>
+    /// <param name="tried">Changes that are made first.</param>
+    public static ChainAnswer Of(ScenarioDraft draft, params ImmutableArray<Safeguard> tried)
     {
-        var book = draft.Page.Rulebook;
-        var sizes = DocumentControl.SizesOf(draft).Select(size => new SizeRow(size.Key, size.Value, size.Value));
-        return new ChainWriter(new(book with { Rows = [.. sizes, .. book.Rows] }), body => SectionOn(body, draft)).Write();
+        var written = new Organisation(draft.Page.Rulebook, new() { Seats = DocumentControl.SizesOf(draft) }, CancellationToken.None);
+        var rules = tried.Aggregate(written, (sofar, change) => change.AddTo(sofar));
+        var answer = new ChainWriter(rules.Chain, body => SectionOn(body, draft)).Write();
+        var routes = answer.IsWarning && tried.IsEmpty ? DocumentControl.TryStudy(draft, rules.Cancel) : null;
+        return (routes?.Fixes ?? new FixSearch(rules)).AddTo(answer);
     }
 
     private static IEnumerable<Excerpt> SectionOn(string body, ScenarioDraft draft)

@@ -11,7 +11,16 @@ internal static class DocumentControl
     {
         var sizes = SizesOf(draft);
         var facts = new ControlFacts(sizes.TryGetValue(BodyIds.Members, out var members) ? members : null, draft.Choices.Turnout);
-        return new(draft.Page.Rulebook, facts with { Seats = sizes, Terms = terms }, cancel);
+        return new(
+            draft.Page.Rulebook,
+            facts with
+            {
+                Seats = sizes,
+                Terms = terms,
+                OnExtraSeats = new SentencesToRead(draft).OnExtraSeats(),
+            },
+            cancel
+        );
     }
 
     /// <summary>By the ids of their bodies.</summary>
@@ -41,10 +50,15 @@ internal static class DocumentControl
         }
     }
 
-    public static ControlAnswer Answer(ScenarioDraft draft, ControlStudy study) =>
-        study.Answer(new SentencesToRead(draft).For) with
+    public static ControlAnswer Answer(ScenarioDraft draft, ControlStudy study)
+    {
+        var sentences = new SentencesToRead(draft);
+        var answer = study.Answer(sentences.For);
+        return answer with
         {
             Chain = DocumentChain.Of(draft),
             Change = draft.Page.Saved.Versions.Change,
+            Questions = [.. answer.Questions.Select(sentences.WithSection)],
         };
+    }
 }

@@ -11,12 +11,14 @@ internal static class MotionRoutes
     public static Safeguard? SafeguardOf(ReviewContext rules, ProposedFix fix) =>
         fix.Changes.FirstOrDefault() switch
         {
-            (_, Amends rule) when rule.TailOf<Consent>() is not null && !rules.AreMembers(rule.Decider!.Value) => Safeguard.ConsentToAmend,
-            (not null, Dismisses) => Safeguard.RemoveOnlyForCause,
-            (not null, Elects { Fills: [var body] }) when rules.Doubts.IsBoard(body) => Safeguard.ElectAllSeats,
-            (_, NominateTogether) => Safeguard.OpenNominations,
-            (_, HearsAppeals) => Safeguard.Appeal,
-            (_, WaitingPeriod) => Safeguard.WaitingPeriod,
+            (_, Amends rule) when rule.TailOf<Consent>() is not null && !rules.AreMembers(rule.Decider!.Value) => new(
+                SafeguardKind.ConsentToAmend
+            ),
+            (not null, Dismisses) => new(SafeguardKind.RemoveOnlyForCause),
+            (not null, Elects { Fills: [var body] }) when rules.Doubts.IsBoard(body) => new(SafeguardKind.Elect),
+            (_, NominateTogether) => new(SafeguardKind.OpenNominations),
+            (_, HearsAppeals) => new(SafeguardKind.Appeal, BodyIds.Members),
+            (_, WaitingPeriod) => new(SafeguardKind.WaitingPeriod),
             _ => null,
         };
 

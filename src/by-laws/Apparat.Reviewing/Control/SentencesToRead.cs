@@ -1,17 +1,48 @@
+using System.Text.RegularExpressions;
 using Apparat.Importing;
 using Apparat.Reviewing.Asking;
 using Apparat.Reviewing.Page;
+using Apparat.Rulebooks.Control;
 
 namespace Apparat.Reviewing;
 
 /// <summary>The sentences that may answer a question of <c>control</c>. One that does not speak of the matter is worse than none.</summary>
-internal sealed class SentencesToRead(ScenarioDraft draft)
+internal sealed partial class SentencesToRead(ScenarioDraft draft)
 {
+    // It looks at the words as written, since tokens leave out "further".
+    [GeneratedRegex(
+        @"\b(increas|rais|enlarg|vary|chang|fix|determin)\w* (\w+ ){1,2}(number|size)\b|\b(number|size)\b.{1,80}\b(increased|raised|changed)\b"
+            + @"|\b(additional|further|extra) (director|trustee|governor|seat|(board|committee) member)|\benlarge",
+        RegexOptions.ExplicitCapture | RegexOptions.IgnoreCase,
+        Timeout.Infinite
+    )]
+    private static partial Regex ExtraSeats { get; }
+
+    private PassageIndex Passages => field ??= new(draft.Source);
+
+    public ImmutableArray<Excerpt> OnExtraSeats() =>
+        Passages.With(words => words is [var first, ..] && ExtraSeats.IsMatch(first.Source)).Excerpts();
+
+    /// <summary>A sentence beside the likely one may decide the matter, so the question quotes its whole section.</summary>
+    public ControlQuestion WithSection(ControlQuestion question)
+    {
+        if (question.Clauses is not [var likely, ..] || Passages.WithId(likely.Id) is null)
+            return question;
+        var section = Passages.SectionOf(likely).Excerpts();
+        return section.Length > 1
+            ? question with
+            {
+                Clauses = [.. section.UnionBy(question.Clauses, one => one.Id)],
+                Likely = likely.Id,
+            }
+            : question;
+    }
+
     // The likeliest sentence for each line of the page comes before the second of any.
     public IEnumerable<Excerpt> For(RuleKey key)
     {
         if (key.Id == "meets")
-            return new PassageIndex(draft.Source)
+            return Passages
                 .With(words =>
                     words.Has("meeting")
                     && words.Has("member", "membership", "general")

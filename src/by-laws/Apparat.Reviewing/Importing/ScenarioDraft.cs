@@ -75,7 +75,10 @@ public sealed record ScenarioDraft(
             Places = ClausePlaces.Of(Source),
             IsAdopterPlain = Page.Reply is not null || SoleAdopterChecker.IsPlain(Page),
             StepsToAmend = cancel => AmendingSteps.Of(this, cancel),
-            Chain = () => DocumentChain.Of(this),
+            Chain = tried => DocumentChain.Of(this, tried),
+            HasSavedAnswers = Page
+                .Rulebook.Rows.Concat(Page.Rulebook.Meetings.SelectMany(meeting => meeting.Rows))
+                .Any(row => row.IsConfirmed),
             Control = cancel => DocumentControl.TryStudy(this, cancel),
         };
 

@@ -5,6 +5,7 @@ using Apparat.Language;
 using Apparat.Linting;
 using Apparat.Linting.Reviews;
 using Apparat.Model;
+using Apparat.Rulebooks.Control;
 using Apparat.Vocabulary;
 
 namespace Apparat.Reviewing.Motions;
@@ -28,22 +29,38 @@ internal sealed class MotionDrafter(ReviewContext rules)
 
     public ByLawReview AddTo(ByLawReview review)
     {
-        var points = review.WeakPoints.Select((point, index) => index < RemedySearch.MostFindings ? WithMotion(point) : point).ToList();
+        // Several points may have one fix, which is moved once.
+        var carriers = review.WeakPoints.Where(point => ChangeFor(point) is not null).DistinctBy(ChangeFor).ToList();
+        var points = review
+            .WeakPoints.Select(
+                (point, index) =>
+                    (ChangeFor(point) is null ? index < RemedySearch.MostFindings : carriers.Contains(point)) ? WithMotion(point) : point
+            )
+            .ToList();
+        var unmoved = rules.Source.Places.IsEmpty
+            ? []
+            : rules.TestedFix.Changes.FindAll(change => !carriers.Exists(point => ChangeFor(point) == change));
+        ImmutableArray<WeakPoint> warnings = [.. unmoved.Select(AsPoint)];
         var title = NoticeTitle.Of(
             review.Title,
             [.. _amended.Distinct()],
             rules.Source.Sentences,
             Text.Sentences.Take(1).SelectMany(s => Text.PlaceOf(s).Subjects)
         );
-        return review with { WeakPoints = [.. points], TitleOfAmended = title == review.Title ? null : title };
+        return review with
+        {
+            WeakPoints = [.. points],
+            WarningsOfOpening = warnings,
+            TitleOfAmended = title == review.Title ? null : title,
+        };
     }
 
     public IEnumerable<DraftMotion> Against(WeakPoint point)
     {
+        if (!rules.Source.Places.IsEmpty)
+            return WithMotion(point).Motion is { } motion ? [motion] : [];
         if (Told(point) is not { } told)
             return [];
-        if (!rules.Source.Places.IsEmpty)
-            return InTheDocument(told).Motion is { } motion ? [motion] : [];
         if (told.Concern.Fix is { } fix && Changes(told, fix) is var changes && changes.All(c => _reader.Read(c) is not null))
             return [Motion(told, Wording(told.Concern, fix), changes)];
         return RemedySearch
@@ -57,15 +74,66 @@ internal sealed class MotionDrafter(ReviewContext rules)
 
     private ConcernWithEvidence? Told(WeakPoint point) => _before.Find(t => t.Key == point.Key && !t.IsQuestion);
 
+    private TestedChange? ChangeFor(WeakPoint point) =>
+        rules.Source.Places.IsEmpty ? null : rules.TestedFix.For(point.Findings[0].Rule.Id, point.Clauses);
+
     private WeakPoint WithMotion(WeakPoint point)
     {
-        if (rules.Source.Places.IsEmpty || Told(point) is not { } told)
+        if (rules.Source.Places.IsEmpty)
             return point with { Motion = Against(point).FirstOrDefault() };
-        var (motion, obstacle) = InTheDocument(told);
+        var (told, change) = (Told(point), ChangeFor(point));
+        var (motion, obstacle) = told is null ? (null, "") : InTheDocument(told, isTested: change is not null);
+        // The usual wording of a point fits the old words best, so it stays where it makes the tested change.
+        if (change is not null && !Enacts(motion, change.Safeguard))
+            (motion, obstacle) = Enact(change);
         return point with { Motion = motion, WhyNoMotion = obstacle };
     }
 
-    private (DraftMotion? Motion, string Obstacle) InTheDocument(ConcernWithEvidence told)
+    private static bool Enacts(DraftMotion? motion, Safeguard tested) =>
+        Safeguard.Parse(motion?.Safeguard) is { } own && (own.Kind, own.Body) == (tested.Kind, tested.Body);
+
+    private WeakPoint AsPoint(TestedChange change)
+    {
+        var (motion, obstacle) = Enact(change);
+        return new()
+        {
+            Key = change.Safeguard.Name,
+            Severity = Severity.Warning,
+            Title = rules.TestedFix.WarningOf(change),
+            Steps = [new($"{rules.TestedFix.WarningOf(change)}.", null, null)],
+            Advice = change.Sentence,
+            Findings = [],
+            Motion = motion,
+            WhyNoMotion = obstacle,
+        };
+    }
+
+    private (DraftMotion? Motion, string Obstacle) Enact(TestedChange change)
+    {
+        var enactor = new FixEnactor(change, Text, Names);
+        var edits = enactor.Draft();
+        if (MotionObstacles.To(edits, Text, rules.Source) is { } obstacle)
+            return (null, $"{obstacle} The rule to draft is: “{enactor.Words}”");
+        _amended.Add(edits.Instrument);
+        var motion = new DraftMotion(edits.Motion(), [], CanPass: null, string.Join(' ', AdoptionStep.Numbered(Steps)), "", "")
+        {
+            Clauses = edits.Clauses(),
+            Safeguard = change.Safeguard.Name,
+            Routes = MotionRoutes.Say(rules, change.Safeguard),
+            Turn = MotionOrder.First,
+        };
+        return (
+            Steps.IsEmpty
+                ? new ScenarioAmendingSteps(rules).AddTo(motion, [], rules.Doubts.Claims.Board ?? default)
+                : motion with
+                {
+                    Steps = Steps,
+                },
+            ""
+        );
+    }
+
+    private (DraftMotion? Motion, string Obstacle) InTheDocument(ConcernWithEvidence told, bool isTested)
     {
         if (told.Concern.Fix is not { } fix)
             return (null, "Apparat has no wording for this fix.");
@@ -80,11 +148,12 @@ internal sealed class MotionDrafter(ReviewContext rules)
         var motion = Motion(told, edits.Motion(), changes) with
         {
             Clauses = edits.Clauses(),
-            Safeguard = safeguard?.ToString(),
+            Safeguard = safeguard?.Name,
             Routes = MotionRoutes.Say(rules, safeguard),
         };
         var (turn, advice) =
-            fix.Changes.Any(c => c.Rule is Amends) ? (MotionOrder.Last, $"Move this one last: {Binds}")
+            isTested ? (MotionOrder.First, fix.Changes.Any(c => c.Rule is Amends) ? Writing.Capital(Binds) : "")
+            : fix.Changes.Any(c => c.Rule is Amends) ? (MotionOrder.Last, $"Move this one last: {Binds}")
             : fix.Changes.Any(c => c.Rule is Quorum) ? (MotionOrder.Late, $"Move this one late: {Binds}")
             : (MotionOrder.Any, "");
         return (motion with { Turn = turn, SideEffects = $"{advice} {motion.SideEffects}".Trim() }, "");

@@ -93,24 +93,7 @@ internal sealed partial class Redrafter(
             $"{Writing.Capital(text.Refer(authority))} adopts rules of order. They may let one member nominate from the floor, and the usual fix would ask for more."
         );
 
-    private bool CanBePassed()
-    {
-        if (text.OnTranslation is { } note)
-            return Withhold(
-                $"A motion must change the binding text, and this may be a translation: “{QuantityWording.Opening(note.Text)}”"
-            );
-        var touched = _edits.Touched.ToList();
-        if (touched.Find(s => !text.Amendable.Contains(s)) is { } other)
-            return Refuse($"It would change {text.Refer(other)}, and the clause on amendments that Apparat found is not for that part.");
-        if (touched.Select(s => text.PlaceOf(s).Instrument).Distinct().ToList() is not [var instrument])
-            return false;
-        if (instrument.Doubt.Length > 0)
-            return Withhold(instrument.Doubt);
-        if (touched.Find(s => text.PlaceOf(s).IsLoose || !text.HasOnePlace(s)) is { } lost)
-            return Withhold($"Apparat is not sure how the document cites the words “{QuantityWording.Opening(lost.Text)}”");
-        return rules.Source.IsAdopterPlain
-            || Withhold("More than one body has a say in amendments, and Apparat cannot tell which of them adopts a motion.");
-    }
+    private bool CanBePassed() => MotionObstacles.To(_edits, text, rules.Source) is not { } obstacle || Withhold(obstacle);
 
     private bool Withhold(string reason) => Refuse($"{reason} The rule to draft is: “{_words}”");
 

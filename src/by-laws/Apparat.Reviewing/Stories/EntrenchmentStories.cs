@@ -35,7 +35,7 @@ internal static class EntrenchmentStories
         var isUnchecked = isWhole && rules.Checks(body).IsEmpty;
         var who = rules.Sure.MajorityOf(body, own.Provision) is { } majority && IsBare(majority) ? $"a majority of {the}" : the;
         var higher =
-            rules.Members is null && IsBare(rule.By(body).Majority)
+            rules.Members is null && rule.Decider is not null && IsBare(rule.By(body).Majority)
                 ? HigherMajority.Than(rule.By(body).Majority, rules.Sure.Size(body))
                 : null;
         var its = Inflection.IsPlural(rules[body].Name) ? "their" : "its";

@@ -60,6 +60,9 @@ public sealed record ChainAnswer(ChainEnd Ends, string Headline, ImmutableArray<
     /// <summary>The tested change that breaks a circle, or the hold of an appointer for life, as a sentence; empty if there is none.</summary>
     public string Fix { get; init; } = "";
 
+    /// <summary>The same as changes of rows.</summary>
+    internal ImmutableArray<TestedChange> Changes { get; init; } = [];
+
     /// <summary>Who read or gave the links, as a sentence; empty if there are none.</summary>
     public string Basis { get; init; } = "";
 

@@ -39,9 +39,12 @@ internal sealed class PowersOver(string body, Rulebook book)
     private List<PowerRow> Reaching(string decision, SeatGroup seats) =>
         Known(decision).FindAll(power => book.Find<ScopeRow>(power) is not { Choosers: [_, ..] scope } || scope.Contains(seats.By.Id));
 
-    // A chair whom the members elect stands on the same ballot as the board, unless it has rules of its own.
+    // A chair whom the members elect stands on the same ballot as the board, unless it has rules of its own. A reply would list those.
     private List<PowerRow> OnBallot(string decision, SeatGroup seats) =>
-        body == BodyIds.Chair && book.IsElectorate(seats.By.Id) && !book.Rows.Any(row => row.Id == RuleIds.On(decision, body))
+        body == BodyIds.Chair
+        && !book.IsReadByModel
+        && book.IsElectorate(seats.By.Id)
+        && !book.Rows.Any(row => row.Id == RuleIds.On(decision, body))
             ? new PowersOver(BodyIds.Board, book).Reaching(decision, seats)
             : Reaching(decision, seats);
 

@@ -42,7 +42,7 @@ public sealed record ControlAnswer(string Headline, ImmutableArray<string> Summa
     /// <summary>Who gave the rows, as a sentence.</summary>
     public string Basis { get; init; } = "";
 
-    /// <summary>The powers that cannot be used at will.</summary>
+    /// <summary>The powers that cannot be used at will, or that the search cannot weigh.</summary>
     public ImmutableArray<ControlStep> NotCounted { get; init; } = [];
 
     /// <summary>What the figures assume, a sentence each.</summary>
@@ -63,9 +63,9 @@ public sealed record ControlAnswer(string Headline, ImmutableArray<string> Summa
 
 /// <summary>One way to control.</summary>
 /// <param name="By">Who takes it.</param>
-/// <param name="People">How many they must be; null if they need a body of unknown size.</param>
-/// <param name="Days">How long it takes; null if they must wait for seats that have no term.</param>
-/// <param name="IsWarning">Whether it is open to the directors, to one person, or within 90 days to fewer newcomers than there are members.</param>
+/// <param name="People">How many they must be; null if they need a body of unknown size, or vote branch by branch.</param>
+/// <param name="Days">How long it takes; null if they must wait for seats that have no term, or need no meeting.</param>
+/// <param name="IsWarning">Whether it is open to directors whom no election stops, to one person, or within 90 days to fewer newcomers than there are members.</param>
 /// <param name="Text">Who can do it and when, as a sentence.</param>
 /// <param name="Steps">In order.</param>
 [Experimental(ExperimentalApi.Id)]
@@ -73,6 +73,9 @@ public sealed record ControlRoute(ControlGroup By, int? People, int? Days, bool 
 {
     /// <summary>Whether it is told only to warn: it has no day, or is neither the cheapest nor the quickest.</summary>
     public bool IsFurther { get; init; }
+
+    /// <summary>Whether its steps are only the links of the chain.</summary>
+    internal bool FollowsChain { get; init; }
 }
 
 /// <summary>The use of one power.</summary>
@@ -88,13 +91,20 @@ public sealed record ControlStep(string Text, ImmutableArray<Excerpt> Clauses, I
     /// <summary>The day on which it is done; null if it has none.</summary>
     public int? Day { get; init; }
 
+    /// <summary>The same for people, as in "At the next annual meeting"; empty if time plays no part.</summary>
+    internal string When { get; init; } = "";
+
     /// <summary>Its text with its clauses, as a sentence.</summary>
     public string Sentence => $"{Text}{Citations.Of(Clauses)}.";
 }
 
 /// <summary>Changes of the rules that belong together, with the route before and after them.</summary>
 [Experimental(ExperimentalApi.Id)]
-public sealed record ControlFix(ImmutableArray<string> Changes, string Before, string After);
+public sealed record ControlFix(ImmutableArray<string> Changes, string Before, string After)
+{
+    /// <summary>The changes that the fix of the chain does not name already.</summary>
+    internal ImmutableArray<TestedChange> BeyondChain { get; init; } = [];
+}
 
 /// <summary>A row that the search needs, and that neither a person nor a language model has given.</summary>
 /// <param name="Id">The name under which it is confirmed.</param>
@@ -106,6 +116,12 @@ public sealed record ControlQuestion(string Id, string Text, ImmutableArray<Exce
 {
     /// <summary>An example of another answer that can be typed; empty if the choices are all.</summary>
     public string Example { get; init; } = "";
+
+    /// <summary>The id of the sentence that most likely answers it, where its whole section is quoted; otherwise empty.</summary>
+    public string Likely { get; init; } = "";
+
+    /// <summary>Whether the question of the chain settles it, so that people need not see both.</summary>
+    public bool IsAskedByChain { get; init; }
 }
 
 /// <summary>An answer to choose, with the rules that it confirms as <c>--confirm</c> takes them.</summary>

@@ -12,6 +12,9 @@ internal sealed record ControlFacts(int? Members = null, double? Turnout = null)
     /// <summary>When the present terms end.</summary>
     public SittingTerms? Terms { get; init; }
 
+    /// <summary>The sentences that may let somebody raise the number of seats on the board.</summary>
+    public ImmutableArray<Excerpt> OnExtraSeats { get; init; } = [];
+
     public int Roll => Members ?? AssumedMembers;
 
     /// <summary>How many members usually vote.</summary>

@@ -1,17 +1,17 @@
 namespace Apparat.Rulebooks.Control;
 
-/// <summary>Who can control the board by one rulebook. It counts only the rows that a person or a language model gave, and asks for the others.</summary>
+/// <summary>Who can control the board by one rulebook. It counts only the <see cref="SettledRows"/>, and asks for the others.</summary>
 internal sealed class ControlStudy
 {
-    private const string Damaged = "Apparat could not use some lines of the model's reading, and counts without them.";
+    private const string Damaged = "Apparat could not use some lines of the language model's reading, and counts without them.";
 
-    private readonly Rulebook _draft;
+    private readonly Organisation _draft;
     private readonly ImmutableArray<ControlGroup> _searched = [];
 
     /// <exception cref="ByLawException">The rulebook is past a limit of the search.</exception>
     public ControlStudy(Rulebook book, ControlFacts facts, CancellationToken cancel)
     {
-        (_draft, Organisation) = (book, new(WithoutGuesses(book), facts, cancel));
+        (_draft, Organisation) = (new(book, facts, cancel), new(SettledRows.Of(book), facts, cancel));
         OnTheReading = book is { IsReadByModel: true, IsComplete: false } ? [Damaged] : [];
         Organisation.EnsureWithinLimits();
         var needs = new NeededRows(Organisation);
@@ -24,7 +24,10 @@ internal sealed class ControlStudy
             Missing = [.. routes.SelectMany(needs.For).DistinctBy(row => row.Key)];
             if (Missing is not [])
                 return;
-            Routes.AddRange(routes);
+            // The one person at whom the chain ends comes before the directors whom they chose.
+            var isOfEntrenched =
+                routes is [{ Group: { Size: 1 } alone }, ..] && alone.People.Keys.Single().Id == Organisation.Entrenched?.Id;
+            Routes.InsertRange(isOfEntrenched ? 0 : Routes.Count, routes);
             _searched = _searched.Add(group);
         }
     }
@@ -45,6 +48,9 @@ internal sealed class ControlStudy
     /// <summary>What even a short answer must say that it assumes.</summary>
     public IEnumerable<string> MainAssumptions => OnTheReading.Concat(new Assumptions(Organisation, Routes).OnSizes());
 
+    /// <summary>It tests on the routes too, once those are known.</summary>
+    public FixSearch Fixes => field ??= new(_draft, Missing is [] ? this : null);
+
     private ImmutableArray<string> OnTheReading { get; init; }
 
     /// <param name="sentencesOn">Gives the sentences that may say what a row is, where the draft cites none.</param>
@@ -54,7 +60,7 @@ internal sealed class ControlStudy
         return answer with
         {
             Assumed = [.. OnTheReading, .. answer.Assumed],
-            Fixes = Missing is [] ? [.. new FixSearch(Organisation, Routes).All()] : [],
+            Fixes = [.. Fixes.OfRoutes],
             Questions = [.. Missing.Select(new QuestionWriter(Organisation, _draft, sentencesOn).Ask)],
         };
     }
@@ -69,27 +75,11 @@ internal sealed class ControlStudy
 
     /// <summary>The same after a motion that is no <see cref="Safeguard"/>.</summary>
     public ControlStudy WithUntriedMotion() =>
-        new(_draft, Organisation.Facts, Organisation.Cancel)
+        new(_draft.Book, Organisation.Facts, Organisation.Cancel)
         {
             OnTheReading =
             [
                 .. OnTheReading.Union(["These figures leave out the motions on quorums, majorities and meetings that you are trying."]),
             ],
-        };
-
-    // The names of bodies stay, since they change no figure.
-    private static Rulebook WithoutGuesses(Rulebook book) =>
-        book with
-        {
-            Rows = book.Rows.RemoveAll(row => !row.IsGiven && row is not BodyRow { Body: not BodyIds.Members }),
-            Meetings = book.IsReadByModel
-                ? book.Meetings
-                : [.. book.Meetings.Select(meeting => meeting with { Rows = [.. meeting.Rows.Select(WithoutGuess)] })],
-        };
-
-    private static RuleRow WithoutGuess(RuleRow row) =>
-        (row.IsGiven ? row : new(row.Key, row.Part)) with
-        {
-            DraftNotice = row.DraftNotice is { IsGiven: true } notice ? notice : null,
         };
 }

@@ -15,11 +15,23 @@ internal sealed class Decision
         (_organisation, _way, Power, Body) = (organisation, power.Way, power, organisation[power.Key.Body]);
         var needs = power.Conditions.Where(one => one is { Kind: ConditionKind.Consent, Case: "", Bodies: [_, ..] });
         var consents = needs.Select(one => one.Bodies.Select(body => organisation.VoteOf(body, RuleIds.ConsentTo(power.Id))).ToArray());
-        Consents =
+        Vote[][] confirmation =
             seats?.Group.Consent is { } confirmer && seats.Chooser == Body.Id
-                ? [.. consents, [organisation.VoteOf(confirmer.Id, RuleIds.Ordinary)]]
-                : [.. consents];
-        Nominations = Body.IsMembers && seats is { Body.IsBoard: true } ? organisation.Nominations : [];
+                ?
+                [
+                    [organisation.VoteOf(confirmer.Id, RuleIds.Ordinary)],
+                ]
+                : [];
+        if (seats is not null && (Body.IsMembers || seats.Chooser == Body.Id))
+            Ballot = new Ballot(organisation, seats, Body);
+        Consents =
+        [
+            .. consents,
+            .. confirmation,
+            .. Vettings.Select(Vote[] (vetting) => [vetting.At(vetting.Occasions.FirstOrDefault(MeetingKind.Special))]),
+        ];
+        Branches = Body.IsMembers ? seats?.Branches : null;
+        NeedsMeeting = !Body.IsMembers || (Branches is null && Find<OccasionRow>() is not { NeedsMeeting: false });
         Meetings = Math.Max(1, Find<RepeatRow>()?.Meetings ?? 1);
         Occasions = Find<OccasionRow>()?.Kinds ?? [];
         Scope = Find<ScopeRow>()?.Choosers ?? [];
@@ -33,7 +45,16 @@ internal sealed class Decision
     public ImmutableArray<Vote[]> Consents { get; }
 
     /// <summary>The ways onto its ballot, of which one is needed; empty if anybody may stand.</summary>
-    public ImmutableArray<Decision> Nominations { get; }
+    public ImmutableArray<Decision> Nominations => Ballot?.Nominations ?? [];
+
+    /// <summary>The powers to bar any of its candidates. Each is among its consents.</summary>
+    public ImmutableArray<Decision> Vettings => Ballot?.Vettings ?? [];
+
+    /// <summary>Null unless each branch of the members takes it by itself.</summary>
+    public BranchSeats? Branches { get; }
+
+    /// <summary>False where the members decide by ballot, by petition or in their branches.</summary>
+    public bool NeedsMeeting { get; }
 
     /// <summary>At how many meetings it must pass.</summary>
     public int Meetings { get; }
@@ -46,9 +67,14 @@ internal sealed class Decision
 
     /// <summary>Every vote that can bear on it.</summary>
     public IEnumerable<Vote> Votes =>
-        [Vote, At(MeetingKind.Annual), .. Consents.SelectMany(any => any), .. Nominations.SelectMany(way => way.Votes)];
+        [Vote, At(MeetingKind.Annual), .. Consents.SelectMany(any => any), .. Nominations.Concat(Vettings).SelectMany(way => way.Votes)];
 
     private ImmutableArray<string> Scope { get; }
+
+    private Ballot? Ballot { get; }
+
+    private bool IsRequest =>
+        Body.IsMembers && (Power.Id == RuleIds.Call || Power.Id.StartsWith(RuleIds.Nominate, StringComparison.Ordinal));
 
     public bool Covers(SeatClass seats) => Scope.IsEmpty || Scope.Contains(seats.Chooser);
 
@@ -56,9 +82,9 @@ internal sealed class Decision
         _votes.TryGetValue(kind, out var known)
             ? known
             : _votes[kind] =
-                Body.IsMembers && Power.Id is RuleIds.Call or RuleIds.Nominate
-                    ? _organisation.PetitionFor(Power)
-                    : _organisation.VoteOf(Body.Id, _way, kind);
+                IsRequest ? _organisation.PetitionFor(Power)
+                : NeedsMeeting ? _organisation.VoteOf(Body.Id, _way, kind)
+                : _organisation.VoteOf(Body.Id, _way, kind).WithoutMeeting();
 
     public T? Find<T>()
         where T : WayRow => _organisation.Book.Find<T>(Power);

@@ -1,4 +1,4 @@
-using Apparat.English;
+using Apparat.Rulebooks.Chains;
 
 namespace Apparat.Rulebooks.Control;
 
@@ -34,7 +34,15 @@ internal sealed class Organisation(Rulebook book, ControlFacts facts, Cancellati
 
     public SeatedBody Members => this[BodyIds.Members];
 
-    public bool HasMembers => book.Find<BodyRow>(BodyIds.Members)?.Exists ?? Bodies.Contains(Members);
+    public bool HasMembers => Members.IsMembers && (book.Find<BodyRow>(BodyIds.Members)?.Exists ?? Bodies.Contains(Members));
+
+    public bool HasAnnualMeeting => book.Find<IntervalRow>(BodyIds.Members) is not { Length.Count: 0 };
+
+    public Chain Chain =>
+        field ??= new(book with { Rows = [.. facts.Seats.Select(size => new SizeRow(size.Key, size.Value, size.Value)), .. book.Rows] });
+
+    /// <summary>The one person from whom a circle starts, or who appoints for life; null if there is none.</summary>
+    public SeatedBody? Entrenched => Chain.IsWarning && this[Chain.Proof!.Start[0]] is { IsOnePerson: true } person ? person : null;
 
     /// <summary>The board, and every body that has a say on its seats, even through others.</summary>
     public IReadOnlyList<SeatedBody> Bodies =>
@@ -47,17 +55,13 @@ internal sealed class Organisation(Rulebook book, ControlFacts facts, Cancellati
             .Distinct()
             .ToList();
 
-    /// <summary>The seats in whose election a body has a vote, if only to confirm or to nominate.</summary>
+    /// <summary>The seats on which a body has a vote, if only to confirm, to nominate or to remove.</summary>
     public ILookup<SeatedBody, SeatClass> SeatsVotedOnBy =>
         field ??= Bodies
             .SelectMany(body => body.Classes)
-            .SelectMany(seats => ElectionOf(seats).Votes, (seats, vote) => (vote.Body, Seats: seats))
+            .SelectMany(seats => DecisionsOn(seats).SelectMany(decision => decision.Votes), (seats, vote) => (vote.Body, Seats: seats))
             .Distinct()
             .ToLookup(one => one.Body, one => one.Seats);
-
-    /// <summary>The ways onto the members' ballot; empty if anybody may stand.</summary>
-    public ImmutableArray<Decision> Nominations =>
-        book.Powers(RuleIds.Nominate).Any(power => power.Key.Body == BodyIds.Automatic) ? [] : Ways(RuleIds.Nominate);
 
     /// <summary>The row by which anybody can join and nobody can refuse them, if there is one.</summary>
     public PowerRow? OpenDoor =>
@@ -97,7 +101,11 @@ internal sealed class Organisation(Rulebook book, ControlFacts facts, Cancellati
                     .Select(power => new Decision(this, power)),
             ];
 
-    public bool IsUsable(PowerRow power) => !Discretionary.Contains(power.Id) || book.Find<FreeRow>(power) is { IsFree: true };
+    public bool IsUsable(PowerRow power) => !MustBeFree(power) || book.Find<FreeRow>(power) is { IsFree: true };
+
+    /// <summary>The ways to empty some seats at will.</summary>
+    public IEnumerable<Decision> RemovalsFrom(SeatClass seats) =>
+        Ways(RuleIds.On(RuleIds.Remove, seats.Body.Id)).Where(way => way.Covers(seats));
 
     public SeatSchedule ScheduleOf(SeatClass seats) =>
         _schedules.TryGetValue(seats, out var known) ? known : _schedules[seats] = new(seats, this);
@@ -107,22 +115,20 @@ internal sealed class Organisation(Rulebook book, ControlFacts facts, Cancellati
     {
         if (_elections.TryGetValue(seats, out var known))
             return known;
-        var id = seats.Body.Id switch
-        {
-            BodyIds.Board => RuleIds.Elect,
-            BodyIds.Chair => RuleIds.ElectChair,
-            _ => RuleIds.Ordinary,
-        };
+        var id = RuleIds.On(RuleIds.Elect, seats.Body.Id);
         var power = book.Powers(id).FirstOrDefault(one => one.Key.Body == seats.Chooser) ?? new(new(seats.Chooser, id));
         return _elections[seats] = new(this, power with { Sources = seats.Sources }, seats);
     }
 
-    /// <summary>The ways to fill a vacancy in some seats of the board. Without one their chooser fills it, unless a row limits just that.</summary>
+    /// <summary>The ways to fill a vacancy in some seats. Without one their chooser fills it, unless a row limits just that.</summary>
     public ImmutableArray<Decision> RefillsOf(SeatClass seats)
     {
         if (_refills.TryGetValue(seats, out var known))
             return known;
-        var ways = book.Powers(RuleIds.Vacancy).Select(power => new Decision(this, power, seats)).Where(way => way.Covers(seats)).ToList();
+        var ways = book.Powers(RuleIds.On(RuleIds.Vacancy, seats.Body.Id))
+            .Select(power => new Decision(this, power, seats))
+            .Where(way => way.Covers(seats))
+            .ToList();
         return _refills[seats] = ways.Exists(way => IsUsable(way.Power) || way.Body.Id == seats.Chooser)
             ? [.. ways.Where(way => IsUsable(way.Power) && way.Body.Id != BodyIds.Automatic)]
             : [ElectionOf(seats)];
@@ -130,9 +136,7 @@ internal sealed class Organisation(Rulebook book, ControlFacts facts, Cancellati
 
     /// <summary>All decisions by which some seats can change hands.</summary>
     public IEnumerable<Decision> DecisionsOn(SeatClass seats) =>
-        seats.Body.IsBoard && Ways(RuleIds.Remove).Where(way => way.Covers(seats)).ToList() is [_, ..] removals
-            ? [ElectionOf(seats), .. removals, .. RefillsOf(seats)]
-            : [ElectionOf(seats)];
+        RemovalsFrom(seats).ToList() is [_, ..] removals ? [ElectionOf(seats), .. removals, .. RefillsOf(seats)] : [ElectionOf(seats)];
 
     /// <summary>The bodies that vote on some decisions, those that fill their seats, and so on. The chain ends at the board.</summary>
     public List<SeatedBody> Behind(IEnumerable<Decision> decisions)
@@ -141,7 +145,7 @@ internal sealed class Organisation(Rulebook book, ControlFacts facts, Cancellati
         for (var at = 0; at < bodies.Count; at++)
         {
             if (!bodies[at].IsBoard)
-                bodies.AddRange(VotersOn(bodies[at].Classes.Select(ElectionOf)).Except(bodies).ToList());
+                bodies.AddRange(VotersOn(bodies[at].Classes.SelectMany(DecisionsOn)).Except(bodies).ToList());
         }
         return bodies;
 
@@ -171,8 +175,12 @@ internal sealed class Organisation(Rulebook book, ControlFacts facts, Cancellati
     }
 
     /// <summary>"the Committee". A meeting of the members is "the members".</summary>
-    public string The(string body) => body == BodyIds.Members ? "the members" : Model.Organ.WithArticle(book.NameOf(body));
+    public string The(string body) => this[body].IsMembers ? "the members" : new LinkWording(book).The(body);
 
     /// <summary>"fills" for a committee, "fill" for trustees.</summary>
-    public string VerbOf(string body, string verb) => Inflection.IsPlural(The(body)) ? verb : Inflection.Plural(verb);
+    public string VerbOf(string body, string verb) => new LinkWording(book).Verb(body, verb);
+
+    // On whichever body it acts.
+    private static bool MustBeFree(PowerRow power) =>
+        power.Id.Split('-')[0] is var decision && (decision == RuleIds.Vet || Discretionary.Contains(decision));
 }

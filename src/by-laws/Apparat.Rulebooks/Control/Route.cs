@@ -18,6 +18,7 @@ internal enum ActKind
 {
     Call,
     Nominate,
+    Vet,
     Elect,
     Remove,
     Refill,
@@ -44,6 +45,15 @@ internal sealed record Act(ActKind Kind, Decision Decision, Vote Vote, int Day)
 
     /// <summary>The meeting of what is left of the board, if that decides.</summary>
     public MeetingTally? Remaining { get; init; }
+
+    /// <summary>The id of the body whose seats it is about.</summary>
+    public string Target => Classes is [var seats, ..] ? seats.Body.Id : BodyIds.Board;
+
+    /// <summary>The sentence that allows it, if one is known.</summary>
+    public Excerpt? Clause =>
+        (
+            Decision.Find<FreeRow>() is { IsConfirmed: true, Sources: [_, ..] pointedTo } ? pointedTo : Decision.Power.Sources
+        ).FirstOrDefault();
 }
 
 /// <summary>How a group takes or keeps control, and the day on which it has it.</summary>
@@ -60,13 +70,25 @@ internal sealed record Route(Group Group, int Day, ImmutableArray<Act> Acts)
     /// <summary>Whether it is told only to warn, and is neither the cheapest nor the quickest.</summary>
     public bool IsFurther { get; init; }
 
+    /// <summary>Whether its group is in office already, together with those whom it has chosen.</summary>
+    public bool IsKeeping { get; init; }
+
+    /// <summary>Whether directors would lack the votes for it after losing the next election.</summary>
+    public bool EndsAtElection { get; init; }
+
+    /// <summary>Whether its day can be told. That of a ballot or a petition is up to those who start it.</summary>
+    public bool HasDay => IsDated && Acts[^1] is not { Kind: not ActKind.Elect, Decision.NeedsMeeting: false };
+
+    /// <summary>An election that it wins branch by branch, if any. Then there is no one meeting at which to count heads.</summary>
+    public Act? InBranches => Acts.LastOrDefault(act => act.Decision.Branches is not null);
+
     /// <summary>That a majority of the members can win is no fault.</summary>
     public bool IsWarning(ControlFacts facts) =>
         Group.Kind switch
         {
-            ControlGroup.Directors => true,
+            ControlGroup.Directors => !EndsAtElection,
             ControlGroup.Office => Group.Size == 1,
-            ControlGroup.Newcomers => Group.Size < facts.Roll && Day <= SuddenDays,
+            ControlGroup.Newcomers => IsDated && Group.Size < facts.Roll && Day <= SuddenDays,
             _ => false,
         };
 }

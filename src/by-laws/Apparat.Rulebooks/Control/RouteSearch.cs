@@ -6,18 +6,19 @@ internal sealed class RouteSearch(Organisation organisation)
 {
     private const int AnyDay = Days.Never - 1;
 
+    // Seats without a term have no day on which they come up. But they do fall vacant.
+    private RouteSearch InTime => field ??= new(new(organisation.Book, organisation.Facts, organisation.Cancel) { EndsEveryTerm = true });
+
     /// <summary>The routes to warn of, in order. This spares the search among several office-holders.</summary>
     public IEnumerable<Route> Warnings() =>
-        By(ControlGroup.Directors)
-            .Concat(ByOnePerson(organisation))
-            .Concat(OnePersonInTime())
-            .Concat(By(ControlGroup.Newcomers))
+        new Func<IEnumerable<Route>>[] { ByDirectors, ByOnePerson, WithAppointees, () => By(ControlGroup.Newcomers) }
+            .SelectMany(search => search())
             .Where(IsWarning);
 
     public IEnumerable<Route> By(ControlGroup kind) =>
         kind switch
         {
-            ControlGroup.Directors => Bisect(organisation.Board.Size, people => SittingDirectors.FindRoute(organisation, people)),
+            ControlGroup.Directors => ByDirectors(),
             ControlGroup.Office => ByOffice(),
             ControlGroup.Members when organisation.HasMembers => AmongMembers(kind, organisation.Members.Size),
             ControlGroup.Newcomers when organisation is { HasMembers: true, OpenDoor: not null } => AmongMembers(
@@ -53,22 +54,49 @@ internal sealed class RouteSearch(Organisation organisation)
         Route Cheapest(int by) => routeOf(Bisection.Fewest(most, people => routeOf(people)?.Day <= by)!.Value)!;
     }
 
-    private IEnumerable<Route> AmongMembers(ControlGroup kind, int most) =>
+    private List<Route> ByDirectors()
+    {
+        var routes = Bisect(organisation.Board.Size, people => Incumbents.OfDirectors(organisation, people).FirstOrDefault()).ToList();
+        if (routes is [] || routes.Exists(IsWarning))
+            return routes;
+        var lasting = Bisect(organisation.Board.Size, people => Incumbents.OfDirectors(organisation, people).FirstOrDefault(IsWarning));
+        return [.. routes, .. lasting.Take(1).Select(route => route with { IsFurther = true })];
+    }
+
+    private List<Route> AmongMembers(ControlGroup kind, int most)
+    {
+        var dated = Dated(kind, most).ToList();
+        var mayWait = dated is [] ? HasNoTerm(_ => true) : HasNoTerm(seats => seats is { IsByMembers: true, Body.IsBoard: true });
+        var fewer = dated.FirstOrDefault()?.Group.Size - 1 ?? most;
+        return mayWait ? [.. InTime.Dated(kind, fewer).Take(1).Select(Undated), .. dated] : dated;
+    }
+
+    private IEnumerable<Route> Dated(ControlGroup kind, int most) =>
         Bisect(most, people => RouteOf(new(kind, organisation.Members, people)));
+
+    private bool HasNoTerm(Func<SeatClass, bool> matter) =>
+        organisation.Bodies.SelectMany(body => body.Classes).Where(matter).Any(seats => organisation.ScheduleOf(seats).Rounds.IsEmpty);
+
+    private static Route Undated(Route route) => route with { IsDated = false };
 
     private bool IsWarning(Route route) => route.IsWarning(organisation.Facts);
 
     private Route? RouteOf(Group group) => new Takeover(organisation, group).FindRoute();
 
-    private IEnumerable<Route> ByOffice()
+    private List<Route> ByOffice()
+    {
+        var dated = AmongOffices().ToList();
+        List<Route> routes = dated is [{ Group.Size: 1 }, ..] ? dated : [.. WithAppointees(), .. dated];
+        return routes is [] && HasNoTerm(seats => !seats.IsByMembers) ? [.. InTime.AmongOffices().Take(1).Select(Undated)] : routes;
+    }
+
+    private IEnumerable<Route> AmongOffices()
     {
         var search = new OfficeSearch(organisation);
         var earliest = new Takeover(organisation, search.Everybody).FirstDay();
         var cheapest = earliest == Days.Never ? null : RouteOf(search.Cheapest(AnyDay)!);
         while (cheapest?.Day > earliest && search.Cheapest(cheapest.Day - 1, OfficeSearch.PriceOf(cheapest.Group) + 1) is { } sooner)
             cheapest = RouteOf(sooner);
-        if (cheapest?.Group.Size != 1 && OnePersonInTime().FirstOrDefault() is { } undated)
-            yield return undated;
         if (cheapest is null)
             yield break;
         // Groups of unknown size all rank the same, so only the quickest of them is told.
@@ -78,15 +106,25 @@ internal sealed class RouteSearch(Organisation organisation)
             yield return RouteOf(search.Cheapest(earliest)!)!;
     }
 
-    // Seats without a term have no day on which they come up. But they do fall vacant, so one person who fills most of them is worth a warning.
-    private IEnumerable<Route> OnePersonInTime() =>
-        ByOnePerson(new(organisation.Book, organisation.Facts, organisation.Cancel) { EndsEveryTerm = true })
-            .Select(route => route with { IsDated = false, IsFurther = true });
+    // One person is worth a warning even without a day on which they would have won from nothing.
+    private IEnumerable<Route> WithAppointees()
+    {
+        var keeping = organisation
+            .Bodies.Where(body => body.IsOnePerson)
+            .Select(office => Incumbents.OfOfficeHolder(organisation, office))
+            .OfType<Route>()
+            .ToLookup(route => route.Group.People.Keys.Single() == organisation.Entrenched);
+        return keeping[true]
+            .Concat(InTime.ByOnePerson().Select(Undated))
+            .Concat(keeping[false])
+            .Take(1)
+            .Select(route => route with { IsFurther = true });
+    }
 
-    private static IEnumerable<Route> ByOnePerson(Organisation rules) =>
-        from body in rules.Bodies
+    private IEnumerable<Route> ByOnePerson() =>
+        from body in organisation.Bodies
         where body is { HasSize: true, IsBoard: false, IsMembers: false }
-        let route = new Takeover(rules, new(ControlGroup.Office, body, 1)).FindRoute()
+        let route = RouteOf(new(ControlGroup.Office, body, 1))
         where route is not null
         orderby route.Day
         select route;

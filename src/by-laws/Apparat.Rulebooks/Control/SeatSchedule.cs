@@ -16,7 +16,7 @@ internal sealed class SeatSchedule
     {
         var (book, body) = (organisation.Book, seats.Body.Id);
         (_seats, _retirement, _term, _lead) = (seats, book.Find<RetirementRow>(body), book.Find<TermRow>(body), book.Find<LeadRow>(body));
-        var method = seats.Chooser == BodyIds.Members ? book.Find<MethodRow>(body) : null;
+        var method = seats.IsByMembers ? book.Find<MethodRow>(body) : null;
         IsProportional = method is { IsProportional: true };
         Sources = [.. new Row?[] { (Row?)_retirement ?? _term, _lead, method }.SelectMany(row => row?.Sources.Take(1) ?? [])];
         var known = (organisation.Facts.Terms?.Seats ?? [])
@@ -26,13 +26,15 @@ internal sealed class SeatSchedule
             .Take(seats.Seats)
             .ToList();
         IsAssumed = known.Count < seats.Seats;
-        var comesUp = HasTerm || seats.Chooser == BodyIds.Members || organisation.EndsEveryTerm;
+        var isAnnual = _term is not { IsForLife: true } && organisation.ElectionOf(seats).Occasions is [MeetingKind.Annual];
+        HasTerm = _retirement is not null || _term?.Months is not null || isAnnual || EndsAtAnnualMeeting;
+        var comesUp = HasTerm || organisation.EndsEveryTerm;
         Rounds = Merge(known, comesUp ? [.. Assumed(seats.Seats - known.Count)] : []);
     }
 
     public bool IsProportional { get; }
 
-    public bool HasTerm => _retirement is not null || _term?.Months is not null;
+    public bool HasTerm { get; }
 
     /// <summary>Whether the day of some seat does not come from a list of the present terms.</summary>
     public bool IsAssumed { get; }
@@ -44,6 +46,13 @@ internal sealed class SeatSchedule
 
     /// <summary>Each day on which seats come up, in order, with their number.</summary>
     public ImmutableArray<(int Day, int Seats)> Rounds { get; }
+
+    // A term may be given in words alone.
+    private bool EndsAtAnnualMeeting =>
+        _term is not null
+        && _term.Conditions.Any(term =>
+            new WordCursor(term.Text).Sees("until|to [the] [end|close] [of] [the] [next|following] annual|agm")
+        );
 
     private int Years => Math.Max(1, ((_term?.Months ?? 0) + 11) / 12);
 

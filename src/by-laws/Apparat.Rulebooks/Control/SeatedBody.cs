@@ -7,29 +7,36 @@ internal sealed class SeatedBody
 
     public SeatedBody(string id, Rulebook book, ControlFacts facts)
     {
-        Id = id;
-        if (id == BodyIds.Members)
+        (Id, IsElectorate) = (id, book.IsElectorate(id));
+        if (IsMembers)
         {
             (Size, Attendance, HasSize) = (facts.Roll, facts.Voters, true);
             return;
         }
         var (range, row) = (book.Find<SizeRow>(id), book.SeatsOf(id));
-        var stated = facts.Seats.TryGetValue(id, out var given) ? given : StatedSize(id, range, row);
-        var groups = row?.Groups ?? [];
+        // The number of members is not that of a general meeting which others fill.
+        var stated = id != BodyIds.Members && facts.Seats.TryGetValue(id, out var given) ? given : StatedSize(book, range, row);
+        IsFinal =
+            !IsBoard && (IsElectorate || book.Find<OutsideRow>(id) is { IsOutside: true } || book.Find<TermRow>(id) is { IsForLife: true });
+        var groups = IsFinal ? [] : row?.Groups ?? [];
         var exact = (int)
             Math.Min(int.MaxValue, groups.Where(group => group.Amount == SeatCountQualifier.Exactly).Sum(group => (long)group.Seats));
         var nearest = Math.Max(range?.Least ?? 1, Math.Min(UsualSize, range?.Most ?? UsualSize));
         Size = Attendance = Math.Max(Math.Max(1, exact), stated ?? nearest);
         (HasSize, IsSizeAssumed) = (stated is not null || range is not null, stated != Size);
-        Room = range?.Most is { } most ? Math.Max(0, most - Size) : null;
+        // Beside one fixed number, a power to add seats at will can only be a power to raise that number.
+        Room = range?.Most is { } most && most != range.Least ? Math.Max(0, most - Size) : null;
         Classes =
         [
             .. from seats in Share(groups, Size - exact).Index()
             let own = groups[seats.Index]
             where seats.Item > 0 && own.By.IsBody
-            select new SeatClass(this, own, seats.Index, seats.Item, own.Source is { } source ? [source] : row!.Sources),
+            select new SeatClass(this, own, seats.Index, seats.Item, own.Source is { } source ? [source] : row!.Sources)
+            {
+                IsByMembers = own.By.Id == BodyIds.Members && book.IsElectorate(own.By.Id),
+            },
         ];
-        Unexplained = Size - Share(groups, Size - exact).Sum();
+        Unexplained = Size - Share(groups, Size - exact).Where((_, at) => groups[at].By != SeatChooser.Unknown).Sum();
     }
 
     public string Id { get; }
@@ -57,16 +64,23 @@ internal sealed class SeatedBody
 
     public bool IsBoard => Id == BodyIds.Board;
 
-    public bool IsMembers => Id == BodyIds.Members;
+    public bool IsElectorate { get; }
 
-    private static int? StatedSize(string id, SizeRow? range, SeatRow? row) =>
-        id == BodyIds.Chair ? 1
-        : range is null ? row?.Sum
+    /// <summary>Whether nobody can win its seats: it is made up of voters, is outside the rules, or sits for life.</summary>
+    public bool IsFinal { get; }
+
+    public bool IsMembers => Id == BodyIds.Members && IsElectorate;
+
+    public bool IsOnePerson => HasSize && Size == 1 && !IsBoard && !IsElectorate;
+
+    private int? StatedSize(Rulebook book, SizeRow? range, SeatRow? row) =>
+        Id == BodyIds.Chair ? 1
+        : range is null ? row?.Sum ?? (book.IsOnePerson(Id) ? 1 : null)
         : range.Least == range.Most ? range.Least
         : null;
 
-    // Limits that exceed the room share it in proportion. What is left goes to the group without a number, unless several have one.
-    private static int[] Share(ImmutableArray<SeatGroup> groups, int left)
+    // Limits that exceed the room share it in proportion.
+    private int[] Share(ImmutableArray<SeatGroup> groups, int left)
     {
         var seats = new int[groups.Length];
         var limits = groups.Where(group => group.Amount == SeatCountQualifier.AtMost).Sum(group => (long)group.Seats);
@@ -80,10 +94,28 @@ internal sealed class SeatedBody
                 limits -= group.Seats;
             }
         }
-        var open = groups.Where(group => !group.IsCounted);
-        if (open.DistinctBy(group => group.By.Id).ToList() is [var rest])
-            seats[groups.IndexOf(rest)] = left;
+        var open = groups
+            .Where(group => !group.IsCounted)
+            .OrderBy(group => group.Amount != SeatCountQualifier.Most)
+            .DistinctBy(group => group.By.Id)
+            .ToList();
+        foreach (var (group, share) in ShareUncounted(open, left))
+            seats[groups.IndexOf(group)] = share;
         return seats;
+    }
+
+    // "Most" is a bare majority, and "a minority" an even share below half. What is left goes to the last group, unless several remain.
+    private IEnumerable<(SeatGroup Group, int Seats)> ShareUncounted(List<SeatGroup> open, int left)
+    {
+        while (open.Find(group => group.Amount is SeatCountQualifier.Most or SeatCountQualifier.Few) is { } next)
+        {
+            var seats = next.Amount == SeatCountQualifier.Most ? Math.Min(left, Majority) : Math.Min(left / open.Count, (Size - 1) / 2);
+            yield return (next, seats);
+            left -= seats;
+            open.Remove(next);
+        }
+        if (open is [var last])
+            yield return (last, left);
     }
 }
 
@@ -102,4 +134,10 @@ internal sealed class SeatClass(SeatedBody body, SeatGroup group, int place, int
     public ImmutableArray<Excerpt> Sources => sources;
 
     public string Chooser => group.By.Id;
+
+    /// <summary>Whether the ordinary members fill them.</summary>
+    public bool IsByMembers { get; init; }
+
+    /// <summary>Null unless the members of each branch fill their own.</summary>
+    public BranchSeats? Branches => IsByMembers ? group.PerBranch : null;
 }

@@ -93,6 +93,18 @@ internal sealed class Vote
             }
         );
 
+    /// <summary>The same without the quorum and the notice of a meeting. With signatures and no majority of its own, it is a petition.</summary>
+    public Vote WithoutMeeting()
+    {
+        var hasOwnMajority = Rows.Majority is { IsInherited: false, Id: not RuleIds.Ordinary };
+        return new(Body, _meeting, Rows with { Quorum = Own(Rows.Quorum), Notice = Own(Rows.Notice) })
+        {
+            IsPetition = Rows.Request is { HasFigure: true } && !hasOwnMajority,
+        };
+
+        static RuleRow Own(RuleRow row) => row.IsInherited || row.Id is RuleIds.Quorum or RuleIds.Notice ? new(row.Key, row.Part) : row;
+    }
+
     private static Quantity MoreThan(int part, int whole)
     {
         var common = (int)BigInteger.GreatestCommonDivisor(part, whole);

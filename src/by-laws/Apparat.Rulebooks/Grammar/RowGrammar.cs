@@ -82,6 +82,7 @@ internal static class RowGrammar
             // In a window for nominations, the last day counts.
             "lead" when (words.TakeRange()?.Least ?? Delay(words)) is { } length => new LeadRow(body, length),
             "wait" when Delay(words) is { } length => new WaitRow(body, length),
+            "meets" when words.Take(RowWording.None) => new IntervalRow(body, new(0, DayKind.Plain)),
             "meets" when (Longest(words) ?? Interval(words)) is { Count: > 0 } length => new IntervalRow(body, length),
             "proxies" => Proxies(body, words),
             "delivery" when words.Take(RowWording.None) => new DeliveryRow(body, null),
@@ -108,6 +109,7 @@ internal static class RowGrammar
                 [.. bodies.Select(one => one.Id)]
             ),
             "free" when YesOrNo(words) is { } yes => new FreeRow(body, way, yes),
+            "at" when words.Take("no meeting") => new OccasionRow(body, way, []) { NeedsMeeting = false },
             "at" when Occasions(words) is { } kinds => new OccasionRow(body, way, [.. kinds]),
             "meetings" when Counted(words, "[consecutive|successive] [meeting]") is <= MostMeetings and var number => new RepeatRow(
                 body,

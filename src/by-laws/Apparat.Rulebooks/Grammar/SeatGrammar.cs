@@ -52,7 +52,8 @@ internal sealed class SeatGrammar(WordCursor words, RowContext context)
 
     private SeatGroup? AmountFirst()
     {
-        if (Amount() is not var (amount, seats))
+        var branches = words.Try(PerBranch);
+        if ((branches is null ? Amount() : (SeatCountQualifier.Rest, 0)) is not var (amount, seats))
             return null;
         words.Take("are|is|sit");
         if (TakeByOffice())
@@ -64,7 +65,7 @@ internal sealed class SeatGrammar(WordCursor words, RowContext context)
             : isCoopted ? Main(BodyIds.Board)
             : words.Take("elected|voted|chosen [in] at|by [the] agm", "elected at the annual [general] meeting") ? Main(BodyIds.Members)
             : null;
-        return by is null ? null : new(by, amount, seats);
+        return by is null ? null : new(by, amount, seats) { PerBranch = branches };
     }
 
     private SeatGroup? ChooserFirst()
@@ -95,8 +96,6 @@ internal sealed class SeatGrammar(WordCursor words, RowContext context)
             return (SeatCountQualifier.Most, 0);
         if (words.Take($"[a] minority|few {Seats}"))
             return (SeatCountQualifier.Few, 0);
-        if (words.Try(() => words.TakeNumber() is not null && words.Take("for|from each", "per|each") && TakeUpToChooser()))
-            return (SeatCountQualifier.Rest, 0);
         var isRest = words.Take("[all] [the] rest|other|remainder|remaining", "[them] all [of] [them]", "everyone|everybody");
         if (words.Try(Size) is var (least, most))
             return most is not { } seats
@@ -109,11 +108,14 @@ internal sealed class SeatGrammar(WordCursor words, RowContext context)
     }
 
     // Of "one for each branch", the number of branches is not known.
-    private bool TakeUpToChooser()
+    private BranchSeats? PerBranch()
     {
+        if (Number() is not { } seats || !words.Take("for|from each", "per|each"))
+            return null;
+        var start = words.At;
         while (words.Next.Length > 0 && !words.Sees("by|;"))
             words.At++;
-        return words.Sees("by");
+        return words.Sees("by") ? new(seats, words.At == start + 1 ? words.Since(start) : "branch") : null;
     }
 
     private SeatChooser Main(string id) => context.Bodies.First(body => body.Id == id);

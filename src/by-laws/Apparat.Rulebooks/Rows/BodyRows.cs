@@ -49,7 +49,7 @@ internal sealed record LeadRow(string Body, NoticeLength Length) : Row(new RuleK
 /// <summary>The time before a new member may vote.</summary>
 internal sealed record WaitRow(string Body, NoticeLength Length) : Row(new RuleKey(Body, "wait")), IPeriodRow;
 
-/// <summary>The time between regular meetings.</summary>
+/// <summary>The time between regular meetings; zero if there are none, not even an annual one.</summary>
 internal sealed record IntervalRow(string Body, NoticeLength Length) : Row(new RuleKey(Body, "meets")), IPeriodRow;
 
 /// <summary>Whether the absent may vote by proxy, and for how many one person may vote. Each is null if it is not known.</summary>

@@ -30,6 +30,7 @@ internal static class FactWording
             DecidersRow deciders => Join(deciders.Bodies.Select(NameOf), "or", "nobody"),
             ConsentRow consent => Join(consent.Bodies.Select(NameOf), "and", "nobody"),
             ScopeRow scope => Join(scope.Choosers, "and", "all"),
+            OccasionRow { NeedsMeeting: false } => "no meeting",
             OccasionRow occasion => Join(occasion.Kinds.Select(kind => $"{kind}".ToLowerInvariant()), "or", "any"),
             RepeatRow repeat => $"{repeat.Meetings}",
             _ => RowWording.None,
@@ -44,6 +45,7 @@ internal static class FactWording
         {
             SeatCountQualifier.Exactly => $"{group.Seats}",
             SeatCountQualifier.AtMost => $"up to {group.Seats}",
+            SeatCountQualifier.Rest when group.PerBranch is var (seats, branch) => $"{seats} for each {branch}",
             SeatCountQualifier.Rest => "the rest",
             SeatCountQualifier.Most => "most",
             SeatCountQualifier.Few => "a minority",

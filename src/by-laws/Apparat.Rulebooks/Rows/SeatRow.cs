@@ -55,9 +55,15 @@ internal sealed record SeatGroup(SeatChooser By, SeatCountQualifier Amount, int 
     /// <summary>"elect" or "appoint", if the document is known to say so.</summary>
     public string? Verb { get; init; }
 
+    /// <summary>Null unless each branch fills its own seats.</summary>
+    public BranchSeats? PerBranch { get; init; }
+
     [JsonIgnore]
     public bool IsCounted => Amount is SeatCountQualifier.Exactly or SeatCountQualifier.AtMost;
 }
+
+/// <summary>How many seats one branch fills, and what a branch is called.</summary>
+internal sealed record BranchSeats(int Seats, string Name);
 
 /// <summary>Who fills the seats of a body.</summary>
 internal sealed record SeatRow(string Body, ImmutableArray<SeatGroup> Groups) : Row(new RuleKey(Body, RuleIds.Seats))

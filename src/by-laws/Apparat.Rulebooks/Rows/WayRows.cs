@@ -19,7 +19,11 @@ internal sealed record FreeRow(string Body, string Way, bool IsFree) : WayRow(Bo
 internal sealed record ScopeRow(string Body, string Way, ImmutableArray<string> Choosers) : WayRow(Body, Way, "of");
 
 /// <summary>The only kinds of meeting that can take a decision; empty if any can.</summary>
-internal sealed record OccasionRow(string Body, string Way, ImmutableArray<MeetingKind> Kinds) : WayRow(Body, Way, "at");
+internal sealed record OccasionRow(string Body, string Way, ImmutableArray<MeetingKind> Kinds) : WayRow(Body, Way, "at")
+{
+    /// <summary>False for a ballot or a petition.</summary>
+    public bool NeedsMeeting { get; init; } = true;
+}
 
 /// <summary>At how many meetings a decision must pass.</summary>
 internal sealed record RepeatRow(string Body, string Way, int Meetings) : WayRow(Body, Way, "meetings");

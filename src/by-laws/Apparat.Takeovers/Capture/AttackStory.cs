@@ -29,16 +29,22 @@ public sealed record AttackStory(
 )
 {
     /// <summary>The story: what they can do, one sentence for each date, and what could stop them.</summary>
-    public string Text
+    public string Text => $"{Claim} {string.Join(' ', Stages.Select(stage => stage.Text))} {Stops}";
+
+    internal string Claim => $"{Attackers} can {Aim} {When(Steps.Max(s => s.Month))}.";
+
+    /// <summary>For each date, its first step and the sentence on all its steps.</summary>
+    internal IEnumerable<(AttackStep First, string Text)> Stages
     {
         get
         {
-            var stops = Checks.IsEmpty ? "Nothing in these rules stops them." : $"What could still stop them: {string.Join("; ", Checks)}.";
             var dates = Steps.GroupBy(s => s.Month).OrderBy(g => g.Key).ToList();
-            var sentences = dates.Select(g => Sentence(dates.Count == 1 ? Deeds(g) : $"{When(g.Key)}, {Deeds(g)}"));
-            return $"{Attackers} can {Aim} {When(Steps.Max(s => s.Month))}. {string.Join(' ', sentences)} {stops}";
+            return dates.Select(g => (g.First(), Sentence(dates.Count == 1 ? Deeds(g) : $"{When(g.Key)}, {Deeds(g)}")));
         }
     }
+
+    internal string Stops =>
+        Checks.IsEmpty ? "Nothing in these rules stops them." : $"What could still stop them: {string.Join("; ", Checks)}.";
 
     /// <summary>The day of a step; null if no first day is known.</summary>
     public DateOnly? Day(AttackStep step) => step is null ? null : From?.AddMonths(step.Month);

@@ -5,6 +5,7 @@ namespace Apparat.Rulebooks.Control;
 /// <summary>Asks who can take a decision. One choice also says whether they can do so at will, and who must agree.</summary>
 internal sealed class DeciderMenu(Organisation organisation, Rulebook draft, string decision)
 {
+    private const int MostOffered = 4;
     private const string Members = BodyIds.Members;
     private const string Board = BodyIds.Board;
 
@@ -13,6 +14,15 @@ internal sealed class DeciderMenu(Organisation organisation, Rulebook draft, str
     private string Id => DecidersRow.KeyOf(decision).Id;
 
     private ControlChoice Silence => By("The rules do not say");
+
+    /// <summary>The ids of the further bodies that the text names as choosing or being chosen.</summary>
+    public static IEnumerable<string> OwnBodies(Rulebook draft) =>
+        draft
+            .Rows.OfType<SeatRow>()
+            .SelectMany(seats => seats.Choosers.Select(by => by.Id).Append(seats.Body))
+            .Except([Members, Board])
+            .Where(body => draft.Find<BodyRow>(body) is not null)
+            .Take(MostOffered);
 
     public ControlQuestion Ask() =>
         decision switch
@@ -46,7 +56,11 @@ internal sealed class DeciderMenu(Organisation organisation, Rulebook draft, str
             RuleIds.Add => Menu(
                 $"Who can put extra voting members on {_board}, outside the ordinary elections?",
                 By("Nobody, or the rules do not say"),
-                Free(true, $"{_board}, as many as there is room for", Board),
+                Free(
+                    true,
+                    $"{_board}, {(organisation.Board.Room is null ? "with no limit on their number" : "as many as there is room for")}",
+                    Board
+                ),
                 Free(false, $"{_board}, but only a set few", Board),
                 Free(true, "The members", Members)
             ),
@@ -84,6 +98,7 @@ internal sealed class DeciderMenu(Organisation organisation, Rulebook draft, str
             .Except([Members, Board, BodyIds.Automatic])
             .Where(body => draft.Find<BodyRow>(body) is not null)
             .Take(1)
+            .Union(OwnBodies(draft))
             .Select(body => By($"Only {organisation.The(body)}", body));
         return new(Id, text, [], [.. usual, .. others.ExceptBy(usual.Select(Who), Who, StringComparer.OrdinalIgnoreCase)])
         {

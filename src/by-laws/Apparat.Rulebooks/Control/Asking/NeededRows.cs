@@ -1,3 +1,5 @@
+using Apparat.Rulebooks.Chains;
+
 namespace Apparat.Rulebooks.Control;
 
 /// <summary>A row that the search needs and does not have.</summary>
@@ -34,6 +36,15 @@ internal sealed class NeededRows(Organisation organisation)
 {
     private readonly Rulebook _book = organisation.Book;
 
+    // A fixed number is worth a question only if some sentence speaks of raising it.
+    private bool MayGrow =>
+        _book.Find<SizeRow>(BodyIds.Board) is { } size && size.Least == size.Most
+            ? !organisation.Facts.OnExtraSeats.IsEmpty
+            : organisation.Board is { HasSize: true, Room: not 0 };
+
+    private bool IsExpulsionPlainlyFinal =>
+        organisation.Chain.Links.Exists(link => link.Kind == LinkKind.Admits && link.Rows.All(row => !row.IsGiven));
+
     public IEnumerable<MissingRow> Before(ControlGroup group)
     {
         var open = _book.IsReadByModel
@@ -48,8 +59,14 @@ internal sealed class NeededRows(Organisation organisation)
         return open.Where(row => !Has(row));
     }
 
-    public IEnumerable<MissingRow> For(Route route) =>
-        _book.IsReadByModel ? route.Acts.SelectMany(Unreadable) : route.Acts.SelectMany(act => For(act, route)).Where(row => !Has(row));
+    public IEnumerable<MissingRow> For(Route route)
+    {
+        if (_book.IsReadByModel)
+            return route.Acts.SelectMany(Unreadable);
+        // Where one person is enough, the price of their appointees changes nothing.
+        var isOutdone = route.Group is { Kind: ControlGroup.Office, Size: not 1 } && organisation.Entrenched is not null;
+        return isOutdone ? [] : route.Acts.SelectMany(act => For(act, route)).Where(row => !Has(row));
+    }
 
     private static MissingRow Deciders(string decision) => new(DecidersRow.KeyOf(decision), RowTopic.Deciders, decision);
 
@@ -71,7 +88,7 @@ internal sealed class NeededRows(Organisation organisation)
     {
         if (organisation.Board.IsSizeAssumed)
             yield return new(new(BodyIds.Board, "size"), RowTopic.Size);
-        foreach (var body in organisation.Bodies.Where(body => !body.IsMembers && body.Classes.IsEmpty))
+        foreach (var body in organisation.Bodies.Where(body => !body.IsElectorate && !body.IsFinal && body.Classes.IsEmpty))
             yield return new(new(body.Id, RuleIds.Seats), RowTopic.Seats);
     }
 
@@ -87,21 +104,23 @@ internal sealed class NeededRows(Organisation organisation)
         yield return Deciders(RuleIds.Remove);
         if (Can(RuleIds.Remove, byMembers: false))
             yield return Deciders(RuleIds.Vacancy);
-        if (organisation.Board is { HasSize: true, Room: not 0 })
+        if (MayGrow)
             yield return Deciders(RuleIds.Add);
-        if (organisation.Board.Classes.Any(seats => seats.Chooser == BodyIds.Members))
+        if (organisation.Board.Classes.Any(seats => seats.IsByMembers))
             yield return Deciders(RuleIds.Nominate);
         if (organisation.HasMembers)
             yield return Deciders(RuleIds.Admit);
         if (Can(RuleIds.Admit, byMembers: false))
             yield return Deciders(RuleIds.Expel);
-        if (Can(RuleIds.Admit, byMembers: false) && Can(RuleIds.Expel, byMembers: false))
+        if (Can(RuleIds.Admit, byMembers: false) && Can(RuleIds.Expel, byMembers: false) && !IsExpulsionPlainlyFinal)
             yield return Deciders(RuleIds.Appeal);
     }
 
-    // Appointed seats without a term never come up, so no route would lead to that question.
+    // Appointed seats without a term never come up, so no route would lead to that question. Somebody who is entrenched need not wait for them.
     private IEnumerable<MissingRow> OnOffices()
     {
+        if (organisation.Entrenched is not null)
+            yield break;
         foreach (var body in organisation.Behind(organisation.Board.Classes.Select(organisation.ElectionOf)).Union([organisation.Board]))
         {
             if (
@@ -114,6 +133,10 @@ internal sealed class NeededRows(Organisation organisation)
 
     private IEnumerable<MissingRow> OnMembers()
     {
+        foreach (
+            var tier in organisation.Bodies.Where(body => !body.IsBoard && body.Classes.Any(seats => seats.IsByMembers && IsOpen(seats)))
+        )
+            yield return new(new(tier.Id, "term"), RowTopic.Term);
         if (Can(RuleIds.Remove, byMembers: true))
             yield return Deciders(RuleIds.Vacancy);
         if (!new[] { RuleIds.Amend, RuleIds.Remove, RuleIds.Add }.Any(decision => Can(decision, byMembers: true)))
@@ -121,6 +144,9 @@ internal sealed class NeededRows(Organisation organisation)
         yield return Deciders(RuleIds.Call);
         yield return new(new(BodyIds.Members, "meets"), RowTopic.Interval);
     }
+
+    private bool IsOpen(SeatClass seats) =>
+        organisation.ElectionOf(seats).Nominations is var ways && (ways.IsEmpty || ways.Any(way => way.Body.IsMembers));
 
     private IEnumerable<MissingRow> For(Act act, Route route)
     {
@@ -132,20 +158,23 @@ internal sealed class NeededRows(Organisation organisation)
             yield return new(new(body.Id, RuleIds.Request), RowTopic.Request);
             yield return Of(power, "within", RowTopic.Within);
         }
-        if (act.Kind == ActKind.Elect && route.Group.Kind != ControlGroup.Directors)
-            yield return new(new(act.Classes[0].Body.Id, "term"), RowTopic.Term);
-        if (act is { Kind: ActKind.Elect, Classes: [{ Chooser: BodyIds.Members, Seats: > 1 } elected] })
+        var dependsOnTerm = route.IsKeeping ? act is { Kind: ActKind.Remove, Target: BodyIds.Board } : act.Kind == ActKind.Elect;
+        if (dependsOnTerm)
+            yield return new(new(act.Target, "term"), RowTopic.Term);
+        if (act is { Kind: ActKind.Elect, Classes: [{ IsByMembers: true, Branches: null, Seats: > 1 } elected] })
             yield return new(new(elected.Body.Id, "method"), RowTopic.Method);
         if (act.Kind == ActKind.Amend && act.Decision.Consents.IsEmpty)
             yield return Of(power, "needs", RowTopic.Consent);
         if (power.Id is RuleIds.Remove or RuleIds.Vacancy && organisation.Board.Classes.DistinctBy(seats => seats.Chooser).Count() > 1)
             yield return Of(power, "of", RowTopic.Scope);
-        if (route.Group.Kind == ControlGroup.Office && body is { HasSize: false, Classes: [_, ..] })
+        if (route is { Group.Kind: ControlGroup.Office, IsKeeping: false } && body is { HasSize: false, Classes: [_, ..] })
             yield return new(new(body.Id, "size"), RowTopic.Size);
         if (vote.IsPetition || body.Size == 1)
             yield break;
-        if (act.Kind is ActKind.Amend or ActKind.Remove or ActKind.Add or ActKind.Expel)
+        if (act is { Kind: ActKind.Amend or ActKind.Remove or ActKind.Add or ActKind.Expel, Target: BodyIds.Board })
             yield return new(new(body.Id, power.Way), RowTopic.Majority, power.Id);
+        if (!act.Decision.NeedsMeeting)
+            yield break;
         if (body.IsMembers || act.Remaining is not null)
             yield return new(
                 new(body.Id, RuleIds.Quorum, body.IsMembers && _book.Meeting(body.Id).Quorum.IsGiven ? vote.Kind : null),

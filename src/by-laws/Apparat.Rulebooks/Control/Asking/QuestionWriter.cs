@@ -1,42 +1,62 @@
 using Apparat.English;
+using Apparat.Rulebooks.Chains;
 
 namespace Apparat.Rulebooks.Control;
 
 /// <summary>Asks for a row by a menu. What the built-in reader has drafted is offered first, with its sentence.</summary>
-internal sealed class QuestionWriter(Organisation organisation, Rulebook draft, Func<RuleKey, IEnumerable<Excerpt>> sentencesOn)
+internal sealed class QuestionWriter(Organisation organisation, Organisation draft, Func<RuleKey, IEnumerable<Excerpt>> sentencesOn)
 {
     private const int MostQuoted = 3;
 
     private string Board => organisation.The(BodyIds.Board);
+
+    private IEnumerable<string> Choosers =>
+        new[] { BodyIds.Members, BodyIds.Board, BodyIds.Chair }.Union(DeciderMenu.OwnBodies(draft.Book));
 
     public ControlQuestion Ask(MissingRow row)
     {
         var drafted = DraftsOf(row);
         var about = row.Topic == RowTopic.Notice || row.Decision.Length == 0 ? row.Key : row.Key with { Id = row.Decision };
         var cited = drafted.SelectMany(one => one.Sources.Take(1));
+        if (row is { Topic: RowTopic.Deciders, Decision: RuleIds.Add })
+            cited = cited.Concat(organisation.Facts.OnExtraSeats);
         var quoted = row.Topic is RowTopic.Deciders or RowTopic.Seats || !cited.Any() ? cited.Concat(sentencesOn(about)) : cited;
-        var question = row.Topic == RowTopic.Deciders ? new DeciderMenu(organisation, draft, row.Decision).Ask() : Menu(row, drafted);
-        return question with { Clauses = [.. quoted.DistinctBy(sentence => sentence.Id).Take(MostQuoted)] };
+        var question = row.Topic == RowTopic.Deciders ? new DeciderMenu(organisation, draft.Book, row.Decision).Ask() : Menu(row, drafted);
+        return question with
+        {
+            Clauses = [.. quoted.DistinctBy(sentence => sentence.Id).Take(MostQuoted)],
+            IsAskedByChain = IsAskedByChain(row),
+        };
     }
 
     /// <summary>What follows a rule so that it cites the sentence of a row.</summary>
     public static string At(Row? row) => row?.Sources is [var sentence, ..] ? $"@{sentence.Id}" : "";
 
+    private bool IsAskedByChain(MissingRow row)
+    {
+        if (draft.Chain is not { Ends: ChainEnd.Unknown, Graph.IsTooLarge: false } chain)
+            return false;
+        var questions = new ChainQuestions(chain, _ => []);
+        return row.Topic == RowTopic.Seats
+            ? questions.Ask().Text == questions.WhoChooses(new(row.Key.Body, chain.Book)).Text
+            : questions.Ask().Id == $"{row.Key}";
+    }
+
     private List<Row> DraftsOf(MissingRow row) =>
         row.Topic switch
         {
-            RowTopic.Deciders => [.. draft.Powers(row.Decision)],
+            RowTopic.Deciders => [.. draft.Book.Powers(row.Decision)],
             RowTopic.Majority or RowTopic.Quorum or RowTopic.Notice or RowTopic.Request =>
             [
-                .. draft.Meeting(row.Key.Body, row.Key.Case).Rows.Where(one => one.Id == row.Key.Id && !one.Sources.IsEmpty),
+                .. draft.Book.Meeting(row.Key.Body, row.Key.Case).Rows.Where(one => one.Id == row.Key.Id && !one.Sources.IsEmpty),
             ],
             _ when row.Decision.Length > 0 =>
             [
                 .. draft
-                    .Powers(row.Decision)
+                    .Book.Powers(row.Decision)
                     .Where(power => power.Key.Body == row.Key.Body && row.Key.Id[..row.Key.Id.LastIndexOf('-')] == power.Way),
             ],
-            _ => [.. draft.Rows.Where(one => one.Key == row.Key && one is not GapRow)],
+            _ => [.. draft.Book.Rows.Where(one => one.Key == row.Key && one is not GapRow)],
         };
 
     private ControlQuestion Menu(MissingRow row, List<Row> drafted)
@@ -69,15 +89,13 @@ internal sealed class QuestionWriter(Organisation organisation, Rulebook draft, 
             RowTopic.Seats when row.Key.Body == BodyIds.Board => Open(
                 $"Who fills the seats on {the} in the ordinary way?",
                 "2 by the chair; the rest by the members",
-                AllBy(BodyIds.Members),
-                AllBy(BodyIds.Board),
-                AllBy(BodyIds.Chair)
+                [.. Choosers.Select(AllBy)]
             ),
             RowTopic.Seats => Open(
                 $"Who chooses {the}?",
                 "2 by the board; 3 by the members",
                 [
-                    .. new[] { BodyIds.Members, BodyIds.Board, BodyIds.Chair }.Except([row.Key.Body]).Select(AllBy),
+                    .. Choosers.Except([row.Key.Body]).Select(AllBy),
                     new("It is one person, chosen outside these rules", [$"{row.Key.Body} size=1", $"{row.Key}=1 ex officio"]),
                     Choice("It is a group, chosen outside these rules", "the rest ex officio"),
                 ]
@@ -129,6 +147,7 @@ internal sealed class QuestionWriter(Organisation organisation, Rulebook draft, 
                 Plain("21 days"),
                 Choice("The rules set none", RowWording.None)
             ),
+            RowTopic.Term when drafted is [TermRow { Certainty: Certainty.Sure, Months: { } months }] => Turns(read[0], months),
             RowTopic.Term => Terms(),
             RowTopic.Method => Closed(
                 $"How do the members elect {the}?",
@@ -154,14 +173,16 @@ internal sealed class QuestionWriter(Organisation organisation, Rulebook draft, 
                 "At which meetings can the members change the rules?",
                 Choice("At any", "any"),
                 Choice("Only at the annual one", "annual"),
-                Choice("Only at regular ones", "regular")
+                Choice("Only at regular ones", "regular"),
+                Choice("They need none: a ballot or a petition decides", "no meeting")
             ),
             RowTopic.Interval => Open(
                 "How often must the members meet?",
                 "6 months",
                 Choice("Once a year, or the rules do not say", "1 year"),
                 Choice("Every quarter", "3 months"),
-                Choice("Every month", "1 month")
+                Choice("Every month", "1 month"),
+                Choice("Never, unless a meeting is called", RowWording.None)
             ),
             _ => Open(
                 "How long must a new member wait before voting?",
@@ -205,6 +226,16 @@ internal sealed class QuestionWriter(Organisation organisation, Rulebook draft, 
                 Example = example,
             };
 
+        ControlQuestion Turns(string term, int months) =>
+            Closed(
+                $"Do the terms on {the} all end together?",
+                Choice($"{term}, all ending together", term),
+                InTurns(term, NumberWords.Share(1, (int)Math.Ceiling((double)months / NoticeLength.MonthsInAYear)))
+            ) with
+            {
+                Example = "4 years",
+            };
+
         ControlQuestion Terms() =>
             Closed(
                 $"How long is a term {(organisation[row.Key.Body].Size == 1 ? "of" : "on")} {the}?",
@@ -229,6 +260,6 @@ internal sealed class QuestionWriter(Organisation organisation, Rulebook draft, 
             (RuleIds.Remove or RuleIds.Expel, var can) => $"{can} for any reason, and not only on stated grounds?",
             (RuleIds.Admit, var can) => $"{can} or refuse them at will?",
             (RuleIds.Vacancy, var can) => $"{can} with people of their own choice, however many are empty?",
-            (_, var can) => $"{can} until {Board} has its largest size?",
+            (_, var can) => $"{can}{(organisation.Board.Room is null ? ", with no limit" : $" until {Board} has its largest size")}?",
         };
 }

@@ -1,96 +1,119 @@
+using Apparat.Rulebooks.Chains;
+
 namespace Apparat.Rulebooks.Control;
 
 /// <summary>Finds changes against the warnings, and searches again after each. A change that moves nothing, or that hinders the members, is dropped.</summary>
-internal sealed class FixSearch(Organisation organisation, List<Route> routes)
+/// <param name="draft">All rows, as the chain reads them.</param>
+/// <param name="study">The routes; null while they are not known.</param>
+internal sealed class FixSearch(Organisation draft, ControlStudy? study = null)
 {
-    public IEnumerable<ControlFix> All()
+    // Where circles cross, no one link breaks them all.
+    private const int MostCuts = 3;
+
+    /// <summary>The changes that end the warning of the chain, mostly one; empty if there is no warning or no such change.</summary>
+    public List<Safeguard> OfChain => field ??= draft.Chain.IsWarning ? Breaking([]) : [];
+
+    /// <summary>The first begins with <see cref="OfChain"/>, and goes on until no route is left to warn of.</summary>
+    public List<ControlFix> OfRoutes => field ??= study?.Warning is { } warning ? [.. Against(warning)] : [];
+
+    private Organisation Settled => study!.Organisation;
+
+    public ChainAnswer AddTo(ChainAnswer chain) =>
+        chain.IsWarning && OfChain is [_, ..] cuts
+            ? chain with
+            {
+                Fix =
+                    $"To {(chain.Ends == ChainEnd.Circle ? "break it" : "change that")}, {string.Join(", and ", cuts.Select(cut => cut.InWords(draft)))}.",
+                Changes = [.. cuts.Select(AsTested)],
+            }
+            : chain;
+
+    private static Organisation With(Organisation rules, IEnumerable<Safeguard> safeguards) =>
+        safeguards.Aggregate(rules, (sofar, next) => next.AddTo(sofar));
+
+    private static Route? WarningIn(Organisation rules) => new RouteSearch(rules).Warnings().FirstOrDefault();
+
+    private static (ControlGroup?, int?, int?) PriceOf(Route? route) => (route?.Group.Kind, route?.Group.Size, route?.Day);
+
+    private List<Safeguard> Breaking(List<Safeguard> chosen)
     {
-        if (WarningIn(organisation) is not { } warning)
-            yield break;
-        if (Closing(warning) is [_, ..] safeguards && Test(warning, safeguards) is { } closing)
+        var rules = With(draft, chosen);
+        var cuts = Harmless(Cuts.OfChain(rules), chosen).ToList();
+        var enough = cuts.Select(cut => (Cut: cut, After: cut.AddTo(rules).Chain)).Where(one => !one.After.IsWarning);
+        // Best of all is a cut after which the chain has a known end.
+        if (enough.Where(one => one.After.Ends != ChainEnd.Unknown).Concat(enough).Select(one => one.Cut).FirstOrDefault() is { } last)
+            return [.. chosen, last];
+        return cuts is [var first, ..] && chosen.Count + 1 < MostCuts ? Breaking([.. chosen, first]) : [];
+    }
+
+    private IEnumerable<ControlFix> Against(Route warning)
+    {
+        if (Closing() is [_, ..] safeguards && Test(warning, safeguards) is { } closing)
             yield return closing;
         // Without members there may be nobody to hand a power to, so a say for the minority is worth telling.
+        var isBoardAlone = Counterweight.In(Settled).IsIndependent && warning.Group.Kind == ControlGroup.Directors;
         if (
-            !organisation.HasMembers
-            && warning.Group.Kind == ControlGroup.Directors
-            && (Test(warning, [Safeguard.TwoThirds]) ?? Test(warning, [Safeguard.ThreeQuarters])) is { } raising
+            isBoardAlone
+            && (Test(warning, [new(SafeguardKind.TwoThirds)]) ?? Test(warning, [new(SafeguardKind.ThreeQuarters)])) is { } raising
         )
             yield return raising;
     }
 
-    /// <summary>Whether some route of the members has no match afterwards that is as cheap and as quick.</summary>
-    private static bool HindersMembers(IEnumerable<Route> before, Organisation after) =>
-        before.Any(route =>
-            route.Group.Kind == ControlGroup.Members
-            && new Takeover(after, new(ControlGroup.Members, after.Members, route.Group.Size!.Value)).FirstDay() > route.Day
-        );
+    private IEnumerable<Safeguard> Harmless(IEnumerable<Safeguard> cuts, List<Safeguard> chosen) =>
+        cuts.ExceptBy(chosen.Select(one => one.Name), one => one.Name)
+            .Where(next => study is null || !HindersMembers(With(Settled, [.. chosen, next])));
 
-    private static Route? WarningIn(Organisation rules) => new RouteSearch(rules).Warnings().FirstOrDefault();
-
-    // The last step is the nearest to control, so it is closed first.
-    private static IEnumerable<Safeguard> Against(Route route) =>
-        route.Group.AreNew
-            ? [Safeguard.WaitingPeriod]
-            : route
-                .Acts.Reverse()
-                .Select(
-                    Safeguard? (act) =>
-                        act.Kind switch
-                        {
-                            ActKind.Amend => Safeguard.ConsentToAmend,
-                            ActKind.Add => Safeguard.ConsentToAdd,
-                            ActKind.Remove => Safeguard.RemoveOnlyForCause,
-                            ActKind.Expel => Safeguard.Appeal,
-                            ActKind.Nominate => Safeguard.OpenNominations,
-                            ActKind.Elect when act.Classes[0].Body.IsBoard => Safeguard.ElectMostSeats,
-                            _ => null,
-                        }
-                )
-                .OfType<Safeguard>();
-
-    private Organisation With(IEnumerable<Safeguard> safeguards) => safeguards.Aggregate(organisation, (rules, next) => next.AddTo(rules));
+    // Some route of the members has no match afterwards that is as cheap and as quick.
+    private bool HindersMembers(Organisation after) =>
+        study!
+            .Routes.Where(route => route is { Group.Kind: ControlGroup.Members, IsDated: true })
+            .Any(route => new Takeover(after, new(ControlGroup.Members, after.Members, route.Group.Size!.Value)).FirstDay() > route.Day);
 
     // To close one route may show the next. A change that the later ones make needless is taken out again.
-    private List<Safeguard> Closing(Route? open)
+    private List<Safeguard> Closing()
     {
-        List<Safeguard> chosen = [];
-        while (
-            open is not null
-            && Against(open).Except(chosen).Where(next => !HindersMembers(routes, With([.. chosen, next]))).Take(1).ToList()
-                is [var safeguard]
-        )
+        List<Safeguard> chosen = [.. OfChain];
+        var open = WarningIn(With(Settled, chosen));
+        while (open is not null && Harmless(Cuts.OfRoute(open, Settled), chosen).FirstOrDefault() is { } next)
         {
-            chosen.Add(safeguard);
-            open = WarningIn(With(chosen));
+            chosen.Add(next);
+            open = WarningIn(With(Settled, chosen));
         }
-        foreach (var one in chosen.ToList())
+        foreach (var one in chosen.Except(OfChain).ToList())
         {
-            if (PriceOf(WarningIn(With(chosen.Except([one])))) == PriceOf(open))
+            if (PriceOf(WarningIn(With(Settled, chosen.Except([one])))) == PriceOf(open))
                 chosen.Remove(one);
         }
         return chosen;
     }
 
-    private static (ControlGroup?, int?, int?) PriceOf(Route? route) => (route?.Group.Kind, route?.Group.Size, route?.Day);
-
     private ControlFix? Test(Route before, List<Safeguard> safeguards)
     {
-        var changed = With(safeguards);
+        var changed = With(Settled, safeguards);
         var after = WarningIn(changed);
-        if (PriceOf(after) == PriceOf(before) || HindersMembers(routes, changed))
+        var isUnmoved = study!.Routes.Exists(route =>
+            route.IsWarning(Settled.Facts) && route.Group.Kind == before.Group.Kind && PriceOf(route) == PriceOf(after)
+        );
+        var makesCircle = changed.Chain.IsWarning && !Settled.Chain.IsWarning;
+        if (isUnmoved || makesCircle || HindersMembers(changed))
             return null;
         // Their way is worth telling again only if it has become easier.
         var members = new RouteSearch(changed)
             .By(ControlGroup.Members)
             .Take(1)
-            .ExceptBy(routes.Select(PriceOf), PriceOf)
+            .ExceptBy(study.Routes.Select(PriceOf), PriceOf)
             .Select(route => new RouteWriter(changed, route).Sentence);
         return new(
-            [.. safeguards.Select(one => one.InWords(organisation))],
-            new RouteWriter(organisation, before).Sentence,
+            [.. safeguards.Select(one => AsTested(one).Sentence)],
+            new RouteWriter(Settled, before).Sentence,
             after is null
                 ? string.Join(' ', members.Prepend("Apparat finds no route to warn of."))
                 : new RouteWriter(changed, after).Sentence
-        );
+        )
+        {
+            BeyondChain = [.. safeguards.Except(OfChain).Select(AsTested)],
+        };
     }
+
+    private TestedChange AsTested(Safeguard safeguard) => new(safeguard, OfChain.Contains(safeguard) ? draft : Settled);
 }

@@ -18,8 +18,8 @@ internal static class RouteChanges
     private static List<Route> RoutesOf(ControlStudy study, ControlGroup kind) => study.Routes.FindAll(route => route.Group.Kind == kind);
 
     // New numbers of clauses are no change.
-    private static (int?, int, ActKind, string) GistOf(Route route) =>
-        (route.Group.Size, route.IsDated ? route.Day : Days.Never, route.Acts[^1].Kind, route.Acts[^1].Vote.Body.Id);
+    private static (int?, int, ActKind, string, bool) GistOf(Route route) =>
+        (route.Group.Size, route.IsDated ? route.Day : Days.Never, route.Acts[^1].Kind, route.Acts[^1].Vote.Body.Id, route.EndsAtElection);
 
     private static string NameOf(ControlGroup kind, ControlStudy study) => AnswerWriter.NameOf(kind, study.Organisation);
 

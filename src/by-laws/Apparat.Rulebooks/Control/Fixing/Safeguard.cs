@@ -1,15 +1,15 @@
+using Apparat.English;
 using Apparat.Model;
 
 namespace Apparat.Rulebooks.Control;
 
-/// <summary>A change of the rules against a route.</summary>
-internal enum Safeguard
+internal enum SafeguardKind
 {
     ConsentToAmend,
     ConsentToAdd,
-    ElectMostSeats,
-    ElectAllSeats,
+    Elect,
     OpenNominations,
+    VetOnlyForCause,
     RemoveOnlyForCause,
     Appeal,
     WaitingPeriod,
@@ -17,56 +17,77 @@ internal enum Safeguard
     ThreeQuarters,
 }
 
-/// <summary>Each safeguard in words, and as a change of rows. None touches a vote of the members.</summary>
-internal static class Safeguards
+/// <summary>A change of the rules against a link or a route, in words and as a change of rows. None touches a vote of the members.</summary>
+/// <param name="Kind">What it does.</param>
+/// <param name="Body">The id of the body whose seats it is about.</param>
+/// <param name="Chooser">For an election, the id of the body that gives up its seats; empty if all do.</param>
+internal sealed record Safeguard(SafeguardKind Kind, string Body = BodyIds.Board, string Chooser = "")
 {
-    private const string Independent = "independent-body";
-    private const int DaysOfWaiting = 90;
+    public const int DaysOfWaiting = 90;
 
-    public static string InWords(this Safeguard safeguard, Organisation organisation)
-    {
-        var (board, others) = (organisation.The(BodyIds.Board), organisation.HasMembers ? "the members" : "an independent body");
-        return safeguard switch
+    /// <summary>The sentence that it changes, if that is known.</summary>
+    public Excerpt? Clause { get; init; }
+
+    /// <summary>All but its clause, as a motion carries it.</summary>
+    public string Name => $"{Kind} {Body} {Chooser}";
+
+    /// <summary>Null unless the text is a <see cref="Name"/>, or a kind alone.</summary>
+    public static Safeguard? Parse(string? name) =>
+        name?.Split(' ') switch
         {
-            Safeguard.ConsentToAmend => $"Let every change of the rules need the approval of {others}.",
-            Safeguard.ConsentToAdd => $"Let every extra seat need the approval of {others}.",
-            Safeguard.ElectMostSeats => organisation.Board.Majority == organisation.Board.Size
-                ? $"Let {others} fill every seat."
-                : $"Let {others} elect at least {StepWriter.Number(organisation.Board.Majority)} of the {StepWriter.Number(organisation.Board.Size)} seats.",
-            Safeguard.ElectAllSeats => $"Let {others} elect {board}.",
-            Safeguard.OpenNominations => "Let members put up candidates too.",
-            Safeguard.RemoveOnlyForCause =>
-                $"Allow a removal from {board} only on stated grounds{(organisation.HasMembers ? ", unless the members vote for it" : "")}.",
-            Safeguard.Appeal => "Let an expelled member appeal to the members.",
-            Safeguard.WaitingPeriod => $"Let new members vote only after {DaysOfWaiting} days.",
+            ["ElectAllSeats"] => new(SafeguardKind.Elect),
+            [var kind] when Enum.TryParse<SafeguardKind>(kind, out var known) => new(known),
+            [var kind, var body, var chooser] when Enum.TryParse<SafeguardKind>(kind, out var known) => new(known, body, chooser),
+            _ => null,
+        };
+
+    /// <summary>Whether its chooser is the only one of its body.</summary>
+    public bool IsForAllSeats(Rulebook book) => book.SeatsOf(Body)?.Groups.All(IsHandedOver) ?? true;
+
+    /// <summary>Without a capital or a full stop.</summary>
+    public string InWords(Organisation rules)
+    {
+        var (body, others) = (rules.The(Body), Counterweight.In(rules));
+        return Kind switch
+        {
+            SafeguardKind.ConsentToAmend => $"let every change of the rules need the approval of {others.Words}",
+            SafeguardKind.ConsentToAdd => $"let every extra seat need the approval of {others.Words}",
+            SafeguardKind.Elect when IsForAllSeats(rules.Book) => $"let {others.Words} elect {body}",
+            SafeguardKind.Elect =>
+                $"let {others.Words} fill the seats on {body} that {rules.The(Chooser)} now {rules.VerbOf(Chooser, "fill")}",
+            SafeguardKind.OpenNominations => $"let {others.Words} put up candidates for {body} too",
+            SafeguardKind.VetOnlyForCause => $"let a candidate for {body} be barred only on stated grounds",
+            SafeguardKind.RemoveOnlyForCause =>
+                $"allow a removal {(rules[Body].IsOnePerson ? "of" : "from")} {body} only on stated grounds{(rules.HasMembers ? ", unless the members vote for it" : "")}",
+            SafeguardKind.Appeal => $"let an expelled member appeal to {body}",
+            SafeguardKind.WaitingPeriod => $"let new members vote only after {Writing.Count(DaysOfWaiting, "day")}",
             _ =>
-                $"Require {(safeguard == Safeguard.TwoThirds ? "two thirds" : "three quarters")} of {board} for every decision on its seats or on the rules.",
+                $"require {(Kind == SafeguardKind.TwoThirds ? "two thirds" : "three quarters")} of {body} for every decision on its seats or on the rules",
         };
     }
 
-    public static Organisation AddTo(this Safeguard safeguard, Organisation organisation)
+    public Organisation AddTo(Organisation rules)
     {
-        var (book, others) = (organisation.Book, organisation.HasMembers ? BodyIds.Members : Independent);
-        var changed = safeguard switch
+        var (book, others) = (rules.Book, Counterweight.In(rules));
+        var changed = Kind switch
         {
-            Safeguard.ConsentToAmend => WithConsent(book, RuleIds.Amend, others),
-            Safeguard.ConsentToAdd => WithConsent(book, RuleIds.Add, others),
-            Safeguard.ElectMostSeats => With(book, Reseat(organisation.Board, book.ChooserOf(others), organisation.Board.Majority)),
-            Safeguard.ElectAllSeats => With(book, Reseat(organisation.Board, book.ChooserOf(others), organisation.Board.Size)),
-            Safeguard.OpenNominations => With(book, new PowerRow(new(BodyIds.Members, RuleIds.Nominate))),
-            Safeguard.RemoveOnlyForCause => With(
-                book,
-                [.. OfInsiders(book, RuleIds.Remove).Select(power => new FreeRow(power.Key.Body, power.Way, IsFree: false))]
-            ),
-            Safeguard.Appeal => With(book, new PowerRow(new(BodyIds.Members, RuleIds.Appeal))),
-            Safeguard.WaitingPeriod => With(book, new WaitRow(BodyIds.Members, new(DaysOfWaiting, DayKind.Plain))),
-            _ => WithMajority(book, safeguard == Safeguard.TwoThirds ? new(2, 3) : new(3, 4)),
+            SafeguardKind.ConsentToAmend => With(book, [.. others.Rows, .. WithConsent(book, RuleIds.Amend, others.Id)]),
+            SafeguardKind.ConsentToAdd => With(book, [.. others.Rows, .. WithConsent(book, RuleIds.Add, others.Id)]),
+            SafeguardKind.Elect => With(book, [.. others.Rows, Reseated(book, others.Id), new HandoverRow(Body, HasHappened: true)]),
+            SafeguardKind.OpenNominations => With(book, [.. others.Rows, new PowerRow(new(others.Id, RuleIds.On(RuleIds.Nominate, Body)))]),
+            SafeguardKind.VetOnlyForCause => With(book, [.. OnlyForCause(book, RuleIds.Vet)]),
+            SafeguardKind.RemoveOnlyForCause => With(book, [.. OnlyForCause(book, RuleIds.Remove)]),
+            SafeguardKind.Appeal => With(book, new PowerRow(new(Appellants, RuleIds.On(RuleIds.Appeal, Appellants)))),
+            SafeguardKind.WaitingPeriod => With(book, new WaitRow(BodyIds.Members, new(DaysOfWaiting, DayKind.Plain))),
+            _ => WithMajority(book, Kind == SafeguardKind.TwoThirds ? new(2, 3) : new(3, 4)),
         };
-        return new(changed, organisation.Facts, organisation.Cancel);
+        return new(changed, rules.Facts, rules.Cancel);
     }
+
+    private string Appellants => Body == BodyIds.Board ? BodyIds.Members : Body;
 
     private static IEnumerable<PowerRow> OfInsiders(Rulebook book, string decision) =>
-        book.Powers(decision).Where(power => power.Key.Body != BodyIds.Members);
+        book.Powers(decision).Where(power => !book.IsElectorate(power.Key.Body));
 
     private static Rulebook With(Rulebook book, params Row[] rows) =>
         book with
@@ -78,35 +99,21 @@ internal static class Safeguards
             ],
         };
 
-    private static Rulebook WithConsent(Rulebook book, string decision, string body) =>
-        With(
-            book,
-            [
-                .. OfInsiders(book, decision)
-                    .Select(power =>
-                        power with
-                        {
-                            Conditions = power.Conditions.Add(new("", [], ConditionKind.Consent) { Bodies = [body] }),
-                        }
-                    ),
-            ]
-        );
+    private static IEnumerable<Row> WithConsent(Rulebook book, string decision, string body) =>
+        OfInsiders(book, decision)
+            .Select(power => power with { Conditions = power.Conditions.Add(new("", [], ConditionKind.Consent) { Bodies = [body] }) });
 
-    // The seats are taken from the largest classes first.
-    private static SeatRow Reseat(SeatedBody board, SeatChooser electors, int wanted)
+    private IEnumerable<Row> OnlyForCause(Rulebook book, string decision) =>
+        OfInsiders(book, RuleIds.On(decision, Body)).Select(power => new FreeRow(power.Key.Body, power.Way, IsFree: false));
+
+    private bool IsHandedOver(SeatGroup group) => Chooser.Length == 0 ? group.By != SeatChooser.ByOffice : group.By.Id == Chooser;
+
+    private SeatRow Reseated(Rulebook book, string electors)
     {
-        var own = board.Classes.Where(seats => seats.Chooser == electors.Id).Sum(seats => seats.Seats);
-        var groups = new List<SeatGroup>();
-        foreach (var seats in board.Classes.Where(seats => seats.Chooser != electors.Id).OrderByDescending(seats => seats.Seats))
-        {
-            var taken = Math.Clamp(wanted - own, 0, seats.Seats);
-            groups.Add(seats.Group with { Amount = SeatCountQualifier.Exactly, Seats = seats.Seats - taken });
-            own += taken;
-        }
-        var byOffice = board.Size - board.Classes.Sum(seats => seats.Seats);
+        var groups = book.SeatsOf(Body)?.Groups ?? [new(SeatChooser.Unknown, SeatCountQualifier.Rest)];
         return new(
-            BodyIds.Board,
-            [new(electors, SeatCountQualifier.Exactly, own), .. groups, new(SeatChooser.ByOffice, SeatCountQualifier.Exactly, byOffice)]
+            Body,
+            [.. groups.Select(group => IsHandedOver(group) ? new(book.ChooserOf(electors), group.Amount, group.Seats) : group)]
         );
     }
 

@@ -3,12 +3,12 @@ namespace Apparat.Rulebooks.Control;
 /// <summary>Admit and expel the members, with no appeal to anybody else.</summary>
 internal sealed class ChooseVoters : IKeepingMove
 {
-    public IEnumerable<Act>? By(SittingDirectors directors)
+    public IEnumerable<Act>? By(Incumbents incumbents)
     {
-        var organisation = directors.Organisation;
-        var admission = directors.Use(ActKind.Admit, organisation.Ways(RuleIds.Admit));
-        var expulsion = directors.Use(ActKind.Expel, organisation.Ways(RuleIds.Expel));
-        var isFinal = organisation.Ways(RuleIds.Appeal).All(appeal => directors.Hold(appeal.Body));
+        var organisation = incumbents.Organisation;
+        var admission = incumbents.Use(ActKind.Admit, organisation.Ways(RuleIds.Admit));
+        var expulsion = incumbents.Use(ActKind.Expel, organisation.Ways(RuleIds.Expel));
+        var isFinal = organisation.Ways(RuleIds.Appeal).All(appeal => incumbents.Hold(appeal.Body));
         return admission is not null && expulsion is not null && isFinal && DoMembersMatter(organisation) ? [admission, expulsion] : null;
     }
 
@@ -18,5 +18,5 @@ internal sealed class ChooseVoters : IKeepingMove
         || organisation
             .Book.Bodies.Select(body => organisation[body.Id])
             .Append(organisation.Board)
-            .Any(body => body.Classes.Any(seats => seats.Chooser == BodyIds.Members));
+            .Any(body => body.Classes.Any(seats => seats.IsByMembers));
 }

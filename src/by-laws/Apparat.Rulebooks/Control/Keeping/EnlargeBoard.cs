@@ -3,13 +3,14 @@ namespace Apparat.Rulebooks.Control;
 /// <summary>Add seats until they fill most of them.</summary>
 internal sealed class EnlargeBoard : IKeepingMove
 {
-    public IEnumerable<Act>? By(SittingDirectors directors)
+    public IEnumerable<Act>? By(Incumbents incumbents)
     {
-        var needed = directors.Board.Size + 1 - (2 * directors.OwnSeats.Sum(act => act.Seats));
+        var needed = incumbents.Board.Size + 1 - (2 * incumbents.OwnSeats.Sum(act => act.Seats));
         return
-            needed <= (directors.Board.Room ?? int.MaxValue)
-            && directors.Use(ActKind.Add, directors.Organisation.Ways(RuleIds.Add)) is { } addition
-            ? [.. directors.OwnSeats, addition with { Seats = needed }]
+            needed > 0
+            && needed <= (incumbents.Board.Room ?? int.MaxValue)
+            && incumbents.Use(ActKind.Add, incumbents.Organisation.Ways(RuleIds.Add)) is { } addition
+            ? [.. incumbents.OwnSeats, addition with { Seats = needed }]
             : null;
     }
 }

@@ -1,8 +1,8 @@
 namespace Apparat.Rulebooks.Control;
 
-/// <summary>Fill most seats, or be the only ones who nominate for them.</summary>
+/// <summary>Fill most seats, or decide who may stand for them.</summary>
 internal sealed class FillMostSeats : IKeepingMove
 {
-    public IEnumerable<Act>? By(SittingDirectors directors) =>
-        directors.OwnSeats is var own && own.Sum(act => act.Seats) >= directors.Board.Majority ? own : null;
+    public IEnumerable<Act>? By(Incumbents incumbents) =>
+        incumbents.OwnSeats is var own && own.Sum(act => act.Seats) >= incumbents.Board.Majority ? own : null;
 }

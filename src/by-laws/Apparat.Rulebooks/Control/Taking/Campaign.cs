@@ -5,6 +5,7 @@ internal sealed class Campaign
 {
     private readonly Dictionary<SeatClass, (int Ready, ImmutableArray<Holding> Holdings)> _won = [];
     private readonly Dictionary<(Vote, int), int> _shares = [];
+    private readonly Dictionary<SeatClass, (Act Removal, Act Refill)> _replaced = [];
     private readonly int _start;
 
     public Campaign(Organisation organisation, Group group)
@@ -16,7 +17,8 @@ internal sealed class Campaign
         var open = new Queue<SeatClass>(group.People.Keys.SelectMany(body => organisation.SeatsVotedOnBy[body]));
         while (open.TryDequeue(out var seats))
         {
-            foreach (var further in TryToWinSooner(seats) ? organisation.SeatsVotedOnBy[seats.Body] : [])
+            var (isElected, isReplaced) = (TryToWinSooner(seats), TryToReplaceSooner(seats));
+            foreach (var further in isElected || isReplaced ? organisation.SeatsVotedOnBy[seats.Body] : [])
                 open.Enqueue(further);
         }
     }
@@ -39,6 +41,15 @@ internal sealed class Campaign
             Elections = held.Elections,
         };
 
+    /// <summary>The same with the removals by which it holds them sooner.</summary>
+    public IEnumerable<Act> GainsIn(SeatedBody body, int day)
+    {
+        var replaced = body.Classes.Where(seats => ReplacedOn(seats) <= day && HoldingOn(seats, day).Seats < seats.Seats).ToList();
+        return ElectionsTo(body, day)
+            .Where(election => !replaced.Contains(election.Classes[0]))
+            .Concat(replaced.SelectMany(seats => new[] { _replaced[seats].Removal, _replaced[seats].Refill }));
+    }
+
     /// <summary>The first day on which the group carries a vote, by its own people or else by the seats that it has won.</summary>
     public int HoldsFrom(Vote vote)
     {
@@ -51,10 +62,10 @@ internal sealed class Campaign
             return Days.Never;
         var first = Days.Never;
         foreach (var seats in vote.Body.Classes)
-        foreach (var held in HoldingsOf(seats))
+        foreach (var day in HoldingsOf(seats).Select(held => held.From).Append(ReplacedOn(seats)))
         {
-            if (held.From < first && SeatsOn(vote.Body, held.From) >= needed)
-                first = held.From;
+            if (day < first && SeatsOn(vote.Body, day) >= needed)
+                first = day;
         }
         return first;
     }
@@ -85,14 +96,17 @@ internal sealed class Campaign
 
     private int ReadyFrom(Decision decision, Vote vote) => Math.Max(HoldsFrom(vote), ClearedFrom(decision));
 
-    private int SeatsOn(SeatedBody body, int day) => body.Classes.Sum(seats => HoldingOn(seats, day).Seats);
+    private int SeatsOn(SeatedBody body, int day) =>
+        body.Classes.Sum(seats => ReplacedOn(seats) <= day ? seats.Seats : HoldingOn(seats, day).Seats);
+
+    private int ReplacedOn(SeatClass seats) => _replaced.TryGetValue(seats, out var acts) ? acts.Refill.Day : Days.Never;
 
     private Holding HoldingOn(SeatClass seats, int day) => HoldingsOf(seats).LastOrDefault(held => held.From <= day);
 
     // The next meeting of each kind that could take a decision.
     private IEnumerable<Act> Meetings(ActKind kind, Decision decision, Act? earlier)
     {
-        if (!decision.Body.IsMembers)
+        if (!decision.Body.IsMembers || !decision.NeedsMeeting)
         {
             yield return At(MeetingKind.Special);
             yield break;
@@ -101,12 +115,12 @@ internal sealed class Campaign
         var next = Days.AnnualFrom(Math.Max(annual.Day, earlier?.Day + 1 ?? 0));
         yield return annual with
         {
-            Day = only is [MeetingKind.Special] ? Days.Never : next,
+            Day = only is [MeetingKind.Special] || !Organisation.HasAnnualMeeting ? Days.Never : next,
         };
         if (
             (only.IsEmpty || only.Contains(MeetingKind.Regular))
             && Organisation.Book.Find<IntervalRow>(BodyIds.Members) is { } interval
-            && Days.In(interval.Length) < Days.Year
+            && Days.In(interval.Length) is > 0 and < Days.Year
         )
             yield return At(MeetingKind.Regular, interval.Length);
         if (!only.IsEmpty && !only.Contains(MeetingKind.Special))
@@ -133,6 +147,32 @@ internal sealed class Campaign
         if (ready >= (_won.TryGetValue(seats, out var known) ? known.Ready : Days.Never))
             return false;
         _won[seats] = (ready, schedule.IsProportional ? schedule.Win(ready, open => ShareOf(vote, open)) : schedule.Sweep(ready));
+        return true;
+    }
+
+    // The board has a move of its own for this, since those who are left on it may refill.
+    private bool TryToReplaceSooner(SeatClass seats)
+    {
+        if (seats.Body.IsBoard || Uses(ActKind.Remove, Organisation.RemovalsFrom(seats)) is not [var removal, ..])
+            return false;
+        if (Uses(ActKind.Refill, Organisation.RefillsOf(seats)) is not [var refill, ..])
+            return false;
+        var day = Math.Max(removal.Day, refill.Day);
+        if (day >= ReplacedOn(seats))
+            return false;
+        _replaced[seats] = (
+            removal with
+            {
+                Classes = [seats],
+                Seats = seats.Seats,
+            },
+            refill with
+            {
+                Classes = [seats],
+                Seats = seats.Seats,
+                Day = day,
+            }
+        );
         return true;
     }
 

@@ -92,14 +92,14 @@ internal sealed class Takeover(Campaign campaign)
                 Math.Min(act.Day, Math.Max(campaign.ReadyFrom(call), campaign.ClearedFrom(act.Decision)))
             );
         if (act.Decision.Nominations.MinBy(campaign.ReadyFrom) is { } way)
-            yield return new(ActKind.Nominate, way, way.Vote, campaign.ReadyFrom(way));
+            yield return new(ActKind.Nominate, way, way.Vote, campaign.ReadyFrom(way)) { Classes = act.Classes };
         var consents = act.Decision.Consents.Select(any => any.MinBy(campaign.HoldsFrom)!);
         foreach (var vote in act.Remaining is null ? consents.Prepend(act.Vote) : consents)
         {
             if (vote.Body.IsMembers || campaign.Group.In(vote.Body) >= vote.Fewest())
                 continue;
-            foreach (var election in campaign.ElectionsTo(vote.Body, campaign.HoldsFrom(vote)))
-                yield return election;
+            foreach (var gain in campaign.GainsIn(vote.Body, campaign.HoldsFrom(vote)))
+                yield return gain;
         }
     }
 }

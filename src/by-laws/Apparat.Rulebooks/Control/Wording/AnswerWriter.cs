@@ -1,18 +1,31 @@
 using Apparat.English;
+using Apparat.Rulebooks.Chains;
 
 namespace Apparat.Rulebooks.Control;
 
-/// <summary>Writes the short answer. It opens with a route only to warn.</summary>
+/// <summary>Writes the short answer. It follows the chain, so it gives routes and no verdict.</summary>
 /// <param name="organisation">Whose rules they are.</param>
 /// <param name="searched">The groups for which every row is known.</param>
 /// <param name="routes">Their routes.</param>
 internal sealed class AnswerWriter(Organisation organisation, ImmutableArray<ControlGroup> searched, List<Route> routes)
 {
+    private readonly UncountedPowers _uncounted = new(organisation);
+
     private string Board => organisation.The(BodyIds.Board);
 
     private List<Route> Warnings => [.. routes.Where(route => route.IsWarning(organisation.Facts)).DistinctBy(route => route.Group.Kind)];
 
     private IEnumerable<ControlGroup> Without => searched.Where(kind => By(kind) is []);
+
+    private List<ControlStep> Unweighed => field ??= [.. _uncounted.Unweighed()];
+
+    // That Apparat found no route for those in office would reassure, which only a plain chain can bear out.
+    private bool CanClearInsiders => organisation.Chain is { IsWarning: false, Ends: not ChainEnd.Unknown } && Unweighed is [];
+
+    private string OnUnweighed =>
+        Unweighed is []
+            ? ""
+            : $"Apparat could not weigh every power, so there may be other routes{Citations.Of(Unweighed.SelectMany(power => power.Clauses))}.";
 
     private string OnQuorum =>
         organisation.HasMembers && organisation.VoteOf(BodyIds.Members, RuleIds.Ordinary).Fewest() is null
@@ -33,28 +46,30 @@ internal sealed class AnswerWriter(Organisation organisation, ImmutableArray<Con
         {
             Routes = [.. routes.Select(route => Say(route).Show())],
             NoRouteBy = [.. Without],
-            NoRoute = Without
-                .Where(kind => kind < ControlGroup.Members || organisation.HasMembers)
-                .Select(kind => NameOf(kind, organisation))
-                .ToList()
-                is [_, ..] names
-                ? $"Apparat found no route for {Writing.List(names, "or")}.{OnQuorum}"
-                : "",
-            Basis = organisation.Book.Rows.Any(row => row.Certainty == Certainty.ReadByModel)
-                ? "This rests on a language model's reading, so check the clauses."
-                : "This rests on the saved answers.",
-            NotCounted =
-            [
-                .. organisation
-                    .Book.Rows.OfType<PowerRow>()
-                    .Where(power =>
-                        organisation.Book.Find<FreeRow>(power) is { IsFree: false } && Organisation.Discretionary.Contains(power.Id)
-                    )
-                    .Select(NotCounted),
-                .. Without.Contains(ControlGroup.Directors) ? NotEnough() : [],
-            ],
+            NoRoute = $"{NoRoute()} {OnUnweighed}".Trim(),
+            Basis = Basis(),
+            NotCounted = [.. Unweighed, .. _uncounted.Limited(), .. Without.Contains(ControlGroup.Directors) ? _uncounted.NotEnough() : []],
             Assumed = searched.IsEmpty ? [] : [.. new Assumptions(organisation, routes).All()],
         };
+
+    private string NoRoute()
+    {
+        var names = Without
+            .Where(kind => kind < ControlGroup.Members ? CanClearInsiders : organisation.HasMembers)
+            .Select(kind => NameOf(kind, organisation))
+            .ToList();
+        return names is [] ? "" : $"Apparat found no route for {Writing.List(names, "or")}.{OnQuorum}";
+    }
+
+    private string Basis()
+    {
+        var sources = organisation.Book.Rows.Where(row => row is not BodyRow).Select(row => row.Certainty).ToHashSet();
+        if (sources.Contains(Certainty.ReadByModel))
+            return "This rests on a language model's reading, so check the clauses.";
+        return sources.Contains(Certainty.Sure)
+            ? $"This rests on {(sources.Contains(Certainty.Confirmed) ? "the saved answers and on " : "")}what Apparat read by itself, so check the clauses."
+            : "This rests on the saved answers.";
+    }
 
     private RouteWriter Say(Route route) => new(organisation, route);
 
@@ -64,31 +79,37 @@ internal sealed class AnswerWriter(Organisation organisation, ImmutableArray<Con
     {
         if (Warnings.ConvertAll(Say) is [var first, .. var others])
             return new(first.Sentence, [first.How, .. others.Select(route => route.Briefly), .. WayBack()]);
-        if (!searched.Contains(ControlGroup.Office))
-            return new($"Apparat needs some answers to say who can control {Board}.", []);
-        // A body of unknown size may be one person.
-        var noWarning = routes.Exists(route => route.Group.Size is null)
-            ? $"Apparat found no route for {Board}."
-            : $"Apparat found no route for one person or for {Board}.";
         if (searched.Length < Enum.GetValues<ControlGroup>().Length)
-            return new(
-                $"{noWarning[..^1]}, but has yet to try {(searched.Contains(ControlGroup.Members) ? "" : "the members and ")}newcomers.",
-                []
-            );
-        var offices = By(ControlGroup.Office).Take(1).ToList();
+            return new(WhatIsLeft(), []);
+        var insiders = By(ControlGroup.Directors).Take(1).Concat(By(ControlGroup.Office).Take(1)).Select(route => route.Briefly);
         if (By(ControlGroup.Members) is [var cheapest, .. var quicker])
-        {
-            var ways = quicker
-                .Select(route => $"; {route.Who}, {route.When}{route.Cited}")
-                .Prepend($"{cheapest.Sentence[..^1]}{cheapest.Cited}");
-            return new(
-                offices is [] ? "The members decide." : "The members decide, but others can too.",
-                [$"{string.Concat(ways)}. {noWarning}", .. offices.Select(route => route.Briefly)]
-            );
-        }
-        return routes is [var only, ..]
-            ? new(Say(only).Sentence, [Say(only).How, .. WayBack()])
-            : new($"Apparat found no route to control of {Board}.", [.. WayBack()]);
+            return new(cheapest.Sentence, [cheapest.How, .. quicker.Select(route => route.Briefly), .. insiders, .. OnOtherRoutes()]);
+        return routes is [var only, ..] ? new(Say(only).Sentence, [Say(only).How, .. WayBack()]) : new(WhoIsNeeded(), [.. WayBack()]);
+    }
+
+    private string WhatIsLeft() =>
+        searched.Contains(ControlGroup.Office)
+            ? $"Apparat needs some more answers to work out the routes of {(searched.Contains(ControlGroup.Members) ? "" : "the members and ")}newcomers."
+            : $"Apparat needs some answers to say how control of {Board} could change.";
+
+    // Somebody controls every board, even where no group can win it alone.
+    private string WhoIsNeeded()
+    {
+        var elections = organisation.Board.Classes.Select(organisation.ElectionOf).ToList();
+        var bodies = elections.SelectMany(election => election.Votes).Select(vote => organisation.The(vote.Body.Id)).Distinct().ToList();
+        return bodies is []
+            ? $"The seats on {Board} change hands outside the rules that Apparat knows."
+            : $"A change of control depends on {Writing.List(bodies)}{Citations.Of(elections.SelectMany(election => election.Power.Sources))}. Apparat found no group that can make it alone.";
+    }
+
+    private IEnumerable<string> OnOtherRoutes()
+    {
+        // A body of unknown size may be one person.
+        var mayBeOne = routes.Exists(route => route.Group.Size is null);
+        if (Unweighed is not [])
+            yield return OnUnweighed;
+        else if (CanClearInsiders && By(ControlGroup.Directors) is [])
+            yield return $"Apparat found no route for {(mayBeOne ? "" : "one person or for ")}{Board}.";
     }
 
     private IEnumerable<string> WayBack()
@@ -97,32 +118,5 @@ internal sealed class AnswerWriter(Organisation organisation, ImmutableArray<Con
             yield return $"The members' way back: {way.Who}, {way.When}. {way.How}";
         else if (organisation.HasMembers && searched.Contains(ControlGroup.Members))
             yield return $"Apparat found no way for the members to change control.{OnQuorum}";
-    }
-
-    // The review warns of these powers, so a reader must learn why they make no route.
-    private IEnumerable<ControlStep> NotEnough()
-    {
-        if (OwnPower(RuleIds.Admit) is { } admission)
-            yield return But(admission, "that counts as control only where it also has the last word on expulsions");
-        if (OwnPower(RuleIds.Add) is { } addition && organisation.Board is { Room: { } room, Size: var size } && room <= size)
-            yield return But(addition, $"it has at most {Writing.Count(size + room, "seat")}");
-
-        PowerRow? OwnPower(string id) => organisation.Ways(id).FirstOrDefault(way => way.Body.IsBoard && !way.Consents.Any())?.Power;
-        ControlStep But(PowerRow power, string limit) =>
-            new($"{Writing.Capital(Board)} can {Deeds.Of(power.Id, Board)}, but {limit}", [.. power.Sources.Take(1)], []);
-    }
-
-    private ControlStep NotCounted(PowerRow power)
-    {
-        var deed = Deeds.Of(power.Id, Board);
-        var text =
-            power.Key.Body != BodyIds.Automatic ? $"{Writing.Capital(organisation.The(power.Key.Body))} can {deed}, but only within limits"
-            : power.Id == RuleIds.Admit ? "Not everybody who wants to can join"
-            : $"In set cases, the rules themselves {deed}";
-        return new(
-            text,
-            [.. power.Sources.Take(1).Union(organisation.Book.Find<FreeRow>(power)!.Sources)],
-            [.. StepWriter.ConditionsOf(power)]
-        );
     }
 }

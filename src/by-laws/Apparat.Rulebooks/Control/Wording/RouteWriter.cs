@@ -1,5 +1,6 @@
 using Apparat.English;
 using Apparat.Model;
+using Apparat.Rulebooks.Chains;
 
 namespace Apparat.Rulebooks.Control;
 
@@ -21,35 +22,29 @@ internal sealed class RouteWriter(Organisation organisation, Route route)
                     .ThenBy(one => one.Key.Id, StringComparer.Ordinal)
                     .Select(one => InOffice(one.Key, one.Value))
             ),
+            _ when route.InBranches is { } election => $"{(route.Group.AreNew ? "newcomers with " : "")}a majority in {Branches(election)}",
             ControlGroup.Members => Voters(),
             _ => Writing.Count(People, "newcomer"),
         };
 
-    /// <summary>"at once", "in 49 days", "in two annual elections".</summary>
-    public string When =>
-        (Annual: Days.Annual.IndexOf(route.Day) + 1, Last: route.Acts[^1]) switch
-        {
-            _ when !route.IsDated => "as seats fall vacant",
-            _ when route.Day == 0 => "at once",
-            (1, { Vote.Kind: MeetingKind.Annual }) => "at the next annual meeting",
-            (> 1 and var meetings, { Vote.Kind: MeetingKind.Annual } last) =>
-                $"in {StepWriter.Number(meetings)} annual {(last.Elections == meetings ? "elections" : "meetings")}",
-            (1, { Kind: ActKind.Elect }) => "when the seats next come up",
-            _ when route.Day > 2 * Days.Year => Invariant($"in about {(double)route.Day / Days.Year:0.#} years"),
-            _ => $"in {Writing.Count(route.Day, "day")}",
-        };
+    public string When => new Timing(organisation, route).OfRoute;
 
     public string Sentence =>
         Writing.Capital(
             route.Group.Kind switch
             {
+                ControlGroup.Directors when route.EndsAtElection =>
+                    $"{Who} can replace their colleagues, but would lack the votes for that after losing the next election.",
+                ControlGroup.Office when route.IsKeeping =>
+                    $"{Who} can keep control{(route.Group.People.Keys.Single() == organisation.Entrenched ? "" : " while in office")}, together with those whom they chose.",
                 ControlGroup.Directors =>
                     $"{Who} can keep control by themselves{(route.Day > 0 ? $", on notice of {Writing.Count(route.Day, "day")}" : "")}.",
-                ControlGroup.Office when route.Seats is var (held, of) => Invariant(
+                ControlGroup.Office when route.Seats is var (held, of) && organisation.Board.HasSize => Invariant(
                     $"{Who}{Alone} can take control {When}, with {held:N0} of {of:N0} seats."
                 ),
                 ControlGroup.Office => $"{Who}{Alone} can take control {When}.",
                 ControlGroup.Members => $"{Who} can change control {When}.",
+                _ when route.InBranches is not null => $"{Who} can take control {When}.",
                 _ => Invariant(
                     $"{Who} can take control {When}, if {organisation.Facts.Voters:N0} of {organisation.Facts.Roll:N0} members vote."
                 ),
@@ -94,10 +89,40 @@ internal sealed class RouteWriter(Organisation organisation, Route route)
         };
 
     public ControlRoute Show() =>
-        new(route.Group.Kind, route.Group.Size, route.IsDated ? route.Day : null, route.IsWarning(organisation.Facts), Sentence, Steps)
+        new(
+            route.Group.Kind,
+            route.InBranches is null ? route.Group.Size : null,
+            route.HasDay ? route.Day : null,
+            route.IsWarning(organisation.Facts),
+            Sentence,
+            Steps
+        )
         {
             IsFurther = route.IsFurther,
+            FollowsChain = route.IsKeeping && route.Acts.All(IsLink),
         };
+
+    private bool IsLink(Act act) =>
+        act is { Kind: not (ActKind.Amend or ActKind.Add), Decision.Consents: [] }
+        && organisation.Chain.Links.Exists(link =>
+            link.From == act.Vote.Body.Id && link.To == act.Target && (link.Kind == LinkKind.Chooses) == (act.Kind == ActKind.Elect)
+        );
+
+    // As many as give the votes that the route needs in the body which they fill.
+    private string Branches(Act election)
+    {
+        var (seats, (each, name)) = (election.Classes[0], election.Decision.Branches!);
+        var needed = route.Acts.Where(act => act.Vote.Body == seats.Body).Max(act => act.Vote.Fewest()) ?? seats.Body.Majority;
+        var others = route
+            .Acts.Where(act => act.Kind == ActKind.Elect && act.Target == election.Target && act.Classes[0] != seats)
+            .Sum(act => act.Seats);
+        var won = Math.Ceiling((decimal)Math.Clamp(needed - others, 1, seats.Seats) / each);
+        var share =
+            !seats.Body.IsSizeAssumed ? $"{StepWriter.Number(won)} of the {StepWriter.Number(Math.Ceiling((decimal)seats.Seats / each))}"
+            : needed > seats.Body.Majority ? "enough of the"
+            : "most of the";
+        return $"{share} {Inflection.Plural(name)}";
+    }
 
     private string InOffice(SeatedBody body, int people) =>
         body is { HasSize: true, Size: > 1 }

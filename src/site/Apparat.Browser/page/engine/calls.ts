@@ -783,6 +783,8 @@ export interface ControlQuestion {
   clauses: Excerpt[];
   choices: ControlChoice[];
   example: string;
+  likely: string;
+  isAskedByChain: boolean;
 }
 
 export interface RuleMenu {

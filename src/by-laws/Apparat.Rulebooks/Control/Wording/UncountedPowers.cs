@@ -1,0 +1,100 @@
+using Apparat.English;
+
+namespace Apparat.Rulebooks.Control;
+
+/// <summary>The powers that bear on control and that no route uses.</summary>
+internal sealed class UncountedPowers(Organisation organisation)
+{
+    private static readonly string[] OverOtherBodies =
+    [
+        RuleIds.Vet,
+        RuleIds.Remove,
+        RuleIds.Vacancy,
+        RuleIds.Add,
+        RuleIds.Admit,
+        RuleIds.Expel,
+    ];
+
+    private readonly Rulebook _book = organisation.Book;
+
+    private string Board => organisation.The(BodyIds.Board);
+
+    /// <summary>Those that cannot be used at will.</summary>
+    public IEnumerable<ControlStep> Limited() =>
+        Powers().Where(one => IsLimited(one.Power)).Select(one => Step(one.Power, SayLimited(one)));
+
+    /// <summary>Those that may give control in a way that the search does not try.</summary>
+    public IEnumerable<ControlStep> Unweighed()
+    {
+        var known = Powers().Where(one => !IsLimited(one.Power) && !IsSearched(one)).Select(one => Step(one.Power, SayUnweighed(one)));
+        // A reply makes up an id for a power that fits no row.
+        var others =
+            from power in _book.Rows.OfType<PowerRow>()
+            where _book.Find<FreeRow>(power) is { IsFree: true } && power.Key.Body != BodyIds.Automatic
+            where !_book.KnownDecisions.Contains(power.Id) && Powers().All(one => one.Power.Id != power.Id)
+            select Step(power, $"{Holder(power)} can {char.ToLowerInvariant(power.Title[0])}{power.Title[1..]}");
+        return known.Concat(others);
+    }
+
+    /// <summary>The review warns of these powers of the board, so a reader must learn why they make no route.</summary>
+    public IEnumerable<ControlStep> NotEnough()
+    {
+        if (OwnPower(RuleIds.Admit) is { } admission)
+            yield return But(admission, "that counts as control only where it also has the last word on expulsions");
+        if (OwnPower(RuleIds.Add) is { } addition && organisation.Board is { Room: { } room, Size: var size } && room <= size)
+            yield return But(addition, $"it has at most {Writing.Count(size + room, "seat")}");
+
+        PowerRow? OwnPower(string id) => organisation.Ways(id).FirstOrDefault(way => way.Body.IsBoard && !way.Consents.Any())?.Power;
+        ControlStep But(PowerRow power, string limit) =>
+            new($"{Writing.Capital(Board)} can {Deeds.Of(power.Id, Board)}, but {limit}", [.. power.Sources.Take(1)], []);
+    }
+
+    private IEnumerable<PowerOn> Powers()
+    {
+        var usual = _book
+            .Rows.OfType<PowerRow>()
+            .Where(power => Organisation.Discretionary.Contains(power.Id))
+            .Select(power => new PowerOn(power, power.Id, organisation.Board));
+        var further =
+            from body in organisation.Bodies
+            from decision in OverOtherBodies.Append(RuleIds.Regulate)
+            from power in _book.Powers(RuleIds.On(decision, body.Id))
+            where power.Key.Body != BodyIds.Automatic || decision == RuleIds.Admit
+            select new PowerOn(power, decision, body);
+        return usual.UnionBy(further, one => (one.Power.Key, one.Power.Way));
+    }
+
+    private bool IsLimited(PowerRow power) => _book.Find<FreeRow>(power) is { IsFree: false };
+
+    private bool IsSearched(PowerOn one) =>
+        Organisation.Discretionary.Contains(one.Power.Id)
+        || (one.Decision is RuleIds.Vet or RuleIds.Remove or RuleIds.Vacancy && organisation.IsUsable(one.Power));
+
+    private string Holder(PowerRow power) => Writing.Capital(organisation.The(power.Key.Body));
+
+    private string Deed(PowerOn one) =>
+        (one.Decision, Whom: organisation.The(one.Body.Id)) switch
+        {
+            (var decision, _) when Organisation.Discretionary.Contains(one.Power.Id) => Deeds.Of(decision, Board),
+            (RuleIds.Vet, var whom) => $"bar candidates for {whom}",
+            (RuleIds.Regulate, var whom) => $"set the rules for electing {whom}",
+            (RuleIds.Remove or RuleIds.Expel, var whom) => one.Body.IsOnePerson ? $"remove {whom}" : $"remove somebody from {whom}",
+            (RuleIds.Vacancy, var whom) => $"fill a vacancy of {whom}",
+            (_, var whom) => $"add people to {whom}",
+        };
+
+    private string SayLimited(PowerOn one) =>
+        one.Power.Key.Body != BodyIds.Automatic ? $"{Holder(one.Power)} can {Deed(one)}, but only within limits"
+        : one.Power.Id == RuleIds.Admit ? "Not everybody who wants to can join"
+        : $"In set cases, the rules themselves {Deed(one)}";
+
+    private string SayUnweighed(PowerOn one) =>
+        one.Power.Key.Body == BodyIds.Automatic
+            ? $"People can join {organisation.The(one.Body.Id)} without being chosen"
+            : $"{Holder(one.Power)} can {Deed(one)}";
+
+    private ControlStep Step(PowerRow power, string text) =>
+        new(text, [.. power.Sources.Take(1).Union(_book.Find<FreeRow>(power)?.Sources ?? [])], [.. StepWriter.ConditionsOf(power)]);
+
+    private sealed record PowerOn(PowerRow Power, string Decision, SeatedBody Body);
+}
