@@ -33,6 +33,6 @@ public static class ControlOf
                 "No clause says who chooses the governing body, or who holds votes. Write, for example: \"Members elect Board\", or \"Family Trust holds 30% of the votes of Holding Company\".",
                 nameof(scenario)
             );
-        return ScenarioControl.Of(chain, Lint.Run(scenario, cancel));
+        return ScenarioControl.Of(chain, Lint.Run(scenario, cancel), scenario.Charter);
     }
 }

@@ -38,7 +38,7 @@ internal sealed class ControlText(int width, bool withQuotes)
                 : route.By == ControlGroup.Members && answer.Warning is not null ? "The members' way back: "
                 : "";
             Paragraph(label + route.Text);
-            Steps(route, isDrawn: route.FollowsChain && answer.Chain is not null);
+            Steps(route, isDrawn: route is { FollowsChain: true, Days: 0 } && answer.Chain is not null);
         }
         if (answer.NoRoute.Length > 0)
             Paragraph(answer.NoRoute);

@@ -30,10 +30,10 @@ internal sealed class ChainAgreement(ReviewContext rules)
     /// <summary>The same for the point of a language model, whose words stay.</summary>
     public ReviewPoint Of(ReviewPoint point) => point with { Fix = rules.TestedFix.For("", point.Clauses)?.Sentence ?? point.Fix };
 
-    private static Concern AsTheChainSays(Concern concern, ChainAnswer chain) =>
+    private Concern AsTheChainSays(Concern concern, ChainAnswer chain) =>
         concern with
         {
-            Title = $"{char.ToLowerInvariant(chain.Headline[0])}{chain.Headline[1..^1]}",
+            Title = rules.TestedFix.TitleOfChain(),
             Effect = Effect,
             Steps = [new(Effect, chain.Links[0].From, chain.Bodies[0])],
         };

@@ -1,3 +1,4 @@
+using Apparat.English;
 using Apparat.Linting;
 using Apparat.Model;
 using Apparat.Reviewing.Asking;
@@ -9,7 +10,7 @@ namespace Apparat.Reviewing;
 /// <summary>The answer of <c>control</c> for a scenario: its chain, and the takeovers that the linter finds in its circles.</summary>
 internal static class ScenarioControl
 {
-    public static ControlAnswer Of(ChainAnswer chain, LintResult found)
+    public static ControlAnswer Of(ChainAnswer chain, LintResult found, Charter charter)
     {
         var routes = found
             .Findings.Where(finding => finding.Rule.Id is "CAP001" or "CAP002" && !finding.IsQuestion)
@@ -22,7 +23,16 @@ internal static class ScenarioControl
         var headline = routes is [var first, ..]
             ? first.Text
             : "In a scenario, Apparat works out routes only round a circle. For other weak points, use \"apparat lint\".";
-        return new(headline, []) { Chain = chain, Routes = [.. routes] };
+        var guessed = charter.Organs.Where(organ => !organ.Assumed.IsEmpty).Select(organ => organ.NameInText).ToList();
+        return new(headline, [])
+        {
+            Chain = chain,
+            Routes = [.. routes],
+            Assumed =
+                routes is [] || guessed is []
+                    ? []
+                    : [$"The sizes, terms or meetings that the draft marks as assumed are right for {Writing.List(guessed)}."],
+        };
     }
 
     private static IEnumerable<Excerpt> ClausesOf(AttackStory story, int month) =>

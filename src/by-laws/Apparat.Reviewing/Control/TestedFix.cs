@@ -1,3 +1,4 @@
+using Apparat.English;
 using Apparat.Linting.Reviews;
 using Apparat.Rulebooks.Control;
 
@@ -23,12 +24,19 @@ internal sealed class TestedFix(ReviewContext rules)
         return onSameClause ?? (retellsChain ? OfChain.FirstOrDefault() : null);
     }
 
+    /// <summary>The headline of the chain as the title of a point, without a capital or a full stop.</summary>
+    public string TitleOfChain()
+    {
+        var claim = rules.Chain!.Headline.Replace("There is a circle: ", "", StringComparison.Ordinal).TrimEnd('.');
+        return claim.StartsWith("The ", StringComparison.Ordinal) ? $"t{claim[1..]}" : claim;
+    }
+
     public bool IsOnChain(QuotedClause clause) =>
         rules.Chain is { } chain && chain.Links.SelectMany(link => link.Clauses).Any(cited => cited.Id == clause.Id);
 
     /// <summary>What a change is for, without a full stop.</summary>
     public string WarningOf(TestedChange change) =>
-        (OfChain.Contains(change) ? rules.Chain!.Headline : rules.Control!.Fixes.OfRoutes[0].Before).TrimEnd('.');
+        (OfChain.Contains(change) ? Writing.Capital(TitleOfChain()) : rules.Control!.Fixes.OfRoutes[0].Before).TrimEnd('.');
 
     private static bool Answers(Safeguard safeguard, string rule, QuotedClause clause)
     {

@@ -99,7 +99,7 @@ internal sealed class RouteWriter(Organisation organisation, Route route)
         )
         {
             IsFurther = route.IsFurther,
-            FollowsChain = route.IsKeeping && route.Acts.All(IsLink),
+            FollowsChain = route.IsWarning(organisation.Facts) && !route.Group.AreNew && route.Acts.All(IsLink),
         };
 
     private bool IsLink(Act act) =>
