@@ -50,7 +50,13 @@ internal static class CommandCatalogue
                 "Hold a meeting: deadlines, agenda, quorum, votes, minutes",
                 IsCommon: true
             ),
-            new("By-laws", "control", () => new ControlCommand(terminal).Make(), "Show who can take control, by which steps, and how soon"),
+            new(
+                "By-laws",
+                "control",
+                () => new ControlCommand(terminal).Make(),
+                "Show who chooses whom, and how control could change",
+                IsCommon: true
+            ),
             new("By-laws", "import", () => new ImportCommand(terminal).Make(), "Draft a scenario from your by-laws"),
             new("By-laws", "read", () => new ReadCommand(terminal).Make(), "Show how Apparat understood each clause"),
             new("By-laws", "amend", () => new AmendCommand(terminal).Make(), "Suggest the smallest changes that fix a weak point"),

@@ -286,7 +286,13 @@ public sealed class ByLawDocument
 
     /// <summary>The bodies that can meet, besides the members and the board.</summary>
     internal List<(string Id, string Name)> OtherBodies() =>
-        [.. from one in Book.Bodies where one.Id is not (BodyIds.Members or BodyIds.Board or BodyIds.Chair) select (one.Id, one.Name)];
+        [
+            .. from one in Book.Bodies
+            where
+                one.Id is not (BodyIds.Members or BodyIds.Board or BodyIds.Chair)
+                && (!one.IsDraft || one.Role == BodyIds.Committee || one.Id == one.Name)
+            select (one.Id, one.Name),
+        ];
 
     /// <summary>The meeting of a body other than the members and the board, by its name or its id.</summary>
     /// <exception cref="ByLawException">The rulebook has no such body.</exception>

@@ -35,10 +35,7 @@ internal sealed record ConfirmedAnswerArgument(string Id, string? Words = null, 
     {
         var draft = byLaws.Draft;
         if (Id is TypedLink.Add or TypedLink.Delete)
-            return SavedAnswersEditor.Rows(
-                draft,
-                LinkConfirmer.RowsOf(byLaws.Index(cancel), Name ?? "", isDeleted: Id == TypedLink.Delete)
-            );
+            return new LinkConfirmer(draft, byLaws.Index(cancel), cancel).Save(Name ?? "", isDeleted: Id == TypedLink.Delete);
 
         // "quorum=20; board quorum=5" gives two rules.
         if (Id != AnswersFile.TitleKey && Words?.Split('=', 2) is [var first, var second] && first.LastIndexOf(';') is > 0 and var end)

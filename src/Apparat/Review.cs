@@ -49,7 +49,7 @@ public static class Review
         ArgumentNullException.ThrowIfNull(charter);
         var rules = new ReviewContext(charter.Scenario!, charter.Source, cancel);
         var hidden = new HashSet<string>();
-        var review = ReviewWriter.Write(rules, IsWanted) with { Alerts = [.. charter.Alerts.Select(a => a.Message)] };
+        var review = ReviewWriter.Write(rules, IsWanted, charter.Alerts);
         if (hidden.Count > 0)
         {
             var said = $"Not shown: {Writing.Count(hidden.Count, "finding")} that you accepted or switched off.";

@@ -24,6 +24,7 @@ internal static partial class OwnOutputDetector
         @"\A(## Not read: |## .*\n\n(> .*\n\n)*.+: (no findings|[0-9]+ (error|warning|note))|[A-Z]{3}[0-9]{3} (error|warning|note|accepted)|! |Summary\n"
             + @"|.+: no findings; |Apparat could not judge: |(.{90,}\n)*.+\n(! .*\n(  .*\n)*)*(Apparat (found \w+|is not sure of any) weak point"
             + @"|(.+\n){0,3}.*(rules\s+(can\s+be\s+changed|are\s+voted\s+on)\s+by|[Ww]ho\s+(can\s+change\s+the\s+rules|chooses\s+the\s+governing\s+body)[.?]"
+            + @"|.*\n\n  (┌─▶ |.+\n    ↓ |.+ ─▶ )|\n(  .*\n)*Choose an answer:"
             + @"|can\s+(keep\s+control\s+by\s+themselves|take\s+control\s+(at|in|as|when)\s))))",
         Options,
         Timeout.Infinite

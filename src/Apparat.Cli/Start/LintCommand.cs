@@ -209,8 +209,8 @@ internal sealed class LintCommand(Terminal terminal)
         var documents = charters.FindAll(c => ScenarioSearch.IsDocument(c.File));
         if (documents.Count > 1)
             yield return "Each document was checked alone. If they are one set of rules, add --together.";
-        if (documents.Find(c => c.Review!.Seats is { Question: [_, ..] }) is { Review.Seats: { } seats } open)
-            yield return $"To say who fills the seats: apparat rules {ImportSummary.Typed(open.File)} --confirm {ImportSummary.Typed($"seats={seats.Words}")}";
+        if (documents is [{ Review.Chain: { } chain } linked])
+            yield return ControlInterview.Hint(chain, ImportSummary.Typed(linked.File));
         var asked = documents.Find(c => c.Review!.Top.Any(point => point.Check.Length > 0));
         if (asked is not null)
             yield return $"To accept or dismiss each likely point with one key: apparat rules {ImportSummary.Typed(asked.File)}";

@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using Apparat.Linting.Reviews;
+using Apparat.Rulebooks.Chains;
 using Apparat.Showing;
 
 namespace Apparat.Assisting;
@@ -7,6 +8,15 @@ namespace Apparat.Assisting;
 /// <summary><c>control</c>: the routes to control by the saved rulebook. An assistant cannot answer a person's questions, so it is sent to write that.</summary>
 internal static class ControlTool
 {
+    /// <summary>Where the chain of choosers ends. Names are the document's words, so they stand only in its text.</summary>
+    public static JsonObject Of(ChainAnswer chain) =>
+        new()
+        {
+            ["ends"] = chain.Ends.ToString().ToLowerInvariant(),
+            ["warn"] = chain.IsWarning,
+            ["text_with_quote"] = ChainText.Of(chain, int.MaxValue),
+        };
+
     public static JsonObject Run(ByLawDocument byLaws, ToolArguments call, CancellationToken cancel)
     {
         var options = new ByLawOptions
@@ -22,6 +32,7 @@ internal static class ControlTool
             var answer = ByLawDocument.Of(source, options.AddTo(read.Draft.Choices, source, cancel), read.Answers, cancel).Control(cancel);
             return new()
             {
+                ["chain"] = Of(answer.Chain!),
                 ["answer_with_quote"] = ControlText.Of(answer, int.MaxValue, withQuotes: true),
                 ["routes"] = JsonArrays.Of(
                     answer.Routes,

@@ -9,7 +9,9 @@ internal static class EnglishDetector
     private const int MostLines = 1000;
     private const int FewestLetters = 100;
 
-    private static readonly HashSet<string> English = ProseHeuristics.Set("the of and to shall be by or may must are with elects appoints");
+    private static readonly HashSet<string> English = ProseHeuristics.Set(
+        "the of and to shall be by or may must are with elects appoints elect appoint chooses choose picks pick runs elected appointed"
+    );
 
     private static readonly (string Name, HashSet<string> Words)[] Others =
     [

@@ -13,7 +13,7 @@ internal sealed class BoardSeatingBuilder(SeatRow row, SeatSumCheck sum, RoleNam
 
     private bool IsShared => sum.Shares.Length > 1 || sum.LeftOver > 0;
 
-    private bool IsDraft => row.Certainty == Certainty.PleaseCheck;
+    private bool IsDraft => !row.IsGiven;
 
     private string Board => Organ.WithArticle(names.Board);
 
@@ -100,6 +100,7 @@ internal sealed class BoardSeatingBuilder(SeatRow row, SeatSumCheck sum, RoleNam
     private string SayNumber(SeatSumCheck.Share share) =>
         share switch
         {
+            { Groups: [{ Amount: SeatCountQualifier.Most }] } => "most",
             { HasTheRest: true } when share.Seats is null || !sum.IsFixed || sum.Shares.Any(other => other.IsLimit) => TheRest,
             { Seats: null } => "some",
             _ => share.IsLimit ? $"up to {share.Seats}" : $"{share.Seats}",

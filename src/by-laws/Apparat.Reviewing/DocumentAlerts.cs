@@ -16,7 +16,7 @@ internal static class DocumentAlerts
                 LintedCharter.NotJudged,
                 Severity.Warning,
                 SourceSpan.Nowhere,
-                "Apparat could not judge these rules, because it understood too little of them. Say who elects and who amends with: apparat rules"
+                "Apparat understood too little of these rules to look for all weak points. Say who elects and who amends with: apparat rules"
             );
         if (!scenario.Unread.IsEmpty)
             yield return new(

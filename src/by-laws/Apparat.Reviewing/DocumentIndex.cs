@@ -125,7 +125,11 @@ internal sealed class DocumentIndex
         IsCitedByHeading(sentence) ? $"“{sentence.Number}”"
         : sentence.Number.Length > 0 ? $"clause {sentence.Number}"
         : sentence.Heading.Length > 0 ? $"the section “{sentence.Heading}”"
-        : $"“{QuantityWording.Opening(sentence.Text)}”";
+        : $"sentence {PlaceOf(sentence)}";
+
+    // Sentences without a number or a heading have the ids "Text", "Text-2" and so on.
+    private static string PlaceOf(CitedSentence sentence) =>
+        sentence.Id.Split('-') is [_, .., var last] && last.All(char.IsAsciiDigit) ? last : "1";
 
     public static string Cite(IEnumerable<CitedSentence> sentences)
     {
@@ -139,7 +143,7 @@ internal sealed class DocumentIndex
         new(
             sentence.Id,
             IsCitedByHeading(sentence) ? sentence.Number
-                : sentence.Number.Length == 0 ? (sentence.Heading.Length > 0 ? sentence.Heading : "Unnumbered")
+                : sentence.Number.Length == 0 ? (sentence.Heading.Length > 0 ? sentence.Heading : Writing.Capital(Cite(sentence)))
                 : Writing.Capital(Cite(sentence)) + (sentence.Heading.Length > 0 ? $" ({sentence.Heading})" : ""),
             string.Join(
                 " … ",

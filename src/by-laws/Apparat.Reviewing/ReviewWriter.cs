@@ -14,7 +14,7 @@ namespace Apparat.Reviewing;
 /// <summary>Puts a review together: the concerns with their quotations and caveats, the closing paragraph, and what it all rests on.</summary>
 internal static class ReviewWriter
 {
-    public static ByLawReview Write(ReviewContext rules, Func<Finding, bool> isWanted)
+    public static ByLawReview Write(ReviewContext rules, Func<Finding, bool> isWanted, IEnumerable<Diagnostic>? alerts = null)
     {
         var slips = rules.Findings.Where(f => f.Rule is ProofreadingRule).ToList();
         var linted = ConcernBuilder.Tell(rules, rules.Findings.Except(slips).Where(isWanted));
@@ -77,11 +77,11 @@ internal static class ReviewWriter
             Questions = questions,
             Alerts =
             [
-                .. DocumentAlerts
-                    .Of(rules.Scenario)
-                    .Where(alert => !canJudge || alert.Code != LintedCharter.NotJudged)
-                    .Select(a => a.Message),
+                .. (alerts ?? DocumentAlerts.Of(rules.Scenario))
+                    .Where(alert => chain is null || alert.Code != LintedCharter.NotJudged)
+                    .Select(alert => alert.Message),
             ],
+            IsLittleUnderstood = chain is not null && rules.Scenario.Checks?.IsLittleUnderstood == true,
             NotUnderstood = [.. rules.Source.Sentences.Where(s => s.IsOpen).Select(rules.Document.Quote)],
             CommonFindings = [.. common.SelectMany(t => t.Findings)],
         };

@@ -254,7 +254,7 @@ public sealed class FindingOrQuestionFacts : AtTheConsole
     }
 
     [Fact]
-    public async Task Where_little_was_understood_the_first_line_says_so_and_the_check_fails()
+    public async Task Where_little_was_understood_the_review_says_so_and_the_check_fails()
     {
         var file = Write("by-laws.md", "# Weir Rowers\n\n1. The Boat Committee shall meet monthly.\n2. The river decides.\n");
 
@@ -271,7 +271,7 @@ public sealed class FindingOrQuestionFacts : AtTheConsole
         );
 
         Assert.Equal(1, said.Code);
-        Assert.Contains("could not judge", said.Out.Split('\n')[0], StringComparison.Ordinal);
+        Assert.Contains("found too few rules", said.Out, StringComparison.Ordinal);
         Assert.True((bool)(await Run("lint", file, "--json")).Json["charters"]![0]!["review"]!["could_judge"]!);
     }
 

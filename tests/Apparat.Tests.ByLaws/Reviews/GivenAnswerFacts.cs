@@ -177,7 +177,7 @@ public sealed class GivenAnswerFacts : AtTheConsole
     {
         var page = (await Run("rules", Write("club.txt", KiteClub))).Out;
 
-        Assert.Contains("[MTG002:Members]", page, StringComparison.Ordinal);
+        Assert.Contains("[MTG002:insiders]", page, StringComparison.Ordinal);
         Assert.DoesNotMatch(@"The Chair is chosen|\[members_quorum\]|\[expelled_by\]", page);
     }
 

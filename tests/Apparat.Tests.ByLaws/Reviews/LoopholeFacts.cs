@@ -125,7 +125,7 @@ public sealed class LoopholeFacts : AtTheConsole
             5,
             LoopholeScorer.All.Except(LoopholeQuestionPicker.Facts.Keys).Count(kind => asked.Contains(SuspectedLoopholeStories.KeyOf(kind)))
         );
-        Assert.Contains("CAP008:suspending", asked.Take(5));
+        Assert.Contains("CAP008:suspending", asked.Except(["seats"]).Take(5));
         Assert.DoesNotContain("MTG005:staying", asked);
     }
 

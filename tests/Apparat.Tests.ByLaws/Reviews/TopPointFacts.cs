@@ -51,7 +51,7 @@ public sealed class TopPointFacts
             Confirmed(Draft(Read(Text("The Board may amend these by-laws by a majority vote."))), "board_amends", "majority", "5")
         ).Review!;
 
-        Assert.Contains("Changes to the rules are voted on by the Board", review.Opening, StringComparison.Ordinal);
+        Assert.StartsWith("Under these rules, the members elect the Board.", review.Opening, StringComparison.Ordinal);
         Assert.Equal(("CAP007", true, "5"), (review.Top[0].Rule, review.Top[0].IsCertain, review.Top[0].Clause!.Id));
     }
 

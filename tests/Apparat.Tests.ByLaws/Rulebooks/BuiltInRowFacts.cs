@@ -228,15 +228,11 @@ public sealed class BuiltInRowFacts
     }
 
     [Fact]
-    public void A_review_quotes_who_chooses_and_who_amends_until_that_is_confirmed()
+    public void A_review_quotes_who_chooses_and_draws_no_guessed_seats()
     {
-        var byLaws = KiteClub.Open(Club);
-        var review = byLaws.Review();
-
-        Assert.Contains("governing body? Clause 2: “The Committee has seven members, elected by", review.Opening);
-        Assert.Contains("\nWho can change the rules? Clause 5: “These rules may be amended", review.Opening);
+        var review = KiteClub.Open(Club).Review();
+        Assert.StartsWith("The Committee has seven members, elected by", review.Chain!.Links[0].Clauses[0].Quote);
         Assert.Empty(review.Seats!.Drawn);
-        Assert.Contains("voted on by the Members (two thirds must agree)", byLaws.Confirm("members_amend").Review().Opening);
     }
 
     [Fact]

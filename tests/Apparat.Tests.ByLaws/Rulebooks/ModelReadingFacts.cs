@@ -186,7 +186,7 @@ public sealed class ModelReadingFacts
         var review = Read.Review();
         var point = Assert.Single(review.Top, point => point.IsOfModel);
 
-        Assert.StartsWith("The President appoints 5 of the 9 seats", review.Opening);
+        Assert.Contains("But the President can choose five of the Committee", review.Opening);
         Assert.Equal("CAP001:seats", review.Top[0].Key);
         Assert.Equal((ByModel, 2), (point.Certainty, point.Clauses.Length));
         Assert.All(point.Clauses, clause => Assert.Contains($". {clause.Text}\n", Text));

@@ -137,7 +137,7 @@ public sealed class RowGrammarFacts
     [InlineData("board term=they serve for 2 years at a time", "2 years")]
     [InlineData("board term=every year", "1 year")]
     [InlineData("board term=1 month", "1 month")]
-    [InlineData("board term=for life", "none")]
+    [InlineData("board term=for life", "life")]
     [InlineData("board limit=6 years in a row", "6 years")]
     [InlineData("board limit=yes", "yes")]
     [InlineData("board retire=a third of the seats each year", "one third")]

@@ -32,12 +32,12 @@ public sealed class SeatRowFacts
         "The Members elect 8 of the 9 seats on the Committee and holders of other offices have 1.",
         ""
     )]
-    public void Confirmed_seats_open_the_review_also_after_a_save(string words, string opening, string question)
+    public void Confirmed_seats_are_in_the_review_also_after_a_save(string words, string text, string question)
     {
         var review = Open(Text, Unread.Confirm("board_size=9@1").Confirm($"seats={words}@3").Answers).Review();
 
-        Assert.StartsWith(opening, review.Opening);
-        Assert.Equal(question, review.Seats!.Question);
+        Assert.StartsWith(text, review.Seats!.Text);
+        Assert.Equal(question, review.Seats.Question);
     }
 
     [Theory]
@@ -86,7 +86,7 @@ public sealed class SeatRowFacts
         var text =
             $"# Rules\n\n1. The Board shall consist of {sitting}.\n2. The members shall elect the Board.\n3. {sentence}\n4. {Rest}\n";
 
-        Assert.Equal(isAsked, Open(text).Review().Seats!.Question.Length > 0);
+        Assert.Equal(isAsked, Open(text).Chain().Question is not null);
     }
 
     [Fact]

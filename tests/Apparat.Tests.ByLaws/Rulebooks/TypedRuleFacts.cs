@@ -139,7 +139,8 @@ public sealed class TypedRuleFacts
     public void Every_kind_of_row_can_be_confirmed_with_or_without_a_reply()
     {
         var rows = RowKind
-            .OfBodies.Select(kind => (Key: $"board {kind.Name}", kind.Examples))
+            .OfBodies.Where(kind => kind.Name != RuleIds.Name)
+            .Select(kind => (Key: $"board {kind.Name}", kind.Examples))
             .Concat(RowKind.OfDecisions.Select(kind => (Key: $"members expel-{kind.Name}", kind.Examples)))
             .ToList();
         foreach (var start in new[] { KiteClub.Unread, KiteClub.Read })

@@ -151,7 +151,7 @@ public sealed class WholeRulebookFacts
         Assert.False(Foreign.Draft.Source.HasBuiltInReading);
         Assert.Equal(CountVerdict.NoQuorum, Foreign.Count(MeetingKind.Annual, "amend", 49, 49, 0).Verdict);
         Assert.Equal("The quorum of the Area Council is 20 members.", Foreign.Line("members_quorum").Text);
-        Assert.StartsWith("The Area Council elects 6 of the 9 seats", Foreign.Review().Opening);
+        Assert.StartsWith("The Area Council elects 6 of the 9 seats", Foreign.Review().Seats!.Text);
     }
 
     [Fact]

@@ -16,7 +16,7 @@ internal sealed class BoardControlOptions(Terminal terminal)
     private readonly Option<string[]> confirm = SharedOptions.Texts(
         "--confirm",
         "ROW=ANSWER",
-        "For a document: answer a question or correct a row, as in \"board remove-free=no\". The answer is saved."
+        "For a document: answer a question or correct a rule, as in \"link=The Mayor appoints the Board\" or \"board remove-free=no\". The answer is saved."
     );
     private readonly Option<string[]> choose = SharedOptions.Texts(
         "--choose",
@@ -79,9 +79,12 @@ internal sealed class BoardControlOptions(Terminal terminal)
                     )
             );
         loader.SaySaved(opened, byLaws);
+
+        var typed = string.Join(' ', files.Select(ImportSummary.Typed)) + (files.Length > 1 ? " --together" : "");
+        if (!asJson && answer.Chain is { } chain)
+            terminal.Say(ControlInterview.Hint(chain, typed));
         if (answer.Questions.IsEmpty)
             return ExitCode.Done;
-        var typed = string.Join(' ', files.Select(ImportSummary.Typed)) + (files.Length > 1 ? " --together" : "");
         terminal.Say(
             asks
                 ? "Run the same command again to go on with the questions."

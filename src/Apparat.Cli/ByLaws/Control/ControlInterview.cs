@@ -2,6 +2,8 @@ using System.Globalization;
 using System.Text;
 using Apparat.Cli.Importing;
 using Apparat.English;
+using Apparat.Linting.Reviews;
+using Apparat.Rulebooks.Chains;
 using Apparat.Rulebooks.Control;
 
 namespace Apparat.Cli;
@@ -14,7 +16,17 @@ internal sealed class ControlInterview(Terminal terminal, CancellationToken canc
     /// <summary>Asks until nothing is open or the user stops. Each answer is saved at once.</summary>
     public ByLawDocument Run(ByLawDocument byLaws)
     {
-        var told = "";
+        var (told, answers) = ("", 0);
+        while (byLaws.Chain() is var chain && (chain.Question is not null || !byLaws.Control(cancel).Questions.IsEmpty))
+        {
+            terminal.Say((answers++ > 0 ? "\n" : "") + ChainText.Of(chain with { Question = null }, terminal.Fit(Width)));
+            if (chain.Question is null)
+                break;
+            if (Ask(byLaws, chain.Question) is not { } linked)
+                return byLaws;
+            byLaws = new DocumentLoader(terminal).TrySave(linked, cancel);
+        }
+
         while (byLaws.Control(cancel) is { Questions: [var question, ..] } answer)
         {
             if (answer.Headline != told)
@@ -35,7 +47,9 @@ internal sealed class ControlInterview(Terminal terminal, CancellationToken canc
     /// <summary>Takes an answer such as "amend-by=1".</summary>
     public ByLawDocument Choose(ByLawDocument byLaws, string typed)
     {
-        var (parts, open) = (typed.Split('=', 2, StringSplitOptions.TrimEntries), byLaws.Control(cancel).Questions);
+        var parts = typed.Split('=', 2, StringSplitOptions.TrimEntries);
+        var onChain = byLaws.Chain().Question;
+        var open = onChain?.Id == parts[0] ? [onChain] : byLaws.Control(cancel).Questions;
         var question =
             open.FirstOrDefault(one => one.Id == parts[0])
             ?? throw new UsageException(
@@ -51,8 +65,16 @@ internal sealed class ControlInterview(Terminal terminal, CancellationToken canc
     }
 
     /// <summary>A question with the options that answer it.</summary>
-    public string WithOptions(ControlQuestion question) =>
-        $"{Menu(question)}  Answer: --choose \"{question.Id}=CHOICE\"{(question.Example.Length > 0 ? $", or in words: --confirm \"{question.Id}={question.Example}\"" : "")}\n";
+    public string WithOptions(ControlQuestion question) => $"{Menu(question)}  Answer: {OptionsFor(question)}\n";
+
+    /// <summary>How to answer the question of a chain, or to correct it.</summary>
+    public static string Hint(ChainAnswer chain, string documents) =>
+        chain.Question is { } question
+            ? $"To answer: apparat control {documents} {OptionsFor(question)}"
+            : $"If a link is wrong, say what is right: apparat control {documents} --confirm \"link=X appoints Y\"";
+
+    private static string OptionsFor(ControlQuestion question) =>
+        $"--choose \"{question.Id}=CHOICE\"{(question.Example.Length > 0 ? $", or in words: --confirm {ImportSummary.Typed($"{question.Id}={question.Example}")}" : "")}";
 
     private string Menu(ControlQuestion question)
     {

@@ -39,4 +39,7 @@ internal sealed record ExtractedLine(string Text, DocumentPlace Place, LineBreak
     public bool IsCounted { get; init; }
 
     public bool IsNote { get; init; }
+
+    /// <summary>Whether it is a whole sentence that only lacks its full stop.</summary>
+    public bool IsTypedRule { get; init; }
 }

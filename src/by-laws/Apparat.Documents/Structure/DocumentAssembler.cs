@@ -16,7 +16,7 @@ internal static class DocumentAssembler
         OcrNumeralRepairer.Mend(extraction.Lines, extraction.RecognisedPages);
         HeadingAndNumberSwapper.Mend(extraction.Lines);
         var lines = TableOfContentsRemover.Without(FootnoteMarkRemover.Without(LineNumberRemover.Without(extraction.Lines)));
-        var paragraphs = ParagraphJoiner.Of(lines).Take(DocumentReader.MostSentences + 1).ToList();
+        var paragraphs = ParagraphJoiner.Of(TypedRuleMarker.Mark(lines)).Take(DocumentReader.MostSentences + 1).ToList();
         if (paragraphs.Count > DocumentReader.MostSentences)
             throw extraction.TooLong();
         var outline = new OutlineBuilder(DivisionHierarchy.In(paragraphs));

@@ -158,7 +158,8 @@ internal sealed partial class OutlineBuilder(Dictionary<string, double> ranks)
             Open(ParentSectionFinder.Numbered(current, NumberingLabel.Bullet, passage.Format.Indent, 0));
         var awaitsHeading = current is { HasContent: false, Heading: null };
         var isItem = awaitsHeading && (current.LeadIn is not null || current.Label is { IsBullet: true });
-        var isShortRule = !awaitsHeading && passage.Text[^1] == '.' && !ProseHeuristics.IsCapitals(passage.Text);
+        var isShortRule =
+            passage.Format.IsTypedRule || (!awaitsHeading && passage.Text[^1] == '.' && !ProseHeuristics.IsCapitals(passage.Text));
         if (level > 0 || ((isBold || !(isItem || isContinued || isShortRule)) && ProseHeuristics.IsHeading(passage.Text, isBold)))
         {
             if (!awaitsHeading)

@@ -54,7 +54,7 @@ internal static class ParagraphJoiner
 
     private static bool Continues(ExtractedLine first, ExtractedLine before, ExtractedLine line)
     {
-        if (before.HeadingLevel != line.HeadingLevel || before.IsNote != line.IsNote)
+        if (before.HeadingLevel != line.HeadingLevel || before.IsNote != line.IsNote || before.IsTypedRule)
             return false;
         if (ProseHeuristics.EndsSentence(before.Text) && line.Margin is [>= 'A' and <= 'Z', ..])
             return false;

@@ -85,9 +85,13 @@ public sealed record ByLawReview(
     internal IEnumerable<ImmutableArray<AdoptionStep>> WaysToPass =>
         WithMotions.Select(point => point.Motion!.Steps).DistinctBy(steps => string.Concat(steps.Select(step => step.Text)));
 
-    /// <summary>What to say where there is no point to show.</summary>
+    /// <summary>Whether little but the chain of choosers is known.</summary>
+    internal bool IsLittleUnderstood { get; init; }
+
+    /// <summary>What to say of the weak points that are not shown; mostly empty where some are.</summary>
     internal string NoPoint =>
-        !Top.IsEmpty || !CouldJudge || Control is { IsWarning: true } || Chain is { IsWarning: true } or { Ends: ChainEnd.Unknown } ? ""
+        IsLittleUnderstood ? "Beyond that, Apparat found too few rules here to look for every weak point."
+        : !Top.IsEmpty || !CouldJudge || Control is { IsWarning: true } || Chain is { IsWarning: true } or { Ends: ChainEnd.Unknown } ? ""
         : Chain is null || IsReadByModel || Control is not null ? "Apparat found no grave weak point."
         : $"By itself, Apparat misses many weak points.{(Suspects is [] ? "" : $" Read these yourself: {string.Join("; ", Suspects)}.")}";
 

@@ -38,10 +38,11 @@ internal sealed class ChainText(ChainAnswer chain, int width)
 
     private void Ask(ControlQuestion question)
     {
-        if (question.Text != chain.Headline || !chain.Links.IsEmpty)
+        if (question.Text != chain.Headline)
             Writing.Wrap(_text.Append('\n'), question.Text, width, "", "");
         foreach (var clause in question.Clauses.ExceptBy(_quoted, one => one.Id).GroupBy(one => one.Citation, one => one.Quote))
             Writing.Wrap(_text, $"{Writing.Capital(clause.Key)}: “{string.Join(' ', clause)}”", width, $"{Indent}> ", Indent + Indent);
+        _text.Append(question.Text == chain.Headline ? "Choose an answer:\n" : "");
         foreach (var (at, choice) in question.Choices.Index())
             Writing.Wrap(_text, choice.Label, width, $"{Indent}[{at + 1}] ", Indent + Indent + Indent);
     }

@@ -126,11 +126,6 @@ public static class ReviewText
         text.Append(seats.Drawn.IsEmpty ? "" : "\n");
         foreach (var share in seats.Drawn)
             text.Append(CultureInfo.InvariantCulture, $"{Indent}{share.Filler.PadRight(width)}  {share.Dots} {share.Seats}\n");
-        if (seats.Question.Length == 0)
-            return;
-        TextFindings.Wrap(text.Append('\n'), $"{seats.Question} [seats]", "?  ", Indent);
-        foreach (var clause in seats.Clauses.Take(1))
-            TextFindings.Wrap(text, $"{clause.Citation}: {clause.Shown}", Indent, Indent + "  ");
     }
 
     private static void Point(StringBuilder text, int number, ReviewPoint point)

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using Apparat.ByLaws;
+using Apparat.ByLaws.Links;
 using Apparat.ByLaws.Words;
 using Apparat.Documents;
 using Apparat.Numerics;
@@ -26,12 +27,18 @@ public sealed record ImportedDocument(
 
     private readonly ConcurrentDictionary<string, LearnedReading> _questions = new();
 
+    private readonly ConcurrentDictionary<string, ResolvedText> _links = new();
+
     /// <summary>What proofreading finds in it.</summary>
     internal ImmutableArray<Takeovers.DraftingSlip> Slips => Proofreader.Of(this);
 
     /// <summary>The learned reader's answers, with the names that it finds or with given ones. Each set of names is read once.</summary>
     internal LearnedReading ReadQuestions(RoleNames? names, CancellationToken cancel) =>
         _questions.GetOrAdd($"{names}", _ => QuestionReader.Read(Sources, Reading, names, cancel));
+
+    /// <summary>The same for the reader of links, with the governing body that it finds or with a given one.</summary>
+    internal ResolvedText ReadLinks(string? board, CancellationToken cancel) =>
+        _links.GetOrAdd(board ?? "", _ => LinkReader.Read(Sources, board, cancel));
 
     /// <summary>
     /// Whether it has a rule or a heading on amendments, and somebody whom that is for. Standing orders may only set a quorum, a majority
@@ -46,7 +53,8 @@ public sealed record ImportedDocument(
                 || Sentences.Any(s => s.Clause.Headings.Any(heading => Reviewing.ByLawTopic.Amending.IsIn(heading)))
             )
         )
-        || Sentences.Any(s => SetsFigure(s.Tokens));
+        || Sentences.Any(s => SetsFigure(s.Tokens))
+        || (LinkReader.IsBrief(Sources) && ReadLinks(null, cancel).HasRules);
 
     private static bool SetsFigure(Token[] words) =>
         words.Any(word => word.Period is not null) && words.Has("notice") && words.Has("meeting")

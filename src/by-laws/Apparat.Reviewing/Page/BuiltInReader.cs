@@ -5,7 +5,8 @@ using Apparat.Reviewing.Meetings;
 namespace Apparat.Reviewing.Page;
 
 /// <summary>
-/// The rows that Apparat finds in English by-laws by itself. The learned reader and the frames say who has which power,
+/// The rows that Apparat finds in English by-laws by itself. The reader of links says who chooses whom. The learned
+/// reader and the frames say who has which other power,
 /// and point to the sentences in which the figures are then read.
 /// </summary>
 internal sealed class BuiltInReader : IRuleSource
@@ -14,15 +15,17 @@ internal sealed class BuiltInReader : IRuleSource
     private readonly ImportChoices _choices;
     private readonly CancellationToken _cancel;
     private readonly LearnedAnswers _learned;
+    private readonly LinkAnswers _links;
 
     public BuiltInReader(ImportedDocument document, ImportChoices choices, CancellationToken cancel)
     {
         (_document, _choices, _cancel) = (document.WithBuiltInReading(cancel), choices, cancel);
         _learned = new(_document, choices.Answers, cancel);
+        _links = new(_document, _learned.Names, _learned.Passages, cancel);
         Given = new(
             new(_document, choices.Answers, _learned.Passages, _learned.Names)
             {
-                ChooserCalled = name => _learned.SeatReader.FillerOf(name),
+                OtherBodies = _links.Bodies,
                 SentencesOn = _learned.SentencesOn,
             },
             choices.Answers
@@ -36,7 +39,9 @@ internal sealed class BuiltInReader : IRuleSource
     /// <summary>The rules that the frames have read, as far as a scenario takes them.</summary>
     public UsableDraft Frames => field ??= new(_document, _choices, Bodies, _cancel);
 
-    private RulesPage Learned => field ??= PageBodies.AsRead(_document, _learned.Read(Given, _cancel), _learned.Passages);
+    private RulesPage Learned => field ??= _links.AddTo(LearnedAlone);
+
+    private RulesPage LearnedAlone => field ??= PageBodies.AsRead(_document, _learned.Read(Given, _cancel), _learned.Passages);
 
     public RuleReading Read()
     {
@@ -45,8 +50,8 @@ internal sealed class BuiltInReader : IRuleSource
             NoSurerThanNames(frames.AddTo(Learned)),
             frames.Chosen(Learned).SetItems(Given.Confirmed.Select(WithSentence))
         );
-        var (pointed, rows) = (PointedTo(answers, confirmed), new AnswerRows(answers.Names, []));
-        IEnumerable<Row?> read =
+        var (pointed, rows) = (PointedTo(answers, confirmed), new AnswerRows(answers.Names, [.. _links.Bodies]));
+        List<Row> read =
         [
             new BodyRow(BodyIds.Board, answers.Names.Board),
             new BodyRow(BodyIds.Chair, answers.Names.Chair),
@@ -55,16 +60,24 @@ internal sealed class BuiltInReader : IRuleSource
                 .Where(row => row is not ProxyRow),
             .. frames.FurtherPowers(),
             .. frames.FurtherQuorums(),
-            _learned.SeatsOf(pointed),
             .. MeetingRowReader.Read(new(_document, pointed, _cancel)).Select(row => row is RuleRow rule ? AsAnswered(rule, pointed) : row),
         ];
+        // A row of the reader of links replaces another, unless that is given or was read in the same sentence.
+        var linked = _links.Rows(LearnedAlone[BoardChosenBy], pointed[BoardChosenBy]).ToList();
+        linked.RemoveAll(own =>
+            read.Exists(row =>
+                row.Key == own.Key && (row.IsGiven || (row is PowerRow && own.Sources is [var only] && row.Sources.Contains(only)))
+            )
+        );
+        var replaced = linked.Select(row => row.Key).ToHashSet();
+        read = [.. read.Where(row => row is RuleRow or ProcedureRow or UnlistedRow || !replaced.Contains(row.Key)), .. linked];
         var own = RuleQuestion
             .All.Where(question => confirmed.ContainsKey(question.Id))
             .SelectMany(question => rows.WithoutFigures(question, confirmed[question.Id], Certainty.Confirmed));
         return new(
             answers,
-            [.. read.OfType<Row>().Select(row => row with { IsDraft = true })],
-            [.. frames.ChosenBeside([.. read.OfType<Row>()]), .. Given.Rows, .. own],
+            [.. read.Select(row => row with { IsDraft = true })],
+            [.. frames.ChosenBeside(read), .. Given.Rows, .. own],
             fact => RuleResolver.WithOthers(fact, answers[fact.Question])
         );
     }

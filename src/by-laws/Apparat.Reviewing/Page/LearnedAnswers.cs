@@ -30,9 +30,11 @@ internal sealed class LearnedAnswers
             _notices.Add($"The document does not name “{name}” any more. Please check again who is who.");
             _saved = _saved with { Names = _saved.Names.Remove(role) };
         }
-        var names = _saved.Names;
-        var given = AnswerRoles.NamesBy(role => names.GetValueOrDefault(role) ?? document.ReadQuestions(null, cancel).Names.Of(role));
-        _reading = document.ReadQuestions(names.IsEmpty ? null : given, cancel);
+        var given = AnswerRoles.NamesBy(role => _saved.Names.GetValueOrDefault(role) ?? LinkAnswers.NamesIn(document, cancel).Of(role));
+        _reading = document.ReadQuestions(
+            _saved.Names.IsEmpty && given == document.ReadQuestions(null, cancel).Names ? null : given,
+            cancel
+        );
         _details = new(document.Reading.Bodies, _reading.Names);
     }
 
@@ -43,8 +45,6 @@ internal sealed class LearnedAnswers
     public MisreadFigureFilter Misplaced => field ??= new(_passages, _details, _document);
 
     private List<PageFact> Unaided => field ??= Corrected(hasMembers: false);
-
-    public SeatReader SeatReader => field ??= new(_document, _reading.Names, _passages);
 
     /// <summary>Whether a name stands in a document. "Officers" and the like may also be what Apparat calls a body that has none.</summary>
     public static bool IsIn(ImportedDocument document, string name) =>
@@ -95,26 +95,6 @@ internal sealed class LearnedAnswers
             : new(read, [.. read.Sentences.Select(index => _passages[index])]);
 
         PageFact WithSuggestion(PageFact fact) => read.TryGetValue(fact.Id, out var answer) ? RuleResolver.WeighModel(fact, answer) : fact;
-    }
-
-    /// <summary>Who fills how many seats. It keeps to those whom a given answer of the page names.</summary>
-    public SeatRow? SeatsOf(RulesPage page)
-    {
-        var fact = page[BoardChosenBy];
-        var draft = SeatReader.Read(fact.Answer, page.Loopholes[(int)Loophole.Appointing]);
-        if (!fact.IsGiven || draft is null)
-            return draft;
-        var named = draft.Groups.RemoveAll(group => !fact.Answer.Value.Names(group.By.Role));
-        return named switch
-        {
-            [] => null,
-            [var only] => new(BodyIds.Board, [new(only.By, SeatCountQualifier.Rest)])
-            {
-                Certainty = fact.Certainty,
-                Sources = fact.Answer.Passages.Excerpts(),
-            },
-            _ => draft with { Groups = named },
-        };
     }
 
     public IEnumerable<Passage> SentencesOn(string question) => Unaided.Find(fact => fact.Id == question)?.Answer.Passages ?? [];

@@ -11,11 +11,7 @@ internal sealed class NoReading(ImportedDocument document, SavedAnswers saved) :
     private readonly RoleNames _names = AnswerRoles.NamesBy(role => saved.Names.GetValueOrDefault(role) ?? Writing.Capital(role));
     private readonly PassageIndex _passages = new(document);
 
-    private GivenAnswers Given =>
-        field ??= new(
-            new(document, saved, _passages, _names) { ChooserCalled = new SeatReader(document, _names, _passages).FillerOf },
-            saved
-        );
+    private GivenAnswers Given => field ??= new(new(document, saved, _passages, _names), saved);
 
     public ImmutableArray<Body> Bodies =>
         [new(_names.Members, BodyKind.Membership), new(_names.Board, BodyKind.Committee) { Governs = true }];

@@ -15,7 +15,7 @@ internal static class PageBodies
             bodies.RemoveAll(body => body.Kind is BodyKind.Membership or BodyKind.Meeting);
         else if (!bodies.Exists(body => body.Kind is BodyKind.Membership or BodyKind.Meeting) && GivesMembersAPart(page))
             Add(new(page.Names.Members, BodyKind.Membership));
-        if (!page[BoardChosenBy].Answer.Value.IsSilent || !page[BoardSize].Answer.Value.IsSilent)
+        if (bodies is [] || !page[BoardChosenBy].Answer.Value.IsSilent || !page[BoardSize].Answer.Value.IsSilent)
             Add(new(page.Names.Board, BodyKind.Committee));
         if (
             !page[ChairChosenBy].Answer.Value.IsSilent

@@ -28,11 +28,7 @@ internal sealed class ReplyReading : IRuleSource
         _reply = new(saved.Reading!, _passages);
         _names = AnswerRoles.NamesBy(role => saved.Names.GetValueOrDefault(role) ?? NameAsRead(role));
         _passedOver = new(_reply.IsOfThisVersion ? _reply.Saved.PassedOver : PassedOverSentences.Find(document, _reply, cancel), _passages);
-        _answers = new(document, saved, _passages, _names)
-        {
-            OtherBodies = _reply.Rows.OfType<BodyRow>(),
-            ChooserCalled = name => _reply.FillerCalled(name) ?? new SeatReader(document, _names, _passages).FillerOf(name),
-        };
+        _answers = new(document, saved, _passages, _names) { OtherBodies = _reply.Rows.OfType<BodyRow>() };
         Given = new(_answers, saved);
     }
 

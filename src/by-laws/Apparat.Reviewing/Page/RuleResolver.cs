@@ -15,6 +15,9 @@ internal enum AnswerOrigin
     /// <summary>The frames, where they state outright what the learned reader has only inferred.</summary>
     Outright,
 
+    /// <summary>The reader of links, where a sentence names the chooser.</summary>
+    Named,
+
     /// <summary>A language model. It also replaces a rare wording.</summary>
     Model,
 

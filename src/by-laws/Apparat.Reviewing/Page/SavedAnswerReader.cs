@@ -1,3 +1,7 @@
+using Apparat.ByLaws.Links;
+using Apparat.ByLaws.Questions;
+using Apparat.ByLaws.Questions.Text;
+using Apparat.ByLaws.Words;
 using Apparat.Importing;
 
 namespace Apparat.Reviewing.Page;
@@ -18,9 +22,6 @@ internal sealed class SavedAnswerReader(ImportedDocument document, SavedAnswers 
 
     /// <summary>The likely sentences for the id of a question. They tell which is meant where a quotation stands twice.</summary>
     public Func<string, IEnumerable<Passage>> SentencesOn { get; init; } = _ => [];
-
-    /// <summary>Whom a name in a row of seats stands for.</summary>
-    public required Func<string, SeatChooser> ChooserCalled { get; init; }
 
     /// <summary>The bodies that a row may name: the three of the page, those of the reading, and those that a person named.</summary>
     public RowContext Context =>
@@ -127,6 +128,21 @@ internal sealed class SavedAnswerReader(ImportedDocument document, SavedAnswers 
             Sources = row.Sources,
             Certainty = row.Certainty,
         };
+
+    // With a further word it is somebody else, as the Parish Committee is not the Committee. Nor is a congress the members.
+    private SeatChooser ChooserCalled(string words)
+    {
+        var role = new TermReader(document.Reading.Bodies, names).Read(ParsedText.Of(words).Tokens) switch
+        {
+            _ when BodyRegister.NameOf(words)?.Head.Is(WordClass.Assembly | WordClass.Delegate) == true => AnswerRoles.Committee,
+            _ when BodyRegister.NameOf(words) is { IsPlural: false } name && name.Head.Is(WordClass.Outsider) => AnswerRoles.Outside,
+            [{ Role: { } only }] => only,
+            [.., { IsOffice: true }] => AnswerRoles.Officer,
+            [.., { Role: AnswerRoles.Board or AnswerRoles.Committee }] => AnswerRoles.Committee,
+            _ => AnswerRoles.Outside,
+        };
+        return new(role, BodyIds.IsMain(role) ? names.Of(role) : words);
+    }
 
     // A later reading may know a body under another id.
     private string IdNow(string id) =>

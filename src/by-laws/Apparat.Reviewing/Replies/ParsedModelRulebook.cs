@@ -76,10 +76,6 @@ internal sealed class ParsedModelRulebook
 
     public string NameOf(string id) => Body(id)?.Name ?? Writing.Capital(id.Replace('-', ' '));
 
-    /// <summary>The body with a name, as one who fills seats; null if there is none.</summary>
-    public SeatChooser? FillerCalled(string name) =>
-        Context.Bodies.FirstOrDefault(body => body.Name.Equals(name, StringComparison.OrdinalIgnoreCase));
-
     public void LeaveOut(ReplyBlock block, ReplyRow row, string reason)
     {
         foreach (var lines in new[] { LeftOut, block.LeftOut }.Where(lines => !lines.Exists(known => known.Line == row.Line)))

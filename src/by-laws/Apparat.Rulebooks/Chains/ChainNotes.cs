@@ -62,7 +62,15 @@ internal sealed class ChainNotes(Chain chain)
                 power.Key.Body,
                 Deed: $"{char.ToLowerInvariant(power.Title[0])}{power.Title[1..]}{Citations.Of(power.Sources.Take(1))}"
             );
-        return known
+        var appointments =
+            from link in chain.MainLine
+            where link.Kind == LinkKind.Chooses && _book.IsOnePerson(link.From) && !_book.IsOnePerson(link.To)
+            select (
+                Body: link.From,
+                Deed: $"choose {(_words.ShareOf(link) is { } share ? $"{share} of " : "")}{_words.The(link.To)}{Citations.Of(link.Sources)}"
+            );
+        return appointments
+            .Concat(known)
             .Concat(others)
             .Where(power => !_book.IsElectorate(power.Body) && power.Body != BodyIds.Automatic)
             .GroupBy(power => power.Body, (body, own) => $"{_words.The(body)} can {Writing.List(own.Select(power => power.Deed))}.")

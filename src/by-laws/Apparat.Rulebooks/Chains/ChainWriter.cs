@@ -30,7 +30,10 @@ internal sealed class ChainWriter(Chain chain, Func<string, IEnumerable<Excerpt>
             Basis = Basis(),
             Bodies =
             [
-                .. new[] { BodyIds.Board, BodyIds.Members }.Concat(_book.Bodies.Select(body => body.Id)).Select(_words.Name).Distinct(),
+                .. new[] { BodyIds.Board, BodyIds.Members }
+                    .Concat(_book.Bodies.Where(body => !body.IsDraft || !body.Sources.IsEmpty).Select(body => body.Id))
+                    .Select(_words.Name)
+                    .Distinct(),
             ],
         };
         return Checked(WithFirstPeriod(answer));

@@ -43,8 +43,7 @@ internal sealed class LinkEditor
             LinkKind.Vets => Given(RuleIds.Vet),
             _ => [.. Given(RuleIds.Remove), .. Given(RuleIds.Vacancy)],
         };
-        if (_book.Find<UnreadRow>(_to.Id) is { } unread && unread.Kind == _link.Kind)
-            rows = rows.Append(new GapRow(unread.Key));
+
         return
         [
             .. new[] { _from, _to }.Where(body => !BodyIds.IsMain(body.Id)).Select(body => new NameRow(body.Id, body.Name)),

@@ -63,7 +63,15 @@ internal sealed class LinkWording(Rulebook book)
     private List<SeatGroup> GroupsOf(Link link)
     {
         var all = link.Rows is [SeatRow seats] ? new SeatSplit(seats.Groups, book.Find<SizeRow>(link.To)).Groups : [];
-        return all.All(group => group.By.Id == link.From) ? [] : [.. all.Where(group => group.By.Id == link.From)];
+        var rest =
+            book.Find<SizeRow>(link.To) is { Least: { } size } stated
+            && stated.Most == size
+            && all.Count(group => group.Amount != SeatCountQualifier.Exactly) == 1
+                ? size - all.Sum(group => group.Seats)
+                : 0;
+        var own = all.Where(group => group.By.Id == link.From)
+            .Select(group => !group.IsCounted && rest > 0 ? group with { Amount = SeatCountQualifier.Exactly, Seats = rest } : group);
+        return all.All(group => group.By.Id == link.From) ? [] : [.. own];
     }
 
     private string VerbOf(Link link) =>

@@ -75,7 +75,7 @@ internal sealed class PowerMerger(IReadOnlyList<Row> read, IReadOnlyList<Row> co
                     or
                     (RuleIds.ElectChair, BodyIds.Chair)
                 && !HasChoosers(seats, given.Id),
-            (SeatRow, UnreadRow { Kind: Chains.LinkKind.Chooses }) => given.Key.Body == held.Key.Body,
+            (_, UnreadRow unread) => given.Key == held.Key || unread.IsSettledBy(given),
             (ConsentRow consent, PowerRow or GapRow) => held.Id == RuleIds.ConsentTo(consent.Way) && IsMainWay(consent),
             (PowerRow, PowerRow further)
                 when further.Way != further.Id && confirmed.Any(one => one is PowerRow && one.Key == further.Key) => false,

@@ -23,4 +23,15 @@ internal sealed record HandoverRow(string Body, bool HasHappened) : Row(new Rule
 internal sealed record VerdictRow(ChainEnd Ends, string Text) : Row(new RuleKey(BodyIds.Board, "verdict"));
 
 /// <summary>Sentences that may give somebody a link of some kind to a body, and that the built-in reader did not understand.</summary>
-internal sealed record UnreadRow(string Body, LinkKind Kind) : Row(new RuleKey(Body, "unread"));
+internal sealed record UnreadRow(string Body, LinkKind Kind) : Row(new RuleKey(Body, "unread"))
+{
+    /// <summary>Whether a person's row says what the reader could not find out.</summary>
+    public bool IsSettledBy(Row given) =>
+        Kind switch
+        {
+            LinkKind.Chooses => given is SeatRow && given.Key.Body == Body,
+            LinkKind.Admits => given.Id == RuleIds.On(RuleIds.Admit, Body),
+            LinkKind.Replaces => given.Id == RuleIds.On(RuleIds.Vacancy, Body),
+            _ => given.Id == RuleIds.On(RuleIds.Vet, Body),
+        };
+}

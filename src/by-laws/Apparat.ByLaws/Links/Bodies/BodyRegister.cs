@@ -1,0 +1,106 @@
+namespace Apparat.ByLaws.Links;
+
+/// <summary>Finds the bodies of a text, and says of each mention with a name which of them it means.</summary>
+internal sealed class BodyRegister
+{
+    private readonly OrderedDictionary<string, NamedBody> _byKey = [];
+    private readonly Dictionary<NamedBody, NamedBody> _mergedInto = [];
+    private readonly Dictionary<NamedBody, HashSet<NamedBody>> _counterparts = [];
+    private readonly List<Mention> _mentions = [];
+
+    public BodyRegister(List<LinkSentence> sentences)
+    {
+        foreach (var sentence in sentences)
+        {
+            foreach (var mention in sentence.Mentions)
+                Register(mention, sentence.Index);
+            sentence.Statements.ForEach(NoteRoles);
+        }
+    }
+
+    /// <summary>The ordinary members, whether the text names them or not.</summary>
+    public NamedBody Members { get; } = new(NameOf("Members")!, 0) { IsElectorate = true };
+
+    /// <summary>In the order in which the text first names them.</summary>
+    public List<NamedBody> Bodies => [.. _byKey.Values.Where(body => !_mergedInto.ContainsKey(body))];
+
+    public static BodyName? NameOf(string words) =>
+        NounPart.AllOf([.. Idioms.Respell(LinkTokenizer.Read(words))]) is [{ Nouns: [_, ..] } first, .. var rest]
+            ? new(first, rest.FirstOrDefault())
+            : null;
+
+    public NamedBody? Find(BodyName? name) => name is not null && _byKey.TryGetValue(name.Key, out var body) ? Now(body) : null;
+
+    /// <summary>Whether one sentence has them at the two ends of a power, so that they are hardly the same.</summary>
+    public bool AreOpposed(NamedBody one, NamedBody other) =>
+        _counterparts.TryGetValue(one, out var ends) && ends.Any(end => Now(end) == other);
+
+    public void Merge(NamedBody alias, NamedBody into)
+    {
+        (alias, into) = (Now(alias), Now(into));
+        if (alias == into)
+            return;
+        _mergedInto[alias] = into;
+        into.Names.AddRange(into == Members ? [] : alias.Names);
+        (into.Acts, into.IsChosen) = (into.Acts || alias.Acts, into.IsChosen || alias.IsChosen);
+    }
+
+    /// <summary>Lets each mention follow the bodies that were merged.</summary>
+    public void Refresh()
+    {
+        foreach (var mention in _mentions)
+            mention.Body = mention.Body is null ? null : Now(mention.Body);
+    }
+
+    /// <summary>"Members of the Board" are that body. "Members of the club" and "full members" are the ordinary ones.</summary>
+    public void FindMembers()
+    {
+        foreach (var mention in _mentions.Where(mention => mention is { SaysMembers: true, Sense: Sense.Name or Sense.Seats }))
+        {
+            var isBody =
+                mention.Body is { } own
+                && (
+                    own.Head.Is(WordClass.Body | WordClass.Sitter)
+                    || ((own.Acts || own.IsChosen) && !own.Head.Is(WordClass.Organisation | WordClass.People))
+                );
+            mention.Body = isBody ? mention.Body : Members;
+        }
+    }
+
+    private NamedBody Now(NamedBody body) => _mergedInto.TryGetValue(body, out var other) ? Now(other) : body;
+
+    private void Register(Mention mention, int sentence)
+    {
+        if (mention.Name is { } name)
+        {
+            var meant = name.PointsBack
+                ? _mentions.TakeLast(ReferenceResolver.Memory).LastOrDefault(earlier => earlier.Body?.Head == name.Head)?.Body
+                : null;
+            mention.Body = meant ?? _byKey.GetValueOrDefault(name.Key);
+            mention.Body?.Names.Add(name);
+            mention.Body ??= _byKey[name.Key] = new(name, sentence);
+        }
+
+        _mentions.Add(mention);
+    }
+
+    private void NoteRoles(Statement statement)
+    {
+        if (statement.Act < Act.Govern)
+            return;
+        var (agents, patients) = (Named(statement.Agents), statement.Act == Act.Choose ? Named(statement.Patients) : []);
+        agents.ForEach(agent => agent.Acts = true);
+        patients.ForEach(patient => patient.IsChosen |= statement.IsAsserted);
+        agents.ForEach(agent => Oppose(agent, patients));
+        patients.ForEach(patient => Oppose(patient, agents));
+
+        static List<NamedBody> Named(List<Mention> mentions) =>
+            [.. mentions.Where(one => one is { Sense: Sense.Name, SaysMembers: false }).Select(one => one.Body!)];
+    }
+
+    private void Oppose(NamedBody body, List<NamedBody> others)
+    {
+        _counterparts.TryAdd(body, []);
+        _counterparts[body].UnionWith(others);
+    }
+}

@@ -1,0 +1,67 @@
+using Apparat.ByLaws.Words;
+
+namespace Apparat.ByLaws.Links;
+
+/// <summary>Finds the body at which the chain begins.</summary>
+internal sealed class GoverningBodyFinder(BodyRegister register, List<Statement> statements)
+{
+    /// <summary>How well a name suits a governing body.</summary>
+    private enum Rank
+    {
+        None,
+        Lesser,
+        Group,
+        Named,
+        Main,
+        Board,
+    }
+
+    /// <summary>The one that is said to govern, or else the likeliest by its name; null if there is none.</summary>
+    public NamedBody? Find()
+    {
+        var stated = statements.FindAll(statement => statement is { Act: Act.Govern, IsAsserted: true } && !RunsElections(statement));
+        var governing = stated.SelectMany(statement => statement.Actors).Where(MayGovern).ToList();
+        var likeliest = register
+            .Bodies.Where(body => MayGovern(body) && (body.IsChosen || RankOf(body) > Rank.None))
+            .OrderByDescending(RankOf)
+            .ThenByDescending(body => body.IsChosen || RankOf(body) == Rank.Main)
+            .ThenBy(ChoosesItsLike)
+            .FirstOrDefault();
+        return governing.Find(body => RankOf(body) > Rank.None) ?? governing.Find(Outranks) ?? likeliest;
+
+        // A manager may "run" the shop, and the board still governs.
+        bool Outranks(NamedBody body) =>
+            likeliest is null
+            || RankOf(likeliest) < (body.IsOnePerson ? Rank.Named : Rank.Board)
+            || stated.Exists(statement =>
+                statement.Actors.Contains(body) && statement.Sentence.Words.Has("govern", "governed", "governing")
+            );
+    }
+
+    private static bool RunsElections(Statement statement) =>
+        statement.Patients.Exists(what => what.Has("election", "ballot", "vote", "meeting", "count"))
+        || statement.Has(Sign.Standing) && statement.Patients is [];
+
+    private static bool MayGovern(NamedBody body) => !body.IsElectorate && !body.Head.Is(WordClass.Meeting);
+
+    private static Rank RankOf(NamedBody body) =>
+        body switch
+        {
+            { IsLesser: true } when body.Head.Is(WordClass.Body) => Rank.Lesser,
+            { Head: "board" } => Rank.Board,
+            { Head: "director" or "trustee", IsMany: true, Name.Modifiers: [] } => Rank.Main,
+            _ when body.Head.Is(WordClass.Board) => body.Name.Modifiers.All(word => word.Is(WordClass.Main)) ? Rank.Main : Rank.Named,
+            _ when body.Head.Is(WordClass.Body) || (body.IsMany && (body.Head.Is(WordClass.Sitter) || body.Head is "elder" or "officer")) =>
+                Rank.Group,
+            _ => Rank.None,
+        };
+
+    // Of a council and the committee that it elects, the committee runs things.
+    private bool ChoosesItsLike(NamedBody body) =>
+        body.Acts
+        && statements.Exists(statement =>
+            statement.Act == Act.Choose
+            && statement.Actors.Contains(body)
+            && statement.Patients.Exists(patient => patient.Body is { } other && RankOf(other) == RankOf(body))
+        );
+}

@@ -1,0 +1,62 @@
+namespace Apparat.ByLaws.Links;
+
+/// <summary>A body, an office or a group of people, under all the names that a text gives it.</summary>
+internal sealed class NamedBody(BodyName name, int sentence)
+{
+    public List<BodyName> Names { get; } = [name];
+
+    /// <summary>The index of the first sentence that names it.</summary>
+    public int Sentence => sentence;
+
+    public BodyName Name => name;
+
+    public string Head => name.Head;
+
+    /// <summary>Whether its name is that of several people, as "the regional secretaries" is.</summary>
+    public bool IsMany => !Head.Is(WordClass.Body) ? Names.Exists(one => one.Head == Head && one.IsOneOfMany) : name.IsPlural;
+
+    public bool IsOnePerson =>
+        !IsMany
+        && !IsElectorate
+        && !Head.Is(WordClass.Body | WordClass.Organisation | WordClass.Meeting)
+        && (Head.Is(WordClass.Office) || IsCalledHeOrShe || IsProperName);
+
+    /// <summary>Whether it takes no article, as the name of a person or a firm does.</summary>
+    public bool IsProperName =>
+        Names.TrueForAll(one =>
+            one.Head != Head || one is { HasCapitals: true, HasArticle: false } && (!one.IsPlural || one.Modifiers is [_, ..])
+        )
+        && (
+            !Head.Is(WordClass.Somebody & ~WordClass.Outsider)
+            || name is { Head: "group", Modifiers: [var first] } && !first.Is(WordClass.Main | WordClass.Lesser)
+        );
+
+    /// <summary>Whether its name shows that it is not the main one of its kind.</summary>
+    public bool IsLesser => name.Modifiers.Any(word => word.Is(WordClass.Lesser));
+
+    /// <summary>Whether its name is that of somebody outside the rules, such as a mayor or a city council.</summary>
+    public bool HasOutsideName =>
+        Names.Exists(one => one.Head != Head && one.Head.Is(WordClass.Outsider) && !one.IsOneOfMany)
+        || (
+            Head.Is(WordClass.Outsider | WordClass.Organisation)
+                ? !IsMany || Head is "founder" or "co-founder" or "sponsor" or "holding"
+                : !IsMany && name.Modifiers.Any(word => word.Is(WordClass.Outsider))
+        );
+
+    public bool IsCalledHeOrShe { get; set; }
+
+    /// <summary>Whether they are ordinary members or voters.</summary>
+    public bool IsElectorate { get; set; }
+
+    /// <summary>Whether some sentence lets it govern or use a power.</summary>
+    public bool Acts { get; set; }
+
+    /// <summary>Whether some sentence lets somebody choose it by its name.</summary>
+    public bool IsChosen { get; set; }
+
+    /// <summary>Whether the text treats it as somebody, or its noun says so.</summary>
+    public bool IsSomebody => Acts || IsChosen || Head.Is(WordClass.Somebody & ~WordClass.Outsider);
+
+    /// <summary>Its fullest name.</summary>
+    public string Shown => Names.Where(one => one.Head == Head).Select(one => one.Shown(IsMany)).MaxBy(words => words.Length)!;
+}

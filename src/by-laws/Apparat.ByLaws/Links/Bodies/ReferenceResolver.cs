@@ -1,0 +1,191 @@
+namespace Apparat.ByLaws.Links;
+
+/// <summary>Says whom the mentions without a name mean: "it", "the other four", "their successors". It reads the statements in order.</summary>
+internal sealed class ReferenceResolver(NamedBody board, NamedBody members, bool isBrief)
+{
+    /// <summary>How many earlier mentions a word can point back to.</summary>
+    public const int Memory = 12;
+
+    // The latest first, and of one statement the subject first.
+    private readonly List<NamedBody> _recent = [];
+    private readonly HashSet<NamedBody> _chosen = [];
+
+    // The body whose seats the text is counting, and the last removal.
+    private NamedBody? _counted;
+    private Statement? _removal;
+    private int _lastSentence;
+
+    public void Resolve(LinkSentence sentence)
+    {
+        if (!isBrief && sentence.Index > _lastSentence + 1)
+        {
+            _recent.Clear();
+            _counted = null;
+        }
+
+        _lastSentence = sentence.Index;
+        Remember([.. sentence.Mentions.Except(sentence.Statements.SelectMany(one => one.Mentions))]);
+        sentence.Statements.ForEach(Resolve);
+    }
+
+    private void Resolve(Statement statement)
+    {
+        foreach (var agent in statement.Agents.Where(agent => agent.Body is null))
+            agent.Body = AgentMeant(agent, statement);
+        if (isBrief && GivesSeats(statement))
+            statement.Act = Act.Choose;
+        foreach (
+            var patient in statement.Patients.Where(patient =>
+                patient.Body is null || IsSomeMembers(patient, statement) || IsItsPeople(patient, statement)
+            )
+        )
+            patient.Body = PatientMeant(patient, statement);
+
+        if (statement.Act == Act.Choose)
+            _chosen.UnionWith(
+                statement.Patients.Where(patient => patient.Share is null).Select(patient => patient.Body).OfType<NamedBody>()
+            );
+        if (statement.Act is Act.Remove or Act.Replace)
+            _removal = statement;
+        Remember([.. statement.Mentions]);
+        if (
+            statement.Act is Act.Has or Act.Consist or Act.Is
+            && statement.Subjects is [{ Body: { IsElectorate: false } whole }]
+            && statement.Objects.Exists(one => one.Share is not null || statement.Act == Act.Consist)
+        )
+            _counted = HasSeats(whole) ? whole : _counted;
+    }
+
+    // "The wizards get the last seat."
+    private bool GivesSeats(Statement statement) =>
+        statement
+            is { Verb: "get" or "have" or "hold" or "nominate" or "supply" or "provide", Patients: [{ IsCount: true, SaysMembers: false }] }
+        && _counted is not null
+        && statement.Actors.Any(actor =>
+            actor != _counted && actor != board && !(statement.Verb == "have" && actor.Head.Is(WordClass.Body))
+        );
+
+    // "Its judges are named by the Premier."
+    private static bool IsItsPeople(Mention patient, Statement statement) =>
+        statement is { Act: Act.Choose, IsPassive: true }
+        && patient is { Body: { Names: [_], IsMany: true, IsElectorate: false } own }
+        && own.Head != "officer"
+        && patient.Has("its");
+
+    // "The City appoints three members" fills seats, and admits nobody.
+    private bool IsSomeMembers(Mention patient, Statement statement) =>
+        statement.Act == Act.Choose && patient.Body == members && (patient.Share is not null || patient.Has("a", "an"));
+
+    private bool HasSeats(NamedBody body) =>
+        body == board || (!body.IsElectorate && (body.Acts || body.IsChosen || body.Head.Is(WordClass.Board)));
+
+    private void Remember(List<Mention> mentions)
+    {
+        _recent.InsertRange(
+            0,
+            mentions
+                .Select(mention => mention.Body)
+                .OfType<NamedBody>()
+                .Where(body =>
+                    body.IsSomebody || body.Head.Is(WordClass.Outsider) || body.IsProperName || (isBrief && body.Name.IsDefinite)
+                )
+        );
+        _recent.RemoveRange(Math.Min(Memory, _recent.Count), Math.Max(0, _recent.Count - Memory));
+        _counted =
+            mentions
+                .Find(mention =>
+                    mention.Body is { } body
+                    && HasSeats(body)
+                    && (mention.Size is not null || (mention.Share is { Seats: > 1 } && (body == board || mention.Has("the"))))
+                )
+                ?.Body
+            ?? _counted;
+    }
+
+    private NamedBody? AgentMeant(Mention agent, Statement statement) =>
+        agent.Sense switch
+        {
+            Sense.Pronoun
+                when agent.SaysMembers
+                    && statement.Verb == "elect"
+                    && statement.IsPassive
+                    && statement.Patients.Exists(who => who.Body == board) => members,
+            Sense.Pronoun
+                when Fitting(agent, statement.Act >= Act.Choose ? statement.Patients.Where(one => !one.IsSeats) : []) is var bodies =>
+                bodies.Find(body => !body.IsElectorate) ?? bodies.FirstOrDefault() ?? Fitting(agent, []).FirstOrDefault(),
+            Sense.Self => statement.Patients.FirstOrDefault()?.Body,
+            Sense.Anybody when statement.Act >= Act.Choose => members,
+            Sense.Seats when agent.Has("people") && agent.Share is null => members,
+            Sense.Seats when isBrief && agent.Has("other", "remaining", "those", "rest", "sitting", "existing", "current") => _counted
+                ?? board,
+            _ => null,
+        };
+
+    private NamedBody? PatientMeant(Mention patient, Statement statement)
+    {
+        var actor = statement.Actors.FirstOrDefault();
+        var removed =
+            _removal?.Sentence.Index >= statement.Sentence.Index - 1 ? _removal.Patients.Find(who => who.Body is not null)?.Body : null;
+        var isChoice = statement.Act == Act.Choose;
+        patient.IsOfRemoved = patient.Sense == Sense.Successor && removed is not null;
+        return patient switch
+        {
+            { Sense: Sense.Self } => actor,
+            _ when IsItsPeople(patient, statement) => _recent.Find(body => body.Head.Is(WordClass.Body)) ?? patient.Body,
+            { Pronoun: not null } when Fitting(patient, statement.Agents) is var bodies => bodies.Find(body =>
+                (!isChoice && (!body.IsElectorate || patient.Pronoun == "them" && !patient.IsSeats))
+                || !(body.IsElectorate || body.IsChosen || _chosen.Contains(body))
+                || (patient.Share is not null && body == (_counted ?? board))
+            )
+                ?? bodies.Find(body => !body.IsElectorate)
+                ?? (patient.IsSeats ? actor : null),
+            { Sense: Sense.Successor } when removed is not null => removed,
+            { Sense: Sense.Successor }
+                when isChoice
+                    && statement.Sentence.Statements.Exists(other =>
+                        other.Condition is not null && other.Subjects.Exists(who => who.Pronoun is "he" or "she")
+                    ) => _recent.Find(body => body != actor && Fits("he", body)),
+            { Sense: Sense.Successor }
+                when actor is { IsElectorate: false } && !statement.IsPassive && patient.Has("its", "their", "his", "her") => actor,
+            { Sense: Sense.Successor } => _recent.Find(body => !body.IsElectorate && (body != actor || body == board) && body.IsSomebody)
+                ?? (isBrief ? board : null),
+            { Sense: Sense.Seats or Sense.Anybody } when isChoice && _removal?.Sentence == statement.Sentence => removed,
+            { Sense: Sense.Seats or Sense.Name } when isChoice => WholeOf(patient, statement)
+                ?? _counted
+                ?? (isBrief || statement.Verb == "coopt" ? board : null),
+            { Sense: Sense.Anybody } when isChoice && isBrief && actor == board && patient.Has("you") => _recent.Find(body =>
+                body.IsSomebody && body.IsMany && body != board && !body.IsElectorate
+            ) ?? board,
+            _ => null,
+        };
+    }
+
+    // "The Panel is three people whom the Chair picks".
+    private static NamedBody? WholeOf(Mention people, Statement statement) =>
+        statement
+            .Sentence.Statements.Find(other => other.Act is Act.Is or Act.Consist or Act.Has && other.Objects.Contains(people))
+            ?.Subjects.FirstOrDefault()
+            ?.Body;
+
+    private List<NamedBody> Fitting(Mention pronoun, IEnumerable<Mention> otherEnd)
+    {
+        var bodies = _recent
+            .Except(otherEnd.Select(mention => mention.Body).OfType<NamedBody>())
+            .Where(body => Fits(pronoun.Pronoun!, body))
+            .OrderBy(body => !(body.IsSomebody || (IsPersonal(pronoun.Pronoun!) && (body.IsProperName || body.HasOutsideName))))
+            .ToList();
+        if (bodies is [var person, ..] && IsPersonal(pronoun.Pronoun!))
+            person.IsCalledHeOrShe = true;
+        return bodies;
+    }
+
+    private static bool IsPersonal(string pronoun) => pronoun is "he" or "she" or "him" or "her";
+
+    private bool Fits(string pronoun, NamedBody body) =>
+        pronoun switch
+        {
+            "it" => !body.IsMany && (!body.IsOnePerson || body == board) && !body.IsElectorate,
+            "they" or "them" or "these" or "those" => body.IsMany || body.IsElectorate || body == board || body.Head.Is(WordClass.Body),
+            _ => IsPersonal(pronoun) && !body.IsMany && !body.IsElectorate && !body.Head.Is(WordClass.Body | WordClass.Organisation),
+        };
+}

@@ -1,0 +1,131 @@
+namespace Apparat.ByLaws.Links;
+
+/// <summary>The statements of a text, once each mention has its body and the governing one is known.</summary>
+internal sealed class ResolvedText
+{
+    private readonly BodyRegister _register;
+
+    /// <param name="sentences">Those that may bear on a link.</param>
+    /// <param name="isBrief">See <see cref="IsBrief"/>.</param>
+    /// <param name="board">The name of the governing body, if it is known already.</param>
+    public ResolvedText(List<LinkSentence> sentences, bool isBrief, string? board)
+    {
+        (Sentences, IsBrief, _register) = (sentences, isBrief, new(sentences));
+        Statements = [.. sentences.SelectMany(sentence => sentence.Statements)];
+        var aliases = new AliasFinder(_register, Statements, isBrief);
+        aliases.MergeDefinedNames(sentences);
+        aliases.MergeShortForms();
+        aliases.MergePeople();
+        _register.FindMembers();
+        aliases.MergeSoleMember();
+        aliases.MergeHolders(sentences);
+        MarkElectorates();
+
+        var found = (board is null ? null : Find(board)) ?? new GoverningBodyFinder(_register, Statements).Find();
+        found = found == Members ? null : found;
+        (HasBoard, Board) = (found is not null, found ?? new(BodyRegister.NameOf("Board")!, 0));
+        Board.IsElectorate = false;
+
+        aliases.MergeSitters(Board);
+        sentences.ForEach(new ReferenceResolver(Board, Members, isBrief).Resolve);
+        Choices = [.. Statements.SelectMany(Choice.In)];
+    }
+
+    public List<LinkSentence> Sentences { get; }
+
+    public List<Statement> Statements { get; }
+
+    public List<Choice> Choices { get; }
+
+    /// <summary>Whether it is a few typed rules. In whole by-laws a limit may stand pages away, so silence proves less.</summary>
+    public bool IsBrief { get; }
+
+    /// <summary>The governing body. If the text names none, no mention has it by name.</summary>
+    public NamedBody Board { get; }
+
+    public bool HasBoard { get; }
+
+    /// <summary>Whether somebody governs, or chooses somebody.</summary>
+    public bool HasRules =>
+        Statements.Exists(statement =>
+            statement.Act is Act.Govern or Act.Choose or Act.Nominate
+            && statement.Actors.Any()
+            && (statement.Verb is "elect" or "appoint" or "nominate" or "govern" || statement.Mentions.Any(mention => mention.IsPost))
+        ) || Choices.Exists(choice => choice.By.IsChosen);
+
+    public NamedBody Members => _register.Members;
+
+    public List<NamedBody> Bodies => _register.Bodies;
+
+    public NamedBody? Find(string name) => _register.Find(BodyRegister.NameOf(name));
+
+    /// <summary>Whether some people can be the members under another name, as the maintainers of a project are.</summary>
+    public bool AreCalledMembers(NamedBody body) =>
+        body != Board
+        && body.IsMany
+        && !body.Head.Is(WordClass.Office | WordClass.Delegate | WordClass.Sitter | WordClass.Body)
+        && (body.IsChosen || !IsBrief)
+        && !Choices.Exists(choice => IsBrief && choice.By.IsElectorate);
+
+    public bool Has(Sign sign) => Sentences.Exists(sentence => sentence.Has(sign));
+
+    /// <summary>A sentence with those beside it that may qualify it.</summary>
+    public IEnumerable<LinkSentence> Around(LinkSentence sentence) =>
+        IsBrief ? Sentences.Where(near => Math.Abs(near.Index - sentence.Index) <= 1) : [sentence];
+
+    public bool SaysAtWill(Statement power) => Qualifying(power).Any(sentence => sentence.Has(Sign.AtWill));
+
+    /// <summary>In a few typed rules, a power without a stated limit has none.</summary>
+    public bool IsAtWill(Statement power) =>
+        (power.Has(Sign.AtWill) && !power.Has(Sign.Cause))
+        || (!Qualifying(power).Any(sentence => sentence.Has(Sign.Cause)) && (SaysAtWill(power) || (IsBrief && !IsConditional(power))));
+
+    private static bool IsConditional(Statement power) =>
+        power.Act != Act.Approve
+        && (
+            power.After("for").Exists(what => !what.IsPost && !what.Has("election"))
+            || power.Sentence.Statements.Exists(other =>
+                other.Condition == "if"
+                || (other != power && power.Objects.Intersect(other.Subjects).Any() && other.Verb is not ("want" or "stand" or "run"))
+            )
+        );
+
+    // The next sentence counts if it gives no power of its own, as in "No reason is needed".
+    private IEnumerable<LinkSentence> Qualifying(Statement power) =>
+        Around(power.Sentence)
+            .Where(near =>
+                near == power.Sentence
+                || (
+                    near.Index > power.Sentence.Index && near.Statements.TrueForAll(other => other.Act < Act.Choose || other.Act == Act.Bar)
+                )
+            );
+
+    private void MarkElectorates()
+    {
+        var voters = Statements
+            .Where(statement => statement.Verb == "elect" || !IsBrief)
+            .SelectMany(statement => statement.Actors)
+            .ToHashSet();
+        var governing = Statements.Where(statement => statement.Act == Act.Govern).SelectMany(statement => statement.Actors).ToHashSet();
+        foreach (var body in Bodies)
+        {
+            var isMeeting =
+                body.Head.Is(WordClass.Meeting)
+                || (
+                    body is { Head: "assembly" }
+                    && !(IsBrief && body.IsChosen)
+                    && body.Name.Modifiers.Any(word => word is "general" or "member")
+                );
+            var isWhole =
+                body.Head.Is(WordClass.Organisation)
+                && (body.IsMany || (voters.Contains(body) && body.Name.Modifiers is [] && !body.Head.Is(WordClass.Outsider)));
+            var arePeople = body.Head.Is(WordClass.People) && (body.IsMany || !body.Head.Is(WordClass.Outsider));
+            if (isMeeting || body.Head is "we" or "us")
+                _register.Merge(body, Members);
+            else
+                body.IsElectorate = (isWhole || arePeople) && !(IsBrief && (body.IsChosen || governing.Contains(body)));
+        }
+
+        _register.Refresh();
+    }
+}

@@ -1,0 +1,46 @@
+namespace Apparat.ByLaws.Links;
+
+/// <summary>The built-in reader of who chooses whom. It anchors on a closed list of verbs, and takes any noun phrase as a name.</summary>
+/// <remarks>
+/// <see cref="Idioms"/> become plain words, <see cref="PhraseCutter"/> finds the noun phrases, <see cref="StatementParser"/> gives each
+/// verb its two ends, <see cref="ResolvedText"/> says which body each end means, and <see cref="LinkRows"/> writes the rows.
+/// </remarks>
+internal static class LinkReader
+{
+    /// <summary>A typed description has up to about 150 words, and the shortest whole by-laws of the trials have 800.</summary>
+    private const int MostWordsOfBrief = 400;
+
+    /// <summary>No sentence on seats is longer. The limit keeps the cost of a text in step with its length.</summary>
+    private const int MostLetters = 1500;
+
+    public static bool IsBrief(IReadOnlyList<SourceSentence> sentences) =>
+        sentences.Sum(sentence => sentence.Text.Count(' ') + 1L) <= MostWordsOfBrief;
+
+    /// <param name="sentences">Those of a document.</param>
+    /// <param name="board">The name of its governing body; null to have that found.</param>
+    /// <param name="cancel">Stops the work.</param>
+    public static ResolvedText Read(IReadOnlyList<SourceSentence> sentences, string? board, CancellationToken cancel)
+    {
+        var (isBrief, read) = (IsBrief(sentences), new List<LinkSentence>());
+        for (var index = 0; index < sentences.Count; index++)
+        {
+            cancel.ThrowIfCancellationRequested();
+            var text = WithWhatItCompletes(sentences, index);
+            if (!text.EndsWith('?') && (isBrief || LinkLexicon.MayBearOnLinks(text)))
+                read.Add(new(index, text));
+        }
+
+        return new(read, isBrief, board);
+    }
+
+    // An item goes on from the words that open its list, and an answer from its question.
+    private static string WithWhatItCompletes(IReadOnlyList<SourceSentence> sentences, int index)
+    {
+        var own = Shortened(sentences[index].Text);
+        return index > 0 && sentences[index - 1].Text.EndsWith('?') ? $"{Shortened(sentences[index - 1].Text)} {own}"
+            : sentences[index].LeadIn is { } leadIn ? $"{Shortened(sentences[leadIn].Text)} {own}"
+            : own;
+    }
+
+    private static string Shortened(string text) => text.Length > MostLetters ? text[..MostLetters] : text;
+}

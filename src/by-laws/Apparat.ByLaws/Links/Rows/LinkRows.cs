@@ -1,0 +1,106 @@
+using Apparat.ByLaws.Words;
+using Apparat.Reviewing.Asking;
+using Apparat.Rulebooks.Chains;
+
+namespace Apparat.ByLaws.Links;
+
+/// <summary>All that the reader of links has found, as rows of a rulebook.</summary>
+internal sealed class LinkRows(ResolvedText text, RowNames names)
+{
+    public ImmutableArray<Row> Write()
+    {
+        var sizes = new SizeReader(text);
+        var reader = new SeatRowReader(text, names, sizes);
+        var bodies = text.Bodies.Where(IsWorthRows).Union([text.Board, text.Members]).ToList();
+        List<Row> rows =
+        [
+            .. bodies.SelectMany(reader.Of),
+            .. new BallotReader(text, names).Read(),
+            .. new ReplacementReader(text, names).Read(),
+            .. new MembershipReader(text, names).Read(),
+            .. PowersOfNobody(),
+        ];
+        var seated = rows.OfType<SeatRow>().ToLookup(row => row.Body);
+        var choosers = seated[BodyIds.Board]
+            .Concat(rows.OfType<FirstPeriodRow>().Select(first => first.Seats))
+            .SelectMany(row => row.Choosers, (_, by) => by.Name);
+        rows.AddRange(
+            ImpliedChooser
+                .Rivals(text, choosers.ToHashSet())
+                .Take(1)
+                .Select(sentence => names.Unread(text.Board, LinkKind.Chooses, sentence))
+        );
+        rows.AddRange(TermsForLife());
+        foreach (var body in bodies.Union(names.Further).ToList().Where(body => names.IdOf(body) != BodyIds.Members))
+        {
+            var id = names.IdOf(body);
+            rows.Add(Sure(new BodyRow(id, body.Shown) { Role = names.RoleOf(body), IsProperName = body.IsProperName }, names.Cite(body)));
+            if (body.IsElectorate)
+                rows.Add(Sure(new ElectorateRow(id, IsElectorate: true), names.Cite(body)));
+            else if (body != text.Board && !seated.Contains(id) && IsOutside(body, seated[BodyIds.Board].FirstOrDefault()))
+                rows.Add(Sure(new OutsideRow(id, IsOutside: true), names.Cite(body)));
+            if (text.IsBrief && sizes.Of(body) is var (size, sentence))
+                rows.Add(Sure(new SizeRow(id, size.Least, size.Seats), names.Cite(sentence)));
+        }
+
+        return [.. rows.DistinctBy(row => row.Key)];
+    }
+
+    private static Row Sure(Row row, Excerpt source) => row with { Sources = [source], Certainty = Certainty.Sure };
+
+    private bool IsWorthRows(NamedBody body) =>
+        !body.IsElectorate
+        && (
+            text.IsBrief
+                ? body.IsSomebody || body.Head.Is(WordClass.Outsider)
+                : (body.Head.Is(WordClass.Somebody) ? body.Acts || body.IsChosen : body.Acts && body.IsChosen)
+                    && names.IdOf(body) != BodyIds.Members
+        );
+
+    // Somebody may remove or bar people at will, but the reader does not know who, or whom.
+    private IEnumerable<Row> PowersOfNobody() =>
+        from statement in text.IsBrief ? text.Statements : []
+        where statement is { Act: Act.Bar or Act.Remove or Act.Replace, IsAsserted: true } && statement.Sentence.Has(Sign.AtWill)
+        where
+            !statement.Actors.Any()
+            || (
+                statement.Act != Act.Bar && statement.Patients.TrueForAll(who => who.Body is null) && statement.Sentence.Has(Sign.Refilling)
+            )
+        select names.Unread(text.Board, statement.Act == Act.Bar ? LinkKind.Vets : LinkKind.Replaces, statement.Sentence);
+
+    private IEnumerable<Row> TermsForLife() =>
+        from statement in text.Statements
+        where !statement.IsDenied && statement.Has(Sign.ForLife) && (text.IsBrief || statement.Sentence.Words.Has("life", "lifetime"))
+        let holder = (
+            statement.Act != Act.Choose ? statement.Subjects
+            : statement.Sentence.Words.Has("life")
+            && statement.Patients.TrueForAll(who => who.Body != text.Board)
+            && statement.Sentence.PlaceOf(Sign.ForLife) > statement.Patients.FirstOrDefault()?.Start
+                ? statement.Patients
+            : statement.Agents
+        ).FirstOrDefault()?.Body
+        where holder is { IsElectorate: false } && holder != text.Board
+        select Sure(new TermRow(names.IdOf(holder), null) { IsForLife = true }, names.Cite(statement.Sentence));
+
+    // Nobody is said to choose it. That ends the chain only if its name or its place shows that it is no organ of the organisation.
+    private bool IsOutside(NamedBody body, SeatRow? board)
+    {
+        var isOrgan = body.Head.Is(WordClass.Office | WordClass.Delegate | WordClass.Assembly) || body.IsLesser;
+
+        var isOneOfSeveral =
+            board?.Choosers.Count() > (body.IsMany || body.Head.Is(WordClass.Body) ? 2 : 1)
+            && board.Choosers.Any(by => by.Id == names.IdOf(body))
+            && !isOrgan;
+        return body.HasOutsideName || isOneOfSeveral || (text.IsBrief && (body.IsProperName || IsSaidToBeOutside(body)));
+    }
+
+    private bool IsSaidToBeOutside(NamedBody body) =>
+        text.Statements.Exists(statement =>
+            (statement.Has(Sign.Unchosen) && statement.Subjects.Concat(statement.Objects).Any(one => one.Body == body))
+            || (
+                statement.Act == Act.Is
+                && statement.Subjects.Exists(one => one.Body == body)
+                && statement.Objects.Exists(what => what.Name?.Words.Any(word => word.Is(WordClass.Outsider)) == true)
+            )
+        );
+}

@@ -1,0 +1,224 @@
+using Apparat.ByLaws.Words;
+
+namespace Apparat.ByLaws.Links;
+
+/// <summary>Cuts a sentence at its verbs and small words. Whatever lies between them is a noun phrase, so any name is accepted.</summary>
+internal sealed class PhraseCutter(Token[] sentence)
+{
+    private const WordClass SmallWord = WordClass.Preposition | WordClass.Condition | WordClass.Break | WordClass.Relative;
+    private const WordClass KnownNoun =
+        WordClass.Somebody | WordClass.Seat | WordClass.Organisation | WordClass.Time | WordClass.Candidate | WordClass.Thing;
+
+    private readonly Token[] _words = WithoutAsides(sentence);
+    private readonly List<Phrase> _phrases = [];
+
+    // In a heading or a text in capitals, they mark no name.
+    private readonly bool _capitalsMarkNames = sentence.Any(word =>
+        word.End - word.Start > "the".Length && char.IsLower(word.Source[word.Start])
+    );
+
+    private Phrase Last => _phrases is [.., var last] ? last : Phrase.Edge;
+
+    private bool IsAfterNoun => Last.Kind == PhraseKind.Noun && !WantsNoun(Last.Words[^1]);
+
+    private bool IsInsideNoun => Last.Kind == PhraseKind.Noun && WantsNoun(Last.Words[^1]);
+
+    public List<Phrase> Cut()
+    {
+        for (var at = 0; at < _words.Length; at++)
+        {
+            if (IsFloating(at))
+                continue;
+            var kind = SmallKindAt(at) ?? VerbKindAt(at) ?? PhraseKind.Noun;
+            if (kind == PhraseKind.Noun && Last.Kind == kind && !BeginsNoun(_words[at]))
+                Last.Words.Add(_words[at]);
+            else
+                _phrases.Add(new(kind, [_words[at]]));
+        }
+
+        return OmittedVerbs.Restore(_phrases);
+    }
+
+    // Adverbs go, and so do brackets, unless they say who chooses.
+    private static Token[] WithoutAsides(Token[] words)
+    {
+        var kept = new List<Token>();
+        for (var at = 0; at < words.Length; at++)
+        {
+            var end = words[at].Symbol == "<" ? Array.FindIndex(words, at, word => word.Symbol == ">") : -1;
+            if (end > 0 && !words[at..end].Has("by"))
+                at = end;
+            else if (!IsAdverb(words[at], isFirst: at == 0))
+                kept.Add(words[at].Symbol is "<" or ">" ? LinkTokenizer.Inserted(",", words[at]) : words[at]);
+        }
+
+        return [.. kept];
+    }
+
+    private static bool IsAdverb(Token word, bool isFirst) =>
+        word.Is(WordClass.Adverb)
+        || (
+            word is { Symbol: [_, _, _, _, .., 'l', 'y'], IsPlural: false }
+            && !word.Is(WordClass.NoAdverb)
+            && (isFirst || !word.HasCapital())
+        );
+
+    private static bool WantsNoun(Token word) =>
+        word.Symbol is "of" or "'s" or "that" or "own" or "atmost" or "atleast"
+        || (word.Is(WordClass.Article) && word.Symbol is not ("each" or "all" or "both" or "these" or "those"));
+
+    private bool BeginsNoun(Token word)
+    {
+        var before = Last.Words[^1];
+        if (word.Symbol == "of" || WantsNoun(before) || before.Is(WordClass.Article))
+            return false;
+        return word.Is(WordClass.Article | WordClass.Pronoun | WordClass.Anybody)
+            || word.Symbol is "we" or "that"
+            || before.Is(WordClass.Pronoun)
+            || (
+                before.IsPlural
+                && before.Is(WordClass.Somebody)
+                && !word.Is(KnownNoun | WordClass.Meeting)
+                && !word.HasCapital()
+                && word.Symbol != "'s"
+            )
+            || (word.Number() is not null && !before.Is(WordClass.Filler));
+    }
+
+    // "They all elect", "is itself elected".
+    private bool IsFloating(int at) =>
+        _words[at].Symbol is "each" or "all" or "both"
+            ? (IsAfterNoun || Last.Kind is PhraseKind.Modal or PhraseKind.Be or PhraseKind.Comma or PhraseKind.Relative)
+                && (IsFiniteAt(at + 1) || IsParticipleAt(at + 1) && _words.At(at + 2).Is(SmallWord))
+            : _words[at].Symbol is "itself" or "themselves" or "himself" or "herself"
+                && Last.Kind is not (PhraseKind.Verb or PhraseKind.Preposition)
+                && !IsInsideNoun;
+
+    private PhraseKind? SmallKindAt(int at) =>
+        _words[at].Symbol switch
+        {
+            "," => PhraseKind.Comma,
+            "and" or "or" when JoinsOneName(at) => PhraseKind.Noun,
+            "and" or "or" => PhraseKind.And,
+            "shall" or "may" => PhraseKind.Modal,
+            "have" when _words.At(at + 1) == "be" => PhraseKind.Modal,
+            "be" => PhraseKind.Be,
+            "'s" when IsParticipleAt(at + 1) && _words.At(at + 2).Is(WordClass.Preposition) => PhraseKind.Be,
+            "not" => PhraseKind.Not,
+            "of" when Last.Kind != PhraseKind.Noun => PhraseKind.Preposition,
+            "that" when !IsAfterNoun && !_words.At(at + 1).Is(WordClass.Article) && !IsFiniteAt(at + 1) => PhraseKind.Noun,
+            var word when word.Is(WordClass.Relative) => PhraseKind.Relative,
+            "whose" => PhraseKind.Break,
+            var word when word.Is(WordClass.Break) => PhraseKind.Break,
+            var word when word.Is(WordClass.Condition) => PhraseKind.Condition,
+            var word when word.Is(WordClass.Preposition) => PhraseKind.Preposition,
+            _ => null,
+        };
+
+    // "The Audit and Risk Committee", "at least five and at most nine".
+    private bool JoinsOneName(int at) =>
+        IsAfterNoun
+        && (
+            _words.At(at + 1) == "atmost" && Last.Words[^1].Number() is not null
+            || (
+                Last.Words is [{ Symbol: "the" or "a" or "an" }, var first]
+                && !first.Is(WordClass.Somebody | WordClass.Organisation)
+                && !_words.At(at + 1).Is(WordClass.Article)
+                && _words.At(at + 2).Is(WordClass.Body | WordClass.Member | WordClass.Organisation)
+            )
+        );
+
+    private PhraseKind? VerbKindAt(int at)
+    {
+        var word = _words[at];
+        var isName = _capitalsMarkNames && word.HasCapital() && Last.Kind != PhraseKind.Break && word.Text.Any(char.IsLower);
+        if (IsInsideNoun || (isName && Last.Kind != PhraseKind.Modal))
+            return null;
+        if (IsParticipleAt(at) && (Last.Kind == PhraseKind.Be || _words.At(at + 1) == "by" || !IsPlainAt(at)))
+            return KindOfParticipleAt(at);
+        return (IsPlainAt(at) ? !word.Is(WordClass.AlsoNoun) || StandsAsVerb(at) : IsUnknownVerbAt(at)) ? PhraseKind.Verb : null;
+    }
+
+    // Before a noun it describes that noun, and before an article it is the past tense.
+    private PhraseKind? KindOfParticipleAt(int at) =>
+        Last.Kind is PhraseKind.Be or PhraseKind.Not || !IsNounAt(at + 1) ? PhraseKind.Participle
+        : _words[at + 1].Is(WordClass.Article | WordClass.Pronoun) ? PhraseKind.Verb
+        : null;
+
+    // "The team leads the project", but "the team leads elect the board".
+    private bool StandsAsVerb(int at)
+    {
+        if (
+            Last.Kind is PhraseKind.Modal or PhraseKind.Not or PhraseKind.Relative
+            || Last.Symbol == "to"
+            || Last.Words is [{ Symbol: "it" or "he" or "she" or "they" or "we" }]
+        )
+            return true;
+        if (
+            IsFiniteAt(at + 1)
+            || _words.At(at + 1) == "of"
+            || !(IsAfterNoun || Last.IsJoint)
+            || (_words[at].Is(WordClass.People | WordClass.Seat) && !(IsAfterNoun && _words.At(at + 1).Is(WordClass.Article)))
+        )
+            return false;
+        if (IsAfterNoun && _words.At(at + 1) is "and" or "or" && IsPlainAt(at + 2) && _phrases is not [.., { Kind: PhraseKind.Verb }, _])
+            return true;
+        var hasObject =
+            _words.At(at + 1).Is(WordClass.Article | WordClass.Pronoun | WordClass.Anybody | WordClass.Successor)
+            || _words.ElementAtOrDefault(at + 1)?.Number() is not null;
+        if (hasObject || !IsAfterNoun)
+            return hasObject || (Last.IsJoint && (_words[at].IsPlural || _phrases is [.., { Kind: PhraseKind.Verb }, _]));
+        var (before, isObject) = (Last.Words[^1], _phrases is [.., { Kind: PhraseKind.Verb } or { Symbol: "by" }, _]);
+        return !isObject && (before.Is(WordClass.Somebody) || (IsNounAt(at + 1) && before.IsPlural != _words[at].IsPlural));
+    }
+
+    private bool IsUnknownVerbAt(int at)
+    {
+        var word = _words[at];
+        if (
+            word.Is(WordClass.Article | WordClass.Pronoun | WordClass.Filler | WordClass.Anybody)
+            || word.Symbol is "of" or "'s"
+            || word.Number() is not null
+        )
+            return false;
+        if (
+            Last.Kind == PhraseKind.Modal
+            || (Last.Symbol is "who" or "which" && !word.Is(KnownNoun) && !word.HasCapital() && !IsFiniteAt(at + 1) && !IsFiniteAt(at + 2))
+            || Last.Words is [{ Symbol: "he" or "she" or "they" }]
+            || (_phrases is [{ Symbol: "it" }])
+            || _phrases is [.., { Kind: PhraseKind.Modal }, { Kind: PhraseKind.Not }]
+        )
+            return true;
+        var followsSubject =
+            Last.Kind == PhraseKind.Relative
+            || (IsAfterNoun && (Last.Words[^1].Is(WordClass.Somebody | WordClass.Pronoun) || Last.Words[^1].HasCapital()));
+        return followsSubject
+            && !word.Is(KnownNoun)
+            && !word.HasCapital()
+            && (
+                _words.At(at + 1).Is(WordClass.Article)
+                || _words.ElementAtOrDefault(at + 1)?.Number() is not null
+                || word.Symbol.EndsWith("ing", StringComparison.Ordinal) && !IsNounAt(at + 1)
+            );
+    }
+
+    private bool IsPlainAt(int at) => LinkLexicon.VerbOf(_words.At(at))?.Plain == _words.At(at);
+
+    private bool IsParticipleAt(int at) =>
+        LinkLexicon.VerbOf(_words.At(at))?.Participles.Contains(_words.At(at))
+        ?? (_words.At(at) is [_, _, _, .., 'e', 'd'] && _words.At(at + 1).Is(WordClass.Preposition));
+
+    private bool IsFiniteAt(int at) =>
+        _words.At(at) is "shall" or "may" or "be"
+        || (
+            IsPlainAt(at)
+            && (
+                !_words[at].Is(WordClass.AlsoNoun)
+                || _words.At(at + 1).Is(WordClass.Article | WordClass.Pronoun)
+                || _words.ElementAtOrDefault(at + 1)?.Number() is not null
+            )
+        );
+
+    private bool IsNounAt(int at) =>
+        _words.At(at) is not ("" or "," or "and" or "or" or "not" or "of") && !_words[at].Is(SmallWord) && !IsFiniteAt(at);
+}

@@ -1,0 +1,55 @@
+namespace Apparat.ByLaws.Links;
+
+/// <summary>What the words of <c>link-signs.txt</c> show.</summary>
+internal enum Sign
+{
+    /// <summary>A power needs no reason.</summary>
+    AtWill,
+
+    /// <summary>A power needs a stated ground.</summary>
+    Cause,
+
+    /// <summary>A seat is filled only between elections.</summary>
+    Stopgap,
+
+    /// <summary>A seat is empty because its term is over, so to fill it is the ordinary election.</summary>
+    TermEnd,
+
+    /// <summary>It was so only at first.</summary>
+    Former,
+
+    /// <summary>What follows is only believed, asked or proposed.</summary>
+    Hearsay,
+    NoVote,
+    FirstPeriod,
+    Afterwards,
+    ForLife,
+
+    /// <summary>Nobody chooses the one who is spoken of.</summary>
+    Unchosen,
+
+    /// <summary>The words are about candidates.</summary>
+    Standing,
+
+    /// <summary>There is no other way.</summary>
+    Sole,
+
+    /// <summary>A further way onto the ballot, which a <see cref="Denial"/> closes.</summary>
+    OpenBallot,
+    Denial,
+
+    /// <summary>A candidate must only be a member, or old enough.</summary>
+    Eligibility,
+    Joining,
+
+    /// <summary>Nobody can be refused as a member.</summary>
+    OpenDoor,
+    Expelling,
+    Refilling,
+    Appeal,
+    NoMembers,
+    Election,
+
+    /// <summary>The ordinary members meet or vote.</summary>
+    Voters,
+}

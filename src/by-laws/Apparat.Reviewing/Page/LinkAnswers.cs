@@ -1,0 +1,139 @@
+using Apparat.ByLaws.Links;
+using Apparat.ByLaws.Questions;
+using Apparat.Importing;
+using static Apparat.ByLaws.Questions.RuleQuestion;
+
+namespace Apparat.Reviewing.Page;
+
+/// <summary>What the reader of links finds in a document, weighed against the learned reader.</summary>
+/// <remarks>
+/// A chooser that a sentence names outranks the learned answer. In whole by-laws, "the members" is sure only if both readers say so.
+/// </remarks>
+internal sealed class LinkAnswers
+{
+    private const double Likely = 0.7;
+
+    private readonly ResolvedText _text;
+    private readonly PassageIndex _passages;
+    private readonly ImmutableArray<Row> _rows;
+
+    public LinkAnswers(ImportedDocument document, RoleNames names, PassageIndex passages, CancellationToken cancel)
+    {
+        (_text, _passages) = (document.ReadLinks(names.Board, cancel), passages);
+        var rows = new LinkRows(_text, new(_text, names, index => passages[index].Excerpt)).Write();
+        _rows = [.. rows.Select(row => row is BodyRow body && BodyIds.IsMain(body.Id) ? body with { Name = names.Of(body.Id) } : row)];
+    }
+
+    public IEnumerable<BodyRow> Bodies => _rows.OfType<BodyRow>();
+
+    private SeatRow? BoardSeats => _rows.OfType<SeatRow>().FirstOrDefault(seats => seats.Body == BodyIds.Board);
+
+    /// <summary>Who is who. The learned reader has seen only whole by-laws, so in a few typed rules the links decide.</summary>
+    public static RoleNames NamesIn(ImportedDocument document, CancellationToken cancel)
+    {
+        var learned = document.ReadQuestions(null, cancel).Names;
+        var isCongress = BodyRegister.NameOf(learned.Board)?.Head.Is(WordClass.Assembly) == true;
+        if (!(isCongress || LinkReader.IsBrief(document.Sources)) || document.ReadLinks(null, cancel) is not { HasBoard: true } text)
+            return learned;
+        var voters = text.Choices.Select(choice => choice.By).FirstOrDefault(body => body.IsElectorate) ?? text.Members;
+        var isOtherBody = text.Find(learned.Members) is { IsElectorate: false, IsSomebody: true } own
+            ? !text.AreCalledMembers(own)
+            : voters != text.Members && text.Find(learned.Members) != voters;
+        var isOnlyChosenOne =
+            document.ReadQuestions(null, cancel).IsSureOfNames
+            && !isCongress
+            && text.Find(learned.Board) is { IsChosen: true }
+            && text.Choices.TrueForAll(choice => choice.Of != text.Board && choice.By != text.Board);
+        return learned with
+        {
+            Board = text.Find(learned.Board) == text.Board || isOnlyChosenOne ? learned.Board : text.Board.Shown,
+            Chair = text.IsBrief && text.Find(learned.Chair) is { IsElectorate: false } chair ? chair.Shown : learned.Chair,
+            Members = isOtherBody && text.IsBrief ? voters.Shown : learned.Members,
+        };
+    }
+
+    /// <summary>The page with the chooser of the board that a sentence names.</summary>
+    public RulesPage AddTo(RulesPage page)
+    {
+        var fact = page[BoardChosenBy];
+        if (BoardSeats is not { } seats || seats.Groups.Any(group => !group.By.IsBody))
+            return page;
+
+        // "The members" alone must not clear a board that may choose itself.
+        var isOfMembers = seats.Choosers.Any(by => by.Id == BodyIds.Members);
+        var isKnown = seats.Choosers.Any(by => fact.Answer.Value.Names(by.Role));
+        if (isOfMembers ? !fact.Answer.Value.IsSilent : isKnown && !_text.IsBrief)
+            return page;
+        var named = RowAnswers.Naming(seats.Choosers, _passages.Of(seats.Sources));
+        return page.With(RuleResolver.Weigh(fact, new(named, AnswerOrigin.Named, _text.IsBrief ? Certainty.Sure : Certainty.PleaseCheck)));
+    }
+
+    /// <param name="learned">Who chooses the board by the learned reader alone.</param>
+    /// <param name="final">The same line of the page in the end.</param>
+    public IEnumerable<Row> Rows(PageFact learned, PageFact final) =>
+        _rows.Where(row => !ReferenceEquals(row, BoardSeats)).Append(final.IsGiven ? AsGiven(final) : Weighed(learned)).OfType<Row>();
+
+    private SeatRow? Weighed(PageFact learned)
+    {
+        var guess = SeatsBy(learned);
+        if (_text.IsBrief)
+            return BoardSeats ?? guess;
+        if (BoardSeats is { } named && named.Groups.All(group => group.By.IsBody))
+            return named.Choosers.Any(by => by.Id == BodyIds.Members) && !learned.Answer.Value.Names(BodyIds.Members)
+                ? named with
+                {
+                    Certainty = Certainty.PleaseCheck,
+                }
+                : named;
+        if (guess is not { Groups: [var rest] })
+            return BoardSeats ?? guess;
+
+        // No sentence names who fills the other seats, so the learned answer needs support from the rest of the text.
+        return guess with
+        {
+            Groups =
+            [
+                rest with
+                {
+                    Source = guess.Sources.FirstOrDefault(),
+                },
+                .. BoardSeats?.Groups.Where(group => group.By.IsBody && group.By.Id != rest.By.Id) ?? [],
+            ],
+            Sources = [.. guess.Sources.Union(BoardSeats?.Sources ?? [])],
+            Certainty =
+                learned.Answer.Probability >= Likely && rest.By.Id == ImpliedChooser.In(_text) ? Certainty.Sure : Certainty.PleaseCheck,
+        };
+    }
+
+    // A person's short answer names the choosers. Their numbers stay as they were read.
+    private SeatRow? AsGiven(PageFact fact) =>
+        AnswerParser.RolesIn(fact.Answer.Value) is [_, _, ..] roles
+        && BoardSeats?.Choosers.Select(by => by.Role).ToHashSet().SetEquals(roles) == true
+            ? BoardSeats
+            : SeatsBy(fact);
+
+    private SeatRow? SeatsBy(PageFact fact)
+    {
+        var roles = AnswerParser.RolesIn(fact.Answer.Value);
+        var groups = roles.Select(role => new SeatGroup(
+            ChooserIn(role, fact.Answer),
+            roles is [_] ? SeatCountQualifier.Rest : SeatCountQualifier.Some
+        ));
+        return fact.Answer.Value.IsSilent
+            ? null
+            : new(BodyIds.Board, [.. groups])
+            {
+                Sources = fact.Answer.Passages.Excerpts(),
+                Certainty = fact.IsGiven && roles is [_] ? fact.Certainty : Certainty.PleaseCheck,
+            };
+    }
+
+    private SeatChooser ChooserIn(string role, PageAnswer answer) =>
+        BoardSeats?.Choosers.FirstOrDefault(by => by.Role == role)
+        ?? new(
+            role,
+            BodyIds.IsMain(role)
+                ? role
+                : answer.Named.GetValueOrDefault(role) ?? (role == AnswerRoles.Officer ? "holder of another office" : "other body")
+        );
+}

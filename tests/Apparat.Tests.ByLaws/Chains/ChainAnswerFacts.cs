@@ -1,0 +1,143 @@
+using Apparat.Rulebooks.Chains;
+
+namespace Apparat.Tests;
+
+/// <summary>The answer on a chain, from a reply and after a person's corrections.</summary>
+public sealed class ChainAnswerFacts
+{
+    private const string Board = "BODY members = Members [2]\nBODY board = Board [1]\n";
+    private const string Chair = "\nBODY chair = Pastor [3]\n";
+    private const string Circle = "The chair appoints the board. The board elects the chair.";
+
+    [Theory]
+    [InlineData("filled: all by board [2]", "The Board chooses its own successors. Many charities work this way.", true)]
+    [InlineData(
+        "filled: 5 by chair [3]\nfilled: 2 by members [2]" + Chair + "term: life [3]",
+        "The Pastor chooses five of the seven people on the Board, and serves for life.",
+        true
+    )]
+    [InlineData(
+        "filled: most by chair, confirmed by members [3]\nfilled: some by members [2]" + Chair + "outside: yes",
+        "The Pastor chooses most of the Board. The members must agree",
+        false
+    )]
+    [InlineData(
+        "filled: 3 by city [2]\nfilled: 3 by county [2]",
+        "Nobody chooses most of the Board: the City fills three of the seats and the County three.",
+        false
+    )]
+    [InlineData(
+        "filled: one for each branch by members [2]\nDECISION regulate = rules\nby: board [4]",
+        "Under these rules, the members elect the Board. But the Board can set the rules for electing the Board (clause 4).",
+        false
+    )]
+    [InlineData("filled: all by unknown", "Who chooses the Board?", false)]
+    [InlineData(
+        "seats: 5-15 [1]\nfilled: 4 by board [3]\nfilled: rest by members [2]",
+        "How many voting seats are there on the Board?",
+        false
+    )]
+    [InlineData("filled: all by members [2]" + Chair + "DECISION nominate = nominate\nby: chair [3]", "Who chooses the Pastor?", false)]
+    [InlineData(
+        "filled: all by members [2]\nDECISION vet = bar\nby: board [3]",
+        "Can the Board decide at will who may stand for the Board?",
+        false
+    )]
+    [InlineData(
+        "filled: all by synod [2]\nBODY synod = Synod [2]\nfilled: all by members [2]\nDECISION remove = remove\non: synod\nby: board [3]\nfree: yes\nDECISION vacancy = refill\non: synod\nby: board [3]\nfree: yes",
+        "There is a circle: the Board chooses the people who choose the Board.",
+        true
+    )]
+    public void A_reply_gives_each_kind_of_end(string rows, string text, bool warns)
+    {
+        var chain = KiteClub.With($"{Board}quorum: 5 [12]\n{rows}").Chain();
+
+        Assert.StartsWith(text, chain.Text);
+        Assert.Equal(warns, chain.IsWarning);
+    }
+
+    [Fact]
+    public void A_first_period_gets_both_answers_and_a_question()
+    {
+        var byLaws = KiteClub.With(Board + "filled (until the last plot is sold): all by builder [3]\nfilled: all by members [2]");
+
+        Assert.Equal(
+            "The Builder chooses the Board. That holds only until the last plot is sold. Afterwards, the members elect the Board (clause 2).",
+            byLaws.Chain().Text
+        );
+        Assert.Equal(ChainEnd.Members, byLaws.Choose("Yes").Chain().Ends);
+        Assert.True(byLaws.Choose("Not yet").Chain() is { Ends: ChainEnd.Appointer, Question: null });
+    }
+
+    [Fact]
+    public void A_reply_that_disagrees_with_its_own_rules_leaves_the_chain_open()
+    {
+        const string Reply = Board + "filled: all by members [2]\nCONTROL = The President has the last word [3]\nends: ";
+        var disputed = KiteClub.With(Reply + "circle");
+
+        Assert.Equal(ChainEnd.Members, KiteClub.With(Reply + "members").Chain().Ends);
+        Assert.Equal(ChainEnd.Unknown, disputed.Chain().Ends);
+        Assert.StartsWith(
+            "The language model says: “The President has the last word” (clause 3). But by the rules that it listed, the members elect",
+            disputed.Chain().Text
+        );
+        Assert.Equal(ChainEnd.Members, disputed.Choose("The members").Chain().Ends);
+    }
+
+    [Theory]
+    [InlineData("The Board", ChainEnd.Circle)]
+    [InlineData("The members", ChainEnd.Members)]
+    [InlineData("Nobody under these rules", ChainEnd.Appointer)]
+    [InlineData("Nobody: they are the ordinary members or voters", ChainEnd.Members)]
+    public void An_open_chain_asks_at_the_missing_link(string choice, ChainEnd ends)
+    {
+        var byLaws = TypedRules.Open("The board runs the party. The Congress elects the board.");
+
+        Assert.Equal(("Who chooses the Congress?", "Congress elects Board"), (byLaws.Chain().Headline, byLaws.Chain().Arrows()));
+        Assert.Equal(ends, byLaws.Choose(choice).Chain().Ends);
+    }
+
+    [Theory]
+    [InlineData("Members elect Chair; Chair appoints Board", "link=The members elect the chair")]
+    [InlineData("Chair appoints Board", "link=The board does not elect the chair")]
+    [InlineData("Chair appoints Board", "unlink=Board > chooses > Chair")]
+    [InlineData("Synod chooses Chair; Chair appoints Board", "unlink=Board > chooses > Chair", "link=the Synod")]
+    [InlineData("Congress chooses Board", "board seats=all by the Congress@appoints the board")]
+    [InlineData("Members elect five of Board; Chair appoints the rest of Board", "board size=7", "link=Members > chooses 5 > Board")]
+    [InlineData("Members elect Board", "link=Members > chooses > Board", "link=Chair > vets > Board", "unlink=Chair > vets > Board")]
+    [InlineData(
+        "Members elect Board",
+        "link=Members > chooses > Board",
+        "link=Chair > nominates > Board",
+        "unlink=Chair > nominates > Board"
+    )]
+    [InlineData(
+        "Board chooses <b>A&B</b>: \"1\"; <b>A&B</b>: \"1\" chooses Board",
+        "link=<b>A&B</b>: \"1\" > chooses > Board",
+        "link=Board > chooses > <b>A&B</b>: \"1\""
+    )]
+    public void A_person_corrects_adds_or_deletes_a_link_and_that_is_saved(string arrows, params string[] changes)
+    {
+        var answers = changes.Aggregate(TypedRules.Open(Circle), (byLaws, change) => byLaws.Confirm(change)).Answers;
+
+        Assert.Equal(arrows, TypedRules.Open(Circle, answers).Chain().Arrows());
+    }
+
+    [Theory]
+    [InlineData("link=It rains in May", "found no link")]
+    [InlineData("unlink=Members > chooses > Board", "There is no link")]
+    [InlineData("link=Chair > admits > Board", "Only ordinary members")]
+    public void Words_that_give_no_link_are_refused(string change, string reason) =>
+        Assert.Contains(reason, Assert.Throws<ByLawException>(() => TypedRules.Open(Circle).Confirm(change)).Message);
+
+    [Fact]
+    public void Too_many_bodies_get_a_clear_refusal()
+    {
+        var bodies = Enumerable.Range(0, 200).Select(at => $"BODY b{at} = Lodge {at} [1]\nfilled: all by b{(at + 1) % 200} [1]\n");
+
+        Assert.StartsWith(
+            "Apparat follows up to 60 bodies",
+            KiteClub.With($"{Board}filled: all by b0 [1]\n{string.Concat(bodies)}").Chain().Headline
+        );
+    }
+}

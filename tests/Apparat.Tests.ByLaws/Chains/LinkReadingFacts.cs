@@ -1,0 +1,108 @@
+using Apparat.Rulebooks.Chains;
+
+namespace Apparat.Tests;
+
+/// <summary>What the built-in reader of links makes of typed rules.</summary>
+public sealed class LinkReadingFacts
+{
+    private const string Elected = "The members elect the board. The board elects the chair. ";
+
+    // Enough other words to make whole by-laws of a few sentences.
+    private static readonly string Filler = string.Concat(
+        Enumerable.Range(10, 40).Select(number => $"\n\n{number}. Boat {number} shall be washed and stored in the shed after use.")
+    );
+
+    [Theory]
+    [InlineData("The chair appoints the board. The board elects the chair", "Chair appoints Board; Board elects Chair")]
+    [InlineData("The chair picks the board\nThe board hires the chair.", "Chair picks Board; Board hires Chair")]
+    [InlineData("THE CHAIR APPOINTS THE BOARD. THE BOARD ELECTS THE CHAIR.", "Chair appoints Board; Board elects Chair")]
+    [InlineData(
+        "Ilya appoints the area bosses\nthe area bosses pick the congress delegates\nthe delegates elect the Presidium\nthe Presidium elects Ilya",
+        "Ilya appoints Area Bosses; Area Bosses pick Congress Delegates; Congress Delegates elect Presidium; Presidium elects Ilya"
+    )]
+    [InlineData("The board, which the chair appoints, runs the club and elects him.", "Chair appoints Board; Board elects Chair")]
+    [InlineData("The power to appoint the directors lies with the Mayor.", "Mayor appoints Directors")]
+    [InlineData(
+        "The board has nine seats. Five are named by the City and the other four by the members.",
+        "City names five of Board; Members name four of Board"
+    )]
+    [InlineData(
+        "The National Executive Committee (NEC) governs. Who picks the NEC? The founder does.",
+        "Founder picks National Executive Committee"
+    )]
+    [InlineData(
+        Elected + "Only the chair may nominate candidates.",
+        "Chair alone nominates Board; Board elects Chair; Members elect Board"
+    )]
+    [InlineData(Elected + "She can veto any candidate.", "Chair can bar candidates for Board; Board elects Chair; Members elect Board")]
+    [InlineData(
+        Elected + "The chair may dismiss any director at will and name a successor.",
+        "Chair can replace Board; Board elects Chair; Members elect Board"
+    )]
+    [InlineData(
+        Elected + "The board decides who may join, and can expel anyone for any reason.",
+        "Board admits and can expel Members; Members elect Board"
+    )]
+    public void Each_kind_of_link_is_read_under_the_names_of_the_text(string text, string arrows) =>
+        Assert.Equal(arrows, TypedRules.Open(text).Chain().Arrows(), ignoreCase: !text.Any(char.IsLower));
+
+    [Theory]
+    [InlineData("The chair fills vacancies on the board until the next election.")]
+    [InlineData("The chair nominates candidates. Any member may also stand.")]
+    [InlineData("The chair may reject a candidate only if dues are unpaid.")]
+    [InlineData("The chair may remove a director for misconduct and name a successor.")]
+    [InlineData("The board may remove any director at will and name a successor.")]
+    [InlineData("The board admits and expels members at will. They may appeal to an arbitrator.")]
+    [InlineData("The chair used to appoint the board.")]
+    public void A_limited_or_former_power_is_no_link(string sentence) =>
+        Assert.Equal(ChainEnd.Members, TypedRules.Open(Elected + sentence).Chain().Ends);
+
+    [Theory]
+    [InlineData("Nobody may stand unless it suits the chair.", "Can anybody decide at will who may stand for the Board?")]
+    [InlineData(
+        "The chair can sack any director at will, and a substitute then materialises.",
+        "Can anybody remove and replace the Board at will?"
+    )]
+    [InlineData(
+        "Joining hinges on the chair's mood. The chair can expel any member at will.",
+        "Can anybody both admit and expel the members"
+    )]
+    public void A_sentence_that_may_close_a_circle_is_quoted_and_leaves_the_chain_open(string sentence, string question)
+    {
+        var byLaws = TypedRules.Open(Elected + sentence);
+
+        Assert.StartsWith(question, byLaws.Chain().Headline);
+        Assert.StartsWith(byLaws.Chain().Question!.Clauses[0].Quote, sentence);
+        Assert.Equal(ChainEnd.Members, byLaws.Choose("No").Chain().Ends);
+        Assert.Equal(ChainEnd.Circle, byLaws.Choose("Yes, the Chair").Chain().Ends);
+    }
+
+    [Theory]
+    [InlineData("The directors shall be appointed by the Mayor.", "The Mayor chooses the Board.")]
+    [InlineData("The directors shall be appointed by the Quaymaster.", "Who chooses the Quaymaster?")]
+    [InlineData("The directors shall be elected by the members at the annual meeting.", "Under these rules, the members elect the Board.")]
+    [InlineData("The directors shall be elected by the Board.", "The Board chooses its own successors.")]
+    [InlineData(
+        "The members shall elect the directors. The Declarant may remove any director.",
+        "Can anybody else choose most of the Board?"
+    )]
+    public void In_whole_by_laws_a_named_chooser_outranks_the_learned_answer(string sentence, string headline) =>
+        Assert.StartsWith(
+            headline,
+            TypedRules.Open($"By-laws\n\n1. The Board shall consist of seven directors.\n\n2. {sentence}{Filler}").Chain().Headline
+        );
+
+    [Fact]
+    [Trait("Speed", "Slow")]
+    public void Of_many_typed_texts_only_the_recorded_ones_are_missed()
+    {
+        var misses =
+            from line in File.ReadLines(System.IO.Path.Combine(Repository.Root, "tests", "Cases", "chains", "typed-rules.tsv")).Skip(1)
+            let cells = line.Split('\t')
+            let ends = TypedRules.Open(cells[2].Replace(" ¶ ", "\n", StringComparison.Ordinal)).Chain().Ends.ToString().ToLowerInvariant()
+            where ends != cells[1]
+            select $"{cells[0]}: {ends}, not {cells[1]}\n";
+
+        Golden.Holds(string.Concat(misses), "tests", "Cases", "chains", "missed.txt");
+    }
+}
