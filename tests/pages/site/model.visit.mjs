@@ -60,7 +60,7 @@ END
   await page.locator(".board-seats summary").click();
   await page.getByLabel("Who fills how many seats").fill("6 by the chair; 3 by the members");
   await press("Change the seats");
-  await page.locator(".summary", { hasText: "The Chair appoints 6 of the 9 seats" }).waitFor();
+  await page.locator(".chain-links", { hasText: "Chair appoints six of Board" }).waitFor();
   await settled();
   assert.equal(await page.locator(".board-seats .inside").textContent(), "●●●●●●");
 

@@ -92,7 +92,7 @@ public sealed record ControlStep(string Text, ImmutableArray<Excerpt> Clauses, I
     public int? Day { get; init; }
 
     /// <summary>The same for people, as in "At the next annual meeting"; empty if time plays no part.</summary>
-    internal string When { get; init; } = "";
+    public string When { get; init; } = "";
 
     /// <summary>Its text with its clauses, as a sentence.</summary>
     public string Sentence => $"{Text}{Citations.Of(Clauses)}.";

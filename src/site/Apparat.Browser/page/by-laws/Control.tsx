@@ -1,7 +1,7 @@
 import { useState } from "preact/hooks";
 import type { ControlQuestion, ControlStep, ControlView } from "../engine/calls";
 import type { Settle } from "./Check";
-import { excerpts } from "./Quote";
+import { excerpts, Section } from "./Quote";
 
 /** Who can control the board: the short answer with its steps, and every route one step away. */
 export function Control({ control: { answer, paragraphs, steps } }: { control: ControlView }) {
@@ -24,7 +24,7 @@ export function Control({ control: { answer, paragraphs, steps } }: { control: C
             <h4>{route.text}</h4>
             <ol>
               {route.steps.map((step) => (
-                <Step step={step} isDated={!!route.days} />
+                <Step step={step} />
               ))}
             </ol>
           </>
@@ -33,7 +33,7 @@ export function Control({ control: { answer, paragraphs, steps } }: { control: C
         {answer.notCounted.length > 0 && <h4>Not counted</h4>}
         <ul>
           {answer.notCounted.map((step) => (
-            <Step step={step} isDated={false} />
+            <Step step={step} />
           ))}
         </ul>
         <h4>Assumed</h4>
@@ -43,10 +43,10 @@ export function Control({ control: { answer, paragraphs, steps } }: { control: C
   );
 }
 
-function Step({ step: { day, text, needs, conditions, clauses }, isDated }: { step: ControlStep; isDated: boolean }) {
+function Step({ step: { when, text, needs, conditions, clauses } }: { step: ControlStep }) {
   return (
     <li>
-      {isDated && `Day ${day}: `}
+      {when && `${when}: `}
       {text}. {[needs, ...conditions].join(" ")}
       {excerpts(clauses)}
     </li>
@@ -77,7 +77,7 @@ export function ControlQuestions({ title, startsOpen = false, question, settle }
 }
 
 /** The clauses of a question, its choices, and a field for any other answer. */
-export function QuestionForm({ question: { id, clauses, choices, example }, settle }: Pick<QuestionProps, "question" | "settle">) {
+export function QuestionForm({ question: { id, clauses, likely, choices, example }, settle }: Pick<QuestionProps, "question" | "settle">) {
   const [typed, setTyped] = useState("");
   async function submit(event: Event) {
     event.preventDefault();
@@ -85,7 +85,7 @@ export function QuestionForm({ question: { id, clauses, choices, example }, sett
   }
   return (
     <>
-      {excerpts(clauses)}
+      <Section clauses={clauses} likely={likely} />
       <div class="actions">
         {choices.map(({ label, rules }) => (
           // The second half of a double click would answer the next question unseen.

@@ -25,7 +25,6 @@ export function Findings({ view, settle, inMargin, onPoint, onModel, children }:
       {children}
       <Routes view={view} settle={settle} onModel={onModel} />
       <h2>What can go wrong</h2>
-      {view.noPoint && <p class="summary">{view.noPoint}</p>}
       {view.points.map((point) =>
         inMargin.includes(point) ? (
           <button key={point.key} class={point.check ? "to-point unsure" : "to-point"} onClick={() => onPoint(point.key)}>
@@ -36,6 +35,7 @@ export function Findings({ view, settle, inMargin, onPoint, onModel, children }:
           <Point key={point.key} point={point} view={view} settle={settle} />
         ),
       )}
+      {view.noPoint && <p class="summary">{view.noPoint}</p>}
       {view.seats && <BoardSeats key={view.seats.words} seats={view.seats} settle={settle} />}
       {view.isReadByModel && <p class="hint source">These rules and points were read by a language model.</p>}
       <details class="afterword">
@@ -59,7 +59,7 @@ function Routes({ view: { control, controlQuestion, isReadByModel }, settle, onM
   const questions = controlQuestion && (
     <ControlQuestions
       title={isBegun ? "Answer what is still open" : "Answer a few questions"}
-      startsOpen={isBegun && !control}
+      startsOpen={isBegun && !control && !controlQuestion.isAskedByChain}
       question={controlQuestion}
       settle={settle}
     />

@@ -2,6 +2,7 @@ import { mostBytes, type AnswersChange, type VisitorImportChoices } from "../eng
 import { ask, base64, type Source, type Version } from "../engine/engine";
 import type { Watch } from "../engine/transport";
 import { bytesOf, fingerprint } from "../organisation/content";
+import gardenSociety from "../../../../../scenarios/by-laws/garden-society.md";
 import coOpAnswers from "../../../../../scenarios/by-laws/housing-co-op.answers.yaml";
 import coOp from "../../../../../scenarios/by-laws/housing-co-op.md";
 import museumAnswers from "../../../../../scenarios/by-laws/museum.answers.yaml";
@@ -10,6 +11,12 @@ import rowingClubAnswers from "../../../../../scenarios/by-laws/rowing-club.answ
 import rowingClub from "../../../../../scenarios/by-laws/rowing-club.md";
 
 export const examples = [
+  {
+    id: "garden-society",
+    text: gardenSociety,
+    name: "A garden society",
+    about: "The chair appoints the board that elects the chair.",
+  },
   {
     id: "rowing-club",
     text: rowingClub,
@@ -43,7 +50,7 @@ export function sourceFrom(files: NamedBytes[]): Source {
 
 export const filesIn = (source: Source) => [source, ...(source.others ?? [])];
 
-/** An example, with its page of rules confirmed. */
+/** An example, with the answers that are saved beside it. */
 export function exampleVersion(id: string): Version | undefined {
   const example = examples.find((e) => e.id === id);
   if (!example) return undefined;

@@ -1,3 +1,4 @@
+import type { ComponentChildren } from "preact";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { Settle } from "../by-laws/Check";
 import { excerpts } from "../by-laws/Quote";
@@ -11,8 +12,15 @@ interface Edit {
   opener: HTMLElement | SVGElement;
 }
 
+interface Props {
+  chain: ChainView;
+  settle: Settle;
+  /** What follows the sentences. */
+  children: ComponentChildren;
+}
+
 /** The ring and the sentence behind each arrow. An arrow is chosen in either, and then changed or deleted. */
-export function Arrows({ chain: { answer, ring }, settle }: { chain: ChainView; settle: Settle }) {
+export function Arrows({ chain: { answer, ring }, settle, children }: Props) {
   const { links, bodies } = answer;
   const [edit, setEdit] = useState<Edit>();
   const [picture, adding] = [useRef<HTMLDivElement>(null), useRef<HTMLButtonElement>(null)];
@@ -46,11 +54,12 @@ export function Arrows({ chain: { answer, ring }, settle }: { chain: ChainView; 
         {ring && <Markup html={ring} />}
       </div>
       {chosen >= 0 && <ArrowForm key={chosen} link={links[chosen]} {...form} />}
-      <ul class="arrows">
+      <ul class="chain-links">
         {links.map((link) => (
           <Sentence link={link} onChange={begin(link)} />
         ))}
       </ul>
+      {children}
       <div class="actions">
         <button ref={adding} aria-expanded={edit?.of === "new arrow"} onClick={begin("new arrow")}>
           Add an arrow

@@ -22,21 +22,23 @@ interface Props {
 /** Where the chain of choosers ends: the verdict, its ring and sentences, the one open question, and what to do next. */
 export function Opening({ opened: { id, view, version }, heading, settle, outcome, onModel, children }: Props) {
   const { answer, ringFile } = view.chain;
-  const { headline, notes, fix, basis, question } = answer;
+  const { headline, notes, fix, basis, question, links } = answer;
+  const hasUnplayedLink = links.some(({ kind }) => kind === "Vets" || kind === "Admits");
   return (
     <div class="chain">
       <h1 ref={heading} tabIndex={-1}>
         {headline}
       </h1>
-      <Arrows chain={view.chain} settle={settle} />
+      <Arrows chain={view.chain} settle={settle}>
+        {notes.map((note) => (
+          <p key={note}>{note}</p>
+        ))}
+        {fix && <p class="fix">{fix}</p>}
+        {basis && <p class="hint">{basis}</p>}
+      </Arrows>
       <div role="status" class="on-screen">
         {outcome}
       </div>
-      {notes.map((note) => (
-        <p key={note}>{note}</p>
-      ))}
-      {fix && <p class="fix">{fix}</p>}
-      {basis && <p class="hint">{basis}</p>}
       {question && (
         <section class="card open-link on-screen" aria-label="The open question">
           <h2>{question.text}</h2>
@@ -54,6 +56,7 @@ export function Opening({ opened: { id, view, version }, heading, settle, outcom
           </button>
         )}
         <a href={linkTo({ page: "play", document: id })}>Play the game on these rules</a>
+        {hasUnplayedLink && <span class="hint">The game leaves out powers to bar candidates, and to pick or expel voters.</span>}
       </div>
     </div>
   );
@@ -64,6 +67,7 @@ export const Outcome = ({ before, after, onUndo }: { before: ChainView; after: C
   <p class="notice">
     <span>
       <b>{before.answer.headline === after.answer.headline ? "As before:" : "Now:"}</b> {after.answer.headline}
+      {before.ring === after.ring && " The picture has only the arrows that decide who sits on the governing body."}
     </span>
     {onUndo && <button onClick={onUndo}>Undo</button>}
   </p>

@@ -44,7 +44,7 @@ export function ArrowForm({ link, bodies, onSave, onClose }: Props & { link?: Ch
       onClose={onClose}
     >
       {link && excerpts(link.clauses)}
-      <div class="parts">
+      <div class="arrow-fields">
         <Name label="Who" value={from} known={bodies} onInput={setFrom} />
         <label>
           Does what

@@ -1353,6 +1353,7 @@ export interface ControlStep {
   conditions: string[];
   needs: string;
   day?: number;
+  when: string;
   sentence: string;
 }
 

@@ -34,9 +34,9 @@ export function Tasks({ id, hasVerdict }: { id: string; hasVerdict?: boolean }) 
   );
 }
 
-function weakPoints({ points, control, alerts, noPoint }: CheckView) {
+function weakPoints({ points, control, alerts }: CheckView) {
   const gravest = control?.answer.warning ? control.answer.headline : (points[0]?.statement ?? alerts[0]);
-  return points.length > 0 ? `${points.length} found. ${gravest}` : (gravest ?? (noPoint || "See the review"));
+  return points.length > 0 ? `${points.length} found. ${gravest}` : (gravest ?? "See the review");
 }
 
 const toCount = (table: Table) => `Count ${namesOf(table).join(", ")}`;

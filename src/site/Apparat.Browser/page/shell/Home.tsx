@@ -1,4 +1,5 @@
 import { DocumentInput, twoSentences } from "../by-laws/DocumentInput";
+import { examples } from "../by-laws/sources";
 import { prepared } from "../engine/engine";
 import { takeFiles } from "../organisation/intake";
 import { SaveCopy } from "../organisation/Keeping";
@@ -69,7 +70,7 @@ const Doors = () => (
         Could it happen to us?
       </a>
       <p class="hint">
-        Drop in your by-laws, <a href={linkTo({ page: "seats" })}>count seats</a> or{" "}
+        <a href={linkTo({ document: examples[0]!.id })}>See an example</a>, <a href={linkTo({ page: "seats" })}>count seats</a> or{" "}
         <a href={linkTo({ page: "meeting" })}>hold a meeting</a>.
       </p>
     </section>
