@@ -41,6 +41,9 @@ switch (args)
     case ["--linter", ..]:
         Apparat.Bench.LinterCost.Print();
         return;
+    case ["--links", var file]:
+        Apparat.Bench.LinkReaderCost.Print(file);
+        return;
     case ["--voting-power", ..]:
         Apparat.Bench.VotingPowerCost.Print();
         return;

@@ -103,7 +103,7 @@ public sealed class ChainAnswerFacts
     [InlineData("Chair appoints Board", "unlink=Board > chooses > Chair")]
     [InlineData("Synod chooses Chair; Chair appoints Board", "unlink=Board > chooses > Chair", "link=the Synod")]
     [InlineData("Congress chooses Board", "board seats=all by the Congress@appoints the board")]
-    [InlineData("Members elect five of Board; Chair appoints the rest of Board", "board size=7", "link=Members > chooses 5 > Board")]
+    [InlineData("Members elect five of Board; Chair appoints two of Board", "board size=7", "link=Members > chooses 5 > Board")]
     [InlineData("Members elect Board", "link=Members > chooses > Board", "link=Chair > vets > Board", "unlink=Chair > vets > Board")]
     [InlineData(
         "Members elect Board",
@@ -129,6 +129,15 @@ public sealed class ChainAnswerFacts
     [InlineData("link=Chair > admits > Board", "Only ordinary members")]
     public void Words_that_give_no_link_are_refused(string change, string reason) =>
         Assert.Contains(reason, Assert.Throws<ByLawException>(() => TypedRules.Open(Circle).Confirm(change)).Message);
+
+    [Fact]
+    public void Two_hundred_bodies_that_all_choose_one_another_are_refused_before_they_are_read()
+    {
+        var names = Enumerable.Range(0, 200).Select(at => $"the L{at}x Council").ToList();
+        var text = string.Concat(names.Select(name => $"T{name[1..]} appoints {English.Writing.List(names)}.\n"));
+
+        Assert.Contains("more than 2,000 pairs", Assert.Throws<Documents.DocumentException>(() => TypedRules.Open(text)).Message);
+    }
 
     [Fact]
     public void Too_many_bodies_get_a_clear_refusal()

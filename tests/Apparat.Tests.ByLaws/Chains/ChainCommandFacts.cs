@@ -52,6 +52,23 @@ public sealed class ChainCommandFacts : AtTheConsole
     }
 
     [Fact]
+    public async Task An_imported_draft_keeps_the_congress_apart_from_the_members()
+    {
+        var file = Write(
+            "party.txt",
+            "1. The Congress elects the Central Committee.\n2. The Central Committee elects the Leader.\n3. The Leader appoints the Area Secretaries.\n4. The Area Secretaries choose the delegates to the Congress."
+        );
+
+        await Run("import", file, "--out", Path("draft"));
+        var chain = (await Run("control", Path("draft"), "--json")).Json["chain"]!;
+
+        Assert.Equal(
+            ["Area Secretaries", "Central Committee", "Congress", "Leader"],
+            chain["links"]!.AsArray().Select(link => (string)link!["from"]!).Order()
+        );
+    }
+
+    [Fact]
     public async Task The_README_shows_the_real_output_of_an_example_without_saved_answers()
     {
         var opening = (await Run("lint", "garden-society")).Out.Split("\nApparat read")[0];

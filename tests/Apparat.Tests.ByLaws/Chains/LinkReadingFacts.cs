@@ -21,6 +21,11 @@ public sealed class LinkReadingFacts
         "Ilya appoints Area Bosses; Area Bosses pick Congress Delegates; Congress Delegates elect Presidium; Presidium elects Ilya"
     )]
     [InlineData("The board, which the chair appoints, runs the club and elects him.", "Chair appoints Board; Board elects Chair")]
+    [InlineData("The council is appointed by the Chief Engineer.", "Chief Engineer appoints Council")]
+    [InlineData(
+        "Until the last plot is sold, the Builder names four directors and the owners elect one. Thereafter the owners elect all five.",
+        "Builder names four of Directors; Owners elect one of Directors"
+    )]
     [InlineData("The power to appoint the directors lies with the Mayor.", "Mayor appoints Directors")]
     [InlineData(
         "The board has nine seats. Five are named by the City and the other four by the members.",
@@ -99,10 +104,22 @@ public sealed class LinkReadingFacts
         var misses =
             from line in File.ReadLines(System.IO.Path.Combine(Repository.Root, "tests", "Cases", "chains", "typed-rules.tsv")).Skip(1)
             let cells = line.Split('\t')
-            let ends = TypedRules.Open(cells[2].Replace(" ¶ ", "\n", StringComparison.Ordinal)).Chain().Ends.ToString().ToLowerInvariant()
+            let ends = EndOf(cells[2].Replace(" ¶ ", "\n", StringComparison.Ordinal))
             where ends != cells[1]
             select $"{cells[0]}: {ends}, not {cells[1]}\n";
 
         Golden.Holds(string.Concat(misses), "tests", "Cases", "chains", "missed.txt");
+    }
+
+    private static string EndOf(string text)
+    {
+        try
+        {
+            return TypedRules.Open(text).Chain().Ends.ToString().ToLowerInvariant();
+        }
+        catch (Documents.DocumentException)
+        {
+            return "refused";
+        }
     }
 }

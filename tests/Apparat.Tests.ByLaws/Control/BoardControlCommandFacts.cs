@@ -53,7 +53,7 @@ public sealed class BoardControlCommandFacts : AtTheConsole
     [Fact]
     public void At_a_terminal_a_few_choices_reach_the_warning()
     {
-        Typing = "1\n99\nt\nblue\n1\n2\n6\n4\n6\n1\nq\n";
+        Typing = "99\nt\n?\n2\n6\n4\n6\n1\nq\n";
 
         new ControlInterview(NewTerminal(), Cancel).Run(ByLawDocument.Open([Club], cancel: Cancel));
 

@@ -11,7 +11,27 @@ internal static class LinkReader
     private const int MostWordsOfBrief = 400;
 
     /// <summary>No sentence on seats is longer. The limit keeps the cost of a text in step with its length.</summary>
-    private const int MostLetters = 1500;
+    private const int MostLetters = 6000;
+
+    /// <summary>The same for the words that open a list, which are read again with each item.</summary>
+    private const int MostLettersBefore = 600;
+
+    /// <summary>Real by-laws have some dozens.</summary>
+    public const int MostLinks = 2000;
+
+    /// <summary>A quick test before any reader starts. Only a text with very many sentences or lists on choosing is parsed for it.</summary>
+    public static bool HasTooManyLinks(IEnumerable<string> sentences)
+    {
+        var likely = sentences.Where(LinkLexicon.MayBearOnLinks).ToList();
+        var links =
+            from text in likely
+            from statement in new LinkSentence(0, Shortened(text, MostLetters)).Statements
+            where statement.Act == Act.Choose
+            from agent in statement.Agents
+            from patient in statement.Patients
+            select $"{agent.Name?.Key}>{patient.Name?.Key}";
+        return likely.Sum(text => text.Count(',') + 1L) > MostLinks && links.Distinct().Skip(MostLinks).Any();
+    }
 
     public static bool IsBrief(IReadOnlyList<SourceSentence> sentences) =>
         sentences.Sum(sentence => sentence.Text.Count(' ') + 1L) <= MostWordsOfBrief;
@@ -36,11 +56,11 @@ internal static class LinkReader
     // An item goes on from the words that open its list, and an answer from its question.
     private static string WithWhatItCompletes(IReadOnlyList<SourceSentence> sentences, int index)
     {
-        var own = Shortened(sentences[index].Text);
-        return index > 0 && sentences[index - 1].Text.EndsWith('?') ? $"{Shortened(sentences[index - 1].Text)} {own}"
-            : sentences[index].LeadIn is { } leadIn ? $"{Shortened(sentences[leadIn].Text)} {own}"
+        var own = Shortened(sentences[index].Text, MostLetters);
+        return index > 0 && sentences[index - 1].Text.EndsWith('?') ? $"{Shortened(sentences[index - 1].Text, MostLettersBefore)} {own}"
+            : sentences[index].LeadIn is { } leadIn ? $"{Shortened(sentences[leadIn].Text, MostLettersBefore)} {own}"
             : own;
     }
 
-    private static string Shortened(string text) => text.Length > MostLetters ? text[..MostLetters] : text;
+    private static string Shortened(string text, int letters) => text.Length > letters ? text[..letters] : text;
 }

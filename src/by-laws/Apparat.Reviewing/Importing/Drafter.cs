@@ -18,16 +18,17 @@ internal static class Drafter
         var source = IRuleSource.For(document, choices, cancel);
         var page = source.Read().ToPage(new(document));
         var frames = (source as BuiltInReader)?.Frames;
-        var framed = frames is null ? [] : source.Bodies;
-        choices = WithSizesUnder(new RulebookBodies(page.Rulebook, page.Names, choices.Sizes, framed).Names, choices);
-        var bodies = new RulebookBodies(page.Rulebook, page.Names, choices.Sizes, framed);
+        var choosers = new FurtherChoosers(page.Rulebook);
+        var framed = frames is null ? [] : choosers.KeptApart(source.Bodies);
+        choices = WithSizesUnder(new RulebookBodies(choosers.Book, page.Names, choices.Sizes, framed).Names, choices);
+        var bodies = new RulebookBodies(choosers.Book, page.Names, choices.Sizes, framed);
         // A rule names bodies by their place in a charter, so those are declared first.
         var declared =
             frames is null
                 ? new(document.WithoutRules(bodies.All()), ImportChoices.None with { Sizes = choices.Sizes }, bodies.All(), cancel)
-            : bodies.All().SequenceEqual(framed) ? frames
+            : bodies.All().SequenceEqual(source.Bodies) ? frames
             : new(frames.Document, choices, bodies.All(), cancel);
-        var rules = new RulebookToScenario(page.Rulebook, bodies, declared.Scenario.Charter);
+        var rules = new RulebookToScenario(choosers.Book, bodies, declared.Scenario.Charter);
         var draft = frames is not null
             ? declared
             : new(
@@ -39,7 +40,7 @@ internal static class Drafter
                 cancel
             );
         // Only a frame or a person's reading of one sentence can say something that is in no row.
-        var remainder = new FrameRemainder(page.Rulebook, new(declared.Scenario.Charter, bodies.Names), draft, [.. rules.Write()]);
+        var remainder = new FrameRemainder(choosers.Book, new(declared.Scenario.Charter, bodies.Names), draft, [.. rules.Write()]);
         if (frames is not null || !choices.Sentences.IsEmpty)
         {
             var clauses = new FramedClauses(draft, remainder, bodies.Names);

@@ -77,8 +77,14 @@ public sealed record ImportedDocument(
     internal bool HasBuiltInReading { get; private init; } = true;
 
     /// <summary>The sentences of a document, as yet without any reading.</summary>
+    /// <exception cref="DocumentException">It has more links than the readers take.</exception>
     internal static ImportedDocument Of(Document document)
     {
+        if (LinkReader.HasTooManyLinks(document.Sentences.Select(sentence => sentence.Text)))
+            throw new DocumentException(
+                DocumentProblem.TooLarge,
+                $"{document.FileName} says who chooses whom for more than {English.Writing.Count(LinkReader.MostLinks, "pair")} of bodies, which is more than Apparat follows. Describe many branches of one kind as one body."
+            );
         var all = document.Clauses.SelectMany(clause => clause.Sentences.Select(sentence => (Clause: clause, Sentence: sentence))).ToList();
         var (rules, aside) = (all.FindAll(s => !s.Clause.IsNote), new SentenceReading(SentenceStatus.Aside));
         var sentences = all.Zip(

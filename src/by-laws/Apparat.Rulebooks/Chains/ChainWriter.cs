@@ -69,6 +69,8 @@ internal sealed class ChainWriter(Chain chain, Func<string, IEnumerable<Excerpt>
         if (periods.FirstOrDefault(period => chain.Links.Exists(link => link.Rows.Contains(period.Seats))) is not { } first)
             return answer;
         var later = new Chain(_book with { Rows = _book.Rows.Remove(first) });
+        if (new ChainHeadline(later).Say() == new ChainHeadline(chain).Say())
+            return answer;
         var cited = Citations.Of(later.MainLine.SelectMany(link => link.Sources));
         return answer with
         {

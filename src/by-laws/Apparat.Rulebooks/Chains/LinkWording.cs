@@ -11,7 +11,7 @@ internal sealed class LinkWording(Rulebook book)
             ? "Members"
             : Writing.Capital(book.NameOf(body));
 
-    /// <summary>"the Committee", "the members", "Stalin".</summary>
+    /// <summary>"the Committee", "the members", "Ada".</summary>
     public string The(string body) =>
         book.Find<BodyRow>(body) is { IsProperName: true } ? Name(body)
         : book.IsElectorate(body) && Name(body) is var name && !name[1..].Any(char.IsUpper) ? $"the {name.ToLowerInvariant()}"

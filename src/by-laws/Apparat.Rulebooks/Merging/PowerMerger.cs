@@ -74,7 +74,7 @@ internal sealed class PowerMerger(IReadOnlyList<Row> read, IReadOnlyList<Row> co
                     (RuleIds.Elect, BodyIds.Board)
                     or
                     (RuleIds.ElectChair, BodyIds.Chair)
-                && !HasChoosers(seats, given.Id),
+                && (seats is { IsDraft: true, Body: BodyIds.Chair } || !HasChoosers(seats, given.Id)),
             (_, UnreadRow unread) => given.Key == held.Key || unread.IsSettledBy(given),
             (ConsentRow consent, PowerRow or GapRow) => held.Id == RuleIds.ConsentTo(consent.Way) && IsMainWay(consent),
             (PowerRow, PowerRow further)

@@ -47,11 +47,16 @@ internal sealed class ResolvedText
 
     /// <summary>Whether somebody governs, or chooses somebody.</summary>
     public bool HasRules =>
-        Statements.Exists(statement =>
+        (
+            HasBoard
+            && Board.Head is "board" or "committee" or "council"
+            && Statements.Exists(statement => statement.Verb is "elect" or "appoint" or "vote")
+        )
+        || Statements.Exists(statement =>
             statement.Act is Act.Govern or Act.Choose or Act.Nominate
             && statement.Actors.Any()
-            && (statement.Verb is "elect" or "appoint" or "nominate" or "govern" || statement.Mentions.Any(mention => mention.IsPost))
-        ) || Choices.Exists(choice => choice.By.IsChosen);
+            && (Board.IsSomebody && HasBoard || statement.Verb is "elect" or "appoint" or "nominate")
+        );
 
     public NamedBody Members => _register.Members;
 
@@ -119,7 +124,7 @@ internal sealed class ResolvedText
             var isWhole =
                 body.Head.Is(WordClass.Organisation)
                 && (body.IsMany || (voters.Contains(body) && body.Name.Modifiers is [] && !body.Head.Is(WordClass.Outsider)));
-            var arePeople = body.Head.Is(WordClass.People) && (body.IsMany || !body.Head.Is(WordClass.Outsider));
+            var arePeople = body.Head.Is(WordClass.People) && (body.IsMany || body.Head.Is(WordClass.Crowd));
             if (isMeeting || body.Head is "we" or "us")
                 _register.Merge(body, Members);
             else

@@ -28,11 +28,24 @@ internal sealed class SeatRowReader
 
     public IEnumerable<Row> Of(NamedBody body)
     {
+        // A few seats that end with an event are no first period, unless the text says what follows it.
+        var opening = _choices[body]
+            .FirstOrDefault(choice =>
+                choice.IsOfFirstPeriod
+                && body == _text.Board
+                && (choice.Patient.Share is not { Seats: > 0 } || _choices[body].Any(later => later.Sentence.Has(Sign.Afterwards)))
+            );
         var first = _choices[body]
-            .Where(choice => choice.IsOfFirstPeriod && body == _text.Board && choice.Patient.Share is not { Seats: > 0 })
+            .Where(choice =>
+                opening is not null
+                && (
+                    choice.IsOfFirstPeriod
+                    || (choice.Sentence == opening.Sentence && choice.Sentence.PlaceOf(Sign.Afterwards, 0, choice.Statement.End) is null)
+                )
+            )
             .ToList();
-        if (first is [var earliest, ..] && RowOf(body, first) is var seats)
-            yield return new FirstPeriodRow(seats, earliest.Period) { Sources = seats.Sources };
+        if (opening is not null && RowOf(body, first) is var seats)
+            yield return new FirstPeriodRow(seats, opening.Period) { Sources = seats.Sources };
         if (UsualChoices(body).Except(first).ToList() is [_, ..] usual)
             yield return RowOf(body, usual);
     }
@@ -86,7 +99,7 @@ internal sealed class SeatRowReader
                 .Concat(
                     _parts[body]
                         .Where(part =>
-                            part.By == _text.Board
+                            AreTheMembers(part)
                             || (
                                 part.Statement.Act == Act.Consist && part.Statement.Objects is [_] && _text.IsBrief && !part.By.IsElectorate
                             )
@@ -114,6 +127,15 @@ internal sealed class SeatRowReader
             ? own.Concat(officers.Where(choice => choice.By != body && (body != _text.Board || choice.By.IsElectorate)).Take(1))
             : own;
     }
+
+    // "The directors are the only members", but not "the voting members shall be the Board and one from each college".
+    private bool AreTheMembers(Choice part) =>
+        part.By == _text.Board
+        && part.Statement is { Objects: [_], Subjects: [_], Verb: not "include" }
+        && part.Patient is { Name: null } or { Name.Modifiers: [] }
+        && part.Patient.Has("the", "its")
+        && part.Agent.Has("the", "its")
+        && part.Patient.IsPlural;
 
     private SeatRow RowOf(NamedBody body, List<Choice> choices)
     {

@@ -20,16 +20,7 @@ internal sealed class SizeReader
             {
                 if (mention is { Share.Seats: > 0, Name.Modifiers: [_, ..] })
                     _ofClasses.TryAdd(mention.Name.Key, mention.Share);
-                Add(
-                    mention.Body,
-                    mention.Size
-                        ?? (
-                            counted.Contains(mention) || mention.Name?.Key != mention.Body?.Name.Key || sentence.Words.Has("quorum")
-                                ? null
-                                : mention.Share
-                        ),
-                    sentence
-                );
+                Add(mention.Body, mention.Size ?? (IsWhole(mention) ? mention.Share : null), sentence);
             }
 
             foreach (var statement in sentence.Statements)
@@ -41,6 +32,15 @@ internal sealed class SizeReader
                 )
                     Add(whole.Body, seats.Share, sentence);
             }
+
+            // "Run by nine trustees", "appoints the 20 secretaries".
+            bool IsWhole(Mention people) =>
+                people.Name?.Key == people.Body?.Name.Key
+                && !sentence.Words.Has("quorum")
+                && (
+                    !counted.Contains(people)
+                    || (people is { IsPartOf: false, Name.IsDefinite: true } && !people.Has("other", "remaining", "last"))
+                );
         }
     }
 

@@ -62,6 +62,9 @@ internal enum WordClass : long
     /// <summary>It says what kind of vote or right is meant.</summary>
     Manner = 1L << 33,
 
+    /// <summary>It stands for many people without being a plural.</summary>
+    Crowd = 1L << 34,
+
     Body = Board | Group | Assembly,
     Somebody = Body | Office | Sitter | Delegate | People | Member | Outsider,
 }

@@ -63,7 +63,10 @@ internal sealed class AnswerWriter(Organisation organisation, ImmutableArray<Con
 
     private string Basis()
     {
-        var sources = organisation.Book.Rows.Where(row => row is not BodyRow).Select(row => row.Certainty).ToHashSet();
+        var sources = organisation
+            .Book.Rows.Where(row => row is not BodyRow && organisation.Bodies.Any(body => body.Id == row.Key.Body))
+            .Select(row => row.Certainty)
+            .ToHashSet();
         if (sources.Contains(Certainty.ReadByModel))
             return "This rests on a language model's reading, so check the clauses.";
         return sources.Contains(Certainty.Sure)
