@@ -58,6 +58,7 @@ public sealed class LinkReadingFacts
     [InlineData("The chair may remove a director for misconduct and name a successor.")]
     [InlineData("The board may remove any director at will and name a successor.")]
     [InlineData("The board admits and expels members at will. They may appeal to an arbitrator.")]
+    [InlineData("The directors must be members of the club.")]
     [InlineData("The chair used to appoint the board.")]
     public void A_limited_or_former_power_is_no_link(string sentence) =>
         Assert.Equal(ChainEnd.Members, TypedRules.Open(Elected + sentence).Chain().Ends);

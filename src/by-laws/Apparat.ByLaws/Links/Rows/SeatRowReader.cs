@@ -64,7 +64,7 @@ internal sealed class SeatRowReader
             && part.Body is { IsSomebody: true }
             && part.Body != whole.Body
             && (statement.Act != Act.Is || !whole.Body.IsOnePerson && part.IsPlural)
-        let isReversed = statement.Act == Act.Is && part.SaysMembers && part.Has("the") && part.Body!.IsElectorate
+        let isReversed = statement.Act == Act.Is && part.SaysMembers && part.IsDefinite && part.Body!.IsElectorate
         select isReversed ? new Choice(statement, whole, part) : new Choice(statement, part, whole);
 
     private bool IsOrdinary(Choice choice) =>
@@ -133,8 +133,8 @@ internal sealed class SeatRowReader
         part.By == _text.Board
         && part.Statement is { Objects: [_], Subjects: [_], Verb: not "include" }
         && part.Patient is { Name: null } or { Name.Modifiers: [] }
-        && part.Patient.Has("the", "its")
-        && part.Agent.Has("the", "its")
+        && part.Patient.IsDefinite
+        && part.Agent.IsDefinite
         && part.Patient.IsPlural;
 
     private SeatRow RowOf(NamedBody body, List<Choice> choices)

@@ -74,6 +74,8 @@ internal sealed class Mention
 
     public int Start => _words[0].Start;
 
+    public bool IsDefinite => _words[0].Symbol is "the" or "its";
+
     public bool IsPlural => _words.Exists(word => word.IsPlural);
 
     public bool IsDenied => _words[0].Is(WordClass.Nobody);
