@@ -83,10 +83,14 @@ internal sealed class LoadedDocument(ImportedDocument document)
         }
         var writer = new SentenceWriter(Words.Lexicon, draft.Scenario);
         var clauses = ClauseView.AllOf(draft, rule => _readings.GetOrAdd(rule, static (text, w) => new(text, w.InEnglish(text)), writer));
-        return new() { Check = CheckView.Of(draft, scenario, review, clauses, cancel) };
+        return new() { Check = CheckView.Of(draft, scenario, call.Choices.Motions is [] ? review : AsTrial(review), clauses, cancel) };
 
         ByLawReview TheReview() => _reviews.Find(key) ?? _reviews.Add(key, Review.Of(scenario, source, cancel));
     }
+
+    // The verdict also stands alone, in the overview and on the saved picture, where it must not pass for that on today's rules.
+    private static ByLawReview AsTrial(ByLawReview review) =>
+        review.Chain is { } chain ? review with { Chain = chain with { Headline = $"If your motions pass: {chain.Headline}" } } : review;
 
     private static string KeyOf(VisitorImportChoices choices, DateOnly today) =>
         $"{today:O} {JsonSerializer.Serialize(choices, DocumentJson.Default.VisitorImportChoices)}";

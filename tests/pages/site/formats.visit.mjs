@@ -24,8 +24,8 @@ await visit(onStick(), async (page, { follow, fromOverview, press, drop, finding
       if (await page.locator(".motion").count()) break;
       await press("Close");
     }
-    // The moth society votes by post, and the usual fixes need a meeting. The rules of the allotments are a translation.
-    const hasMotion = !["moth-society.html", "allotments.txt"].includes(name);
+    // The rules of the allotments are a translation.
+    const hasMotion = name !== "allotments.txt";
     assert.equal(await page.locator(".motion").count(), Number(hasMotion), name);
     if (hasMotion) {
       const [opening] = (await page.locator(".motion").textContent()).split(" be amended");

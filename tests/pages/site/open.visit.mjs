@@ -1,4 +1,4 @@
-// The three examples on a phone-sized page under "apparat open", which does the work itself.
+// The examples with saved answers on a phone-sized page under "apparat open", which does the work itself.
 import assert from "node:assert/strict";
 import { rowingClub, underApparatOpen, visit } from "./visitor.mjs";
 
@@ -25,25 +25,32 @@ await visit(await underApparatOpen(), async (page, { follow, rules, press, findi
     await page.goBack();
   }
 
-  // Without saved answers, a few choices lead to the warning.
+  // Without saved answers, choices lead to the warning.
   await drop("club.md", rowingClub);
   await page.getByText("Answer a few questions").click();
   const questions = page.locator(".control-questions");
   for (const [question, choice] of [
-    ["How many voting seats", "7 seats"],
-    ["Who fills the seats", "The members"],
     ["Who can change the rules", "The members, by themselves"],
     ["Who can remove", "The Committee, for any reason"],
     ["after a removal", "The Committee"],
     ["put up candidates", "The rules do not say"],
     ["wants to join", "Nobody: those who are eligible just sign up or pay"],
-    ["What vote", "A majority of those present"],
+    ["What vote of the Committee", "A majority of those present"],
+    ["force a meeting", "Yes"],
+    ["How often", "Once a year, or the rules do not say"],
+    ["must ask for a meeting", "5% of the members"],
+    ["Within what time", "The rules do not say"],
+    ["What vote of the members", "A majority of those present"],
+    ["quorum of the members", "8 members"],
+    ["At which meetings", "At any"],
+    ["How much notice", "At least 14 days"],
+    ["wait before voting", "Not at all"],
   ]) {
     await questions.getByRole("heading", { name: question }).waitFor();
     await findings();
     await questions.getByRole("button", { name: choice, exact: true }).click();
   }
-  await page.getByRole("heading", { name: "Four of the seven people on the Committee can keep control" }).waitFor();
+  await page.getByRole("heading", { name: "21 newcomers can take control in 14 days" }).waitFor();
   await inspect("control");
   assert.deepEqual(page.workers(), []);
 });

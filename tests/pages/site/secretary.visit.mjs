@@ -37,6 +37,7 @@ await visit(host, async (page, { follow, fromOverview, press, settled, drop, fin
   await press("Try it on my rules");
   const amended = await findings();
   assert.ok(!amended.includes(original[0]));
+  assert.match(await page.locator("h1").textContent(), /^If your motions pass: /);
   await inspect("tried");
   await press("Undo");
   assert.deepEqual(await findings(), original);

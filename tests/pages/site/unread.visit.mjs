@@ -12,7 +12,8 @@ await visit(onStick(), async (page, { drop, findings, inspect }) => {
 
   assert.deepEqual(await findings(), []);
   const alerts = (await page.locator(".chain > .notice").allTextContents()).join(" ");
-  assert.match(alerts, /^Apparat could not judge.*under “Questions for you”/);
+  assert.equal(await page.locator("h1").textContent(), "Who chooses the Board?");
+  assert.match(await page.locator(".findings .summary").textContent(), /too few rules here/);
   assert.match(alerts, /"meetings", which was not read.*only asks about gaps/);
   await inspect("unread");
 });

@@ -44,7 +44,7 @@ export function Workspace({ opened, session, at, isBusy }: Props) {
   const [dialog, setDialog] = useState<"compare" | "download" | "answers" | "model">();
   const [dismissed, setDismissed] = useState<Opened>();
   // Where the visitor is at work. The note on a change keeps clear of it, so that it covers nothing that is in use.
-  const [place, setPlace] = useState<"opening" | "review" | "document">("document");
+  const [place, setPlace] = useState<"opening" | "review" | "document">("review");
   const isInOpening = place === "opening";
   const titleBar = useRef<HTMLDivElement>(null);
   const heading = useRef<HTMLHeadingElement>(null);
@@ -81,6 +81,11 @@ export function Workspace({ opened, session, at, isBusy }: Props) {
     return settle(change);
   }
 
+  function askModelInOpening() {
+    setPlace("opening");
+    setDialog("model");
+  }
+
   function enterPane({ target }: FocusEvent) {
     setPlace((target as Element).closest(".review") ? "review" : "document");
   }
@@ -115,7 +120,7 @@ export function Workspace({ opened, session, at, isBusy }: Props) {
           outcome={
             isJustChanged && isInOpening && <Outcome before={before.chain} after={view.chain} onUndo={canUndo ? session.undo : undefined} />
           }
-          onModel={() => setDialog("model")}
+          onModel={askModelInOpening}
         >
           {view.alerts.map((alert) => (
             <p key={alert} class="notice problem">
