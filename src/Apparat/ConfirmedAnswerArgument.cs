@@ -1,11 +1,13 @@
 using System.Collections.Immutable;
 using Apparat.ByLaws.Questions;
+using Apparat.English;
 using Apparat.Importing;
 using Apparat.Reviewing.Asking;
 using Apparat.Reviewing.Meetings;
 using Apparat.Reviewing.Page;
 using Apparat.Reviewing.Rulebooks;
 using Apparat.Rulebooks.Chains;
+using Apparat.Rulebooks.Control;
 
 namespace Apparat;
 
@@ -34,6 +36,8 @@ internal sealed record ConfirmedAnswerArgument(string Id, string? Words = null, 
     public SavedAnswers AddTo(ByLawDocument byLaws, MeetingKind? meeting, CancellationToken cancel)
     {
         var draft = byLaws.Draft;
+        if (Id == TypedLink.Add && Clause is null && ChoiceMeant(byLaws) is { Rules: [var chosen] })
+            return Parse(chosen).AddTo(byLaws, meeting, cancel);
         if (Id is TypedLink.Add or TypedLink.Delete)
             return new LinkConfirmer(draft, byLaws.Index(cancel), cancel).Save(Name ?? "", isDeleted: Id == TypedLink.Delete);
 
@@ -58,6 +62,17 @@ internal sealed record ConfirmedAnswerArgument(string Id, string? Words = null, 
         return !Id.Contains(':', StringComparison.Ordinal) && AsRow(byLaws.Index(cancel), meeting) is { IsRow: true } row
             ? SavedAnswersEditor.Row(draft, row.Read())
             : AddVerdict(byLaws, cancel);
+    }
+
+    // "Yes", "no" and "nobody" answer the open question of the chain. Where that proposes an answer, it is the first choice.
+    private ControlChoice? ChoiceMeant(ByLawDocument byLaws)
+    {
+        var word = Writing.Capital(Words?.TrimEnd('.').ToLowerInvariant() ?? "");
+        if (word is not ("Yes" or "No" or "Nobody") || byLaws.Chain().Question is not { } question)
+            return null;
+        return word == "Yes" && question.IsProposal
+            ? question.Choices[0]
+            : question.Choices.FirstOrDefault(choice => choice.Label.Split(' ')[0] == word);
     }
 
     private RowConfirmer AsRow(RuleIndex rules, MeetingKind? meeting) =>

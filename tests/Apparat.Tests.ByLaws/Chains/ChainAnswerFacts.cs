@@ -124,6 +124,53 @@ public sealed class ChainAnswerFacts
     }
 
     [Theory]
+    [InlineData(Circle, "The members elect a minority of the board", "There is a circle")]
+    [InlineData(Circle, "The Mayor appoints five directors. The members elect the rest", "How many voting seats")]
+    [InlineData(Circle, "The Mayor and the members choose the board", "Who chooses most of the Board?")]
+    [InlineData(Circle, "The Mayor appoints the board", "The Mayor chooses the Board.")]
+    [InlineData(Circle, "The staff elect the board", "Under these rules, the staff elects the Board.")]
+    [InlineData(Circle, "The members elect the chair for life", "The Chair chooses the Board, and serves for life.")]
+    [InlineData(
+        "The Founder serves for life. The Founder appoints the Board.",
+        "The members elect the Founder",
+        "Under these rules, the members"
+    )]
+    [InlineData(
+        "The members elect the board. The Founder may veto any candidate.",
+        "The Founder may not veto candidates",
+        "Under these rules, the members"
+    )]
+    [InlineData(
+        "The members elect the board. Only the board may nominate candidates.",
+        "Any member may nominate candidates",
+        "Under these rules, the members"
+    )]
+    [InlineData("The Warden appoints the board.", "nobody", "The Warden chooses the Board.")]
+    [InlineData(
+        "The Developer appoints the Board until all lots are sold. Thereafter the members elect the Board.",
+        "The Developer appoints the Board",
+        "The Developer chooses the Board. That holds only until all lots are sold. Afterwards, the members"
+    )]
+    public void A_correction_in_plain_words_keeps_its_shares_and_its_ends(string rules, string words, string text) =>
+        Assert.StartsWith(text, TypedRules.Open(rules).Confirm($"link={words}").Chain().Text);
+
+    [Fact]
+    public void An_answer_for_an_earlier_version_does_not_clear_a_new_circle()
+    {
+        const string Before = "The Congress elects the Board.";
+        var changed = TypedRules.Open(
+            $"{Before} The Chair appoints the Congress. The Board elects the Chair.",
+            TypedRules.Open(Before).Choose("The members").Answers
+        );
+
+        Assert.Equal(ChainEnd.Unknown, changed.Chain().Ends);
+        Assert.Equal(
+            [ChainEnd.Circle, ChainEnd.Members],
+            changed.Chain().Question!.Choices.Select(choice => changed.Choose(choice.Label).Chain().Ends)
+        );
+    }
+
+    [Theory]
     [InlineData("link=It rains in May", "found no link")]
     [InlineData("unlink=Members > chooses > Board", "There is no link")]
     [InlineData("link=Chair > admits > Board", "Only ordinary members")]

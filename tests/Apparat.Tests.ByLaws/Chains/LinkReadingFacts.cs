@@ -37,7 +37,7 @@ public sealed class LinkReadingFacts
     )]
     [InlineData(
         Elected + "Only the chair may nominate candidates.",
-        "Chair alone nominates Board; Board elects Chair; Members elect Board"
+        "Chair alone nominates for Board; Board elects Chair; Members elect Board"
     )]
     [InlineData(Elected + "She can veto any candidate.", "Chair can bar candidates for Board; Board elects Chair; Members elect Board")]
     [InlineData(
@@ -96,6 +96,36 @@ public sealed class LinkReadingFacts
         Assert.StartsWith(
             headline,
             TypedRules.Open($"By-laws\n\n1. The Board shall consist of seven directors.\n\n2. {sentence}{Filler}").Chain().Headline
+        );
+
+    [Theory]
+    [InlineData("The members elect three directors. The Mayor appoints the rest.", ChainEnd.Unknown)]
+    [InlineData("The Board has nine directors. The members elect two directors at the annual meeting.", ChainEnd.Unknown)]
+    [InlineData("The members elect the Board of Auditors. The Executive Committee elects its own successors.", ChainEnd.Circle)]
+    [InlineData(Elected + "The sole member is Acme Ltd.", ChainEnd.Appointer)]
+    [InlineData(Elected + "The Mayor is the only member.", ChainEnd.Appointer)]
+    [InlineData(Elected + "The directors are the only members.", ChainEnd.Circle)]
+    [InlineData(Elected + "Candidates must be nominated by the board. Cheques need two signatures.", ChainEnd.Circle)]
+    [InlineData(Elected + "The board admits and expels members at will. Staff may appeal a dismissal to the Ombudsman.", ChainEnd.Circle)]
+    [InlineData(Elected + "Meetings are open to all. The board admits new members. It may expel any member at will.", ChainEnd.Circle)]
+    [InlineData(Elected + "The board may reject any candidate for any reason, including misconduct.", ChainEnd.Unknown)]
+    public void Nothing_is_cleared_by_a_guess_or_by_a_word_on_another_matter(string text, ChainEnd ends) =>
+        Assert.Equal(ends, TypedRules.Open(text).Chain().Ends);
+
+    [Theory]
+    [InlineData("All candidates for the Board must be nominated by the President.", ChainEnd.Unknown)]
+    [InlineData("The President may scrub any candidate from the ballot at will.", ChainEnd.Unknown)]
+    [InlineData("The members shall be appointed by the Board.", ChainEnd.Circle)]
+    [InlineData("The sole member of the Society is Acme Ltd.", ChainEnd.Appointer)]
+    public void Whole_by_laws_are_not_cleared_past_a_power_over_the_election(string sentence, ChainEnd ends) =>
+        Assert.Equal(
+            ends,
+            TypedRules
+                .Open(
+                    $"By-laws\n\n1. The members shall elect the Board.\n\n2. The Board shall elect the President.\n\n3. {sentence}{Filler}"
+                )
+                .Chain()
+                .Ends
         );
 
     [Fact]

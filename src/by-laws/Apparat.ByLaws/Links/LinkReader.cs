@@ -47,7 +47,14 @@ internal static class LinkReader
             cancel.ThrowIfCancellationRequested();
             var text = WithWhatItCompletes(sentences, index);
             if (!text.EndsWith('?') && (isBrief || LinkLexicon.MayBearOnLinks(text)))
-                read.Add(new(index, text));
+                read.Add(
+                    new(index, text)
+                    {
+                        List = sentences[index].LeadIn ?? index,
+                        IsOnCommittees = sentences[index]
+                            .Headings.Any(heading => heading.Contains("committee", StringComparison.OrdinalIgnoreCase)),
+                    }
+                );
         }
 
         return new(read, isBrief, board);

@@ -1,5 +1,6 @@
 using Apparat.Importing;
 using Apparat.Reviewing.Asking;
+using Apparat.Reviewing.Meetings;
 using Apparat.Reviewing.Page;
 using Apparat.Rulebooks.Chains;
 using Apparat.Rulebooks.Control;
@@ -16,8 +17,36 @@ internal static class DocumentChain
         var written = new Organisation(draft.Page.Rulebook, new() { Seats = DocumentControl.SizesOf(draft) }, CancellationToken.None);
         var rules = tried.Aggregate(written, (sofar, change) => change.AddTo(sofar));
         var answer = new ChainWriter(rules.Chain, body => SectionOn(body, draft)).Write();
+        if (tried.IsEmpty && AfterChange(draft, answer) is { } reopened)
+            return reopened;
         var routes = answer.IsWarning && tried.IsEmpty ? DocumentControl.TryStudy(draft, rules.Cancel) : null;
         return (routes?.Fixes ?? new FixSearch(rules)).AddTo(answer);
+    }
+
+    // Answers that were saved for an earlier version must not clear a circle or an appointer in this one.
+    private static ChainAnswer? AfterChange(ScenarioDraft draft, ChainAnswer saved)
+    {
+        if (saved.Ends is not (ChainEnd.Members or ChainEnd.Shared) || draft.Page.Saved.Versions.Change is null)
+            return null;
+        var names = SavedAnswers.None with { Names = draft.Choices.Answers.Names };
+        var now = Of(Drafter.Draft(draft.Source, draft.Choices with { Answers = names }, CancellationToken.None));
+        if (now.Ends is not (ChainEnd.Circle or ChainEnd.Appointer))
+            return null;
+        const string Text = "The rules have changed since the saved answers. Which holds now?";
+        var links = now.Links.Select(link => $"{TypedLink.Add}={link.Words}@{link.Clauses[0].Id}");
+        return now with
+        {
+            Ends = ChainEnd.Unknown,
+            Headline = Text,
+            IsWarning = false,
+            Fix = "",
+            Question = new(
+                TypedLink.Add,
+                Text,
+                [],
+                [new($"As Apparat reads them: {now.Headline}", [.. links]), new($"As it was saved: {saved.Headline}", [DocumentChange.Id])]
+            ),
+        };
     }
 
     private static IEnumerable<Excerpt> SectionOn(string body, ScenarioDraft draft)

@@ -54,5 +54,5 @@ internal static class ScenarioChain
         from link in rules.Chain.MainLine
         from list in rules.Book.Powers(RuleIds.On(RuleIds.Nominate, link.To))
         where rules.Book.Find<FreeRow>(list) is { IsFree: false }
-        select $"Candidates for {rules.The(link.To)} also come from {rules.The(list.Key.Body)}{Citations.Of(list.Sources)}.";
+        select $"The list of candidates for {rules.The(link.To)} comes from {rules.The(list.Key.Body)}{Citations.Of(list.Sources)}.";
 }

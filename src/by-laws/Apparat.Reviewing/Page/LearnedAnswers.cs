@@ -30,7 +30,7 @@ internal sealed class LearnedAnswers
             _notices.Add($"The document does not name “{name}” any more. Please check again who is who.");
             _saved = _saved with { Names = _saved.Names.Remove(role) };
         }
-        var given = AnswerRoles.NamesBy(role => _saved.Names.GetValueOrDefault(role) ?? LinkAnswers.NamesIn(document, cancel).Of(role));
+        var given = AnswerRoles.NamesBy(role => _saved.Names.GetValueOrDefault(role) ?? RoleNameFinder.In(document, cancel).Of(role));
         _reading = document.ReadQuestions(
             _saved.Names.IsEmpty && given == document.ReadQuestions(null, cancel).Names ? null : given,
             cancel

@@ -11,6 +11,7 @@ namespace Apparat.Reviewing.Page;
 /// </remarks>
 internal sealed class LinkAnswers
 {
+    // Set, not learned: below this, the learned answer stays a question.
     private const double Likely = 0.7;
 
     private readonly ResolvedText _text;
@@ -28,44 +29,25 @@ internal sealed class LinkAnswers
 
     private SeatRow? BoardSeats => _rows.OfType<SeatRow>().FirstOrDefault(seats => seats.Body == BodyIds.Board);
 
-    /// <summary>Who is who. The learned reader has seen only whole by-laws, so in a few typed rules the links decide.</summary>
-    public static RoleNames NamesIn(ImportedDocument document, CancellationToken cancel)
-    {
-        var learned = document.ReadQuestions(null, cancel).Names;
-        var isCongress = BodyRegister.NameOf(learned.Board)?.Head.Is(WordClass.Assembly) == true;
-        if (!(isCongress || LinkReader.IsBrief(document.Sources)) || document.ReadLinks(null, cancel) is not { HasBoard: true } text)
-            return learned;
-        var voters = text.Choices.Select(choice => choice.By).FirstOrDefault(body => body.IsElectorate) ?? text.Members;
-        var isOtherBody = text.Find(learned.Members) is { IsElectorate: false, IsSomebody: true } own
-            ? !text.AreCalledMembers(own)
-            : voters != text.Members && text.Find(learned.Members) != voters;
-        var isOnlyChosenOne =
-            document.ReadQuestions(null, cancel).IsSureOfNames
-            && !isCongress
-            && text.Find(learned.Board) is { IsChosen: true }
-            && text.Choices.TrueForAll(choice => choice.Of != text.Board && choice.By != text.Board);
-        return learned with
-        {
-            Board = text.Find(learned.Board) == text.Board || isOnlyChosenOne ? learned.Board : text.Board.Shown,
-            Chair = text.IsBrief && text.Find(learned.Chair) is { IsElectorate: false } chair ? chair.Shown : learned.Chair,
-            Members = isOtherBody && text.IsBrief ? voters.Shown : learned.Members,
-        };
-    }
-
-    /// <summary>The page with the chooser of the board that a sentence names.</summary>
+    /// <summary>The page with the choosers that a sentence names.</summary>
     public RulesPage AddTo(RulesPage page)
     {
-        var fact = page[BoardChosenBy];
-        if (BoardSeats is not { } seats || seats.Groups.Any(group => !group.By.IsBody))
-            return page;
+        var chair = _text.IsBrief ? _rows.OfType<SeatRow>().FirstOrDefault(seats => seats.Body == BodyIds.Chair) : null;
+        return page.With(Named(page[BoardChosenBy], BoardSeats)).With(Named(page[ChairChosenBy], chair));
+    }
+
+    private PageFact Named(PageFact fact, SeatRow? seats)
+    {
+        if (seats is null || seats.Groups.Any(group => !group.By.IsBody))
+            return fact;
 
         // "The members" alone must not clear a board that may choose itself.
         var isOfMembers = seats.Choosers.Any(by => by.Id == BodyIds.Members);
         var isKnown = seats.Choosers.Any(by => fact.Answer.Value.Names(by.Role));
         if (isOfMembers ? !fact.Answer.Value.IsSilent : isKnown && !_text.IsBrief)
-            return page;
+            return fact;
         var named = RowAnswers.Naming(seats.Choosers, _passages.Of(seats.Sources));
-        return page.With(RuleResolver.Weigh(fact, new(named, AnswerOrigin.Named, _text.IsBrief ? Certainty.Sure : Certainty.PleaseCheck)));
+        return RuleResolver.Weigh(fact, new(named, AnswerOrigin.Named, _text.IsBrief ? Certainty.Sure : Certainty.PleaseCheck));
     }
 
     /// <param name="learned">Who chooses the board by the learned reader alone.</param>

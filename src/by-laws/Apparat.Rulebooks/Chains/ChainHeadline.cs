@@ -64,7 +64,8 @@ internal sealed class ChainHeadline(Chain chain)
         var total =
             chain.Book.Find<SizeRow>(BodyIds.Board) is { Least: { } least } size && size.Most == least ? least : chain.Board.Seats?.Sum;
         return own.Count == groups.Length ? ""
-            : own is [_] && _words.SeatsOf(link) < total ? $"{_words.ShareOf(link)} of the {NumberWords.Of(total!.Value)} people on "
+            : own is [_] && _words.SeatsOf(link) < total && !_words.IsPlural(BodyIds.Board)
+                ? $"{_words.ShareOf(link)} of the {NumberWords.Of(total!.Value)} people on "
             : "most of ";
     }
 
@@ -77,7 +78,7 @@ internal sealed class ChainHeadline(Chain chain)
                     : $"{_words.The(link.From)} {_words.ShareOf(link)}"
         );
         string[] byOffice = chain.Board.Split.Groups.Any(group => group.By == SeatChooser.ByOffice)
-            ? ["some seats go with other offices"]
+            ? [chain.Links is [] ? "its seats are filled from several places" : "the others are filled from elsewhere"]
             : [];
         return chain.Links is [var only] && _words.ShareOf(only) is null
             ? $"{_words.Clause(only)}, and nobody chooses most of {_words.The(only.From)}"

@@ -64,11 +64,8 @@ internal sealed class ChainNotes(Chain chain)
             );
         var appointments =
             from link in chain.MainLine
-            where link.Kind == LinkKind.Chooses && _book.IsOnePerson(link.From) && !_book.IsOnePerson(link.To)
-            select (
-                Body: link.From,
-                Deed: $"choose {(_words.ShareOf(link) is { } share ? $"{share} of " : "")}{_words.The(link.To)}{Citations.Of(link.Sources)}"
-            );
+            where link.Kind == LinkKind.Chooses && _book.IsOnePerson(link.From) && _words.ShareOf(link) is not null
+            select (Body: link.From, Deed: $"choose {_words.ShareOf(link)} of {_words.The(link.To)}{Citations.Of(link.Sources)}");
         return appointments
             .Concat(known)
             .Concat(others)
@@ -90,8 +87,11 @@ internal sealed class ChainNotes(Chain chain)
     private string Say(string decision, string body, PowerRow power)
     {
         var whom = _words.The(body);
+        var own = _words.IsPlural(body) ? "their own" : "its own";
         var deed = decision switch
         {
+            RuleIds.Nominate when power.Key.Body == body => $"put up candidates for {own} seats",
+            RuleIds.Remove when power.Key.Body == body && _book.Find<ScopeRow>(power) is null => $"remove one of {own} number",
             RuleIds.Nominate => $"put up candidates for {whom}",
             RuleIds.Vet => $"bar candidates for {whom}",
             RuleIds.Regulate => $"set the rules for electing {whom}",

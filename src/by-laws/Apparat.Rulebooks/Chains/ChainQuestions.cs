@@ -42,6 +42,8 @@ internal sealed class ChainQuestions(Chain chain, Func<string, IEnumerable<Excer
         return new(TypedLink.Add, text, [.. sectionOn(body.Id).Union(cited)], [.. choosers, .. NobodyChooses(body, read)])
         {
             Example = $"The Mayor appoints {whom}",
+            AsksFor = new("", LinkKind.Chooses, body.Id),
+            IsProposal = isWhole && seats!.Exceptions.IsEmpty,
         };
     }
 
@@ -83,8 +85,7 @@ internal sealed class ChainQuestions(Chain chain, Func<string, IEnumerable<Excer
             );
         if (isOnlyOne)
             return new(label, [$"{TypedLink.Add}={new TypedLink(chooser, LinkKind.Chooses, body.Id)}"]);
-        var others = body.Seats!.Groups.Where(group => group.By.Id != chooser && group.By != SeatChooser.Unknown);
-        return Seated(label, body, [new(_book.ChooserOf(chooser), SeatCountQualifier.Most), .. others.Select(AsMinority)]);
+        return Seated(label, body, body.Seats!.Groups.WithShare(new(_book.ChooserOf(chooser), SeatCountQualifier.Most)));
     }
 
     private IEnumerable<ControlChoice> NobodyChooses(ChosenBody body, List<string> read)
@@ -107,16 +108,20 @@ internal sealed class ChainQuestions(Chain chain, Func<string, IEnumerable<Excer
             );
     }
 
+    // Like seats that go with an office elsewhere, those of unnamed others can be won by nobody here.
     private static SeatGroup[] ByOthers => [new(SeatChooser.ByOffice, SeatCountQualifier.Rest)];
-
-    private static SeatGroup AsMinority(SeatGroup group) => group.IsCounted ? group : group with { Amount = SeatCountQualifier.Few };
 
     private static ControlChoice Seated(string label, ChosenBody body, ImmutableArray<SeatGroup> groups) =>
         new(label, [$"{body.Id} {RuleIds.Seats}={FactWording.Of(new(body.Id, groups), by => by.Id)}"]);
 
     private ControlQuestion HowMany(ChosenBody body)
     {
-        var (counted, size) = (body.Split.Groups.Sum(group => group.Seats), _book.Find<SizeRow>(body.Id) ?? new(body.Id, null, null));
+        var (counted, size) = (
+            body.Split.Groups.Sum(group => group.Seats),
+            _book.Find<SizeRow>(body.Id) is { Certainty: not Certainty.PleaseCheck } known && known.Least != known.Most
+                ? known
+                : new(body.Id, null, null)
+        );
         var sizes = Enumerable
             .Range(Math.Max(counted + 1, (2 * counted) - 3), MostOffered)
             .Where(seats => !(seats < size.Least || seats > size.Most));
@@ -159,6 +164,7 @@ internal sealed class ChainQuestions(Chain chain, Func<string, IEnumerable<Excer
         )
         {
             Example = $"{new TypedLink("Mayor", unread.Kind, _words.Name(unread.Body))}",
+            AsksFor = new("", unread.Kind, unread.Body),
         };
 
     private string Deed(LinkKind kind, string body) =>

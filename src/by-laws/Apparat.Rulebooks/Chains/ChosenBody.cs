@@ -47,7 +47,7 @@ internal sealed class ChosenBody
 
     public bool IsElectorate { get; }
 
-    public bool IsOutside { get; }
+    private bool IsOutside { get; }
 
     public bool SitsForLife { get; }
 

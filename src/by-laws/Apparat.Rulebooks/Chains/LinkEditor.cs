@@ -7,46 +7,42 @@ internal sealed class LinkEditor
 
     private readonly Rulebook _book;
     private readonly TypedLink _link;
-    private readonly SeatChooser _from;
-    private readonly SeatChooser _to;
 
-    /// <exception cref="ByLawException">A name is empty or too long.</exception>
+    /// <exception cref="ByLawException">A name cannot be that of a body.</exception>
     public LinkEditor(Rulebook book, TypedLink link)
     {
         (_book, _link) = (book, link);
-        (_from, _to) = (BodyCalled(link.From), BodyCalled(link.To));
+        (From, To) = (BodyCalled(link.From), BodyCalled(link.To));
     }
 
-    private SeatRow Seats => _book.SeatsOf(_to.Id) ?? new(_to.Id, []);
+    public SeatChooser From { get; }
 
-    /// <param name="cited">Its sentences; none to keep those of the rows that it replaces.</param>
+    public SeatChooser To { get; }
+
+    private SeatRow Seats => _book.Find<SeatRow>(To.Id) ?? _book.SeatsOf(To.Id) ?? new(To.Id, []);
+
+    private FirstPeriodRow? FirstPeriod => _book.Find<FirstPeriodRow>(To.Id);
+
+    private bool IsOfFirstPeriod => FirstPeriod?.Seats.Choosers.FirstOrDefault()?.Id == From.Id;
+
+    /// <param name="cited">Its sentences, beside those of the rows that it changes.</param>
     /// <exception cref="ByLawException">The body cannot be held in that way.</exception>
     public IEnumerable<Row> Add(ImmutableArray<Excerpt> cited)
     {
-        IEnumerable<Row> rows = _link.Kind switch
+        var rows = _link.Kind switch
         {
-            LinkKind.Chooses => [Filled(), .. AsChosen()],
-            LinkKind.Admits when _to.Id == BodyIds.Board => throw new ByLawException(
-                $"Only ordinary members are admitted and expelled. Say who chooses or replaces \"{_link.To}\"."
-            ),
-            LinkKind.Admits =>
-            [
-                .. Given(RuleIds.Admit, alone: true),
-                .. Given(RuleIds.Expel),
-                new DecidersRow(RuleIds.On(RuleIds.Appeal, _to.Id), []),
-                .. AsElectorate(),
-            ],
-            _ when _book.IsElectorate(_to.Id) => throw new ByLawException(
+            LinkKind.Chooses => Choosing(),
+            LinkKind.Admits => Admitting(),
+            _ when _book.IsElectorate(To.Id) => throw new ByLawException(
                 $"\"{_link.To}\" are the ordinary members, who hold no seats. Say who admits and expels them."
             ),
             LinkKind.Nominates => Given(RuleIds.Nominate, alone: true),
             LinkKind.Vets => Given(RuleIds.Vet),
             _ => [.. Given(RuleIds.Remove), .. Given(RuleIds.Vacancy)],
         };
-
         return
         [
-            .. new[] { _from, _to }.Where(body => !BodyIds.IsMain(body.Id)).Select(body => new NameRow(body.Id, body.Name)),
+            .. new[] { From, To }.Where(body => !BodyIds.IsMain(body.Id)).Select(body => new NameRow(body.Id, body.Name)),
             .. rows.Select(row => row with { Sources = [.. cited.Union(row.Sources)] }),
         ];
     }
@@ -55,69 +51,73 @@ internal sealed class LinkEditor
     public IEnumerable<Row> Delete()
     {
         var link =
-            new ChosenBody(_to.Id, _book).Links.FirstOrDefault(one => (one.From, one.Kind) == (_from.Id, _link.Kind))
+            new ChosenBody(To.Id, _book).Links.FirstOrDefault(one => (one.From, one.Kind) == (From.Id, _link.Kind))
             ?? throw new ByLawException($"There is no link \"{_link}\" to delete. Name one that the chain shows.");
         if (link.Kind == LinkKind.Chooses)
-            return [Seats with { Groups = [.. Seats.Groups.Select(Emptied)] }, .. EndOfFirstPeriod()];
-
-        // The power stays, but no longer decides the seats by itself.
-        var powers = link.Rows.OfType<PowerRow>().Where(power => power.Id != RuleIds.On(RuleIds.Appeal, _to.Id)).ToList();
-        return link.Kind == LinkKind.Nominates
-                ? [new DecidersRow(powers[0].Id, [_from, _book.ChooserOf(BodyIds.Members)]) { Sources = link.Sources }]
-            : powers is [] ? [new DecidersRow(link.Rows[0].Id, [])]
-            : powers.Select(power => new FreeRow(_from.Id, power.Way, IsFree: false) { Sources = power.Sources });
-
-        SeatGroup Emptied(SeatGroup group) => group.By.Id == _from.Id ? new(SeatChooser.Unknown, group.Amount, group.Seats) : group;
+            return IsOfFirstPeriod ? [new HandoverRow(To.Id, HasHappened: true)] : [Seats with { Groups = Seats.Groups.Without(From) }];
+        return link.Rows.OfType<PowerRow>().Select(Withdrawn);
     }
 
-    private SeatRow Filled()
+    // A power that was read stays, but no longer decides the seats by itself. One without a clause was added by mistake.
+    private Row Withdrawn(PowerRow power)
     {
-        var same = Seats.Groups.FirstOrDefault(group => group.By.Id == _from.Id);
-        var others = Seats.Groups.RemoveAll(group => group.By.Id == _from.Id || group.By == SeatChooser.Unknown);
-        var own = new SeatGroup(_from, _link.Seats is null ? SeatCountQualifier.Rest : SeatCountQualifier.Exactly, _link.Seats ?? 0)
-        {
-            Consent = same?.Consent,
-        };
-
-        // Without a number, a new chooser takes the seats that nobody fills, or else all.
-        var open = Seats.Groups.FirstOrDefault(group => group.By == SeatChooser.Unknown);
-        ImmutableArray<SeatGroup> groups =
-            _link.Seats is not null ? [own, .. others, .. open is { IsCounted: false } || others.IsEmpty ? Unfilled : []]
-            : open is not null && same is null ? [open with { By = _from }, .. others]
-            : same is { IsCounted: false } && open is null ? [same, .. others.Where(group => group.Amount != SeatCountQualifier.Some)]
-            : [own];
-        return new(_to.Id, groups) { Sources = Seats.Sources };
+        var others = _book.Powers(power.Id).Where(other => other.Key != power.Key).Select(other => _book.ChooserOf(other.Key.Body));
+        if (power.Sources.IsEmpty)
+            return new DecidersRow(power.Id, [.. others]);
+        return _link.Kind == LinkKind.Nominates || power.Id == RuleIds.On(RuleIds.Appeal, To.Id)
+            ? new DecidersRow(power.Id, [From, _book.ChooserOf(BodyIds.Members)]) { Sources = power.Sources }
+            : new FreeRow(From.Id, power.Way, IsFree: false) { Sources = power.Sources };
     }
 
-    private static SeatGroup[] Unfilled => [new(SeatChooser.Unknown, SeatCountQualifier.Rest)];
-
-    // A body that gets a chooser is no longer the end of a chain.
-    private IEnumerable<Row> AsChosen()
+    private IEnumerable<Row> Choosing()
     {
-        if (_book.Find<OutsideRow>(_to.Id) is { IsOutside: true })
-            yield return new OutsideRow(_to.Id, IsOutside: false);
-        if (_book.Find<ElectorateRow>(_to.Id) is { IsElectorate: true })
-            yield return new ElectorateRow(_to.Id, IsElectorate: false);
-        foreach (var row in EndOfFirstPeriod())
-            yield return row;
+        if (FirstPeriod is not null)
+            yield return new HandoverRow(To.Id, HasHappened: !IsOfFirstPeriod);
+        if (IsOfFirstPeriod)
+            yield break;
+        if (_book.Find<SizeRow>(To.Id) is { Certainty: not Certainty.PleaseCheck, Most: var most } size && _link.Seats > most)
+            throw new ByLawException(
+                $"\"{To.Name}\" has at most {most} seats. Give a smaller number, or first confirm \"{size.Key}={_link.Seats}\"."
+            );
+        var groups = _link.Amount is { } amount
+            ? Seats.Groups.WithShare(new(From, amount, _link.Seats ?? 0))
+            : Seats.Groups.WithChooser(From);
+        yield return new SeatRow(To.Id, groups) { Sources = Seats.Sources };
+
+        // A body that gets a chooser is no longer the end of a chain.
+        if (_book.Find<OutsideRow>(To.Id) is { IsOutside: true })
+            yield return new OutsideRow(To.Id, IsOutside: false);
+        if (_book.Find<ElectorateRow>(To.Id) is { IsElectorate: true })
+            yield return new ElectorateRow(To.Id, IsElectorate: false);
+        if (_book.Find<TermRow>(To.Id) is { IsForLife: true } && To.Id != BodyIds.Board)
+            yield return new TermRow(To.Id, null);
     }
 
-    private Row[] AsElectorate() => _book.IsElectorate(_to.Id) ? [] : [new ElectorateRow(_to.Id, IsElectorate: true)];
-
-    private Row[] EndOfFirstPeriod() => _book.Find<FirstPeriodRow>(_to.Id) is null ? [] : [new HandoverRow(_to.Id, HasHappened: true)];
+    private IEnumerable<Row> Admitting()
+    {
+        if (To.Id == BodyIds.Board)
+            throw new ByLawException($"Only ordinary members are admitted and expelled. Say who chooses or replaces \"{_link.To}\".");
+        Row[] powers =
+        [
+            .. Given(RuleIds.Admit, alone: true),
+            .. Given(RuleIds.Expel),
+            new DecidersRow(RuleIds.On(RuleIds.Appeal, To.Id), []),
+        ];
+        return _book.IsElectorate(To.Id) ? powers : [.. powers, new ElectorateRow(To.Id, IsElectorate: true)];
+    }
 
     private Row[] Given(string decision, bool alone = false)
     {
-        var id = RuleIds.On(decision, _to.Id);
+        var id = RuleIds.On(decision, To.Id);
         var kept = _book
             .Powers(id)
-            .Where(power => power.Key.Body == _from.Id || (!alone && power.Certainty != Certainty.PleaseCheck))
+            .Where(power => power.Key.Body == From.Id || (!alone && power.Certainty != Certainty.PleaseCheck))
             .ToList();
-        var holders = kept.Select(power => _book.ChooserOf(power.Key.Body)).Prepend(_from).DistinctBy(body => body.Id);
+        var holders = kept.Select(power => _book.ChooserOf(power.Key.Body)).Prepend(From).DistinctBy(body => body.Id);
         return
         [
             new DecidersRow(id, [.. holders]) { Sources = [.. kept.SelectMany(power => power.Sources).Distinct()] },
-            new FreeRow(_from.Id, id, IsFree: true),
+            new FreeRow(From.Id, id, IsFree: true),
         ];
     }
 
@@ -126,6 +126,8 @@ internal sealed class LinkEditor
         var name = typed.StartsWith("the ", StringComparison.OrdinalIgnoreCase) ? typed["the ".Length..] : typed;
         if (name.Length > LongestName || !name.Any(char.IsLetterOrDigit))
             throw new ByLawException($"The name of a body needs a letter, and may have up to {LongestName} characters.");
+        if (BodyIds.For(name) is BodyIds.Automatic or "unknown" or "nobody" or RowWording.None)
+            throw new ByLawException($"\"{name}\" cannot be the name of a body. Give its full name, or delete the link.");
         var words = new LinkWording(_book);
         var ids = _book.Bodies.Select(body => body.Id).Union([BodyIds.Board, BodyIds.Members]).ToList();
         var known =

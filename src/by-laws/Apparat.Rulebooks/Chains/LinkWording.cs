@@ -7,7 +7,7 @@ internal sealed class LinkWording(Rulebook book)
 {
     /// <summary>The name on its box. A meeting of the ordinary members stands for them.</summary>
     public string Name(string body) =>
-        body == BodyIds.Members && book.IsElectorate(body) && !Inflection.IsPlural(book.NameOf(body))
+        body == BodyIds.Members && book.IsElectorate(body) && !NamesPeople(book.NameOf(body))
             ? "Members"
             : Writing.Capital(book.NameOf(body));
 
@@ -30,7 +30,7 @@ internal sealed class LinkWording(Rulebook book)
         link.Kind switch
         {
             LinkKind.Chooses => Verb(link.From, VerbOf(link)) + (ShareOf(link) is { } share ? $" {share} of" : ""),
-            LinkKind.Nominates => $"alone {Verb(link.From, "nominate")}",
+            LinkKind.Nominates => $"alone {Verb(link.From, "nominate")} for",
             LinkKind.Vets => "can bar candidates for",
             LinkKind.Replaces when !Has(link, RuleIds.Vacancy) => "can remove",
             LinkKind.Replaces => Has(link, RuleIds.Remove) ? "can replace" : $"{Verb(link.From, "fill")} vacancies of",
@@ -57,6 +57,9 @@ internal sealed class LinkWording(Rulebook book)
     public int? SeatsOf(Link link) =>
         GroupsOf(link) is [_, ..] own && own.TrueForAll(group => group.IsCounted) ? own.Sum(group => group.Seats) : null;
 
+    private static bool NamesPeople(string name) =>
+        Inflection.IsPlural(name) || name is "Staff" or "Congregation" or "Faculty" or "Crew" or "Workforce";
+
     private static bool Has(Link link, string decision) => link.Rows.Any(row => row.Id == RuleIds.On(decision, link.To));
 
     // None unless the chooser shares the body with others.
@@ -64,7 +67,7 @@ internal sealed class LinkWording(Rulebook book)
     {
         var all = link.Rows is [SeatRow seats] ? new SeatSplit(seats.Groups, book.Find<SizeRow>(link.To)).Groups : [];
         var rest =
-            book.Find<SizeRow>(link.To) is { Least: { } size } stated
+            book.Find<SizeRow>(link.To) is { Least: { } size, Certainty: not Certainty.PleaseCheck } stated
             && stated.Most == size
             && all.Count(group => group.Amount != SeatCountQualifier.Exactly) == 1
                 ? size - all.Sum(group => group.Seats)

@@ -19,6 +19,9 @@ internal sealed class SeatSplit
     public SeatSplit(ImmutableArray<SeatGroup> groups, SizeRow? size)
     {
         var counted = groups.Sum(group => (long)group.Seats);
+        // A guessed size may show that seats are missing, but must not decide how many "the rest" are.
+        if (!groups.All(group => group.IsCounted) && (size is { Certainty: Certainty.PleaseCheck, IsDraft: true } || size?.Most <= counted))
+            size = null;
         var exact = groups.Where(group => group.Amount == SeatCountQualifier.Exactly).Sum(group => (long)group.Seats);
         Groups =
             groups.IsEmpty ? [new(SeatChooser.Unknown, SeatCountQualifier.Rest)]
@@ -47,6 +50,10 @@ internal sealed class SeatSplit
             return Likelihood.No;
         if (IsMinority(lost) || won.Exists(group => group.Amount == SeatCountQualifier.Most))
             return Likelihood.Yes;
+
+        // Groups of which it is only known that each is a minority are taken as equal.
+        if (Groups.All(group => group.Amount == SeatCountQualifier.Few))
+            return won.Count > lost.Count ? Likelihood.Yes : Likelihood.No;
 
         var lead = won.Sum(group => (long)group.Seats) - lost.Sum(group => (long)group.Seats);
         var (least, most) = (won.TrueForAll(group => group.IsCounted), lost.TrueForAll(group => group.IsCounted)) switch

@@ -7,12 +7,16 @@ namespace Apparat.Rulebooks.Chains;
 /// <param name="From">A name or an id.</param>
 /// <param name="Kind">What it does.</param>
 /// <param name="To">A name or an id.</param>
-/// <param name="Seats">How many it chooses; null for all.</param>
+/// <param name="Seats">How many it chooses, if they are counted.</param>
 internal sealed partial record TypedLink(string From, LinkKind Kind, string To, int? Seats = null)
 {
-    /// <summary>The ids under which <c>--confirm</c> adds a link, and deletes one.</summary>
-    public const string Add = "link",
-        Delete = "unlink";
+    /// <summary>The id under which <c>--confirm</c> adds a link.</summary>
+    public const string Add = "link";
+
+    public const string Delete = "unlink";
+
+    /// <summary>Which part of the seats it chooses; null for all.</summary>
+    public SeatCountQualifier? Amount { get; init; } = Seats is null ? null : SeatCountQualifier.Exactly;
 
     [GeneratedRegex(
         @"^(?<from>.+?) > ((?<kind>chooses)( (?<seats>[1-9][0-9]{0,3}))?|(?<kind>nominates|vets|replaces|admits)) > (?<to>.+)$",

@@ -122,6 +122,12 @@ public sealed record ControlQuestion(string Id, string Text, ImmutableArray<Exce
 
     /// <summary>Whether the question of the chain settles it, so that people need not see both.</summary>
     public bool IsAskedByChain { get; init; }
+
+    /// <summary>The link whose chooser it asks for, if any.</summary>
+    internal TypedLink? AsksFor { get; init; }
+
+    /// <summary>Whether it asks if its first choice is right.</summary>
+    internal bool IsProposal { get; init; }
 }
 
 /// <summary>An answer to choose, with the rules that it confirms as <c>--confirm</c> takes them.</summary>

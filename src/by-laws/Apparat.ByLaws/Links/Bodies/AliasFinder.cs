@@ -58,10 +58,13 @@ internal sealed class AliasFinder(BodyRegister register, List<Statement> stateme
     {
         if (register.Bodies.Find(body => body is { Head: "sole-member", IsMany: false }) is not { } sole)
             return;
+        var isStated = statements.Exists(statement =>
+            statement is { Act: Act.Is, IsAsserted: true } && statement.Mentions.Bodies().Contains(sole)
+        );
         foreach (
             var mention in statements
                 .SelectMany(statement => statement.Agents)
-                .Where(one => one.Body == register.Members && one.Has("the") && !one.IsPlural)
+                .Where(one => one.Body == register.Members && (isStated || one is { IsDefinite: true, IsPlural: false }))
         )
             (mention.Body, sole.Acts) = (sole, true);
     }
@@ -74,12 +77,10 @@ internal sealed class AliasFinder(BodyRegister register, List<Statement> stateme
             .Select(one => (one.Subjects[0].Body, one.Objects[0].Body));
         foreach (var (one, other) in equated.Concat(sentences.SelectMany(sentence => SideBySide(sentence.Phrases))))
         {
-            var (holder, role) = one is { IsProperName: true } ? (one, other) : (other, one);
-            if (
-                holder is not { IsProperName: true }
-                || role is not { IsMany: false, IsElectorate: false }
-                || (!isBrief && role.Head != "sole-member")
-            )
+            var (holder, role) = one is { IsProperName: true } || other?.Head == "sole-member" ? (one, other) : (other, one);
+            if (holder is not { IsElectorate: false } || role is not { IsMany: false, IsElectorate: false })
+                continue;
+            if (role.Head != "sole-member" && !(isBrief && holder.IsProperName))
                 continue;
             if (role.Head.Is(WordClass.Office) && (role.Acts || role.IsChosen))
                 register.Merge(holder, role);

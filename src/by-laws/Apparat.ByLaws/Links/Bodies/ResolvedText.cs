@@ -74,36 +74,12 @@ internal sealed class ResolvedText
 
     public bool Has(Sign sign) => Sentences.Exists(sentence => sentence.Has(sign));
 
-    /// <summary>A sentence with those beside it that may qualify it.</summary>
-    public IEnumerable<LinkSentence> Around(LinkSentence sentence) =>
-        IsBrief ? Sentences.Where(near => Math.Abs(near.Index - sentence.Index) <= 1) : [sentence];
+    /// <summary>In a few typed rules, one thought may run over two sentences. In whole by-laws each stands by itself.</summary>
+    public IEnumerable<LinkSentence> WithNext(LinkSentence sentence) =>
+        IsBrief ? Sentences.SkipWhile(other => other != sentence).Take(2) : [sentence];
 
-    public bool SaysAtWill(Statement power) => Qualifying(power).Any(sentence => sentence.Has(Sign.AtWill));
-
-    /// <summary>In a few typed rules, a power without a stated limit has none.</summary>
-    public bool IsAtWill(Statement power) =>
-        (power.Has(Sign.AtWill) && !power.Has(Sign.Cause))
-        || (!Qualifying(power).Any(sentence => sentence.Has(Sign.Cause)) && (SaysAtWill(power) || (IsBrief && !IsConditional(power))));
-
-    private static bool IsConditional(Statement power) =>
-        power.Act != Act.Approve
-        && (
-            power.After("for").Exists(what => !what.IsPost && !what.Has("election"))
-            || power.Sentence.Statements.Exists(other =>
-                other.Condition == "if"
-                || (other != power && power.Objects.Intersect(other.Subjects).Any() && other.Verb is not ("want" or "stand" or "run"))
-            )
-        );
-
-    // The next sentence counts if it gives no power of its own, as in "No reason is needed".
-    private IEnumerable<LinkSentence> Qualifying(Statement power) =>
-        Around(power.Sentence)
-            .Where(near =>
-                near == power.Sentence
-                || (
-                    near.Index > power.Sentence.Index && near.Statements.TrueForAll(other => other.Act < Act.Choose || other.Act == Act.Bar)
-                )
-            );
+    /// <inheritdoc cref="WithNext"/>
+    public LinkSentence? Before(LinkSentence sentence) => IsBrief ? Sentences.FindLast(other => other.Index < sentence.Index) : null;
 
     private void MarkElectorates()
     {

@@ -4,125 +4,140 @@ using Apparat.Rulebooks.Chains;
 namespace Apparat.ByLaws.Links;
 
 /// <summary>Finds who alone puts up candidates, and who may bar them at will.</summary>
-internal sealed class BallotReader(ResolvedText text, RowNames names)
+internal sealed class BallotReader
 {
-    private readonly List<Statement> _nominations = text.Statements.FindAll(IsNomination);
+    private readonly ResolvedText _text;
+    private readonly RowNames _names;
+    private readonly List<Statement> _nominations;
+    private readonly List<Statement> _vetting;
 
-    private LinkSentence? Closing => text.Sentences.Find(sentence => IsOnBallot(sentence) && sentence.Has(Sign.OpenBallot, isDenied: true));
+    // Whether the members have a way onto the ballot, and a sentence that says that there is only one way.
+    private readonly bool _isOpen;
+    private readonly LinkSentence? _closing;
 
-    private bool IsOpen =>
-        text.Sentences.Exists(sentence =>
-            IsOnBallot(sentence)
-            && sentence.Has(Sign.OpenBallot)
-            && !sentence.Has(Sign.OpenBallot, isDenied: true)
-            && !sentence.Words.Has("unless", "only")
-        ) || _nominations.Exists(statement => statement.Actors.Any(actor => actor.IsElectorate));
+    public BallotReader(ResolvedText text, RowNames names)
+    {
+        (_text, _names) = (text, names);
+        (_nominations, _vetting) = (text.Statements.FindAll(IsNomination), text.Statements.FindAll(IsVetting));
+        var onOtherWays = text.Sentences.Where(IsOnOtherWay).ToLookup(sentence => sentence.Has(Sign.OpenBallot, isDenied: true));
+        _isOpen =
+            _nominations.Exists(one => one.IsByElectorate) || onOtherWays[false].Any(sentence => !sentence.Words.Has("unless", "only"));
+        _closing = onOtherWays[true].FirstOrDefault() ?? text.Sentences.Find(sentence => text.IsBrief && IsGate(sentence));
+    }
 
     public IEnumerable<Row> Read()
     {
-        var (isOpen, closing) = (IsOpen, Closing);
-        var gate = closing ?? text.Sentences.Find(sentence => text.IsBrief && IsGate(sentence));
-        var sole = _nominations.FindAll(statement => !isOpen && (gate is not null || IsSole(statement)));
-        var vetting = text.Statements.FindAll(IsVetting);
-        List<Row> rows =
-        [
-            .. sole.SelectMany(statement => RowsOf(statement, RuleIds.Nominate, IsSole(statement) ? statement.Sentence : gate!)),
-            .. vetting
-                .Where(statement =>
-                    text.IsAtWill(statement)
-                    && (statement.Act != Act.Approve || statement.Sentence.Has(Sign.Sole) || text.SaysAtWill(statement))
-                )
-                .SelectMany(statement => RowsOf(statement, RuleIds.Vet, statement.Sentence)),
-        ];
-        var unread =
-            (
-                isOpen
-                    ? _nominations.Find(IsContradicted)?.Sentence
-                    : (vetting is [] ? gate : null)
-                        ?? _nominations
-                            .Find(statement => text.IsBrief && statement.Verb is not ("recommend" or "suggest") && !statement.IsOptional)
-                            ?.Sentence
-            )
-            ?? text.Sentences.Find(sentence =>
-                sentence.Has(Sign.Standing)
-                && sentence.Has(Sign.AtWill)
-                && text.IsBrief
-                && !sentence.Has(Sign.Cause)
-                && sentence.Statements.TrueForAll(statement => !statement.IsDenied || statement.Act < Act.Choose)
-            );
-        return rows is [] && unread is not null ? [names.Unread(text.Board, LinkKind.Vets, unread)] : rows;
+        List<Row> rows = [.. _nominations.SelectMany(AsSoleNomination), .. _vetting.SelectMany(AsVetting)];
+        return rows is [] && (UnreadGate() ?? _text.Sentences.Find(IsUnreadVeto)) is { } sentence
+            ? [_names.Unread(_text.Board, LinkKind.Vets, sentence)]
+            : rows;
     }
 
+    private static bool IsOnCandidates(Statement statement) => statement.Patients.Exists(who => who.Sense == Sense.Candidate);
+
+    private static bool IsOnCandidates(LinkSentence sentence) =>
+        sentence.Has(Sign.Standing) || sentence.Mentions.Any(one => one.Sense == Sense.Candidate);
+
     private static bool IsNomination(Statement statement) =>
-        !statement.IsDenied
-        && statement.Actors.Any()
-        && !statement.Has(Sign.Stopgap)
-        && statement.Act switch
+        statement.Act switch
         {
-            Act.Nominate => statement.Verb == "nominate"
-                || statement.Sentence.Has(Sign.Standing)
-                || statement.Patients.Exists(who => who.Sense == Sense.Candidate),
-            Act.Choose => statement.Patients.Exists(who => who.Sense == Sense.Candidate)
-                && !statement.Actors.Any(actor => actor.IsElectorate)
-                && statement.Verb != "elect",
+            _ when statement.IsDenied || !statement.Actors.Any() || statement.Has(Sign.Stopgap) => false,
+            Act.Nominate => statement.Verb == "nominate" || statement.Sentence.Has(Sign.Standing) || IsOnCandidates(statement),
+            Act.Choose => IsOnCandidates(statement) && statement is { IsByElectorate: false, Verb: not "elect" },
             _ => false,
         };
 
     private static bool IsGate(LinkSentence sentence) =>
-        (sentence.Has(Sign.Standing) || sentence.Mentions.Any(one => one.Sense == Sense.Candidate))
-        && sentence.Has(Sign.Sole)
-        && !sentence.Has(Sign.Cause)
-        && !sentence.Has(Sign.Eligibility);
+        IsOnCandidates(sentence) && sentence.Has(Sign.Sole) && !sentence.Has(Sign.Cause) && !sentence.Has(Sign.Eligibility);
 
-    // One sentence seems to open the ballot, and this one to close it.
-    private bool IsContradicted(Statement nomination) =>
-        text.IsBrief
-        && nomination.Sentence.Words.Has("only", "unless", "alone")
-        && nomination.Verb == "nominate"
-        && !nomination.Sentence.Has(Sign.OpenBallot)
-        && !nomination.Actors.Any(actor => actor.IsElectorate);
-
-    private bool IsOnBallot(LinkSentence sentence) => text.IsBrief || sentence.Has(Sign.Standing) || sentence.Words.Has("write-in");
-
-    private bool IsSole(Statement statement) =>
-        text.IsBrief ? statement.Sentence.Has(Sign.Sole) : statement.Sentence.Words.Has("only", "solely", "exclusively", "exclusive");
+    // Signatures and petitions serve other ends too.
+    private bool IsOnOtherWay(LinkSentence sentence)
+    {
+        var isPlain = sentence.Words.Has("write-in", "self-nominate", "self-nomination");
+        var goesOn =
+            _text.Before(sentence) is { } before
+            && IsOnCandidates(before)
+            && !sentence.Mentions.Any(one => one.IsVenue)
+            && !sentence.Words.Has("signature");
+        return sentence.Has(Sign.OpenBallot) && (isPlain || goesOn || IsOnCandidates(sentence));
+    }
 
     private bool IsVetting(Statement statement)
     {
-        var isOnCandidates = statement.Patients.Exists(who => who.Sense == Sense.Candidate);
-        var isOnAnybody =
-            statement.Patients.TrueForAll(who => who.Body is null or { IsElectorate: true } || who.Pronoun is not null)
-            && text.Around(statement.Sentence).Any(near => near.Index <= statement.Sentence.Index && near.Has(Sign.Standing));
-        return !statement.IsDenied
-            && !statement.Sentence.Has(Sign.Hearsay)
-            && statement.Act switch
-            {
-                Act.Bar or Act.Approve => isOnCandidates || (isOnAnybody && text.IsBrief && !statement.Sentence.Has(Sign.Joining)),
-                Act.Remove => isOnCandidates ? statement.Sentence.Has(Sign.Standing) : isOnAnybody && statement.Has(Sign.Standing),
-                _ => false,
-            };
+        if (statement is not { Act: Act.Bar or Act.Approve or Act.Remove, IsDenied: false } || statement.Sentence.Has(Sign.Hearsay))
+            return false;
+        if (IsOnCandidates(statement))
+            return statement.Act != Act.Remove || statement.Sentence.Has(Sign.Standing);
+
+        // "To stand you need her approval. She can turn down anyone."
+        var isOnAnybody = statement.Patients.TrueForAll(who => who is { Body: null or { IsElectorate: true } } or { Pronoun: not null });
+        var isOnStanding = statement.Sentence.Has(Sign.Standing) || _text.Before(statement.Sentence)?.Has(Sign.Standing) == true;
+        return isOnAnybody
+            && (
+                statement.Act == Act.Remove
+                    ? statement.Has(Sign.Standing)
+                    : isOnStanding && _text.IsBrief && !statement.Sentence.Has(Sign.Joining)
+            );
     }
 
-    private IEnumerable<Row> RowsOf(Statement statement, string decision, LinkSentence gate) =>
-        from actor in statement.Actors
+    private IEnumerable<Row> AsSoleNomination(Statement nomination)
+    {
+        var saysSo = _text.IsBrief
+            ? nomination.Sentence.Has(Sign.Sole)
+            : nomination.Sentence.Has(Sign.Exclusive) || (nomination.IsPassive && nomination.Sentence.Words.Has("must"));
+        return !_isOpen && (saysSo ? nomination.Sentence : _closing) is { } gate
+            ? RowsOf(nomination, RuleIds.Nominate, Likelihood.Yes, gate)
+            : [];
+    }
+
+    // An approval that nobody needs is only a recommendation.
+    private IEnumerable<Row> AsVetting(Statement vetting)
+    {
+        var isNeeded = vetting.Act != Act.Approve || vetting.Sentence.Has(Sign.Sole) || _text.SaysAtWill(vetting);
+        return isNeeded ? RowsOf(vetting, RuleIds.Vet, _text.IsAtWill(vetting), vetting.Sentence) : [];
+    }
+
+    private LinkSentence? UnreadGate()
+    {
+        var binding = _nominations.FindAll(one => _text.IsBrief && one is { IsByElectorate: false, Verb: not ("recommend" or "suggest") });
+
+        // One sentence seems to open the ballot, and another to close it.
+        if (_isOpen)
+            return binding
+                .Select(one => one.Sentence)
+                .FirstOrDefault(sentence => sentence.Has(Sign.Exclusive) && !sentence.Has(Sign.OpenBallot));
+        return (_vetting is [] ? _closing : null) ?? binding.Find(one => !one.IsOptional)?.Sentence;
+    }
+
+    private bool IsUnreadVeto(LinkSentence sentence)
+    {
+        var isRuledOut = sentence.Has(Sign.Cause) || sentence.Statements.Exists(one => one is { IsDenied: true, IsPower: true });
+        var isOnAnyCandidate = _text.IsBrief
+            ? sentence.Has(Sign.Standing)
+            : sentence.Statements.Exists(one => one is { IsByElectorate: false, IsPower: false } && IsOnCandidates(one));
+        return isOnAnyCandidate && sentence.Has(Sign.AtWill) && !isRuledOut;
+    }
+
+    // In whole by-laws another way onto the ballot is easily missed, so there a person must confirm the power.
+    private IEnumerable<Row> RowsOf(Statement statement, string decision, Likelihood isAtWill, LinkSentence gate) =>
+        from actor in isAtWill == Likelihood.No ? [] : statement.Actors
         where !actor.IsElectorate
         from body in BodiesAtStake(statement)
-        from row in names.AtWill(actor, decision, body, isSure: text.IsBrief, statement.Sentence, gate)
+        from row in _names.AtWill(actor, decision, body, isSure: _text.IsBrief && isAtWill == Likelihood.Yes, statement.Sentence, gate)
         select row;
 
     // Without a name, candidates are for what the members elect.
-    private IEnumerable<NamedBody> BodiesAtStake(Statement statement)
+    private List<NamedBody> BodiesAtStake(Statement statement)
     {
-        var named = statement
+        var mentions = statement
             .Patients.Where(who => who.Pronoun is null)
-            .Concat(statement.Sentence.Statements.SelectMany(one => one.After("for")))
-            .Select(who => who.Body)
-            .OfType<NamedBody>()
-            .Where(body => !body.IsElectorate && (body.IsChosen || body == text.Board))
-            .ToList();
-        var elected = text.Choices.Where(choice => choice.By.IsElectorate).Select(choice => choice.Of).ToList();
-        return named is [_, ..] ? named
-            : elected is [var first, ..] && !elected.Contains(text.Board) ? [first]
-            : [text.Board];
+            .Concat(statement.Sentence.Statements.SelectMany(one => one.After("for")));
+        if (
+            mentions.Bodies().Where(body => body == _text.Board || body is { IsChosen: true, IsElectorate: false }).ToList()
+            is [_, ..] named
+        )
+            return named;
+        var elected = _text.Choices.Where(choice => choice.By.IsElectorate).Select(choice => choice.Of).ToList();
+        return _text.IsBrief && elected is [var first, ..] && !elected.Contains(_text.Board) ? [first] : [_text.Board];
     }
 }

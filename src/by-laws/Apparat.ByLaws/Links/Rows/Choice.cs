@@ -12,42 +12,67 @@ internal sealed record Choice(Statement Statement, Mention Agent, Mention Patien
 
     public LinkSentence Sentence => Statement.Sentence;
 
+    /// <summary>Whether the chooser sits there in person, as in "the Congress consists of the secretaries".</summary>
+    public bool IsPart => Statement.Act != Act.Choose;
+
+    public bool IsCounted => Patient.Share is { Seats: > 0 };
+
+    /// <summary>Whether its number is that of each branch, and so says nothing of the whole.</summary>
+    public bool IsByEachOfMany => !IsPart && (Agent.Has("each", "every") || (By.IsMany && Statement is { Agents: [_], SaysEach: true }));
+
+    /// <summary>The verb for its arrow.</summary>
+    public string Verb =>
+        IsPart ? "supply"
+        : Statement.Verb is "elect" or "appoint" or "hire" or "pick" or "name" or "select" ? Statement.Verb
+        : "choose";
+
     /// <summary>Whether it only fills a seat that fell empty before its time.</summary>
-    public bool IsRefill
+    public bool IsRefill => FollowsRemoval || (IsStopgap && !Sentence.Has(Sign.TermEnd) && !IsOfFirstPeriod);
+
+    public bool IsOfFirstPeriod
     {
         get
         {
-            var followsRemoval =
-                Patient.Sense != Sense.Name
-                && Sentence.Statements.TakeWhile(other => other != Statement).Any(other => other.Act == Act.Remove);
-            var isStopgap =
-                Statement.Has(Sign.Stopgap)
-                || (Patient.Sense != Sense.Name && Sentence.PlaceOf(Sign.Stopgap, 0, Statement.Start) is not null)
-                || Sentence.Statements.Exists(other =>
-                    (other.Condition is not null || (other is { Verb: "fill", IsDescription: true } && other.Subjects.Contains(Patient)))
-                    && (other.Act == Act.Remove || other.Has(Sign.Stopgap))
-                );
-            return followsRemoval
-                || Patient.IsOfRemoved
-                || ((isStopgap || Patient.Has("replacement", "substitute", "vacancy")) && !Sentence.Has(Sign.TermEnd) && !IsOfFirstPeriod);
+            var isByOutsider = !By.IsElectorate && !By.Head.Is(WordClass.Body | WordClass.Office | WordClass.Sitter);
+            return isByOutsider && Sentence.Has(Sign.FirstPeriod) && !Sentence.Has(Sign.ForLife) && !Statement.Has(Sign.Afterwards);
         }
     }
 
-    public bool IsOfFirstPeriod =>
-        !By.IsElectorate
-        && !By.Head.Is(WordClass.Body | WordClass.Office | WordClass.Sitter)
-        && Sentence.Has(Sign.FirstPeriod)
-        && !Sentence.Has(Sign.ForLife)
-        && !Statement.Has(Sign.Afterwards);
-
     /// <summary>The words that say how long its first period lasts.</summary>
-    public string Period =>
-        Sentence.Text[Sentence.PlaceOf(Sign.FirstPeriod)!.Value..].Split(',', ';')[0].TrimEnd('.') is var words
-            ? char.ToLowerInvariant(words[0]) + words[1..]
-            : "";
+    public string Period
+    {
+        get
+        {
+            var start = Sentence.PlaceOf(Sign.FirstPeriod)!.Value;
+            var end = Math.Min(Agent.Start, Patient.Start) is var subject && subject > start ? subject : Sentence.Text.Length;
+            var words = Sentence.Text[start..end].Split(',', ';')[0].TrimEnd('.', ' ');
+            return char.ToLowerInvariant(words[0]) + words[1..];
+        }
+    }
+
+    private bool FollowsRemoval =>
+        Patient.IsOfRemoved
+        || (
+            Patient.Sense != Sense.Name && Sentence.Statements.TakeWhile(other => other != Statement).Any(other => other.Act == Act.Remove)
+        );
+
+    private bool IsStopgap
+    {
+        get
+        {
+            var isSaid = Statement.Has(Sign.Stopgap) || Patient.Has("replacement", "substitute", "vacancy");
+            var isSaidBefore = Patient.Sense != Sense.Name && Sentence.PlaceOf(Sign.Stopgap, 0, Statement.Start) is not null;
+            var occasions = Sentence.Statements.Where(other =>
+                other.Condition is not null || (other.Verb == "fill" && other.Subjects.Contains(Patient))
+            );
+            return isSaid || isSaidBefore || occasions.Any(other => other.Act == Act.Remove || other.Has(Sign.Stopgap));
+        }
+    }
 
     public static IEnumerable<Choice> In(Statement statement) =>
-        from patient in statement is { Act: Act.Choose, IsAsserted: true } ? statement.Patients : []
+        from patient in statement is { Act: Act.Choose, IsAsserted: true, Patients: [{ Sense: not Sense.Candidate }, ..] }
+            ? statement.Patients
+            : []
         where patient is { Body: not null, IsDenied: false, Sense: not (Sense.Candidate or Sense.Applicant) }
         from agent in statement.Verb == "coopt" && statement.Agents is [] ? [patient] : statement.Agents
         where agent.Body is not null

@@ -4,99 +4,119 @@ using Apparat.Rulebooks.Chains;
 namespace Apparat.ByLaws.Links;
 
 /// <summary>Finds who admits the ordinary members, who may expel them at will, and who hears an appeal.</summary>
-internal sealed class MembershipReader(ResolvedText text, RowNames names)
+internal sealed class MembershipReader
 {
+    // An appeal against an expulsion stands within so many sentences of it, unless it names its subject.
+    private const int Near = 3;
+
+    private readonly ResolvedText _text;
+    private readonly RowNames _names;
+    private readonly HashSet<NamedBody> _voters;
+    private readonly List<Statement> _admissions;
+    private readonly List<Statement> _expulsions;
+
+    public MembershipReader(ResolvedText text, RowNames names)
+    {
+        (_text, _names, _voters) = (
+            text,
+            names,
+            [text.Members, .. text.Choices.Select(choice => choice.By).Where(body => body.IsElectorate)]
+        );
+        _admissions = text.Statements.FindAll(statement => IsAdmission(statement) && statement.Actors.Any() && !statement.IsDenied);
+        _expulsions = text.Statements.FindAll(statement => IsExpulsion(statement) && statement.Actors.Any());
+    }
+
     public IEnumerable<Row> Read()
     {
-        var admissions = text.Statements.FindAll(statement => IsAdmission(statement) && statement.Actors.Any());
-        var expulsions = text.Statements.FindAll(statement => IsExpulsion(statement) && statement.Actors.Any());
-        var atWill = expulsions.FindAll(statement =>
-            statement.IsAsserted && text.IsAtWill(statement) && !statement.Actors.Any(actor => actor.IsElectorate)
-        );
-        var isOpen =
-            (text.IsBrief && text.Has(Sign.OpenDoor) && !admissions.Exists(text.SaysAtWill))
-            || text.Statements.Exists(statement => text.IsBrief && statement is { IsDenied: true, Act: Act.Bar } && IsAdmission(statement));
-        if (isOpen || Appeals() is not { } appeals)
+        var appeals = _text.Sentences.FindAll(IsAppeal);
+        if (IsDoorOpen() || appeals.Exists(appeal => InsiderHearing(appeal) is null))
             return [];
-        admissions.RemoveAll(statement => statement.IsDenied);
-        if (admissions is [_, ..] && atWill is [_, ..])
-            return [.. RowsOf(admissions, RuleIds.Admit), .. RowsOf(atWill, RuleIds.Expel), .. appeals];
-
-        // One half of the power is there, and a sentence may hold the other.
-        var unread =
-            atWill is [_, ..] ? text.Sentences.Find(sentence => sentence.Has(Sign.Joining))
-            : expulsions is []
-                ? text.Sentences.Find(sentence =>
-                    (sentence.Has(Sign.Expelling, isDenied: false) || sentence.Has(Sign.Appeal))
-                    && !sentence.Has(Sign.Cause)
-                    && text.Has(Sign.AtWill)
-                    && (admissions is [_, ..] || text.Has(Sign.Joining))
-                )
-            : null;
-        return unread is not null && text.IsBrief ? [names.Unread(text.Members, LinkKind.Admits, unread)] : [];
+        var atWill = _expulsions.FindAll(one => one is { IsAsserted: true, IsByElectorate: false } && _text.IsAtWill(one) != Likelihood.No);
+        if (_admissions is [] || atWill is [])
+            return OtherHalf(isExpulsionKnown: atWill.Count > 0) is { } unread
+                ? [_names.Unread(_text.Members, LinkKind.Admits, unread)]
+                : [];
+        return
+        [
+            .. _admissions.SelectMany(one => RowsOf(one, RuleIds.Admit, isSure: !one.Has(Sign.Cause))),
+            .. atWill.SelectMany(one => RowsOf(one, RuleIds.Expel, isSure: _text.IsBrief && _text.IsAtWill(one) == Likelihood.Yes)),
+            .. appeals.SelectMany(appeal => _names.AtWill(InsiderHearing(appeal)!, RuleIds.Appeal, _text.Members, isSure: true, appeal)),
+        ];
     }
 
-    private HashSet<NamedBody> Voters =>
-        field ??= [text.Members, .. text.Choices.Select(choice => choice.By).Where(body => body.IsElectorate)];
+    private static bool ShutsOut(Statement statement) => statement.Verb is "exclude" or "strike" or "ban";
 
-    private bool IsOnMembers(Statement statement) =>
-        !statement.Has(Sign.Standing)
-        && statement.Patients.Exists(who =>
-            who.Body is { } body
-                ? Voters.Contains(body) || (text.IsBrief && body.IsElectorate && body.Head is not ("staff" or "employee"))
-                : who.Sense is Sense.Applicant or Sense.Anybody or Sense.Seats
-        );
+    private bool AreMembers(Mention people) =>
+        people.Body is { } body
+            ? _voters.Contains(body) || (_text.IsBrief && body is { IsElectorate: true, Head: not ("staff" or "employee") })
+            : people.Sense is Sense.Applicant or Sense.Anybody or Sense.Seats;
 
-    private bool IsAdmission(Statement statement) =>
-        statement.Act switch
+    private bool IsOnMembers(Statement statement) => statement.Patients.Exists(AreMembers) && !statement.Has(Sign.Standing);
+
+    private bool IsAdmission(Statement statement)
+    {
+        var whom = statement.Patients;
+        return statement.Act switch
         {
-            Act.Admit => IsOnMembers(statement) || (statement.Verb == "admit" && statement.Patients.TrueForAll(who => who.Body is null)),
-            Act.Approve or Act.Bar => statement.Verb is not ("exclude" or "strike" or "ban")
-                && (IsOnMembers(statement) || statement.Patients.TrueForAll(who => who.Pronoun is not null))
-                && (statement.Sentence.Has(Sign.Joining) || statement.Patients.Exists(who => who.SaysMembers)),
-            Act.Choose => statement.Patients.Exists(who => who.Body is { IsElectorate: true } || who.Sense == Sense.Applicant),
+            Act.Admit => IsOnMembers(statement) || (statement.Verb == "admit" && !whom.Bodies().Any()),
+            Act.Approve or Act.Bar when ShutsOut(statement) => false,
+            Act.Approve or Act.Bar when statement.Sentence.Has(Sign.Joining) => IsOnMembers(statement)
+                || whom.TrueForAll(who => who.Pronoun is not null),
+            Act.Approve or Act.Bar => IsOnMembers(statement) && whom.Exists(who => who.SaysMembers),
+            Act.Choose => whom.Exists(who => who.Sense == Sense.Applicant || (who.Body is not null && AreMembers(who))),
             _ => false,
         };
-
-    private bool IsExpulsion(Statement statement) =>
-        (statement.Act == Act.Remove || statement.Verb is "exclude" or "strike" or "ban")
-        && (
-            IsOnMembers(statement)
-            || (
-                statement.Verb is "expel" or "revoke" or "terminate" or "cancel"
-                && statement.Patients.TrueForAll(who => who.Body is null || who.Pronoun is not null)
-            )
-        );
-
-    // Null if an appeal goes to anybody whom the text does not show to be chosen under these rules.
-    private List<Row>? Appeals()
-    {
-        var rows = new List<Row>();
-        foreach (
-            var sentence in text.Sentences.Where(sentence => sentence.Has(Sign.Appeal, isDenied: false) && !sentence.Words.Has("without"))
-        )
-        {
-            var named = sentence
-                .Mentions.Where(one => one is { Body: not null, Sense: Sense.Name } && !one.Has("expulsion", "refusal"))
-                .ToList();
-            var judge = (named.Find(one => one.Start > sentence.PlaceOf(Sign.Appeal)) ?? named.LastOrDefault())?.Body;
-            if (judge != text.Board && judge is not ({ IsChosen: true, IsElectorate: false } or { IsOnePerson: true, Name.Modifiers: [] }))
-                return null;
-            rows.AddRange(names.AtWill(judge, RuleIds.Appeal, text.Members, isSure: true, sentence));
-        }
-
-        return rows;
     }
 
-    private IEnumerable<Row> RowsOf(List<Statement> statements, string decision) =>
-        from statement in statements
-        from actor in statement.Actors
-        from row in names.AtWill(
-            actor,
-            decision,
-            text.Members,
-            isSure: text.IsBrief ? !statement.Has(Sign.Cause) : decision == RuleIds.Admit,
-            statement.Sentence
-        )
-        select row;
+    private bool IsExpulsion(Statement statement)
+    {
+        var namesNobodyElse =
+            statement.Verb is "expel" or "revoke" or "terminate" or "cancel"
+            && statement.Patients.TrueForAll(who => who is { Body: null } or { Pronoun: not null });
+        return (statement.Act == Act.Remove || ShutsOut(statement)) && (IsOnMembers(statement) || (namesNobodyElse && _text.IsBrief));
+    }
+
+    private bool IsDoorOpen()
+    {
+        var cannotRefuse = _text.Statements.Exists(statement => statement is { IsDenied: true, Act: Act.Bar } && IsAdmission(statement));
+        var isOutweighed = _text.IsBrief ? _admissions.Exists(_text.SaysAtWill) : _admissions.Count > 0;
+        return (_text.IsBrief && cannotRefuse) || (_text.Has(Sign.OpenDoor) && !isOutweighed);
+    }
+
+    private bool IsAppeal(LinkSentence sentence)
+    {
+        if (!sentence.Has(Sign.Appeal, isDenied: false) || sentence.Words.Has("without", "order"))
+            return false;
+        var isOfOthers = sentence.Mentions.FirstOrDefault() is { Body.IsElectorate: true } appellants && !AreMembers(appellants);
+        return !isOfOthers
+            && (sentence.Has(Sign.Expelling) || _expulsions.Exists(one => sentence.Index - one.Sentence.Index is >= 0 and <= Near));
+    }
+
+    // Null if the appeal goes to the members, or to somebody outside these rules.
+    private NamedBody? InsiderHearing(LinkSentence appeal)
+    {
+        var named = appeal.Mentions.Where(one => one is { Body: not null, Sense: Sense.Name } && !one.Has("expulsion", "refusal")).ToList();
+        var judge = (named.Find(one => one.Start > appeal.PlaceOf(Sign.Appeal)) ?? named.LastOrDefault())?.Body;
+        return judge == _text.Board || judge is { IsChosen: true, IsElectorate: false } or { IsOnePerson: true, Name.Modifiers: [] }
+            ? judge
+            : null;
+    }
+
+    // A sentence that may hold the half of the power which was not found.
+    private LinkSentence? OtherHalf(bool isExpulsionKnown)
+    {
+        if (isExpulsionKnown)
+            return _text.Sentences.Find(sentence =>
+                sentence.Has(Sign.Joining) && (_text.IsBrief || sentence.Mentions.Bodies().Contains(_text.Board))
+            );
+        var mayAdmitAtWill = _text.Has(Sign.AtWill) && (_admissions.Count > 0 || _text.Has(Sign.Joining));
+        return _text.IsBrief && mayAdmitAtWill && _expulsions is []
+            ? _text.Sentences.Find(sentence =>
+                (sentence.Has(Sign.Expelling, isDenied: false) || sentence.Has(Sign.Appeal)) && !sentence.Has(Sign.Cause)
+            )
+            : null;
+    }
+
+    private IEnumerable<Row> RowsOf(Statement statement, string decision, bool isSure) =>
+        statement.Actors.SelectMany(actor => _names.AtWill(actor, decision, _text.Members, isSure, statement.Sentence));
 }

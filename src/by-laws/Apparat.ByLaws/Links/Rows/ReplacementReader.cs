@@ -8,49 +8,48 @@ internal sealed class ReplacementReader(ResolvedText text, RowNames names)
 {
     private readonly ILookup<NamedBody, Choice> _choices = text.Choices.ToLookup(choice => choice.Of);
 
-    public IEnumerable<Row> Read() =>
-        (
-            from statement in text.Statements
-            where statement is { Act: Act.Remove or Act.Replace, IsAsserted: true } && text.IsAtWill(statement)
-            from body in statement.Patients.Where(who => who.Sense != Sense.Candidate).Select(who => who.Body).OfType<NamedBody>()
-            from actor in statement.Actors
-            where !body.IsElectorate && actor != body && !(actor.IsElectorate && body == text.Board)
-            select (Removal: statement, Actor: actor, Body: body)
-        )
-            .DistinctBy(one => (one.Actor, one.Body, one.Removal.Act))
-            .SelectMany(one => RowsOf(one.Removal, one.Actor, one.Body));
-
-    private IEnumerable<Row> RowsOf(Statement removal, NamedBody actor, NamedBody body)
+    public IEnumerable<Row> Read()
     {
-        // Those who fill some seats mostly remove only from those.
-        var own = _choices[body].Where(choice => choice.By == actor && !choice.IsRefill).ToList();
-        if (
-            own is [_, ..]
-            && !(
-                own.Exists(choice => choice.Patient.Share is not null)
-                && removal.Patients.Exists(who => who.Has("any", "all") && who.Pronoun is null)
-                && text.IsBrief
-            )
-        )
-            return [];
-        var refills =
-            removal.Act == Act.Replace
-                ? [(actor, removal.Sentence)]
-                : _choices[body].Where(choice => choice.IsRefill).Select(choice => (choice.By, choice.Sentence)).ToList();
-        var unread =
-            refills is [] && !actor.IsElectorate
-                ? text.Around(removal.Sentence).FirstOrDefault(near => near.Index >= removal.Sentence.Index && MayRefill(near))
-                : null;
-        return
-        [
-            .. names.AtWill(actor, RuleIds.Remove, body, isSure: true, removal.Sentence),
-            .. refills
-                .Where(_ => !actor.IsElectorate)
-                .SelectMany(refill => names.AtWill(refill.Item1, RuleIds.Vacancy, body, isSure: text.IsBrief, refill.Sentence)),
-            .. unread is null ? [] : new[] { names.Unread(body, LinkKind.Replaces, unread) },
-        ];
+        var removals =
+            from statement in text.Statements
+            where statement is { Act: Act.Remove or Act.Replace, IsAsserted: true } && text.IsAtWill(statement) != Likelihood.No
+            from body in statement.Patients.Where(who => who.Sense != Sense.Candidate).Bodies()
+            from actor in statement.Actors
+            where !body.IsElectorate && actor != body
+            select new Removal(statement, actor, body);
+        return removals.DistinctBy(one => (one.By, one.From, one.Statement.Act)).Where(IsOverSeatsOfOthers).SelectMany(RowsOf);
     }
 
     private static bool MayRefill(LinkSentence sentence) =>
         sentence.Has(Sign.Refilling, isDenied: false) && !sentence.Words.Has("election", "by-election");
+
+    // Those who fill some seats mostly remove only from those. The learned reader knows whether the members can remove their board.
+    private bool IsOverSeatsOfOthers(Removal removal)
+    {
+        if (removal.By.IsElectorate && removal.From == text.Board)
+            return false;
+        var own = _choices[removal.From].Where(choice => choice.By == removal.By && !choice.IsRefill).ToList();
+        var reachesAll = text.IsBrief && removal.Statement.Patients.Exists(who => who.Has("any", "all") && who.Pronoun is null);
+        return own is [] || (reachesAll && own.Exists(choice => choice.Patient.Share is not null));
+    }
+
+    private IEnumerable<Row> RowsOf(Removal removal)
+    {
+        var (statement, by, body) = removal;
+        var rows = names.AtWill(by, RuleIds.Remove, body, isSure: text.IsAtWill(statement) == Likelihood.Yes, statement.Sentence);
+        if (by.IsElectorate)
+            return rows;
+        if (statement.Act == Act.Replace)
+            return [.. rows, .. Refill(by, statement.Sentence)];
+        if (_choices[body].Where(choice => choice.IsRefill).ToList() is [_, ..] refills)
+            return [.. rows, .. refills.SelectMany(choice => Refill(choice.By, choice.Sentence))];
+        return text.WithNext(statement.Sentence).FirstOrDefault(MayRefill) is { } unread
+            ? [.. rows, names.Unread(body, LinkKind.Replaces, unread)]
+            : rows;
+
+        Row[] Refill(NamedBody chooser, LinkSentence sentence) =>
+            names.AtWill(chooser, RuleIds.Vacancy, body, isSure: text.IsBrief, sentence);
+    }
+
+    private sealed record Removal(Statement Statement, NamedBody By, NamedBody From);
 }

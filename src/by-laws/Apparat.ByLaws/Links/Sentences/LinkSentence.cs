@@ -15,6 +15,12 @@ internal sealed class LinkSentence
 
     public string Text { get; }
 
+    /// <summary>The index of the sentence that opens its list, or else its own.</summary>
+    public int List { get; init; }
+
+    /// <summary>Whether it stands under a heading on committees.</summary>
+    public bool IsOnCommittees { get; init; }
+
     public Token[] Words { get; }
 
     public List<Phrase> Phrases => field ??= new PhraseCutter(Idioms.Simplify(Words)).Cut();

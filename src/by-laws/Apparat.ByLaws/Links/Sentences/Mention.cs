@@ -146,3 +146,10 @@ internal sealed class Mention
         : head.Is(WordClass.Anybody) || (head.Length == 0 && part.Has("whoever", "whomever")) ? Sense.Anybody
         : Sense.Seats;
 }
+
+internal static class MentionExtensions
+{
+    /// <summary>Those that they mean, each once.</summary>
+    public static IEnumerable<NamedBody> Bodies(this IEnumerable<Mention> mentions) =>
+        mentions.Select(mention => mention.Body).OfType<NamedBody>().Distinct();
+}

@@ -52,7 +52,12 @@ internal sealed class Statement(LinkSentence sentence, List<Mention> subjects)
             : Undergoers;
 
     /// <summary>The bodies that act.</summary>
-    public IEnumerable<NamedBody> Actors => Agents.Select(agent => agent.Body).OfType<NamedBody>().Distinct();
+    public IEnumerable<NamedBody> Actors => Agents.Bodies();
+
+    public bool IsByElectorate => Actors.Any(actor => actor.IsElectorate);
+
+    /// <summary>Whether its verb is one that can give a link.</summary>
+    public bool IsPower => Act >= Act.Choose;
 
     public IEnumerable<Mention> Mentions => subjects.Concat(Objects).Concat(Complements.Values.SelectMany(some => some));
 

@@ -13,7 +13,7 @@ internal static class LinkLexicon
     private static readonly Dictionary<string, List<string>> Lists = [];
 
     private static readonly SearchValues<string> Cues = SearchValues.Create(
-        "elect|appoint|chos|choos|pick|designat|co-opt|coopt|vacanc|voted|vote in|vote for|ballot|to vote|declarant|nominat|candida|write-in|remov|dismiss|replac|expel|terminat|revok|admi|appl|appeal|govern|consist|compos|compris|made up|life|no member|have member|sole member|members of the corporation".Split(
+        "elect|appoint|chos|choos|pick|designat|co-opt|coopt|vacanc|voted|vote in|vote for|ballot|to vote|declarant|nominat|candida|write-in|remov|dismiss|replac|expel|terminat|revok|admi|appl|appeal|govern|consist|compos|compris|made up|life|no member|have member|sole member|only member|sole voting|members of the corporation".Split(
             '|'
         ),
         StringComparison.OrdinalIgnoreCase
@@ -38,7 +38,7 @@ internal static class LinkLexicon
 
     public static bool Is(this Token word, WordClass any) => word.Symbol.Is(any);
 
-    public static bool Is(this string symbol, WordClass any) => (ClassOf(symbol) & any) != 0;
+    public static bool Is(this string symbol, WordClass any) => (ClassOf(symbol) & any) != WordClass.None;
 
     /// <summary>The verb of which a word is any form, even the noun.</summary>
     public static LinkVerb? VerbOf(string symbol) => Verbs.GetValueOrDefault(symbol);

@@ -6,6 +6,11 @@ namespace Apparat.ByLaws.Links;
 /// <summary>Cuts a sentence into words. Unlike <see cref="Tokenizer"/>, it keeps articles and hyphens, by which unknown names are found.</summary>
 internal static class LinkTokenizer
 {
+    private static readonly TokenPattern SoleMember = LinkLexicon.Pattern(
+        "sole member",
+        "the|its|a|our sole|only [voting|corporate] member|shareholder !who|that|to|present"
+    );
+
     public static Token[] Read(string text)
     {
         var tokens = new List<Token>();
@@ -23,8 +28,14 @@ internal static class LinkTokenizer
                 tokens.Add(new(mark, text, start, end));
         }
 
-        return [.. tokens];
+        return WithSoleMember([.. tokens]);
     }
+
+    // "The only member" is somebody, and "the only members" are not. An idiom cannot tell them apart.
+    private static Token[] WithSoleMember(Token[] words) =>
+        SoleMember.Find(words) is { Words: [.., { IsPlural: false }] } match
+            ? [.. words[..(match.Start + 1)], Inserted("sole-member", words[match.Start + 1]), .. words[match.End..]]
+            : words;
 
     /// <summary>A word that the sentence does not have, at the place of another.</summary>
     public static Token Inserted(string word, Token place) => Word(word, place.Source, place.Start, place.Start);

@@ -34,6 +34,9 @@ internal enum Sign
     /// <summary>There is no other way.</summary>
     Sole,
 
+    /// <summary>The same in words that leave little doubt.</summary>
+    Exclusive,
+
     /// <summary>A further way onto the ballot, which a <see cref="Denial"/> closes.</summary>
     OpenBallot,
     Denial,

@@ -1,0 +1,36 @@
+using Apparat.ByLaws.Words;
+using Apparat.Rulebooks.Chains;
+
+namespace Apparat.ByLaws.Links;
+
+/// <summary>Whether a power can be used at will.</summary>
+internal static class Discretion
+{
+    /// <summary>In a few typed rules, a power without a stated limit has none. Whole by-laws must say so.</summary>
+    public static Likelihood IsAtWill(this ResolvedText text, Statement power)
+    {
+        if (power.Has(Sign.AtWill) && !power.Has(Sign.Cause))
+            return Likelihood.Yes;
+        if (text.Qualifying(power).Any(sentence => sentence.Has(Sign.Cause)))
+            return text.SaysAtWill(power) && power.Sentence.Words.Has("including", "such", "example") ? Likelihood.Maybe : Likelihood.No;
+        return text.SaysAtWill(power) || (text.IsBrief && !IsConditional(power)) ? Likelihood.Yes : Likelihood.No;
+    }
+
+    public static bool SaysAtWill(this ResolvedText text, Statement power) =>
+        text.Qualifying(power).Any(sentence => sentence.Has(Sign.AtWill));
+
+    private static bool IsConditional(Statement power)
+    {
+        var others = power.Sentence.Statements.FindAll(other => other != power);
+        var namesGround = power.After("for").Exists(what => !what.IsPost && !what.Has("election"));
+        var namesWhom = others.Exists(other =>
+            power.Objects.Intersect(other.Subjects).Any() && other.Verb is not ("want" or "stand" or "run")
+        );
+        return power.Act != Act.Approve && (namesGround || namesWhom || others.Exists(other => other.Condition == "if"));
+    }
+
+    // The next sentence counts if it gives no power of its own, as in "No reason is needed".
+    private static IEnumerable<LinkSentence> Qualifying(this ResolvedText text, Statement power) =>
+        text.WithNext(power.Sentence)
+            .Where(near => near == power.Sentence || near.Statements.TrueForAll(other => !other.IsPower || other.Act == Act.Bar));
+}

@@ -1,0 +1,134 @@
+namespace Apparat.ByLaws.Links;
+
+/// <summary>Picks out the statements by which the voting seats of each body are ordinarily filled.</summary>
+internal sealed class OrdinaryChoices
+{
+    private readonly ResolvedText _text;
+    private readonly ILookup<NamedBody, Choice> _choices;
+    private readonly ILookup<NamedBody, Choice> _parts;
+
+    public OrdinaryChoices(ResolvedText text)
+    {
+        _text = text;
+        _choices = text.Choices.Where(IsOrdinary).ToLookup(choice => choice.Of);
+        _parts = text.Statements.Where(statement => statement.IsAsserted).SelectMany(PartsIn).ToLookup(part => part.Of);
+    }
+
+    /// <summary>People who are listed as "appointed" members of the board, although nobody is said to appoint them.</summary>
+    public Choice? UnexplainedPart => _parts[_text.Board].FirstOrDefault(part => part.Agent.Has("appointed") && !part.By.IsChosen);
+
+    /// <summary>Those for the board's first period, the one that states it first; mostly none.</summary>
+    public List<Choice> OfFirstPeriod()
+    {
+        // A few seats that end with an event are no first period, unless the text says what follows it.
+        var all = _choices[_text.Board].ToList();
+        var hasSequel = all.Exists(choice => choice.Sentence.Has(Sign.Afterwards));
+        if (all.Find(choice => choice.IsOfFirstPeriod && (hasSequel || !choice.IsCounted)) is not { } opening)
+            return [];
+        var beside = all.Where(choice =>
+            choice.Sentence == opening.Sentence && choice.Sentence.PlaceOf(Sign.Afterwards, 0, choice.Statement.End) is null
+        );
+        return [.. all.Where(choice => choice.IsOfFirstPeriod).Union(beside)];
+    }
+
+    public List<Choice> Of(NamedBody body)
+    {
+        if (body == _text.Members)
+            return [.. _choices[body].Where(AppointsTheMembers), .. _parts[body].Where(AreTheMembers)];
+        List<Choice> own = [.. _choices[body], .. PartsOf(body)];
+        var isChooserNamed = _text.IsBrief ? own.Count > 0 : _choices.Contains(body);
+        return isChooserNamed ? own : [.. own, .. AsOfficers(body).Take(1)];
+    }
+
+    // "The Congress consists of the regional secretaries": whoever holds them holds it.
+    private static IEnumerable<Choice> PartsIn(Statement statement)
+    {
+        var (wholes, parts) = statement.Act switch
+        {
+            Act.Consist => (statement.Subjects, statement.Objects),
+            Act.Form => (statement.Objects, statement.Subjects),
+            Act.Is when statement.Objects is [{ SaysMembers: true, IsDefinite: true, Body.IsElectorate: true }] => (
+                statement.Objects,
+                statement.Subjects
+            ),
+            Act.Is => (
+                statement.Subjects.FindAll(whole => whole.Body is { IsOnePerson: false }),
+                statement.Objects.FindAll(part => part.IsPlural)
+            ),
+            _ => ([], []),
+        };
+        return from whole in wholes
+            where whole is { Body: not null, Share: null }
+            from part in parts
+            where part.Body is { IsSomebody: true } && part.Body != whole.Body
+            select new Choice(statement, part, whole);
+    }
+
+    private bool IsOrdinary(Choice choice)
+    {
+        var hiresStaff =
+            choice.Statement.Verb is "hire" or "employ" or "engage" or "recruit"
+            && choice.Of == _text.Board
+            && choice.Patient.Has("a", "an");
+        if (choice.IsRefill || hiresStaff || choice.Statement.Has(Sign.NoVote))
+            return false;
+        return _text.IsBrief || (IsNamed(choice.By) && !choice.Statement.IsDescription && !IsForCommittee(choice));
+    }
+
+    private static bool IsNamed(NamedBody body) =>
+        body.Head.Is(WordClass.Somebody | WordClass.Organisation)
+        || body is { Name: { HasCapitals: true, IsDefinite: true }, Head: not "incorporator" };
+
+    // "The Board may create committees and appoint directors to them."
+    private bool IsForCommittee(Choice choice)
+    {
+        var committees = choice.Sentence.Mentions.Where(one =>
+            one != choice.Agent && one.Body != _text.Board && one.Has("committee", "subcommittee")
+        );
+        return choice.Of == _text.Members
+            ? committees.Any() || choice.Sentence.IsOnCommittees
+            : choice.Of == _text.Board && !choice.By.IsElectorate && committees.Any(one => one.Start < choice.Patient.Start);
+    }
+
+    // To elect "new members" is only to admit them.
+    private bool AppointsTheMembers(Choice choice)
+    {
+        var areAll = choice.Patient.IsPlural && (choice.Patient.IsDefinite || choice.Patient.Has("voting")) && !choice.Patient.Has("new");
+        return areAll && !choice.By.IsElectorate && (_text.IsBrief || choice is { Statement.Verb: "appoint", Patient.Name: null });
+    }
+
+    // "The directors are the only members", but not "the voting members shall be the Board and one from each college".
+    private bool AreTheMembers(Choice part)
+    {
+        if (part.Statement is not { Objects: [_], Subjects: [_], Verb: not "include" } || part.By.IsElectorate)
+            return false;
+        var areAll = part.Patient is { IsDefinite: true, IsPlural: true, Name: null or { Modifiers: [] } } && part.Agent.IsDefinite;
+        return (areAll && part.By == _text.Board) || (_text.IsBrief && part.Statement.Act == Act.Consist);
+    }
+
+    private IEnumerable<Choice> PartsOf(NamedBody body)
+    {
+        // "Seven members" says how many sit there, and not that the members do.
+        var parts = _parts[body]
+            .Where(part =>
+                !part.By.IsElectorate || part.Agent.Has("all", "every") || (part.Agent.Share is null && body.Head.Is(WordClass.Assembly))
+            );
+        if (_text.IsBrief && _choices[body].All(choice => choice.IsCounted))
+            return parts.ExceptBy(_choices[body].Select(choice => choice.Patient), part => part.Agent);
+
+        // People whom the leaders appoint in one sentence may sit on the board by another.
+        return from part in body == _text.Board ? parts : []
+            where part is { Statement.Act: not Act.Is, By: { IsMany: true, Head: not "officer" } }
+            where _choices[part.By].Any(choice => !choice.By.IsElectorate)
+            select part;
+    }
+
+    // Many rules only say who elects "the officers".
+    private IEnumerable<Choice> AsOfficers(NamedBody body)
+    {
+        var choices = _text.Find("officers") is { } officers ? _choices[officers] : [];
+        return body == _text.Board
+            ? choices.Where(choice => choice.By.IsElectorate)
+            : choices.Where(choice => body.Head.Is(WordClass.Office) && choice.By != body);
+    }
+}
