@@ -17,16 +17,13 @@ internal sealed class AliasFinder(BodyRegister register, List<Statement> stateme
         var governing = statements.Where(statement => statement.Act == Act.Govern).SelectMany(statement => statement.Actors).ToHashSet();
         foreach (var body in register.Bodies)
         {
-            var longer = byWord[body.Head]
-                .Where(other => other != body && IsShortFor(body, other, governing.Contains(body)) && !register.AreOpposed(body, other));
-            if (
-                longer
-                    .OrderByDescending(governing.Contains)
-                    .ThenBy(other => other.IsLesser)
-                    .ThenByDescending(other => other.Names.Count)
-                    .FirstOrDefault() is
-                { } meant
-            )
+            var meant = byWord[body.Head]
+                .Where(other => other != body && IsShortFor(body, other, governing.Contains(body)) && !register.AreOpposed(body, other))
+                .OrderByDescending(governing.Contains)
+                .ThenBy(other => other.IsLesser)
+                .ThenByDescending(other => other.Names.Count)
+                .FirstOrDefault();
+            if (meant is not null)
                 register.Merge(body, meant);
         }
 
@@ -61,11 +58,8 @@ internal sealed class AliasFinder(BodyRegister register, List<Statement> stateme
         var isStated = statements.Exists(statement =>
             statement is { Act: Act.Is, IsAsserted: true } && statement.Mentions.Bodies().Contains(sole)
         );
-        foreach (
-            var mention in statements
-                .SelectMany(statement => statement.Agents)
-                .Where(one => one.Body == register.Members && (isStated || one is { IsDefinite: true, IsPlural: false }))
-        )
+        var members = statements.SelectMany(statement => statement.Agents).Where(agent => agent.Body == register.Members);
+        foreach (var mention in members.Where(one => isStated || one is { IsDefinite: true, IsPlural: false }))
             (mention.Body, sole.Acts) = (sole, true);
     }
 
@@ -173,29 +167,24 @@ internal sealed class AliasFinder(BodyRegister register, List<Statement> stateme
             && !(body.IsChosen && other.IsChosen)
             && !added.Exists(word => word is "vice" or "deputy");
         var isOtherNumber = body.IsMany != other.IsMany && (body.IsChosen || body.Acts) && !body.Head.Is(WordClass.Delegate);
-        return !isOtherNumber
-            && (
-                isIntroduced
-                || (isMain && !name.Head.Is(WordClass.Sitter) && !(name.Head.Is(WordClass.Office) && body.IsChosen && other.IsChosen))
-            );
+        var areTwoOffices = name.Head.Is(WordClass.Office) && body.IsChosen && other.IsChosen;
+        return !isOtherNumber && (isIntroduced || (isMain && !name.Head.Is(WordClass.Sitter) && !areTwoOffices));
+    }
+
+    // "The Council of Elders", or "the Elders' Council" where nobody is said to choose it.
+    private bool IsNamedAfter(NamedBody people, NamedBody group)
+    {
+        var mayBeTheirs =
+            !group.IsChosen && !people.Head.Is(WordClass.People | WordClass.Organisation) && !register.AreOpposed(people, group);
+        return group.Names.Exists(name =>
+            name.Sitters == people.Head || (mayBeTheirs && name.Modifiers is [var only] && only == people.Head)
+        );
     }
 
     private NamedBody? BodyOf(NamedBody people, List<NamedBody> groups)
     {
-        var stated = groups.Find(group =>
-            group.Names.Exists(name =>
-                name.Sitters == people.Head
-                || (
-                    name.Modifiers is [var only]
-                    && only == people.Head
-                    && !group.IsChosen
-                    && !people.Head.Is(WordClass.People | WordClass.Organisation)
-                    && !register.AreOpposed(people, group)
-                )
-            )
-            && (people.Name.Modifiers is [] || !people.Acts)
-            && !people.IsLesser
-        );
+        var areApart = people.IsLesser || (people.Name.Modifiers is not [] && people.Acts);
+        var stated = areApart ? null : groups.Find(group => IsNamedAfter(people, group));
         if (stated is not null || !people.Head.Is(WordClass.Delegate | WordClass.Sitter))
             return stated;
 

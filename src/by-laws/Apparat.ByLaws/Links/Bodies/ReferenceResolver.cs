@@ -35,26 +35,22 @@ internal sealed class ReferenceResolver(NamedBody board, NamedBody members, bool
         if (isBrief && GivesSeats(statement))
             statement.Act = Act.Choose;
         foreach (
-            var patient in statement.Patients.Where(patient =>
-                patient.Body is null || IsSomeMembers(patient, statement) || IsItsPeople(patient, statement)
-            )
+            var patient in statement.Patients.Where(who => who.Body is null || IsSomeMembers(who, statement) || IsItsPeople(who, statement))
         )
             patient.Body = PatientMeant(patient, statement);
 
         if (statement.Act == Act.Choose)
-            _chosen.UnionWith(
-                statement.Patients.Where(patient => patient.Share is null).Select(patient => patient.Body).OfType<NamedBody>()
-            );
+            _chosen.UnionWith(statement.Patients.Where(patient => patient.Share is null).Bodies());
         if (statement.Act is Act.Remove or Act.Replace)
             _removal = statement;
         Remember([.. statement.Mentions]);
-        if (
-            statement.Act is Act.Has or Act.Consist or Act.Is
-            && statement.Subjects is [{ Body: { IsElectorate: false } whole }]
-            && statement.Objects.Exists(one => one.Share is not null || statement.Act == Act.Consist)
-        )
-            _counted = HasSeats(whole) ? whole : _counted;
+        if (ListsSeats(statement) && statement.Subjects is [{ Body: { IsElectorate: false } whole }] && HasSeats(whole))
+            _counted = whole;
     }
+
+    private static bool ListsSeats(Statement statement) =>
+        statement.Act is Act.Has or Act.Consist or Act.Is
+        && statement.Objects.Exists(one => one.Share is not null || statement.Act == Act.Consist);
 
     // "The wizards get the last seat."
     private bool GivesSeats(Statement statement) =>
@@ -81,45 +77,41 @@ internal sealed class ReferenceResolver(NamedBody board, NamedBody members, bool
 
     private void Remember(List<Mention> mentions)
     {
-        _recent.InsertRange(
-            0,
-            mentions
-                .Select(mention => mention.Body)
-                .OfType<NamedBody>()
-                .Where(body =>
-                    body.IsSomebody || body.Head.Is(WordClass.Outsider) || body.IsProperName || (isBrief && body.Name.IsDefinite)
-                )
-        );
-        _recent.RemoveRange(Math.Min(Memory, _recent.Count), Math.Max(0, _recent.Count - Memory));
-        _counted =
-            mentions
-                .Find(mention =>
-                    mention.Body is { } body
-                    && HasSeats(body)
-                    && (mention.Size is not null || (mention.Share is { Seats: > 1 } && (body == board || mention.Has("the"))))
-                )
-                ?.Body
-            ?? _counted;
+        _recent.InsertRange(0, mentions.Select(mention => mention.Body).OfType<NamedBody>().Where(CanBeMeant));
+        if (_recent.Count > Memory)
+            _recent.RemoveRange(Memory, _recent.Count - Memory);
+        _counted = mentions.Find(CountsSeats)?.Body ?? _counted;
     }
+
+    private bool CanBeMeant(NamedBody body) =>
+        body.IsSomebody || body.Head.Is(WordClass.Outsider) || body.IsProperName || (isBrief && body.Name.IsDefinite);
+
+    // "A council of nine", "the five trustees".
+    private bool CountsSeats(Mention mention) =>
+        mention.Body is { } body
+        && HasSeats(body)
+        && (mention.Size is not null || (mention.Share is { Seats: > 1 } && (body == board || mention.Has("the"))));
 
     private NamedBody? AgentMeant(Mention agent, Statement statement) =>
         agent.Sense switch
         {
-            Sense.Pronoun
-                when agent.SaysMembers
-                    && statement.Verb == "elect"
-                    && statement.IsPassive
-                    && statement.Patients.Exists(who => who.Body == board) => members,
-            Sense.Pronoun
-                when Fitting(agent, statement.Act >= Act.Choose ? statement.Patients.Where(one => !one.IsSeats) : []) is var bodies =>
-                bodies.Find(body => !body.IsElectorate) ?? bodies.FirstOrDefault() ?? Fitting(agent, []).FirstOrDefault(),
+            Sense.Pronoun => AgentOfPronoun(agent, statement),
             Sense.Self => statement.Patients.FirstOrDefault()?.Body,
-            Sense.Anybody when statement.Act >= Act.Choose => members,
+            Sense.Anybody when statement.IsPower => members,
             Sense.Seats when agent.Has("people") && agent.Share is null => members,
             Sense.Seats when isBrief && agent.Has("other", "remaining", "those", "rest", "sitting", "existing", "current") => _counted
                 ?? board,
             _ => null,
         };
+
+    private NamedBody? AgentOfPronoun(Mention pronoun, Statement statement)
+    {
+        // "The board is elected by its members" means those of the organisation.
+        if (pronoun.SaysMembers && statement is { Verb: "elect", IsPassive: true } && statement.Patients.Bodies().Contains(board))
+            return members;
+        var bodies = Fitting(pronoun, statement.IsPower ? statement.Patients.Where(one => !one.IsSeats) : []);
+        return bodies.Find(body => !body.IsElectorate) ?? bodies.FirstOrDefault() ?? Fitting(pronoun, []).FirstOrDefault();
+    }
 
     private NamedBody? PatientMeant(Mention patient, Statement statement)
     {
@@ -132,23 +124,8 @@ internal sealed class ReferenceResolver(NamedBody board, NamedBody members, bool
         {
             { Sense: Sense.Self } => actor,
             _ when IsItsPeople(patient, statement) => _recent.Find(body => body.Head.Is(WordClass.Body)) ?? patient.Body,
-            { Pronoun: not null } when Fitting(patient, statement.Agents) is var bodies => bodies.Find(body =>
-                (!isChoice && (!body.IsElectorate || patient.Pronoun == "them" && !patient.IsSeats))
-                || !(body.IsElectorate || body.IsChosen || _chosen.Contains(body))
-                || (patient.Share is not null && body == (_counted ?? board))
-            )
-                ?? bodies.Find(body => !body.IsElectorate)
-                ?? (patient.IsSeats ? actor : null),
-            { Sense: Sense.Successor } when removed is not null => removed,
-            { Sense: Sense.Successor }
-                when isChoice
-                    && statement.Sentence.Statements.Exists(other =>
-                        other.Condition is not null && other.Subjects.Exists(who => who.Pronoun is "he" or "she")
-                    ) => _recent.Find(body => body != actor && Fits("he", body)),
-            { Sense: Sense.Successor }
-                when actor is { IsElectorate: false } && !statement.IsPassive && patient.Has("its", "their", "his", "her") => actor,
-            { Sense: Sense.Successor } => _recent.Find(body => !body.IsElectorate && (body != actor || body == board) && body.IsSomebody)
-                ?? (isBrief ? board : null),
+            { Pronoun: not null } => PatientOfPronoun(patient, statement) ?? (patient.IsSeats ? actor : null),
+            { Sense: Sense.Successor } => removed ?? PredecessorOf(patient, statement, actor),
             { Sense: Sense.Seats or Sense.Anybody } when isChoice && _removal?.Sentence == statement.Sentence => removed,
             { Sense: Sense.Seats or Sense.Name } when isChoice => WholeOf(patient, statement)
                 ?? _counted
@@ -158,6 +135,33 @@ internal sealed class ReferenceResolver(NamedBody board, NamedBody members, bool
             ) ?? board,
             _ => null,
         };
+    }
+
+    // What is chosen is most likely a body that has no chooser yet, or one whose seats are being shared out.
+    private NamedBody? PatientOfPronoun(Mention pronoun, Statement statement)
+    {
+        var bodies = Fitting(pronoun, statement.Agents);
+        return bodies.Find(body => IsLikely(body) || IsSharedOut(body)) ?? bodies.Find(body => !body.IsElectorate);
+
+        bool IsLikely(NamedBody body) =>
+            statement.Act == Act.Choose
+                ? !(body.IsElectorate || body.IsChosen || _chosen.Contains(body))
+                : !body.IsElectorate || pronoun is { Pronoun: "them", IsSeats: false };
+
+        bool IsSharedOut(NamedBody body) => pronoun.Share is not null && body == (_counted ?? board);
+    }
+
+    private NamedBody? PredecessorOf(Mention successor, Statement statement, NamedBody? actor)
+    {
+        // "When he dies, the council elects a successor."
+        var followsPerson = statement.Sentence.Statements.Exists(other =>
+            other.Condition is not null && other.Subjects.Exists(who => who.Pronoun is "he" or "she")
+        );
+        if (statement.Act == Act.Choose && followsPerson)
+            return _recent.Find(body => body != actor && Fits("he", body));
+        if (actor is { IsElectorate: false } && !statement.IsPassive && successor.Has("its", "their", "his", "her"))
+            return actor;
+        return _recent.Find(body => !body.IsElectorate && (body != actor || body == board) && body.IsSomebody) ?? (isBrief ? board : null);
     }
 
     // "The Panel is three people whom the Chair picks".
@@ -170,7 +174,7 @@ internal sealed class ReferenceResolver(NamedBody board, NamedBody members, bool
     private List<NamedBody> Fitting(Mention pronoun, IEnumerable<Mention> otherEnd)
     {
         var bodies = _recent
-            .Except(otherEnd.Select(mention => mention.Body).OfType<NamedBody>())
+            .Except(otherEnd.Bodies())
             .Where(body => Fits(pronoun.Pronoun!, body))
             .OrderBy(body => !(body.IsSomebody || (IsPersonal(pronoun.Pronoun!) && (body.IsProperName || body.HasOutsideName))))
             .ToList();

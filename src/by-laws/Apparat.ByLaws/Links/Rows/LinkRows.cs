@@ -71,22 +71,24 @@ internal sealed class LinkRows(ResolvedText text, RowNames names)
     private IEnumerable<Row> TermsForLife() =>
         from statement in text.Statements
         where !statement.IsDenied && statement.Has(Sign.ForLife) && (text.IsBrief || statement.Sentence.Words.Has("life", "lifetime"))
-        let holder = (
-            statement.Act != Act.Choose ? statement.Subjects
-            : statement.Sentence.Words.Has("life")
-            && statement.Patients.TrueForAll(who => who.Body != text.Board)
-            && statement.Sentence.PlaceOf(Sign.ForLife) > statement.Patients.FirstOrDefault()?.Start
-                ? statement.Patients
-            : statement.Agents
-        ).FirstOrDefault()?.Body
+        let holder = HoldersForLife(statement).FirstOrDefault()?.Body
         where holder is { IsElectorate: false } && holder != text.Board
         select Sure(new TermRow(names.IdOf(holder), null) { IsForLife = true }, names.Cite(statement.Sentence));
+
+    // "The council elects the president for life", but "for life, the founder appoints the board".
+    private IEnumerable<Mention> HoldersForLife(Statement statement)
+    {
+        if (statement.Act != Act.Choose)
+            return statement.Subjects;
+        var (sentence, chosen) = (statement.Sentence, statement.Patients);
+        var followsChosen = sentence.Words.Has("life") && sentence.PlaceOf(Sign.ForLife) > chosen.FirstOrDefault()?.Start;
+        return followsChosen && !chosen.Bodies().Contains(text.Board) ? chosen : statement.Agents;
+    }
 
     // Nobody is said to choose it. That ends the chain only if its name or its place shows that it is no organ of the organisation.
     private bool IsOutside(NamedBody body, SeatRow? board)
     {
         var isOrgan = body.Head.Is(WordClass.Office | WordClass.Delegate | WordClass.Assembly) || body.IsLesser;
-
         var isOneOfSeveral =
             board?.Choosers.Count() > (body.IsMany || body.Head.Is(WordClass.Body) ? 2 : 1)
             && board.Choosers.Any(by => by.Id == names.IdOf(body))

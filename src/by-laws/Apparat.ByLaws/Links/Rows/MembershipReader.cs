@@ -85,7 +85,8 @@ internal sealed class MembershipReader
 
     private bool IsAppeal(LinkSentence sentence)
     {
-        if (!sentence.Has(Sign.Appeal, isDenied: false) || sentence.Words.Has("without", "order"))
+        var isOnPointOfOrder = sentence.Words.Has("order") && sentence.Words.Has("point", "question");
+        if (!sentence.Has(Sign.Appeal, isDenied: false) || sentence.Words.Has("without") || isOnPointOfOrder)
             return false;
         var isOfOthers = sentence.Mentions.FirstOrDefault() is { Body.IsElectorate: true } appellants && !AreMembers(appellants);
         return !isOfOthers

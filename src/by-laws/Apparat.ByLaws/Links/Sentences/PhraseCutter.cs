@@ -23,6 +23,10 @@ internal sealed class PhraseCutter(Token[] sentence)
 
     private bool IsInsideNoun => Last.Kind == PhraseKind.Noun && WantsNoun(Last.Words[^1]);
 
+    private bool NeedsVerb =>
+        Last is { Kind: PhraseKind.Modal } or { Words: [{ Symbol: "he" or "she" or "they" }] }
+        || _phrases is [{ Symbol: "it" }] or [.., { Kind: PhraseKind.Modal }, { Kind: PhraseKind.Not }];
+
     public List<Phrase> Cut()
     {
         for (var at = 0; at < _words.Length; at++)
@@ -48,20 +52,23 @@ internal sealed class PhraseCutter(Token[] sentence)
             var end = words[at].Symbol == "<" ? Array.FindIndex(words, at, word => word.Symbol == ">") : -1;
             if (end > 0 && !words[at..end].Has("by"))
                 at = end;
-            else if (!IsAdverb(words[at], isFirst: at == 0))
+            else if (!IsAdverb(words, at))
                 kept.Add(words[at].Symbol is "<" or ">" ? LinkTokenizer.Inserted(",", words[at]) : words[at]);
         }
 
         return [.. kept];
     }
 
-    private static bool IsAdverb(Token word, bool isFirst) =>
-        word.Is(WordClass.Adverb)
-        || (
-            word is { Symbol: [_, _, _, _, .., 'l', 'y'], IsPlural: false }
-            && !word.Is(WordClass.NoAdverb)
-            && (isFirst || !word.HasCapital())
-        );
+    // "Annually the board …", but "Kimberly appoints …".
+    private static bool IsAdverb(Token[] words, int at)
+    {
+        var word = words[at];
+        if (word is not { Symbol: [_, _, _, _, .., 'l', 'y'], IsPlural: false } || word.Is(WordClass.Adverb | WordClass.NoAdverb))
+            return word.Is(WordClass.Adverb);
+        var next = words.At(at + 1);
+        var isSubject = next is "shall" or "may" or "be" || LinkLexicon.VerbOf(next)?.Plain == next;
+        return at == 0 ? !isSubject : !word.HasCapital();
+    }
 
     private static bool WantsNoun(Token word) =>
         word.Symbol is "of" or "'s" or "that" or "own" or "atmost" or "atleast"
@@ -72,16 +79,12 @@ internal sealed class PhraseCutter(Token[] sentence)
         var before = Last.Words[^1];
         if (word.Symbol == "of" || WantsNoun(before) || before.Is(WordClass.Article))
             return false;
+        var endsName = before.Is(WordClass.Somebody) && before.IsPlural;
+        var continuesName = word.Is(KnownNoun | WordClass.Meeting) || word.HasCapital() || word.Symbol == "'s";
         return word.Is(WordClass.Article | WordClass.Pronoun | WordClass.Anybody)
             || word.Symbol is "we" or "that"
             || before.Is(WordClass.Pronoun)
-            || (
-                before.IsPlural
-                && before.Is(WordClass.Somebody)
-                && !word.Is(KnownNoun | WordClass.Meeting)
-                && !word.HasCapital()
-                && word.Symbol != "'s"
-            )
+            || (endsName && !continuesName)
             || (word.Number() is not null && !before.Is(WordClass.Filler));
     }
 
@@ -154,18 +157,12 @@ internal sealed class PhraseCutter(Token[] sentence)
             || Last.Words is [{ Symbol: "it" or "he" or "she" or "they" or "we" }]
         )
             return true;
-        if (
-            IsFiniteAt(at + 1)
-            || _words.At(at + 1) == "of"
-            || !(IsAfterNoun || Last.IsJoint)
-            || (_words[at].Is(WordClass.People | WordClass.Seat) && !(IsAfterNoun && _words.At(at + 1).Is(WordClass.Article)))
-        )
+        var namesPeople = _words[at].Is(WordClass.People | WordClass.Seat) && !(IsAfterNoun && _words.At(at + 1).Is(WordClass.Article));
+        if (namesPeople || IsFiniteAt(at + 1) || _words.At(at + 1) == "of" || !(IsAfterNoun || Last.IsJoint))
             return false;
         if (IsAfterNoun && _words.At(at + 1) is "and" or "or" && IsPlainAt(at + 2) && _phrases is not [.., { Kind: PhraseKind.Verb }, _])
             return true;
-        var hasObject =
-            _words.At(at + 1).Is(WordClass.Article | WordClass.Pronoun | WordClass.Anybody | WordClass.Successor)
-            || _words.ElementAtOrDefault(at + 1)?.Number() is not null;
+        var hasObject = BeginsObjectAt(at + 1, WordClass.Pronoun | WordClass.Anybody | WordClass.Successor);
         if (hasObject || !IsAfterNoun)
             return hasObject || (Last.IsJoint && (_words[at].IsPlural || _phrases is [.., { Kind: PhraseKind.Verb }, _]));
         var (before, isObject) = (Last.Words[^1], _phrases is [.., { Kind: PhraseKind.Verb } or { Symbol: "by" }, _]);
@@ -181,26 +178,18 @@ internal sealed class PhraseCutter(Token[] sentence)
             || word.Number() is not null
         )
             return false;
-        if (
-            Last.Kind == PhraseKind.Modal
-            || (Last.Symbol is "who" or "which" && !word.Is(KnownNoun) && !word.HasCapital() && !IsFiniteAt(at + 1) && !IsFiniteAt(at + 2))
-            || Last.Words is [{ Symbol: "he" or "she" or "they" }]
-            || (_phrases is [{ Symbol: "it" }])
-            || _phrases is [.., { Kind: PhraseKind.Modal }, { Kind: PhraseKind.Not }]
-        )
+        var mayBeVerb = !word.Is(KnownNoun) && !word.HasCapital();
+        if (NeedsVerb || (mayBeVerb && Last.Symbol is "who" or "which" && !IsFiniteAt(at + 1) && !IsFiniteAt(at + 2)))
             return true;
         var followsSubject =
             Last.Kind == PhraseKind.Relative
             || (IsAfterNoun && (Last.Words[^1].Is(WordClass.Somebody | WordClass.Pronoun) || Last.Words[^1].HasCapital()));
-        return followsSubject
-            && !word.Is(KnownNoun)
-            && !word.HasCapital()
-            && (
-                _words.At(at + 1).Is(WordClass.Article)
-                || _words.ElementAtOrDefault(at + 1)?.Number() is not null
-                || word.Symbol.EndsWith("ing", StringComparison.Ordinal) && !IsNounAt(at + 1)
-            );
+        var isGerund = word.Symbol.EndsWith("ing", StringComparison.Ordinal) && !IsNounAt(at + 1);
+        return mayBeVerb && followsSubject && (BeginsObjectAt(at + 1) || isGerund);
     }
+
+    private bool BeginsObjectAt(int at, WordClass besidesArticles = WordClass.None) =>
+        _words.At(at).Is(WordClass.Article | besidesArticles) || _words.ElementAtOrDefault(at)?.Number() is not null;
 
     private bool IsPlainAt(int at) => LinkLexicon.VerbOf(_words.At(at))?.Plain == _words.At(at);
 
@@ -210,14 +199,7 @@ internal sealed class PhraseCutter(Token[] sentence)
 
     private bool IsFiniteAt(int at) =>
         _words.At(at) is "shall" or "may" or "be"
-        || (
-            IsPlainAt(at)
-            && (
-                !_words[at].Is(WordClass.AlsoNoun)
-                || _words.At(at + 1).Is(WordClass.Article | WordClass.Pronoun)
-                || _words.ElementAtOrDefault(at + 1)?.Number() is not null
-            )
-        );
+        || (IsPlainAt(at) && (!_words[at].Is(WordClass.AlsoNoun) || BeginsObjectAt(at + 1, WordClass.Pronoun)));
 
     private bool IsNounAt(int at) =>
         _words.At(at) is not ("" or "," or "and" or "or" or "not" or "of") && !_words[at].Is(SmallWord) && !IsFiniteAt(at);
