@@ -57,6 +57,16 @@ public sealed class ChainAnswerFacts
     }
 
     [Fact]
+    public void A_saved_chooser_does_not_take_the_sentence_of_another()
+    {
+        var open = TypedRules.Open("The board has nine seats. The Mayor appoints two of the directors.");
+
+        var links = open.Choose("The Board itself").Chain().Links;
+
+        Assert.Equal([("Board", 0), ("Mayor", 1)], links.Select(link => (link.From, link.Clauses.Length)));
+    }
+
+    [Fact]
     public void A_first_period_gets_both_answers_and_a_question()
     {
         var byLaws = KiteClub.With(Board + "filled (until the last plot is sold): all by builder [3]\nfilled: all by members [2]");
@@ -87,7 +97,7 @@ public sealed class ChainAnswerFacts
     [Theory]
     [InlineData("The Board", ChainEnd.Circle)]
     [InlineData("The members", ChainEnd.Members)]
-    [InlineData("Nobody under these rules", ChainEnd.Appointer)]
+    [InlineData("Nobody: that is an outside person or body", ChainEnd.Appointer)]
     [InlineData("Nobody: they are the ordinary members or voters", ChainEnd.Members)]
     public void An_open_chain_asks_at_the_missing_link(string choice, ChainEnd ends)
     {

@@ -64,14 +64,17 @@ public sealed class LinkReadingFacts
         Assert.Equal(ChainEnd.Members, TypedRules.Open(Elected + sentence).Chain().Ends);
 
     [Theory]
-    [InlineData("Nobody may stand unless it suits the chair.", "Can anybody decide at will who may stand for the Board?")]
+    [InlineData(
+        "Nobody may stand unless it suits the chair.",
+        "Does anybody have the power to decide at will who may stand for the Board?"
+    )]
     [InlineData(
         "The chair can sack any director at will, and a substitute then materialises.",
-        "Can anybody remove and replace the Board at will?"
+        "Does anybody have the power to remove and replace the Board at will?"
     )]
     [InlineData(
         "Joining hinges on the chair's mood. The chair can expel any member at will.",
-        "Can anybody both admit and expel the members"
+        "Does anybody have the power to both admit and expel the members"
     )]
     public void A_sentence_that_may_close_a_circle_is_quoted_and_leaves_the_chain_open(string sentence, string question)
     {
@@ -89,8 +92,13 @@ public sealed class LinkReadingFacts
     [InlineData("The directors shall be elected by the members at the annual meeting.", "Under these rules, the members elect the Board.")]
     [InlineData("The directors shall be elected by the Board.", "The Board chooses its own successors.")]
     [InlineData(
+        "The directors shall be elected at the annual meeting. The directors shall be elected by the Board.",
+        "The Board chooses its own"
+    )]
+    [InlineData("There shall be a Chair, who shall be elected by the members from among their number.", "Who chooses the Board?")]
+    [InlineData(
         "The members shall elect the directors. The Declarant may remove any director.",
-        "Can anybody else choose most of the Board?"
+        "Does anybody else have the power to choose most of the Board?"
     )]
     public void In_whole_by_laws_a_named_chooser_outranks_the_learned_answer(string sentence, string headline) =>
         Assert.StartsWith(
@@ -102,6 +110,8 @@ public sealed class LinkReadingFacts
     [InlineData("The members elect three directors. The Mayor appoints the rest.", ChainEnd.Unknown)]
     [InlineData("The Board has nine directors. The members elect two directors at the annual meeting.", ChainEnd.Unknown)]
     [InlineData("The members elect the Board of Auditors. The Executive Committee elects its own successors.", ChainEnd.Circle)]
+    [InlineData("Kimberly appoints the board.", ChainEnd.Appointer)]
+    [InlineData("The Grand Lodge elects the board. The board appoints all members of the Grand Lodge.", ChainEnd.Circle)]
     [InlineData(Elected + "The sole member is Acme Ltd.", ChainEnd.Appointer)]
     [InlineData(Elected + "The Mayor is the only member.", ChainEnd.Appointer)]
     [InlineData(Elected + "The directors are the only members.", ChainEnd.Circle)]
@@ -115,6 +125,9 @@ public sealed class LinkReadingFacts
     [Theory]
     [InlineData("All candidates for the Board must be nominated by the President.", ChainEnd.Unknown)]
     [InlineData("The President may scrub any candidate from the ballot at will.", ChainEnd.Unknown)]
+    [InlineData("The Board shall select the nominees.", ChainEnd.Unknown)]
+    [InlineData("The Board shall select the nominees. Members may also nominate from the floor.", ChainEnd.Members)]
+    [InlineData("The outgoing officer is responsible for choosing a successor.", ChainEnd.Unknown)]
     [InlineData("The members shall be appointed by the Board.", ChainEnd.Circle)]
     [InlineData("The sole member of the Society is Acme Ltd.", ChainEnd.Appointer)]
     public void Whole_by_laws_are_not_cleared_past_a_power_over_the_election(string sentence, ChainEnd ends) =>

@@ -71,7 +71,7 @@ internal sealed class ControlInterview(Terminal terminal, CancellationToken canc
     public static string Hint(ChainAnswer chain, string documents) =>
         chain.Question is { } question
             ? $"To answer: apparat control {documents} {OptionsFor(question)}"
-            : $"If a link is wrong, say what is right: apparat control {documents} --confirm \"link=X appoints Y\"";
+            : $"If a link is wrong or missing, say what is right: apparat control {documents} --confirm \"link=X appoints Y\"";
 
     private static string OptionsFor(ControlQuestion question) =>
         $"--choose \"{question.Id}=CHOICE\"{(question.Example.Length > 0 ? $", or in words: --confirm {ImportSummary.Typed($"{question.Id}={question.Example}")}" : "")}";

@@ -38,8 +38,9 @@ internal sealed class ChainText(ChainAnswer chain, int width)
 
     private void Ask(ControlQuestion question)
     {
+        _text.Append('\n');
         if (question.Text != chain.Headline)
-            Writing.Wrap(_text.Append('\n'), question.Text, width, "", "");
+            Writing.Wrap(_text, question.Text, width, "", "");
         foreach (var clause in question.Clauses.ExceptBy(_quoted, one => one.Id).GroupBy(one => one.Citation, one => one.Quote))
             Writing.Wrap(_text, $"{Writing.Capital(clause.Key)}: “{string.Join(' ', clause)}”", width, $"{Indent}> ", Indent + Indent);
         _text.Append(question.Text == chain.Headline ? "Choose an answer:\n" : "");

@@ -1,3 +1,4 @@
+using Apparat.ByLaws.Links;
 using Apparat.Importing;
 using Apparat.Reviewing.Asking;
 using Apparat.Reviewing.Meetings;
@@ -52,9 +53,19 @@ internal static class DocumentChain
     private static IEnumerable<Excerpt> SectionOn(string body, ScenarioDraft draft)
     {
         var (book, passages) = (draft.Page.Rulebook, new PassageIndex(draft.Source));
+        if (LinkReader.IsBrief(draft.Source.Sources) && SentencesNaming(book.NameOf(body), draft) is [_, ..] naming)
+            return naming.Select(index => passages[index].Excerpt);
         var likely = (book.SeatsOf(body)?.Sources ?? [])
             .Concat(new SentencesToRead(draft).For(new(body, RuleIds.Seats)))
             .Concat(book.Find<BodyRow>(body)?.Sources ?? []);
         return likely.Take(1).SelectMany(passages.SectionOf).Excerpts();
+    }
+
+    // A few typed rules have no sections.
+    private static List<int> SentencesNaming(string name, ScenarioDraft draft)
+    {
+        var text = draft.Source.ReadLinks(draft.Page.Names.Board, CancellationToken.None);
+        var body = text.Find(name);
+        return [.. text.Sentences.Where(sentence => sentence.Mentions.Bodies().Contains(body)).Select(sentence => sentence.Index)];
     }
 }

@@ -55,6 +55,24 @@ internal sealed class LinkAnswers
     public IEnumerable<Row> Rows(PageFact learned, PageFact final) =>
         _rows.Where(row => !ReferenceEquals(row, BoardSeats)).Append(final.IsGiven ? AsGiven(final) : Weighed(learned)).OfType<Row>();
 
+    /// <summary>A saved row of seats has one quotation for all its choosers. This gives each the sentence in which it was read.</summary>
+    public Row WithOwnSentences(Row saved)
+    {
+        if (saved is not SeatRow seats)
+            return saved;
+        var read = _rows.OfType<SeatRow>().Where(row => row.Body == seats.Body).SelectMany(row => row.Groups).ToList();
+        return seats with { Groups = [.. seats.Groups.Select(AsRead)] };
+
+        SeatGroup AsRead(SeatGroup group) =>
+            read.Find(one => one.By.Id == group.By.Id) is { Source: { } source } same && seats.Sources.Contains(source)
+                ? group with
+                {
+                    Source = source,
+                    Verb = same.Verb,
+                }
+                : group;
+    }
+
     private SeatRow? Weighed(PageFact learned)
     {
         var guess = SeatsBy(learned);

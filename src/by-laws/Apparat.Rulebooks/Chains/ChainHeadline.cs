@@ -34,6 +34,8 @@ internal sealed class ChainHeadline(Chain chain)
             [_] => $"there is a circle: {_words.Does(Top, "decide")} who may stand in {own} election",
             [.., { Kind: LinkKind.Nominates or LinkKind.Vets }] =>
                 $"there is a circle: {_words.Does(Top, "choose")} the people who decide who may stand against {_words.The(Top)}",
+            [{ Kind: LinkKind.Nominates or LinkKind.Vets } gate, ..] =>
+                $"there is a circle: {_words.Does(Top, "decide")} who may stand for {_words.The(gate.To)}, and {_words.Verb(Top, "owe")} {own} place to {_words.The(gate.To)}",
             _ => $"there is a circle: {_words.Does(Top, "choose")} the people who choose {_words.The(Top)}",
         };
     }

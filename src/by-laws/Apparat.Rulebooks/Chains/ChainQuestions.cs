@@ -92,7 +92,7 @@ internal sealed class ChainQuestions(Chain chain, Func<string, IEnumerable<Excer
     {
         if (body.Id != BodyIds.Board)
         {
-            yield return new("Nobody under these rules", [$"{new OutsideRow(body.Id, IsOutside: true).Key}=yes"]);
+            yield return new("Nobody: that is an outside person or body", [$"{new OutsideRow(body.Id, IsOutside: true).Key}=yes"]);
             if (!_book.IsOnePerson(body.Id))
                 yield return new(
                     "Nobody: they are the ordinary members or voters",
@@ -149,7 +149,7 @@ internal sealed class ChainQuestions(Chain chain, Func<string, IEnumerable<Excer
     private ControlQuestion OnUnread(UnreadRow unread) =>
         new(
             TypedLink.Add,
-            $"Can anybody {Deed(unread.Kind, unread.Body)}? Apparat did not understand {unread.Sources[0].Citation}.",
+            $"Does anybody {(unread.Kind == LinkKind.Chooses ? "else " : "")}have the power to {Deed(unread.Kind, unread.Body)}? Apparat did not understand {unread.Sources[0].Citation}.",
             unread.Sources,
             [
                 new("No", [$"{unread.Key}={RowWording.None}"]),
@@ -170,7 +170,7 @@ internal sealed class ChainQuestions(Chain chain, Func<string, IEnumerable<Excer
     private string Deed(LinkKind kind, string body) =>
         kind switch
         {
-            LinkKind.Chooses => $"else choose most of {_words.The(body)}",
+            LinkKind.Chooses => $"choose most of {_words.The(body)}",
             LinkKind.Replaces => $"remove and replace {_words.The(body)} at will",
             LinkKind.Admits => $"both admit and expel {_words.The(body)} at will, with no appeal to others",
             _ => $"decide at will who may stand for {_words.The(body)}",

@@ -12,8 +12,13 @@ internal sealed record Link(string From, LinkKind Kind, string To, ImmutableArra
 
     public bool IsFromUnknown => From == SeatChooser.Unknown.Id;
 
-    public ImmutableArray<Excerpt> Sources =>
-        Group?.Source is { } own ? [own] : [.. Rows.SelectMany(row => row.Sources.Take(row is SeatRow ? 1 : 2)).Distinct()];
+    public ImmutableArray<Excerpt> Sources => Group?.Source is { } own ? [own] : [.. Rows.SelectMany(SourcesIn).Distinct()];
+
+    // The sentence of another chooser is no source for this one.
+    private static IEnumerable<Excerpt> SourcesIn(Row row) =>
+        row is SeatRow seats
+            ? seats.Sources.Where(source => seats.Groups.All(group => group.Source != source)).Take(1)
+            : row.Sources.Take(2);
 }
 
 /// <summary>One way to a group of seats. A side needs all its links, as when one body removes and another refills.</summary>

@@ -7,6 +7,7 @@ internal sealed class BodyRegister
     private readonly Dictionary<NamedBody, NamedBody> _mergedInto = [];
     private readonly Dictionary<NamedBody, HashSet<NamedBody>> _counterparts = [];
     private readonly List<Mention> _mentions = [];
+    private readonly HashSet<Mention> _chosen = [];
 
     public BodyRegister(List<LinkSentence> sentences)
     {
@@ -57,14 +58,17 @@ internal sealed class BodyRegister
     {
         foreach (var mention in _mentions.Where(mention => mention is { SaysMembers: true, Sense: Sense.Name or Sense.Seats }))
         {
-            var isBody =
-                mention.Body is { } own
-                && (
-                    own.Head.Is(WordClass.Body | WordClass.Sitter)
-                    || ((own.Acts || own.IsChosen) && !own.Head.Is(WordClass.Organisation | WordClass.People))
-                );
-            mention.Body = isBody ? mention.Body : Members;
+            mention.Body = mention.Body is { } own && AreItsSitters(mention, own) ? own : Members;
         }
+    }
+
+    // A chapter is mostly an organisation. But "the General Chapter" is a body if it acts, and somebody chooses all its members.
+    private bool AreItsSitters(Mention members, NamedBody body)
+    {
+        var areAllChosen =
+            _chosen.Contains(members) && members is { IsPlural: true, Share: null, Name: { Modifiers: [_, ..], IsDefinite: true } };
+        var hasSeats = areAllChosen || !body.Head.Is(WordClass.Organisation | WordClass.People);
+        return body.Head.Is(WordClass.Body | WordClass.Sitter) || ((body.Acts || body.IsChosen) && hasSeats);
     }
 
     private NamedBody Now(NamedBody body) => _mergedInto.TryGetValue(body, out var other) ? Now(other) : body;
@@ -89,6 +93,7 @@ internal sealed class BodyRegister
         if (statement.Act < Act.Govern)
             return;
         var (agents, patients) = (Named(statement.Agents), statement.Act == Act.Choose ? Named(statement.Patients) : []);
+        _chosen.UnionWith(statement.Act == Act.Choose ? statement.Patients : []);
         agents.ForEach(agent => agent.Acts = true);
         patients.ForEach(patient => patient.IsChosen |= statement.IsAsserted);
         agents.ForEach(agent => Oppose(agent, patients));

@@ -99,13 +99,13 @@ internal sealed class BallotReader
 
     private LinkSentence? UnreadGate()
     {
-        var binding = _nominations.FindAll(one => _text.IsBrief && one is { IsByElectorate: false, Verb: not ("recommend" or "suggest") });
+        var binding = _nominations.FindAll(one => one is { IsByElectorate: false, Verb: not ("recommend" or "suggest") });
 
         // One sentence seems to open the ballot, and another to close it.
         if (_isOpen)
             return binding
                 .Select(one => one.Sentence)
-                .FirstOrDefault(sentence => sentence.Has(Sign.Exclusive) && !sentence.Has(Sign.OpenBallot));
+                .FirstOrDefault(sentence => _text.IsBrief && sentence.Has(Sign.Exclusive) && !sentence.Has(Sign.OpenBallot));
         return (_vetting is [] ? _closing : null) ?? binding.Find(one => !one.IsOptional)?.Sentence;
     }
 

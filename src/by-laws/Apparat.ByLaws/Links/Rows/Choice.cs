@@ -20,6 +20,13 @@ internal sealed record Choice(Statement Statement, Mention Agent, Mention Patien
     /// <summary>Whether its number is that of each branch, and so says nothing of the whole.</summary>
     public bool IsByEachOfMany => !IsPart && (Agent.Has("each", "every") || (By.IsMany && Statement is { Agents: [_], SaysEach: true }));
 
+    /// <summary>Whether it says "at the annual meeting", and not whose meeting that is.</summary>
+    public bool OnlyNamesOccasion =>
+        Agent.Has("meeting")
+        && !Agent.Has("general", "member", "membership")
+        && !Statement.Subjects.Contains(Agent)
+        && Patient.Share is null;
+
     /// <summary>The verb for its arrow.</summary>
     public string Verb =>
         IsPart ? "supply"

@@ -5,22 +5,37 @@ namespace Apparat.ByLaws.Links;
 /// <summary>What whole by-laws imply about who chooses their board, where no one sentence says it.</summary>
 internal static class ImpliedChooser
 {
-    /// <summary>The members if they vote in elections, and otherwise the board itself; null if the text has signs of both.</summary>
-    public static string? In(ResolvedText text) =>
-        (text.Sentences.Exists(IsOnMembersElecting), text.Has(Sign.NoMembers)) switch
-        {
-            (true, false) => BodyIds.Members,
-            (false, _) => BodyIds.Board,
-            _ => null,
-        };
+    /// <summary>The board itself if no members vote in elections. The members if they do, and the board is elected. Otherwise null.</summary>
+    public static string? In(ResolvedText text)
+    {
+        if (!text.Sentences.Exists(IsOnMembersElecting))
+            return BodyIds.Board;
+        return !text.Sentences.Exists(SpeaksAgainstMembers) && IsBoardElected(text) ? BodyIds.Members : null;
+    }
 
     /// <summary>The sentences that speak against the members as the last choosers, and that gave no link.</summary>
     /// <param name="text">The text.</param>
     /// <param name="choosers">The names of those who were found to fill seats of the board.</param>
     public static IEnumerable<LinkSentence> Rivals(ResolvedText text, ISet<string> choosers) =>
         text.Sentences.Where(sentence =>
-            sentence.Has(Sign.NoMembers) ? choosers.Contains(text.Members.Shown) : NamesOutsider(sentence, text, choosers)
+            SpeaksAgainstMembers(sentence) ? choosers.Contains(text.Members.Shown) : NamesOutsider(sentence, text, choosers)
         );
+
+    private static bool SpeaksAgainstMembers(LinkSentence sentence) =>
+        sentence.Has(Sign.NoMembers) || sentence.Has(Sign.OwnSuccessor, isDenied: false);
+
+    // Every board elects a chair, so one elected office proves nothing.
+    private static bool IsBoardElected(ResolvedText text)
+    {
+        var elected = text
+            .Statements.Where(one => one is { Verb: "elect", IsDenied: false } && one.Actors.All(actor => actor.IsElectorate))
+            .SelectMany(one => one.Patients)
+            .Bodies()
+            .ToList();
+        return text.Has(Sign.BoardElection)
+            || elected.Exists(body => body == text.Board || body.Head == "officer")
+            || elected.Count(body => body.Head.Is(WordClass.Office)) > 1;
+    }
 
     private static bool NamesOutsider(LinkSentence sentence, ResolvedText text, ISet<string> choosers)
     {

@@ -34,7 +34,7 @@ internal sealed class MembershipReader
         var atWill = _expulsions.FindAll(one => one is { IsAsserted: true, IsByElectorate: false } && _text.IsAtWill(one) != Likelihood.No);
         if (_admissions is [] || atWill is [])
             return OtherHalf(isExpulsionKnown: atWill.Count > 0) is { } unread
-                ? [_names.Unread(_text.Members, LinkKind.Admits, unread)]
+                ? [_names.Unread(_text.Members, LinkKind.Admits, atWill.Take(1).Select(one => one.Sentence).Prepend(unread))]
                 : [];
         return
         [

@@ -36,6 +36,8 @@ internal sealed class OrdinaryChoices
         if (body == _text.Members)
             return [.. _choices[body].Where(AppointsTheMembers), .. _parts[body].Where(AreTheMembers)];
         List<Choice> own = [.. _choices[body], .. PartsOf(body)];
+        if (own.Exists(choice => choice is { Statement.Verb: "elect", Agent.IsVenue: false, Patient: { Share: null, IsPlural: true } }))
+            own.RemoveAll(choice => choice.OnlyNamesOccasion);
         var isChooserNamed = _text.IsBrief ? own.Count > 0 : _choices.Contains(body);
         return isChooserNamed ? own : [.. own, .. AsOfficers(body).Take(1)];
     }

@@ -87,5 +87,6 @@ internal sealed class RowNames
         ];
     }
 
-    public UnreadRow Unread(NamedBody over, LinkKind kind, LinkSentence sentence) => new(IdOf(over), kind) { Sources = [Cite(sentence)] };
+    public UnreadRow Unread(NamedBody over, LinkKind kind, params IEnumerable<LinkSentence> sentences) =>
+        new(IdOf(over), kind) { Sources = [.. sentences.Distinct().Select(Cite)] };
 }

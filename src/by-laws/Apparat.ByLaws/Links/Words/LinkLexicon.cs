@@ -13,9 +13,7 @@ internal static class LinkLexicon
     private static readonly Dictionary<string, List<string>> Lists = [];
 
     private static readonly SearchValues<string> Cues = SearchValues.Create(
-        "elect|appoint|chos|choos|pick|designat|co-opt|coopt|vacanc|voted|vote in|vote for|ballot|to vote|declarant|nominat|candida|write-in|remov|dismiss|replac|expel|terminat|revok|admi|appl|appeal|govern|consist|compos|compris|made up|life|no member|have member|sole member|only member|sole voting|members of the corporation".Split(
-            '|'
-        ),
+        [.. LinesOf("link-cues.txt")],
         StringComparison.OrdinalIgnoreCase
     );
 
@@ -50,17 +48,12 @@ internal static class LinkLexicon
         new([new(name, "", notation)], word => char.IsUpper(word[0]) ? Lists[word] : [word]);
 
     /// <summary>The lines of a file of words, each cut in two at a mark.</summary>
-    public static List<string[]> EntriesOf(string file, string mark)
+    public static List<string[]> EntriesOf(string file, string mark) => LinesOf(file).ConvertAll(line => line.Split(mark, 2));
+
+    private static List<string> LinesOf(string file)
     {
         using var reader = new StreamReader(typeof(LinkLexicon).Assembly.GetManifestResourceStream(file)!);
-        return
-        [
-            .. reader
-                .ReadToEnd()
-                .Split('\n', StringSplitOptions.TrimEntries)
-                .Where(line => line is [not '#', ..])
-                .Select(line => line.Split(mark, 2)),
-        ];
+        return [.. reader.ReadToEnd().Split('\n', StringSplitOptions.TrimEntries).Where(line => line is [not '#', ..])];
     }
 
     private static WordClass ClassOf(string symbol) => Classes.TryGetValue(symbol, out var classes) ? classes : WordClass.None;

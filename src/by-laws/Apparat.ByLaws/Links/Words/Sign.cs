@@ -53,6 +53,12 @@ internal enum Sign
     NoMembers,
     Election,
 
+    /// <summary>The board or the officers are elected, by whomever.</summary>
+    BoardElection,
+
+    /// <summary>Those who leave say who follows them.</summary>
+    OwnSuccessor,
+
     /// <summary>The ordinary members meet or vote.</summary>
     Voters,
 }

@@ -23,7 +23,7 @@ internal sealed class FixSearch(Organisation draft, ControlStudy? study = null)
             ? chain with
             {
                 Fix =
-                    $"To {(chain.Ends == ChainEnd.Circle ? "break it" : "change that")}, {string.Join(", and ", cuts.Select(cut => cut.InWords(draft)))}.",
+                    $"To {(chain is { Ends: ChainEnd.Circle, Links: [var first, ..] } && first.From != first.To ? "break it" : "change that")}, {string.Join(", and ", cuts.Select(cut => cut.InWords(draft)))}.",
                 Changes = [.. cuts.Select(AsTested)],
             }
             : chain;
