@@ -72,7 +72,7 @@ internal sealed record ConfirmedAnswerArgument(string Id, string? Words = null, 
             return null;
         return word == "Yes" && question.IsProposal
             ? question.Choices[0]
-            : question.Choices.FirstOrDefault(choice => choice.Label.Split(' ')[0] == word);
+            : question.Choices.FirstOrDefault(choice => choice.Label.Split(' ', ':')[0] == word);
     }
 
     private RowConfirmer AsRow(RuleIndex rules, MeetingKind? meeting) =>

@@ -33,8 +33,7 @@ internal sealed class HelpWithExamples(Terminal terminal, HelpAction usual, IRea
     private string Short(Command program) =>
         Opening(program)
         + Listed([.. commands.Where(c => c.IsCommon)], _ => "More commands")
-        + "Usage: apparat COMMAND [options], apparat COMMAND --help, or apparat --version\n"
-        + $"For all {commands.Count} commands and the exit codes: apparat --help --all\n";
+        + $"Options: apparat COMMAND --help. All {commands.Count} commands: apparat --help --all\n";
 
     private string Whole(Command program) =>
         $"{program.Description}\n\n"

@@ -19,12 +19,13 @@ internal static partial class OwnOutputDetector
     )]
     private static partial Regex ReportForPrograms { get; }
 
-    // In Markdown the verdict or an error; in text a finding, an alert, the verdict, the summary, or the title of a review.
+    // In Markdown the verdict or an error; in text a finding, an alert, the verdict, the summary, a chain, or the title of a review.
     [GeneratedRegex(
         @"\A(## Not read: |## .*\n\n(> .*\n\n)*.+: (no findings|[0-9]+ (error|warning|note))|[A-Z]{3}[0-9]{3} (error|warning|note|accepted)|! |Summary\n"
+            + @"|(.+\n(! .*\n(  .*\n)*)*)?(.+\n){1,4}\n  (┌─▶ |.+\n    ↓ |.+ ─▶ )"
             + @"|.+: no findings; |Apparat could not judge: |(.{90,}\n)*.+\n(! .*\n(  .*\n)*)*(Apparat (found \w+|is not sure of any) weak point"
             + @"|(.+\n){0,3}.*(rules\s+(can\s+be\s+changed|are\s+voted\s+on)\s+by|[Ww]ho\s+(can\s+change\s+the\s+rules|chooses\s+the\s+governing\s+body)[.?]"
-            + @"|.*\n\n  (┌─▶ |.+\n    ↓ |.+ ─▶ )|\n(  .*\n)*Choose an answer:"
+            + @"|\n(  .*\n)*Choose an answer:"
             + @"|can\s+(keep\s+control\s+by\s+themselves|take\s+control\s+(at|in|as|when)\s))))",
         Options,
         Timeout.Infinite

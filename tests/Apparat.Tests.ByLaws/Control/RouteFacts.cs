@@ -85,7 +85,7 @@ public sealed class RouteFacts
         var review = With($"{Elected}|BODY panel = Panel & Co|seats: 3|filled: 3 by board|DECISION nominate = nominate|by: panel")
             .Review(Cancel);
 
-        Assert.Contains("Board chooses Panel &amp; Co. Panel &amp; Co alone nominates Board.", ReviewPage.Render(review));
+        Assert.Contains("Board chooses Panel &amp; Co. Panel &amp; Co alone nominates for Board.", ReviewPage.Render(review));
         Assert.Matches("How control could change.*<ol><li>[^<]+</li><li>[^<]*Panel &amp; Co", ReviewPage.Render(review));
     }
 

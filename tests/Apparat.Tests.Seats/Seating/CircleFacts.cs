@@ -27,7 +27,7 @@ public sealed class CircleFacts
             answer.Verdict.Select(line => line.Replace("President Ada ", ""))
         );
         Assert.Equal(answer.Verdict.Skip(1), Count(Society).Verdict.Skip(1));
-        Assert.Contains("Panel to Board: named 3 of 5, in a circle.", answer.ToHtml());
+        Assert.Contains("Panel named 3 of 5 in Board.", answer.ToHtml());
     }
 
     [Fact]

@@ -77,7 +77,7 @@ internal sealed class BuiltInReader : IRuleSource
         return new(
             answers,
             [.. read.Select(row => row with { IsDraft = true })],
-            [.. frames.ChosenBeside(read), .. Given.Rows.Select(_links.WithOwnSentences), .. own],
+            [.. frames.ChosenBeside(read), .. Given.Rows.Concat(own).Select(_links.WithOwnSentences)],
             fact => RuleResolver.WithOthers(fact, answers[fact.Question])
         );
     }

@@ -70,8 +70,10 @@ internal sealed class MembershipReader
 
     private bool IsExpulsion(Statement statement)
     {
+        // An appointment or a meeting can be cancelled too.
+        var endsMembership = statement.Verb is "revoke" or "terminate" or "cancel" && statement.Sentence.Has(Sign.Membership);
         var namesNobodyElse =
-            statement.Verb is "expel" or "revoke" or "terminate" or "cancel"
+            (statement.Verb == "expel" || endsMembership)
             && statement.Patients.TrueForAll(who => who is { Body: null } or { Pronoun: not null });
         return (statement.Act == Act.Remove || ShutsOut(statement)) && (IsOnMembers(statement) || (namesNobodyElse && _text.IsBrief));
     }

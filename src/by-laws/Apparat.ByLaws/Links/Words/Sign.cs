@@ -48,6 +48,7 @@ internal enum Sign
     /// <summary>Nobody can be refused as a member.</summary>
     OpenDoor,
     Expelling,
+    Membership,
     Refilling,
     Appeal,
     NoMembers,

@@ -15,12 +15,12 @@ internal static class AppointerRing
         );
         var arrows = links.ConvertAll(link => new RingArrow(
             link.From == circle.By ? Appointer : PlaceOf(link.SitsIn ?? link.From),
-            $"{(link.SitsIn is null ? "" : $"{link.From} ")}named {link.Named} of {link.To.Size}",
+            $"{(link.SitsIn is null ? "" : $"{link.From} ")}named {link.Named} of {link.To.Size} in",
             PlaceOf(link.To.Name)
         ));
         var entered = arrows.Where(arrow => arrow.From != arrow.To).Select(arrow => arrow.To).ToHashSet();
         foreach (var body in bodies.Where(body => body.Now.Held > 0 && !entered.Contains(PlaceOf(body.Name))))
-            arrows.Add(new(Appointer, $"holds {body.Now.Held} of {body.Size}", PlaceOf(body.Name)));
+            arrows.Add(new(Appointer, $"holds {body.Now.Held} of {body.Size} in", PlaceOf(body.Name)));
         if (circle.Electors is { } electors)
             arrows.Add(new(PlaceOf(electors.Name), "elects", Appointer));
 
