@@ -97,7 +97,7 @@ public sealed class ByLawDocument
 
     /// <summary>Who chooses whom, and where that chain ends. Correct it by confirming "link=…" or "unlink=…".</summary>
     [Experimental(ExperimentalApi.Id)]
-    public ChainAnswer Chain() => DocumentChain.Of(Draft);
+    public ChainAnswer Chain(CancellationToken cancel = default) => DocumentChain.Of(Draft, [], cancel);
 
     /// <summary>Who is in control, and the weak points.</summary>
     public ByLawReview Review(CancellationToken cancel = default) => Apparat.Review.Of(Draft.Scenario, Draft.ReviewSource, cancel);

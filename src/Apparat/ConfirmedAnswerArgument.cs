@@ -36,7 +36,7 @@ internal sealed record ConfirmedAnswerArgument(string Id, string? Words = null, 
     public SavedAnswers AddTo(ByLawDocument byLaws, MeetingKind? meeting, CancellationToken cancel)
     {
         var draft = byLaws.Draft;
-        if (Id == TypedLink.Add && Clause is null && ChoiceMeant(byLaws) is { Rules: [var chosen] })
+        if (Id == TypedLink.Add && Clause is null && ChoiceMeant(byLaws, cancel) is { Rules: [var chosen] })
             return Parse(chosen).AddTo(byLaws, meeting, cancel);
         if (Id is TypedLink.Add or TypedLink.Delete)
             return new LinkConfirmer(draft, byLaws.Index(cancel), cancel).Save(Name ?? "", isDeleted: Id == TypedLink.Delete);
@@ -65,10 +65,10 @@ internal sealed record ConfirmedAnswerArgument(string Id, string? Words = null, 
     }
 
     // "Yes", "no" and "nobody" answer the open question of the chain. Where that proposes an answer, it is the first choice.
-    private ControlChoice? ChoiceMeant(ByLawDocument byLaws)
+    private ControlChoice? ChoiceMeant(ByLawDocument byLaws, CancellationToken cancel)
     {
         var word = Writing.Capital(Words?.TrimEnd('.').ToLowerInvariant() ?? "");
-        if (word is not ("Yes" or "No" or "Nobody") || byLaws.Chain().Question is not { } question)
+        if (word is not ("Yes" or "No" or "Nobody") || byLaws.Chain(cancel).Question is not { } question)
             return null;
         return word == "Yes" && question.IsProposal
             ? question.Choices[0]

@@ -77,8 +77,7 @@ public static class Lint
     public static LintedCharter Document(ScenarioDraft draft, string file, IEnumerable<string> changes, CancellationToken cancel = default)
     {
         ArgumentNullException.ThrowIfNull(draft);
-        // The rows of the document do not follow a change of its scenario.
-        var source = changes.Any() ? draft.ReviewSource with { Control = _ => null, Chain = _ => null } : draft.ReviewSource;
+        var source = changes.Any() ? WithoutRows(draft, cancel) : draft.ReviewSource;
         // Without lines no output offers to edit the document as if it were YAML.
         return Of(
             new(ScenarioFile.Amended(draft.Scenario, changes, []), [], ImmutableDictionary<string, ImmutableArray<string>>.Empty, []),
@@ -118,6 +117,20 @@ public static class Lint
             Chain = source is null ? ScenarioChain.Of(scenario, Context(scenario)) : null,
         };
         return charter.Source is null ? charter : Review.Narrow(charter, cancel);
+    }
+
+    // The rows of a document do not follow a change of its scenario. A circle that only they show must not seem cured by it.
+    private static ReviewSource WithoutRows(ScenarioDraft draft, CancellationToken cancel)
+    {
+        var chain = DocumentChain.WithoutFix(draft, cancel);
+        var isOnlyInRows = chain.IsWarning && ScenarioChain.Of(draft.Scenario, Context(draft.Scenario)) is not { IsWarning: true };
+        var kept = isOnlyInRows
+            ? chain with
+            {
+                Notes = chain.Notes.Add("This is the document as it stands. Apparat cannot test your changes against these links."),
+            }
+            : null;
+        return draft.ReviewSource with { Control = _ => null, Chain = (_, _) => kept };
     }
 
     private static bool IsImported(Charter charter) =>

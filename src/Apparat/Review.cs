@@ -78,7 +78,10 @@ public static class Review
         var asked = review.Questions.SelectMany(q =>
             q.Findings.Select(f => f with { Message = q.Text.TrimEnd('.'), Measured = "", Notes = [], Story = null })
         );
-        return charter with { Result = charter.Result with { Findings = [.. weak.Concat(common).Concat(asked).Select(WithCaveat)] } };
+        var findings = weak.Concat(common).Concat(asked).Select(WithCaveat).ToList();
+        if (ChainFinding.Of(review.Chain, charter.Scenario!.Charter, findings) is { } ofChain)
+            findings.Insert(0, ofChain);
+        return charter with { Result = charter.Result with { Findings = [.. findings] } };
 
         // The people and days of a takeover come from the rulebook, where that has them.
         Finding Uncounted(Finding f) => review.Control is null ? f : f with { Story = null, Notes = [] };

@@ -52,7 +52,7 @@ internal sealed record CheckView(
                     .Select(alert => alert.Replace("with: apparat rules", "under “Questions for you”.", StringComparison.Ordinal)),
             ],
             RulesView.Of(draft, review),
-            ChainView.Of(review.Chain ?? DocumentChain.Of(draft)),
+            ChainView.Of(review.Chain ?? DocumentChain.Of(draft, [], cancel)),
             review.Opening,
             review.NoPoint,
             review.Seats is { } seats ? new([.. seats.Drawn], seats.Words, seats.Question, [.. seats.Clauses], seats.Certainty) : null,

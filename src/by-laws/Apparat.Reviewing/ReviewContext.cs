@@ -46,7 +46,7 @@ internal sealed class ReviewContext
     public SureFigures Sure => field ??= new(this);
 
     /// <summary>Who chooses whom, by the document or else by the scenario; null if that names no such body.</summary>
-    public ChainAnswer? Chain => field ??= Source.Chain([]) ?? ScenarioChain.Of(Scenario, Charter);
+    public ChainAnswer? Chain => field ??= Source.Chain([], Charter.Cancel) ?? ScenarioChain.Of(Scenario, Charter);
 
     public TestedFix TestedFix => field ??= new(this);
 

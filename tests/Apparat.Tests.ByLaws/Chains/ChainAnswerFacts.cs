@@ -1,3 +1,5 @@
+using System.Text.Json.Nodes;
+using Apparat.Linting;
 using Apparat.Rulebooks.Chains;
 
 namespace Apparat.Tests;
@@ -163,6 +165,45 @@ public sealed class ChainAnswerFacts
     )]
     public void A_correction_in_plain_words_keeps_its_shares_and_its_ends(string rules, string words, string text) =>
         Assert.StartsWith(text, TypedRules.Open(rules).Confirm($"link={words}").Chain().Text);
+
+    [Theory]
+    [InlineData(
+        "members elect",
+        "The chair appoints a majority of the board. The members elect the rest. The board elects the chair.",
+        "There is a circle"
+    )]
+    [InlineData("Mayor appoints", Circle, "There is a circle")]
+    [InlineData("members elect", "The Congress elects the board.", "Who chooses the Congress?")]
+    public void A_changed_chooser_is_asked_about_and_saved_as_it_is_read(string before, string now, string headline)
+    {
+        var saved = TypedRules.Open($"The {before} the board. The board elects the chair.").Confirm($"link=The {before} the board");
+        var changed = TypedRules.Open(now, saved.Answers);
+
+        Assert.Equal(ChainEnd.Unknown, changed.Chain().Ends);
+        Assert.StartsWith(headline, changed.Choose(changed.Chain().Question!.Choices[0].Label).Chain().Headline);
+    }
+
+    [Theory]
+    [InlineData("The Founder serves for life. The Founder appoints the board.", null)]
+    [InlineData("The members elect the board.", "link=Board > vets > Board")]
+    [InlineData("The board meets monthly. The board has nine seats.", "link=Board > chooses > Board")]
+    public void A_warning_of_the_chain_is_an_error_that_no_unrelated_change_cures(string rules, string? link)
+    {
+        var draft = (link is null ? TypedRules.Open(rules) : TypedRules.Open(rules).Confirm(link)).Draft;
+
+        foreach (var changes in new string[][] { [], ["there are no alliances"] })
+            Assert.Contains(
+                "\"level\": \"error\"",
+                JsonNode.Parse(SarifFindings.Render([Lint.Document(draft, "rules.txt", changes)], "1"))!["runs"]![0]!["results"]!.ToString()
+            );
+    }
+
+    [Theory]
+    [InlineData("The Board elects the Board.")]
+    [InlineData(Circle + " The Board has 7 members.")]
+    [InlineData("The Chair appoints the Panel. The Panel appoints the Board. The Board elects the Chair. The charity has no members.")]
+    public void A_fix_gives_no_power_to_members_who_do_not_exist(string rules) =>
+        Assert.Contains("an independent body", TypedRules.Open(rules).Chain().Fix);
 
     [Fact]
     public void An_answer_for_an_earlier_version_does_not_clear_a_new_circle()

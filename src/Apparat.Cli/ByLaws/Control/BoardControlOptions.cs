@@ -104,9 +104,9 @@ internal sealed class BoardControlOptions(Terminal terminal)
         catch (ByLawException refused)
         {
             if (asJson)
-                terminal.Write(ControlJson.Of(new ControlAnswer(refused.Message, []) { Chain = byLaws.Chain() }));
+                terminal.Write(ControlJson.Of(new ControlAnswer(refused.Message, []) { Chain = byLaws.Chain(cancel) }));
             else
-                terminal.Prose(ChainText.Of(byLaws.Chain(), terminal.Fit(Width)));
+                terminal.Prose(ChainText.Of(byLaws.Chain(cancel), terminal.Fit(Width)));
             throw;
         }
     }

@@ -17,7 +17,7 @@ internal sealed class ControlInterview(Terminal terminal, CancellationToken canc
     public ByLawDocument Run(ByLawDocument byLaws)
     {
         var (told, answers) = ("", 0);
-        while (byLaws.Chain() is var chain && (chain.Question is not null || !byLaws.Control(cancel).Questions.IsEmpty))
+        while (byLaws.Chain(cancel) is var chain && (chain.Question is not null || !byLaws.Control(cancel).Questions.IsEmpty))
         {
             terminal.Say((answers++ > 0 ? "\n" : "") + ChainText.Of(chain with { Question = null }, terminal.Fit(Width)));
             if (chain.Question is null)
@@ -48,7 +48,7 @@ internal sealed class ControlInterview(Terminal terminal, CancellationToken canc
     public ByLawDocument Choose(ByLawDocument byLaws, string typed)
     {
         var parts = typed.Split('=', 2, StringSplitOptions.TrimEntries);
-        var onChain = byLaws.Chain().Question;
+        var onChain = byLaws.Chain(cancel).Question;
         var open = onChain?.Id == parts[0] ? [onChain] : byLaws.Control(cancel).Questions;
         var question =
             open.FirstOrDefault(one => one.Id == parts[0])

@@ -25,6 +25,8 @@ public static class MarkdownFindings
             text.Append(
                 $"{Code(charter.File)}: {charter.Count}{charter.Reservations}{(charter.Source?.Sheet is null ? $"; {Cell(charter.Cost)}" : "")}.\n\n"
             );
+            if ((charter.Review?.Chain ?? charter.Chain) is { } chain)
+                text.Append($"{Cell(chain.Text)}\n\n");
             foreach (var paragraph in charter.Review?.Control?.Text ?? [])
                 text.Append($"{Cell(paragraph)}\n\n");
             if (charter.Open.Any())

@@ -18,7 +18,7 @@ public static class ReviewJson
             ["summary"] = review.Summary,
             ["opening"] = review.Opening,
             ["seats"] = review.Seats is { } seats ? Of(seats) : null,
-            ["control"] = review.Control is { } control ? ControlJson.Of(control.Answer) : null,
+            ["control"] = review.Control is { } control ? ControlJson.Of(control.Answer with { Chain = review.Chain }) : null,
             ["read_by_model"] = review.IsReadByModel,
             ["model_points"] = JsonFindings.Array(review.ModelPoints, Of),
             ["top"] = JsonFindings.Array(review.Top, Of),

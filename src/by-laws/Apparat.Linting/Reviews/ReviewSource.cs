@@ -49,7 +49,7 @@ public sealed record ReviewSource(ImmutableArray<CitedSentence> Sentences)
     internal Func<CancellationToken, ImmutableArray<AdoptionStep>>? StepsToAmend { get; init; }
 
     /// <summary>Works out who chooses whom after some changes; null if only the scenario is at hand.</summary>
-    internal Func<ImmutableArray<Safeguard>, ChainAnswer?> Chain { get; init; } = _ => null;
+    internal Func<ImmutableArray<Safeguard>, CancellationToken, ChainAnswer?> Chain { get; init; } = (_, _) => null;
 
     /// <summary>Whether a person has confirmed any rule.</summary>
     internal bool HasSavedAnswers { get; init; }
@@ -61,7 +61,7 @@ public sealed record ReviewSource(ImmutableArray<CitedSentence> Sentences)
     internal ReviewSource After(string? safeguard) =>
         this with
         {
-            Chain = later => Chain(Safeguard.Parse(safeguard) is { } first ? [first, .. later] : later),
+            Chain = (later, cancel) => Chain(Safeguard.Parse(safeguard) is { } first ? [first, .. later] : later, cancel),
             Control = cancel =>
                 Control(cancel) is { Missing: [] } study
                     ? (Safeguard.Parse(safeguard) is { } known ? study.With(known) : study.WithUntriedMotion())

@@ -13,41 +13,58 @@ internal static class DocumentChain
 {
     /// <param name="draft">The document.</param>
     /// <param name="tried">Changes that are made first.</param>
-    public static ChainAnswer Of(ScenarioDraft draft, params ImmutableArray<Safeguard> tried)
+    /// <param name="cancel">Stops the work.</param>
+    public static ChainAnswer Of(ScenarioDraft draft, ImmutableArray<Safeguard> tried, CancellationToken cancel)
     {
-        var written = new Organisation(draft.Page.Rulebook, new() { Seats = DocumentControl.SizesOf(draft) }, CancellationToken.None);
-        var rules = tried.Aggregate(written, (sofar, change) => change.AddTo(sofar));
-        var answer = new ChainWriter(rules.Chain, body => SectionOn(body, draft)).Write();
-        if (tried.IsEmpty && AfterChange(draft, answer) is { } reopened)
-            return reopened;
-        var routes = answer.IsWarning && tried.IsEmpty ? DocumentControl.TryStudy(draft, rules.Cancel) : null;
+        var rules = tried.Aggregate(RulesOf(draft, cancel), (sofar, change) => change.AddTo(sofar));
+        var answer = tried.IsEmpty ? WithoutFix(draft, cancel) : Write(draft, rules);
+        if (!answer.IsWarning)
+            return answer;
+        var routes = tried.IsEmpty ? DocumentControl.TryStudy(draft, cancel) : null;
         return (routes?.Fixes ?? new FixSearch(rules)).AddTo(answer);
     }
 
-    // Answers that were saved for an earlier version must not clear a circle or an appointer in this one.
-    private static ChainAnswer? AfterChange(ScenarioDraft draft, ChainAnswer saved)
+    public static ChainAnswer WithoutFix(ScenarioDraft draft, CancellationToken cancel)
     {
-        if (saved.Ends is not (ChainEnd.Members or ChainEnd.Shared) || draft.Page.Saved.Versions.Change is null)
+        var answer = Write(draft, RulesOf(draft, cancel));
+        return AfterChange(draft, answer, cancel) ?? answer;
+    }
+
+    private static Organisation RulesOf(ScenarioDraft draft, CancellationToken cancel) =>
+        new(draft.Page.Rulebook, new() { Seats = DocumentControl.SizesOf(draft) }, cancel);
+
+    private static ChainAnswer Write(ScenarioDraft draft, Organisation rules) =>
+        new ChainWriter(rules.Chain, body => SectionOn(body, draft)).Write();
+
+    // Answers that were saved for an earlier version must not hide a circle or another chooser in this one.
+    private static ChainAnswer? AfterChange(ScenarioDraft draft, ChainAnswer saved, CancellationToken cancel)
+    {
+        if (saved is { IsWarning: true } or { Ends: ChainEnd.Unknown } || draft.Page.Saved.Versions.Change is null)
             return null;
         var names = SavedAnswers.None with { Names = draft.Choices.Answers.Names };
-        var now = Of(Drafter.Draft(draft.Source, draft.Choices with { Answers = names }, CancellationToken.None));
-        if (now.Ends is not (ChainEnd.Circle or ChainEnd.Appointer))
+        var now = WithoutFix(Drafter.Draft(draft.Source, draft.Choices with { Answers = names }, cancel), cancel);
+        var hasOtherChooser = now.Links.Where(link => link.IsOnMainLine).Select(Ends).Except(saved.Links.Select(Ends)).Any();
+        var endsElsewhere = now.Ends is ChainEnd.Circle or ChainEnd.Appointer && now.Ends != saved.Ends;
+        if (!hasOtherChooser && !endsElsewhere)
             return null;
         const string Text = "The rules have changed since the saved answers. Which holds now?";
-        var links = now.Links.Select(link => $"{TypedLink.Add}={link.Words}@{link.Clauses[0].Id}");
+        var links = now.Links.Select(link => $"{TypedLink.Add}={link.Words}{(link.Clauses is [var first, ..] ? $"@{first.Id}" : "")}");
+        var read = now.Ends == ChainEnd.Unknown ? "the links above" : now.Headline;
         return now with
         {
             Ends = ChainEnd.Unknown,
             Headline = Text,
             IsWarning = false,
-            Fix = "",
+
             Question = new(
                 TypedLink.Add,
                 Text,
                 [],
-                [new($"As Apparat reads them: {now.Headline}", [.. links]), new($"As it was saved: {saved.Headline}", [DocumentChange.Id])]
+                [new($"As Apparat reads them: {read}", [.. links]), new($"As it was saved: {saved.Headline}", [DocumentChange.Id])]
             ),
         };
+
+        static (string, string) Ends(ChainLink link) => (link.From, link.To);
     }
 
     private static IEnumerable<Excerpt> SectionOn(string body, ScenarioDraft draft)

@@ -56,7 +56,7 @@ internal static class DocumentControl
         var answer = study.Answer(sentences.For);
         return answer with
         {
-            Chain = DocumentChain.Of(draft),
+            Chain = study.Fixes.AddTo(DocumentChain.WithoutFix(draft, study.Organisation.Cancel)),
             Change = draft.Page.Saved.Versions.Change,
             Questions = [.. answer.Questions.Select(sentences.WithSection)],
         };

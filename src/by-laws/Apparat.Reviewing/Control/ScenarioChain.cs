@@ -39,6 +39,11 @@ internal static class ScenarioChain
             return charter.Graph.Organs.FirstOrDefault(organ => organ.Name == draft.Board);
         var chosen = charter.Ordinary.Where(edge => edge.Hold == Hold.Fill).Select(edge => edge.Held).ToHashSet();
         var inCircles = charter.Groups().Where(nodes => nodes.Count > 1).SelectMany(nodes => nodes).ToHashSet();
+        inCircles.UnionWith(
+            from edge in charter.Ordinary
+            where edge.Hold == Hold.Fill && edge.Holder == edge.Held
+            select charter.Graph[edge.Held].Index
+        );
         var bodies =
             from organ in charter.Graph.Organs
             where organ is { Count: null, PartOf: null } && (chosen.Contains(organ.Id) || organ.Joins.Any(chosen.Contains))

@@ -22,7 +22,7 @@ internal static class ScenarioControl
             .ToList();
         var headline = routes is [var first, ..]
             ? first.Text
-            : "In a scenario, Apparat works out routes only round a circle. For other weak points, use \"apparat lint\".";
+            : "In a scenario, Apparat works out routes only round a circle of elections and appointments. For other weak points, use \"apparat lint\".";
         var guessed = charter.Organs.Where(organ => !organ.Assumed.IsEmpty).Select(organ => organ.NameInText).ToList();
         return new(headline, [])
         {

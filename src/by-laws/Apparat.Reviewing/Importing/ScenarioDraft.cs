@@ -75,7 +75,7 @@ public sealed record ScenarioDraft(
             Places = ClausePlaces.Of(Source),
             IsAdopterPlain = Page.Reply is not null || SoleAdopterChecker.IsPlain(Page),
             StepsToAmend = cancel => AmendingSteps.Of(this, cancel),
-            Chain = tried => DocumentChain.Of(this, tried),
+            Chain = (tried, cancel) => DocumentChain.Of(this, tried, cancel),
             HasSavedAnswers = Page
                 .Rulebook.Rows.Concat(Page.Rulebook.Meetings.SelectMany(meeting => meeting.Rows))
                 .Any(row => row.IsConfirmed),

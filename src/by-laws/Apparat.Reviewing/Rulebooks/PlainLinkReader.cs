@@ -21,6 +21,7 @@ internal sealed class PlainLinkReader
 {
     private readonly ScenarioDraft _draft;
     private readonly ResolvedText _text;
+    private readonly CancellationToken _cancel;
 
     public PlainLinkReader(ScenarioDraft draft, string words, CancellationToken cancel)
     {
@@ -31,15 +32,16 @@ internal sealed class PlainLinkReader
             .Select(body => $"the {body.Name}");
         int[] starts = [0, .. SentenceSplitter.Starts(words), words.Length];
         var sentences = known.Concat(starts.Zip(starts[1..], (start, end) => words[start..end].Trim().TrimEnd('?')));
-        (_draft, _text) = (
+        (_draft, _cancel, _text) = (
             draft,
+            cancel,
             LinkReader.Read([.. sentences.Select(sentence => new SourceSentence(sentence, []))], draft.Page.Names.Board, cancel)
         );
     }
 
     public IEnumerable<PlainLink> Read() =>
         _text.Sentences.LastOrDefault()?.Phrases is [{ Kind: PhraseKind.Noun, Mention.Body: { } named }]
-            ? DocumentChain.Of(_draft).Question?.AsksFor is { } asked
+            ? DocumentChain.WithoutFix(_draft, _cancel).Question?.AsksFor is { } asked
                 ? [From(named, asked)]
                 : []
             : [.. Denials(), .. Choices(), .. Powers()];
@@ -102,7 +104,7 @@ internal sealed class PlainLinkReader
         // If the members may nominate, nobody does so alone.
         var ended =
             from link in _text.Sentences.Exists(sentence => sentence.Has(Sign.OpenBallot, isDenied: false))
-                ? DocumentChain.Of(_draft).Links
+                ? DocumentChain.WithoutFix(_draft, _cancel).Links
                 : []
             where link.Kind == LinkKind.Nominates
             select new TypedLink(link.From, link.Kind, link.To);

@@ -97,6 +97,9 @@ public sealed record ChainLink(string From, string Does, string To, LinkKind Kin
     /// <summary>How many seats it fills, if those are counted and are not all.</summary>
     public int? Seats { get; init; }
 
+    /// <summary>Which part of the seats it fills; null for all.</summary>
+    internal SeatCountQualifier? Amount { get; init; }
+
     /// <summary>The same as <c>--confirm</c> takes it after "link=" or "unlink=".</summary>
-    public string Words => $"{new TypedLink(From, Kind, To, Seats)}";
+    public string Words => $"{new TypedLink(From, Kind, To, Seats) { Amount = Amount }}";
 }

@@ -48,6 +48,7 @@ internal sealed class ChainWriter(Chain chain, Func<string, IEnumerable<Excerpt>
             IsOnMainLine = chain.MainLine.Contains(link),
             IsConfirmed = IsConfirmed(link),
             Seats = _words.SeatsOf(link),
+            Amount = _words.AmountOf(link),
         };
 
     private static bool IsConfirmed(Link link) => link.Rows.All(row => row.IsConfirmed);

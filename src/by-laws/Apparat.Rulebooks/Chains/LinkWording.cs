@@ -43,14 +43,26 @@ internal sealed class LinkWording(Rulebook book)
 
     /// <summary>"five", "up to two", "most" or "the rest"; null if the link is for all seats.</summary>
     public string? ShareOf(Link link) =>
+        AmountOf(link) switch
+        {
+            null => null,
+            SeatCountQualifier.Exactly => NumberWords.Of(SeatsOf(link)!.Value),
+            SeatCountQualifier.AtMost => $"up to {NumberWords.Of(SeatsOf(link)!.Value)}",
+            SeatCountQualifier.Most => "most",
+            SeatCountQualifier.Rest => "the rest",
+            _ => "some",
+        };
+
+    /// <summary>That of all its groups together; null if the link is for all seats.</summary>
+    public SeatCountQualifier? AmountOf(Link link) =>
         GroupsOf(link) switch
         {
             [] => null,
-            var own when own.TrueForAll(group => group.IsCounted) => (
-                own.Exists(group => group.Amount == SeatCountQualifier.AtMost) ? "up to " : ""
-            ) + NumberWords.Of(own.Sum(group => group.Seats)),
-            var own when own.Exists(group => group.Amount == SeatCountQualifier.Most) => "most",
-            var own => own.Exists(group => group.Amount == SeatCountQualifier.Rest) ? "the rest" : "some",
+            var own when own.TrueForAll(group => group.Amount == SeatCountQualifier.Exactly) => SeatCountQualifier.Exactly,
+            var own when own.TrueForAll(group => group.IsCounted) => SeatCountQualifier.AtMost,
+            var own when own.Exists(group => group.Amount == SeatCountQualifier.Most) => SeatCountQualifier.Most,
+            var own when own.Exists(group => group.Amount == SeatCountQualifier.Rest) => SeatCountQualifier.Rest,
+            _ => SeatCountQualifier.Some,
         };
 
     /// <summary>Null if they are not counted, or are all.</summary>

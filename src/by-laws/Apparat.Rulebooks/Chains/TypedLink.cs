@@ -19,7 +19,7 @@ internal sealed partial record TypedLink(string From, LinkKind Kind, string To, 
     public SeatCountQualifier? Amount { get; init; } = Seats is null ? null : SeatCountQualifier.Exactly;
 
     [GeneratedRegex(
-        @"^(?<from>.+?) > ((?<kind>chooses)( (?<seats>[1-9][0-9]{0,3}))?|(?<kind>nominates|vets|replaces|admits)) > (?<to>.+)$",
+        @"^(?<from>.+?) > ((?<kind>chooses)( (?<seats>[1-9][0-9]{0,3})| (?<share>most|rest|some))?|(?<kind>nominates|vets|replaces|admits)) > (?<to>.+)$",
         RegexOptions.ExplicitCapture | RegexOptions.IgnoreCase,
         Timeout.Infinite
     )]
@@ -28,13 +28,18 @@ internal sealed partial record TypedLink(string From, LinkKind Kind, string To, 
     /// <summary>Null for words in any other form.</summary>
     public static TypedLink? Parse(string words) =>
         Form.Match(words) is { Success: true, Groups: var parts }
-            ? new(
+            ? new TypedLink(
                 parts["from"].Value.Trim(),
                 Enum.Parse<LinkKind>(parts["kind"].Value, ignoreCase: true),
                 parts["to"].Value.Trim(),
                 parts["seats"].Success ? int.Parse(parts["seats"].Value, CultureInfo.InvariantCulture) : null
-            )
+            ).WithShare(parts["share"].Value)
             : null;
 
-    public override string ToString() => $"{From} > {Kind.ToString().ToLowerInvariant()}{(Seats is null ? "" : $" {Seats}")} > {To}";
+    public override string ToString() => $"{From} > {Kind.ToString().ToLowerInvariant()}{Share} > {To}";
+
+    private string Share => Seats is not null ? $" {Seats}" : $" {Amount}".TrimEnd().ToLowerInvariant();
+
+    private TypedLink WithShare(string word) =>
+        word is "" ? this : this with { Amount = Enum.Parse<SeatCountQualifier>(word, ignoreCase: true) };
 }

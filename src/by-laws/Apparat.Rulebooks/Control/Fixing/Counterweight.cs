@@ -20,7 +20,7 @@ internal sealed record Counterweight(string Id, string Words, params ImmutableAr
         var book = rules.Book;
         if (book.Find<OutsideRow>(Outsiders) is not null)
             return Independent;
-        if (rules.HasMembers)
+        if (rules.HasMembers && !AreMembersGuessed(book))
             return new(BodyIds.Members, "the members");
         if (book.Rows.OfType<ElectorateRow>().FirstOrDefault(row => row.IsElectorate) is { } voters)
             return new(voters.Body, rules.The(voters.Body));
@@ -34,5 +34,10 @@ internal sealed record Counterweight(string Id, string Words, params ImmutableAr
     // Rules with tiers between the leaders and their electors have members, even if they do not mention them.
     private static bool HasDelegates(Chain chain) =>
         chain is { Ends: ChainEnd.Circle, MainLine.Count: > 2 }
-        && chain.Book.Find<BodyRow>(BodyIds.Members) is not { Exists: false, IsConfirmed: true };
+        && chain.Book.Find<BodyRow>(BodyIds.Members) is not ({ Exists: false } and ({ IsConfirmed: true } or { Sources: [_, ..] }));
+
+    private static bool AreMembersGuessed(Rulebook book) =>
+        book.Find<BodyRow>(BodyIds.Members) is { Certainty: Certainty.PleaseCheck }
+        && !book.Rows.OfType<PowerRow>().Any(power => power.Key.Body == BodyIds.Members)
+        && !book.Rows.OfType<SeatRow>().SelectMany(seats => seats.Choosers).Any(by => by.Id == BodyIds.Members);
 }
