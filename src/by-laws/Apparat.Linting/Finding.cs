@@ -61,18 +61,18 @@ public sealed record Finding
     /// <summary>
     /// The same for the same finding however clauses move about the file: a hash of the rule's id, the clauses and the organs.
     /// </summary>
-    public string Fingerprint
+    public string Fingerprint => FingerprintWith(ClauseIds);
+
+    internal IEnumerable<string> ClauseIds => Evidence.Select(e => e.Clause?.Text ?? "").Where(id => id.Length > 0);
+
+    /// <summary>The fingerprint that it would have if it cited these clauses.</summary>
+    internal string FingerprintWith(IEnumerable<string> clauses)
     {
-        get
-        {
-            var of = Evidence
-                .Select(e => e.Clause is { } c ? c.Text : "")
-                .Where(t => t.Length > 0)
-                .Distinct()
-                .Order(StringComparer.Ordinal);
-            var text = string.Join('\n', [Rule.Id, .. of, "", .. Organs.Order(StringComparer.Ordinal)]);
-            return Key.Of(text).ToString("x16", CultureInfo.InvariantCulture);
-        }
+        var text = string.Join(
+            '\n',
+            [Rule.Id, .. clauses.Distinct().Order(StringComparer.Ordinal), "", .. Organs.Order(StringComparer.Ordinal)]
+        );
+        return Key.Of(text).ToString("x16", CultureInfo.InvariantCulture);
     }
 
     /// <summary>The finding with who could use it; the number of people goes among its measures.</summary>

@@ -176,6 +176,22 @@ public sealed class LintFacts : AtTheConsole
         Assert.False((bool)said.Json["runs"]![0]!["invocations"]![0]!["executionSuccessful"]!);
     }
 
+    [Theory]
+    [InlineData("", ExitCode.Done)]
+    [InlineData("\nThe colours of the Club are blue and white.\n", ExitCode.Findings)]
+    public async Task A_finding_that_cites_other_clauses_stays_accepted_while_its_document_is_the_same(string added, int code)
+    {
+        var (file, baseline) = (Write("club.md", Rowers.Text(Rowers.MayExpel)), Path("baseline.json"));
+        await Run("lint", file, "--write-baseline", baseline);
+        var entries = JsonNode.Parse(await File.ReadAllTextAsync(baseline))!;
+        foreach (var entry in entries["accepted"]!.AsArray())
+            (entry!["fingerprint"], entry["reason"], entry["owner"]) = ($"old {entry["fingerprint"]}", "Later", "Ada");
+        await File.WriteAllTextAsync(baseline, entries.ToJsonString());
+        await File.AppendAllTextAsync(file, added);
+
+        Assert.Equal(code, (await Run("lint", file, "--baseline", baseline)).Code);
+    }
+
     [Fact]
     public async Task A_file_that_cannot_be_read_leaves_no_empty_baseline()
     {

@@ -126,7 +126,7 @@ public sealed class WithheldMotionFacts
         // A known circle would have its own fix in place of the majority.
         var open = draft.ReviewSource with
         {
-            Chain = _ => new(Rulebooks.Chains.ChainEnd.Unknown, "", []),
+            Chain = (_, _) => new(Rulebooks.Chains.ChainEnd.Unknown, "", []),
             Control = _ => null,
         };
         var cancel = TestContext.Current.CancellationToken;

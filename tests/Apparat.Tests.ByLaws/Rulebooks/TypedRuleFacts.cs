@@ -68,6 +68,7 @@ public sealed class TypedRuleFacts
     [InlineData("amend=two thirds of the votes cast by members", "members amend: two thirds of the votes cast")]
     [InlineData("limit=no more than 2 terms", "board limit: 2 terms")]
     [InlineData("new bequest=9 votes", "members bequest: 9 votes")]
+    [InlineData("bequest=9 votes", "members bequest: 9 votes")]
     [InlineData("quorom=9", "members quorum: 9 members")]
     [InlineData("comittee amend=two thrids of those voting", "board amend: two thirds of the votes cast")]
     [InlineData("seats=we elect 8 and the Parish appoints 1", "board seats: 8 by the Members; 1 by the Parish")]
@@ -106,7 +107,7 @@ public sealed class TypedRuleFacts
     [InlineData("quorum=10% or 20", 1, "members quorum: 10% of the members or 20, whichever is more")]
     [InlineData("quorum=5, including two officers", 0, "members quorum: 5 members, provided they include two officers")]
     [InlineData("quorum=10% of those who vote", 0, "members quorum: 10% of the members")]
-    [InlineData("rewrite=3/4 of cast@8", 0, "members amend: three quarters of the votes cast")]
+    [InlineData("ammendd=3/4 of cast@8", 0, "members amend: three quarters of the votes cast")]
     public void What_is_left_open_is_settled_by_one_choice(string typed, int choice, string saved) =>
         Assert.Equal(saved, Saved(Assert.Throws<ByLawException>(() => Saved(typed)).Choices[choice].Rule));
 

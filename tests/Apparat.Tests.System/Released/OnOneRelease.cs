@@ -60,7 +60,34 @@ public abstract class OnOneRelease(string version, string byLaws) : OnReleasedFi
 
     internal JsonNode Printed(string name) => JsonNode.Parse(File.ReadAllText(Then($"json/{name}.json")))!;
 
-    internal async Task<JsonNode> Meeting(params string[] options) => (await Run(["meeting", ByLaws, .. options, "--json"])).Json;
+    internal async Task<JsonNode> Meeting(params string[] options)
+    {
+        var said = await Run(["meeting", ByLaws, .. options, "--json"]);
+        Assert.Equal(ExitCode.Done, said.Code);
+        return said.Json;
+    }
+
+    internal async Task StillAccepts(string name)
+    {
+        var baseline = Then($"{name}-baseline.json");
+
+        var said = await Run("lint", Then($"{name}.txt"), "--baseline", baseline, "--json");
+
+        Assert.Equal(ExitCode.Done, said.Code);
+        Assert.All(said.Json["charters"]![0]!["findings"]!.AsArray(), finding => Assert.NotNull(finding!["accepted"]));
+        Assert.Equal(ExitCode.Findings, (await Run("lint", Then($"{name}.txt"), "--json")).Code);
+    }
+
+    // Objects may have gained fields.
+    internal static void KeepsEveryValue(JsonNode? then, JsonNode? now, params string[] except)
+    {
+        if (then is JsonObject fields)
+            Assert.All(fields.ExceptBy(except, one => one.Key), one => KeepsEveryValue(one.Value, now![one.Key], except));
+        else if (then is JsonArray items && items.Count == now!.AsArray().Count)
+            Assert.All(items, (item, at) => KeepsEveryValue(item, now[at], except));
+        else
+            Assert.Equal($"{then}", $"{now}");
+    }
 
     internal void KeepsFieldsAndValues(string printed, JsonNode now, params string[] values) =>
         KeepsFieldsAndValues(Printed(printed), now, values);

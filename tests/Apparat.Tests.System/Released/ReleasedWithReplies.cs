@@ -181,14 +181,17 @@ public sealed class ReleasedWithReplies() : OnOneRelease("0.5.0", "allotment.txt
         KeepsFieldsAndValues("game", said.Json, "edition", "moves", "results", "news", "contenders", "turn");
     }
 
-    // Objects may have gained fields.
-    private static void KeepsEveryValue(JsonNode? then, JsonNode? now)
+    [Fact]
+    public Task A_baseline_still_passes_the_check() => StillAccepts("allotment");
+
+    [Theory]
+    [InlineData("budget=passes unless a majority of all members vote against")]
+    [InlineData("loans=75% of those present")]
+    public async Task A_new_name_adds_a_decision(string rule)
     {
-        if (then is JsonObject fields)
-            Assert.All(fields, one => KeepsEveryValue(one.Value, now![one.Key]));
-        else if (then is JsonArray items && items.Count == now!.AsArray().Count)
-            Assert.All(items, (item, at) => KeepsEveryValue(item, now[at]));
-        else
-            Assert.Equal($"{then}", $"{now}");
+        var said = await Run("meeting", ByLaws, "--confirm", rule);
+
+        Assert.Equal(ExitCode.Done, said.Code);
+        Assert.Contains($"Added a new rule: {rule.Split('=')[0]}.", said.Error, StringComparison.Ordinal);
     }
 }

@@ -57,7 +57,14 @@ internal sealed class LintTargetRunner(Terminal terminal, LintSettingsResolver s
             var charter = set.IsDocument
                 ? Document(set)
                 : With(Lint.File(file, Changes, cancel), set.Draft is null ? null : StaleDraftChecker.Of(terminal, set.Draft, cancel));
-            charter = settings.Apply(charter with { Accepted = Accepted(charter.Name), DraftFile = draft }, rules);
+            charter = settings.Apply(
+                charter with
+                {
+                    Accepted = new AcceptedMatcher(charter).Match(Accepted(charter.Name)),
+                    DraftFile = draft,
+                },
+                rules
+            );
             Charters.Add(
                 charter.Source is null ? charter
                 : WantsMotions ? Review.AddTo(charter, cancel)

@@ -47,12 +47,18 @@ public sealed record Baseline(ImmutableArray<Accepted> Entries)
         {
             ["schema"] = Schema,
             ["accepted"] = JsonFindings.Array(
-                charters.SelectMany(c => c.Result.Findings.Select(f => (c, f))).DistinctBy(x => (x.c.Name, x.f.Fingerprint)),
+                (
+                    from c in charters
+                    let matcher = new AcceptedMatcher(c)
+                    from f in c.Result.Findings
+                    select (c, f, subject: matcher.SubjectOf(f))
+                ).DistinctBy(x => (x.c.Name, x.f.Fingerprint)),
                 x =>
                     (JsonNode)
                         new JsonObject
                         {
                             ["fingerprint"] = x.f.Fingerprint,
+                            ["subject"] = x.subject,
                             ["charter"] = x.c.Name,
                             ["rule"] = x.f.Rule.Id,
                             ["finding"] = x.f.Message,
@@ -81,6 +87,7 @@ public sealed record Baseline(ImmutableArray<Accepted> Entries)
         return new Accepted(Needed("fingerprint"), Text("rule"), Needed("reason"), Needed("owner"), day.Length > 0 ? expires : null)
         {
             Charter = Text("charter"),
+            Subject = Text("subject"),
         };
 
         string Text(string key) => (node as JsonObject)?[key]?.ToString() ?? "";

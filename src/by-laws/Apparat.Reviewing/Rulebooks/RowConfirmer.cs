@@ -71,7 +71,7 @@ internal sealed class RowConfirmer
             : (_meeting.Find(_name.Id) is not null || kind.Name == "proxies")
                 && RowGrammar.Read(new(_meeting.Body, _name.Id), _typed.Words, _context).Value is RuleRow;
 
-    // A further deadline changes no count. A further decision could hide that a correction went astray.
+    // A name that is close to a known one may be a correction that went astray.
     private void EnsureItIsMeantAsNew()
     {
         var mistyped = RuleNames.MistypedAs(_name.Id);
@@ -92,16 +92,12 @@ internal sealed class RowConfirmer
         var alike = _meeting
             .Rows.Where(row => row.Part != MeetingRuleKind.Tie && (row.Part == MeetingRuleKind.Deadline) == isDeadline)
             .ToList();
-        var isPlainlyNew = isDeadline
-            ? Cited is not null || Nearest.To(_name.Id, alike.Select(row => row.Id)) is null
-            : rule.Part == MeetingRuleKind.Majority
-                && Cited is not null
-                && !alike.Exists(row =>
-                    !row.IsInherited && (row.Id == RuleIds.Ordinary || RuleIds.UsualDecisions.Contains(row.Id)) && HasSameClause(row)
-                );
+        var near = Nearest.To(_name.Id, alike.Select(row => row.Id));
+        var hasOwnClause = Cited is not null && (isDeadline || !alike.Exists(row => row.Id == near && HasSameClause(row)));
+        var isPlainlyNew = (isDeadline || rule.Part == MeetingRuleKind.Majority) && (near is null || hasOwnClause);
         if (_isCalledNew || MayBeNew || (isPlainlyNew && _typed.Name.EndsWith(_name.Id, StringComparison.OrdinalIgnoreCase)))
             return;
-        var offered = alike.OrderBy(row => (!HasSameClause(row), row.Part != rule.Part)).Take(MostOffered);
+        var offered = alike.OrderBy(row => (row.Id != near, !HasSameClause(row), row.Part != rule.Part)).Take(MostOffered);
         throw new ByLawException($"There is no rule \"{_typed.Name}\". Which do you mean?")
         {
             Choices =

@@ -1,0 +1,49 @@
+using System.Globalization;
+using Apparat.Numerics;
+
+namespace Apparat.Linting;
+
+/// <summary>
+/// Finds the entry of a baseline for each finding. In a document, a later release may cite other clauses for the same finding,
+/// which changes its fingerprint.
+/// </summary>
+internal sealed class AcceptedMatcher(LintedCharter charter)
+{
+    private readonly string? _document = charter.Source is { Sheet: not null } source ? Hash(source.Sentences.Select(s => s.Text)) : null;
+
+    /// <summary>The same for as long as its rule, its bodies and the document are; null in a scenario.</summary>
+    public string? SubjectOf(Finding finding) => _document is null ? null : Hash([_document, finding.FingerprintWith([])]);
+
+    /// <summary>The entries by today's fingerprints. No entry accepts two findings.</summary>
+    public ImmutableDictionary<string, Accepted> Match(ImmutableDictionary<string, Accepted> entries)
+    {
+        if (_document is null)
+            return entries;
+        var findings = charter.Result.Findings;
+        var spare = entries
+            .RemoveRange(findings.Select(f => f.Fingerprint))
+            .Values.OrderBy(e => e.Fingerprint, StringComparer.Ordinal)
+            .ToList();
+        foreach (var finding in findings.ExceptBy(entries.Keys, f => f.Fingerprint))
+        {
+            if (spare.Find(one => one.Rule == finding.Rule.Id && IsFor(one, finding)) is not { } entry)
+                continue;
+            spare.Remove(entry);
+            entries = entries.Add(finding.Fingerprint, entry);
+        }
+        return entries;
+    }
+
+    // An entry without a subject cannot show that the document is unchanged. So only one clause may have come or gone.
+    private bool IsFor(Accepted entry, Finding finding)
+    {
+        if (entry.Subject.Length > 0)
+            return entry.Subject == SubjectOf(finding);
+        var cited = finding.ClauseIds.ToImmutableHashSet();
+        return charter.Scenario!.Charter.Clauses.Any(clause =>
+            finding.FingerprintWith(cited.SymmetricExcept([clause.Id.Text])) == entry.Fingerprint
+        );
+    }
+
+    private static string Hash(IEnumerable<string> lines) => Key.Of(string.Join('\n', lines)).ToString("x16", CultureInfo.InvariantCulture);
+}
