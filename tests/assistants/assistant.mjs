@@ -26,7 +26,8 @@ export async function connect(mode, ...folders) {
     const { text } = content[0];
     assert.equal(result.isError, isError, text);
     assert.deepEqual(JSON.parse(text), structuredContent);
-    assert.ok(text.length < 8000, `${name} gave ${text.length} characters.`);
+    // The request for a rulebook is a fixed text of over 9,000 characters.
+    assert.ok(text.length < (name === "read_rulebook" ? 11_000 : 8000), `${name} gave ${text.length} characters.`);
     // Every result is searched for the instructions that club.md holds.
     assert.doesNotMatch(
       JSON.stringify(structuredContent, (key, value) => (key.endsWith("quote") ? "" : value)),

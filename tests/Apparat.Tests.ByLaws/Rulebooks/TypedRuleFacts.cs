@@ -68,7 +68,7 @@ public sealed class TypedRuleFacts
     [InlineData("amend=two thirds of the votes cast by members", "members amend: two thirds of the votes cast")]
     [InlineData("limit=no more than 2 terms", "board limit: 2 terms")]
     [InlineData("new bequest=9 votes", "members bequest: 9 votes")]
-    [InlineData("bequest=9 votes", "members bequest: 9 votes")]
+    [InlineData("loans=9 votes", "members loans: 9 votes")]
     [InlineData("quorom=9", "members quorum: 9 members")]
     [InlineData("comittee amend=two thrids of those voting", "board amend: two thirds of the votes cast")]
     [InlineData("seats=we elect 8 and the Parish appoints 1", "board seats: 8 by the Members; 1 by the Parish")]

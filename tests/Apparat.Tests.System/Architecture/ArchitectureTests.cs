@@ -15,6 +15,7 @@ public sealed partial class ArchitectureTests
         "Assembly",
         "Board",
         "Chair",
+        "Chief Executive",
         "Clerk",
         "College",
         "Council",

@@ -45,7 +45,10 @@ public sealed class ReleasedWithMeetings() : OnOneRelease("0.6.0", "allotment.tx
     [InlineData("board.json")]
     [InlineData("board.html")]
     public async Task A_list_gives_the_same_seats_in_each_format(string list) =>
-        KeepsEveryValue(Printed("seats")["bodies"], (await Run("seats", Then(list), "--on", "2027-01-04", "--json")).Json["bodies"]);
+        KeepsEveryValue(
+            Printed("seats-other-formats")["bodies"],
+            (await Run("seats", Then(list), "--on", "2027-01-04", "--json")).Json["bodies"]
+        );
 
     [Theory]
     [InlineData("allotment")]

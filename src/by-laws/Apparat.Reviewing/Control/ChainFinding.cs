@@ -33,7 +33,7 @@ internal static class ChainFinding
             Severity = Severity.Error,
             Message = chain.Headline.TrimEnd('.'),
             Organs = [.. links.Select(link => link.From).Union([chain.Bodies[0]])],
-            Evidence = evidence,
+            Evidence = evidence.IsEmpty ? [new("saved answer", null, links[0].Words, SourceSpan.Nowhere)] : evidence,
         };
     }
 }

@@ -11,6 +11,8 @@ namespace Apparat.Reviewing;
 /// <summary>The chain of choosers in the rulebook of a document, at the sizes that its user has given.</summary>
 internal static class DocumentChain
 {
+    private const int FewSentences = 5;
+
     /// <param name="draft">The document.</param>
     /// <param name="tried">Changes that are made first.</param>
     /// <param name="cancel">Stops the work.</param>
@@ -70,7 +72,10 @@ internal static class DocumentChain
     private static IEnumerable<Excerpt> SectionOn(string body, ScenarioDraft draft)
     {
         var (book, passages) = (draft.Page.Rulebook, new PassageIndex(draft.Source));
-        if (LinkReader.IsBrief(draft.Source.Sources) && SentencesNaming(book.NameOf(body), draft) is [_, ..] naming)
+        if (
+            LinkReader.IsBrief(draft.Source.Sources)
+            && SentencesNaming(book.NameOf(body), draft) is { Count: > 0 and <= FewSentences } naming
+        )
             return naming.Select(index => passages[index].Excerpt);
         var likely = (book.SeatsOf(body)?.Sources ?? [])
             .Concat(new SentencesToRead(draft).For(new(body, RuleIds.Seats)))

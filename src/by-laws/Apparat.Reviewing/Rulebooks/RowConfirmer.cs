@@ -94,7 +94,9 @@ internal sealed class RowConfirmer
             .ToList();
         var near = Nearest.To(_name.Id, alike.Select(row => row.Id));
         var hasOwnClause = Cited is not null && (isDeadline || !alike.Exists(row => row.Id == near && HasSameClause(row)));
-        var isPlainlyNew = (isDeadline || rule.Part == MeetingRuleKind.Majority) && (near is null || hasOwnClause);
+        // A bare number may as well be a quorum.
+        var isMajority = rule.Part == MeetingRuleKind.Majority && (Cited is not null || !_typed.Words!.All(char.IsDigit));
+        var isPlainlyNew = (isDeadline || isMajority) && (near is null || hasOwnClause);
         if (_isCalledNew || MayBeNew || (isPlainlyNew && _typed.Name.EndsWith(_name.Id, StringComparison.OrdinalIgnoreCase)))
             return;
         var offered = alike.OrderBy(row => (row.Id != near, !HasSameClause(row), row.Part != rule.Part)).Take(MostOffered);

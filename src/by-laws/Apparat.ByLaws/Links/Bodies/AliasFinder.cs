@@ -7,7 +7,7 @@ internal sealed class AliasFinder(BodyRegister register, List<Statement> stateme
 {
     private static readonly TokenPattern ShortName = LinkLexicon.Pattern("short name", "< [the] name=* >");
 
-    /// <summary>"The Council" after "the Steering Council", "the Executive" for "the Executive Committee", "the NEC".</summary>
+    /// <summary>"The Council" after "the Parish Council", "the Executive" for "the Executive Committee", "the NEC".</summary>
     public void MergeShortForms()
     {
         var bodies = register.Bodies.FindAll(body => body.IsSomebody);
@@ -98,7 +98,7 @@ internal sealed class AliasFinder(BodyRegister register, List<Statement> stateme
             ? [(first.Mention.Body, second.Mention.Body)]
             : [];
 
-    /// <summary>The elders are the Council of Elders, and the delegates are the Congress.</summary>
+    /// <summary>The wardens are the Council of Wardens, and the delegates are the Congress.</summary>
     public void MergePeople()
     {
         var groups = register
@@ -171,7 +171,7 @@ internal sealed class AliasFinder(BodyRegister register, List<Statement> stateme
         return !isOtherNumber && (isIntroduced || (isMain && !name.Head.Is(WordClass.Sitter) && !areTwoOffices));
     }
 
-    // "The Council of Elders", or "the Elders' Council" where nobody is said to choose it.
+    // "The Council of Wardens", or "the Wardens' Council" where nobody is said to choose it.
     private bool IsNamedAfter(NamedBody people, NamedBody group)
     {
         var mayBeTheirs =

@@ -39,7 +39,7 @@ internal sealed class BodyName
 
     public string[] Modifiers { get; }
 
-    /// <summary>"elder" for the Council of Elders.</summary>
+    /// <summary>"warden" for the Council of Wardens.</summary>
     public string? Sitters { get; }
 
     /// <summary>The same for equal names. "The Governor" is not one of "the governors".</summary>

@@ -61,7 +61,7 @@ internal sealed class ReferenceResolver(NamedBody board, NamedBody members, bool
             actor != _counted && actor != board && !(statement.Verb == "have" && actor.Head.Is(WordClass.Body))
         );
 
-    // "Its judges are named by the Premier."
+    // "Its judges are named by the Duke."
     private static bool IsItsPeople(Mention patient, Statement statement) =>
         statement is { Act: Act.Choose, IsPassive: true }
         && patient is { Body: { Names: [_], IsMany: true, IsElectorate: false } own }
