@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Apparat.ByLaws.Questions;
 using Apparat.Linting;
 using Apparat.Rulebooks.Chains;
 
@@ -66,6 +67,16 @@ public sealed class ChainAnswerFacts
         var links = open.Choose("The Board itself").Chain().Links;
 
         Assert.Equal([("Board", 0), ("Mayor", 1)], links.Select(link => (link.From, link.Clauses.Length)));
+    }
+
+    [Fact]
+    public void The_page_of_rules_names_an_appointer_beside_the_members()
+    {
+        var byLaws = TypedRules.Open(
+            "The Hall is managed by a Board of five trustees. Three trustees are appointed by the Mayor and two are elected by the members."
+        );
+
+        Assert.True(byLaws.Draft.Page[RuleQuestion.BoardChosenBy].Answer.Value.Names("outside"));
     }
 
     [Fact]
@@ -157,6 +168,7 @@ public sealed class ChainAnswerFacts
         "Any member may nominate candidates",
         "Under these rules, the members"
     )]
+    [InlineData("The Mayor appoints the Management Committee.", "Members > chooses > Committee", "Under these rules, the members")]
     [InlineData("The Warden appoints the board.", "nobody", "The Warden chooses the Board.")]
     [InlineData(
         "The Developer appoints the Board until all lots are sold. Thereafter the members elect the Board.",

@@ -42,7 +42,8 @@ internal sealed class LinkAnswers
             return fact;
 
         // "The members" alone must not clear a board that may choose itself.
-        var isOfMembers = seats.Choosers.Any(by => by.Id == BodyIds.Members);
+        var hasMembers = seats.Choosers.Any(by => by.Id == BodyIds.Members);
+        var isOfMembers = hasMembers && (!_text.IsBrief || seats.Choosers.All(by => by.Id == BodyIds.Members));
         var isKnown = seats.Choosers.Any(by => fact.Answer.Value.Names(by.Role));
         if (isOfMembers ? !fact.Answer.Value.IsSilent : isKnown && !_text.IsBrief)
             return fact;

@@ -130,10 +130,12 @@ internal sealed class LinkEditor
             throw new ByLawException($"\"{name}\" cannot be the name of a body. Give its full name, or delete the link.");
         var words = new LinkWording(_book);
         var ids = _book.Bodies.Select(body => body.Id).Union([BodyIds.Board, BodyIds.Members]).ToList();
+        var isShortForBoard = words.Name(BodyIds.Board).EndsWith($" {name}", StringComparison.OrdinalIgnoreCase);
         var known =
             ids.Find(id => id == typed)
             ?? ids.Find(id => new[] { typed, name }.Contains(words.Name(id), StringComparer.OrdinalIgnoreCase))
-            ?? ids.Find(id => id == BodyIds.For(name));
+            ?? ids.Find(id => id == BodyIds.For(name))
+            ?? (isShortForBoard ? BodyIds.Board : null);
         return known is null ? new(BodyIds.Committee, name) { Id = BodyIds.NewFor(name, ids.Contains) } : _book.ChooserOf(known);
     }
 }

@@ -57,7 +57,10 @@ export function Downloads({ version, onClose }: { version: Version; onClose(): v
       {answers && (
         <button class="offer" onClick={() => download(nameAfter(version.source, ".answers.yaml"), answers)}>
           <strong>Your answers</strong>{" "}
-          <span class="hint">Keep this file next to your document. Drop both on the page, and you are not asked again.</span>
+          <span class="hint">
+            Drop this file on the page with your document, and you are not asked again. For the terminal, give both the same name, such as
+            rules.docx and rules.answers.yaml.
+          </span>
         </button>
       )}
     </Dialog>

@@ -152,7 +152,7 @@ export function Workspace({ opened, session, at, isBusy }: Props) {
           <div class="pane-head">
             <div class="pane-switch">
               <button aria-pressed={!showsRules} onClick={() => turnTo()}>
-                Weak points ({view.points.length})
+                Weak points{view.points.length > 0 && ` (${view.points.length})`}
               </button>
               <button aria-pressed={showsRules} onClick={() => turnTo("rules")}>
                 Rules on one page
