@@ -79,6 +79,12 @@ public sealed class ChainAnswerFacts
         Assert.True(byLaws.Draft.Page[RuleQuestion.BoardChosenBy].Answer.Value.Names("outside"));
     }
 
+    [Theory]
+    [InlineData("The board has such number of directors established by the board.")]
+    [InlineData("The board admits members. The board appoints the chair, and may revoke the appointment at any time.")]
+    public void A_power_over_a_thing_makes_no_circle(string rules) =>
+        Assert.Equal(ChainEnd.Members, TypedRules.Open($"The members elect the board. {rules}").Chain().Ends);
+
     [Fact]
     public void A_first_period_gets_both_answers_and_a_question()
     {

@@ -1,3 +1,4 @@
+using Apparat.ByLaws.Questions;
 using Apparat.Linting.Reviews;
 using Apparat.Rulebooks.Chains;
 
@@ -38,9 +39,11 @@ internal sealed class ChainAgreement(ReviewContext rules)
             Steps = [new(Effect, chain.Links[0].From, chain.Bodies[0])],
         };
 
-    // A chain that ends at the members may have missed the sentence of the point.
+    // A chain that is open, or that ends at the members, may have missed the sentence of the point.
     private bool NamesOtherChooser(ChainAnswer chain, List<QuotedClause> clauses)
     {
+        if (chain.Ends == ChainEnd.Unknown && rules.Doubts.Answer(RuleQuestion.BoardChosenBy) == BodyIds.Board)
+            return false;
         var choosers = chain.Links.Where(link => link.To == chain.Bodies[0]).Select(link => link.From).ToList();
         var hasReadIt = chain.Ends is ChainEnd.Circle or ChainEnd.Appointer || clauses.Take(1).Any(rules.TestedFix.IsOnChain);
         return hasReadIt && choosers is not [] && !choosers.Contains(chain.Bodies[0]);

@@ -7,7 +7,7 @@ namespace Apparat.Reviewing.Page;
 
 /// <summary>What the reader of links finds in a document, weighed against the learned reader.</summary>
 /// <remarks>
-/// A chooser that a sentence names outranks the learned answer. In whole by-laws, "the members" is sure only if both readers say so.
+/// A sole chooser that a sentence names outranks the learned answer. In whole by-laws, "the members" is sure only if both readers say so.
 /// </remarks>
 internal sealed class LinkAnswers
 {
@@ -41,15 +41,26 @@ internal sealed class LinkAnswers
         if (seats is null || seats.Groups.Any(group => !group.By.IsBody))
             return fact;
 
-        // "The members" alone must not clear a board that may choose itself.
-        var hasMembers = seats.Choosers.Any(by => by.Id == BodyIds.Members);
-        var isOfMembers = hasMembers && (!_text.IsBrief || seats.Choosers.All(by => by.Id == BodyIds.Members));
-        var isKnown = seats.Choosers.Any(by => fact.Answer.Value.Names(by.Role));
-        if (isOfMembers ? !fact.Answer.Value.IsSilent : isKnown && !_text.IsBrief)
+        var roles = seats.Choosers.Select(by => by.Role).Distinct().ToList();
+        var outranks = roles switch
+        {
+            // "The members" must not clear a board that may choose itself.
+            _ when seats.Groups.MaxBy(SizeOf)?.By.Id == BodyIds.Members => false,
+            _ when _text.IsBrief => true,
+            // The page has one word for all who vote at a general meeting. The chain keeps an assembly apart.
+            [BodyIds.Committee] when fact.Answer.Value.Names(BodyIds.Members) => false,
+            [var only] => !fact.Answer.Value.Names(only),
+            // In whole by-laws, one of several choosers is often misread.
+            _ => false,
+        };
+        if (!outranks && !fact.Answer.Value.IsSilent)
             return fact;
         var named = RowAnswers.Naming(seats.Choosers, _passages.Of(seats.Sources));
         return RuleResolver.Weigh(fact, new(named, AnswerOrigin.Named, _text.IsBrief ? Certainty.Sure : Certainty.PleaseCheck));
     }
+
+    private static int SizeOf(SeatGroup group) =>
+        group.Amount is SeatCountQualifier.Rest or SeatCountQualifier.Most ? int.MaxValue : group.Seats;
 
     /// <param name="learned">Who chooses the board by the learned reader alone.</param>
     /// <param name="final">The same line of the page in the end.</param>
