@@ -85,6 +85,19 @@ public sealed class ChainAnswerFacts
     public void A_power_over_a_thing_makes_no_circle(string rules) =>
         Assert.Equal(ChainEnd.Members, TypedRules.Open($"The members elect the board. {rules}").Chain().Ends);
 
+    [Theory]
+    [InlineData("A majority of the directors is a quorum.", ChainEnd.Unknown)]
+    [InlineData("Each member has one vote.", ChainEnd.Members)]
+    public void An_election_at_the_annual_meeting_clears_whole_by_laws_only_if_members_vote(string rule, ChainEnd ends)
+    {
+        const string Rules =
+            "The Board of Directors manages the club. The directors shall be elected at the annual meeting. "
+            + "The President may call a special meeting of members.";
+        var boats = Enumerable.Range(1, 50).Select(at => $"\n\nBoat {at} is kept in the shed over the winter.");
+
+        Assert.Equal(ends, TypedRules.Open($"{Rules} {rule}{string.Concat(boats)}").Chain().Ends);
+    }
+
     [Fact]
     public void A_first_period_gets_both_answers_and_a_question()
     {

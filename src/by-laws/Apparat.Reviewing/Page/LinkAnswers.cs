@@ -91,7 +91,7 @@ internal sealed class LinkAnswers
         if (_text.IsBrief)
             return BoardSeats ?? guess;
         if (BoardSeats is { } named && named.Groups.All(group => group.By.IsBody))
-            return named.Choosers.Any(by => by.Id == BodyIds.Members) && !learned.Answer.Value.Names(BodyIds.Members)
+            return named.Choosers.Any(by => by.Id == BodyIds.Members) && !AreMembersBorneOut(learned)
                 ? named with
                 {
                     Certainty = Certainty.PleaseCheck,
@@ -116,6 +116,9 @@ internal sealed class LinkAnswers
                 learned.Answer.Probability >= Likely && rest.By.Id == ImpliedChooser.In(_text) ? Certainty.Sure : Certainty.PleaseCheck,
         };
     }
+
+    // "Elected at the annual meeting" may be a meeting of the directors, if no sentence gives the members a vote.
+    private bool AreMembersBorneOut(PageFact learned) => learned.Answer.Value.Names(BodyIds.Members) && _text.Has(Sign.Franchise);
 
     // A person's short answer names the choosers. Their numbers stay as they were read.
     private SeatRow? AsGiven(PageFact fact) =>

@@ -10,7 +10,7 @@ internal static class ImpliedChooser
     {
         if (!text.Sentences.Exists(IsOnMembersElecting))
             return BodyIds.Board;
-        return !text.Sentences.Exists(SpeaksAgainstMembers) && IsBoardElected(text) ? BodyIds.Members : null;
+        return !text.Sentences.Exists(SpeaksAgainstMembers) && text.Has(Sign.Franchise) && IsBoardElected(text) ? BodyIds.Members : null;
     }
 
     /// <summary>The sentences that speak against the members as the last choosers, and that gave no link.</summary>

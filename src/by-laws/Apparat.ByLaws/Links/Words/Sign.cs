@@ -49,6 +49,9 @@ internal enum Sign
     OpenDoor,
     Expelling,
     Membership,
+
+    /// <summary>Ordinary members vote, or make a quorum.</summary>
+    Franchise,
     Refilling,
     Appeal,
     NoMembers,
