@@ -42,7 +42,7 @@ internal sealed class OrdinaryChoices
         return isChooserNamed ? own : [.. own, .. AsOfficers(body).Take(1)];
     }
 
-    // "The Congress consists of the regional secretaries": whoever holds them holds it.
+    // "The Congress consists of the regional secretaries": whoever chooses the secretaries chooses the Congress.
     private static IEnumerable<Choice> PartsIn(Statement statement)
     {
         var (wholes, parts) = statement.Act switch
