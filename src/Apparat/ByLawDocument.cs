@@ -97,7 +97,8 @@ public sealed class ByLawDocument
 
     /// <summary>Who chooses whom, and where that chain ends. Correct it by confirming "link=…" or "unlink=…".</summary>
     [Experimental(ExperimentalApi.Id)]
-    public ChainAnswer Chain(CancellationToken cancel = default) => DocumentChain.Of(Draft, [], cancel);
+    public ChainAnswer Chain(CancellationToken cancel = default) =>
+        DocumentChain.Of(Draft, [], stop => DocumentControl.TryStudy(Draft, stop), cancel);
 
     /// <summary>Who is in control, and the weak points.</summary>
     public ByLawReview Review(CancellationToken cancel = default) => Apparat.Review.Of(Draft.Scenario, Draft.ReviewSource, cancel);

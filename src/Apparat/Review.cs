@@ -49,7 +49,13 @@ public static class Review
         ArgumentNullException.ThrowIfNull(charter);
         var rules = new ReviewContext(charter.Scenario!, charter.Source, cancel);
         var hidden = new HashSet<string>();
-        var review = ReviewWriter.Write(rules, IsWanted, charter.Alerts);
+        var isUnchanged =
+            ReferenceEquals(charter.Reviewed.Scenario, charter.Scenario) && ReferenceEquals(charter.Reviewed.Source, charter.Source);
+        var isWhole = charter.Accepted.IsEmpty && charter.RulesOff.IsEmpty;
+        var review = ReviewWriter.WithAlerts(
+            isWhole && isUnchanged ? charter.Reviewed.Review! : ReviewWriter.Write(rules, IsWanted),
+            charter.Alerts
+        );
         if (hidden.Count > 0)
         {
             var said = $"Not shown: {Writing.Count(hidden.Count, "finding")} that you accepted or switched off.";
@@ -79,9 +85,12 @@ public static class Review
             q.Findings.Select(f => f with { Message = q.Text.TrimEnd('.'), Measured = "", Notes = [], Story = null })
         );
         var findings = weak.Concat(common).Concat(asked).Select(WithCaveat).ToList();
-        if (ChainFinding.Of(review.Chain, charter.Scenario!.Charter, findings) is { } ofChain)
-            findings.Insert(0, ofChain);
-        return charter with { Result = charter.Result with { Findings = [.. findings] } };
+
+        return charter with
+        {
+            Result = charter.Result with { Findings = [.. findings] },
+            Reviewed = (charter.Scenario, charter.Source, review),
+        };
 
         // The people and days of a takeover come from the rulebook, where that has them.
         Finding Uncounted(Finding f) => review.Control is null ? f : f with { Story = null, Notes = [] };

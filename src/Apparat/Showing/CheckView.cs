@@ -52,7 +52,7 @@ internal sealed record CheckView(
                     .Select(alert => alert.Replace("with: apparat rules", "under “Questions for you”.", StringComparison.Ordinal)),
             ],
             RulesView.Of(draft, review),
-            ChainView.Of(review.Chain ?? DocumentChain.Of(draft, [], cancel)),
+            ChainView.Of(review.Chain ?? draft.ReviewSource.Chain([], cancel)!),
             review.Opening,
             review.NoPoint,
             review.Seats is { } seats ? new([.. seats.Drawn], seats.Words, seats.Question, [.. seats.Clauses], seats.Certainty) : null,
@@ -100,10 +100,10 @@ internal sealed record ReviewPointView(
             point.Severity,
             point.Certainty,
             point.Statement,
-            point.Effect,
+            point.IsInOpening ? "This is the warning at the top." : point.Effect,
             [.. point.Clauses],
             point.Check,
-            point.Fix,
+            point.IsInOpening ? "" : point.Fix,
             [.. point.Steps]
         );
 }

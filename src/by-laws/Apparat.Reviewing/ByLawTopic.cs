@@ -8,21 +8,27 @@ namespace Apparat.Reviewing;
 /// <param name="IsPerBody">Whether each body has its own rule on it, so that a sentence about another body does not count.</param>
 internal sealed record ByLawTopic(TopicPhrase[] Entries, string Name = "", bool IsPerBody = false)
 {
-    public static ByLawTopic Quorum { get; } = new([TopicPhrase.Quorum], "the quorum", IsPerBody: true);
-    public static ByLawTopic Meeting { get; } = new([TopicPhrase.Meeting]);
+    public static ByLawTopic Quorum { get; } = new([TopicPhrase.Quorum], "the quorum", IsPerBody: true) { Rule = RuleIds.Quorum };
     public static ByLawTopic OfficersNeeded { get; } = new([TopicPhrase.Member, TopicPhrase.OfficersNeeded]);
     public static ByLawTopic FailedMeeting { get; } = new([TopicPhrase.SecondMeeting], "meetings without a quorum");
-    public static ByLawTopic Removal { get; } = new([TopicPhrase.Removal], "removal from office", IsPerBody: true);
-    public static ByLawTopic RemovalVote { get; } = new([TopicPhrase.Ousting, TopicPhrase.HighShare], "the majority for a removal");
-    public static ByLawTopic Term { get; } = new([TopicPhrase.Term], "terms of office", IsPerBody: true);
+    public static ByLawTopic Removal { get; } =
+        new([TopicPhrase.Removal], "removal from office", IsPerBody: true) { Rule = RuleIds.Remove };
+    public static ByLawTopic Term { get; } =
+        new([TopicPhrase.Term], "terms of office", IsPerBody: true)
+        {
+            Rule = RuleIds.Term,
+            WithoutFigure = new([TopicPhrase.VotedIn, TopicPhrase.Yearly]),
+        };
     public static ByLawTopic Appeal { get; } = new([TopicPhrase.Appeal], "appeals");
-    public static ByLawTopic Grounds { get; } = new([TopicPhrase.Grounds]);
-    public static ByLawTopic Absence { get; } = new([TopicPhrase.Absence]);
-    public static ByLawTopic Idleness { get; } = new([TopicPhrase.Idleness]);
     public static ByLawTopic LesserPapers { get; } = new([TopicPhrase.LesserPapers]);
     public static ByLawTopic MainPaper { get; } = new([TopicPhrase.MainPaper]);
     public static ByLawTopic Misconduct { get; } = new([TopicPhrase.Misconduct]);
-    public static ByLawTopic Calling { get; } = new([TopicPhrase.Assembly, TopicPhrase.Calling], "who can call a meeting", IsPerBody: true);
+    public static ByLawTopic Calling { get; } =
+        new([TopicPhrase.Assembly, TopicPhrase.Calling], "who can call a meeting", IsPerBody: true)
+        {
+            Rule = RuleIds.Request,
+            WithoutFigure = new([TopicPhrase.Member, TopicPhrase.Asking, TopicPhrase.SpecialCall]),
+        };
     public static ByLawTopic Requisition { get; } =
         new([TopicPhrase.Assembly, TopicPhrase.Asking, TopicPhrase.SpecialCall], IsPerBody: true);
     public static ByLawTopic Anything { get; } = new([], "any matter");
@@ -30,47 +36,24 @@ internal sealed record ByLawTopic(TopicPhrase[] Entries, string Name = "", bool 
     public static ByLawTopic Expulsion { get; } = new([TopicPhrase.Expulsion], "expulsion");
     public static ByLawTopic Proxies { get; } = new([TopicPhrase.Proxies], "proxies");
     public static ByLawTopic ProxyLimit { get; } = new([TopicPhrase.Proxy, TopicPhrase.ProxyLimit], "proxies");
-    public static ByLawTopic Vacancy { get; } = new([TopicPhrase.Vacancy], "vacancies", IsPerBody: true);
+    public static ByLawTopic Vacancy { get; } = new([TopicPhrase.Vacancy], "vacancies", IsPerBody: true) { Rule = RuleIds.Vacancy };
     public static ByLawTopic Departure { get; } = new([TopicPhrase.Departure]);
-    public static ByLawTopic AnyCause { get; } = new([TopicPhrase.AnyCause]);
-    public static ByLawTopic Appointees { get; } = new([TopicPhrase.Appointees]);
 
-    public static ByLawTopic Hurdles { get; } = new([TopicPhrase.Hurdles]);
     public static ByLawTopic RulesOfOrder { get; } = new([TopicPhrase.RulesOfOrder]);
-    public static ByLawTopic Interim { get; } =
-        new([TopicPhrase.Filling, TopicPhrase.Interim], "how long appointees stay", IsPerBody: true);
     public static ByLawTopic Nomination { get; } = new([TopicPhrase.Nomination], "nominations");
     public static ByLawTopic Agenda { get; } = new([TopicPhrase.Agenda], "the agenda");
     public static ByLawTopic Amending { get; } = new([TopicPhrase.Change, TopicPhrase.Rules], "amendments");
-    public static ByLawTopic Election { get; } = new([TopicPhrase.Election], "elections", IsPerBody: true);
-    public static ByLawTopic RegularElections { get; } = new([TopicPhrase.VotedIn, TopicPhrase.Yearly]);
+    public static ByLawTopic Election { get; } = new([TopicPhrase.Election], "elections", IsPerBody: true) { Rule = RuleIds.Elect };
     public static ByLawTopic Answering { get; } = new([TopicPhrase.Election], "the time to answer an appointment", IsPerBody: true);
     public static ByLawTopic Joining { get; } = new([TopicPhrase.Joining], "who may join and vote");
-    public static ByLawTopic Approval { get; } = new([TopicPhrase.Approval]);
     public static ByLawTopic Applicants { get; } = new([TopicPhrase.Applicants, TopicPhrase.Approval]);
     public static ByLawTopic EndOfMembership { get; } = new([TopicPhrase.Member, TopicPhrase.Ending]);
-    public static ByLawTopic Debts { get; } = new([TopicPhrase.Debts]);
     public static ByLawTopic OpenDoor { get; } = new([TopicPhrase.MemberOrJoin, TopicPhrase.OpenDoor]);
-    public static ByLawTopic WithoutAVote { get; } = new([TopicPhrase.Voteless]);
-    public static ByLawTopic Stopgaps { get; } = new([TopicPhrase.Stopgaps]);
-    public static ByLawTopic OtherOpenings { get; } = new([TopicPhrase.Openings]);
-    public static ByLawTopic Membership { get; } = new([TopicPhrase.Membership]);
-    public static ByLawTopic Ownership { get; } = new([TopicPhrase.Member, TopicPhrase.Owners]);
-    public static ByLawTopic Waiting { get; } = new([TopicPhrase.Vote, TopicPhrase.Waiting], "how soon new members vote");
-    public static ByLawTopic Helpers { get; } = new([TopicPhrase.Helpers]);
-    public static ByLawTopic Insiders { get; } = new([TopicPhrase.Insiders]);
-    public static ByLawTopic Petition { get; } = new([TopicPhrase.WayRound]);
-    public static ByLawTopic Ratifying { get; } = new([TopicPhrase.Ratifying]);
-    public static ByLawTopic OneMatter { get; } = new([TopicPhrase.OneMatter]);
-    public static ByLawTopic Veto { get; } = new([TopicPhrase.Veto]);
-    public static ByLawTopic Limits { get; } = new([TopicPhrase.Limits]);
-    public static ByLawTopic NarrowExpulsion { get; } = new([TopicPhrase.NarrowExpulsion]);
+    public static ByLawTopic Waiting { get; } =
+        new([TopicPhrase.Vote, TopicPhrase.Waiting], "how soon new members vote") { Rule = RuleIds.Wait };
     public static ByLawTopic HigherDocument { get; } = new([TopicPhrase.Conflict, TopicPhrase.HigherPapers, TopicPhrase.Prevails]);
-    public static ByLawTopic RemoteVotes { get; } = new([TopicPhrase.Vote, TopicPhrase.Remote], "votes outside meetings");
-    public static ByLawTopic Ties { get; } = new([TopicPhrase.Ties], "tied votes");
+    public static ByLawTopic Ties { get; } = new([TopicPhrase.Ties], "tied votes") { Rule = RuleIds.Tie };
     public static ByLawTopic Affiliation { get; } = new([TopicPhrase.Affiliation], "people with one employer");
-    public static ByLawTopic Waiver { get; } = new([TopicPhrase.Waiver]);
-    public static ByLawTopic Reasons { get; } = new([TopicPhrase.Reasons]);
     public static ByLawTopic Amendment { get; } = new([TopicPhrase.Amendment]);
     public static ByLawTopic AnyChange { get; } = new([TopicPhrase.AnyChange]);
     public static ByLawTopic MayAmend { get; } = new([TopicPhrase.AnyChange, TopicPhrase.AnyPaper]);
@@ -78,6 +61,12 @@ internal sealed record ByLawTopic(TopicPhrase[] Entries, string Name = "", bool 
     public static ByLawTopic OtherWay { get; } = new([TopicPhrase.OtherWay]);
     public static ByLawTopic Articles { get; } = new([TopicPhrase.Articles]);
     public static ByLawTopic MadeRules { get; } = new([TopicPhrase.MadeRules]);
+
+    /// <summary>The id of the row that gives its rule; empty if it has none.</summary>
+    public string Rule { get; private init; } = "";
+
+    /// <summary>Words that give the same rule without a figure, such as yearly elections for a term.</summary>
+    public ByLawTopic? WithoutFigure { get; private init; }
 
     /// <summary>Whether some texts together speak of it.</summary>
     public bool IsIn(params IEnumerable<string> texts) => Array.TrueForAll(Entries, entry => texts.Any(text => Tag(text).Contains(entry)));

@@ -26,5 +26,5 @@ public sealed record ClauseList(string Title, QuotedClause[] Clauses)
     internal static QuotedClause[] AddedByLaw(ReviewContext rules) => Quoted(rules, (clause, _) => clause.DefaultOf is not null);
 
     private static QuotedClause[] Quoted(ReviewContext rules, Func<Clause, Rule, bool> answers) =>
-        [.. rules.Charter.Rules.Where(r => answers(r.Clause, r.Rule)).SelectMany(r => QuotationPicker.Of(rules, [r.Name])).Distinct()];
+        [.. rules.Charter.Rules.Where(r => answers(r.Clause, r.Rule)).SelectMany(r => rules.Quote(r.Name, default)).Distinct()];
 }

@@ -3,6 +3,7 @@ using Apparat.English;
 using Apparat.Linting;
 using Apparat.Linting.Reviews;
 using Apparat.Model;
+using Apparat.Reviewing.Asking;
 using Apparat.Vocabulary;
 using Apparat.Vocabulary.Limits;
 using Apparat.Vocabulary.Powers;
@@ -13,7 +14,7 @@ namespace Apparat.Reviewing;
 internal sealed class DocumentIndex
 {
     private const int MostCited = 3;
-    private const int MostItems = 4;
+
     private const int Reach = 12;
 
     private readonly Scenario _scenario;
@@ -69,20 +70,24 @@ internal sealed class DocumentIndex
     /// <summary>The sentences that speak of a topic, whether they were read or not.</summary>
     public ImmutableArray<CitedSentence> On(ByLawTopic topic) => [.. _sentences.Where(s => topic.IsIn(s))];
 
-    /// <summary>The sentences close to a clause and under its heading that speak of some topics, whether they were read or not.</summary>
-    public ImmutableArray<CitedSentence> Beside(Clause clause, params ByLawTopic[] topics)
+    /// <summary>A sentence with those close to it under its heading.</summary>
+    public IEnumerable<Excerpt> SectionOf(Excerpt cited)
     {
-        if (!_byId.TryGetValue(clause.Id.Text, out var own))
-            return [];
+        var own = _byId[cited.Id];
         var at = _sentences.IndexOf(own);
-        return
-        [
-            .. _sentences
-                .Take(Math.Max(0, at - Reach)..(at + Reach + 1))
-                .Where(s => s.Heading == own.Heading && (own.Heading.Length > 0 || s.Number == own.Number))
-                .Where(s => topics.Any(topic => topic.IsIn(s.Text))),
-        ];
+        return _sentences
+            .Take(Math.Max(0, at - Reach)..(at + Reach + 1))
+            .Where(s => s.Heading == own.Heading && (own.Heading.Length > 0 || s.Number == own.Number))
+            .Select(ExcerptOf);
     }
+
+    /// <summary>The sentences with some ids, each once.</summary>
+    public IEnumerable<CitedSentence> Find(IEnumerable<string> ids) =>
+        ids.Distinct().Select(_byId.GetValueOrDefault).OfType<CitedSentence>();
+
+    public Excerpt ExcerptOf(CitedSentence sentence) => new(sentence.Id, Cite(sentence), Quote(sentence).Text);
+
+    public IEnumerable<QuotedClause> Quote(IEnumerable<Excerpt> cited) => Find(cited.Select(sentence => sentence.Id)).Select(Quote);
 
     /// <summary>The next sentence of the same clause; empty if there is none.</summary>
     public string After(string id) =>
@@ -145,10 +150,7 @@ internal sealed class DocumentIndex
             IsCitedByHeading(sentence) ? sentence.Number
                 : sentence.Number.Length == 0 ? (sentence.Heading.Length > 0 ? sentence.Heading : Writing.Capital(Cite(sentence)))
                 : Writing.Capital(Cite(sentence)) + (sentence.Heading.Length > 0 ? $" ({sentence.Heading})" : ""),
-            string.Join(
-                " … ",
-                _items[sentence.Text].Take(MostItems).Prepend(sentence.Text).Prepend(sentence.LeadIn).Where(t => t.Length > 0)
-            ),
+            string.Join(" … ", _items[sentence.Text].Prepend(sentence.Text).Prepend(sentence.LeadIn).Where(t => t.Length > 0)),
             IsVerbatim: true
         );
 

@@ -12,9 +12,6 @@ internal static class QuantityWording
 
     public static string Months(int months) => months % 12 == 0 ? Writing.Count(months / 12, "year") : Writing.Count(months, "month");
 
-    /// <summary>What follows a period to show how long it is; empty without a day.</summary>
-    public static string AsLongAs(DateOnly? end) => end is { } day ? $": as long as from now until {DateText.MonthOf(day)}" : "";
-
     /// <summary>The same in the words of by-laws, where "the votes" alone would be unclear.</summary>
     public static string InMotion(Majority majority) => majority.Base == MajorityBase.Voting ? $"{Of(majority)} cast" : Of(majority);
 

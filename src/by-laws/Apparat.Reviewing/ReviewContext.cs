@@ -3,16 +3,21 @@ using Apparat.English;
 using Apparat.Language;
 using Apparat.Linting;
 using Apparat.Linting.Reviews;
+using Apparat.Linting.Rules;
 using Apparat.Model;
+using Apparat.Reviewing.Page;
+using Apparat.Reviewing.Points;
 using Apparat.Rulebooks.Chains;
 using Apparat.Rulebooks.Control;
 using Apparat.Vocabulary;
 
 namespace Apparat.Reviewing;
 
-/// <summary>The rules under review: what the linter sees, the document behind it, and the phrases that stories share.</summary>
+/// <summary>The rules under review: what the linter sees, and the rows and the document behind it.</summary>
 internal sealed class ReviewContext
 {
+    private const int MostQuoted = 3;
+
     private readonly Dictionary<string, (Clause Clause, Rule Rule)> _rules;
     private readonly Dictionary<string, OrganId> _bodies;
 
@@ -35,15 +40,21 @@ internal sealed class ReviewContext
 
     public DocumentIndex Document { get; }
 
-    /// <summary>Whether the rules were read from a document. A scenario written by hand is its writer's word, so a story may say more of it.</summary>
+    /// <summary>Whether the rules were read from a document. A scenario written by hand is its writer's word.</summary>
     public bool IsDocument => Scenario.Checks is not null;
 
     /// <summary>Whether its rules were written from a rulebook. Then their sentences are quoted, and never searched.</summary>
     public bool IsFromRows => Scenario.Checks is { IsFromRows: true };
 
-    public FindingDoubts Doubts => field ??= new(this);
+    public ProvisionRows Rows => field ??= new(this);
 
-    public SureFigures Sure => field ??= new(this);
+    /// <summary>Who is who in a document; null for a scenario that was written by hand.</summary>
+    public ScenarioToPage? Roles =>
+        field ??= Scenario.Checks is { } checks ? new(Scenario.Charter, new(checks.Board, checks.Members, checks.Chair)) : null;
+
+    public OrganId? Board => Roles?.Board;
+
+    public OrganId? Chair => Roles?.Chair;
 
     /// <summary>Who chooses whom, by the document or else by the scenario; null if that names no such body.</summary>
     public ChainAnswer? Chain => field ??= Source.Chain([], Charter.Cancel) ?? ScenarioChain.Of(Scenario, Charter);
@@ -53,23 +64,44 @@ internal sealed class ReviewContext
     /// <summary>The routes to control by the rulebook of a document; null without one.</summary>
     public ControlStudy? Control => field ??= Source.Control(Charter.Cancel);
 
+    /// <summary>What the review says of those routes; null while they are open.</summary>
+    public ControlBrief? Brief => field ??= ControlBrief.Of(Control);
+
     /// <summary>The defaults of the law that are not used, because unread words may replace them.</summary>
     public ImmutableArray<Clause> Displaced { get; }
 
     /// <summary>The body of ordinary members that elects somebody; null if there is none.</summary>
     public OrganId? Members => Charter.Graph.Organs.FirstOrDefault(o => o.Count is not null && Charter.ElectionsBy(o.Id).Any())?.Id;
 
-    // The date of a story where the rules give no calendar. It leaves time for the usual periods of notice.
-    private DateOnly Soon => Scenario.Calendar.From.AddMonths(2);
-
     public Organ this[OrganId body] => Charter.Charter[body];
 
     public ImmutableArray<Finding> Findings => field.IsDefault ? field = [.. CharterLinter.Rules.SelectMany(r => r.Check(Charter))] : field;
+
+    public List<Point> Points => field ??= PointFinder.All(this);
+
+    /// <summary>The findings of proofreading.</summary>
+    public IEnumerable<Finding> Slips => Findings.Where(finding => finding.Rule is ProofreadingRule);
+
+    /// <summary>A yes or no to a whole point, from a person or from a sentence that says it in so many words; mostly null.</summary>
+    public string? VerdictOn(string key) =>
+        Scenario.Checks?.Confirmed.GetValueOrDefault(key) ?? Scenario.Checks?.Sure.GetValueOrDefault(key);
+
+    /// <summary>The ids of the sentences that may open a loophole, the likeliest first.</summary>
+    public ImmutableArray<string> SentencesOn(Loophole kind) => Scenario.Checks?.Loopholes.GetValueOrDefault(kind.Id(), []) ?? [];
+
+    /// <summary>The chance that the document has a loophole, and that it is then the worst. A scenario keeps neither.</summary>
+    public (double Chance, double Gravity) OddsOf(Loophole? kind) =>
+        Source.Loopholes.GetValueOrDefault(kind?.Id() ?? "", (Row.UsualChance, TopPoints.UsualGravity));
 
     /// <summary>The bodies that a finding names.</summary>
     public List<OrganId> Bodies(Finding finding) => [.. finding.Organs.Where(_bodies.ContainsKey).Select(name => _bodies[name])];
 
     public Rule Rule(string provision) => _rules[Model.Charter.SentenceOf(provision)].Rule;
+
+    /// <summary>The same before binding law has overridden it.</summary>
+    public Rule AsWritten(string provision) =>
+        Scenario.Charter.Provisions.FirstOrDefault(one => one.Name == Model.Charter.SentenceOf(provision)).Provision as Rule
+        ?? Rule(provision);
 
     public Clause Clause(string provision) => _rules[Model.Charter.SentenceOf(provision)].Clause;
 
@@ -133,35 +165,52 @@ internal sealed class ReviewContext
         : Charter.SizeOf(body) == 1 ? The(body)
         : $"{(Inflection.IsPlural(this[body].Name) ? "one" : "a member")} of {The(body)}";
 
-    /// <summary>The people who carry a vote, as exactly as is sure: "3 of the 5 members of the Board", "a majority of the Board", "the Board".</summary>
-    /// <param name="body">Who votes.</param>
-    /// <param name="provision">The rule under which they vote; null for an ordinary decision.</param>
-    public string Winners(OrganId body, string? provision = null)
+    /// <summary>Whether a provision can be stated as a fact.</summary>
+    public bool IsSure(string provision, OrganId about, Basis basis = Basis.Figure) =>
+        Rows.Behind(provision, about, basis).All(row => row.IsSure);
+
+    /// <summary>The sentences of a provision. Where a sure row cites others, those come in their place.</summary>
+    public IEnumerable<QuotedClause> Quote(string provision, OrganId about)
     {
-        if (Sure.MajorityOf(body, provision) is not { } majority || Charter.SizeOf(body) == 1)
-            return The(body);
-        var isOfTurnout = AreMembers(body) && majority.Base <= MajorityBase.Present;
-        if ((isOfTurnout ? Sure.Turnout(body) : Sure.Size(body)) is null)
-        {
-            // Members may vote by post or online, so only "those present" shows that they meet.
-            return majority.Base == MajorityBase.Present && !AreMembers(body)
-                ? $"{QuantityWording.Of(majority)} at a meeting of {The(body)}"
-                : $"{QuantityWording.ShareOf(majority)} of {The(body)}{(majority.Base == MajorityBase.Present ? " at a meeting" : "")}";
-        }
-        return Charter.VotesFor(body, majority) switch
-        {
-            (_, 1) => The(body),
-            var (needed, present) when AreMembers(body) => isOfTurnout
-                ? $"{needed} votes in a meeting of {Math.Max(present, Charter.Meeting(body, majority).Quorum.In(Charter.SizeOf(body)))}"
-                : $"{needed} of all {Charter.SizeOf(body)} members",
-            var (needed, present) => $"{needed} of the {present} members of {The(body)}",
-        };
+        var clause = Clause(provision);
+        var own = Document.SentencesOf(clause).Select(Document.Quote).ToList();
+        if (own is [])
+            return
+            [
+                new(
+                    clause.Id.Text,
+                    Writing.Capital(Cite(provision)),
+                    clause.Gist ?? $"{Writing.Capital(Charter.Said(provision).Text)}.",
+                    IsVerbatim: false
+                )
+                {
+                    Edition = Document.EditionOf(clause),
+                },
+            ];
+        var cited = Rows.Behind(provision, about, Basis.Power) is [{ IsSure: true } and not SeatRow and var row, ..]
+            ? Document.Quote(row.Sources).ToList()
+            : [];
+        return (cited is [] || cited.Intersect(own).Any() ? own : cited).Take(MostQuoted);
     }
 
-    /// <summary>The people who can use a power.</summary>
-    public string Winners(InfluenceEdge power) => Winners(power.Holder, power.Provision);
+    /// <summary>The seats of a body, or the number of members; null if that is assumed or guessed.</summary>
+    public int? SureSize(OrganId body)
+    {
+        var people = Charter.Graph.WhoMeets(body);
+        var isAssumed = AreMembers(people) ? this[people].Assumed.Contains("count") : IsAssumed(people, AssumedFacts.Size);
+        var isSureOfSeats =
+            people == Board && (Rows.Book.Find<SizeRow>(BodyIds.Board) is { IsSure: true } || VerdictOn(BoardSize.Id) is not null);
+        var isGiven = !IsDocument || IsFromRows || AreMembers(people);
+        return !isAssumed && (isGiven || isSureOfSeats) ? Charter.SizeOf(body) : null;
+    }
 
-    /// <summary>The term of a body in months as it was read; null if there is none. What a story says comes from <see cref="Sure"/>.</summary>
+    public int People(QuorumNorm quorum) => quorum.Least.In(Charter.SizeOf(quorum.Of));
+
+    /// <summary>How many must be present at an ordinary meeting; null if the rules do not say.</summary>
+    public int? QuorumOf(OrganId body) =>
+        Charter.NormsOn<QuorumNorm>(body).Where(one => !one.Norm.Adjourned).Min(one => (int?)People(one.Norm));
+
+    /// <summary>The term of a body in months; null if there is none.</summary>
     public int? Term(OrganId body) =>
         IsAssumed(body, AssumedFacts.Term)
             ? null
@@ -173,52 +222,6 @@ internal sealed class ReviewContext
             ? Scenario.Calendar.From.AddMonths(later)
             : null;
 
-    /// <summary>The latest day for the next meeting of a body; null unless the rules give a calendar.</summary>
-    public DateOnly? NextMeeting(OrganId body) =>
-        After(this[body].Meets.EveryMonths is > 0 and var every && !IsAssumed(body, AssumedFacts.Calendar) ? every : null);
-
-    public StoryStep Step(string text, OrganId? actor, OrganId? target, DateOnly? day = null, SeatCount? seats = null) =>
-        new(Writing.Capital(text), actor is { } a ? this[a].Name : null, target is { } t ? this[t].Name : null, day) { Seats = seats };
-
-    /// <summary>Some seats or votes, to be drawn; null if the size of the body is not sure.</summary>
-    public SeatCount? Seats(OrganId body, int held, int of, int vacant = 0) =>
-        Sure.Size(body) is null ? null : new(this[body].Name, held, Math.Max(held, of), Math.Max(0, vacant));
-
-    /// <summary>The votes that carry a decision under a provision, at a usual meeting that has its quorum; null if they are not sure.</summary>
-    public SeatCount? Seats(OrganId body, string provision)
-    {
-        if (Sure.MajorityOf(body, provision) is not { } majority || Sure.Turnout(body) is null)
-            return null;
-        var (needed, present) = Charter.VotesFor(body, majority);
-        return Seats(body, needed, Math.Max(present, Charter.QuorumFor(Rule(provision))));
-    }
-
-    /// <summary>The votes that carry a decision when only some members come.</summary>
-    public SeatCount? ThinMeeting(OrganId body, int votes, int present) =>
-        Seats(body, votes, Charter.SizeOf(body), Charter.SizeOf(body) - present);
-
-    /// <summary>A step that a body takes when it next meets. For a document it has no date: the page does not ask when a body meets.</summary>
-    public StoryStep AtMeeting(string text, OrganId body, OrganId? target, SeatCount? seats = null) =>
-        Charter.SizeOf(body) > 1 && Sure.NextMeeting(body) is { } day
-            ? Step($"At the next meeting, by {DateText.MonthOf(day)} at the latest, {text}", body, target, day, seats)
-        : IsDocument ? Step(text, body, target, seats: seats)
-        : Step($"At the first opportunity, say in {DateText.MonthOf(Soon)}, {text}", body, target, Soon, seats);
-
-    /// <summary>A step at the next election of a body. A document does not say when the last one was, so there the words give no date.</summary>
-    public StoryStep AtElection(string text, OrganId voters, OrganId body, SeatCount? seats = null)
-    {
-        // A sure term is the latest day even where part of the body retires sooner.
-        var rotation = IsDocument ? null : CaptureTime.Rotation(Charter.Graph, this[body]);
-        var day = After(rotation?.Every ?? Sure.Term(body));
-        return Step(
-            $"At the next election{(day is { } due && !IsDocument ? $", by {DateText.MonthOf(due)} at the latest" : "")}, {text}",
-            voters,
-            body,
-            day,
-            seats
-        );
-    }
-
     /// <summary>Whether a power reverses decisions. Acting in the place of a body does not.</summary>
     public bool Overrules(InfluenceEdge power) =>
         power.Hold == Hold.Review && Rule(power.Provision).AllNorms.Any(n => n is VetoNorm or AppealNorm or ReferendumNorm);
@@ -227,23 +230,6 @@ internal sealed class ReviewContext
     public bool IsConditional(string provision) =>
         Rule(provision).Condition is not null || Document.SentencesOf(Clause(provision)).Any(s => !s.LeftOut.IsEmpty);
 
-    /// <summary>The document's sentences in which to search for more on a provision; none if the scenario does not keep them, or is from rows.</summary>
-    public List<CitedSentence> WordsOf(string provision) => IsFromRows ? [] : [.. Document.SentencesOf(Clause(provision))];
-
-    /// <summary>The same, with the sentence that the page gives for that power. The user may have confirmed another one than was read.</summary>
-    public List<CitedSentence> WordsBehind(string provision, OrganId about) =>
-        [.. WordsOf(provision).Union(Doubts.SentencesBehind(provision, about))];
-
-    /// <summary>Whether a power to fill seats reaches one that is empty after a removal. Some clauses name only resignation or death, or leave the last word to others.</summary>
-    public bool RefillsAfterRemoval(string provision, OrganId body) =>
-        !IsDocument
-        || IsFromRows
-        || (
-            WordsBehind(provision, body) is var words
-            && !ByLawTopic.Stopgaps.IsIn(words)
-            && (ByLawTopic.AnyCause.IsIn(words) || (ByLawTopic.Vacancy.IsIn(words) && !ByLawTopic.Departure.IsIn(words)))
-        );
-
     /// <summary>Who else is sure to be able to remove the members of a body or reverse its decisions, a sentence each.</summary>
     public ImmutableArray<string> Checks(OrganId body) =>
         [
@@ -251,7 +237,7 @@ internal sealed class ReviewContext
                 .Graph.Edges.Where(e =>
                     IsWithin(e.Held, body) && e.Holder != body && e.From != e.To && (e.Hold == Hold.Remove || Overrules(e))
                 )
-                .Where(e => Doubts.IsAssured(e.Provision, e.Held, QuotationPurpose.Power))
+                .Where(e => IsSure(e.Provision, e.Held, Basis.Power))
                 .DistinctBy(e => (e.Holder, e.Hold))
                 .Select(e =>
                     $"{Writing.Capital(The(e.Holder))} can {(Rule(e.Provision).NormOf<AppealNorm>() is not null ? "hear some appeals against" : e.Hold == Hold.Review ? "overrule" : Charter.SizeOf(body) > 1 ? "remove members of" : "remove")} {The(body)} ({Cite(e.Provision)})."

@@ -5,58 +5,49 @@ using Apparat.Linting;
 using Apparat.Linting.Reviews;
 using Apparat.Linting.Rules;
 using Apparat.Model;
+using Apparat.Reviewing.Points;
 using Apparat.Reviewing.Proofreading;
 using Apparat.Rulebooks.Chains;
 using Apparat.Vocabulary;
 
 namespace Apparat.Reviewing;
 
-/// <summary>Puts a review together: the concerns with their quotations and caveats, the closing paragraph, and what it all rests on.</summary>
+/// <summary>Puts a review together: its opening, its points, the closing paragraph, and what it all rests on.</summary>
 internal static class ReviewWriter
 {
-    public static ByLawReview Write(ReviewContext rules, Func<Finding, bool> isWanted, IEnumerable<Diagnostic>? alerts = null)
+    public static ByLawReview Write(ReviewContext rules, Func<Finding, bool> isWanted)
     {
-        var slips = rules.Findings.Where(f => f.Rule is ProofreadingRule).ToList();
-        var linted = ConcernBuilder.Tell(rules, rules.Findings.Except(slips).Where(isWanted));
-        var others = OtherReadingConcerns.Of(rules, isWanted).ToList();
-        var further = ConcernBuilder.TellFurther(rules, linted, others.Select(other => other.Told), isWanted);
-        var agreement = new ChainAgreement(rules);
-        List<(ReviewContext Rules, ConcernWithEvidence Told)> found = [.. further.Concat(linted).Select(told => (rules, told)), .. others];
-        var agreeing = from one in found let told = agreement.Of(one.Rules, one.Told) where told is not null select (one.Rules, Told: told);
-        var all = ConcernBuilder.WithoutNeedlessQuestions([.. agreeing], one => one.Told);
-        var modelPoints = rules.Source.ModelPoints?.Select(agreement.Of).ToImmutableArray();
-        var stories = all.Select(t => t.Told)
-            .Where(told => told.IsWeakPoint)
-            .OrderBy(told => ConcernBuilder.RankOf(told.Findings[0]))
-            .Select(told =>
-                WithWording(WeakPoint(rules, told), hasOwn: told.Concern.Fix is not null && linted.Exists(one => one.Key == told.Key))
-            );
-        var proofread = SlipWeakPointWriter.Of(slips.Where(isWanted)).ToList();
-        ImmutableArray<WeakPoint> points = [.. stories.Concat(proofread).OrderByDescending(p => p.Severity)];
-        ImmutableArray<OpenQuestion> questions =
-        [
-            .. all.Where(t => t.Told.IsQuestion)
-                .OrderBy(t => t.Told.Concern.IsCommon)
-                .ThenByDescending(t => t.Told.Concern.Severity)
-                .ThenBy(t => ConcernBuilder.RankOf(t.Told.Findings[0]))
-                .Select(t => Question(t.Rules, t.Told)),
-        ];
-        var common = all.Select(t => t.Told).Where(t => t.Concern.IsCommon && !t.IsQuestion).ToList();
-        var gaps = common.Select(t =>
-            $"{Writing.Capital(t.Concern.Title)} [{t.Findings[0].Rule.Id}].{(t.Concern.Lacks is null && t.Findings[0].Caveat is { } caveat ? $" {caveat}" : "")}"
-        );
-        var control = ControlBrief.Of(rules.Control);
-        var top = TopPoints.Choose(
-            all.Where(t => !t.Told.Concern.IsCommon).Select(t => TopPoints.Of(t.Rules, t.Told)).Concat(proofread.Select(TopPoints.Of)),
-            rules.Source with
+        var all = (
+            from point in rules.Points
+            let wanted = point with
             {
-                ModelPoints = modelPoints,
-            },
-            control
+                Findings = [.. point.Findings.Where(isWanted)],
+            }
+            where !wanted.Findings.IsEmpty
+            select new PointWriter(rules, wanted)
+        ).ToList();
+        var proofread = SlipWeakPointWriter.Of(rules.Slips.Where(isWanted)).ToList();
+        ImmutableArray<WeakPoint> points =
+        [
+            .. all.Where(one => one.Point.IsWeakPoint)
+                .Select(one => one.AsWeakPoint())
+                .Concat(proofread)
+                .OrderByDescending(point => point.Severity),
+        ];
+        ImmutableArray<OpenQuestion> questions = [.. all.Where(one => one.Point.IsQuestion).Select(one => one.AsQuestion())];
+        var common = all.FindAll(one => one.Point is { IsCommon: true, IsQuestion: false });
+        var gaps = common.Select(one => one.AsRemark());
+        var modelPoints = rules
+            .Source.ModelPoints?.Select(point => point with { Fix = rules.TestedFix.For("", point.Clauses)?.Sentence ?? point.Fix })
+            .ToImmutableArray();
+        var top = TopPoints.Choose(
+            all.Where(one => !one.Point.IsCommon).Select(one => one.InBrief()).Concat(proofread.Select(TopPoints.Of)),
+            modelPoints
         );
-        var chain = rules.Chain is { } read ? WithSavedAnswers(read, rules.Source) : null;
+        var control = rules.Brief;
+        var chain = rules.Chain is { } read ? WithDoubt(WithSavedAnswers(read, rules.Source), top) : null;
         var canJudge = control is not null || chain is { Ends: not ChainEnd.Unknown } || rules.Scenario.Checks?.IsLittleUnderstood != true;
-        return new ByLawReview(
+        var review = new ByLawReview(
             rules.Source.Sheet?.Title ?? rules.Scenario.Name,
             string.Join(' ', Bearings(rules).Prepend(Summary(points.Length, questions.Length, canJudge))),
             points,
@@ -75,22 +66,34 @@ internal static class ReviewWriter
             Sheet = rules.Source.Sheet,
             Day = rules.Source.Sheet is null ? null : rules.Scenario.Calendar.From,
             Questions = questions,
-            Alerts =
-            [
-                .. (alerts ?? DocumentAlerts.Of(rules.Scenario))
-                    .Where(alert => chain is null || alert.Code != LintedCharter.NotJudged)
-                    .Select(alert => alert.Message),
-            ],
+
             IsLittleUnderstood = chain is not null && rules.Scenario.Checks?.IsLittleUnderstood == true,
             NotUnderstood = [.. rules.Source.Sentences.Where(s => s.IsOpen).Select(rules.Document.Quote)],
             CommonFindings = [.. common.SelectMany(t => t.Findings)],
         };
+        return WithAlerts(review, DocumentAlerts.Of(rules.Scenario));
+    }
 
-        WeakPoint WithWording(WeakPoint point, bool hasOwn) =>
-            point with
+    /// <summary>Below a chain, a review says in its own words that little else was understood.</summary>
+    public static ByLawReview WithAlerts(ByLawReview review, IEnumerable<Diagnostic> alerts)
+    {
+        var shown = alerts.Where(alert => review.Chain is null || alert.Code != LintedCharter.NotJudged);
+        return review with { Alerts = [.. shown.Select(alert => alert.Message)] };
+    }
+
+    // The opening must not clear the rules where a point finds a chooser that the chain has missed.
+    private static ChainAnswer WithDoubt(ChainAnswer chain, ImmutableArray<ReviewPoint> top)
+    {
+        var linked = chain.Links.SelectMany(link => link.Clauses).Select(clause => clause.Id);
+        var missed = top.Where(point => point.Rule is "CAP001" or "CAP002")
+            .SelectMany(point => point.Clauses)
+            .ExceptBy(linked, clause => clause.Id);
+        return chain.Ends == ChainEnd.Members && missed.FirstOrDefault() is { } other
+            ? chain with
             {
-                LacksWording = !hasOwn && rules.TestedFix.For(point.Findings[0].Rule.Id, point.Clauses) is null,
-            };
+                Notes = chain.Notes.Add($"{other.Citation} may let those in office fill seats too: see the points below."),
+            }
+            : chain;
     }
 
     // The chain says so itself where one of its own links is saved.
@@ -118,39 +121,6 @@ internal static class ReviewWriter
                 : $" It has {Writing.Count(questions, "question")} for you, and {(questions == 1 ? "it" : "each")} may show a weak point."
         );
 
-    private static OpenQuestion Question(ReviewContext rules, ConcernWithEvidence told)
-    {
-        var (concern, doubts) = (told.Concern, told.Doubts);
-        // Where a yes or no is needed anyway, it may as well settle everything. Only the page can take up another reading.
-        var premises = told.NeedsVerdict && told.Against is null ? [] : doubts.Select(doubt => doubt.Premise).OfType<Premise>().ToList();
-        var odds = new ConcernScorer(rules, told);
-        var text = concern.IsCommon
-            ? $"Is it true that {concern.Title}?"
-            : $"It {(odds.IsCertain ? "is all but certain" : "may be")} that {concern.Title}. {odds.Check}";
-        var causes =
-            concern.Causes.IsEmpty && concern.Sentences.IsEmpty && concern.Lacks is null
-                ? [.. told.Findings[0].Evidence.Where(e => e.Clause is not null).Select(e => e.Name)]
-                : concern.Causes;
-        var unread = doubts
-            .SelectMany(doubt => doubt.Unread ?? [])
-            .OrderBy(s => !s.IsOpen)
-            .Take(QuotationPicker.Most - 1)
-            .Select(rules.Document.Quote);
-        return new(
-            told.Key,
-            concern.Severity,
-            text,
-            [.. QuotationPicker.For(rules, concern, causes).Union(odds.Quotation is { } shown ? unread.Prepend(shown) : unread)],
-            [.. told.Findings.Select(finding => finding with { Severity = concern.Severity, IsQuestion = true })]
-        )
-        {
-            TurnsOn = [.. premises.Select(premise => premise.Fact.Id)],
-            Probability = odds.Probability,
-            Gravity = odds.Gravity,
-            Asked = concern.IsCommon ? null : odds.Asked?.Fact.Id,
-        };
-    }
-
     // What a reader should know before any weak point: how the members can remove their board, and what ranks above the document.
     private static IEnumerable<string> Bearings(ReviewContext rules)
     {
@@ -162,10 +132,11 @@ internal static class ReviewWriter
                 .OrderBy(e => !rules.IsBinding(e.Provision))
                 .FirstOrDefault(e => e.Hold == Hold.Remove && rules.IsWithin(e.Held, board))
                 is { } removal
-            && rules.Doubts.IsAssured(removal.Provision, board)
+            && rules.IsSure(removal.Provision, board)
         )
         {
             var whom = rules.Charter.SizeOf(board) > 1 ? $"members of {rules.The(board)}" : rules.The(board);
+            var (needed, voters) = rules.Charter.VotesFor(members, rules.Rule(removal.Provision).By(members).Majority);
             var conditions =
                 rules.IsConditional(removal.Provision) || rules.Rule(removal.Provision).Tails.Any(t => t is not Threshold)
                     ? ", which sets conditions"
@@ -174,62 +145,13 @@ internal static class ReviewWriter
             if (rules.Scenario.Law?.BySize.Contains(rules.Clause(removal.Provision).Id) == true)
                 yield return rules[members].Assumed.Contains("count")
                     ? $"That depends on the number of members, which Apparat assumed to be {rules.Charter.SizeOf(members)}."
-                    : $"That is {rules.Winners(removal)}.";
+                    : $"That is {needed} of {voters} votes.";
             if (rules.Recognised([removal.Provision]) is { } caveat)
                 yield return caveat;
         }
         if (rules.Document.Unread(ByLawTopic.HigherDocument, default) is [_, ..] ranking)
             yield return $"Other documents may rank above these rules ({DocumentIndex.Cite(ranking)}), and Apparat has not seen them.";
     }
-
-    private static WeakPoint WeakPoint(ReviewContext rules, ConcernWithEvidence told) =>
-        new()
-        {
-            Key = told.Key,
-            Severity = told.Concern.Severity,
-            Title = Writing.Capital(told.Concern.Title),
-            Steps = told.Concern.Steps,
-            Clauses = [.. QuotationPicker.For(rules, told.Concern, told.Concern.IsQuoted ? told.Concern.Causes : [])],
-            Safeguards = told.Concern.Safeguards,
-            Advice = told.Concern.Advice,
-            Caveats = [.. Caveats(rules, told.Concern).Append(told.Findings[0].Caveat).OfType<string>().Distinct()],
-            Findings = told.Findings,
-            RestsOn = rules.Doubts.FactsOf(told.Findings[0], told.Concern),
-        };
-
-    private static IEnumerable<string> Caveats(ReviewContext rules, Concern concern)
-    {
-        var leftOut =
-            from provision in concern.Causes
-            where concern.IsQuoted
-            from sentence in rules.Document.SentencesOf(rules.Clause(provision))
-            from words in sentence.LeftOut
-            group $"“{QuantityWording.Opening(words)}”" by DocumentIndex.Cite(sentence);
-        foreach (var words in leftOut)
-            yield return $"Apparat did not weigh the words {LintContext.And([.. words.Distinct()])} in {words.Key}.";
-        foreach (
-            var provision in concern.Causes.Where(p =>
-                rules.Rule(p).Condition is not null && rules.Document.SentencesOf(rules.Clause(p)).All(s => s.LeftOut.IsEmpty)
-            )
-        )
-            yield return $"This depends on the condition “{rules.Rule(provision).Condition}” in {rules.Cite(provision)}.";
-        if (concern.DependsOn is { } topic && rules.Document.Unread(topic, concern.Body).FindAll(s => s.IsOpen) is [_, ..] open)
-            yield return $"Apparat did not understand what is said about {topic.Name} in {DocumentIndex.Cite(open)}.";
-        if (concern.Lacks is { } gap && rules.Scenario.Law is { LeftOut.Length: > 0 })
-            yield return $"The law may say more about {gap.Name} than Apparat knows.";
-        var assumed = concern
-            .Counts.Select(rules.Charter.Graph.WhoMeets)
-            .Distinct()
-            .Where(b => rules.IsAssumed(b, AssumedFacts.Size) && rules.Sure.Turnout(b) is not null)
-            .ToList();
-        if (assumed.Count > 0)
-            yield return $"The numbers assume {LintContext.And([.. assumed.Select(b => Size(rules, b))])}.";
-    }
-
-    private static string Size(ReviewContext rules, OrganId body) =>
-        rules.AreMembers(body)
-            ? $"{Writing.Count(rules.Charter.SizeOf(body), "member")}, of whom {rules.Charter.UsuallyPresent(body)} usually vote"
-            : $"{Writing.Count(rules.Charter.SizeOf(body), "seat")} on {rules.The(body)}";
 
     private static IEnumerable<string> Basis(ReviewContext rules)
     {

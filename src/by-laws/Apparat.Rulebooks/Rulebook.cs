@@ -92,11 +92,17 @@ internal sealed record Rulebook(ImmutableArray<Row> Rows, ImmutableArray<Resolve
     public IEnumerable<string> KnownDecisions =>
         RuleIds.KnownDecisions.Union(Bodies.SelectMany(_ => RuleIds.OnBodies, (body, decision) => RuleIds.On(decision, body.Id)));
 
+    /// <summary>The first period of a body, until somebody says that it is over.</summary>
+    public FirstPeriodRow? FirstPeriodOf(string body) =>
+        Find<HandoverRow>(body) is { HasHappened: true } ? null : Find<FirstPeriodRow>(body);
+
+    /// <summary>The row on the seats of a body that holds today, if it has one.</summary>
+    public SeatRow? StatedSeatsOf(string body) => FirstPeriodOf(body)?.Seats ?? Find<SeatRow>(body);
+
     /// <summary>Who fills the seats of a body today; null if nothing says so. Without a row on seats, those who elect it do.</summary>
     public SeatRow? SeatsOf(string body)
     {
-        var first = Find<HandoverRow>(body) is { HasHappened: true } ? null : Find<FirstPeriodRow>(body);
-        if ((first?.Seats ?? Find<SeatRow>(body)) is { } seats)
+        if (StatedSeatsOf(body) is { } seats)
             return seats;
         var elections = Powers(RuleIds.On(RuleIds.Elect, body)).DistinctBy(power => power.Key).ToList();
         var amount = elections is [_] ? SeatCountQualifier.Rest : SeatCountQualifier.Some;

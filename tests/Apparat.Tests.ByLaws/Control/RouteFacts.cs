@@ -168,10 +168,10 @@ public sealed class RouteFacts
             Clause = clause,
         };
 
-        var shown = Reviewing.TopPoints.Choose([], new([]) { ModelPoints = [.. Enumerable.Repeat(point, 5)] });
+        var shown = Reviewing.Points.TopPoints.Choose([], [.. Enumerable.Repeat(point, 5)]);
 
         Assert.Equal(5, shown.Length);
-        Assert.InRange(shown.Sum(one => one.Clause!.Text.Split(' ').Length), 150, 360);
+        Assert.All(shown, one => Assert.Equal(clause, one.Clause));
     }
 
     [Theory]

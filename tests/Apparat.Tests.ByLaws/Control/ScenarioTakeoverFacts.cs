@@ -72,7 +72,7 @@ public sealed class ScenarioTakeoverFacts : AtTheConsole
             """
         );
 
-        Assert.Contains("Require two thirds of all its members", (await Run("lint", file, "--all")).Out);
+        Assert.Contains("counting the absent too", (await Run("lint", file, "--all")).Out);
     }
 
     private string Scenario(int seats, params string[] clauses) =>

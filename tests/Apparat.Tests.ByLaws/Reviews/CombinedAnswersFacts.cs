@@ -11,6 +11,9 @@ namespace Apparat.Tests;
 /// <summary>Weak points that follow from several answers of the page, and the order of the questions that lead to them.</summary>
 public sealed class CombinedAnswersFacts
 {
+    private const string SmallMeeting = "A small meeting of the Members can rewrite the rules";
+    private const string BoardIsQuorum = "The Board can make up most of the quorum of a meeting of the Members";
+
     private const string RunByTheChair = """
         # By-laws of the Weir Rowers
 
@@ -22,8 +25,8 @@ public sealed class CombinedAnswersFacts
         """;
 
     [Theory]
-    [InlineData("Seven", "7", "The Board can fill the quorum of a meeting of the Members alone")]
-    [InlineData("Eleven", "11", "The Board can fill the quorum of a meeting of the Members with only 2 other members")]
+    [InlineData("Seven", "7", BoardIsQuorum)]
+    [InlineData("Eleven", "11", BoardIsQuorum)]
     [InlineData("Twenty", "20", null)]
     public void The_seats_of_the_board_are_set_against_the_quorum_of_the_members(string word, string quorum, string? title)
     {
@@ -129,7 +132,7 @@ public sealed class CombinedAnswersFacts
 
         Assert.Equal("CAP001:chair", ReviewOf(draft).WeakPoints[0].Key);
         Assert.DoesNotContain(ReviewOf(draft).Questions, q => q.Key == "CAP005:appointing");
-        Assert.Equal("The President alone chooses who sits on the Board, and the rules let nobody elect the President", worst.Title);
+        Assert.Equal("The President alone chooses who sits on the Board", worst.Title);
         Assert.Equal(Severity.Error, worst.Severity);
     }
 
@@ -158,22 +161,10 @@ public sealed class CombinedAnswersFacts
     }
 
     [Theory]
-    [InlineData("Twelve members", "12", "two thirds", "2/3", "A meeting of only 12 of the Members can rewrite the rules")]
-    [InlineData(
-        "20% of the members",
-        "20%",
-        "a majority",
-        "majority",
-        "A simple majority at a meeting of only 20% of the Members can rewrite the rules"
-    )]
-    [InlineData("The members present", "any", "two thirds", "2/3", "A meeting of the Members, however small, can rewrite the rules")]
-    [InlineData(
-        "Six members or 5%, whichever is more,",
-        "max(6,5%)",
-        "two thirds",
-        "2/3",
-        "A meeting of only 5% of the Members (but at least 6) can rewrite the rules"
-    )]
+    [InlineData("Twelve members", "12", "two thirds", "2/3", SmallMeeting)]
+    [InlineData("20% of the members", "20%", "a majority", "majority", SmallMeeting)]
+    [InlineData("The members present", "any", "two thirds", "2/3", SmallMeeting)]
+    [InlineData("Six members or 5%, whichever is more,", "max(6,5%)", "two thirds", "2/3", SmallMeeting)]
     [InlineData("40% of the members", "40%", "a majority", "majority", null)]
     public void A_low_quorum_and_the_vote_to_amend_make_one_weak_point(string who, string quorum, string words, string vote, string? title)
     {
@@ -318,7 +309,7 @@ public sealed class CombinedAnswersFacts
         var review = ReviewOf(Confirmed(draft, "board_term", "silent"));
 
         var quoted = review.WeakPoints.SelectMany(p => p.Clauses).Select(c => c.Id).ToList();
-        Assert.Contains("3", quoted);
+        Assert.Contains(review.WeakPoints, point => point.Key == "TEN002:Board");
         Assert.DoesNotContain("5", quoted);
     }
 

@@ -35,7 +35,7 @@ public sealed class DoubtfulTextFacts
         Assert.Empty(StatedIn(inPart));
         Assert.Contains("appeal_to", inPart.Review!.Questions.Single(q => q.Key == "CAP003:Board").TurnsOn);
         Assert.DoesNotContain(Draft(InPart).Page.Facts, fact => fact.Answer.Value.IsSilent && fact.IsRoughlySure);
-        Assert.Contains("no appeal", whole.Review!.WeakPoints[0].Story, StringComparison.Ordinal);
+        Assert.Equal(("CAP003:Board", Model.Severity.Error), (whole.Review!.WeakPoints[0].Key, whole.Review.WeakPoints[0].Severity));
         Assert.DoesNotMatch("give no appeal|no clause|have gaps", Outputs(InPart, "text").First());
         Assert.Contains("read only in part", Badge.Render([inPart]), StringComparison.Ordinal);
     }

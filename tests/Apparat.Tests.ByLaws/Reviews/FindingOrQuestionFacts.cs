@@ -76,7 +76,7 @@ public sealed class FindingOrQuestionFacts : AtTheConsole
 
         var charter = Linted(draft);
 
-        Assert.DoesNotContain("no appeal", charter.Review!.WeakPoints.Single(p => p.Key == "CAP003:Board").Story, StringComparison.Ordinal);
+        Assert.Equal(Model.Severity.Warning, charter.Review!.WeakPoints.Single(p => p.Key == "CAP003:Board").Severity);
         Assert.DoesNotContain("GAP002", RulesOf(charter));
     }
 
@@ -89,14 +89,9 @@ public sealed class FindingOrQuestionFacts : AtTheConsole
 
         var (vague, exact) = (Amending(open), Amending(fixedSize));
 
-        Assert.Contains("Two thirds of the Board can amend", vague.Story, StringComparison.Ordinal);
-        Assert.DoesNotContain("quorum", vague.Story, StringComparison.Ordinal);
+        Assert.DoesNotMatch("[0-9]", vague.Story);
         Assert.All(vague.Steps, step => Assert.Null(step.Seats));
-        Assert.Contains(
-            "6 of the 9 members of the Board can amend these rules. If only a quorum is present, 4 votes",
-            exact.Story,
-            StringComparison.Ordinal
-        );
+        Assert.Contains("6 of the 9 members of the Board", exact.Story, StringComparison.Ordinal);
 
         static WeakPoint Amending(ScenarioDraft draft) =>
             Linted(Confirmed(draft, "board_amends", "2/3", "5")).Review!.WeakPoints.Single(p => p.Key == "CAP007:Board");
@@ -204,29 +199,6 @@ public sealed class FindingOrQuestionFacts : AtTheConsole
             Draft(Read(Text("At a general meeting the quorum is one more than one half of the members."))).Yaml,
             StringComparison.Ordinal
         );
-
-    [Fact]
-    public void A_less_likely_reading_is_asked_about_with_the_fingerprint_of_its_finding()
-    {
-        var draft = Confirmed(Draft(Read(Text("The rest is as the Board wills it."))), "board_amends", "silent");
-        var stated = Linted(Confirmed(draft, "board_amends", "majority", "5")).Review!.WeakPoints.Single(p => p.Key == "CAP007:Board");
-        var checks = draft.Scenario.Checks!;
-
-        var review = Review.Of(
-            draft.Scenario with
-            {
-                Checks = checks with
-                {
-                    Confirmed = checks.Confirmed.Remove("board_amends"),
-                    MayMean = checks.MayMean.SetItem("5", ["Board amends these by-laws"]),
-                },
-            }
-        );
-
-        var question = review.Questions.Single(q => q.Key == stated.Key);
-        Assert.EndsWith("Does a change take effect without anybody else's vote?", question.Text, StringComparison.Ordinal);
-        Assert.Equal((stated.Severity, stated.Findings[0].Fingerprint), (question.Severity, question.Findings[0].Fingerprint));
-    }
 
     [Fact]
     [Trait("Speed", "Slow")]

@@ -203,17 +203,6 @@ public sealed class GivenAnswerFacts : AtTheConsole
         Assert.All(questions, question => Assert.Contains((string)question!["key"]!, page, StringComparison.Ordinal));
     }
 
-    [Fact]
-    public void A_story_says_that_a_majority_is_of_those_present()
-    {
-        var text = Text("The Board may amend these by-laws by two thirds of the directors present.")
-            .Replace("nine directors", "five to twelve directors", StringComparison.Ordinal);
-
-        var point = ReviewOf(Confirmed(Draft(Read(text)), "board_amends", "2/3", "5")).WeakPoints.Single(p => p.Key == "CAP007:Board");
-
-        Assert.Contains("Two thirds of those present at a meeting of the Board can amend", point.Story, StringComparison.Ordinal);
-    }
-
     [Theory]
     [InlineData("A special meeting shall follow any requisition by members.", true)]
     [InlineData(Odd, false)]

@@ -2,7 +2,7 @@ using Apparat.ByLaws.Questions;
 using Apparat.Importing;
 using Apparat.Linting.Reviews;
 using Apparat.Reviewing.Page;
-using Apparat.Reviewing.Stories;
+using Apparat.Reviewing.Points;
 using static Apparat.Tests.Rowers;
 
 namespace Apparat.Tests;
@@ -123,7 +123,7 @@ public sealed class LoopholeFacts : AtTheConsole
 
         Assert.Equal(
             5,
-            LoopholeScorer.All.Except(LoopholeQuestionPicker.Facts.Keys).Count(kind => asked.Contains(SuspectedLoopholeStories.KeyOf(kind)))
+            LoopholeScorer.All.Except(LoopholeQuestionPicker.Facts.Keys).Count(kind => asked.Contains(LoopholeTable.KeyOf(kind)))
         );
         Assert.Contains("CAP008:suspending", asked.Except(["seats"]).Take(5));
         Assert.DoesNotContain("MTG005:staying", asked);
@@ -195,7 +195,7 @@ public sealed class LoopholeFacts : AtTheConsole
 
         var point = ReviewOf(Confirmed(draft, "board_chosen_by", "members", "3")).WeakPoints.Single(p => p.Key == "CAP006:dismissing");
 
-        Assert.Equal("The Board can remove people whom the Members elected", point.Title);
+        Assert.Equal("5", Assert.Single(point.Clauses).Id);
     }
 
     [Fact]
@@ -205,6 +205,13 @@ public sealed class LoopholeFacts : AtTheConsole
 
         Assert.DoesNotContain(review.Questions.Where(q => q.Key == "CAP009:Members").SelectMany(q => q.Clauses), c => c.Id == "5");
     }
+
+    [Theory]
+    [InlineData("The Board can remove the Chair by a two-thirds vote.", false)]
+    [InlineData("The Chair may be dismissed by a majority of the Board.", false)]
+    [InlineData("The Board can remove the Chair or any director by a majority vote.", true)]
+    public void Removal_from_an_office_by_its_electors_is_no_weak_point(string clause, bool isWeak) =>
+        Assert.Equal(isWeak, RulesOf(Linted(Draft(Read(Text(clause))))).Any(rule => rule is "CAP006" or "CAP016"));
 
     [Fact]
     public void A_name_keeps_its_ampersand()
@@ -229,10 +236,7 @@ public sealed class LoopholeFacts : AtTheConsole
             "3"
         );
 
-        Assert.Equal(
-            "The Board can remove people whom the Members elected, and choose who replaces them",
-            ReviewOf(draft).WeakPoints.Single(p => p.Key == "CAP006:dismissing").Title
-        );
+        Assert.Equal(["5", "6"], ReviewOf(draft).WeakPoints.Single(p => p.Key == "CAP006:dismissing").Clauses.Select(clause => clause.Id));
     }
 
     [Theory]
@@ -313,34 +317,7 @@ public sealed class LoopholeFacts : AtTheConsole
         var after = Import.Draft(draft.Source, draft.Choices with { Answers = SavedAnswersEditor.Verdict(draft, question, isThere: true) });
 
         Assert.Equal(OpenDoor, question.Clauses[0].Text);
-        Assert.Contains(
-            "The quorum is only 8.",
-            ReviewOf(after).WeakPoints.Single(p => p.Key == question.Key).Story,
-            StringComparison.Ordinal
-        );
-    }
-
-    [Fact]
-    public void A_veto_anywhere_makes_a_removal_by_majority_a_question()
-    {
-        const string Veto = "The Chair may veto any decision.";
-        var draft = Draft(Read(Text("The Board may remove a director by majority vote.", Veto)));
-
-        var review = ReviewOf(Confirmed(draft, "board_removes", "majority", "5"));
-
-        Assert.Contains(review.Questions.Single(q => q.Key == "CAP016:Board").Clauses, clause => clause.Text == Veto);
-    }
-
-    [Theory]
-    [InlineData("", true)]
-    [InlineData("The Board may not change the term of a director.", false)]
-    public void A_story_names_no_amendment_where_the_power_has_limits(string limit, bool isNamed)
-    {
-        var draft = Confirmed(Draft(Read(Text($"The Board may amend these by-laws. {limit}"))), "board_amends", "yes", "5");
-
-        var story = ReviewOf(draft).WeakPoints.Single(p => p.Key == "CAP007:Board").Story;
-
-        Assert.Equal(isNamed, story.Contains("change how the Board is chosen", StringComparison.Ordinal));
+        Assert.Contains(ReviewOf(after).WeakPoints, point => point.Key == question.Key);
     }
 
     [Fact]

@@ -113,15 +113,9 @@ public sealed class ReviewFacts
 
         var point = Point(review, "CAP003:Board");
         Assert.Equal(new QuotedClause("2", "Clause IV.3 (Discipline)", words, IsVerbatim: true), point.Clauses[0]);
-        Assert.StartsWith("At the next meeting, by February 2026 at the latest, 3 of the 5", point.Story, StringComparison.Ordinal);
-        Assert.Equal(new SeatCount("Board", 3, 5), point.Steps[0].Seats);
-        Assert.DoesNotContain("no appeal", point.Story, StringComparison.Ordinal);
-        Assert.Collection(
-            point.Caveats,
-            c => Assert.Contains("“Outside the season”", c, StringComparison.Ordinal),
-            c => Assert.Contains("appeals in clause IV.4", c, StringComparison.Ordinal),
-            c => Assert.Contains("assume 5 seats", c, StringComparison.Ordinal)
-        );
+        Assert.Equal(Severity.Warning, point.Severity);
+        Assert.All(point.Steps, step => Assert.Null(step.Seats));
+        Assert.Contains("“Outside the season”", Assert.Single(point.Caveats), StringComparison.Ordinal);
         Assert.Contains("&lt;b&gt;rower", ReviewPage.Render(review), StringComparison.Ordinal);
         Assert.All(
             [ReviewPage.Render(review), ReviewText.Render(review), ReviewJson.Of(review).ToJsonString()],

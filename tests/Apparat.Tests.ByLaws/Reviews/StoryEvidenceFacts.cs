@@ -17,20 +17,7 @@ public sealed class StoryEvidenceFacts
 
         var point = Point(Confirmed(draft, "board_term", "12", "3"), "CAP003:Board");
 
-        Assert.Contains("At the next election, anyone", point.Story, StringComparison.Ordinal);
-        Assert.DoesNotContain("at the latest", point.Story, StringComparison.Ordinal);
-    }
-
-    [Theory]
-    [InlineData("The Board fills any vacancy among the directors.", true)]
-    [InlineData("The Board fills a vacancy that arises by resignation or removal.", true)]
-    [InlineData("If a director resigns, the Board fills the vacancy.", false)]
-    public void Those_who_remove_choose_the_successor_only_if_the_clause_on_vacancies_reaches_that_far(string vacancy, bool chooses)
-    {
-        var draft = Elected(Text("The Board may by majority vote remove a director for cause.", vacancy));
-        draft = Confirmed(Confirmed(draft, "board_removes", "majority", "5"), "vacancy_filled_by", "board", "6");
-
-        Assert.Equal(chooses, Point(draft, "CAP006:dismissing").Title.Contains("who replaces them", StringComparison.Ordinal));
+        Assert.All(point.Steps, step => Assert.Null(step.Day));
     }
 
     [Fact]

@@ -6,6 +6,7 @@ using Apparat.Model;
 using Apparat.Reporting.Reviews;
 using Apparat.Reviewing;
 using Apparat.Reviewing.Page;
+using Apparat.Reviewing.Points;
 using Apparat.Tests.Importing;
 using static Apparat.Tests.Rowers;
 
@@ -33,8 +34,8 @@ public sealed class TopPointFacts
             review.Top.Select(point => point.Key),
             ReviewJson.Of(review)["top"]!.AsArray().Select(point => (string)point!["key"]!)
         );
-        Assert.Equal(review.Top.Length, page.AsSpan().Count("<section class=\"point "));
-        Assert.All(review.Top, point => Assert.Contains($"{point.Statement} ({point.Certainty})", text, StringComparison.Ordinal));
+        Assert.Equal(review.AfterOpening.Count(), page.AsSpan().Count("<section class=\"point "));
+        Assert.All(review.AfterOpening, point => Assert.Contains($"{point.Statement} ({point.Certainty})", text, StringComparison.Ordinal));
         Assert.All(RulesOf(linted), rule => Assert.Contains(rule, text, StringComparison.Ordinal));
         Assert.DoesNotContain(review.Top, point => point.Rule == "GAP006");
         Assert.All(
@@ -176,13 +177,14 @@ public sealed class TopPointFacts
     }
 
     [Fact]
-    public void A_long_quotation_keeps_its_start_and_its_deciding_words()
+    public void A_long_quotation_is_not_cut()
     {
-        var text = $"Membership ends {string.Concat(Enumerable.Repeat("when a boat sinks, ", 30))}or when the Board expels the rower.";
+        var clause = $"The Board may expel a member {string.Concat(Enumerable.Repeat("when a boat sinks, ", 30))}or whenever it likes.";
 
-        var shown = TopPoints.Shorten(new("5", "Clause 5", text, IsVerbatim: true), "the Board can expel opponents")!.Text;
-
-        Assert.Matches("^Membership ends [^…]+ … [^…]+ the Board expels the rower.$", shown);
+        Assert.Contains(
+            ReviewOf(Confirmed(Draft(Read(Text(clause))), "expelled_by", "board", "5")).Top,
+            point => point.Clause?.Text == clause
+        );
     }
 
     [Theory]
@@ -215,7 +217,7 @@ public sealed class TopPointFacts
     {
         var draft = Draft(Read(Text(clause)));
         var rules = new ReviewContext(draft.Scenario, draft.ReviewSource, TestContext.Current.CancellationToken);
-        var test = new LoopholeQuoteChecker(rules, Concern.Common(default, ""), Enum.Parse<Apparat.ByLaws.Questions.Loophole>(kind));
+        var test = new LoopholeQuoteChecker(rules, Enum.Parse<Apparat.ByLaws.Questions.Loophole>(kind));
 
         Assert.Equal(shows, test.Shows(rules.Document.Quote(rules.Source.Sentences.First(sentence => sentence.Number == "5"))));
     }
@@ -258,13 +260,13 @@ public sealed class TopPointFacts
         );
 
     [Fact]
-    public void A_veto_over_the_amendments_of_a_board_is_said()
+    public void A_veto_over_the_amendments_of_a_board_makes_its_point_a_question()
     {
         var draft = Draft(Read(Text("The Board may amend these by-laws by a majority vote, subject to a veto by the members.")));
 
         Assert.EndsWith(
-            "unless that is vetoed (clause 5).",
-            ReviewOf(Confirmed(draft, "board_amends", "majority", "5")).Top.Single(point => point.Rule == "CAP007").Effect,
+            "Is their vote all that it takes?",
+            ReviewOf(Confirmed(draft, "board_amends", "majority", "5")).Top.Single(point => point.Rule == "CAP007").Check,
             StringComparison.Ordinal
         );
     }

@@ -195,7 +195,7 @@ public sealed class WholeRulebookFacts
             byLaws.Line("expelled_by").Text
         );
         Assert.Empty(byLaws.Draft.Page.Rulebook!.Powers(RuleIds.Expel));
-        Assert.Contains(byLaws.Review().Questions, question => question.TurnsOn.Contains("expelled_by"));
+        Assert.Contains(byLaws.Review().Questions, question => question.Key == "CAP003:expelling");
     }
 
     [Theory]

@@ -65,6 +65,9 @@ public sealed record LintedCharter(string File, string Name, LintResult Result)
     /// <summary>The same findings written for people; null if that was not asked for.</summary>
     public ByLawReview? Review { get; init; }
 
+    /// <summary>The review that gave a document its findings, before any was accepted or switched off.</summary>
+    internal (Scenario? Scenario, ReviewSource? Source, ByLawReview? Review) Reviewed { get; init; }
+
     /// <summary>Findings that count, questions included.</summary>
     public IEnumerable<Finding> Open => Result.Findings.Where(f => !Accepted.ContainsKey(f.Fingerprint));
 

@@ -45,6 +45,9 @@ public sealed record ByLawReview(
     /// <summary>The points that are shown unless all are asked for: at most five, the gravest first.</summary>
     public ImmutableArray<ReviewPoint> Top { get; init; } = [];
 
+    /// <summary>Those of them that the opening has not told already.</summary>
+    internal IEnumerable<ReviewPoint> AfterOpening => Top.Where(point => !point.IsInOpening);
+
     /// <summary>One line that counts the other weak points, questions and gaps; empty if there are none.</summary>
     public string Rest =>
         NotShown.Count + ModelPoints.Length - Top.Count(point => point.IsOfModel) is > 0 and var rest

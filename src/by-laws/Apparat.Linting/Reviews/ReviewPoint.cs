@@ -20,7 +20,7 @@ public sealed record ReviewPoint
     /// <summary>What that lets whom do, in a sentence or two.</summary>
     public required string Effect { get; init; }
 
-    /// <summary>The words that show it, cut short if they are long; null if the point is that the rules are silent.</summary>
+    /// <summary>The words that show it; null if the point is that the rules are silent.</summary>
     public QuotedClause? Clause
     {
         get => Clauses.FirstOrDefault();
@@ -47,6 +47,9 @@ public sealed record ReviewPoint
         IsOfModel ? RulesSheet.ReadByModel
         : IsCertain ? "certain"
         : "likely";
+
+    /// <summary>Whether the opening of the review has told it already.</summary>
+    internal bool IsInOpening { get; init; }
 
     /// <summary>Its whole story, step by step.</summary>
     internal ImmutableArray<StoryStep> Steps { get; init; } = [];

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Apparat.Model;
+using Apparat.Rulebooks;
 using Apparat.Rulebooks.Chains;
 using Apparat.Rulebooks.Control;
 
@@ -28,22 +29,25 @@ public sealed record ReviewSource(ImmutableArray<CitedSentence> Sentences)
     internal ImmutableArray<string> Uncited { get; init; } = [];
 
     /// <summary>Whether the words on amendments leave no doubt which body adopts one.</summary>
-    internal bool IsAdopterPlain { get; init; } = true;
+    internal Func<bool> IsAdopterPlain { get; init; } = () => true;
 
     /// <summary>The ids of the sentences that give each answer of the page, by its question; empty if only the scenario is at hand.</summary>
     internal ILookup<string, string> Answering { get; init; } = Array.Empty<string>().ToLookup(id => id);
 
-    /// <summary>For each answer of the page, the chance that it is right in the main, and exactly; empty if only the scenario is at hand.</summary>
-    internal ImmutableDictionary<string, (double Roughly, double Exactly)> Chances { get; init; } = [];
+    /// <summary>The rows from which the scenario was written; null if only the scenario is at hand.</summary>
+    internal Rulebook? Book { get; init; }
 
-    /// <summary>For each kind of loophole, the chance that its sentence opens it, that the document has it, and that it is then the worst; empty likewise.</summary>
-    internal ImmutableDictionary<string, (double Probability, double Pooled, double Gravity)> Loopholes { get; init; } = [];
+    /// <summary>For each kind of loophole, the chance that the document has it, and that it is then the worst; empty likewise.</summary>
+    internal ImmutableDictionary<string, (double Chance, double Gravity)> Loopholes { get; init; } = [];
 
     /// <summary>What proofreading found; empty if only the scenario is at hand.</summary>
     internal ImmutableArray<Takeovers.DraftingSlip> Slips { get; init; } = [];
 
     /// <summary>Where each sentence that is a rule stands, by its id; empty if only the scenario is at hand.</summary>
-    internal ImmutableDictionary<string, ClausePlace> Places { get; init; } = ImmutableDictionary<string, ClausePlace>.Empty;
+    internal ImmutableDictionary<string, ClausePlace> Places => FindPlaces.Value;
+
+    /// <summary>Only motions need those.</summary>
+    internal Lazy<ImmutableDictionary<string, ClausePlace>> FindPlaces { get; init; } = new(ImmutableDictionary<string, ClausePlace>.Empty);
 
     /// <summary>Works out the steps by which the document can be amended; null if only the scenario is at hand.</summary>
     internal Func<CancellationToken, ImmutableArray<AdoptionStep>>? StepsToAmend { get; init; }

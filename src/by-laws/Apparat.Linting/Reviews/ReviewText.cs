@@ -18,10 +18,15 @@ public static class ReviewText
         var text = Head(review);
         Opening(text, review, review.NoPoint);
         Seats(text, review.Seats);
-        foreach (var (index, point) in review.Top.Index())
+        foreach (var (index, point) in review.AfterOpening.Index())
             Point(text, index + 1, point);
         ControlWithoutWarning(text, review.Control);
         text.Append('\n');
+        if (
+            failOn is not null
+            && review.Top.Where(point => point.IsInOpening).Select(point => point.Rule).Distinct().ToList() is [_, ..] ofOpening
+        )
+            TextFindings.Wrap(text, $"The warning at the top counts as a finding too. [{string.Join(' ', ofOpening)}]", "", "");
         var failing = review.NotShown.Where(point => point.Severity >= failOn).SelectMany(point => point.Rules).Distinct();
         if (review.Rest.Length > 0)
             TextFindings.Wrap(text, $"{review.Rest} See --all.{(string.Join(' ', failing) is [_, ..] ids ? $" [{ids}]" : "")}", "", "");

@@ -22,6 +22,7 @@ public sealed class OverseerChosenByOverseen : LintRule
             // One of many in a joint meeting oversees nobody alone, nor chooses anybody.
             .Graph.Edges.Where(e => e.Hold is Hold.Remove or Hold.Expel or Hold.Confirm && e.From != e.To && e.Part > 0.5)
             .GroupBy(e => (Overseer: e.From, Overseen: e.To));
+        var told = new HashSet<string>();
         foreach (var over in pairs)
         {
             var fills = charter
@@ -30,6 +31,7 @@ public sealed class OverseerChosenByOverseen : LintRule
                 .ToList();
             if (fills.Count == 0)
                 continue;
+            told.UnionWith(over.Select(e => e.Provision));
             var (overseer, overseen) = (charter.Graph.Nodes[over.Key.Overseer].Name, charter.Graph.Nodes[over.Key.Overseen].Name);
             yield return Judged(
                 charter,
@@ -42,12 +44,12 @@ public sealed class OverseerChosenByOverseen : LintRule
                 over.First().Holder
             );
         }
-        foreach (var finding in AtARemove(charter))
+        foreach (var finding in AtARemove(charter, told))
             yield return finding;
     }
 
     // Those who oversee were chosen by others whom the overseen had chosen.
-    private IEnumerable<Finding> AtARemove(LintContext charter)
+    private IEnumerable<Finding> AtARemove(LintContext charter, HashSet<string> told)
     {
         foreach (
             var over in charter
@@ -57,11 +59,12 @@ public sealed class OverseerChosenByOverseen : LintRule
         )
         {
             var chosen = charter.AppointeesOf(over.Key.Held);
-            if (
-                charter
-                    .OrdinaryBetween(charter.Graph[over.Key.Held].Index, charter.Graph[over.Key.Holder].Index)
-                    .Any(e => e.Hold == Hold.Fill)
-            )
+            var fillsDirectly = charter
+                .OrdinaryBetween(charter.Graph[over.Key.Held].Index, charter.Graph[over.Key.Holder].Index)
+                .Any(e => e.Hold == Hold.Fill);
+            // In a body with several groups of seats, those filled directly and through others count together.
+            var hasGroups = charter.Charter[over.Key.Holder].Joins.Length > 1;
+            if (fillsDirectly && (!hasGroups || over.Any(e => told.Contains(e.Provision))))
                 continue;
             if (!chosen.Include(over.Key.Holder) || chosen.Between(over.Key.Holder) is not [var first, .. var rest] between)
                 continue;

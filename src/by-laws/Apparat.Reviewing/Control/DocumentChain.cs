@@ -15,14 +15,20 @@ internal static class DocumentChain
 
     /// <param name="draft">The document.</param>
     /// <param name="tried">Changes that are made first.</param>
+    /// <param name="control">Gives the routes on which its fix is tested too.</param>
     /// <param name="cancel">Stops the work.</param>
-    public static ChainAnswer Of(ScenarioDraft draft, ImmutableArray<Safeguard> tried, CancellationToken cancel)
+    public static ChainAnswer Of(
+        ScenarioDraft draft,
+        ImmutableArray<Safeguard> tried,
+        Func<CancellationToken, ControlStudy?> control,
+        CancellationToken cancel
+    )
     {
         var rules = tried.Aggregate(RulesOf(draft, cancel), (sofar, change) => change.AddTo(sofar));
         var answer = tried.IsEmpty ? WithoutFix(draft, cancel) : Write(draft, rules);
         if (!answer.IsWarning)
             return answer;
-        var routes = tried.IsEmpty ? DocumentControl.TryStudy(draft, cancel) : null;
+        var routes = tried.IsEmpty ? control(cancel) : null;
         return (routes?.Fixes ?? new FixSearch(rules)).AddTo(answer);
     }
 

@@ -15,7 +15,7 @@ internal static class MotionRoutes
                 SafeguardKind.ConsentToAmend
             ),
             (not null, Dismisses) => new(SafeguardKind.RemoveOnlyForCause),
-            (not null, Elects { Fills: [var body] }) when rules.Doubts.IsBoard(body) => new(SafeguardKind.Elect),
+            (not null, Elects { Fills: [var body] }) when body == rules.Board => new(SafeguardKind.Elect),
             (_, NominateTogether) => new(SafeguardKind.OpenNominations),
             (_, HearsAppeals) => new(SafeguardKind.Appeal, BodyIds.Members),
             (_, WaitingPeriod) => new(SafeguardKind.WaitingPeriod),

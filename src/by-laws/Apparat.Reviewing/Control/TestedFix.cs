@@ -20,7 +20,7 @@ internal sealed class TestedFix(ReviewContext rules)
         if (clauses is not [var main, ..])
             return null;
         var onSameClause = Changes.Find(change => Answers(change.Safeguard, rule, main));
-        var retellsChain = rule.Length == 0 ? clauses.Count(IsOnChain) > 1 : rule is "CAP001" or "CAP002" && IsOnChain(main);
+        var retellsChain = rule.Length == 0 ? clauses.Count(IsOnChain) > 1 : rule is "CAP001" or "CAP002" or "TEN002" && IsOnChain(main);
         return onSameClause ?? (retellsChain ? OfChain.FirstOrDefault() : null);
     }
 
@@ -46,7 +46,8 @@ internal sealed class TestedFix(ReviewContext rules)
         return rule.Length == 0 ? isSameClause : RulesAgainst(safeguard.Kind).Contains(rule) && (isSameClause || mayStandElsewhere);
     }
 
-    private static string[] RulesAgainst(SafeguardKind kind) =>
+    /// <summary>The lint rules whose findings a kind of change answers.</summary>
+    public static string[] RulesAgainst(SafeguardKind kind) =>
         kind switch
         {
             SafeguardKind.Elect => ["CAP001", "CAP002", "CAP005", "CAP017"],

@@ -126,9 +126,7 @@ internal sealed class DraftYamlWriter(ImmutableSortedDictionary<string, string> 
         Section("sure", checks.Sure, answer => Scalar(answer, inList: false));
         Section("roughly sure", checks.RoughlySure, answer => Scalar(answer, inList: false));
         Section("confirmed", checks.Confirmed, answer => Scalar(answer, inList: false));
-        Section("may mean", checks.MayMean, readings => List(readings)!);
         Section("loopholes", checks.Loopholes, clauses => List(clauses)!);
-        Section("unsettled", checks.Unsettled, clauses => List(clauses)!);
         if (checks.IsFromRows)
             Add("  from rows: yes");
         if (checks.IsLittleUnderstood)

@@ -47,8 +47,7 @@ internal static class Drafter
             draft = draft.With(draft.Sentences.Select(one => frames is not null || one.IsChosen ? clauses.Of(one) : one));
         }
 
-        var others = OtherReading.AllOf(page, rules, declared.Writer, frames is null ? [] : remainder.Struck);
-        return draft.Finish(page, sentences => ScenarioReadingChecksBuilder.Of(page, bodies.Names, sentences, others));
+        return draft.Finish(page, sentences => ScenarioReadingChecksBuilder.Of(page, bodies.Names, sentences));
     }
 
     /// <summary>The bodies that a draft will have.</summary>

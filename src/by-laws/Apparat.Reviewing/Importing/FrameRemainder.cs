@@ -33,14 +33,6 @@ internal sealed class FrameRemainder(Rulebook book, ScenarioToPage roles, Usable
     /// <summary>The written rules whose power or quorum no frame has read.</summary>
     public IEnumerable<WrittenRule> Unframed => written.Except(draft.Rules.SelectMany(one => TwinsOf(one.Rule, one.Sentence)));
 
-    /// <summary>The rules that were struck. The frames may be right after all.</summary>
-    public IEnumerable<(RuleQuestion Question, OtherReading Reading)> Struck =>
-        from sentence in draft.Sentences
-        from text in sentence.Rules
-        from claim in Sift(text, sentence).Lost
-        where !claim.IsOfTail
-        select (claim.Question, new OtherReading(sentence.Source.Id, text));
-
     public SiftedRule Sift(string text, DraftSentence sentence)
     {
         if (draft.Parse(text) is not { } read)
@@ -108,11 +100,7 @@ internal sealed class FrameRemainder(Rulebook book, ScenarioToPage roles, Usable
 
     private static OrganId? BodyIn(Rule rule) => (rule as AdjournedQuorum)?.Body ?? (rule as Quorum)?.Body ?? rule.Decider;
 
-    // The members and their meeting are one body.
-    private string? RoleIn(Rule rule) =>
-        BodyIn(rule) is not { } body ? null
-        : BodyIds.IsMain(roles.RoleOf(body)) ? roles.RoleOf(body)
-        : roles.Charter[body].Name;
+    private string? RoleIn(Rule rule) => BodyIn(rule) is { } body ? roles.IdOf(body) : null;
 
     private bool IsOnSameRow(Rule rule, WrittenRule one) =>
         HeadOf(one) switch

@@ -41,9 +41,12 @@ internal sealed class RulebookToScenario(Rulebook book, RulebookBodies bodies, C
 
     public IEnumerable<WrittenRule> Write() => Rows.SelectMany(Write);
 
-    /// <summary>The rules of other rows on the same bodies.</summary>
-    public IEnumerable<WrittenRule> WriteInstead(IReadOnlyList<Row> rivals) =>
-        new RulebookToScenario(Rulebook.Merge(rivals, []), bodies, charter).Write();
+    /// <summary>For a scenario that has its bodies already.</summary>
+    public static RulebookToScenario For(Rulebook book, ScenarioToPage roles)
+    {
+        var whole = new FurtherChoosers(book).Book;
+        return new(whole, new(whole, roles.Names, [], []), roles.Charter);
+    }
 
     // Of the figures that the built-in reader only guesses, a scenario takes the quorums and those that the page shows.
     private bool IsStated(RuleRow row) =>

@@ -8,6 +8,8 @@ using Apparat.Reviewing.Citing;
 using Apparat.Reviewing.Meetings;
 using Apparat.Reviewing.Motions;
 using Apparat.Reviewing.Page;
+using Apparat.Reviewing.Points;
+using Apparat.Rulebooks.Control;
 using Apparat.Vocabulary;
 
 namespace Apparat.Importing;
@@ -55,7 +57,17 @@ public sealed record ScenarioDraft(
         : "Apparat found no sentence that puts the organisation under a law that it knows. Which law applies to you?";
 
     /// <summary>What a review needs in order to quote the document.</summary>
-    public ReviewSource ReviewSource =>
+    public ReviewSource ReviewSource
+    {
+        get
+        {
+            // The chain's fix and the routes share one search.
+            ControlStudy? study = null;
+            return SourceWith(cancel => study = study?.Organisation.Cancel == cancel ? study : DocumentControl.TryStudy(this, cancel));
+        }
+    }
+
+    private ReviewSource SourceWith(Func<CancellationToken, ControlStudy?> control) =>
         ReviewSource.Of(Scenario.Charter) with
         {
             LawReason = LawReason,
@@ -66,20 +78,20 @@ public sealed record ScenarioDraft(
             Answering = Page
                 .Facts.SelectMany(fact => fact.Answer.Passages, (fact, passage) => (Fact: fact.Id, Sentence: passage.Id))
                 .ToLookup(one => one.Fact, one => one.Sentence),
-            Chances = Page.Facts.ToImmutableDictionary(fact => fact.Id, fact => fact.Chances),
+            Book = Page.Rulebook,
             Loopholes = Page.Loopholes.ToImmutableDictionary(
                 one => one.Kind.Id(),
-                one => (one.Read.Probability, LoopholeQuestionPicker.Pool(Page, one), one.Read.Gravity)
+                one => (LoopholeQuestionPicker.Pool(Page, one), one.Read.Gravity)
             ),
             Slips = Slips,
-            Places = ClausePlaces.Of(Source),
-            IsAdopterPlain = Page.Reply is not null || SoleAdopterChecker.IsPlain(Page),
+            FindPlaces = new(() => ClausePlaces.Of(Source)),
+            IsAdopterPlain = () => Page.Reply is not null || SoleAdopterChecker.IsPlain(Page),
             StepsToAmend = cancel => AmendingSteps.Of(this, cancel),
-            Chain = (tried, cancel) => DocumentChain.Of(this, tried, cancel),
+            Chain = (tried, cancel) => DocumentChain.Of(this, tried, control, cancel),
             HasSavedAnswers = Page
                 .Rulebook.Rows.Concat(Page.Rulebook.Meetings.SelectMany(meeting => meeting.Rows))
                 .Any(row => row.IsConfirmed),
-            Control = cancel => DocumentControl.TryStudy(this, cancel),
+            Control = control,
         };
 
     /// <summary>How many sentences have a status.</summary>

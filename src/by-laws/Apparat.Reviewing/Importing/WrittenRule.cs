@@ -2,6 +2,8 @@ using Apparat.Model;
 using Apparat.Reviewing.Asking;
 using Apparat.Reviewing.Page;
 using Apparat.Vocabulary;
+using Apparat.Vocabulary.Limits;
+using Apparat.Vocabulary.Powers;
 using Apparat.Vocabulary.Tails;
 
 namespace Apparat.Importing;
@@ -29,11 +31,55 @@ internal sealed record WrittenRule(Rule Rule, Excerpt? Sentence, ImmutableArray<
             .ToHashSet()
             .SetEquals(Rule.Tails.Select(tail => Meaning(Rule, tail)));
 
+    /// <summary>Whether a rule in other words gives the same body the same power. Of several targets, only the one in question counts.</summary>
+    public bool GivesSamePower(Rule other, OrganId about, ScenarioToPage roles)
+    {
+        var targets = TargetsOf(other, roles);
+        var asked = targets.Contains(roles.IdOf(about)) && other is not Expels ? [roles.IdOf(about)] : targets;
+        return DeedOf(Rule) == DeedOf(other)
+            && HolderOf(Rule, about, roles) == HolderOf(other, about, roles)
+            && (asked is [] || asked.Intersect(TargetsOf(Rule, roles)).Any());
+    }
+
     /// <summary>A law may define a special resolution, so the sentence of the scenario keeps that term.</summary>
     public string Spell(string sentence) =>
         Rows.Any(row => row is RuleRow { ShortAnswer: DecisionTails.Special })
             ? sentence.Replace("by three quarters", "by special resolution", StringComparison.Ordinal)
             : sentence;
+
+    private static Type DeedOf(Rule rule) =>
+        rule switch
+        {
+            SelectionRule { OnlyVacancies: false } => typeof(Elects),
+            Expels or Recalls or ServesAtPleasure or ChoosersRemove => typeof(Dismisses),
+            _ => rule.GetType(),
+        };
+
+    private static string? HolderOf(Rule rule, OrganId about, ScenarioToPage roles)
+    {
+        var holder = rule switch
+        {
+            Quorum quorum => quorum.Body,
+            AdjournedQuorum quorum => quorum.Body,
+            Requisitions request => request.Who.Of,
+            Proxy proxy => proxy.Members,
+            Nominates nomination => nomination.Maker,
+            _ => roles.ActorOf(rule, about),
+        };
+        return holder is { } body ? roles.IdOf(body) : null;
+    }
+
+    private static List<string> TargetsOf(Rule rule, ScenarioToPage roles) =>
+        [
+            .. (
+                rule switch
+                {
+                    SelectionRule choice => choice.Fills,
+                    Nominates nomination => [nomination.Target],
+                    _ => ScenarioToPage.TargetsOf(rule),
+                }
+            ).Select(roles.IdOf),
+        ];
 
     private static object? FigureOf(Rule rule) =>
         rule switch

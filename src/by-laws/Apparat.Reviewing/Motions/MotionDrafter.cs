@@ -5,6 +5,7 @@ using Apparat.Language;
 using Apparat.Linting;
 using Apparat.Linting.Reviews;
 using Apparat.Model;
+using Apparat.Reviewing.Points;
 using Apparat.Rulebooks.Control;
 using Apparat.Vocabulary;
 
@@ -16,7 +17,6 @@ internal sealed class MotionDrafter(ReviewContext rules)
     private const int MostMotions = 3;
     private const string Binds = "once it is in force, the votes after it must meet it too.";
 
-    private readonly List<ConcernWithEvidence> _before = ConcernBuilder.Tell(rules, rules.Findings);
     private readonly AmendmentReader _reader = new(rules.Scenario, ActiveLexicon.Of(rules.Scenario), new Diagnostics());
     private readonly List<string> _amended = [];
 
@@ -61,8 +61,12 @@ internal sealed class MotionDrafter(ReviewContext rules)
             return WithMotion(point).Motion is { } motion ? [motion] : [];
         if (Told(point) is not { } told)
             return [];
-        if (told.Concern.Fix is { } fix && Changes(told, fix) is var changes && changes.All(c => _reader.Read(c) is not null))
-            return [Motion(told, Wording(told.Concern, fix), changes)];
+        if (
+            new UsualFixes(rules, told).Find() is { } fix
+            && Changes(told, fix) is var changes
+            && changes.All(c => _reader.Read(c) is not null)
+        )
+            return [Motion(told, Wording(told, fix), changes)];
         return RemedySearch
             .Report(rules.Scenario, told.Findings[0].Fingerprint, new AmendGoal(), most: 1, cancel: rules.Charter.Cancel)
             .Answers.SelectMany(a => a.Remedies)
@@ -72,7 +76,8 @@ internal sealed class MotionDrafter(ReviewContext rules)
             .Select(r => Motion(told, Wording(_reader.Read(r.Changes[0])!), r.Changes));
     }
 
-    private ConcernWithEvidence? Told(WeakPoint point) => _before.Find(t => t.Key == point.Key && !t.IsQuestion);
+    private Point? Told(WeakPoint point) =>
+        rules.Points.Find(one => one.Key == point.Key && one is { IsWeakPoint: true, Provisions: [_, ..] });
 
     private TestedChange? ChangeFor(WeakPoint point) =>
         rules.Source.Places.IsEmpty ? null : rules.TestedFix.For(point.Findings[0].Rule.Id, point.Clauses);
@@ -123,21 +128,16 @@ internal sealed class MotionDrafter(ReviewContext rules)
             Turn = MotionOrder.First,
         };
         return (
-            Steps.IsEmpty
-                ? new ScenarioAmendingSteps(rules).AddTo(motion, [], rules.Doubts.Claims.Board ?? default)
-                : motion with
-                {
-                    Steps = Steps,
-                },
+            Steps.IsEmpty ? new ScenarioAmendingSteps(rules).AddTo(motion, [], rules.Board ?? default) : motion with { Steps = Steps },
             ""
         );
     }
 
-    private (DraftMotion? Motion, string Obstacle) InTheDocument(ConcernWithEvidence told, bool isTested)
+    private (DraftMotion? Motion, string Obstacle) InTheDocument(Point told, bool isTested)
     {
-        if (told.Concern.Fix is not { } fix)
+        if (new UsualFixes(rules, told).Find() is not { } fix)
             return (null, "Apparat has no wording for this fix.");
-        var redrafter = new Redrafter(rules, Text, Names, told.Concern, fix);
+        var redrafter = new Redrafter(rules, Text, Names, told, fix);
         if (redrafter.Draft() is not { } edits)
             return (null, redrafter.Obstacle);
         var changes = Changes(told, redrafter.Fix);
@@ -159,14 +159,14 @@ internal sealed class MotionDrafter(ReviewContext rules)
         return (motion with { Turn = turn, SideEffects = $"{advice} {motion.SideEffects}".Trim() }, "");
     }
 
-    private ImmutableArray<string> Changes(ConcernWithEvidence told, ProposedFix fix)
+    private ImmutableArray<string> Changes(Point told, ProposedFix fix)
     {
         var draft = new RemedyContext(rules.Scenario, rules.Charter, told.Findings[0]);
         return [.. fix.Changes.Select(c => c.Replaces is { } old ? draft.Redraft(Charter.SentenceOf(old), c.Rule) : draft.Insert(c.Rule))];
     }
 
     // A scenario has what a clause means, but not all its words.
-    private string Wording(Concern concern, ProposedFix fix)
+    private string Wording(Point point, ProposedFix fix)
     {
         // A sentence is struck out only if all of it was read as this one rule. Otherwise the motion would drop what else it says.
         if (
@@ -176,10 +176,10 @@ internal sealed class MotionDrafter(ReviewContext rules)
             && rules.Document.SentencesOf(clause).ToList() is [{ LeadIn: "", Describes: [] } sentence]
         )
             return $"That in {rules.Cite(replaced)} the sentence “{QuantityWording.Opening(sentence.Text)}” be replaced by: “{Writing.Capital(fix.Words)}”";
-        var fillsGap = concern.Lacks is not null && fix.Changes.All(c => c.Replaces is null);
+        var fillsGap = point.Kind.Lacks is not null && fix.Changes.All(c => c.Replaces is null);
         var place =
             !fillsGap
-            && fix.Changes.Select(c => c.Replaces).OfType<string>().Concat(concern.Causes).FirstOrDefault() is { } cause
+            && fix.Changes.Select(c => c.Replaces).OfType<string>().Concat(point.Provisions).FirstOrDefault() is { } cause
             && rules.Clause(cause).DefaultOf is null
                 ? $"at the end of {rules.Cite(cause)}"
                 : "as a new clause";
@@ -200,20 +200,20 @@ internal sealed class MotionDrafter(ReviewContext rules)
         };
     }
 
-    private DraftMotion Motion(ConcernWithEvidence told, string wording, ImmutableArray<string> texts)
+    private DraftMotion Motion(Point told, string wording, ImmutableArray<string> texts)
     {
         rules.Charter.Cancel.ThrowIfCancellationRequested();
         var changes = texts.Select(t => _reader.Read(t)!).ToList();
         var amended = new ReviewContext(changes.Aggregate(rules.Scenario, (s, c) => c.Apply(s)), rules.Source, rules.Charter.Cancel);
-        var effects = string.Join(' ', SideEffects(told, ConcernBuilder.Tell(amended, amended.Findings)));
+        var effects = string.Join(' ', SideEffects(told, amended));
         var motion = new DraftMotion(wording, texts, CanPass: null, string.Join(' ', AdoptionStep.Numbered(Steps)), "", effects);
-        return Steps.IsEmpty ? new ScenarioAmendingSteps(rules).AddTo(motion, changes, told.Concern.Body) : motion with { Steps = Steps };
+        return Steps.IsEmpty ? new ScenarioAmendingSteps(rules).AddTo(motion, changes, told.Body) : motion with { Steps = Steps };
     }
 
-    private IEnumerable<string> SideEffects(ConcernWithEvidence told, List<ConcernWithEvidence> after) =>
-        from left in after
-        where left.IsWeakPoint && (left.Key == told.Key || !_before.Exists(t => !t.Concern.IsCommon && t.Overlaps(left)))
+    private IEnumerable<string> SideEffects(Point told, ReviewContext amended) =>
+        from left in PointFinder.OfLinter(amended)
+        where left.IsWeakPoint && (left.Key == told.Key || !rules.Points.Exists(t => !t.IsCommon && t.Overlaps(left)))
         select left.Key == told.Key
             ? "The motion narrows this weak point but does not close it."
-            : $"Next to fix after that: {left.Concern.Title}.";
+            : $"Next to fix after that: {new PointWording(amended, left).Title}.";
 }

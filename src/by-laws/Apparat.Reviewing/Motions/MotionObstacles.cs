@@ -18,7 +18,7 @@ internal static class MotionObstacles
             return instrument.Doubt;
         if (touched.Find(s => text.PlaceOf(s).IsLoose || !text.HasOnePlace(s)) is { } lost)
             return $"Apparat is not sure how the document cites the words “{QuantityWording.Opening(lost.Text)}”";
-        return source.IsAdopterPlain
+        return source.IsAdopterPlain()
             ? null
             : "More than one body has a say in amendments, and Apparat cannot tell which of them adopts a motion.";
     }

@@ -1,6 +1,7 @@
 using Apparat.Linting.Reviews;
 using Apparat.Model;
-using Apparat.Reviewing.Stories;
+using Apparat.Reviewing.Points;
+using Apparat.Takeovers;
 using Apparat.Vocabulary;
 
 namespace Apparat.Reviewing.Motions;
@@ -26,7 +27,7 @@ internal sealed class PrecedenceWording(AmendableDocument text)
     public IEnumerable<string> For(Rule rule, IReadOnlyCollection<CitedSentence> struck)
     {
         var others = text.Sentences.Except(struck).ToList();
-        if (rule.Decider is { } body && rule.TailOf<Threshold>() is not null && !EntrenchmentStories.IsBare(rule.By(body).Majority))
+        if (rule.Decider is { } body && rule.TailOf<Threshold>() is not null && !BareMajorityThreshold.Includes(rule.By(body).Majority))
             yield return ForMajority;
         if (rule is HearsAppeals && (Any(MotionPhrase.LimitsMeeting) || Any(MotionPhrase.OrdinaryVotes)))
             yield return "This applies despite any other clause on the business or majority of a meeting.";

@@ -2,7 +2,8 @@ using System.Text.RegularExpressions;
 using Apparat.English;
 using Apparat.Linting.Reviews;
 using Apparat.Model;
-using Apparat.Reviewing.Stories;
+using Apparat.Reviewing.Points;
+using Apparat.Takeovers;
 using Apparat.Vocabulary;
 
 namespace Apparat.Reviewing.Motions;
@@ -17,7 +18,7 @@ internal sealed partial class Redrafter
         if (rule is SelectionRule && !Clears(rule, own))
             return false;
         // A second hurdle beside one that is already high contradicts nothing. To count one from fewer people, its words must go.
-        if (!EntrenchmentStories.IsBare(before))
+        if (!BareMajorityThreshold.Includes(before))
         {
             return after.Base > before.Base ? Appended()
                 : before.Numerator * after.Denominator > after.Numerator * before.Denominator ? RefuseToLower(own[0])
@@ -30,7 +31,7 @@ internal sealed partial class Redrafter
         var majorities = related
             .SelectMany(s => StrikeOutPatterns.BareMajority.Matches(s.Text).Select(match => (Sentence: s, Match: match)))
             .ToList();
-        if (EntrenchmentStories.IsBare(after) || related.Exists(s => NamesOtherVote(s) && (own.Contains(s) || majorities.Count == 0)))
+        if (BareMajorityThreshold.Includes(after) || related.Exists(s => NamesOtherVote(s) && (own.Contains(s) || majorities.Count == 0)))
             return false;
         var needsReason = rule.TailOf<Cause>() is not null;
         var denials = (needsReason ? own : [])

@@ -3,6 +3,7 @@ using Apparat.English;
 using Apparat.Linting.Reviews;
 using Apparat.Model;
 using Apparat.Reviewing.Law;
+using Apparat.Reviewing.Points;
 using Apparat.Reviewing.Proofreading;
 using Apparat.Vocabulary;
 
@@ -16,12 +17,12 @@ internal sealed partial class Redrafter(
     ReviewContext rules,
     AmendableDocument text,
     DocumentTermTranslator names,
-    Concern concern,
+    Point point,
     ProposedFix fix
 )
 {
     private readonly MotionEdits _edits = new(text);
-    private readonly InsertionPlaceFinder _parts = new(text, rules[concern.Body].Name, rules.AreMembers(concern.Body));
+    private readonly InsertionPlaceFinder _parts = new(text, rules[point.Body].Name, rules.AreMembers(point.Body));
     private readonly string _words = Writing.Capital(names.Say(fix.Words));
 
     private static readonly TokenPattern KindOfOfficial = new(
@@ -113,16 +114,16 @@ internal sealed partial class Redrafter(
 
     private bool Add(IEnumerable<Rule> added)
     {
-        var own = concern.Causes.Select(SentencesOf).FirstOrDefault(sentences => sentences.Count > 0) ?? [];
+        var own = point.Provisions.Select(SentencesOf).FirstOrDefault(sentences => sentences.Count > 0) ?? [];
         // A rule for newcomers does not join a clause that only mentions them in passing.
         var isElsewhere = added.Any(rule => rule is WaitingPeriod) && !own.Exists(s => text.Says(s, MotionPhrase.Joining));
-        var isGap = concern.Lacks is not null || own.Count == 0 || isElsewhere;
+        var isGap = point.Kind.Lacks is not null || own.Count == 0 || isElsewhere;
         if (added.Any(rule => rule is HearsAppeals) && !own.SelectMany(text.ClauseOf).Any(IsOnMembership))
             return Withhold("Apparat found no clause that is plainly about membership, where an appeal would belong.");
         if (
             added.Any(rule => rule is Dismisses && rules.AreMembers(rule.Decider!.Value))
             && own.Count > 0
-            && !concern.Causes.SelectMany(SentencesOf).Any(IsOnElection)
+            && !point.Provisions.SelectMany(SentencesOf).Any(IsOnElection)
         )
             return Withhold("The usual fix is for elected offices, and Apparat found no election in the clause that fills these.");
         if (!added.All(rule => Clears(rule, isGap ? [] : own) && (rule is not Quorum quorum || MaySet(quorum, own))))
@@ -376,7 +377,7 @@ internal sealed partial class Redrafter(
         )
             return false;
         var meeting = names.Say(
-            $"until the next meeting of {rules.The(rules.Members ?? concern.Body)}, which shall elect a successor for the rest of the term"
+            $"until the next meeting of {rules.The(rules.Members ?? point.Body)}, which shall elect a successor for the rest of the term"
         );
         _edits.Replace(sentence, term.Index, term.Length, meeting);
         return true;

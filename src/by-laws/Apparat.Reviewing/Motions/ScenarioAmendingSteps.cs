@@ -51,8 +51,7 @@ internal sealed class ScenarioAmendingSteps(ReviewContext rules)
             IsQuorumUnclear(body) ? $"If {room} people vote and that is a quorum, it needs {vote.Needed}."
             : room > vote.Present
                 ? $"With {rules.Charter.SizeOf(body)} members, at least {room} people must take part, so a turnout of {vote.Present} is not enough. Of those {room}, it needs {vote.Needed}."
-            : rules.AreMembers(body) || rules.IsAssumed(body, AssumedFacts.Size) || rules.Sure.Size(body) is null
-                ? $"If {room} people vote, it needs {vote.Needed}."
+            : rules.AreMembers(body) || rules.SureSize(body) is null ? $"If {room} people vote, it needs {vote.Needed}."
             : $"It needs {vote.Needed} of {Writing.Count(room, "vote")}.";
         return $"{Writing.Capital(rules.The(body))} can pass it with {QuantityWording.Of(vote.Terms.Majority)}{meetings} ({rules.Cite(vote.Provision)}). {count}";
     }
@@ -60,12 +59,12 @@ internal sealed class ScenarioAmendingSteps(ReviewContext rules)
     private IEnumerable<string> Formalities(AmendmentVote vote, int quorum)
     {
         if (rules.Rule(vote.Provision).TailOf<Notice>() is { } notice)
-            yield return !rules.IsDocument || rules.Doubts.Has(AmendmentNotice) || rules.IsBinding(vote.Provision)
+            yield return !rules.IsDocument || rules.VerdictOn(AmendmentNotice.Id) is not null || rules.IsBinding(vote.Provision)
                 ? $"Give notice at least {Writing.Count(notice.Days, "day")} before."
                 : "Check how much notice it needs.";
         if (quorum > 1 && quorum <= vote.Present && !IsQuorumUnclear(vote.Terms.By!.Value))
             yield return $"At least {quorum} must take part.";
-        if (!rules.Doubts.IsAssured(vote.Provision, vote.Terms.By!.Value))
+        if (!rules.IsSure(vote.Provision, vote.Terms.By!.Value))
             yield return $"Apparat is not sure of this reading: please check {rules.Cite(vote.Provision)}.";
         if (rules.Recognised([vote.Provision], vote.Terms.By!.Value) is { } caveat)
             yield return caveat;
@@ -73,7 +72,9 @@ internal sealed class ScenarioAmendingSteps(ReviewContext rules)
 
     private bool IsQuorumUnclear(OrganId body) =>
         rules.Charter.NormsOn<QuorumNorm>(body).ToList() is [_, ..] quorums
-            ? quorums.Exists(q => rules.IsConditional(q.Name)) || rules.Sure.Quorum(body) is null
+            ? quorums.Exists(q =>
+                rules.IsConditional(q.Name) || !rules.IsSure(q.Name, body) || (q.Norm.Least.IsShare && rules.SureSize(body) is null)
+            )
             : !rules.IsSilent(ByLawTopic.Quorum, body);
 
     private string Blockers(AmendmentVote vote, int room)

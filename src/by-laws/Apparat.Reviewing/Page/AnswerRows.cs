@@ -31,6 +31,13 @@ internal sealed class AnswerRows(RoleNames names, ImmutableArray<Row> known)
         ?? FactOf(question, CanonicalAnswer.Silent, "")?.Key
         ?? new(BodyIds.Members, DecisionOf(question) ?? RuleIds.NoticeOf(RuleIds.Amend));
 
+    /// <summary>The id of the question whose answer gives a row; null if the page does not ask for it.</summary>
+    public static string? QuestionOn(Row row) =>
+        RuleQuestion
+            .All.Where(question => KeyOf(question) == row.Key || (row.Key.Body.Length > 0 && DecisionOf(question) == row.Id))
+            .Select(question => question.Id)
+            .FirstOrDefault();
+
     public IEnumerable<Row> Of(RuleQuestion question, PageAnswer answer, Certainty certainty) =>
         RowsOf(question, answer).Select(row => Cite(row, answer, certainty));
 

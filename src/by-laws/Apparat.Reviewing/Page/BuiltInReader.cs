@@ -11,6 +11,8 @@ namespace Apparat.Reviewing.Page;
 /// </summary>
 internal sealed class BuiltInReader : IRuleSource
 {
+    private const double AlmostSure = 0.99;
+
     private readonly ImportedDocument _document;
     private readonly ImportChoices _choices;
     private readonly CancellationToken _cancel;
@@ -56,7 +58,10 @@ internal sealed class BuiltInReader : IRuleSource
             new BodyRow(BodyIds.Board, answers.Names.Board),
             new BodyRow(BodyIds.Chair, answers.Names.Chair),
             .. answers
-                .Facts.SelectMany(fact => rows.WithoutFigures(fact.Question, fact.Answer, fact.Certainty))
+                .Facts.SelectMany(fact =>
+                    rows.WithoutFigures(fact.Question, fact.Answer, fact.Certainty)
+                        .Select(row => row with { Chance = ChanceOf(fact, answers) })
+                )
                 .Where(row => row is not ProxyRow),
             .. frames.FurtherPowers(),
             .. frames.FurtherQuorums(),
@@ -74,12 +79,23 @@ internal sealed class BuiltInReader : IRuleSource
         var own = RuleQuestion
             .All.Where(question => confirmed.ContainsKey(question.Id))
             .SelectMany(question => rows.WithoutFigures(question, confirmed[question.Id], Certainty.Confirmed));
+        var limits = new LimitReader(sentence => _learned.Passages.SectionOf(sentence).Excerpts());
         return new(
             answers,
-            [.. read.Select(row => row with { IsDraft = true })],
-            [.. frames.ChosenBeside(read), .. Given.Rows.Concat(own).Select(_links.WithOwnSentences)],
+            [.. limits.AddTo(read).Select(row => row with { IsDraft = true })],
+            [.. frames.ChosenBeside(read), .. Given.Rows.Concat(limits.AddTo([.. own])).Select(_links.WithOwnSentences)],
             fact => RuleResolver.WithOthers(fact, answers[fact.Question])
         );
+    }
+
+    // The reader of loopholes is a second witness to the powers that it knows.
+    private static double ChanceOf(PageFact fact, RulesPage answers)
+    {
+        if (fact.IsRoughlySure)
+            return fact.Question is BoardSize ? Math.Min(fact.Chances.Exactly, AlmostSure) : 1;
+        var witness = answers.Loopholes.FirstOrDefault(one => LoopholeQuestionPicker.FactOn(answers, one)?.Question == fact.Question);
+        var isWitnessed = witness is not null && LoopholeQuestionPicker.GivesThePower(fact.Answer.Value);
+        return Math.Min(isWitnessed ? LoopholeQuestionPicker.Pool(answers, witness!) : fact.Chances.Roughly, AlmostSure);
     }
 
     // If the voters are called by a guessed name that none of their clauses has, those clauses may be about somebody else.
@@ -112,6 +128,7 @@ internal sealed class BuiltInReader : IRuleSource
         return row with
         {
             Certainty = fact.Certainty,
+            Chance = Math.Min(fact.Chances.Exactly, AlmostSure),
             Qualifiers = fact.Answer.Conditions,
             ShortAnswer = row.HasFigure ? null : fact.Answer.Value.Text,
             DraftNotice = row.Id == RuleIds.Amend ? NoticeOfAmendment(row, answers[AmendmentNotice]) : row.DraftNotice,

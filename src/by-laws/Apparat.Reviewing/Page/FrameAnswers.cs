@@ -51,8 +51,11 @@ internal sealed class FrameAnswers(UsableDraft frames, RoleNames names, LearnedA
             from one in frames.Rules
             let key = one.Rule switch
             {
-                Dissolves { Decider: { } body } when BodyIds.IsMain(IdOf(body)) => new RuleKey(IdOf(body), RuleIds.Dissolve),
-                Convenes call when _claims.Of(call).Any() => new(IdOf(call.Office), RuleIds.Convene),
+                Dissolves { Decider: { } body } when BodyIds.IsMain(_claims.IdOf(body)) => new RuleKey(
+                    _claims.IdOf(body),
+                    RuleIds.Dissolve
+                ),
+                Convenes call when _claims.Of(call).Any() => new(_claims.IdOf(call.Office), RuleIds.Convene),
                 _ => null,
             }
             where key is not null
@@ -92,8 +95,6 @@ internal sealed class FrameAnswers(UsableDraft frames, RoleNames names, LearnedA
             Sources = Cite(sentence),
         };
     }
-
-    private string IdOf(OrganId body) => BodyIds.IsMain(_claims.RoleOf(body)) ? _claims.RoleOf(body) : _claims.Charter[body].Name;
 
     private ImmutableArray<Excerpt> Cite(DraftSentence sentence) =>
         reader.Passages.WithId(sentence.Source.Id) is { } passage ? [passage.Excerpt] : [];

@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 using Apparat.ByLaws;
 using Apparat.Importing;
 using Apparat.Reviewing.Motions;
-using Apparat.Reviewing.Stories;
+using Apparat.Reviewing.Points;
 
 namespace Apparat.Reviewing.Page;
 
@@ -85,12 +85,12 @@ internal sealed class LearnedAnswers
 
         // A yes holds for the sentences that were shown, whichever are the likeliest now.
         PageLoophole AsJudged(LoopholeReading read) =>
-            verdicts.GetValueOrDefault(SuspectedLoopholeStories.KeyOf(read.Kind)) is { IsYes: true, Shown: [_, ..] shown }
+            verdicts.GetValueOrDefault(LoopholeTable.KeyOf(read.Kind)) is { IsYes: true, Shown: [_, ..] shown }
                 ? new(read, shown) { IsConfirmed = true }
             : read.Kind == Loophole.Gatekeeping && _passages.With(RareWordings.MakesTheBoardAGate).FirstOrDefault() is { } gate
                 ? new(read with { Probability = Math.Max(read.Probability, OfPlainWords) }, [gate])
                 {
-                    IsPlain = !verdicts.ContainsKey(SuspectedLoopholeStories.KeyOf(read.Kind)),
+                    IsPlain = !verdicts.ContainsKey(LoopholeTable.KeyOf(read.Kind)),
                 }
             : new(read, [.. read.Sentences.Select(index => _passages[index])]);
 

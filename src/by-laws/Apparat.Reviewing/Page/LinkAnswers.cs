@@ -33,7 +33,32 @@ internal sealed class LinkAnswers
     public RulesPage AddTo(RulesPage page)
     {
         var chair = _text.IsBrief ? _rows.OfType<SeatRow>().FirstOrDefault(seats => seats.Body == BodyIds.Chair) : null;
-        return page.With(Named(page[BoardChosenBy], BoardSeats)).With(Named(page[ChairChosenBy], chair));
+        return WithoutChecksOnOffices(page).With(Named(page[BoardChosenBy], BoardSeats)).With(Named(page[ChairChosenBy], chair));
+    }
+
+    // A board that takes back an office which it gave removes nobody from a seat.
+    private RulesPage WithoutChecksOnOffices(RulesPage page)
+    {
+        var offices = _text
+            .Statements.Where(one => one.Act == Act.Choose && one.Actors.Contains(_text.Board))
+            .SelectMany(one => one.Patients.Bodies())
+            .Where(body => body.IsOnePerson)
+            .ToList();
+        var checks = (
+            from removal in _text.Statements
+            where removal.Act == Act.Remove
+            group removal.Patients by removal.Sentence.Index into targets
+            where targets.All(some => some is [_, ..] && some.TrueForAll(target => offices.Contains(target.Body!)))
+            select _passages[targets.Key].Id
+        ).ToHashSet();
+        var (fact, purging) = (page[BoardRemoves], page.Loopholes[(int)Loophole.Purging]);
+        var others = purging.Passages.RemoveAll(sentence => checks.Contains(sentence.Id) && !purging.IsConfirmed);
+        return page.With(!fact.IsGiven && IsCheck(fact.Answer) ? RuleResolver.Strike(fact, IsCheck, AnswerOrigin.Guess) : fact) with
+        {
+            Loopholes = page.Loopholes.SetItem((int)Loophole.Purging, purging with { Passages = others }),
+        };
+
+        bool IsCheck(PageAnswer answer) => answer.Passages is [_, ..] && answer.Passages.All(sentence => checks.Contains(sentence.Id));
     }
 
     private PageFact Named(PageFact fact, SeatRow? seats)

@@ -72,8 +72,18 @@ internal static class LoopholeQuestionPicker
             .Take(Most)
             .Where(one => FactOn(page, one) is not ({ IsGiven: true } or { IsCorrected: true }));
         var farFetched = page.Loopholes.Where(one => IsFarFetched(page, one)).Select(one => one with { Passages = [] });
+        // A reply must not hide a power that the built-in reader is sure of.
+        var passedOver =
+            from one in page.Loopholes
+            let read = FactOn(page, one)?.Dispute
+            where read is { Passages: [_, ..] } && GivesThePower(read.Value)
+            select one with
+            {
+                Passages = read.Passages,
+            };
         return page
             .Loopholes.Where(one => one.IsConfirmed || (one.IsPlain && CanMatter(page, one.Kind)))
+            .Concat(passedOver)
             .Concat(farFetched)
             .Concat(likely[true])
             .Concat(others)

@@ -2,6 +2,7 @@ using Apparat.ByLaws;
 using Apparat.English;
 using Apparat.Importing;
 using Apparat.Reviewing.Motions;
+using Apparat.Reviewing.Points;
 
 namespace Apparat.Reviewing.Page;
 
@@ -23,7 +24,7 @@ internal sealed class NoReading(ImportedDocument document, SavedAnswers saved) :
             OpenRoles = [.. AnswerRoles.Named.Except(saved.Names.Keys)],
             NameChoices = AnswerRoles.Named.ToImmutableDictionary(role => role, role => ImmutableArray.Create(_names.Of(role))),
             Saved = Given.Reader,
-            Loopholes = [.. LoopholeScorer.All.Select(kind => new PageLoophole(new(kind, [], 0, Concern.OfCommon), []))],
+            Loopholes = [.. LoopholeScorer.All.Select(kind => new PageLoophole(new(kind, [], 0, PointKind.Slight), []))],
             Notices =
             [
                 "By itself, Apparat reads only English. Have a chatbot or another language model read this document.",

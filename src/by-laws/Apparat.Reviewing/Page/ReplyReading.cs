@@ -1,8 +1,8 @@
 using Apparat.ByLaws;
 using Apparat.Importing;
 using Apparat.Reviewing.Motions;
+using Apparat.Reviewing.Points;
 using Apparat.Reviewing.Replies;
-using Apparat.Reviewing.Stories;
 
 namespace Apparat.Reviewing.Page;
 
@@ -68,9 +68,9 @@ internal sealed class ReplyReading : IRuleSource
         return Given.Suggested.IsEmpty && verdicts.Count == 0 ? reading : WithFurtherAnswers(reading);
 
         PageLoophole AsJudged(Loophole kind) =>
-            verdicts.GetValueOrDefault(SuspectedLoopholeStories.KeyOf(kind)) is { IsYes: true, Shown: [_, ..] shown }
-                ? new(new(kind, [], 1, Concern.OfCommon), shown) { IsConfirmed = true }
-                : new(new(kind, [], 0, Concern.OfCommon), []);
+            verdicts.GetValueOrDefault(LoopholeTable.KeyOf(kind)) is { IsYes: true, Shown: [_, ..] shown }
+                ? new(new(kind, [], 1, PointKind.Slight), shown) { IsConfirmed = true }
+                : new(new(kind, [], 0, PointKind.Slight), []);
     }
 
     private IEnumerable<string> OnFormulas(ImmutableDictionary<string, PageAnswer> answers) =>

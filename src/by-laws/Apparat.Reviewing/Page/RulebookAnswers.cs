@@ -111,8 +111,14 @@ internal sealed class RulebookAnswers(Rulebook book, Func<Excerpt, Passage> sent
     }
 
     private Found? WhoFills(string body, string decision) =>
-        book.Find<SeatRow>(body) is { IsDraft: false } seats && seats.AsAnswer(Sentences(seats.Sources)) is { } answer
-            ? new(answer, book.Powers(decision).Append<Row>(seats).Max(row => row.Certainty))
+        book.StatedSeatsOf(body) is { IsDraft: false } seats && seats.AsAnswer(Sentences(seats.Sources)) is { } answer
+            ? new(
+                answer with
+                {
+                    Limits = [.. FactWording.LimitsOf(seats, book)],
+                },
+                book.Powers(decision).Append<Row>(seats).Max(row => row.Certainty)
+            )
             : Who(decision);
 
     // What follows from the rules themselves, as when a membership lapses, is nobody's power.

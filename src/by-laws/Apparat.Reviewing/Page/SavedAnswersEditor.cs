@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using Apparat.Importing;
 using Apparat.Linting.Reviews;
-using Apparat.Reviewing.Stories;
+using Apparat.Reviewing.Points;
 
 namespace Apparat.Reviewing.Page;
 
@@ -49,7 +49,7 @@ internal static class SavedAnswersEditor
     /// <summary>A no to a loophole that the review does not ask about. Unlike a yes, it needs no sentence. Null if the key names none.</summary>
     public static SavedAnswers? DenyLoophole(ScenarioDraft draft, string key)
     {
-        var (saved, keys) = (draft.Choices.Answers, LoopholeScorer.All.Select(SuspectedLoopholeStories.KeyOf));
+        var (saved, keys) = (draft.Choices.Answers, LoopholeScorer.All.Select(LoopholeTable.KeyOf));
         if (keys.FirstOrDefault(one => one.Equals(key, StringComparison.OrdinalIgnoreCase)) is not { } known)
             return null;
         return saved with { Verdicts = saved.Verdicts.SetItem(known, draft.Page.Saved.Versions.ToSave(SavedAnswer.No, [])) };

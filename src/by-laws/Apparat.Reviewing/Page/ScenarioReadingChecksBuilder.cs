@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using Apparat.Importing;
 using Apparat.Model.Scenarios;
-using Apparat.Reviewing.Stories;
+using Apparat.Reviewing.Points;
 
 namespace Apparat.Reviewing.Page;
 
@@ -36,8 +36,6 @@ internal static class ScenarioReadingChecksBuilder
         (MembersCallMeeting, answer => answer.IsSilent),
     ];
 
-    public static IEnumerable<RuleQuestion> WithWeakAnswer => WeakAnswers.Select(weak => weak.Id);
-
     public static bool IsWeak(RuleQuestion id, CanonicalAnswer answer) => WeakAnswers.Any(weak => weak.Id == id && weak.IsWeak(answer));
 
     /// <summary>Whether a less likely answer shows that the board may choose itself. That is too grave to pass over, so no other answer is sure beside it.</summary>
@@ -54,7 +52,7 @@ internal static class ScenarioReadingChecksBuilder
         where !fact.IsGiven && !weak.IsWeak(fact.Answer.Value) && chance >= Conceivable
         select (fact.Question, chance);
 
-    public static ReadingChecks Of(RulesPage page, RoleNames names, IEnumerable<DraftSentence> sentences, IEnumerable<OtherReading> others)
+    public static ReadingChecks Of(RulesPage page, RoleNames names, IEnumerable<DraftSentence> sentences)
     {
         var chosen = sentences.Where(s => s.IsChosen && !s.Readings.IsEmpty).Select(s => KeyValuePair.Create(s.Source.Id, SavedAnswer.Yes));
         var verdicts = page.Verdicts.Select(v => KeyValuePair.Create(v.Key, v.Value ? SavedAnswer.Yes : SavedAnswer.No));
@@ -64,29 +62,18 @@ internal static class ScenarioReadingChecksBuilder
                     fact is { Certainty: Certainty.Sure or Certainty.ReadByModel, Dispute: null }
                     && (fact.Answer.Limits.IsEmpty || fact.Question is not (AmendmentConsent or BoardTerm))
                 )
-                .SetItems(SeatsIf(Certainty.ReadByModel))
                 .SetItems(
                     page.Loopholes.Where(one => one.IsPlain)
-                        .Select(one => KeyValuePair.Create(SuspectedLoopholeStories.KeyOf(one.Kind), SavedAnswer.Yes))
+                        .Select(one => KeyValuePair.Create(LoopholeTable.KeyOf(one.Kind), SavedAnswer.Yes))
                 ),
             RoughlySure = Those(fact => fact is { Certainty: Certainty.PleaseCheck, IsRoughlySure: true }),
-            Confirmed = Those(fact => fact.Certainty == Certainty.Confirmed)
-                .SetItems(SeatsIf(Certainty.Confirmed))
-                .SetItems(chosen)
-                .SetItems(verdicts),
-            MayMean = others
-                .GroupBy(other => other.Id, other => other.Rule)
-                .ToImmutableDictionary(clause => clause.Key, clause => clause.ToImmutableArray()),
+            Confirmed = Those(fact => fact.Certainty == Certainty.Confirmed).SetItems(chosen).SetItems(verdicts),
+
             Loopholes = LoopholeQuestionPicker.WorthAsking(page),
-            Unsettled = UnsettledMajorities.In(page.Rulebook),
+
             IsFromRows = page.Reply is not null,
             IsLittleUnderstood = !page.CanBeJudged,
         };
-
-        KeyValuePair<string, string>[] SeatsIf(Certainty certainty) =>
-            page.Seats?.Certainty == certainty && BoardSeatingBuilder.Of(page) is { Majority: [_, ..] }
-                ? [new(InsiderMajorityStory.Key, SavedAnswer.Yes)]
-                : [];
 
         ImmutableDictionary<string, string> Those(Func<PageFact, bool> which) =>
             page.Facts.Where(which).ToImmutableDictionary(fact => fact.Id, fact => fact.Answer.Value.Text);

@@ -23,6 +23,8 @@ internal sealed class ScenarioToPage(Charter charter, RoleNames names)
 {
     public Charter Charter => charter;
 
+    public RoleNames Names => names;
+
     public OrganId? Board { get; } = Named(charter, names.Board);
 
     public OrganId? Members { get; } = Named(charter, names.Members);
@@ -42,6 +44,9 @@ internal sealed class ScenarioToPage(Charter charter, RoleNames names)
             _ when body == Chair => AnswerRoles.Chair,
             var organ => organ.Seats == 1 ? AnswerRoles.Officer : AnswerRoles.Committee,
         };
+
+    /// <summary>The role of a main body, and the name of any other. The members and their meeting are one body.</summary>
+    public string IdOf(OrganId body) => BodyIds.IsMain(RoleOf(body)) ? RoleOf(body) : charter[body].Name;
 
     /// <summary>The bodies that a rule fills or removes from, where it may name several.</summary>
     public static ImmutableArray<OrganId> TargetsOf(Rule rule) =>

@@ -19,7 +19,7 @@ internal sealed record BodyRow(string Body, string Name) : Row(new RuleKey(Body,
 internal sealed record SizeRow(string Body, int? Least, int? Most) : Row(new RuleKey(Body, "size"));
 
 /// <summary>How long a seat is held; null if no length is set.</summary>
-internal sealed record TermRow(string Body, int? Months) : Row(new RuleKey(Body, "term"))
+internal sealed record TermRow(string Body, int? Months) : Row(new RuleKey(Body, RuleIds.Term))
 {
     public bool IsForLife { get; init; }
 }
@@ -47,7 +47,7 @@ internal interface IPeriodRow
 internal sealed record LeadRow(string Body, NoticeLength Length) : Row(new RuleKey(Body, "lead")), IPeriodRow;
 
 /// <summary>The time before a new member may vote.</summary>
-internal sealed record WaitRow(string Body, NoticeLength Length) : Row(new RuleKey(Body, "wait")), IPeriodRow;
+internal sealed record WaitRow(string Body, NoticeLength Length) : Row(new RuleKey(Body, RuleIds.Wait)), IPeriodRow;
 
 /// <summary>The time between regular meetings; zero if there are none, not even an annual one.</summary>
 internal sealed record IntervalRow(string Body, NoticeLength Length) : Row(new RuleKey(Body, "meets")), IPeriodRow;

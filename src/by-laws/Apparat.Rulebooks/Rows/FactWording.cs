@@ -39,6 +39,15 @@ internal static class FactWording
     public static string Of(SeatRow row, Func<SeatChooser, string> nameOf) =>
         string.Join("; ", row.Groups.Select(group => Of(group, nameOf)));
 
+    /// <summary>What a sentence that only names the choosers leaves out: who must agree, and for how long it holds.</summary>
+    public static IEnumerable<string> LimitsOf(SeatRow seats, Rulebook book) =>
+        seats
+            .Groups.Select(group => group.Consent)
+            .OfType<SeatChooser>()
+            .Distinct()
+            .Select(body => $"confirmed by {Organ.WithArticle(body.Name)}")
+            .Concat(book.FirstPeriodOf(seats.Body) is { } first ? [first.Period] : []);
+
     private static string Of(SeatGroup group, Func<SeatChooser, string> nameOf)
     {
         var amount = group.Amount switch

@@ -37,9 +37,21 @@ namespace Apparat.Rulebooks;
 [JsonDerivedType(typeof(UnreadRow), "unread")]
 internal abstract record Row(RuleKey Key)
 {
+    /// <summary>The chance of a guess whose reader gives none. It is set, not learned.</summary>
+    public const double UsualChance = 0.65;
+
+    /// <summary>The chance that something holds in spite of words that nobody has weighed. It is set too.</summary>
+    public const double PastUnweighed = 0.35;
+
     public ImmutableArray<Excerpt> Sources { get; init; } = [];
 
     public Certainty Certainty { get; init; }
+
+    /// <summary>How likely a guess is right. It is 1 for a power that is sure although its figure is not.</summary>
+    public double Chance { get; init; } = UsualChance;
+
+    /// <summary>The sentences that may narrow or contradict it, and that nobody has weighed.</summary>
+    public ImmutableArray<Excerpt> Unweighed { get; init; } = [];
 
     /// <summary>Whether the built-in reader found it. That reader drafts each kind of meeting by itself.</summary>
     public bool IsDraft { get; init; }
@@ -67,6 +79,14 @@ internal abstract record Row(RuleKey Key)
     public bool IsGiven => Certainty >= Certainty.ReadByModel;
 
     public bool IsConfirmed => Certainty == Certainty.Confirmed;
+
+    public bool IsSure => Certainty != Certainty.PleaseCheck || Chance >= 1;
+
+    /// <summary>Whether a review may state what follows from it.</summary>
+    public bool IsBeyondDoubt => IsSure && Unweighed.IsEmpty;
+
+    /// <summary>The chance that it is right, and that nothing narrows it.</summary>
+    public double ChanceToHold => (IsSure ? 1 : Chance) * (Unweighed.IsEmpty || this is GapRow ? 1 : UsualChance);
 
     /// <summary>" (clause 4)", or nothing.</summary>
     public string Cited => Excerpt.Cite(Sources);

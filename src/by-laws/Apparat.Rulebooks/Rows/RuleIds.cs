@@ -13,6 +13,8 @@ internal static class RuleIds
     public const string Elect = "elect";
     public const string ElectChair = "elect-chair";
     public const string Seats = "seats";
+    public const string Term = "term";
+    public const string Wait = "wait";
     public const string Name = "body-name";
     public const string Written = "written";
     public const string Nominate = "nominate";

@@ -59,6 +59,9 @@ internal sealed record RuleRow(RuleKey Key, MeetingRuleKind Part) : Row(Key)
     /// <summary>Whether its sentence sets this kind of meeting apart, so that a rule for other meetings does not settle it.</summary>
     public bool IsOwnCase { get; init; }
 
+    /// <summary>For a quorum, whether its sentence also asks for some of those in office.</summary>
+    public bool NeedsOfficers { get; init; }
+
     public ImmutableArray<FigurePlace> Places { get; init; } = [];
 
     /// <summary>What its clauses also say, and no count looks at.</summary>

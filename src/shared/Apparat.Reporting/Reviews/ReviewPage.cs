@@ -15,7 +15,7 @@ public static class ReviewPage
             $"Review: {review.Title}",
             $"""
             <header>{Opening(review)}{Seats(review.Seats)}</header>
-            {Control(review.Control)}{string.Concat(review.Top.Select(Point))}
+            {Control(review.Control)}{string.Concat(review.AfterOpening.Select(Point))}
             <footer>
             {Rest(review)}
             <p class="basis">{E(ByLawReview.NoLegalAdvice)}</p>

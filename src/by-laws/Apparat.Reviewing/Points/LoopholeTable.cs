@@ -1,27 +1,35 @@
-using System.Globalization;
+using System.Collections.Immutable;
+using Apparat.English;
+using Apparat.Importing;
+using Apparat.Linting;
 using Apparat.Linting.Reviews;
-using Apparat.Linting.Rules;
 using Apparat.Model;
 using Apparat.Reviewing.Page;
+using Apparat.Rulebooks.Chains;
+using Apparat.Rulebooks.Control;
+using Apparat.Takeovers;
 using Apparat.Vocabulary;
+using Apparat.Vocabulary.Limits;
+using Apparat.Vocabulary.Powers;
+using Apparat.Vocabulary.Tails;
 
-namespace Apparat.Reviewing.Stories;
+namespace Apparat.Reviewing.Points;
 
-/// <summary>Stories of the loopholes that the learned reader suspects. Each quotes its sentences, and is a question until it gets a yes.</summary>
-internal static class SuspectedLoopholeStories
+/// <summary>The title, effect and fix of each kind of loophole that the learned reader knows.</summary>
+internal static class LoopholeTable
 {
-    private static readonly Dictionary<Loophole, Story> Stories = new()
+    private static readonly Dictionary<Loophole, Line> Lines = new()
     {
         [Loophole.Postponing] = new(
             "MTG005",
-            "{0} can put off an election",
+            "{actor} can put off an election",
             "If they expect to lose, they stay until the vote is held.",
             "Does it cover the meeting that elects?",
             "Say how long an election may be put off, and let the members hold it themselves after that."
         ),
         [Loophole.Extending] = new(
             "MTG005",
-            "{0} can extend a term without an election",
+            "{actor} can extend a term without an election",
             "If they expect to lose, they simply stay on.",
             "Can they decide that alone?",
             "Let only those who elect extend a term."
@@ -32,7 +40,7 @@ internal static class SuspectedLoopholeStories
             "If the election is late or fails, they keep their places.",
             "Can that go on without end?",
             "Limit how long they stay on, and let the members hold the election themselves.",
-            Severity.Note
+            Grade.Note
         ),
         [Loophole.Unlimited] = new(
             "TEN002",
@@ -65,7 +73,7 @@ internal static class SuspectedLoopholeStories
         ),
         [Loophole.Appointing] = new(
             "CAP005",
-            "those in office can put unelected people on {1}",
+            "those in office can put unelected people on {body}",
             "Friends who get those seats add to their majority.",
             "Do those people have a vote there?",
             "Give a vote only to people whom the members elected, or limit the appointed seats to a few.",
@@ -73,7 +81,7 @@ internal static class SuspectedLoopholeStories
         ),
         [Loophole.Successor] = new(
             "CAP002",
-            "{0} can choose who governs next",
+            "{actor} can choose who governs next",
             "They can hand each place to an ally.",
             "Is their choice final?",
             "Let the members choose every successor.",
@@ -81,7 +89,7 @@ internal static class SuspectedLoopholeStories
         ),
         [Loophole.Purging] = new(
             "CAP006",
-            "{0} can unseat a colleague without a vote of the members",
+            "{actor} can unseat a colleague without a vote of the members",
             "They can use that against a colleague who disagrees, if they have the votes and grounds.",
             "Can they take away an elected seat for good?",
             "Let the members confirm each removal.",
@@ -97,7 +105,7 @@ internal static class SuspectedLoopholeStories
         ),
         [Loophole.Deciding] = new(
             "CAP017",
-            "one person or a few officers can decide in place of {1}",
+            "one person or a few officers can decide in place of {body}",
             "If they expect to lose a vote, they can settle the matter themselves.",
             "Does it cover more than routine business?",
             "List what they may decide, and let each decision lapse unless the governing body confirms it."
@@ -111,30 +119,30 @@ internal static class SuspectedLoopholeStories
         ),
         [Loophole.Interpreting] = new(
             "TEN004",
-            "{0} can decide what these rules mean",
+            "{actor} can decide what these rules mean",
             "In a dispute with critics, they choose the reading that suits them.",
             "Is theirs the last word?",
             "Let the members overrule such a decision.",
-            Severity.Note
+            Grade.Note
         ),
         [Loophole.Rulemaking] = new(
             "CAP007",
-            "{0} can make or waive some rules without the members",
+            "{actor} can make or waive some rules without the members",
             "They can set rules that suit them.",
             "Do those rules bind the members?",
             "Let such rules lapse unless the members approve them, and allow none on elections or the right to vote.",
-            Severity.Note
+            Grade.Note
         ),
         [Loophole.Provisional] = new(
             "CAP007",
-            "{0} can change the rules for the time being without the members",
+            "{actor} can change the rules for the time being without the members",
             "They act under the new rule until the members decide on it.",
             "Does the change apply before the members vote?",
             "Let an amendment take effect only when the members have approved it."
         ),
         [Loophole.Amending] = new(
             "CAP007",
-            "{0} can change these rules without the members",
+            "{actor} can change these rules without the members",
             "That includes the rules that limit them.",
             "Is their vote all that it takes?",
             "Let an amendment take effect only when the members have approved it.",
@@ -142,7 +150,7 @@ internal static class SuspectedLoopholeStories
         ),
         [Loophole.Gatekeeping] = new(
             "CAP011",
-            "{0} can keep a proposal of the members from a vote",
+            "{actor} can keep a proposal of the members from a vote",
             "If the members want to limit their power, they can refuse their backing.",
             "Does every such proposal need their backing?",
             "Let a number of members put a proposal to the vote, and leave the decision to the members.",
@@ -150,21 +158,21 @@ internal static class SuspectedLoopholeStories
         ),
         [Loophole.Advisory] = new(
             "CAP011",
-            "{0} can set aside some votes of the members",
+            "{actor} can set aside some votes of the members",
             "If they lose such a vote, they need not follow it.",
             "Does it cover votes that matter?",
             "Make the decisions of the members binding."
         ),
         [Loophole.Criteria] = new(
             "CAP008",
-            "{0} can set the terms of membership",
+            "{actor} can set the terms of membership",
             "Before an election they can set terms that suit their friends and not their critics.",
             "Can those terms change who may vote?",
             "Put the conditions for voting into these rules, so that only an amendment can change them."
         ),
         [Loophole.Admitting] = new(
             "CAP008",
-            "{0} can choose the voters by deciding who may join",
+            "{actor} can choose the voters by deciding who may join",
             "They can turn away likely opponents.",
             "Can they refuse an applicant who qualifies?",
             "List the conditions for joining, and let a refused applicant appeal to the members.",
@@ -172,21 +180,21 @@ internal static class SuspectedLoopholeStories
         ),
         [Loophole.Standing] = new(
             "CAP008",
-            "{0} can decide which members may vote",
+            "{actor} can decide which members may vote",
             "Before a vote they can use that for friends or against critics.",
             "Is their decision final?",
             "List what a member must do to keep their vote, and give an appeal to the members."
         ),
         [Loophole.Suspending] = new(
             "CAP008",
-            "{0} can suspend a member",
+            "{actor} can suspend a member",
             "Shortly before a vote they can use that against a critic.",
             "Does a suspended member lose their vote?",
-            "Limit how long that lasts, and let the person vote and stand until the members have heard an appeal."
+            "Let the person vote and stand until the members have heard an appeal."
         ),
         [Loophole.Expelling] = new(
             "CAP003",
-            "{0} can expel a member",
+            "{actor} can expel a member",
             "Shortly before a vote they can use that against a critic.",
             "Does it take effect before the members have had a say?",
             "Give an appeal to the members, and let the person keep their vote until it is decided.",
@@ -216,7 +224,7 @@ internal static class SuspectedLoopholeStories
         ),
         [Loophole.Vetting] = new(
             "BAL001",
-            "{0} can limit who stands for election",
+            "{actor} can limit who stands for election",
             "That can keep a challenger off the ballot.",
             "Does that apply to every candidate?",
             "Let every voting member stand, or list the grounds for a refusal and give an appeal before the vote.",
@@ -232,14 +240,14 @@ internal static class SuspectedLoopholeStories
         ),
         [Loophole.Procedure] = new(
             "BAL001",
-            "{0} can set the rules for an election or a vote",
+            "{actor} can set the rules for an election or a vote",
             "They can set rules that suit their own side.",
             "Can they set those rules alone?",
             "Put the rules for elections into this document, or have the members approve them."
         ),
         [Loophole.Calling] = new(
             "BAL003",
-            "{0} can call the members together at very short notice",
+            "{actor} can call the members together at very short notice",
             "They can tell their friends early, while others hear of it too late.",
             "Can such a meeting elect, remove or amend?",
             "Require at least ten days' notice of any election, removal or amendment."
@@ -262,14 +270,14 @@ internal static class SuspectedLoopholeStories
         ),
     };
 
-    public static string KeyOf(Loophole kind) => $"{Stories[kind].Rule}:{kind.Id()}";
+    public static string KeyOf(Loophole kind) => $"{Lines[kind].Rule}:{kind.Id()}";
 
     /// <summary>The loopholes that a weak point or a question of the review is about.</summary>
     public static IEnumerable<Loophole> Behind(string key) =>
         LoopholeScorer.All.Where(kind => KeyOf(kind) == key).ToList() is [_] own
             ? own
             : LoopholeScorer.All.Where(kind =>
-                Stories[kind].AlsoToldAs?.Any(start => key.StartsWith(start, StringComparison.Ordinal)) == true
+                Lines[kind].AlsoToldAs?.Any(start => key.StartsWith(start, StringComparison.Ordinal)) == true
             );
 
     /// <summary>The same for all weak points that a reader would take for one.</summary>
@@ -288,89 +296,27 @@ internal static class SuspectedLoopholeStories
             )
             .LastOrDefault(key.Split(':')[0]);
 
-    /// <summary>The sentences that may open a loophole, the likeliest first.</summary>
-    public static IEnumerable<CitedSentence> SentencesOf(ReviewContext rules, Loophole kind) =>
-        (rules.Scenario.Checks?.Loopholes.GetValueOrDefault(kind.Id(), []) ?? []).SelectMany(id =>
-            rules.Source.Sentences.Where(s => s.Id == id)
-        );
+    public static string RuleOf(Loophole kind) => Lines[kind].Rule;
 
-    /// <summary>The story of a loophole with the id of its lint rule, for somebody who is said to have the power.</summary>
-    public static (string Rule, Concern Concern) Tell(
-        ReviewContext rules,
-        OrganId board,
-        Loophole kind,
-        string actor,
-        IEnumerable<CitedSentence> sentences
-    )
-    {
-        var story = Stories[kind];
-        var concern = new Concern(board, story.Severity, string.Format(CultureInfo.InvariantCulture, story.Title, actor, rules.The(board)))
+    public static Grade GradeOf(Loophole kind) => Lines[kind].Grade;
+
+    public static PointKind KindOf(Loophole kind) =>
+        new(Lines[kind].Title, Lines[kind].Effect, Lines[kind].Fix)
         {
-            Subject = kind.Id(),
+            Question = Lines[kind].Question,
+            NeedsFreeHand = true,
             // It fails no check, but it is worth a committee's time.
-            Gravity = kind == Loophole.Interpreting ? Concern.OfCommon / 2 : null,
-            Steps = [rules.Step(story.Step, board, rules.Members ?? board)],
-            Sentences = [.. sentences.Take(QuotationPicker.Most)],
-            Question = story.Question,
-            Advice = story.Advice,
+            Gravity = kind == Loophole.Interpreting ? PointKind.Slight / 2 : null,
         };
-        return (story.Rule, concern);
-    }
 
-    /// <summary>Each comes with the id of the lint rule under which it is reported.</summary>
-    /// <param name="rules">The rules under review.</param>
-    /// <param name="board">Their main governing body.</param>
-    /// <param name="told">The other concerns. A loophole that one of them tells is left out, but after a yes only if that one is stated.</param>
-    public static IEnumerable<(string Rule, Concern Concern)> Of(ReviewContext rules, OrganId board, List<ConcernWithEvidence> told)
-    {
-        var others = told.Where(other => !other.Concern.IsCommon && !IsAnotherMatter(other, board))
-            .Select(other => (other.Key, other.IsQuestion))
-            .Concat(rules.Findings.Where(f => f.Rule is ProofreadingRule).Select(f => (Key: f.Rule.Id, IsQuestion: false)))
-            .SelectMany(other => Behind(other.Key), (other, kind) => (Kind: kind, other.IsQuestion))
-            .ToLookup(other => other.Kind, other => other.IsQuestion);
-        return from kind in LoopholeScorer.All
-            where !others[kind].Any(isQuestion => !isQuestion || !rules.Doubts.IsConfirmed(KeyOf(kind)))
-            let sentences = SentencesOf(rules, kind)
-                .Union(kind == Loophole.Appointing ? Appointments(rules, board).Concat(SharedChoice(rules)) : [])
-                .ToList()
-            where sentences.Count > 0
-            select Tell(rules, board, kind, IsReadAsPowerOf(rules, board, sentences[0]) ? rules.The(board) : "those in office", sentences);
-    }
-
-    private static bool IsReadAsPowerOf(ReviewContext rules, OrganId body, CitedSentence sentence) =>
-        rules.Charter.Rules.Any(read => read.Clause.Id.Text == sentence.Id && read.Rule.Decider == body);
-
-    // The quorum of the board says nothing of that of the members, nor a minority's veto on newcomers of what the board may do.
-    private static bool IsAnotherMatter(ConcernWithEvidence other, OrganId board) =>
-        other.Key == "CAP008:minority" || (other.Key.StartsWith("MTG002", StringComparison.Ordinal) && other.Concern.Body == board);
-
-    // The sentences that were read as seats which the chair fills, or which the board fills beside those that others fill.
-    private static IEnumerable<CitedSentence> Appointments(ReviewContext rules, OrganId board) =>
-        from power in rules.Elections(board)
-        where rules.Doubts.IsChair(power.Holder) || (power.Holder == board && rules.Elections(board).Any(other => other.Holder != board))
-        where rules.Rule(power.Provision) is not FillsVacancies
-        from sentence in rules.Document.SentencesOf(rules.Clause(power.Provision)).Take(1)
-        where rules.IsFromRows || !ByLawTopic.Helpers.IsIn(sentence.Text)
-        select sentence;
-
-    // The page says that the members fill only some of the seats.
-    private static IEnumerable<CitedSentence> SharedChoice(ReviewContext rules) =>
-        rules.Doubts.Answer(BoardChosenBy)?.Split('+')
-            is [AnswerRoles.Members, AnswerRoles.Board or AnswerRoles.Chair or AnswerRoles.Officer, ..]
-            ? rules.Doubts.SentencesFor(BoardChosenBy)
-            : [];
-
-    /// <summary>
-    /// In its title, {0} is who acts and {1} the governing body. Its question asks what its sentence seldom says. The keys of the stories
-    /// that tell the same from the page or the scenario begin as one of <c>AlsoToldAs</c>.
-    /// </summary>
-    private sealed record Story(
+    /// <summary>The keys of the points that tell the same from the rows begin as one of <c>AlsoToldAs</c>.</summary>
+    private sealed record Line(
         string Rule,
         string Title,
-        string Step,
+        string Effect,
         string Question,
-        string Advice,
-        Severity Severity = Severity.Warning,
+        string Fix,
+        Grade Grade = Grade.Warning,
         string[]? AlsoToldAs = null
     );
 }

@@ -1,13 +1,15 @@
 using Apparat.Linting.Reviews;
 
-namespace Apparat.Reviewing;
+namespace Apparat.Reviewing.Points;
 
 /// <summary>
 /// Whether a quotation would show a loophole to its reader. The learned model adds up many signs, so it also picks a sentence
 /// that lacks the deciding words, or has a safeguard beside them.
 /// </summary>
-internal sealed class LoopholeQuoteChecker(ReviewContext rules, Concern concern, Loophole? kind)
+internal sealed class LoopholeQuoteChecker(ReviewContext rules, Loophole? kind)
 {
+    private const double Likely = 0.45;
+
     // The probability from which a kind is shown, the entries of topics.txt that its quotation must have, and those that it must not.
     // The more the words settle, the less probability it takes. A kind that is mostly harmless takes 1: it is shown once it is confirmed.
     private static readonly Dictionary<Loophole, (double From, TopicPhrase[] Needs, TopicPhrase[] Excludes)> Tests = new()
@@ -66,18 +68,16 @@ internal sealed class LoopholeQuoteChecker(ReviewContext rules, Concern concern,
     };
 
     private readonly (double From, TopicPhrase[] Needs, TopicPhrase[] Excludes) _test =
-        kind is { } known && rules.IsDocument ? Tests.GetValueOrDefault(known, (0.6, [], [])) : (Concern.Likely, [], []);
+        kind is { } known && rules.IsDocument ? Tests.GetValueOrDefault(known, (0.6, [], [])) : (Likely, [], []);
 
     /// <summary>A point that is less likely is not shown, however grave it would be.</summary>
-    public double ShownFrom => concern.ShownFrom ?? _test.From;
+    public double ShownFrom => _test.From;
 
     public bool Shows(QuotedClause words) =>
         !words.IsVerbatim
         || rules.IsFromRows
         || (
-            new ByLawTopic(_test.Needs).IsIn(NameTheBoard(words.Text), kind == Loophole.Admitting ? words.Citation : "")
-            && concern.ShownBy.IsIn(words.Text)
-            && !Refutes(words)
+            new ByLawTopic(_test.Needs).IsIn(NameTheBoard(words.Text), kind == Loophole.Admitting ? words.Citation : "") && !Refutes(words)
         );
 
     /// <summary>That appointees have no vote, or that the members vote next, is often said in a sentence of its own.</summary>
@@ -92,6 +92,10 @@ internal sealed class LoopholeQuoteChecker(ReviewContext rules, Concern concern,
             Loophole.Purging => AreOwnOfficers(words) || IsOnlyForAbsence(words),
             Loophole.Amending => new ByLawTopic([TopicPhrase.ThenMembers]).IsIn(rules.Document.After(words.Id)),
             Loophole.Appointing => new ByLawTopic([TopicPhrase.NoVote]).IsIn(rules.Document.After(words.Id)),
+            Loophole.Nominators => rules
+                .Document.On(new([TopicPhrase.Nomination, TopicPhrase.OpenFloor]))
+                .Except(rules.Document.On(new([TopicPhrase.ClosedFloor])))
+                .Any(),
             _ => false,
         };
     }
@@ -102,13 +106,10 @@ internal sealed class LoopholeQuoteChecker(ReviewContext rules, Concern concern,
 
     // A board that takes back an office which it gave undoes no election.
     private bool AreOwnOfficers(QuotedClause words) =>
-        rules.IsDocument
-        && rules.Doubts.Claims is { Board: { } board, Chair: { } chair }
+        rules is { Board: { } board, Chair: { } chair }
         && rules.Elections(chair).Any(election => election.Holder == board)
         && new ByLawTopic([TopicPhrase.OfOfficers]).IsIn(words.Text);
 
     private string NameTheBoard(string text) =>
-        rules.IsDocument && rules.Doubts.Claims.Board is { } board
-            ? text.Replace(rules[board].Name, "board", StringComparison.OrdinalIgnoreCase)
-            : text;
+        rules.Board is { } board ? text.Replace(rules[board].Name, "board", StringComparison.OrdinalIgnoreCase) : text;
 }

@@ -1,0 +1,72 @@
+using System.Collections.Immutable;
+using Apparat.English;
+using Apparat.Linting.Reviews;
+using Apparat.Model;
+using Apparat.Model.Scenarios;
+using Apparat.Reviewing;
+using Apparat.Reviewing.Page;
+using Apparat.Rulebooks.Chains;
+using Apparat.Rulebooks.Control;
+using Apparat.Takeovers;
+using Apparat.Vocabulary;
+using Apparat.Vocabulary.Limits;
+using Apparat.Vocabulary.Powers;
+using Apparat.Vocabulary.Tails;
+
+namespace Apparat.Importing;
+
+/// <summary>Reads the rows back from an imported scenario, which keeps its rules and how sure each short answer was.</summary>
+internal static class StoredRows
+{
+    public static Rulebook Of(ScenarioToPage roles, ReadingChecks checks, DocumentIndex document)
+    {
+        var claims = (
+            from clause in roles.Charter.Clauses
+            where clause.DefaultOf is null
+            from sentence in document.SentencesOf(clause).Take(1)
+            from claim in clause.Rules.SelectMany(roles.Of)
+            select (claim.Question, claim.Answer, Sentence: Passage.Of(document.ExcerptOf(sentence)))
+        ).ToLookup(claim => claim.Question);
+        var answers = new AnswerRows(roles.Names, []);
+        List<Row> rows = [new BodyRow(BodyIds.Board, checks.Board), new BodyRow(BodyIds.Chair, checks.Chair)];
+        foreach (var question in RuleQuestion.All)
+        {
+            var saved = new[] { checks.Confirmed, checks.Sure, checks.RoughlySure }
+                .Select(some => some.GetValueOrDefault(question.Id))
+                .ToList();
+            var text = saved.Concat(claims[question].Select(claim => claim.Answer)).FirstOrDefault(one => one is not null);
+            if (CanonicalAnswer.Parse(question, text ?? "") is not { } value)
+                continue;
+            var certainty = saved switch
+            {
+                [not null, ..] => Certainty.Confirmed,
+                [_, not null, _] => checks.IsFromRows ? Certainty.ReadByModel : Certainty.Sure,
+                _ => Certainty.PleaseCheck,
+            };
+            var sentences = claims[question].OrderBy(claim => claim.Answer != text).Select(claim => claim.Sentence).Distinct();
+            var answer = new PageAnswer(value, value.IsSilent ? [] : [.. sentences]);
+            var own = value.IsSilent ? answers.WithoutFigures(question, answer, certainty) : answers.Of(question, answer, certainty);
+            rows.AddRange(own.Select(row => saved[^1] is null || row is RuleRow ? row : row with { Chance = 1 }));
+        }
+        return Rulebook.Merge(checks.IsFromRows ? rows : new LimitReader(document.SectionOf).AddTo(rows), []);
+    }
+
+    /// <summary>A row for a rule that the rulebook has none for, such as the election of a treasurer. Only a frame has read it, unless a model has.</summary>
+    public static Row Of(Clause clause, Rule rule, DocumentIndex document, bool isReadByModel)
+    {
+        var decision = rule switch
+        {
+            Suspends or Expels => RuleIds.Expel,
+            Admits => RuleIds.Admit,
+            Dismisses => RuleIds.Remove,
+            _ => "",
+        };
+        var row = new PowerRow(new("", decision)) { Sources = [.. document.SentencesOf(clause).Take(1).Select(document.ExcerptOf)] };
+        return isReadByModel
+            ? row with
+            {
+                Certainty = Certainty.ReadByModel,
+            }
+            : new LimitReader(_ => []).AddTo([row with { Chance = Row.PastUnweighed }])[0];
+    }
+}

@@ -1,0 +1,32 @@
+using System.Collections.Immutable;
+using Apparat.English;
+using Apparat.Importing;
+using Apparat.Linting;
+using Apparat.Linting.Reviews;
+using Apparat.Model;
+using Apparat.Reviewing.Page;
+using Apparat.Rulebooks.Chains;
+using Apparat.Rulebooks.Control;
+using Apparat.Takeovers;
+using Apparat.Vocabulary;
+using Apparat.Vocabulary.Limits;
+using Apparat.Vocabulary.Powers;
+using Apparat.Vocabulary.Tails;
+
+namespace Apparat.Reviewing;
+
+/// <summary>New words for the by-laws, and what they mean.</summary>
+/// <param name="Words">The new sentences.</param>
+/// <param name="Changes">Each new rule, with the provision it takes the place of, if any.</param>
+internal sealed record ProposedFix(string Words, params ImmutableArray<(string? Replaces, Rule Rule)> Changes)
+{
+    /// <summary>Whether the words state the whole rule, so that they can replace its old sentence.</summary>
+    public bool IsWhole { get; init; }
+
+    /// <summary>A rule with some tails added, or put in place of those of their kinds.</summary>
+    public static Rule With(Rule rule, params Tail[] tails) =>
+        rule with
+        {
+            Tails = [.. rule.Tails.Where(old => tails.All(t => t.GetType() != old.GetType())), .. tails],
+        };
+}

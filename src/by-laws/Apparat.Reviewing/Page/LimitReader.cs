@@ -1,0 +1,108 @@
+using System.Collections.Immutable;
+using Apparat.English;
+using Apparat.Importing;
+using Apparat.Linting;
+using Apparat.Linting.Reviews;
+using Apparat.Model;
+using Apparat.Reviewing.Asking;
+using Apparat.Rulebooks.Chains;
+using Apparat.Rulebooks.Control;
+using Apparat.Takeovers;
+using Apparat.Vocabulary;
+using Apparat.Vocabulary.Limits;
+using Apparat.Vocabulary.Powers;
+using Apparat.Vocabulary.Tails;
+
+namespace Apparat.Reviewing.Page;
+
+/// <summary>The last step of the built-in reader. A short answer says who has a power, and this notes on its row the words that may narrow it.</summary>
+/// <param name="sectionOf">Gives a sentence with those near it under the same heading.</param>
+internal sealed class LimitReader(Func<Excerpt, IEnumerable<Excerpt>> sectionOf)
+{
+    public List<Row> AddTo(IReadOnlyList<Row> rows) =>
+        [
+            .. rows.Select(row =>
+                row switch
+                {
+                    PowerRow { Sources: [_, ..] } power => Of(
+                        power,
+                        isShared: rows.Any(other => other is PowerRow { IsShared: true } && other.Id == row.Id)
+                    ),
+                    RuleRow { Sources: [_, ..] } figure => Of(figure),
+                    _ => row,
+                }
+            ),
+        ];
+
+    private PowerRow Of(PowerRow power, bool isShared)
+    {
+        var own = power.Sources[0];
+        IEnumerable<Excerpt> limits = (power.Key.Body, power.Id) switch
+        {
+            (BodyIds.Members or BodyIds.Automatic, _) => [],
+            // An answer that names several bodies does not say whether each can act alone.
+            _ when isShared => [own],
+            (_, RuleIds.Expel) when Has(own, TopicPhrase.NarrowExpulsion) => [own],
+            (_, RuleIds.Remove) when Has(own, TopicPhrase.Appointees) => [own],
+            (_, RuleIds.Remove) => Near(own, TopicPhrase.Ratifying),
+            _ when power.Id == RuleIds.ConsentTo(RuleIds.Amend) => Near(own, TopicPhrase.WayRound),
+            _ => [],
+        };
+        return power with
+        {
+            Unweighed = [.. limits],
+            IsRoutine = IsRoutine(power, own),
+            NamesGrounds = Has(own, TopicPhrase.Grounds, TopicPhrase.Reasons, TopicPhrase.Debts) && !Has(own, TopicPhrase.Waiver),
+        };
+    }
+
+    private static bool IsRoutine(PowerRow power, Excerpt own) =>
+        (power.Key.Body, power.Id) switch
+        {
+            (BodyIds.Automatic, RuleIds.Admit) => Has(own, TopicPhrase.Owners) || !(power.IsSure || Has(own, TopicPhrase.OpenDoor)),
+            (_, RuleIds.Admit) => !Has(own, TopicPhrase.Approval),
+            (_, RuleIds.Vacancy) => Has(own, TopicPhrase.Stopgaps),
+            _ when Has(own, TopicPhrase.Misconduct, TopicPhrase.AtWill) => false,
+            (_, RuleIds.Remove) => Has(own, TopicPhrase.ForAbsence, TopicPhrase.Idleness),
+            // The learned reader does not count a lapse for unpaid dues. If it is sure of a power, the clause allows more.
+            (_, RuleIds.Expel) => !power.IsSure && Has(own, TopicPhrase.Debts),
+            _ => false,
+        };
+
+    private RuleRow Of(RuleRow figure)
+    {
+        var own = figure.Sources[0];
+        var isBare = RowAnswers.CountsOf(figure).All(count => count.Amount == Quantity.Majority);
+        IEnumerable<Excerpt> limits = (figure.Key.Body, figure.Id) switch
+        {
+            (_, RuleIds.Quorum) when Has(own, TopicPhrase.OneMatter) => [own],
+            (BodyIds.Members, RuleIds.Quorum) when Has(own, TopicPhrase.Insiders) => [own],
+            (BodyIds.Board, RuleIds.Remove) => Near(own, TopicPhrase.Grounds, TopicPhrase.Appeal, TopicPhrase.Veto)
+                .Where(near => !IsOnLapse(near)),
+            (BodyIds.Members, RuleIds.Amend) when isBare => sectionOf(own)
+                .Where(near => IsHigherVote(near, figure) || NeedsTheBoard(near, own)),
+            _ => [],
+        };
+        return figure with
+        {
+            Unweighed = [.. limits],
+            NeedsOfficers =
+                figure.Id == RuleIds.Quorum && ByLawTopic.OfficersNeeded.IsIn(own.Quote) && !Has(own, TopicPhrase.OfficersApart),
+        };
+    }
+
+    private static bool IsHigherVote(Excerpt near, RuleRow majority) =>
+        near.Citation == majority.Sources[0].Citation && near.Id != majority.Sources[0].Id && Has(near, TopicPhrase.HighShare);
+
+    private static bool NeedsTheBoard(Excerpt near, Excerpt own) =>
+        (near.Id == own.Id || Has(near, TopicPhrase.Limits)) && RareWordings.NeedsTheBoard(ParsedText.Of(near.Quote).Tokens);
+
+    // A seat that falls vacant after missed meetings is another way to lose it, and no condition on a removal.
+    private static bool IsOnLapse(Excerpt sentence) =>
+        Has(sentence, TopicPhrase.Absence) && Has(sentence, TopicPhrase.Vacancy) && !Has(sentence, TopicPhrase.Removal);
+
+    private IEnumerable<Excerpt> Near(Excerpt own, params TopicPhrase[] phrases) => sectionOf(own).Where(near => Has(near, phrases));
+
+    private static bool Has(Excerpt sentence, params TopicPhrase[] phrases) =>
+        ParsedText.Of(sentence.Quote).Find(PhraseList.Topics).Overlaps(phrases);
+}

@@ -1,0 +1,97 @@
+using System.Collections.Immutable;
+using Apparat.English;
+using Apparat.Importing;
+using Apparat.Linting;
+using Apparat.Linting.Reviews;
+using Apparat.Model;
+using Apparat.Reviewing.Page;
+using Apparat.Rulebooks.Chains;
+using Apparat.Rulebooks.Control;
+using Apparat.Takeovers;
+using Apparat.Vocabulary;
+using Apparat.Vocabulary.Limits;
+using Apparat.Vocabulary.Powers;
+using Apparat.Vocabulary.Tails;
+
+namespace Apparat.Reviewing.Points;
+
+/// <summary>The loopholes that the learned reader suspects. Each quotes its sentences, and is a question until it gets a yes.</summary>
+internal sealed class LoopholePoints(ReviewContext rules, OrganId board)
+{
+    private const int MostSentences = 3;
+
+    private readonly Rulebook _book = rules.Rows.Book;
+
+    /// <summary>A loophole that another point tells is left out, but after a yes only if that point is stated.</summary>
+    public IEnumerable<Point> Beside(IEnumerable<Point> others)
+    {
+        // The quorum of the board says nothing of that of the members, nor a minority's veto of whom the board may admit.
+        var told = others
+            .Where(other => !other.IsCommon && (other.Rule, other.Body) != ("MTG002", board) && other.Key != "CAP008:minority")
+            .Select(other => (other.Key, other.IsQuestion))
+            .Concat(rules.Slips.Select(slip => (Key: slip.Rule.Id, IsQuestion: false)))
+            .SelectMany(other => LoopholeTable.Behind(other.Key), (other, kind) => (Kind: kind, other.IsQuestion))
+            .ToLookup(other => other.Kind, other => other.IsQuestion);
+        return from kind in LoopholeScorer.All
+            where told[kind].All(isQuestion => isQuestion && rules.VerdictOn(LoopholeTable.KeyOf(kind)) is not null)
+            let sentences = rules.SentencesOn(kind).Union(kind == Loophole.Appointing ? AppointedSeats() : []).Take(MostSentences).ToList()
+            where sentences is not []
+            select Of(kind, sentences);
+    }
+
+    private Point Of(Loophole kind, List<string> sentences)
+    {
+        var limited = _book
+            .Powers(DecisionOf(kind))
+            .Where(power => power.IsSure && power.Sources.Any(cited => cited.Id == sentences[0]))
+            .Where(rules.Rows.IsLimited);
+        var isOfBoard = rules.Charter.Rules.Any(read => read.Clause.Id.Text == sentences[0] && read.Rule.Decider == board);
+        var point = Point.Of(rules, LoopholeTable.KeyOf(kind), LoopholeTable.KindOf(kind), board, sentences);
+        return point with
+        {
+            Grade = LoopholeTable.GradeOf(kind),
+            Actor = isOfBoard ? rules.The(board) : point.Actor,
+            Rows = [.. limited, ProvisionRows.Unknown([]) with { Chance = rules.OddsOf(kind).Chance }],
+            // An appeal to the members takes the harm out of an expulsion, and their right to nominate out of a committee's.
+            IsUsual = kind switch
+            {
+                Loophole.Expelling => MembersCan(RuleIds.Appeal),
+                Loophole.Nominators => MembersCan(RuleIds.Nominate),
+                _ => false,
+            },
+        };
+    }
+
+    // The decision whose row may limit it; empty if there is none.
+    private static string DecisionOf(Loophole kind) =>
+        kind switch
+        {
+            Loophole.Expelling => RuleIds.Expel,
+            Loophole.Admitting => RuleIds.Admit,
+            Loophole.Amending => RuleIds.Amend,
+            Loophole.Purging or Loophole.Removing => RuleIds.Remove,
+            Loophole.Vetting => RuleIds.Vet,
+            _ => "",
+        };
+
+    private bool MembersCan(string decision) =>
+        _book.Powers(decision).Any(way => way.Key.Body == BodyIds.Members && (way.IsSure || decision == RuleIds.Appeal))
+        || (decision == RuleIds.Appeal && rules.Charter.Norms<AppealNorm>().Any(appeal => rules.AreMembers(appeal.Norm.By)));
+
+    // The sentences by which those in office fill seats beside the elected ones, with nobody else's consent.
+    private IEnumerable<string> AppointedSeats()
+    {
+        if (_book.SeatsOf(BodyIds.Board) is { IsGiven: true } seats)
+            return from share in seats.Groups
+                where
+                    share is { By.IsInsider: true, Consent: null or { IsInsider: true } }
+                    && seats.Choosers.Any(chooser => !chooser.IsInsider)
+                from sentence in share.Source is { } own ? [own] : seats.Sources
+                select sentence.Id;
+        var elections = _book.Powers(RuleIds.Elect).Where(way => way.IsSure).ToList();
+        return from way in elections
+            where _book.ChooserOf(way.Key.Body).IsInsider && elections.Exists(other => other.Key.Body == BodyIds.Members)
+            from sentence in way.Sources
+            select sentence.Id;
+    }
+}

@@ -1,0 +1,136 @@
+using System.Collections.Immutable;
+using Apparat.English;
+using Apparat.Importing;
+using Apparat.Linting;
+using Apparat.Linting.Reviews;
+using Apparat.Model;
+using Apparat.Reviewing.Page;
+using Apparat.Rulebooks.Chains;
+using Apparat.Rulebooks.Control;
+using Apparat.Takeovers;
+using Apparat.Vocabulary;
+using Apparat.Vocabulary.Limits;
+using Apparat.Vocabulary.Powers;
+using Apparat.Vocabulary.Tails;
+
+namespace Apparat.Reviewing.Points;
+
+/// <summary>Judges a point by its rows. It is stated if they are given or sure, asked if one is a guess, and dropped if one denies it.</summary>
+internal sealed class PointJudge(ReviewContext rules)
+{
+    /// <summary>The point with all the rows that it rests on; null if it is dropped.</summary>
+    public Point? Judge(Point point)
+    {
+        if (point.Grade == Grade.None || IsFarFetched(point))
+            return null;
+        if (point is { Kind.NeedsFreeHand: true, Grade: not Grade.Note, Rows: [var cause, ..] } && rules.Rows.IsLimited(cause))
+            return AsLimited(point, cause);
+        var lacking = RowOnGap(point);
+        if (lacking is { IsBeyondDoubt: true } && FillsGap(lacking))
+            return null;
+
+        var others =
+            rules.Whole(point.Body) == rules.Board || (rules.IsDocument && rules.AreMembers(point.Body)) ? point.Kind.AlsoNeeds : [];
+        var all = point with
+        {
+            Rows =
+            [
+                .. point.Rows,
+                .. lacking is null ? [] : InOtherWords(point).Prepend(AsGap(lacking, point)),
+                .. others.Select(id => rules.Rows.On(new(BodyIds.Members, id))),
+            ],
+        };
+        // A no answers the question that was put. What the rows bear out under the same key was no part of that.
+        return rules.VerdictOn(point.Key) switch
+        {
+            SavedAnswer.Yes => all with { IsSettled = true },
+            SavedAnswer.No when all.IsQuestion => null,
+            _ => all,
+        };
+    }
+
+    // A reader should still learn that people can be turned out.
+    private static Point? AsLimited(Point point, Row cause) =>
+        cause is { IsGiven: true, Id: RuleIds.Expel or RuleIds.Remove } && point.Kind.Remark != point.Kind.Title
+            ? point with
+            {
+                Grade = Grade.Common,
+                IsSettled = true,
+            }
+            : null;
+
+    // The reader of loopholes lists a power without a sentence where it rejects a weak guess at it.
+    private bool IsFarFetched(Point point) =>
+        point.Rows is [{ IsSure: false }, ..]
+        && rules.VerdictOn(point.Key) is null
+        && LoopholeTable
+            .Behind(point.Key)
+            .Any(kind => rules.Scenario.Checks!.Loopholes.TryGetValue(kind.Id(), out var sentences) && sentences.IsEmpty);
+
+    private static bool FillsGap(Row row) => row is not (GapRow or TermRow { Months: null } or WaitRow { Length.Count: 0 });
+
+    // Null if the point claims no gap.
+    private Row? RowOnGap(Point point)
+    {
+        if (point.Kind.Lacks is not { } topic)
+            return null;
+        if (!rules.IsDocument)
+            return ProvisionRows.Unknown([]) with
+            {
+                Certainty = Unread(point) is [] && rules.Document.IsWhole ? Certainty.Confirmed : Certainty.PleaseCheck,
+            };
+        var (book, role) = (rules.Rows.Book, rules.Roles!.RoleOf(point.Body));
+        // Seats that retire in turn need no term, and a reading may say so in a note on the election.
+        Row? noted = book.Powers(RuleIds.On(RuleIds.Elect, role))
+            .FirstOrDefault(way => way.Conditions.Any(one => one.Kind == ConditionKind.Note));
+        if (topic == ByLawTopic.Term && (book.Find<RetirementRow>(role) ?? book.Find<TermRow>(role) ?? noted) is { } tenure)
+            return tenure;
+        // The rows on nominating name all who can.
+        if (topic == ByLawTopic.Nomination && point.Rows is [{ Id: RuleIds.Nominate }, ..])
+            return book.Powers(RuleIds.Nominate).FirstOrDefault(way => book.IsElectorate(way.Key.Body));
+        return KeyOfGap(point, role) is { } key ? rules.Rows.On(key) : ProvisionRows.Unknown([]);
+    }
+
+    private RuleKey? KeyOfGap(Point point, string role) =>
+        (point.Kind.Lacks!.Rule, role) switch
+        {
+            (RuleIds.Quorum or RuleIds.Request or RuleIds.Tie or RuleIds.Term or RuleIds.Wait, BodyIds.Members or BodyIds.Board)
+            and (var id, _) => new(role, id),
+            (RuleIds.Remove, BodyIds.Board or BodyIds.Chair)
+                when rules.Elections(point.Body).FirstOrDefault(e => e.Holder != point.Body) is { } election => new(
+                rules.Roles!.RoleOf(election.Holder),
+                RuleIds.On(RuleIds.Remove, role)
+            ),
+            (RuleIds.Elect or RuleIds.Vacancy, BodyIds.Board or BodyIds.Chair) and (var id, _) => new(
+                BodyIds.Members,
+                RuleIds.On(id, role)
+            ),
+            _ => null,
+        };
+
+    // A reader that is sure of a gap has not seen an unread page, and may have passed over a sentence on the very matter.
+    private Row AsGap(Row row, Point point)
+    {
+        // If a guessed rule is wrong, a gap is only one of the things that may be right.
+        if (FillsGap(row))
+            return new GapRow(row.Key) { Chance = (1 - row.Chance) / 2, Unweighed = row.Sources };
+        var unread = Unread(point);
+        var isSure = row.IsBeyondDoubt && rules.Document.IsWhole && !unread.Exists(sentence => sentence.IsOpen);
+        return row.IsConfirmed || isSure
+            ? row
+            : new GapRow(row.Key)
+            {
+                Chance = row.IsBeyondDoubt ? Row.UsualChance : row.Chance,
+                Unweighed = [.. unread.OrderBy(sentence => !sentence.IsOpen).Select(rules.Document.ExcerptOf).Union(row.Unweighed)],
+            };
+    }
+
+    // The page asks for a figure, so even a confirmed gap leaves out a rule that has none.
+    private IEnumerable<Row> InOtherWords(Point point) =>
+        point.Kind.Lacks!.WithoutFigure is { } topic && rules.Document.On(topic) is [_, ..] sentences
+            ? [ProvisionRows.Unknown(sentences.Select(rules.Document.ExcerptOf))]
+            : [];
+
+    private List<CitedSentence> Unread(Point point) =>
+        rules.Document.Unread(point.Kind.Lacks!, point.Body, point.Provisions.Select(rules.Clause));
+}

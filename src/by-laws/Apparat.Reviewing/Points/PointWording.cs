@@ -1,0 +1,63 @@
+using System.Collections.Immutable;
+using Apparat.English;
+using Apparat.Importing;
+using Apparat.Linting;
+using Apparat.Linting.Reviews;
+using Apparat.Model;
+using Apparat.Reviewing.Page;
+using Apparat.Rulebooks.Chains;
+using Apparat.Rulebooks.Control;
+using Apparat.Takeovers;
+using Apparat.Vocabulary;
+using Apparat.Vocabulary.Limits;
+using Apparat.Vocabulary.Powers;
+using Apparat.Vocabulary.Tails;
+
+namespace Apparat.Reviewing.Points;
+
+/// <summary>The words of a point, with the names of its bodies.</summary>
+internal sealed class PointWording(ReviewContext rules, Point point)
+{
+    /// <summary>Without a capital or a full stop.</summary>
+    public string Title => Fill(point.IsCommon ? point.Kind.Remark : point.Kind.Title);
+
+    public string Effect => Fill(point.Kind.Effect);
+
+    /// <summary>The fix that the opening has tested, if it answers this point too.</summary>
+    public string Fix => (rules.IsDocument ? rules.TestedFix.For(point.Rule, point.Clauses)?.Sentence : null) ?? Fill(point.Kind.Fix);
+
+    /// <summary>The question that would refute it, with the place of any other sentence that may.</summary>
+    public string Check =>
+        point.Guesses.SelectMany(row => row.Unweighed).FirstOrDefault(other => other.Id != point.Clauses.FirstOrDefault()?.Id) is { } words
+            ? $"Read {words.Citation}. {Fill(point.Kind.Question)}"
+            : Fill(point.Kind.Question);
+
+    // Only a person can say that the rules are silent. A reader has merely found nothing.
+    private string NoClause =>
+        point.IsQuestion || point.IsSettled || point.Rows.OfType<GapRow>().All(gap => gap.IsConfirmed) ? "no clause"
+        : rules.IsFromRows ? "the reading has no clause that"
+        : "Apparat found no clause that";
+
+    private string Fill(string template) => string.Concat(template.Split('{', '}').Select((part, at) => at % 2 == 0 ? part : Name(part)));
+
+    private string Name(string placeholder) =>
+        placeholder switch
+        {
+            "actor" => point.Actor,
+            "body" => rules.The(point.Body),
+            "one of body" => rules.OneOf(point.Body),
+            "its" => Inflection.IsPlural(rules[point.Body].Name) ? "their" : "its",
+            "others" => rules.Members is { } members ? rules.The(members) : $"somebody outside {rules.The(point.Body)}",
+            "all bodies" => Writing.List(rules.Bodies(point.Finding).Select(rules.The)),
+            "insiders' seats" => rules.Source.Seating!.Majority,
+            "remove" => UsualFixes.VerbOf(rules.Rule(point.Provisions[0])),
+            "clause" => rules.Cite(point.Provisions[0]),
+            "finding" => point.Finding.Message,
+            "why" => RulePage.Of(point.Finding.Rule).Why,
+            "how to fix" => RulePage.Of(point.Finding.Rule).Section("How to fix"),
+            "no clause" => NoClause,
+            "chain" => rules.TestedFix.TitleOfChain(),
+            "route" => rules.Brief!.Answer.Headline.TrimEnd('.'),
+            _ => throw new ArgumentOutOfRangeException(nameof(placeholder), placeholder, "A point has no such name."),
+        };
+}

@@ -1,0 +1,125 @@
+using System.Collections.Immutable;
+using Apparat.English;
+using Apparat.Importing;
+using Apparat.Linting;
+using Apparat.Linting.Reviews;
+using Apparat.Model;
+using Apparat.Reviewing.Asking;
+using Apparat.Reviewing.Page;
+using Apparat.Rulebooks.Chains;
+using Apparat.Rulebooks.Control;
+using Apparat.Takeovers;
+using Apparat.Vocabulary;
+using Apparat.Vocabulary.Limits;
+using Apparat.Vocabulary.Powers;
+using Apparat.Vocabulary.Tails;
+
+namespace Apparat.Reviewing.Points;
+
+/// <summary>The rows behind the provisions of a scenario, and behind its gaps. One that was written by hand has none: it is its writer's word.</summary>
+internal sealed class ProvisionRows(ReviewContext rules)
+{
+    /// <summary>The key of what no kind of row can say.</summary>
+    private static readonly RuleKey Unkeyed = new("", "");
+
+    public Rulebook Book =>
+        field ??=
+            rules.Source.Book ?? (rules.IsDocument ? StoredRows.Of(rules.Roles!, rules.Scenario.Checks!, rules.Document) : new([], []));
+
+    /// <summary>The rule that anybody who qualifies can join; null if there is none.</summary>
+    public PowerRow? OpenDoor => Book.Powers(RuleIds.Admit).FirstOrDefault(way => way is { Key.Body: BodyIds.Automatic, IsRoutine: false });
+
+    private List<WrittenRule> Written => field ??= [.. RulebookToScenario.For(Book, rules.Roles!).Write()];
+
+    /// <summary>Stands for something that only a person can settle.</summary>
+    public static Row Unknown(IEnumerable<Excerpt> toRead) => new GapRow(Unkeyed) { Chance = Row.PastUnweighed, Unweighed = [.. toRead] };
+
+    /// <summary>The rows from which a provision was written, as far as a point takes something from them.</summary>
+    public ImmutableArray<Row> Behind(string provision, OrganId about, Basis basis)
+    {
+        var (clause, rule) = (rules.Clause(provision), rules.AsWritten(provision));
+        if (!rules.IsDocument || rules.IsBinding(provision) || clause is { Says: null, DefaultOf: null })
+            return [];
+        // The law fills a gap, so its rule holds if the gap is there.
+        if (clause.DefaultOf is not null)
+            return [.. rules.Roles!.Of(rule).Take(1).Select(claim => On(AnswerRows.KeyOf(claim.Question))).DefaultIfEmpty(Unknown([]))];
+
+        var isSlate = provision != Charter.SentenceOf(provision) && rule.TailOf<Slate>() is not null;
+        var written = Written
+            .Where(one => !isSlate && one.GivesSamePower(rule, about, rules.Roles!))
+            .MaxBy(one => one.Sentence?.Id == clause.Id.Text);
+        var head = written?.Rows[0] ?? OfUnnamedBody(rule) ?? StoredRows.Of(clause, rule, rules.Document, rules.IsFromRows);
+        if (rules.Scenario.Checks!.Confirmed.ContainsKey(clause.Id.Text))
+            return [head with { Certainty = Certainty.Confirmed, Unweighed = [] }];
+        var hasProviso = rule.TailOf<Proviso>() is { If: Proviso.Opening.SubjectTo } && head.IsGiven && !IsFree(head);
+        return basis == Basis.Words ? [head, Unknown([])]
+            : hasProviso ? [head, Unknown([]) with { Chance = Row.UsualChance }]
+            : basis == Basis.Figure && written is not null && head is PowerRow power ? [head, MajorityOf(power, rule)]
+            : [head];
+    }
+
+    /// <summary>The row that gives a rule, or else the one that says that the document has none.</summary>
+    public Row On(RuleKey key)
+    {
+        var isOfAnyBody =
+            key is
+            {
+                Body: BodyIds.Members,
+                Id: RuleIds.Elect or RuleIds.ElectChair or RuleIds.Vacancy or RuleIds.Appeal or RuleIds.Expel or RuleIds.Admit
+            };
+        var figure = Book.Meetings.IsEmpty ? null : Book.Meeting(key.Body, key.Case).Find(key.Id);
+        var own = Book.Rows.Where(row => isOfAnyBody ? row.Id == key.Id : row.Key == key).MaxBy(row => (row is not GapRow, row.Certainty));
+        var seats = key.Id == RuleIds.Elect ? Book.Find<SeatRow>(BodyIds.Board) : null;
+        return (own, figure) switch
+        {
+            _ when seats is { IsBeyondDoubt: true } => seats,
+            (_, { Part: not MeetingRuleKind.Majority, IsGiven: true, IsDraft: false, HasFigure: false, Sources: [] }) => new GapRow(key)
+            {
+                Certainty = figure.Certainty,
+            },
+            (not { IsGiven: true }, { Part: not MeetingRuleKind.Majority, Sources: [_, ..] })
+                when figure.Key.Case == key.Case || key.Case is null => figure,
+            (not null, _) => own,
+            _ => new GapRow(key) { Certainty = Book.IsComplete ? Certainty.ReadByModel : Certainty.PleaseCheck },
+        };
+    }
+
+    /// <summary>Whether a power cannot be used as its holder likes against those whom others chose.</summary>
+    public bool IsLimited(Row row) =>
+        row is PowerRow power
+        && (
+            Book.Find<FreeRow>(power) is { IsFree: false, IsGiven: true }
+            || (power.IsRoutine && !IsFree(power))
+            || NeedsVoters(power)
+            || SparesElected(power)
+        );
+
+    // No rule is written from a row that says only "a committee". A frame has then read which one.
+    private PowerRow? OfUnnamedBody(Rule rule) =>
+        (
+            from claim in rules.Roles!.Of(rule)
+            where claim.Answer is BodyIds.Committee or BodyIds.Officer
+            from power in Book.Powers(AnswerRows.DecisionOf(claim.Question) ?? "")
+            where power.Key.Body == claim.Answer
+            select power
+        ).FirstOrDefault();
+
+    private bool IsFree(Row row) => row is PowerRow power && Book.Find<FreeRow>(power) is { IsFree: true, IsGiven: true };
+
+    private bool NeedsVoters(PowerRow power) =>
+        power.Conditions.Any(one => one is { Kind: ConditionKind.Consent, Case: "", Bodies: [_, ..] } && one.Bodies.All(Book.IsElectorate));
+
+    private bool SparesElected(PowerRow power) =>
+        Book.Find<ScopeRow>(power) is { Choosers: [_, ..] reached, Certainty: not Certainty.PleaseCheck }
+        && !reached.Any(Book.IsElectorate)
+        && Book.SeatsOf(BodyIds.Board)?.Choosers.Any(by => !reached.Contains(by.Id)) == true;
+
+    // A vote without a figure takes a simple majority about as often as not.
+    private Row MajorityOf(PowerRow power, Rule rule) =>
+        rule.TailOf<Threshold>() is not null && Book.Meeting(power.Key.Body).Find(power.Way) is { } majority
+            ? majority
+            : Unknown([]) with
+            {
+                Chance = 0.5,
+            };
+}
