@@ -42,10 +42,7 @@ internal sealed class RulesCommand
     public static Command Make(Terminal terminal)
     {
         var own = new RulesCommand(terminal);
-        var command = new Command(
-            "rules",
-            "Show who elects, removes and amends, on one page and with the clauses. Confirm what is unsure with one key each."
-        )
+        var command = new Command("rules", "Show who elects, removes and amends, on one page and with the clauses. Confirm what is unsure.")
         {
             own.documents,
             own.confirm,
@@ -80,21 +77,18 @@ internal sealed class RulesCommand
             comparison.Run(parse, files, parse.GetValue(json), cancel);
             return ExitCode.Done;
         }
-        var pasted = model.Options.PastedReply(parse);
-        var loader = pasted is not null || model.Options.WantsRequest(parse) ? new(terminal) { IsForModel = true } : model.Loader(parse);
-        var opened = loader.Open(files, options.Read(parse), cancel);
-        if (model.Options.WantsRequest(parse))
-        {
-            terminal.Data(opened.Request);
-            terminal.Say($"Give this to a language model, and save its reply. Then: apparat rules {Typed(files)} --reply reply.txt");
+        if (model.OpenOrRequest(files, options.Read(parse), parse, cancel) is not { } opened)
             return ExitCode.Done;
-        }
-        opened = pasted is not null ? model.Take(opened, pasted, null, cancel) : model.Read(opened, parse, cancel);
+        var wantsQuestions = opened.AnswersPath is not null && !parse.GetValue(noQuestions) && !parse.GetValue(json);
+        var interview = new Interview(terminal, new(terminal, wantsQuestions, cancel), cancel);
         var byLaws = parse.GetValue(reply) is { } file ? opened.WithForm(file, DocumentLoader.Bytes(file), terminal.Say, cancel) : opened;
-        byLaws = new DocumentLoader(terminal).SaveChanges(opened, ConfirmAll(byLaws, parse.GetValue(confirm) ?? [], cancel), cancel);
+        byLaws = new DocumentLoader(terminal).SaveChanges(
+            opened,
+            ConfirmAll(interview, byLaws, parse.GetValue(confirm) ?? [], cancel),
+            cancel
+        );
         terminal.SayAll(byLaws.Notices.Except([$"{byLaws.Change}"]));
-        if (byLaws.AnswersPath is not null && terminal.CanAsk && !parse.GetValue(noQuestions) && !parse.GetValue(json))
-            byLaws = new UncertainRulesInterview(terminal, byLaws, cancel).Run();
+        byLaws = interview.Run(byLaws, now => new([.. new ReviewQuestions(now.Draft, now.Review(cancel), cancel).Ask()]));
 
         var (sheet, review) = (byLaws.RulesWithCards, byLaws.Review(cancel));
         if (parse.GetValue(json))
@@ -103,7 +97,7 @@ internal sealed class RulesCommand
             terminal.Prose(
                 (byLaws.Change is { } change ? Terminal.Clean($"{change}\n\n") : "")
                     + RulesTextOutput.Of(terminal, sheet, parse.GetValue(quotes))
-                    + RulesTextOutput.ToCheck(terminal, RulesToDoubleCheck.In(byLaws, review), Typed(files))
+                    + RulesTextOutput.ToCheck(terminal, [.. new ReviewQuestions(byLaws.Draft, review, cancel).Ask()], Typed(files))
             );
         if (!review.IsReadByModel && !parse.GetValue(json))
             terminal.Say(ByLawLanguageModelReader.Offer(Typed(files)));
@@ -113,11 +107,11 @@ internal sealed class RulesCommand
         return ExitCode.Done;
     }
 
-    private static string Typed(string[] files) =>
+    public static string Typed(string[] files) =>
         string.Join(' ', files.Select(ImportSummary.Typed)) + (files.Length > 1 ? " --together" : "");
 
     // An answer whose question an earlier one has closed is passed over with a remark.
-    private ByLawDocument ConfirmAll(ByLawDocument first, string[] texts, CancellationToken cancel)
+    private ByLawDocument ConfirmAll(Interview interview, ByLawDocument first, string[] texts, CancellationToken cancel)
     {
         var byLaws = first;
         foreach (var text in texts)
@@ -126,7 +120,7 @@ internal sealed class RulesCommand
             if (id.Contains(':', StringComparison.Ordinal) && !IsOpen(byLaws, id) && IsOpen(first, id))
                 terminal.Say($"{text} was not saved: after your other answers, that question is no longer open.");
             else
-                byLaws = new RuleQuestionPrompt(terminal, cancel) { CanAsk = false }.Confirm(byLaws, ConfirmedAnswerArgument.Parse(text));
+                byLaws = interview.Confirm(byLaws, text);
         }
         return byLaws;
 

@@ -1,6 +1,7 @@
 using System.Text;
 using Apparat.English;
 using Apparat.Linting.Reviews;
+using Apparat.Rulebooks.Control;
 
 namespace Apparat.Cli.Importing;
 
@@ -8,6 +9,7 @@ internal static class RulesTextOutput
 {
     private const int Width = 112;
     private const int Margin = 4;
+    private const int MostToCheck = 3;
 
     public static string Of(Terminal terminal, RulesSheet sheet, bool withQuotes)
     {
@@ -39,15 +41,25 @@ internal static class RulesTextOutput
         }
     }
 
-    /// <summary>The few things that are most worth a check, each with its clause. Empty if nothing is open.</summary>
-    public static string ToCheck(Terminal terminal, List<string> things, string documents)
+    /// <summary>The first few questions, each with its clause. Empty if nothing is open.</summary>
+    public static string ToCheck(Terminal terminal, List<ControlQuestion> questions, string documents)
     {
-        if (things.Count == 0)
+        if (questions.Count == 0)
             return "";
         var text = new StringBuilder("\nWorth checking\n");
-        foreach (var (index, thing) in things.Index())
-            Wrap(terminal, text, thing, $"  {index + 1}. ", "     ");
-        return text.Append($"To answer with one key each, run this in a terminal: apparat rules {documents}\n").ToString();
+        foreach (var (index, question) in questions.Take(MostToCheck).Index())
+        {
+            var clause = question.Clauses.FirstOrDefault(one => one.Id == question.Likely) ?? question.Clauses.FirstOrDefault();
+            Wrap(
+                terminal,
+                text,
+                $"{question.Text}{(clause is null ? "" : $" See {clause.Citation}.")} [{question.Id}]",
+                $"  {index + 1}. ",
+                "     "
+            );
+        }
+        return text.Append($"To answer {Writing.Count(questions.Count, "question")}, run this in a terminal: apparat rules {documents}\n")
+            .ToString();
     }
 
     private static void Wrap(Terminal terminal, StringBuilder text, string words, string first, string further) =>

@@ -210,7 +210,7 @@ internal sealed class LintCommand(Terminal terminal)
         if (documents.Count > 1)
             yield return "Each document was checked alone. If they are one set of rules, add --together.";
         if (documents is [{ Review.Chain: { } chain } linked])
-            yield return ControlInterview.Hint(chain, ImportSummary.Typed(linked.File));
+            yield return QuestionText.Hint(chain, ImportSummary.Typed(linked.File));
         var asked = documents.Find(c => c.Review!.Top.Any(point => point.Check.Length > 0));
         if (asked is not null)
             yield return $"To accept or dismiss each likely point with one key: apparat rules {ImportSummary.Typed(asked.File)}";

@@ -8,16 +8,7 @@ namespace Apparat.Showing;
 /// <param name="Figure">The label of a field for a number or a share; empty if the question takes none.</param>
 internal sealed record AnswerForm(OptionView[] Options, string Figure = "")
 {
-    /// <summary>The same as a terminal takes it.</summary>
-    public string Typed { get; init; } = "";
-
     public static AnswerForm Of(RuleQuestion question, RoleNames names) =>
-        Fields(question, names) with
-        {
-            Typed = AnswerParser.FormOf(question),
-        };
-
-    private static AnswerForm Fields(RuleQuestion question, RoleNames names) =>
         question.Kind switch
         {
             AnswerKind.YesNo => new([new("yes", "Yes"), new("no", "No")]),

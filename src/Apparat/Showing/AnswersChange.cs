@@ -45,9 +45,6 @@ internal sealed record AnswersChange
     /// <summary>The reply of a language model.</summary>
     public string? Reply { get; init; }
 
-    public ByLawDocument ApplyTo(ByLawDocument byLaws, CancellationToken cancel) =>
-        byLaws.With(Apply(byLaws, () => byLaws.Review(cancel), cancel).Answers, cancel);
-
     /// <summary>For a caller that keeps the file itself, and may have the review already.</summary>
     public SavedAnswersFileView ToFile(ByLawDocument byLaws, Func<ByLawReview> review, CancellationToken cancel)
     {

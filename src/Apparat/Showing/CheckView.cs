@@ -29,7 +29,7 @@ internal sealed record CheckView(
     ClauseView[] Clauses,
     SettingsView Settings,
     ControlView? Control,
-    ControlQuestion? ControlQuestion
+    InterviewView Interview
 )
 {
     /// <param name="draft">The document.</param>
@@ -51,7 +51,7 @@ internal sealed record CheckView(
                     .Alerts.Except(draft.Page.Notices)
                     .Select(alert => alert.Replace("with: apparat rules", "under “Questions for you”.", StringComparison.Ordinal)),
             ],
-            RulesView.Of(draft, review),
+            RulesView.Of(draft),
             ChainView.Of(review.Chain ?? DocumentChain.Of(draft, [], cancel)),
             review.Opening,
             review.NoPoint,
@@ -65,7 +65,7 @@ internal sealed record CheckView(
             ],
             review.Rest,
             [.. review.WeakPoints.Select(FindingView.Of)],
-            [.. review.Questions.DistinctBy(open => open.Key).Select(QuestionView.Of)],
+            [.. review.Questions.DistinctBy(open => open.Key).Select(open => new QuestionView(open.Key, open.Text))],
             review.CommonFindings.Aggregate(review.CommonGaps, (text, gap) => text.Replace($" [{gap.Rule.Id}]", "")),
             [.. review.Basis],
             [.. draft.Notices.Except(draft.Scenario.Unread).Except(draft.Page.Notices)],
@@ -74,7 +74,18 @@ internal sealed record CheckView(
             clauses,
             SettingsView.Of(draft, ClauseList.AddedByLaw(new(scenario, draft.ReviewSource, cancel))),
             ControlView.Of(review.Control),
-            DocumentControl.TryStudy(draft, cancel) is { Missing: [_, ..] } open ? DocumentControl.Answer(draft, open).Questions[0] : null
+            InterviewView.Of(draft, review, cancel)
+        );
+}
+
+/// <summary>The questions that the weak points turn on, and those that the routes to control need.</summary>
+internal sealed record InterviewView(ControlQuestion[] Review, ControlQuestion[] Control)
+{
+    // A likely point has its own buttons for yes and no.
+    public static InterviewView Of(ScenarioDraft draft, ByLawReview review, CancellationToken cancel) =>
+        new(
+            [.. new ReviewQuestions(draft, review, cancel).Ask().ExceptBy(review.Top.Select(point => point.Key), question => question.Id)],
+            DocumentControl.TryStudy(draft, cancel) is { Missing: [_, ..] } open ? [.. DocumentControl.Answer(draft, open).Questions] : []
         );
 }
 

@@ -29,7 +29,7 @@ internal static class RulesJson
             ["facts"] = JsonArrays.Of(page.Facts, fact => Fact(fact, wording)),
             ["seats"] = review.Seats is { } seats ? ReviewJson.Of(seats) : null,
             ["decisions"] = JsonArrays.Of(DecisionCard.AllIn(book), Card),
-            ["check_first"] = JsonArrays.Of(page.ToSettle(review), next => next.Id),
+            ["check_first"] = JsonArrays.Of(new ReviewQuestions(draft, review).Ids, id => id),
         };
     }
 

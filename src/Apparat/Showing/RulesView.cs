@@ -13,14 +13,13 @@ internal sealed record RulesView(
     RulesSheetSectionView[] Sections,
     DecisionCardView[] Decisions,
     string Key,
-    string[] Notices,
-    ToSettleView[] ToSettle
+    string[] Notices
 )
 {
     /// <summary>It is shown with its question, and not among the notices.</summary>
     public DocumentChange? Change { get; init; }
 
-    public static RulesView Of(ScenarioDraft draft, ByLawReview review)
+    public static RulesView Of(ScenarioDraft draft)
     {
         var page = draft.Page;
         var (sheet, wording) = (PageWording.SheetOf(page), new PageWording(page.Names));
@@ -32,8 +31,7 @@ internal sealed record RulesView(
                     .. AnswerRoles.Named.Select(role => new RoleNameChoicesView(
                         role,
                         PageWording.QuestionOn(role),
-                        [.. page.NameChoices[role]],
-                        !page.OpenRoles.Contains(role)
+                        [.. page.NameChoices[role]]
                     )),
                 ]
             ),
@@ -45,8 +43,7 @@ internal sealed record RulesView(
             ],
             [.. DecisionCard.AllIn(page.Rulebook).Select(DecisionSheet.SectionOf).Select(DecisionCardView.Of)],
             RulesSheet.Key,
-            [.. page.Notices.Except([$"{page.Saved.Versions.Change}"])],
-            [.. page.ToSettle(review).Select(next => new ToSettleView(next.Id, next.Severity))]
+            [.. page.Notices.Except([$"{page.Saved.Versions.Change}"])]
         )
         {
             Change = page.Saved.Versions.Change,
@@ -58,7 +55,7 @@ internal sealed record RulesView(
 internal sealed record NamesView(string Text, string Certainty, RoleNameChoicesView[] Roles);
 
 /// <summary>The names that a role may have, the present one first.</summary>
-internal sealed record RoleNameChoicesView(string Id, string Question, string[] Names, bool IsConfirmed);
+internal sealed record RoleNameChoicesView(string Id, string Question, string[] Names);
 
 /// <summary>All that one decision takes.</summary>
 internal sealed record DecisionCardView(string Title, CardLineView[] Lines)
@@ -70,9 +67,6 @@ internal sealed record DecisionCardView(string Title, CardLineView[] Lines)
 internal sealed record CardLineView(string Text, string Citation);
 
 internal sealed record RulesSheetSectionView(string Title, RulesSheetLineView[] Facts);
-
-/// <summary>A line of the page, or the key of a question that a yes or no settles, with the severity of what turns on it.</summary>
-internal sealed record ToSettleView(string Id, Severity Severity);
 
 /// <summary>A line of the page, with the likeliest clauses and answers.</summary>
 internal sealed record RulesSheetLineView(
@@ -121,9 +115,5 @@ internal sealed record RulesSheetLineView(
 /// <summary>An answer that one click confirms, with the ids of the sentences that give it.</summary>
 internal sealed record SuggestedAnswerView(string Answer, string Text, string[] Sentences);
 
-/// <summary>An <see cref="OpenQuestion"/> without the linter's workings.</summary>
-internal sealed record QuestionView(string Key, Severity Severity, string Level, string Text, QuotedClause[] Clauses, string[] TurnsOn)
-{
-    public static QuestionView Of(OpenQuestion open) =>
-        new(open.Key, open.Severity, WeakPoint.LevelOf(open.Severity), open.Text, [.. open.Clauses], [.. open.TurnsOn]);
-}
+/// <summary>An <see cref="OpenQuestion"/>, by which the page tells what an answer has changed.</summary>
+internal sealed record QuestionView(string Key, string Text);

@@ -51,11 +51,9 @@ public sealed class BoardControlCommandFacts : AtTheConsole
     }
 
     [Fact]
-    public void At_a_terminal_a_few_choices_reach_the_warning()
+    public async Task At_a_terminal_a_few_choices_reach_the_warning()
     {
-        Typing = "99\nt\n?\n2\n6\n4\n6\n1\nq\n";
-
-        new ControlInterview(NewTerminal(), Cancel).Run(ByLawDocument.Open([Club], cancel: Cancel));
+        await AtAKeyboard("99\nt\n?\n2\n6\n4\n6\n1\nq\n", "control", Club);
 
         Assert.Equal(
             "Six of the nine directors can keep control by themselves.",

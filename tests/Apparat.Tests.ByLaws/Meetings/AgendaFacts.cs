@@ -80,7 +80,7 @@ public sealed class AgendaFacts : AtTheConsole
         var said = await AtAKeyboard("v||agreed||agreed|".Replace('|', '\n'), "meeting", Path(Kept));
 
         Assert.Contains("2 of 3 items recorded", said.Error);
-        Assert.Equal(1, said.Error.AsSpan().Count("c change, Enter skip"));
+        Assert.Equal(1, said.Error.AsSpan().Count("t type another answer"));
     }
 
     [Fact]

@@ -85,21 +85,6 @@ public sealed class CombinedAnswersFacts
     }
 
     [Fact]
-    public void An_unsure_silence_on_expulsion_is_asked_about_before_proxies()
-    {
-        var draft = Draft(Read(Text("A member may vote by proxy.")));
-        var silence = new PageFact(
-            draft.Page["expelled_by"].Question,
-            new(AnswerParser.Of(RuleQuestion.ExpelledBy, "silent"), []),
-            Certainty.PleaseCheck
-        );
-
-        var order = draft.Page.With(silence).ToSettle(ReviewOf(draft)).Select(next => next.Id);
-
-        Assert.Equal(["expelled_by", "BAL004:Members"], order.Where(id => id is "expelled_by" or "BAL004:Members"));
-    }
-
-    [Fact]
     public void A_no_takes_its_answer_off_the_page_until_that_is_confirmed()
     {
         var draft = Draft(Read(Text("The Board may expel a member who is on probation.")));
@@ -230,21 +215,6 @@ public sealed class CombinedAnswersFacts
         var review = ReviewOf(Confirmed(Draft(Read(Text(clause))), id, answer, "5"));
 
         Assert.Contains(review.Questions.Single(q => q.Key == key).Clauses, quoted => quoted.Text == clause);
-    }
-
-    [Fact]
-    public void An_unsure_silence_on_expulsion_is_asked_about_after_a_likely_loophole()
-    {
-        var draft = Draft(Read(Text("The directors decide on the procedure for each election.")));
-        var silence = new PageFact(
-            draft.Page["expelled_by"].Question,
-            new(AnswerParser.Of(RuleQuestion.ExpelledBy, "silent"), []),
-            Certainty.PleaseCheck
-        );
-
-        var order = draft.Page.With(silence).ToSettle(ReviewOf(draft)).Select(next => next.Id);
-
-        Assert.Equal(["BAL001:procedure", "expelled_by"], order.Where(id => id is "expelled_by" or "BAL001:procedure"));
     }
 
     [Theory]

@@ -119,7 +119,7 @@ public sealed class LoopholeFacts : AtTheConsole
             )
         );
 
-        var asked = draft.Page.ToSettle(ReviewOf(draft)).Select(next => next.Id).ToList();
+        var asked = new Showing.ReviewQuestions(draft, ReviewOf(draft)).Ids.ToList();
 
         Assert.Equal(
             5,
@@ -341,40 +341,6 @@ public sealed class LoopholeFacts : AtTheConsole
         var story = ReviewOf(draft).WeakPoints.Single(p => p.Key == "CAP007:Board").Story;
 
         Assert.Equal(isNamed, story.Contains("change how the Board is chosen", StringComparison.Ordinal));
-    }
-
-    [Fact]
-    public void The_silence_behind_a_stated_weak_point_is_asked_about_unless_it_is_nearly_certain()
-    {
-        var draft = Confirmed(Draft(Read(Text())), "members_remove", "silent");
-        var fact = draft.Page["members_remove"];
-
-        Assert.Contains("members_remove", Asked(0.95));
-        Assert.DoesNotContain("members_remove", Asked(0.99));
-
-        IEnumerable<string> Asked(double chance) =>
-            draft
-                .Page.With(new(fact.Question, fact.Answer with { Probability = chance }, Certainty.Sure))
-                .ToSettle(ReviewOf(draft))
-                .Select(next => next.Id);
-    }
-
-    [Fact]
-    public void An_answer_that_may_hide_a_weak_point_is_asked_about()
-    {
-        var page = Draft(Read(Text())).Page;
-        var quorum = new PageFact(page["members_quorum"].Question, new(new("majority"), []), Certainty.PleaseCheck);
-
-        Assert.Contains(
-            ScenarioReadingChecksBuilder.MayHideAWeakPoint(page.With(quorum with { Others = [Other("2")] })),
-            one => one.Id == quorum.Question
-        );
-        Assert.DoesNotContain(
-            ScenarioReadingChecksBuilder.MayHideAWeakPoint(page.With(quorum with { Others = [Other("1/3")] })),
-            one => one.Id == quorum.Question
-        );
-
-        static PageAnswer Other(string text) => new(new(text), []) { Probability = 0.1 };
     }
 
     private static ByLawReview ReviewOf(ScenarioDraft draft) => Linted(draft).Review!;

@@ -35,7 +35,7 @@ public sealed class FirstFormatFacts
     {
         var old = Open(Text, $"answers:\n  members_amend:\n    answer: 3/4\n    quote: \"{Sentence}\"\n{Row}");
 
-        var forgotten = new Showing.AnswersChange { Forget = "members_amend" }.ApplyTo(old, default);
+        var forgotten = old.With(old.Draft.Choices.Answers.Without(old.Draft.Page["members_amend"].Question), default);
 
         Assert.Equal("confirmed", old.Line("members_amend").Certainty);
         Assert.NotEqual("confirmed", Open(Text, forgotten.Answers).Line("members_amend").Certainty);

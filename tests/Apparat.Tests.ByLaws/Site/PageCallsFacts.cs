@@ -80,13 +80,13 @@ public sealed class PageCallsFacts
     public void A_guess_is_asked_about_and_not_drawn()
     {
         var view = Ask(First).Check!;
-        var change = new AnswersChange { Rows = [.. view.ControlQuestion!.Choices[0].Rules] };
+        var change = new AnswersChange { Rows = [.. view.Interview.Control[0].Choices[0].Rules] };
         var saved = Ask(new EditSavedAnswersCall(Again.Document, Again.Choices, Again.Today, change)).Answers!.File;
 
         Assert.Null(view.Control);
         Assert.NotEqual(
-            view.ControlQuestion.Id,
-            Ask(Again with { Choices = Again.Choices with { Answers = saved } }).Check!.ControlQuestion!.Id
+            view.Interview.Control[0].Id,
+            Ask(Again with { Choices = Again.Choices with { Answers = saved } }).Check!.Interview.Control[0].Id
         );
     }
 

@@ -28,7 +28,7 @@ await visit(await underApparatOpen(), async (page, { follow, rules, press, findi
   // Without saved answers, choices lead to the warning.
   await drop("club.md", rowingClub);
   await page.getByText("Answer a few questions").click();
-  const questions = page.locator(".control-questions");
+  const questions = page.locator(".questions");
   for (const [question, choice] of [
     ["Who can change the rules", "The members, by themselves"],
     ["Who can remove", "The Committee, for any reason"],

@@ -67,7 +67,7 @@ await visit(await onWebHost(), async (page, { follow, press, drop, findings, rul
   await page.locator(".title-bar button:disabled", { hasText: "Undo" }).waitFor();
   assert.deepEqual([await rules(), await findings()], [first, firstFindings]);
 
-  // The questions, on a phone and by keyboard, until none is left.
+  // The questions, on a phone and by keyboard, until the review has none left.
   await page.setViewportSize({ width: 390, height: 844 });
   await page.getByText("Questions for you").click();
   await inspect("questions");

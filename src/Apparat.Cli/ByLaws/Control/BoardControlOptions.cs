@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Apparat.Cli.Importing;
+using Apparat.English;
 using Apparat.Files.Tables;
 using Apparat.Linting.Reviews;
 using Apparat.Recounting.Seating;
@@ -48,24 +49,27 @@ internal sealed class BoardControlOptions(Terminal terminal)
         facts.AddTo(command);
         // A law adds no rows, so it would change nothing here.
         command.Options.Remove(command.Options.Single(option => option.Name == "--law"));
+        model.Options.AddCopyAndPasteTo(command);
         model.Options.AddTo(command);
     }
 
     public int Run(string[] named, ParseResult parse, bool asJson, CancellationToken cancel)
     {
-        var (files, loader) = (RulesCommand.FilesOf(named, facts.AreTogether(parse), "control"), model.Loader(parse));
-        var opened = model.Read(loader.Open(files, facts.Read(parse), cancel), parse, cancel);
-        var interview = new ControlInterview(terminal, cancel);
-        var byLaws = (parse.GetValue(choose) ?? []).Aggregate(interview.Confirm(opened, parse.GetValue(confirm) ?? []), interview.Choose);
+        var (files, loader) = (RulesCommand.FilesOf(named, facts.AreTogether(parse), "control"), new DocumentLoader(terminal));
+        if (model.OpenOrRequest(files, facts.Read(parse), parse, cancel) is not { } opened)
+            return ExitCode.Done;
+        var keyboard = new Keyboard(terminal, isWanted: !asJson && !parse.GetValue(noQuestions), cancel);
+        var interview = new Interview(terminal, keyboard, cancel);
+        var byLaws = interview.ConfirmAll(opened, parse.GetValue(confirm) ?? []);
+        foreach (var chosen in parse.GetValue(choose) ?? [])
+            byLaws = interview.ConfirmAll(byLaws, FindChoice(byLaws, chosen, cancel).Rules);
         byLaws = loader.SaveChanges(opened, byLaws, cancel);
-        terminal.SayAll(byLaws.Notices);
+        terminal.SayAll(keyboard.CanAsk ? byLaws.Notices.Remove($"{byLaws.Change}") : byLaws.Notices);
         var answer = AnswerOrShowChain(byLaws, asJson, cancel);
-        var asks = terminal.CanAsk && !asJson && !parse.GetValue(noQuestions);
-        if (asks)
-            byLaws = interview.Run(byLaws);
+        byLaws = interview.Run(byLaws, now => OpenIn(now.Control(cancel)));
         if (parse.GetValue(list) is { } members)
             answer = WithList(byLaws, members, parse.GetValue(listAs) ?? [], cancel);
-        else if (asks)
+        else if (keyboard.CanAsk)
             answer = byLaws.Control(cancel);
         if (asJson)
             terminal.Write(ControlJson.Of(answer));
@@ -73,25 +77,56 @@ internal sealed class BoardControlOptions(Terminal terminal)
             terminal.Prose(
                 ControlText.Of(answer, terminal.Fit(Width), parse.GetValue(quotes))
                     + (
-                        asks
+                        keyboard.CanAsk
                             ? ""
-                            : string.Concat(answer.Questions.Where(question => !question.IsAskedByChain).Select(interview.WithOptions))
+                            : string.Concat(
+                                answer
+                                    .Questions.Where(question => !question.IsAskedByChain)
+                                    .Select(question => QuestionText.WithOptions(terminal, question))
+                            )
                     )
             );
         loader.SaySaved(opened, byLaws);
 
-        var typed = string.Join(' ', files.Select(ImportSummary.Typed)) + (files.Length > 1 ? " --together" : "");
+        var typed = RulesCommand.Typed(files);
         if (!asJson && answer.Chain is { } chain)
-            terminal.Say(ControlInterview.Hint(chain, typed));
+            terminal.Say(QuestionText.Hint(chain, typed));
         if (answer.Questions.IsEmpty)
             return ExitCode.Done;
         terminal.Say(
-            asks
+            keyboard.CanAsk
                 ? "Run the same command again to go on with the questions."
                 : "Answer with --choose or --confirm, or run this at a terminal. More questions may follow."
         );
-        terminal.Say($"Or let a language model answer them all: apparat rules {typed} --request");
+        terminal.Say($"Or let a language model answer them all: apparat control {typed} --request");
         return ExitCode.BadInput;
+    }
+
+    // Reads an answer such as "amend-by=1".
+    private static ControlChoice FindChoice(ByLawDocument byLaws, string typed, CancellationToken cancel)
+    {
+        var parts = typed.Split('=', 2, StringSplitOptions.TrimEntries);
+        var (id, onChain) = (parts[0], byLaws.Chain(cancel).Question);
+        var open = onChain?.Id == id ? [onChain] : byLaws.Control(cancel).Questions;
+        if (open.FirstOrDefault(one => one.Id == id) is { } question)
+            return Keyboard.Pick(question.Choices, parts[^1])
+                ?? throw new UsageException($"Give \"{id}\" a number from 1 to {question.Choices.Length}, as in --choose \"{id}=1\".");
+
+        var others = open.IsEmpty ? "" : $"Answer {Writing.List(open.Select(one => $"\"{one.Id}\""), "or")}. ";
+        throw new UsageException($"\"{id}\" is no open question. {others}To correct an answer, use --confirm.");
+    }
+
+    // The routes depend on the chain, so its question comes first.
+    private OpenQuestions OpenIn(ControlAnswer answer)
+    {
+        var links = ChainText.Of(answer.Chain! with { Question = null }, terminal.Fit(Width));
+        return answer.Chain.Question is { } onChain
+            ? new(answer.Questions.Where(question => !question.IsAskedByChain).Prepend(onChain), links)
+            : new(
+                answer.Questions,
+                links,
+                answer.Routes.IsEmpty ? answer.Headline : $"So far: {answer.Headline} The other questions are for the other routes."
+            );
     }
 
     // The chain does not depend on the limits of the routes.

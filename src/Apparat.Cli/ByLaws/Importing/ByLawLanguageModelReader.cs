@@ -32,7 +32,22 @@ internal sealed class ByLawLanguageModelReader(Terminal terminal, string what = 
     /// <summary>A loader that takes any language if a model is named.</summary>
     public DocumentLoader Loader(ParseResult parse) => new(terminal) { IsForModel = Options.Model(parse) is not null };
 
-    public ByLawDocument Take(ByLawDocument byLaws, string reply, string? model, CancellationToken cancel)
+    /// <summary>Opens documents for a command that also takes <c>--request</c> and <c>--reply</c>. Null if it has printed the request.</summary>
+    public ByLawDocument? OpenOrRequest(string[] files, ByLawOptions facts, ParseResult parse, CancellationToken cancel)
+    {
+        var (pasted, wantsRequest) = (Options.PastedReply(parse), Options.WantsRequest(parse));
+        var loader = pasted is not null || wantsRequest ? new(terminal) { IsForModel = true } : Loader(parse);
+        var opened = loader.Open(files, facts, cancel);
+        if (!wantsRequest)
+            return pasted is null ? Read(opened, parse, cancel) : Take(opened, pasted, null, cancel);
+
+        terminal.Data(opened.Request);
+        var command = $"apparat {parse.CommandResult.Command.Name} {RulesCommand.Typed(files)}";
+        terminal.Say($"Give this to a language model, and save its reply. Then: {command} --reply reply.txt");
+        return null;
+    }
+
+    private ByLawDocument Take(ByLawDocument byLaws, string reply, string? model, CancellationToken cancel)
     {
         var file = new DocumentLoader(terminal);
         var read = file.TrySave(byLaws.WithReply(reply, model, terminal.Say, cancel), cancel);

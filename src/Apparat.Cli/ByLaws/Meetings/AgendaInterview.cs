@@ -24,7 +24,7 @@ internal sealed class AgendaInterview(Terminal terminal, MeetingByLaws byLaws, K
         ["closed"] = "The meeting closed at",
     };
 
-    private RuleQuestionPrompt Prompt => byLaws.Prompt;
+    private Keyboard Keyboard => byLaws.Keyboard;
 
     private MeetingRecord Meeting => kept.Record;
 
@@ -76,13 +76,13 @@ internal sealed class AgendaInterview(Terminal terminal, MeetingByLaws byLaws, K
     private void SaveMinutes()
     {
         AskIfEmpty("organisation", "day", "place", "chair", "closed", "notice sent");
-        byLaws.Skipped.Clear();
+        byLaws.Interview.Skipped.Clear();
         foreach (var item in Meeting.Items.Where(item => item.Recorded is { Marks: not "" }))
             byLaws.Settle(kept.Clerk.Count(Meeting, item).Form);
         kept.Apply(new MeetingEdit(MeetingAction.RecordAll));
         if (
             kept.Clerk.Outdated(Meeting) is [_, ..] outdated
-            && Prompt.ReadYesOrNo("Record the same results under the corrected rules?") == true
+            && Keyboard.ReadYesOrNo("Record the same results under the corrected rules?") == true
         )
             kept.Apply([.. outdated.Select(number => new MeetingEdit(MeetingAction.Change, number)), new(MeetingAction.RecordAll)]);
         save(MeetingPaper.Minutes, kept.FreeName("-minutes.docx"));
@@ -168,7 +168,7 @@ internal sealed class AgendaInterview(Terminal terminal, MeetingByLaws byLaws, K
     // Asks until an answer can be used. False for an empty line.
     private bool Answer(string question, Action<string> use)
     {
-        while (Prompt.Read($"{question}: ") is { } line)
+        while (Keyboard.Read($"{question}: ") is [_, ..] line)
         {
             try
             {

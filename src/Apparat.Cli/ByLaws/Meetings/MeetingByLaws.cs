@@ -1,3 +1,4 @@
+using Apparat.Agendas;
 using Apparat.Cli.Importing;
 using Apparat.Importing;
 using Apparat.Reviewing.Meetings;
@@ -15,10 +16,9 @@ internal sealed class MeetingByLaws(Terminal terminal, string[] files, MeetingKi
 
     public required Func<ByLawDocument> Open { get; init; }
 
-    public required RuleQuestionPrompt Prompt { get; init; }
+    public required Keyboard Keyboard { get; init; }
 
-    /// <inheritdoc cref="MeetingRuleConfirmer.Skipped"/>
-    public HashSet<string> Skipped { get; } = [];
+    public Interview Interview => field ??= new(terminal, Keyboard, cancel) { Meeting = kind, Body = Rules.BodyId };
 
     public PreparedMeeting Rules => _rules ??= Prepare(Document);
 
@@ -34,15 +34,7 @@ internal sealed class MeetingByLaws(Terminal terminal, string[] files, MeetingKi
         _rules = mustRead || confirmed is not [] ? null : _stored?.Find();
         _loader.SayUsing(_rules is { UsesImport: true } ? ImportFolder.FindFor(files[0]) : null);
         foreach (var rule in confirmed)
-            Document = Prompt.Confirm(
-                Document,
-                ConfirmedAnswerArgument.Parse(rule) with
-                {
-                    Body = Rules.BodyId,
-                    Decision = decision,
-                },
-                kind
-            );
+            Document = Interview.Confirm(Document, rule, decision);
         terminal.SayAll(Rules.Notices);
     }
 
@@ -50,14 +42,16 @@ internal sealed class MeetingByLaws(Terminal terminal, string[] files, MeetingKi
     public MeetingForm Settle(MeetingForm form, bool writesDates = false)
     {
         ConfirmRules(form, writesDates);
-        return Prompt.CanAsk ? Confirmer(form, writesDates).AskForExceptions(Rules) : form;
+        return Keyboard.CanAsk ? AskForExceptions(form) : form;
     }
 
     /// <summary>The same without the exceptions, whose answers belong to one vote.</summary>
     public void ConfirmRules(MeetingForm form, bool writesDates = false)
     {
-        if (Prompt.CanAsk && Confirmer(form, writesDates) is var confirmer && confirmer.HasRuleToSettle(Rules))
-            Document = confirmer.Run(Document);
+        if (Keyboard.CanAsk && (Rules.Change is not null || OpenIn(Rules).Questions.Any()))
+            Document = Interview.Run(Document, byLaws => OpenIn(Prepare(byLaws)));
+
+        OpenQuestions OpenIn(PreparedMeeting meeting) => new([.. RulesInUse.Ask(meeting, form, writesDates, Interview.Skipped)]);
     }
 
     public void Save()
@@ -69,13 +63,19 @@ internal sealed class MeetingByLaws(Terminal terminal, string[] files, MeetingKi
         _stored?.Keep(saved);
     }
 
-    private MeetingRuleConfirmer Confirmer(MeetingForm form, bool writesDates) =>
-        new(terminal, form, cancel)
+    private MeetingForm AskForExceptions(MeetingForm form)
+    {
+        var asked = new HashSet<string>();
+        while (Array.Find(ExceptionsIn(Rules.WorkOut(form)), one => one.Applies is null && asked.Add(one.Id)) is { } next)
         {
-            Prepare = Prepare,
-            WritesDates = writesDates,
-            Skipped = Skipped,
-        };
+            var question = string.Join("\n  ", [next.Question, .. next.Clauses.Select(clause => $"{clause.Place}: “{clause.Quote}”")]);
+            if (Keyboard.ReadYesOrNo(question) is { } applies)
+                form = form with { Exceptions = [.. form.Exceptions ?? [], new(next.Id, applies)] };
+        }
+        return form;
+
+        static ExceptionView[] ExceptionsIn(MeetingView meeting) => (meeting.Count ?? meeting.Door)?.Exceptions ?? [];
+    }
 
     private PreparedMeeting Prepare(ByLawDocument byLaws) =>
         body is null ? byLaws.PrepareMeeting(kind) : byLaws.PrepareMeeting(body, cancel);

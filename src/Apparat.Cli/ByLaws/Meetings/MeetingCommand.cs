@@ -56,26 +56,23 @@ internal sealed class MeetingCommand(Terminal terminal)
                 ? ByLawsOf(file)
                 : RulesCommand.FilesOf([.. named[false]], parse.GetValue(together), "meeting");
         var typed = fields.Read(terminal, parse, cancel);
-        var prompt = new RuleQuestionPrompt(terminal, cancel)
-        {
-            CanAsk = terminal.CanAsk && !parse.GetValue(noQuestions) && !parse.GetValue(json),
-        };
-        var isKept = file is not null || AsksToKeep(parse, files[0], prompt);
+        var keyboard = new Keyboard(terminal, isWanted: !parse.GetValue(noQuestions) && !parse.GetValue(json), cancel);
+        var isKept = file is not null || AsksToKeep(parse, files[0], keyboard);
         if (isKept && files[0] == ScenarioFile.StandardInput)
             throw new UsageException("A meeting is kept beside its by-laws. Save them as a file, and name that.");
         file ??= isKept
-            ? ChooseFile(KeptMeeting.FindBeside(files[0], typed.Fits), prompt, one => MayMeanAnother(parse, typed, one))
+            ? ChooseFile(KeptMeeting.FindBeside(files[0], typed.Fits), keyboard, one => MayMeanAnother(parse, typed, one))
             : FindForNotice(parse, files[0], typed);
-        var isLed = isKept && prompt.CanAsk && !agenda.ChangeSomething(parse) && papers.Wanted(parse) is [] && !typed.Vote.HasResult;
+        var isLed = isKept && keyboard.CanAsk && !agenda.ChangeSomething(parse) && papers.Wanted(parse) is [] && !typed.Vote.HasResult;
         if (isLed && file is null && !typed.Details.ContainsKey("kind"))
-            typed.Details["kind"] = prompt.Choose("Which meeting is it?", Enum.GetNames<MeetingKind>(), kind => $"{kind} meeting") ?? "";
+            typed.Details["kind"] = keyboard.Choose("Which meeting is it?", Enum.GetNames<MeetingKind>(), kind => $"{kind} meeting") ?? "";
 
         var meeting = MeetingFields.Meeting.Set(KeptMeeting.Read(file), typed.Details);
         papers.Check(parse, meeting.Day);
         var byLaws = new MeetingByLaws(terminal, files, meeting.Kind, meeting.Body, cancel)
         {
             Open = () => model.Read(model.Loader(parse).Open(files, new(), cancel), parse, cancel),
-            Prompt = prompt,
+            Keyboard = keyboard,
         };
         byLaws.Start(parse.GetValue(confirm) ?? [], typed.Form.Decision, mustRead: model.Options.Model(parse) is not null);
         if (!isKept)
@@ -103,13 +100,16 @@ internal sealed class MeetingCommand(Terminal terminal)
     }
 
     // A count by itself may be a trial, so it is kept only on request.
-    private bool AsksToKeep(ParseResult parse, string document, RuleQuestionPrompt prompt)
+    private bool AsksToKeep(ParseResult parse, string document, Keyboard keyboard)
     {
         if (agenda.AreUsed(parse) || papers.Wanted(parse).Contains(MeetingPaper.Minutes))
             return true;
         string[] jobs = ["Plan or hold a meeting: agenda, notice, votes and minutes", "Only show the rules for meetings"];
         var isBare = parse.Tokens.All(token => token.Type != System.CommandLine.Parsing.TokenType.Option);
-        return isBare && prompt.CanAsk && File.Exists(document) && prompt.Choose("What do you want to do?", jobs, job => job) == jobs[0];
+        return isBare
+            && keyboard.CanAsk
+            && File.Exists(document)
+            && keyboard.Choose("What do you want to do?", jobs, job => job) == jobs[0];
     }
 
     private MeetingEdit[] Edits(ParseResult parse, TypedMeeting typed, MeetingRecord meeting) =>
@@ -154,16 +154,16 @@ internal sealed class MeetingCommand(Terminal terminal)
     }
 
     // Null for a new meeting.
-    private static string? ChooseFile(string[] found, RuleQuestionPrompt prompt, Func<MeetingRecord, bool> mayMeanAnother)
+    private static string? ChooseFile(string[] found, Keyboard keyboard, Func<MeetingRecord, bool> mayMeanAnother)
     {
         const string Another = "A new meeting";
         var isInDoubt = found is [var only]
-            ? KeptMeeting.Read(only) is { IsFinished: true } finished && (prompt.CanAsk || mayMeanAnother(finished))
+            ? KeptMeeting.Read(only) is { IsFinished: true } finished && (keyboard.CanAsk || mayMeanAnother(finished))
             : found is not [];
         if (!isInDoubt)
             return found.FirstOrDefault();
         var chosen =
-            (prompt.CanAsk ? prompt.Choose("Which meeting?", [.. found, Another], name => name) : null)
+            (keyboard.CanAsk ? keyboard.Choose("Which meeting?", [.. found, Another], name => name) : null)
             ?? throw new OpenQuestionException(
                 $"Which meeting? Name its file ({string.Join(", ", found)}), or give the day of a new one with --on."
             );
@@ -199,7 +199,7 @@ internal sealed class MeetingCommand(Terminal terminal)
 
     private int CountOnce(ParseResult parse, MeetingByLaws byLaws, MeetingRecord record, MeetingForm form)
     {
-        form = LacksDecision(form) ? form with { Decision = AskForDecision(byLaws.Rules, form, byLaws.Prompt) } : form;
+        form = LacksDecision(form) ? form with { Decision = AskForDecision(byLaws.Rules, form, byLaws.Keyboard) } : form;
         if (LacksDecision(form))
         {
             byLaws.Save();
@@ -221,12 +221,12 @@ internal sealed class MeetingCommand(Terminal terminal)
         form is { Decision: null, Tally: { Candidates: [] } and not { Yes: null, No: null } };
 
     // Votes are never counted by a rule that nobody chose.
-    private string? AskForDecision(PreparedMeeting prepared, MeetingForm form, RuleQuestionPrompt prompt)
+    private string? AskForDecision(PreparedMeeting prepared, MeetingForm form, Keyboard keyboard)
     {
         const string Question = "Say which decision was voted on.";
         var decisions = Array.ConvertAll(prepared.WorkOut(new(form.Kind, new(), [])).Decisions, decision => decision.Rule);
-        if (prompt.CanAsk)
-            return prompt.Choose(Question, decisions, rule => rule.Title)?.Id;
+        if (keyboard.CanAsk)
+            return keyboard.Choose(Question, decisions, rule => rule.Title)?.Id;
         terminal.SayAll([Question, .. decisions.Select(rule => Terminal.Clean($"  --decision {rule.Id, -10} {rule.Title}"))]);
         return null;
     }

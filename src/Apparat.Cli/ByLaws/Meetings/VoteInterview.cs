@@ -13,14 +13,14 @@ internal sealed class VoteInterview(MeetingByLaws byLaws, KeptMeeting kept, int 
 
     public void Settle()
     {
-        if (!byLaws.Prompt.CanAsk || kept.Count(number).View.Count is null)
+        if (!byLaws.Keyboard.CanAsk || kept.Count(number).View.Count is null)
             return;
         if (kept.Count(number) is var first && first.RivalDecisions() is [_, ..] rivals)
             kept.Set(
                 number,
                 "decision",
                 byLaws
-                    .Prompt.Choose(
+                    .Keyboard.Choose(
                         "Which kind of motion is it? That decides the result.",
                         [first.View.Chosen!.Rule, .. rivals],
                         rule => rule.Title
@@ -29,7 +29,7 @@ internal sealed class VoteInterview(MeetingByLaws byLaws, KeptMeeting kept, int 
                     ?? ""
             );
         AskForRules();
-        if (kept.Count(number).LacksBallots && byLaws.Prompt.Read("   How many valid ballots: ") is { } ballots)
+        if (kept.Count(number).LacksBallots && byLaws.Keyboard.Read("   How many valid ballots: ") is [_, ..] ballots)
         {
             kept.Set(number, "ballots", ballots);
             AskForRules();
@@ -47,7 +47,7 @@ internal sealed class VoteInterview(MeetingByLaws byLaws, KeptMeeting kept, int 
     {
         if (
             kept.Count(number) is { HasOpenTie: true } tie
-            && byLaws.Prompt.Choose($"How did the tie end? {tie.View.OnTies}", EndsOfTie(kept.Record[number], tie), end => end)
+            && byLaws.Keyboard.Choose($"How did the tie end? {tie.View.OnTies}", EndsOfTie(kept.Record[number], tie), end => end)
                 is { } chosen
         )
             kept.Apply(new MeetingEdit(MeetingAction.Set, number, Text: chosen));

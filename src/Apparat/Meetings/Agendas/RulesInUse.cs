@@ -1,10 +1,37 @@
 using Apparat.Reviewing.Meetings;
+using Apparat.Rulebooks.Control;
+using Apparat.Tallying;
 
 namespace Apparat.Agendas;
 
 /// <summary>The rules that a count rests on, and which of them a person should look at.</summary>
 internal static class RulesInUse
 {
+    /// <summary>The questions whose answers could change a result, or take the mark "not confirmed" off it.</summary>
+    /// <param name="prepared">The meeting.</param>
+    /// <param name="form">What is worked out.</param>
+    /// <param name="writesDates">Whether a notice or a calendar is written, so that every deadline is in use.</param>
+    /// <param name="skipped">The ids of the rules to ask for only if the result waits for them.</param>
+    public static IEnumerable<ControlQuestion> Ask(
+        PreparedMeeting prepared,
+        MeetingForm form,
+        bool writesDates,
+        IReadOnlySet<string> skipped
+    )
+    {
+        var meeting = prepared.WorkOut(form);
+        var (doubt, isWaiting) = ((meeting.Count ?? meeting.Door)?.Doubt, meeting.Count?.Verdict == CountVerdict.Open);
+        if (Ambiguous(meeting) is { IsConfirmed: true } ambiguous)
+            yield return new FigureMenu(prepared.Rules, ambiguous).AskWhichReading();
+        foreach (var rule in All(meeting, form, writesDates).DistinctBy(rule => rule.Id))
+        {
+            var rival = doubt?.Rule.Id == rule.Id ? doubt.Sentence : null;
+            var isPutOff = skipped.Contains(rule.Id) && !isWaiting;
+            if (rival is not null || (!rule.IsConfirmed && !isPutOff))
+                yield return new FigureMenu(prepared.Rules, rule).Ask(rival);
+        }
+    }
+
     public static RuleView[] OfVote(MeetingView meeting, MeetingForm form) =>
         meeting is not { Count: not null, Chosen: { } decision } ? []
         : form.UsesMajority || Ambiguous(meeting) is not null ? [decision.Rule, decision.Quorum ?? meeting.Quorum]
@@ -12,4 +39,16 @@ internal static class RulesInUse
 
     /// <summary>The rule whose readings give different results, if any.</summary>
     public static RuleView? Ambiguous(MeetingView meeting) => (meeting.Count ?? meeting.Door)?.Ambiguous;
+
+    private static IEnumerable<RuleView> All(MeetingView meeting, MeetingForm form, bool writesDates)
+    {
+        if (meeting is { Signatures: not null, Request: { } request })
+            yield return request;
+        foreach (var deadline in meeting.Deadlines.Where(deadline => writesDates || (form.Sent is not null && deadline.IsNotice)))
+            yield return deadline.Rule;
+        foreach (var rule in OfVote(meeting, form))
+            yield return rule;
+        if (writesDates || form.Tally is { Present: not null } or { Weights.InPerson: not null })
+            yield return meeting.Chosen?.Quorum ?? meeting.Quorum;
+    }
 }

@@ -50,6 +50,13 @@ internal static class DocumentControl
         }
     }
 
+    /// <summary>The menu for one row, without a search.</summary>
+    public static ControlQuestion AskFor(MissingRow row, ScenarioDraft draft, CancellationToken cancel)
+    {
+        var (rules, sentences) = (new Organisation(draft.Page.Rulebook, new(), cancel), new SentencesToRead(draft));
+        return sentences.WithSection(new QuestionWriter(rules, rules, sentences.For).Ask(row));
+    }
+
     public static ControlAnswer Answer(ScenarioDraft draft, ControlStudy study)
     {
         var sentences = new SentencesToRead(draft);

@@ -25,17 +25,6 @@ internal static class ScenarioReadingChecksBuilder
         (NominatedBy, answer => !answer.IsSilent && !answer.Names(AnswerRoles.Members)),
     ];
 
-    /// <summary>The answers that are weak points together with others.</summary>
-    private static readonly (RuleQuestion Id, Func<CanonicalAnswer, bool> IsWeak)[] RiskyAnswers =
-    [
-        (AdmittedBy, answer => answer.Names(AnswerRoles.Board)),
-        (AdmittedBy, answer => answer.Text == "automatic"),
-        (MembersQuorum, answer => answer.Text is "silent" or "any" || AnswerParser.Whole(answer.Text) <= SmallQuorum),
-        (BoardTerm, answer => answer.Text is "silent" or "indefinite"),
-        (MembersRemove, answer => answer.IsSilent),
-        (MembersCallMeeting, answer => answer.IsSilent),
-    ];
-
     public static IEnumerable<RuleQuestion> WithWeakAnswer => WeakAnswers.Select(weak => weak.Id);
 
     public static bool IsWeak(RuleQuestion id, CanonicalAnswer answer) => WeakAnswers.Any(weak => weak.Id == id && weak.IsWeak(answer));
@@ -45,14 +34,6 @@ internal static class ScenarioReadingChecksBuilder
         id == BoardChosenBy
         && other is { Value.Text: AnswerRoles.Board, Probability: >= Conceivable, Passages: [var sentence, ..] }
         && RareWordings.LetsTheBoardChoose(sentence.Tokens);
-
-    /// <summary>The answers that may be wrong in favour of the document, so that a weak point raises no question.</summary>
-    public static IEnumerable<(RuleQuestion Id, double Chance)> MayHideAWeakPoint(RulesPage page) =>
-        from weak in WeakAnswers.Concat(page.HasMembers ? RiskyAnswers : [])
-        let fact = page[weak.Id]
-        let chance = fact.Others.Where(other => weak.IsWeak(other.Value)).Sum(other => other.Probability)
-        where !fact.IsGiven && !weak.IsWeak(fact.Answer.Value) && chance >= Conceivable
-        select (fact.Question, chance);
 
     public static ReadingChecks Of(RulesPage page, RoleNames names, IEnumerable<DraftSentence> sentences, IEnumerable<OtherReading> others)
     {

@@ -140,7 +140,7 @@ internal sealed class QuestionWriter(Organisation organisation, Organisation dra
                 Choice("The rules set none", RowWording.None)
             ),
             RowTopic.Notice => Open(
-                $"How much notice does a {row.Key.Case.ToString()!.ToLowerInvariant()} meeting of {the} need?",
+                $"How much notice does {(row.Key.Case == MeetingKind.Annual ? "the" : "a")} {row.Key.Case.ToString()!.ToLowerInvariant()} meeting of {the} need?",
                 "10 days",
                 Plain("7 days"),
                 Plain("14 days"),
@@ -159,7 +159,8 @@ internal sealed class QuestionWriter(Organisation organisation, Organisation dra
                 "20 members",
                 Plain("5% of the members"),
                 Plain("10% of the members"),
-                Plain("25% of the members")
+                Plain("25% of the members"),
+                Choice("They cannot force one", RowWording.None)
             ),
             RowTopic.Within => Open(
                 "Within what time must a meeting be held that members have asked for?",

@@ -4,7 +4,7 @@ import type { Settle } from "./Check";
 import { quotes } from "./Quote";
 
 /** The id under which the engine asks who fills the seats. */
-export const seatsId = "seats";
+const seatsId = "seats";
 
 /** The seats of the board as dots, with the question that they leave open and a way to correct them. */
 export function BoardSeats({ seats, settle }: { seats: SeatingView; settle: Settle }) {

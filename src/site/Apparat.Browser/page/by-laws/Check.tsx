@@ -1,6 +1,6 @@
-// The three things that a visitor can confirm: who is who, a line of the page, and a whole weak point.
+// What a visitor can confirm on the page of rules: who is who, and each line.
 import { useState } from "preact/hooks";
-import type { AnswersChange, RulesSheetLineView, QuestionView, RoleNameChoicesView } from "../engine/calls";
+import type { AnswersChange, RulesSheetLineView, RoleNameChoicesView } from "../engine/calls";
 import { OtherAnswer } from "./OtherAnswer";
 import { quotes } from "./Quote";
 
@@ -89,20 +89,7 @@ export function CheckFact({ fact, settle }: { fact: RulesSheetLineView; settle: 
   );
 }
 
-export function CheckVerdict({ question: { key, clauses }, settle }: { question: QuestionView; settle: Settle }) {
-  const offers = [
-    { text: "Yes, this is a weak point.", change: { verdict: { key, isThere: true } } },
-    { text: "No, the rules do not allow this.", change: { verdict: { key, isThere: false } } },
-  ];
-  return (
-    <>
-      {quotes(clauses)}
-      <Offers offers={offers} settle={settle} />
-    </>
-  );
-}
-
-function Offers({ offers, settle }: { offers: { text: string; citation?: string; change: AnswersChange }[]; settle: Settle }) {
+export function Offers({ offers, settle }: { offers: { text: string; citation?: string; change: AnswersChange }[]; settle: Settle }) {
   return (
     <div class="offers" role="group" aria-label="Confirm one answer">
       {offers.map(({ text, citation, change }, i) => (

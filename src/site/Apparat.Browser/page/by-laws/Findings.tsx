@@ -4,7 +4,7 @@ import type { CheckView, ClauseView, FindingView, ReviewPointView } from "../eng
 import { amendAddress } from "../shell/address";
 import { BoardSeats } from "./BoardSeats";
 import type { Settle } from "./Check";
-import { Control, ControlQuestions } from "./Control";
+import { Control } from "./Control";
 import { quotes } from "./Quote";
 
 interface Props {
@@ -14,16 +14,17 @@ interface Props {
   inMargin: ReviewPointView[];
   onPoint(key: string): void;
   onModel(): void;
+onQuestions(): void;
   children: ComponentChildren;
 }
 
 /** How control could change, the few gravest points, and the other weak points one step away. */
-export function Findings({ view, settle, inMargin, onPoint, onModel, children }: Props) {
+export function Findings({ view, settle, inMargin, onPoint, onModel, onQuestions, children }: Props) {
   const others = view.findings.filter(({ key }) => !view.points.some((point) => point.key === key));
   return (
     <section class="findings" aria-label="Review">
       {children}
-      <Routes view={view} settle={settle} onModel={onModel} />
+      <Routes view={view} onQuestions={onQuestions} onModel={onModel} />
       <h2>What can go wrong</h2>
       {view.points.map((point) =>
         inMargin.includes(point) ? (
@@ -53,18 +54,12 @@ export function Findings({ view, settle, inMargin, onPoint, onModel, children }:
   );
 }
 
-function Routes({ view: { control, controlQuestion, isReadByModel }, settle, onModel }: Pick<Props, "view" | "settle" | "onModel">) {
-  if (!control && !controlQuestion) return null;
-  const isBegun = !!control || isReadByModel;
-  const questions = controlQuestion && (
-    <ControlQuestions
-      title={isBegun ? "Answer what is still open" : "Answer a few questions"}
-      startsOpen={isBegun && !control && !controlQuestion.isAskedByChain}
-      question={controlQuestion}
-      settle={settle}
-    />
-  );
-  return (
+function Routes({ view: { control, interview, isReadByModel }, onQuestions, onModel }: Pick<Props, "view" | "onQuestions" | "onModel">) {
+const hasQuestions = interview.control.length > 0;
+if (!control && !hasQuestions) return null;
+const isBegun = !!control || isReadByModel;
+const questions = hasQuestions && <p class="on-screen"><button onClick={onQuestions}>{isBegun ? "Answer what is still open" : "Answer a few questions"}</button></p>;
+return (
     <>
       <h2 class={control ? undefined : "on-screen"}>How control could change</h2>
       {control && <Control control={control} />}

@@ -1,88 +1,96 @@
+import type { ComponentChildren } from "preact";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
-import type { CheckView, QuestionView, ToSettleView } from "../engine/calls";
-import { seatsId } from "./BoardSeats";
-import { CheckFact, CheckNames, CheckVerdict, pleaseCheck, pressByDigit, whoIsWho, type Settle } from "./Check";
+import type { ControlQuestion, InterviewView } from "../engine/calls";
+import { Offers, pressByDigit, type Settle } from "./Check";
+import { Section } from "./Quote";
 
-/** What to ask, in order: who is who, and then only what a finding turns on. The seats and a likely point have their own buttons. */
-export function toSettle({ rules, points }: CheckView): ToSettleView[] {
-  const rest = rules.toSettle.filter(({ id }) => id !== seatsId && !points.some(({ key }) => key === id));
-  return rules.names.certainty === pleaseCheck ? [{ id: whoIsWho, severity: "Error" }, ...rest] : rest;
+/** Whose questions come first. Each new turn opens the card, and moves the focus there. */
+export interface Turn {
+  first: keyof InterviewView;
 }
 
-/** Asks one thing at a time, and lists the weak points that may be there. */
-export function Questions({ view, settle }: { view: CheckView; settle: Settle }) {
+const reasons = { review: "The weak points depend on this answer.", control: "The routes to control depend on this answer." };
+
+interface Props {
+  interview: InterviewView;
+  settle: Settle;
+  turn?: Turn;
+  onTurn(turn: Turn): void;
+}
+
+/** Asks one thing at a time, and says how many remain. */
+export function Questions({ interview, settle, turn, onTurn }: Props) {
   const heading = useRef<HTMLHeadingElement>(null);
   const [skipped, setSkipped] = useState<string[]>([]);
-  const [wanted, setWanted] = useState<string>();
-  const [moves, setMoves] = useState(0);
-  useLayoutEffect(() => void (moves > 0 && heading.current?.focus()), [moves]);
+  useLayoutEffect(() => {
+    if (!turn) return;
+    heading.current?.closest("details")?.setAttribute("open", "");
+    heading.current?.focus();
+  }, [turn]);
 
-  const all = toSettle(view);
-  const inTurn = all.toSorted((a, b) => skipped.lastIndexOf(a.id) - skipped.lastIndexOf(b.id));
-  const next = [...all, ...view.rules.toSettle].find(({ id }) => id === wanted) ?? inTurn[0];
-  if (!next)
-    return moves === 0 ? null : (
-      <h2 class="all-settled" ref={heading} tabIndex={-1}>
-        No question is left.
-      </h2>
-    );
-
-  const fact = view.rules.sections.flatMap((section) => section.facts).find(({ id }) => id === next.id);
-  const question = view.questions.find(({ key, turnsOn }) => key === next.id || turnsOn.includes(next.id));
-
-  function moveTo(id?: string) {
-    setWanted(id);
-    setMoves((n) => n + 1);
-  }
+  const first = turn?.first ?? "review";
+  const open = [...interview[first], ...interview.review, ...interview.control]
+    .filter((question, at, all) => all.findIndex(({ id }) => id === question.id) === at)
+    .toSorted((a, b) => skipped.lastIndexOf(a.id) - skipped.lastIndexOf(b.id));
+  const [next] = open;
+  if (!next) return turn ? <h2 class="all-settled" ref={heading} tabIndex={-1}>No question is left.</h2> : null;
 
   function skip(id: string) {
     setSkipped([...skipped, id]);
-    moveTo();
+    onTurn({ first });
   }
 
   const settleAndMove: Settle = async (change) => {
     const isAccepted = await settle(change);
-    if (isAccepted) moveTo();
+    if (isAccepted) onTurn({ first });
     return isAccepted;
   };
 
+  const asker = interview.review.includes(next) ? "review" : "control";
   return (
-    <details class="questions">
-      <summary>Questions for you ({all.length})</summary>
-      <div key={next.id} class="card next-question" onKeyDown={pressByDigit}>
-        <h3 ref={heading} tabIndex={-1}>
-          {fact?.question ?? question?.text ?? "Who is who?"}
-        </h3>
-        {next.id === whoIsWho && <CheckNames roles={view.rules.names.roles} settle={settleAndMove} />}
-        {fact && <CheckFact fact={fact} settle={settleAndMove} />}
-        {!fact && question && <CheckVerdict question={question} settle={settleAndMove} />}
+    <details class="questions" data-for={asker}>
+      <summary>Questions for you ({open.length})</summary>
+      <QuestionCard key={next.id + next.choices[0]?.label} question={next} settle={settleAndMove} heading={<h3 ref={heading} tabIndex={-1}>{next.text}</h3>}>
         <div class="actions foot">
-          <span class="hint">{reasonFor(next, question)}</span>
-          {all.length > 1 && <button onClick={() => skip(next.id)}>Skip</button>}
+          <span class="hint">{reasons[asker]}</span>
+          {open.length > 1 && <button onClick={() => skip(next.id)}>Skip</button>}
         </div>
-      </div>
-      {view.questions.length > 0 && (
-        <details>
-          <summary>{view.questions.length === 1 ? "1 weak point" : `${view.questions.length} weak points`} that may be there</summary>
-          <ul>
-            {view.questions.map((open) => (
-              <li key={open.key}>
-                <span class={`badge ${open.severity}`}>{open.level}</span>{" "}
-                <button class="link" onClick={() => moveTo(open.turnsOn[0] ?? open.key)}>
-                  {open.text}
-                </button>
-              </li>
-            ))}
-          </ul>
-        </details>
-      )}
+      </QuestionCard>
     </details>
   );
 }
 
-function reasonFor({ id, severity }: ToSettleView, question?: QuestionView) {
-  if (id === whoIsWho) return "Every other answer depends on these names.";
-  if (severity === "Note") return "This is a small matter. You can leave it open.";
-  if (!question) return "The findings depend on this answer.";
-  return id === question.key ? `If so, it ranks as “${question.level}”.` : `Why it matters: ${question.text}`;
+interface CardProps {
+  question: ControlQuestion;
+  heading: ComponentChildren;
+  settle: Settle;
+  children?: ComponentChildren;
+}
+
+/** A question with its clauses, its choices, and a field for any other answer. */
+export function QuestionCard({ question: { id, clauses, likely, choices, example }, heading, settle, children }: CardProps) {
+  const [typed, setTyped] = useState("");
+
+  async function submit(event: Event) {
+    event.preventDefault();
+    if (await settle({ rows: [`${id}=${typed}`] })) setTyped("");
+  }
+
+  return (
+    <div class="card next-question" onKeyDown={pressByDigit}>
+      {heading}
+      <Section clauses={clauses} likely={likely} />
+      <Offers offers={choices.map(({ label, rules }) => ({ text: label, change: { rows: rules } }))} settle={settle} />
+      {example && (
+        <form class="typed-answer" onSubmit={submit}>
+          <label>
+            Another answer, such as “{example}”
+            <input required maxLength={500} value={typed} onInput={(event) => setTyped(event.currentTarget.value)} />
+          </label>
+          <button>Use this answer</button>
+        </form>
+      )}
+      {children}
+    </div>
+  );
 }

@@ -15,7 +15,7 @@ import { Findings } from "./Findings";
 import { marginOf } from "./margin";
 import { ModelReading } from "./ModelReading";
 import { Motions, TriedMotions } from "./Motions";
-import { Questions } from "./Questions";
+import { Questions, type Turn } from "./Questions";
 import { OpenText } from "./Quote";
 import { ChangedDocument, RuleChoices } from "./RuleQuestions";
 import type { Opened, Session } from "./session";
@@ -42,7 +42,8 @@ export function Workspace({ opened, session, at, isBusy }: Props) {
   const margin = useMemo(() => marginOf(view), [view]);
   const [wanted, setWanted] = useState<{ key: string }>();
   const [dialog, setDialog] = useState<"compare" | "download" | "answers" | "model">();
-  const [dismissed, setDismissed] = useState<Opened>();
+  const [turn, setTurn] = useState<Turn>();
+const [dismissed, setDismissed] = useState<Opened>();
   // Where the visitor is at work. The note on a change keeps clear of it, so that it covers nothing that is in use.
   const [place, setPlace] = useState<"opening" | "review" | "document">("review");
   const isInOpening = place === "opening";
@@ -166,11 +167,11 @@ export function Workspace({ opened, session, at, isBusy }: Props) {
               settle={settle}
               inMargin={isWide && !showsRules ? [...margin.values()].flatMap(({ points }) => points) : []}
               onPoint={(key) => setWanted({ key })}
-              onModel={() => setDialog("model")}
+              onModel={() => setDialog("model")} onQuestions={() => setTurn({ first: "control" })}
             >
               <TriedMotions version={version} onStop={() => session.choose(() => ({ motions: [] }))} />
             </Findings>
-            <Questions view={view} settle={settle} />
+            <Questions interview={view.interview} settle={settle} turn={turn} onTurn={setTurn} />
             <Settings settings={view.settings} choices={version.choices} choose={session.choose} isBusy={isBusy} />
           </div>
           {showsRules ? (

@@ -1,6 +1,6 @@
 import type { ComponentChildren, Ref } from "preact";
 import type { Settle } from "../by-laws/Check";
-import { QuestionForm } from "../by-laws/Control";
+import { QuestionCard } from "../by-laws/Questions";
 import type { Opened } from "../by-laws/session";
 import { nameAfter } from "../by-laws/sources";
 import type { ChainView } from "../engine/calls";
@@ -40,10 +40,7 @@ export function Opening({ opened: { id, view, version }, heading, settle, outcom
         {outcome}
       </div>
       {question && (
-        <section class="card open-link on-screen" aria-label="The open question">
-          <h2>{question.text}</h2>
-          <QuestionForm key={question.text} question={question} settle={settle} />
-        </section>
+        <section class="open-link on-screen" aria-label="The open question"><QuestionCard key={question.text} question={question} settle={settle} heading={<h2>{question.text}</h2>} /></section>
       )}
       {children}
       <div class="actions further">

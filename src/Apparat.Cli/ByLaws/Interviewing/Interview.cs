@@ -1,0 +1,134 @@
+using System.Collections.Immutable;
+using Apparat.Cli.Importing;
+using Apparat.English;
+using Apparat.Reviewing.Meetings;
+using Apparat.Rulebooks.Control;
+
+namespace Apparat.Cli;
+
+/// <summary>The questions that a command still has.</summary>
+/// <param name="Questions">The most important first.</param>
+/// <param name="SoFar">What it can say without their answers, in paragraphs.</param>
+internal sealed record OpenQuestions(IEnumerable<ControlQuestion> Questions, params string[] SoFar);
+
+/// <summary>Asks for the rules that a command lacks, and saves each answer at once.</summary>
+internal sealed class Interview(Terminal terminal, Keyboard keyboard, CancellationToken cancel)
+{
+    private const string Stop = "q";
+
+    /// <summary>The meeting whose rules are meant, if any.</summary>
+    public MeetingKind? Meeting { get; init; }
+
+    /// <inheritdoc cref="ConfirmedAnswerArgument.Body"/>
+    public string? Body { get; init; }
+
+    /// <summary>The ids of the questions that the person has left open.</summary>
+    public HashSet<string> Skipped { get; } = [];
+
+    /// <summary>Asks until nothing is open or the person stops.</summary>
+    public ByLawDocument Run(ByLawDocument byLaws, Func<ByLawDocument, OpenQuestions> findOpen)
+    {
+        if (!keyboard.CanAsk)
+            return byLaws;
+        if (byLaws.Change is { } change)
+            terminal.SayAll([DocumentChange.Mark, .. change.Lines.Select(line => $"  {line}")]);
+        var before = AskAboutChange(byLaws, "Do the saved rules still hold?");
+        var after = AskAll(before, findOpen);
+        return after == before ? after : AskAboutChange(after, "Do all other saved rules still hold?");
+    }
+
+    /// <summary>Takes a rule as <c>--confirm</c> gives it, and asks back if its words leave something open.</summary>
+    /// <exception cref="ByLawException">The rule cannot be used, or nobody has said what it means.</exception>
+    public ByLawDocument Confirm(ByLawDocument byLaws, string rule, string? decision = null)
+    {
+        try
+        {
+            var changed = byLaws.Confirm(ConfirmedAnswerArgument.Parse(rule) with { Body = Body, Decision = decision }, Meeting, cancel);
+            terminal.SayAll(changed.RulesAddedTo(byLaws).Select(name => Terminal.Clean($"Added a new rule: {name}.")));
+            return changed;
+        }
+        catch (ByLawException question) when (keyboard.CanAsk && question.Choices is not [])
+        {
+            var meant = keyboard.Choose(question.Message, question.Choices, choice => choice.Label);
+            return Confirm(byLaws, meant?.Rule ?? throw new ByLawException("That rule was not saved."));
+        }
+    }
+
+    /// <inheritdoc cref="Confirm"/>
+    public ByLawDocument ConfirmAll(ByLawDocument byLaws, IEnumerable<string> rules) =>
+        rules.Aggregate(byLaws, (sofar, rule) => Confirm(sofar, rule));
+
+    private static string PromptFor(ControlQuestion question) =>
+        $"Choose a number, {(question.Example.Length > 0 ? "t type another answer, " : "")}Enter skip, {Stop} stop: ";
+
+    // An answer can settle other questions or raise new ones, so the command names them again after each.
+    private ByLawDocument AskAll(ByLawDocument byLaws, Func<ByLawDocument, OpenQuestions> findOpen)
+    {
+        var (asked, open) = (new HashSet<(string Id, string Text)>(), findOpen(byLaws));
+        string[] told = [];
+        while (open.Questions.ExceptBy(asked, one => (one.Id, one.Text)).ToList() is [var next, ..] left)
+        {
+            terminal.SayAll(open.SoFar.Except(told).Select(paragraph => $"\n{paragraph.TrimEnd()}"));
+            terminal.Say(
+                $"\n{Writing.Count(left.Count, "question")} left.{(asked.Count == 0 ? " An answer may settle others, or raise more." : "")}"
+            );
+            told = open.SoFar;
+            asked.Add((next.Id, next.Text));
+            if (Ask(byLaws, next) is not { } answered)
+            {
+                Skipped.UnionWith(left.Select(one => one.Id));
+                break;
+            }
+            if (answered == byLaws)
+                Skipped.Add(next.Id);
+            else
+                (byLaws, open) = (answered, findOpen(answered));
+        }
+        if (asked.Count > 0)
+            terminal.Say("");
+        return byLaws;
+    }
+
+    // The same document if the person skips the question, and null if they stop.
+    private ByLawDocument? Ask(ByLawDocument byLaws, ControlQuestion question)
+    {
+        terminal.Say(QuestionText.Menu(terminal, question));
+        while (keyboard.Read(PromptFor(question))?.ToLowerInvariant() is { } key and not Stop)
+        {
+            try
+            {
+                return key.Length == 0 ? byLaws : Save(ConfirmAll(byLaws, RulesFor(question, key)));
+            }
+            catch (ByLawException refusal)
+            {
+                terminal.Say(refusal.Message);
+            }
+        }
+        return null;
+    }
+
+    private ImmutableArray<string> RulesFor(ControlQuestion question, string key)
+    {
+        var wantsToType = key == "t" && question.Example.Length > 0;
+        if (wantsToType && keyboard.Read($"Your answer, such as \"{question.Example}\". Add @4.2 to cite clause 4.2: ") is [_, ..] words)
+            return [words[0] == '@' ? question.Id + words : $"{question.Id}={words}"];
+
+        var word = key switch
+        {
+            "y" or "yes" => "Yes",
+            "n" or "no" => "No",
+            _ => null,
+        };
+        var choice =
+            Keyboard.Pick(question.Choices, key)
+            ?? question.Choices.FirstOrDefault(one => one.Label.Split(':', ',')[0] == word)
+            ?? throw new ByLawException("Type one of the numbers in brackets.");
+        terminal.Say($"You chose: {choice.Label}");
+        return choice.Rules;
+    }
+
+    private ByLawDocument AskAboutChange(ByLawDocument byLaws, string question) =>
+        byLaws.Change is not null && keyboard.ReadYesOrNo(question) == true ? Save(Confirm(byLaws, DocumentChange.Id)) : byLaws;
+
+    private ByLawDocument Save(ByLawDocument byLaws) => new DocumentLoader(terminal).TrySave(byLaws, cancel);
+}
