@@ -17,6 +17,10 @@ internal sealed record Rulebook(ImmutableArray<Row> Rows, ImmutableArray<Resolve
         MeetingKind.Adjourned,
     ];
 
+    private Lazy<RuleRow[]> LazyUnlisted { get; init; } = new([]);
+
+    private Lazy<ProcedureRow[]> LazyProcedures { get; init; } = new([]);
+
     /// <summary>That of the document.</summary>
     public string Title { get; init; } = "";
 
@@ -27,10 +31,18 @@ internal sealed record Rulebook(ImmutableArray<Row> Rows, ImmutableArray<Resolve
     public bool IsComplete { get; init; }
 
     /// <summary>What the built-in reader found around the clause of each decision.</summary>
-    public ImmutableArray<ProcedureRow> Procedures { get; init; } = [];
+    public ImmutableArray<ProcedureRow> Procedures
+    {
+        get => [.. LazyProcedures.Value];
+        init => LazyProcedures = new([.. value]);
+    }
 
-    /// <summary>The rule of each <see cref="UnlistedRow"/>.</summary>
-    public ImmutableArray<RuleRow> Unlisted { get; init; } = [];
+    /// <summary>Each figure of the document as a rule of its own. No meeting lists these, but a question or a form can choose one.</summary>
+    public ImmutableArray<RuleRow> Unlisted
+    {
+        get => [.. LazyUnlisted.Value];
+        init => LazyUnlisted = new([.. value]);
+    }
 
     [JsonIgnore]
     public IEnumerable<BodyRow> Bodies => Rows.OfType<BodyRow>().Where(body => body.Exists).DistinctBy(body => body.Id);
@@ -38,7 +50,7 @@ internal sealed record Rulebook(ImmutableArray<Row> Rows, ImmutableArray<Resolve
     /// <summary>Puts what a person has confirmed in place of what was read.</summary>
     public static Rulebook Merge(IReadOnlyList<Row> read, IReadOnlyList<Row> confirmed)
     {
-        var powers = new PowerMerger([.. read.Where(row => row is not (ProcedureRow or UnlistedRow))], confirmed);
+        var powers = new PowerMerger([.. read], confirmed);
         var meetings =
             from body in new[] { BodyIds.Members, BodyIds.Board }.Union(
                 read.Concat(confirmed).OfType<RuleRow>().Select(row => row.Key.Body)
@@ -51,15 +63,18 @@ internal sealed record Rulebook(ImmutableArray<Row> Rows, ImmutableArray<Resolve
             {
                 Rows = [.. meeting.Rows.Select(powers.WithConfirmedConsent)],
             };
-        var book = WayConditions.AddTo(
-            new Rulebook([.. powers.Merge()], [.. meetings]) { Unlisted = [.. read.OfType<UnlistedRow>().Select(row => row.Rule)] }
-        );
-        return book with
-        {
-            Unlisted = book.Unlisted.RemoveAll(book.IsReplaced),
-            Procedures = [.. read.OfType<ProcedureRow>().Select(draft => new ProcedureMerger(book, draft).Merge()).OfType<ProcedureRow>()],
-        };
+        return WayConditions.AddTo(new([.. powers.Merge()], [.. meetings]));
     }
+
+    /// <summary>The same with the rows that few commands use. They are read and merged when they are first asked for.</summary>
+    public Rulebook With(DeferredRows rows) =>
+        this with
+        {
+            LazyUnlisted = new(() => [.. rows.Unlisted().Where(rule => !IsReplaced(rule))]),
+            LazyProcedures = new(() =>
+                [.. rows.Procedures().Select(draft => new ProcedureMerger(this, draft).Merge()).OfType<ProcedureRow>()]
+            ),
+        };
 
     /// <summary>What holds when a body meets. With null, no kind of meeting is named.</summary>
     public ResolvedMeetingRules Meeting(string body, MeetingKind? kind = null)
@@ -70,7 +85,7 @@ internal sealed record Rulebook(ImmutableArray<Row> Rows, ImmutableArray<Resolve
         return own with
         {
             Title = Title,
-            Unlisted = Unlisted.RemoveAll(row => row.Key.Body != body),
+            UnlistedOfAllBodies = LazyUnlisted,
             Proxies = Find<ProxyRow>(body),
             Delivery = Find<DeliveryRow>(body) ?? Find<DeliveryRow>(BodyIds.Members),
             Month = own.Kind == MeetingKind.Annual ? Find<MonthRow>(body) : null,
@@ -136,4 +151,10 @@ internal sealed record Rulebook(ImmutableArray<Row> Rows, ImmutableArray<Resolve
 
     private static List<RuleRow> RulesOf(string body, IEnumerable<Row> rows) =>
         [.. rows.OfType<RuleRow>().Where(row => row.Key.Body == body)];
+}
+
+/// <summary>How to read the rows that only a count or the steps of a decision need.</summary>
+internal sealed record DeferredRows(Func<IEnumerable<RuleRow>> Unlisted, Func<IEnumerable<ProcedureRow>> Procedures)
+{
+    public static readonly DeferredRows None = new(() => [], () => []);
 }

@@ -480,8 +480,9 @@ public sealed class StepCountFacts
     }
 
     // The rows follow from the learned reader's answers, so they are read again for other answers.
-    private static Procedure ToAmendBy(Apparat.Importing.ScenarioDraft draft, RulesPage answers) =>
-        Procedure.ToAmend(
-            new(draft.Source, answers with { Rulebook = Rulebook.Merge(MeetingRowReader.Read(new(draft.Source, answers)), []) })
-        );
+    private static Procedure ToAmendBy(Apparat.Importing.ScenarioDraft draft, RulesPage answers)
+    {
+        var (rows, deferred) = MeetingRowReader.Read(new(draft.Source, answers));
+        return Procedure.ToAmend(new(draft.Source, answers with { Rulebook = Rulebook.Merge(rows, []).With(deferred) }));
+    }
 }

@@ -97,8 +97,30 @@ public sealed class MergingFacts
     public void An_unlisted_figure_can_be_chosen_until_a_confirmed_rule_takes_its_place(string rows, bool stays) =>
         Assert.Equal(
             stays,
-            Merge(rows, new UnlistedRow(RuleOf("draft: sell=2/3 @1.1"))).Meeting(BodyIds.Members).FindAny("sell") is not null
+            Merge(rows)
+                .With(DeferredRows.None with { Unlisted = () => [RuleOf("draft: clause-1=2/3 @1.1")] })
+                .Meeting(BodyIds.Members)
+                .FindAny("clause-1")
+                is not null
         );
+
+    [Fact]
+    public void Steps_are_read_once_and_only_when_they_are_asked_for()
+    {
+        var readings = 0;
+        var book = Merge("draft: amend=2/3 @1").With(new(Read<RuleRow>, Read<ProcedureRow>));
+
+        Assert.NotNull(book.Meeting(BodyIds.Members).FindDecision(RuleIds.Amend));
+        Assert.Equal(0, readings);
+        Assert.Empty(book.Procedures.Concat((book with { Title = "A copy" }).Procedures));
+        Assert.Equal(1, readings);
+
+        T[] Read<T>()
+        {
+            readings++;
+            return [];
+        }
+    }
 
     [Fact]
     public void A_decision_whose_majority_is_removed_stays_a_decision() =>

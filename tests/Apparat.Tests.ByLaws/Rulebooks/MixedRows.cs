@@ -19,8 +19,11 @@ internal static class MixedRows
 
     public static Rulebook Merge(string rows, params Row[] more)
     {
-        var all = rows.Split('|', StringSplitOptions.RemoveEmptyEntries).Select(RowOf).Concat(more).ToLookup(row => row.IsConfirmed);
-        return Rulebook.Merge([.. all[false]], [.. all[true]]);
+        var all = rows.Split('|', StringSplitOptions.RemoveEmptyEntries)
+            .Select(RowOf)
+            .Concat(more.Where(row => row is not ProcedureRow))
+            .ToLookup(row => row.IsConfirmed);
+        return Rulebook.Merge([.. all[false]], [.. all[true]]).With(DeferredRows.None with { Procedures = more.OfType<ProcedureRow> });
     }
 
     public static Excerpt Clause(string id) => new(id, $"clause {id}", "");

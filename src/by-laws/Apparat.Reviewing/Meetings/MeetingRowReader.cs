@@ -10,17 +10,17 @@ internal sealed class MeetingRowReader(RuleIndex rules, Forum forum, MeetingKind
 
     private readonly RuleSearch _search = RuleSearch.At(rules, forum, kind);
 
-    public static ImmutableArray<Row> Read(RuleIndex rules) =>
+    public static (List<Row> Rows, DeferredRows Deferred) Read(RuleIndex rules)
+    {
+        ImmutableArray<ResolvedMeetingRules> meetings =
         [
-            .. ReadDecisions(rules),
-            .. new Row?[]
-            {
-                FindProxies(rules, Forum.Members),
-                FindProxies(rules, Forum.Board),
-                FindDelivery(rules),
-                FindMonth(rules),
-            }.OfType<Row>(),
+            .. Array.ConvertAll(Cases, kind => ReadMeeting(rules, Forum.Members, kind)),
+            ReadMeeting(rules, Forum.Members, MeetingKind.Adjourned),
+            .. Array.ConvertAll(Cases, kind => ReadMeeting(rules, Forum.Board, kind)),
         ];
+        Row?[] settings = [FindProxies(rules, Forum.Members), FindProxies(rules, Forum.Board), FindDelivery(rules), FindMonth(rules)];
+        return ([.. meetings.SelectMany(meeting => meeting.Rows), .. settings.OfType<Row>()], Defer(rules, new([], meetings)));
+    }
 
     /// <summary>The sentence that forbids or limits the proxies of a body, if there is one.</summary>
     public static RuleSentence? FindProxyLimit(RuleIndex rules, Forum forum) =>
@@ -32,27 +32,15 @@ internal sealed class MeetingRowReader(RuleIndex rules, Forum forum, MeetingKind
                 && (p.Cues.Contains(Cue.NoProxy) || p.OnCounting.Contains(MeetingPhrase.ProxyLimit))
         );
 
-    private static IEnumerable<Row> ReadDecisions(RuleIndex rules)
+    private static ResolvedMeetingRules ReadMeeting(RuleIndex rules, Forum forum, MeetingKind? kind) =>
+        new(forum.BodyId, kind, [.. new MeetingRowReader(rules, forum, kind).ReadRows()]);
+
+    private static DeferredRows Defer(RuleIndex rules, Rulebook meetings)
     {
-        var drafts = new Rulebook(
-            [],
-            [
-                .. Cases.Append(MeetingKind.Adjourned).Select(kind => Meeting(Forum.Members, kind)),
-                .. Cases.Select(kind => Meeting(Forum.Board, kind)),
-            ]
-        );
-        drafts = drafts with { Unlisted = [.. Unlisted(Forum.Members), .. Unlisted(Forum.Board)] };
-        return
-        [
-            .. drafts.Meetings.SelectMany(meeting => meeting.Rows),
-            .. drafts.Unlisted.Select(rule => new UnlistedRow(rule)),
-            .. ProcedureReader.ReadAll(rules, drafts),
-        ];
+        var drafts = meetings.With(DeferredRows.None with { Unlisted = () => Unlisted(Forum.Members).Concat(Unlisted(Forum.Board)) });
+        return new(() => drafts.Unlisted, () => ProcedureReader.ReadAll(rules, drafts));
 
-        ResolvedMeetingRules Meeting(Forum forum, MeetingKind? kind) =>
-            new(forum.BodyId, kind, [.. new MeetingRowReader(rules, forum, kind).ReadMeeting()]);
-
-        IEnumerable<RuleRow> Unlisted(Forum forum) => new UnlistedRuleReader(rules, forum, drafts.Meeting(forum.BodyId).Quorum).Read();
+        IEnumerable<RuleRow> Unlisted(Forum forum) => new UnlistedRuleReader(rules, forum, meetings.Meeting(forum.BodyId).Quorum).Read();
     }
 
     private static bool MayConcern(RuleSentence sentence, Forum forum) => sentence.ForumScore * (forum == Forum.Board ? -1 : 1) >= 0;
@@ -82,7 +70,7 @@ internal sealed class MeetingRowReader(RuleIndex rules, Forum forum, MeetingKind
             ? new(BodyIds.Members) { Sources = [sentence.Excerpt] }
             : null;
 
-    private IEnumerable<RuleRow> ReadMeeting()
+    private IEnumerable<RuleRow> ReadRows()
     {
         var meeting = new ResolvedMeetingRules(forum.BodyId, kind, [.. _search.FindAll()]);
         var uncited = new UncitedFigureChecker(rules, meeting, _search);

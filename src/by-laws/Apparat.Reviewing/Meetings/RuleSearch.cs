@@ -362,7 +362,8 @@ internal sealed class RuleSearch(RuleIndex rules, Forum forum, Subject? occasion
         return Fill(Draft(matter?.Name ?? RuleIds.Ordinary, MeetingRuleKind.Majority), FindCounts(asked), asked);
     }
 
-    private RuleRow Further(RuleSentence source) => Draft($"clause-{source.Passage.Id}", MeetingRuleKind.Majority, TitleOf(source));
+    private RuleRow Further(RuleSentence source) =>
+        Draft($"{RuleIds.OfClause}{source.Passage.Id}", MeetingRuleKind.Majority, TitleOf(source));
 
     /// <summary>For a rule that is known only by its sentence.</summary>
     public static string TitleOf(RuleSentence source) =>

@@ -41,7 +41,7 @@ internal sealed class UnlistedRuleReader(RuleIndex rules, Forum forum, RuleRow u
     {
         var (source, sort) = (figures[0].Source, part == MeetingRuleKind.Majority ? "" : $"-{part.ToString().ToLowerInvariant()}");
         return _search.Fill(
-            _search.Draft($"clause-{source.Passage.Id}{sort}-{figures[0].Place}", part, RuleSearch.TitleOf(source)),
+            _search.Draft($"{RuleIds.OfClause}{source.Passage.Id}{sort}-{figures[0].Place}", part, RuleSearch.TitleOf(source)),
             figures
         );
     }

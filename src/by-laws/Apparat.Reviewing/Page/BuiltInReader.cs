@@ -51,6 +51,7 @@ internal sealed class BuiltInReader : IRuleSource
             frames.Chosen(Learned).SetItems(Given.Confirmed.Select(WithSentence))
         );
         var (pointed, rows) = (PointedTo(answers, confirmed), new AnswerRows(answers.Names, [.. _links.Bodies]));
+        var (ofMeetings, deferred) = MeetingRowReader.Read(new(_document, pointed, _cancel));
         List<Row> read =
         [
             new BodyRow(BodyIds.Board, answers.Names.Board),
@@ -60,7 +61,7 @@ internal sealed class BuiltInReader : IRuleSource
                 .Where(row => row is not ProxyRow),
             .. frames.FurtherPowers(),
             .. frames.FurtherQuorums(),
-            .. MeetingRowReader.Read(new(_document, pointed, _cancel)).Select(row => row is RuleRow rule ? AsAnswered(rule, pointed) : row),
+            .. ofMeetings.Select(row => row is RuleRow rule ? AsAnswered(rule, pointed) : row),
         ];
         // A row of the reader of links replaces another, unless that is given or was read in the same sentence.
         var linked = _links.Rows(LearnedAlone[BoardChosenBy], pointed[BoardChosenBy]).ToList();
@@ -70,7 +71,7 @@ internal sealed class BuiltInReader : IRuleSource
             )
         );
         var replaced = linked.Select(row => row.Key).ToHashSet();
-        read = [.. read.Where(row => row is RuleRow or ProcedureRow or UnlistedRow || !replaced.Contains(row.Key)), .. linked];
+        read = [.. read.Where(row => row is RuleRow || !replaced.Contains(row.Key)), .. linked];
         var own = RuleQuestion
             .All.Where(question => confirmed.ContainsKey(question.Id))
             .SelectMany(question => rows.WithoutFigures(question, confirmed[question.Id], Certainty.Confirmed));
@@ -79,7 +80,10 @@ internal sealed class BuiltInReader : IRuleSource
             [.. read.Select(row => row with { IsDraft = true })],
             [.. frames.ChosenBeside(read), .. Given.Rows.Concat(own).Select(_links.WithOwnSentences)],
             fact => RuleResolver.WithOthers(fact, answers[fact.Question])
-        );
+        )
+        {
+            Deferred = deferred,
+        };
     }
 
     // If the voters are called by a guessed name that none of their clauses has, those clauses may be about somebody else.

@@ -30,10 +30,12 @@ internal sealed record RuleReading(
     Func<PageFact, PageFact> AddDoubts
 )
 {
+    public DeferredRows Deferred { get; init; } = DeferredRows.None;
+
     /// <summary>Merges the rows, and puts each question of the page to that rulebook.</summary>
     public RulesPage ToPage(PassageIndex passages)
     {
-        var book = Rulebook.Merge(Rows, Confirmed) with
+        var book = Rulebook.Merge(Rows, Confirmed).With(Deferred) with
         {
             Title = Page.Title,
             IsReadByModel = Page.Reply is not null,

@@ -12,7 +12,13 @@ internal sealed record ResolvedMeetingRules(string Body, MeetingKind? Case, Immu
     public string Title { get; init; } = "";
 
     /// <summary>The further rules that a form can choose by their ids.</summary>
-    public ImmutableArray<RuleRow> Unlisted { get; init; } = [];
+    public ImmutableArray<RuleRow> Unlisted
+    {
+        get => [.. UnlistedOfAllBodies.Value.Where(row => row.Key.Body == Body)];
+        init => UnlistedOfAllBodies = new([.. value]);
+    }
+
+    internal Lazy<RuleRow[]> UnlistedOfAllBodies { private get; init; } = new([]);
 
     public ProxyRow? Proxies { get; init; }
 
@@ -54,7 +60,13 @@ internal sealed record ResolvedMeetingRules(string Body, MeetingKind? Case, Immu
     public RuleRow? Find(string id) => Rows.FirstOrDefault(row => row.Id.Equals(id, StringComparison.OrdinalIgnoreCase));
 
     /// <summary>The same, or else one of <see cref="Unlisted"/>.</summary>
-    public RuleRow? FindAny(string id) => Find(id) ?? Unlisted.FirstOrDefault(row => row.Id.Equals(id, StringComparison.OrdinalIgnoreCase));
+    public RuleRow? FindAny(string id) =>
+        Find(id)
+        ?? (
+            id.StartsWith(RuleIds.OfClause, StringComparison.OrdinalIgnoreCase)
+                ? Unlisted.FirstOrDefault(row => row.Id.Equals(id, StringComparison.OrdinalIgnoreCase))
+                : null
+        );
 
     public ResolvedDecision? FindDecision(string id) =>
         FindAny(id) is { Part: MeetingRuleKind.Majority } majority ? Complete(majority) : null;

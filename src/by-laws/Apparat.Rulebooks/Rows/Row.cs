@@ -5,7 +5,6 @@ namespace Apparat.Rulebooks;
 /// <summary>One thing that by-laws say, with the sentences that say it.</summary>
 [JsonDerivedType(typeof(RuleRow), "rule")]
 [JsonDerivedType(typeof(ProcedureRow), "procedure")]
-[JsonDerivedType(typeof(UnlistedRow), "unlisted")]
 [JsonDerivedType(typeof(BodyRow), "body")]
 [JsonDerivedType(typeof(SizeRow), "size")]
 [JsonDerivedType(typeof(TermRow), "term")]

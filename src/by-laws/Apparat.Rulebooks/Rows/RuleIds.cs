@@ -5,6 +5,9 @@ namespace Apparat.Rulebooks;
 /// <summary>The ids of rules and decisions. Users type them, and files of answers hold them.</summary>
 internal static class RuleIds
 {
+    /// <summary>Begins the id of a rule that is known only by its sentence.</summary>
+    public const string OfClause = "clause-";
+
     public const string Notice = "notice";
     public const string Quorum = "quorum";
     public const string Request = "request";

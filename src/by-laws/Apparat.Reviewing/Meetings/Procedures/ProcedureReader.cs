@@ -55,6 +55,7 @@ internal sealed class ProcedureReader(DecisionSentences vote)
                     : English.Writing.Capital(InquiryWording.Aim(vote.Matter)!),
             Sources = [.. vote.Power.Select(p => p.Excerpt)],
             Certainty = vote.Fact.Certainty,
+            IsDraft = true,
             Decider = Decider,
             Way = vote.Majority?.Id ?? id,
             Request = petition?.Id,
