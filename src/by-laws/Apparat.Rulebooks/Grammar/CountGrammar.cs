@@ -8,7 +8,8 @@ namespace Apparat.Rulebooks;
 /// <summary>
 /// The grammar of one head count. An instance reads one.
 /// <code>
-/// count  = term [ "or" term "whichever is fewer" | "but at least" term ]  |  "lesser(" term "," term ")"
+/// count  = term [ "or" term "whichever is fewer" | bound [ "and" bound ] ]  |  "lesser(" term "," term ")"
+/// bound  = [ "but" ] ( "at least" | "at most" ) term
 /// term   = [ "at least" ] amount { people | "plus" number | rounding | remark }
 /// people = [ "of" ] { "all" | "the" | "other" | "voting" … } [ "members" | "votes" | "seats" … ]
 /// </code>
@@ -181,6 +182,20 @@ internal sealed class CountGrammar(WordCursor words, RuleKey key, RowContext con
     private RequiredCount? Bounded(RequiredCount first)
     {
         words.Take("[,|(] [but|with|subject] [to]");
+        return Bound(first) is { } bounded ? Attempt(() => WithOppositeBound(bounded)) ?? bounded : null;
+    }
+
+    private RequiredCount? WithOppositeBound(RequiredCount bounded)
+    {
+        words.Take("[,] [and|but|with]");
+        if (Bound(bounded.WithoutChoice()) is not { } other || other.TakesFewer == bounded.TakesFewer)
+            return null;
+        var (floor, cap) = bounded.TakesFewer ? (other, bounded) : (bounded, other);
+        return floor.OrNumber <= cap.OrNumber ? cap with { Floor = floor.OrNumber } : null;
+    }
+
+    private RequiredCount? Bound(RequiredCount first)
+    {
         var isCap = words.TakeAtMost();
         var both = isCap || words.TakeAtLeast() || words.Take("never less|fewer than") ? Join(first, Term(), isCap) : null;
         return words.Sees(RuleGrammar.Against) ? null : both;

@@ -100,7 +100,8 @@ internal static class NumberGrammar
 
     private static int? Multiple(WordCursor words, string unit, int size, Func<int?> smaller)
     {
-        var times = words.Sees($"[a] {unit}") ? 1 : smaller();
+        // "Dozens" does not say how many.
+        var times = words.Sees($"[a] {unit}") && words.Next != $"{unit}s" ? 1 : smaller();
         if (times is null || !words.Take($"[a] {unit}"))
             return times;
         return (times * size) + (words.Try(Remainder) ?? 0);

@@ -107,8 +107,19 @@ internal sealed class RuleGrammar
                 : null;
         }
         TakeIntroduction();
+        if (_part == MeetingRuleKind.Quorum && _words.Sees("everyone|everybody|all [of] [the|those] [member] present|there|attending"))
+            return AllOrAnyNumber();
         return (_words.Sees("everyone|everybody who") ? AnyNumber() ?? Count() : Count() ?? AnyNumber()) is { } first
             ? WithFurtherTests(first)
+            : null;
+    }
+
+    // "Everyone present" may mean that all must come, or that those who come are enough.
+    private List<CountReading>? AllOrAnyNumber()
+    {
+        _isOpen = true;
+        return Count() is { } all
+            ? [.. WithFurtherTests(all with { Count = new(Quantity.WhoeverIsPresent) }), .. WithFurtherTests(all)]
             : null;
     }
 

@@ -21,6 +21,9 @@ internal sealed record RequiredCount(Quantity Amount)
 
     public bool TakesFewer { get; init; }
 
+    /// <inheritdoc cref="CountTest.Floor"/>
+    public int? Floor { get; init; }
+
     /// <summary>What a share is taken of; null if the words leave that open.</summary>
     public MajorityBase? Base { get; init; }
 
@@ -28,7 +31,16 @@ internal sealed record RequiredCount(Quantity Amount)
     public bool IsPlain => this == new RequiredCount(Amount) { Base = Base };
 
     /// <summary>"Two thirds", "10% or 20, whichever is fewer".</summary>
-    public string InWords => OrNumber is { } number ? $"{Share} or {number}, whichever is {(TakesFewer ? "fewer" : "more")}" : Share;
+    public string InWords => Share + Bounds;
+
+    /// <summary>What follows the share: " or 20, whichever is fewer". Mostly empty.</summary>
+    public string Bounds =>
+        this switch
+        {
+            { OrNumber: null } => "",
+            { Floor: null } => $" or {OrNumber}, whichever is {(TakesFewer ? "fewer" : "more")}",
+            _ => $", but at least {Floor} and at most {OrNumber}",
+        };
 
     /// <summary>The same with the base of a vote: "two thirds of those present".</summary>
     public string AsVote =>
@@ -64,7 +76,7 @@ internal sealed record RequiredCount(Quantity Amount)
         : "";
 
     /// <summary>The same without <see cref="OrNumber"/>.</summary>
-    public RequiredCount WithoutChoice() => this with { OrNumber = null, TakesFewer = false };
+    public RequiredCount WithoutChoice() => this with { OrNumber = null, TakesFewer = false, Floor = null };
 
     /// <summary>The same where one vote counts as several.</summary>
     public RequiredCount Times(int scale) =>
@@ -73,6 +85,7 @@ internal sealed record RequiredCount(Quantity Amount)
             Amount = Amount.IsShare ? Amount : Amount with { Number = Amount.Number * scale },
             Plus = Plus * scale,
             OrNumber = OrNumber * scale,
+            Floor = Floor * scale,
         };
 
     /// <summary>The fewest people who are enough out of so many.</summary>
@@ -81,7 +94,7 @@ internal sealed record RequiredCount(Quantity Amount)
     /// <summary>The same for votes that come in parts of a step, or else the most that are allowed.</summary>
     public decimal Limit(decimal size, decimal step, bool atMost) =>
         OrNumber is not { } number ? PartOf(size, step, atMost)
-        : TakesFewer ? Math.Min(PartOf(size, step, atMost), number)
+        : TakesFewer ? Math.Min(Math.Max(PartOf(size, step, atMost), Floor ?? 0), number)
         : Math.Max(PartOf(size, step, atMost), number);
 
     /// <summary>The sum that gives <see cref="Limit"/>.</summary>
@@ -98,6 +111,8 @@ internal sealed record RequiredCount(Quantity Amount)
             : RoundsDown || atMost ? ", rounded down,"
             : ", rounded up,";
         var sum = $"{Writing.Capital(Share)} of {Figure(size)} {ofWhom}{rounding} is {part}.";
+        if (Floor is not null)
+            return $"{sum} With at least {Floor} and at most {OrNumber}, that makes {Figure(Limit(size, step, atMost))}.";
         return OrNumber is { } number
             ? $"{sum} The {(TakesFewer ? "smaller" : "larger")} of {part} and {number} is {Figure(Limit(size, step, atMost))}."
             : sum;
@@ -116,6 +131,7 @@ internal sealed record RequiredCount(Quantity Amount)
         {
             { Number: 0 } => "those who are present",
             { IsShare: false } => Writing.Count(Amount.Number, "member"),
+            _ when Floor is not null => WithoutChoice().Say(people) + Bounds,
             _ when OrNumber is { } number =>
                 $"{Writing.Count(number, "member")} or {Share} of them, whichever is {(TakesFewer ? "fewer" : "more")}",
             _ => $"{Part} of {people}{Rest}{Rounding}",
@@ -133,7 +149,7 @@ internal sealed record RequiredCount(Quantity Amount)
             ["rounds_down"] = RoundsDown,
             ["rounds_to_nearest"] = RoundsToNearest,
             ["at_most"] = TakesFewer ? OrNumber : null,
-            ["at_least"] = TakesFewer ? null : OrNumber,
+            ["at_least"] = TakesFewer ? Floor : OrNumber,
         };
 
     private decimal PartOf(decimal size, decimal step, bool atMost)

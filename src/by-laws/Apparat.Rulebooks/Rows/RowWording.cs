@@ -61,12 +61,12 @@ internal static class RowWording
             (isVote || isWeighted) && !test.Amount.IsShare
                 ? Writing.Count(test.Amount.Number, "vote")
                 : count.Say(whom).Replace("all of all", "all", StringComparison.Ordinal);
-        var choice = test.OrNumber is { } number ? $" or {number}, whichever is {(test.TakesFewer ? "fewer" : "more")}" : "";
+
         var how =
             isVote || isOpenOnProxies || test.Counted == MeetingNumber.Signed ? ""
             : test.Counted == MeetingNumber.InPerson ? ", in person"
             : ", in person or by proxy";
-        return figure + choice + how;
+        return figure + test.Required.Bounds + how;
     }
 
     /// <summary>Each reading of a row.</summary>

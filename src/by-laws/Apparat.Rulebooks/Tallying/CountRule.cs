@@ -61,6 +61,9 @@ public sealed record CountTest(MeetingNumber Counted, Quantity Amount, MeetingNu
     /// <summary>Whether the smaller of the share and <see cref="OrNumber"/> holds, and not the larger.</summary>
     public bool TakesFewer { get; init; }
 
+    /// <summary>The 8 in "a fifth, but at least 8 and at most 30". The 30 is <see cref="OrNumber"/>, with <see cref="TakesFewer"/>.</summary>
+    public int? Floor { get; init; }
+
     /// <summary>How many members its base leaves out: one in "two thirds of the other directors".</summary>
     public int LeavesOut { get; init; }
 
@@ -75,6 +78,7 @@ public sealed record CountTest(MeetingNumber Counted, Quantity Amount, MeetingNu
             RoundsToNearest = RoundsToNearest,
             OrNumber = OrNumber,
             TakesFewer = TakesFewer,
+            Floor = Floor,
         };
 
     internal MajorityBase Base =>
@@ -93,6 +97,7 @@ public sealed record CountTest(MeetingNumber Counted, Quantity Amount, MeetingNu
             RoundsToNearest = count.RoundsToNearest,
             OrNumber = count.OrNumber,
             TakesFewer = count.TakesFewer,
+            Floor = count.Floor,
         };
 }
 
