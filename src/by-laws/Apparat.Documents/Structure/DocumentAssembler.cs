@@ -23,7 +23,7 @@ internal static class DocumentAssembler
         foreach (var (index, paragraph) in paragraphs.Index())
         {
             extraction.Cancel.ThrowIfCancellationRequested();
-            outline.Add(paragraph, paragraphs.ElementAtOrDefault(index + 1));
+            outline.Add(paragraph, paragraphs.Skip(index + 1));
         }
         var citations = new CitationAssigner(outline.Sections);
         var divisions = DivisionsOf(outline.Sections);

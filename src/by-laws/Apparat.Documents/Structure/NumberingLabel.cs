@@ -33,7 +33,7 @@ internal sealed record NumberingLabel(string Word, string Numeral, char Mark, in
     /// <summary>See <see cref="DivisionHierarchy"/>.</summary>
     public double Rank { get; init; } = DivisionHierarchy.Usual(Word);
 
-    public IReadOnlyList<(NumeralStyle Style, int Value)> Meanings { get; } =
+    public IReadOnlyList<(NumeralStyle Style, int Value)> Meanings { get; init; } =
         Numeral.Length == 0 ? [(NumeralStyle.Bullet, 1)] : [.. ClauseNumerals.Read(ClauseNumerals.Split(Numeral)[^1])];
 
     /// <summary>A text without the label at its start, if it has one.</summary>

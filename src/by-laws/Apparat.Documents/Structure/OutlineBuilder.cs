@@ -7,10 +7,12 @@ internal sealed partial class OutlineBuilder(Dictionary<string, double> ranks)
 {
     private const int LongestMarkedHeading = 200;
     private const int MostLabelsInARow = 4;
+    private const int MostLookedAhead = 20;
 
     // By the number of the part around them, and by whether they are digits.
     private readonly Dictionary<(string Outer, bool IsDecimal), int> lastBareNumbers = [];
     private OutlineSection current = new(parent: null, 0) { HasContent = true };
+    private IEnumerable<PlacedText> ahead = [];
 
     public List<OutlineSection> Sections { get; } = [];
 
@@ -27,8 +29,10 @@ internal sealed partial class OutlineBuilder(Dictionary<string, double> ranks)
     [GeneratedRegex(@"^([IVX]{1,5}|([IVX]{1,5}|[0-9]{1,3})(\.[A-Za-z0-9]{1,4}){1,6})$", RegexOptions.ExplicitCapture, Timeout.Infinite)]
     private static partial Regex NumberAnchor { get; }
 
-    public void Add(PlacedText passage, PlacedText? next)
+    public void Add(PlacedText passage, IEnumerable<PlacedText> following)
     {
+        ahead = following.Take(MostLookedAhead);
+
         // "Note" on a line of its own makes a note of the next paragraph.
         var followsNoteTitle =
             Entries is [.., { Aside: not null, Passage.Text: var title }] && NonRuleWords.Note.Match(title).Length == title.Length;
@@ -41,7 +45,7 @@ internal sealed partial class OutlineBuilder(Dictionary<string, double> ranks)
             Entries.Add(new(passage.Format.IsNote ? new(parent: null, 0) : current, passage, NonRuleTextMarker.Note));
             return;
         }
-        var isContinued = next is not null && BeginsInSmallLetters(next.Text);
+        var isContinued = ahead.FirstOrDefault() is { } next && BeginsInSmallLetters(next.Text);
         var level =
             IsMarkedHeading(passage) && !(isContinued && (ProseHeuristics.HasVerb(passage.Text) || ProseHeuristics.OpensList(passage.Text)))
                 ? passage.Format.HeadingLevel
@@ -109,6 +113,7 @@ internal sealed partial class OutlineBuilder(Dictionary<string, double> ranks)
                         label with
                         {
                             Rank = ranks.GetValueOrDefault(label.Word, label.Rank),
+                            Meanings = OpensRomanList(label, passage) ? [(ClauseNumerals.StyleOf(label.Numeral), 1)] : label.Meanings,
                             IsCounted = i == 0 && passage.Format.IsCounted,
                         },
                         passage.Format.Indent + (current.HasContent ? 0 : i * Formats.ExtractedLine.IndentStep),
@@ -117,6 +122,24 @@ internal sealed partial class OutlineBuilder(Dictionary<string, double> ranks)
                 );
         }
         return passage;
+    }
+
+    // After "h", only what follows tells the ninth letter from the first Roman number.
+    private bool OpensRomanList(NumberingLabel label, PlacedText rest)
+    {
+        if (label is not { Word: "", Numeral: "i" or "I" })
+            return false;
+        var (nextRoman, nextLetter) = label.Numeral == "i" ? ("ii", "j") : ("II", "J");
+        var outerListAwaitsIt = current.Path.Any(outer =>
+            outer.Count.Value == 1 && outer.Label?.Numeral == label.Numeral && outer.Label.Mark == label.Mark
+        );
+        var later = ahead
+            .Prepend(rest)
+            .Select(one => NumberingLabel.Read(one.Text))
+            .Where(other => other is { Word: "" } && other.Mark == label.Mark)
+            .Select(other => other!.Numeral);
+        return !outerListAwaitsIt
+            && later.FirstOrDefault(numeral => numeral == nextRoman || numeral == nextLetter || numeral == label.Numeral) == nextRoman;
     }
 
     private NumberingLabel? BareNumber(PlacedText passage, int level)
