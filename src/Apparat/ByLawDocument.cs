@@ -337,7 +337,7 @@ public sealed class ByLawDocument
     }
 
     private RuleAnswer Marked(RuleAnswer answer) =>
-        Change is null ? answer : answer with { Text = $"{answer.Text} {DocumentChange.Mark}", Certainty = Certainty.PleaseCheck };
+        Change is null ? answer : answer with { Text = $"{answer.Text} {Change.Notice}", Certainty = Certainty.PleaseCheck };
 
     private Answerer Prepare(CancellationToken cancel) => _answerer ??= Apparat.MemberQuestions.About(Draft, cancel);
 }

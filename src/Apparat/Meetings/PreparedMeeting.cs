@@ -84,11 +84,6 @@ internal sealed record PreparedMeeting(string FileName, string[] Notices, bool U
             }
             : rule;
 
-    private static CountView? Mark(CountView? count) =>
-        count is null
-            ? null
-            : count.Marked($" [Not confirmed. {DocumentChange.Mark}]") with
-            {
-                Text = $"{count.Text} {DocumentChange.Mark}",
-            };
+    private CountView? Mark(CountView? count) =>
+        count is null ? null : count.Marked($" [Not confirmed. {Change!.Notice}]") with { Text = $"{count.Text} {Change.Notice}" };
 }

@@ -19,7 +19,7 @@ internal sealed class ControlText(int width, bool withQuotes)
             .Routes.OrderBy(route => (route.Text != answer.Headline, !route.IsWarning, route.By != ControlGroup.Members))
             .ToList();
         if (answer.Change is not null)
-            Line(DocumentChange.Mark, "! ");
+            Line(answer.Change.Notice, "! ");
         if (answer.Chain is { } chain)
             _text.Append(ChainText.Of(chain, width)).Append(ReviewText.RoutesHeading);
         if (answer.Chain?.Question is not null && routes is not [])

@@ -19,6 +19,16 @@ public sealed record DocumentChange(string[] Lines)
 
     private const int MostInBrief = 10;
 
+    /// <summary>For answers that cannot show whether anything has changed.</summary>
+    internal static DocumentChange Unknown { get; } =
+        new(["An earlier version of Apparat saved some answers, and they cannot show whether clauses were added."])
+        {
+            Notice = "The document may have changed since its rules were saved.",
+        };
+
+    /// <summary>The <see cref="Mark"/>, or a weaker sentence if no change is known.</summary>
+    public string Notice { get; init; } = Mark;
+
     /// <summary>The first lines, and how many more there are.</summary>
     public string[] InBrief() =>
         Lines.Length <= MostInBrief
@@ -30,5 +40,5 @@ public sealed record DocumentChange(string[] Lines)
             ];
 
     /// <summary>The mark, the first lines and how to answer.</summary>
-    public override string ToString() => string.Join(' ', [Mark, .. InBrief(), Repair]);
+    public override string ToString() => string.Join(' ', [Notice, .. InBrief(), Repair]);
 }

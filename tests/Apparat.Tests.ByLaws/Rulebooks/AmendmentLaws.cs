@@ -93,6 +93,36 @@ public sealed class AmendmentLaws
     public void A_sentence_that_moves_into_another_clause_is_a_change() =>
         Assert.NotNull(Open(Numbered([$"{Sentences[0]} {Sentences[^1]}", .. Sentences[1..^1]]), Read.Answers).Change);
 
+    [Theory]
+    [InlineData("14. Proxies count.\n\n## Board meetings", "## Board meetings\n\n14. Proxies count.", "Proxies count")]
+    [InlineData("> £50", "< £50", "< £50")]
+    [InlineData("£50", "€50", "€50")]
+    [InlineData("2-4", "24", "24")]
+    [InlineData("2-4", "2–4", null)]
+    [InlineData("## Board meetings", "## Meetings of the Board", null)]
+    public void Another_heading_or_sign_is_a_change_and_a_renamed_heading_is_none(string old, string now, string? shown)
+    {
+        var text =
+            $"{Text}\n## General meetings\n\n13. Guests may come.\n\n14. Proxies count.\n\n## Board meetings\n\n15. A bill > £50 needs 2-4 signatures.\n";
+
+        var changed = Open(text.Replace(old, now), Open(text, "").Confirm("quorum=12@4").Answers);
+
+        Assert.Contains(shown ?? "no change", changed.Change?.Lines.Single() ?? "no change");
+        Assert.Null(changed.Confirm(DocumentChange.Id).Change);
+    }
+
+    [Fact]
+    public void Answers_that_know_only_their_own_clause_count_with_a_mark_until_a_person_has_answered()
+    {
+        var withoutVersions = string.Join('\n', Confirmed.Answers.Split('\n').Where(line => !line.Contains("version:")));
+
+        var old = Open($"{Text}13. The Chair may also expel a member.\n", withoutVersions);
+
+        Assert.Equal(CountOf(Confirmed).Needed, CountOf(old).Needed);
+        Assert.Contains("may have changed", CountOf(old).Minutes);
+        Assert.Null(old.Confirm(DocumentChange.Id).Change);
+    }
+
     [Fact]
     public void A_kept_rule_does_not_hide_its_change_from_a_comparison() =>
         Assert.Contains(

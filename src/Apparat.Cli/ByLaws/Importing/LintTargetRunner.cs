@@ -127,7 +127,7 @@ internal sealed class LintTargetRunner(Terminal terminal, LintSettingsResolver s
         var earlier = set.EarlierImportOf(document);
         var draft = ReadByModel(new DocumentLoader(terminal).Open(document, set, Options with { Today = today }, cancel)).Draft;
         terminal.SayAll(
-            draft.Notices.Except(draft.Scenario.Unread).Where(notice => !notice.StartsWith(DocumentChange.Mark, StringComparison.Ordinal))
+            draft.Notices.Except(draft.Scenario.Unread).Where(notice => !notice.EndsWith(DocumentChange.Repair, StringComparison.Ordinal))
         );
         // Somebody who names a document may only be trying an amendment.
         var stale =

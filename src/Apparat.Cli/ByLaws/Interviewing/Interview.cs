@@ -31,7 +31,7 @@ internal sealed class Interview(Terminal terminal, Keyboard keyboard, Cancellati
         if (!keyboard.CanAsk)
             return byLaws;
         if (byLaws.Change is { } change)
-            terminal.SayAll([DocumentChange.Mark, .. change.Lines.Select(line => $"  {line}")]);
+            terminal.SayAll([change.Notice, .. change.Lines.Select(line => $"  {line}")]);
         var before = AskAboutChange(byLaws, "Do the saved rules still hold?");
         var after = AskAll(before, findOpen);
         return after == before ? after : AskAboutChange(after, "Do all other saved rules still hold?");

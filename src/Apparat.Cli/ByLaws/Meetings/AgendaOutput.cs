@@ -107,7 +107,7 @@ internal sealed class AgendaOutput(MeetingClerk clerk, MeetingRecord meeting)
         var inUse = meeting is { Attendance.IsKnown: false, Day: not null } ? ofNotice : _view.Unconfirmed;
         var rules = inUse.Where(rule => !rule.IsConfirmed).DistinctBy(rule => rule.Id).ToList();
         if (_view.Meeting.Change is { } change)
-            return ["", DocumentChange.Mark, .. change.InBrief(), $"If the saved rules still hold, add --confirm {DocumentChange.Id}."];
+            return ["", change.Notice, .. change.InBrief(), $"If the saved rules still hold, add --confirm {DocumentChange.Id}."];
         var confirmations = rules.Select(rule => rule.Readings is [] ? $"--confirm \"{rule.Id}=RULE\"" : $"--confirm {rule.Id}");
         return rules is []
             ? []

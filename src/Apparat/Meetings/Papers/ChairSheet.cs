@@ -17,7 +17,7 @@ internal static class ChairSheet
         var missing = decisions[true].Select(decision => decision.Rule.Title.ToLowerInvariant()).ToList();
         return $"""
             {Head(title, "review.css")}<h1>{Escape(title)}</h1>
-            <p class="basis">Sheet for the chair. {Escape(meeting.Title)}{(meeting.Change is null ? "" : $" <b>{DocumentChange.Mark}</b>")}</p>
+            <p class="basis">Sheet for the chair. {Escape(meeting.Title)}{(meeting.Change is null ? "" : $" <b>{meeting.Change.Notice}</b>")}</p>
             <section><h2>Quorum</h2>
             <p>{Rule(meeting.Quorum)}</p>{string.Concat(
                 meeting.Quorum.Clauses.Select(clause => $"<blockquote>“{Escape(clause.Quote)}”</blockquote>")

@@ -102,6 +102,14 @@ internal sealed class PassageIndex
     /// <summary>The marks of all sentences, by the index that the readers use.</summary>
     public ImmutableArray<string> Marks => [.. _marks.Value];
 
+    /// <summary>The same with their headings and signs, as a file of answers keeps them. Each is a <see cref="SentenceMark"/>.</summary>
+    public ImmutableArray<string> Version =>
+        field.IsDefault
+            ? field = [
+                .. _sentences.Zip(_marks.Value, (s, words) => $"{SentenceMark.Of(words, s.Heading == _title ? "" : s.Heading, s.Text)}"),
+            ]
+            : field;
+
     /// <summary>The marks of the headings and of the parts of the title. Another format may give one as a sentence, as the head of a page.</summary>
     public HashSet<string> MarksOfHeadings =>
         field ??= [

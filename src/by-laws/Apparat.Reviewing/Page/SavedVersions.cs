@@ -21,7 +21,10 @@ internal sealed class SavedVersions(
     private readonly Dictionary<string, SentenceAlignment> _alignments = [];
 
     /// <summary>Null if every answer, and the reply, was given or accepted for this version.</summary>
-    public DocumentChange? Change => Lines is [] ? null : new(Lines);
+    public DocumentChange? Change =>
+        Lines is not [] ? new(Lines)
+        : all.Entries.Any(KnowsOnlyItsClause) ? DocumentChange.Unknown
+        : null;
 
     /// <summary>The names of the rules that were given or accepted for this version.</summary>
     public IEnumerable<string> CurrentRules => all.Rules.Where(rule => !IsOutdated(rule.Value)).Select(rule => rule.Key);
@@ -38,7 +41,7 @@ internal sealed class SavedVersions(
         new(answer, [.. sentences.Select(p => p.Quote)])
         {
             Seen = sentences.IsEmpty ? null : [.. MarksOf(sentences).Union(sentences.Where(passages.IsRepeated).Select(PlaceOf))],
-            Sentences = passages.Marks,
+            Sentences = passages.Version,
         };
 
     /// <summary>Whether the document has changed since. Of an answer without a version, only its own clause can tell.</summary>
@@ -55,23 +58,24 @@ internal sealed class SavedVersions(
         if (!places.Exists(place => place.IsDefault) || saved.Sentences is not { } then)
             return [.. found.Distinct()];
         var alignment = Align(then);
-        var reworded = then.Index().Where(mark => !alignment.IsKept(mark.Index) && saved.Seen?.Contains(mark.Item) == true);
+        var reworded = then.Index()
+            .Where(mark => !alignment.IsKept(mark.Index) && saved.Seen?.Contains(SentenceMark.Parse(mark.Item).Words) == true);
         return alignment.HasChanges ? [.. reworded.SelectMany(mark => alignment.Find(mark.Index)).Union(found)] : null;
     }
 
     /// <summary>The answers after a person has said that they all hold for this version.</summary>
     public SavedAnswers Accept() =>
-        all.Map(saved => IsOutdated(saved) || saved.Sentences is null ? saved with { HoldsFor = passages.Marks } : saved) with
+        all.Map(saved => IsOutdated(saved) || saved.Sentences is null ? saved with { HoldsFor = passages.Version } : saved) with
         {
-            Reading = IsReadingOutdated ? all.Reading! with { HoldsFor = passages.Marks } : all.Reading,
+            Reading = IsReadingOutdated ? all.Reading! with { HoldsFor = passages.Version } : all.Reading,
         };
 
     /// <summary>For a comparison, in which a kept rule would hide its own change: without the answers on changed clauses, or on silence.</summary>
     public SavedAnswers WithoutOutdated() =>
         all.Map(saved =>
-            !IsOutdated(saved) ? saved
+            !IsOutdated(saved) && !KnowsOnlyItsClause(saved) ? saved
             : saved.Answer == CanonicalAnswer.Silent.Text || ChangesOfClause(saved).Any() ? null
-            : saved with { HoldsFor = passages.Marks }
+            : saved with { HoldsFor = passages.Version }
         ) with
         {
             Reading = IsReadingOutdated
@@ -82,6 +86,10 @@ internal sealed class SavedVersions(
                 }
                 : all.Reading,
         };
+
+    // Version 0.3.0 saved such answers. A clause that was added since may contradict them.
+    private bool KnowsOnlyItsClause(SavedAnswer saved) =>
+        saved is { Seen: { } seen, Sentences: null, HoldsFor: null } && !seen.Contains(MarkOfDocument);
 
     private bool IsCurrent(ImmutableArray<string>? version) => version is { } marks && !Align(marks).HasChanges;
 

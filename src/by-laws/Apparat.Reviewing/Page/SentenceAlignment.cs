@@ -7,16 +7,19 @@ internal sealed class SentenceAlignment
     private const int MostInPlace = 3;
 
     private readonly PassageIndex _passages;
-    private readonly ImmutableArray<string> _then;
+    private readonly SentenceMark[] _then;
+    private readonly SentenceMark[] _now;
+    private readonly HashSet<string> _lastingHeadings;
 
     // For each earlier sentence its place now, and the reverse.
     private readonly int[] _placeNow;
     private readonly int[] _placeThen;
 
-    public SentenceAlignment(ImmutableArray<string> then, PassageIndex passages)
+    public SentenceAlignment(ImmutableArray<string> version, PassageIndex passages)
     {
-        var now = passages.Marks;
-        _then = then;
+        (_then, _now) = ([.. version.Select(SentenceMark.Parse)], [.. passages.Version.Select(SentenceMark.Parse)]);
+        _lastingHeadings = [.. _then.Select(mark => mark.Heading).Intersect(_now.Select(mark => mark.Heading))];
+        var (then, now) = (Array.ConvertAll(_then, mark => mark.Words), passages.Marks);
         (_passages, _placeNow, _placeThen) = (passages, [.. then.Select(_ => Unpaired)], [.. now.Select(_ => Unpaired)]);
         // The ends come first, so that a sentence which stands twice keeps its own place.
         var head = then.Zip(now).TakeWhile(pair => pair.First == pair.Second).Count();
@@ -33,11 +36,11 @@ internal sealed class SentenceAlignment
         }
     }
 
-    /// <summary>The sentences that are new or reworded, or that have moved into another clause. A whole clause may move.</summary>
+    /// <summary>The sentences that are new or reworded, or that have moved into another clause or under another heading.</summary>
     public IEnumerable<Passage> Changed =>
         Enumerable
             .Range(0, _placeThen.Length)
-            .Where(place => _placeThen[place] == Unpaired || HasMoved(place))
+            .Where(place => _placeThen[place] == Unpaired || HasMoved(place) || MayMeanOtherwise(_then[_placeThen[place]], _now[place]))
             .Select(place => _passages[place])
             .Where(sentence => !_passages.MarksOfHeadings.Contains(_passages.MarkOf(sentence)));
 
@@ -45,9 +48,12 @@ internal sealed class SentenceAlignment
     public IEnumerable<int> Struck =>
         Enumerable
             .Range(0, _placeNow.Length)
-            .Where(old => !IsKept(old) && !_passages.MarksOfHeadings.Contains(_then[old]) && !IsReplaced(old));
+            .Where(old => !IsKept(old) && !_passages.MarksOfHeadings.Contains(_then[old].Words) && !IsReplaced(old));
 
     public bool HasChanges => Changed.Any() || Struck.Any();
+
+    /// <summary>Whether even the order of the sentences is the same.</summary>
+    public bool IsSameText => !HasChanges && _then.Select(mark => mark.Words).SequenceEqual(_passages.Marks, StringComparer.Ordinal);
 
     public bool IsKept(int old) => _placeNow[old] != Unpaired;
 
@@ -69,6 +75,14 @@ internal sealed class SentenceAlignment
         GapAt(old) is var gap
         && old - gap.Then < gap.LengthNow
         && !_passages.MarksOfHeadings.Contains(_passages.MarkOf(_passages[gap.Now + old - gap.Then]));
+
+    private bool MayMeanOtherwise(SentenceMark then, SentenceMark now)
+    {
+        var hasOtherSigns = then.Signs is not null && then.Signs != now.Signs;
+        var hasOtherHeading = then.Heading.Length > 0 && now.Heading.Length > 0 && then.Heading != now.Heading;
+        var isOnlyRenamed = !_lastingHeadings.Overlaps([then.Heading, now.Heading]);
+        return hasOtherSigns || (hasOtherHeading && !isOnlyRenamed);
+    }
 
     private bool HasMoved(int place)
     {

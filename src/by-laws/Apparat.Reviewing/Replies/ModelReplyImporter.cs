@@ -30,7 +30,7 @@ internal static class ModelReplyImporter
             !SavedModelRulebook.IsIn(lines) && lines.Exists(line => line.StartsWith($"{AnswersFile.AnswersKey}:", StringComparison.Ordinal))
         )
             return ModelQuestionnaire.Take(document, saved, "The reply", Encoding.UTF8.GetBytes(reply));
-        var reading = new ParsedModelRulebook(SavedModelRulebook.Of(lines, passages.Marks, model), passages);
+        var reading = new ParsedModelRulebook(SavedModelRulebook.Of(lines, passages.Version, model), passages);
         if (!reading.Blocks.Exists(block => block.HasRules && block.Rows.Exists(row => row.IsCited)))
             throw new ReplyException(
                 $"Apparat can read no rule in this rulebook.{string.Concat(reading.LeftOut.Take(1).Select(line => $" {line}"))} Copy it with the chat's copy button, or ask the model to write it again."
@@ -41,6 +41,6 @@ internal static class ModelReplyImporter
 
     private static string AskForRepair(ParsedModelRulebook reading) =>
         $"Apparat left out {Writing.Count(reading.LeftOut.Count, "line")} of the reply, and uses the rest. For a repair, send the model this:\n"
-        + $"  Write RULEBOOK {RulebookRequest.CodeOf(reading.Saved.Sentences)} again in full, and mend these lines.\n"
+        + $"  Write RULEBOOK {RulebookRequest.CodeOf([.. reading.Saved.Sentences.Select(mark => SentenceMark.Parse(mark).Words)])} again in full, and mend these lines.\n"
         + string.Join('\n', reading.LeftOut.Take(MostNamed).Select(line => $"  {line}"));
 }

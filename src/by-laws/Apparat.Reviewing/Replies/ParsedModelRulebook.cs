@@ -18,7 +18,7 @@ internal sealed class ParsedModelRulebook
     {
         (Saved, _parsed) = (saved, new(saved, passages));
         Blocks = _parsed.Blocks;
-        IsOfThisVersion = saved.Sentences.SequenceEqual(passages.Marks, StringComparer.Ordinal);
+        IsOfThisVersion = new SentenceAlignment(saved.Sentences, passages).IsSameText;
         Context = new([.. BodyIdsInUse.Union([BodyIds.Chair]).Select(id => new SeatChooser(RoleOf(id), NameOf(id)) { Id = id })])
         {
             OtherBody = name => new(BodyIds.Outside, name.Contains(' ', StringComparison.Ordinal) ? name : NameOf(BodyIds.For(name))),
