@@ -227,7 +227,7 @@ internal sealed class LintCommand(Terminal terminal)
         if (documents is [var only] && only.Source!.Assumed.Values.Any(a => a.HasFlag(AssumedFacts.Size)))
             yield return "For head counts, add --members, --turnout and --seats.";
         if (charters.Exists(c => c is { Scenario.Law: null, Source.LawReason.Length: > 0 }))
-            yield return $"To say which law applies, add --law with one of: {string.Join(", ", OrganisationFactOptions.LawIds)}.";
+            yield return $"To say which law applies, add --law with one of: {string.Join(", ", ByLawOptions.LawIds)}.";
     }
 
     private void SaveReport(LintedCharter charter, string? file, bool force, OutputFiles written, CancellationToken cancel)

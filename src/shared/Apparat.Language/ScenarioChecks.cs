@@ -12,7 +12,7 @@ internal static class ScenarioChecks
     // As many stand ready for a seat where a file names nobody at all.
     private const int ReadyForASeat = PeopleBinder.ReadyForASeat;
 
-    public static void Run(BindingContext context, Scenario scenario)
+    public static void Run(BindingContext context, Scenario scenario, bool givesAdvice)
     {
         Seats(context, scenario);
         Heads(context, scenario);
@@ -31,6 +31,8 @@ internal static class ScenarioChecks
         ClauseChanges(context, scenario);
         Joint(context, scenario);
         OrganPartBinder.Check(context, scenario);
+        if (!givesAdvice)
+            return;
         Unread(context, scenario);
         Filled(context, scenario);
         Enough(context, scenario);

@@ -14,6 +14,9 @@ public sealed class ScenarioReader(Lexicon lexicon)
     /// <summary>The file that makes a folder a scenario.</summary>
     public const string MainFile = "scenario.yaml";
 
+    /// <summary>False for a caller that shows only errors, and can spare the search for what a simulation would lack.</summary>
+    internal bool GivesAdvice { get; init; } = true;
+
     /// <summary>Reads a scenario file, or the <c>scenario.yaml</c> of a folder.</summary>
     /// <exception cref="FileNotFoundException">There is no such file.</exception>
     public ReadResult Read(string path)
@@ -78,7 +81,7 @@ public sealed class ScenarioReader(Lexicon lexicon)
         }
     }
 
-    private static Scenario? Bind(BindingContext context, Node root)
+    private Scenario? Bind(BindingContext context, Node root)
     {
         context.Know(root, "A scenario", ScenarioShapes.Scenario);
         ReadSources(context, root);
@@ -192,7 +195,7 @@ public sealed class ScenarioReader(Lexicon lexicon)
             Lesson = MechanismCardBinder.Lesson(context, root["lesson"]),
         };
         scenario = scenario with { Phrasebook = PhrasebookBinder.Bind(context, root["phrasebook"], scenario) };
-        ScenarioChecks.Run(context, scenario);
+        ScenarioChecks.Run(context, scenario, GivesAdvice);
         return scenario;
     }
 
@@ -250,6 +253,8 @@ public sealed class ScenarioReader(Lexicon lexicon)
 
     private static ImmutableDictionary<string, Setting> Priors(BindingContext context, Node? node, Scenario scenario)
     {
+        if (node is null)
+            return [];
         var settings = ImmutableDictionary.CreateBuilder<string, Setting>();
         var known = scenario.Parameters.Select(p => p.Name).ToList();
         var noEffect = scenario.Parameters.Where(p => p.NoEffect is not null).ToDictionary(p => p.Name, p => p.NoEffect!);

@@ -12,11 +12,11 @@ internal static class OpenSentenceInterview
         {
             terminal.Say($"{draft.LawReason} Choose only an exact match.");
             terminal.SayAll(Laws.All.Select(law => law.Name).Append("None of these").Select((name, i) => $"    {i + 1}) {name}"));
-            var answer = ReadKey(terminal, OrganisationFactOptions.LawIds.Length, canGoBack: false, canSetAside: false);
+            var answer = ReadKey(terminal, ByLawOptions.LawIds.Length, canGoBack: false, canSetAside: false);
             if (answer == SingleKeyPrompt.Quit)
                 return draft;
             if (answer != 's')
-                draft = Import.Draft(draft.Source, draft.Choices with { Law = OrganisationFactOptions.LawIds[answer - '1'] });
+                draft = Import.Draft(draft.Source, draft.Choices with { Law = ByLawOptions.LawIds[answer - '1'] });
         }
         return AskSentences(terminal, draft);
     }

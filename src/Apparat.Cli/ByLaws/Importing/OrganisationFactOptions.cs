@@ -12,7 +12,7 @@ internal sealed class OrganisationFactOptions
     private readonly Option<string?> law = SharedOptions.Text(
         "--law",
         "LAW",
-        $"The law that the organisation is under: {string.Join(", ", LawIds)}. If you leave it out, the one that the document says it is under."
+        $"The law that the organisation is under: {string.Join(", ", ByLawOptions.LawIds)}. If you leave it out, the one that the document says it is under."
     );
     private readonly Option<int?> members = SharedOptions.Value<int?>(
         "--members",
@@ -34,9 +34,7 @@ internal sealed class OrganisationFactOptions
         "Read the documents as one set of rules, such as a constitution and its by-laws."
     );
 
-    public OrganisationFactOptions() => law.AcceptOnlyFromAmong(LawIds);
-
-    public static string[] LawIds => [.. Laws.All.Select(one => one.Id), ImportChoices.NoLaw];
+    public OrganisationFactOptions() => law.AcceptOnlyFromAmong(ByLawOptions.LawIds);
 
     private Option[] All => [law, members, turnout, seats, together];
 

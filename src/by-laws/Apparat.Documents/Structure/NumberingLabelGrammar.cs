@@ -6,10 +6,8 @@ namespace Apparat.Documents.Structure;
 /// How documents number their parts: a word, a number, and a sign that closes them. A number is one numeral or several joined, and each may
 /// mark a later insertion. The grammar only finds the pieces; <see cref="ClauseNumerals"/> says whether letters are a numeral, and which.
 /// </summary>
-internal static partial class NumberingLabelGrammar
+internal static class NumberingLabelGrammar
 {
-    private const RegexOptions Options = RegexOptions.ExplicitCapture;
-
     // The "A" that begins a sentence is no numeral: "6.A majority", "4.2A Director may", but "6.A The Board".
     private const string IndefiniteArticle =
         @"A (?!(?i:the|an?|to|any|each|every|no|all|if)\b)(\p{Ll}|[0-9]/|\p{Lu}[\w-]*[^s\W] ([\w-]+ ){0,8}(shall|may|must|is|who)\b)";
@@ -44,39 +42,34 @@ internal static partial class NumberingLabelGrammar
         @"(?![-–.:][0-9])(?>[.:]?$|[.:]? ?[-–—]{1,2} ?|[.:,)]? |[.:](?=\p{Lu})|(?=(\(\w{1,4}\))+[.:]?( \p{Lu}|$)))(?![\p{Ll}]|(?<=, )[§0-9])";
 
     /// <summary>"Article IV", "§ 4-2", "Second Schedule". A year is no number, and "Schedule a Meeting" has none.</summary>
-    [GeneratedRegex(
-        $@"^({BeforeNumber}(?![a-z]+ |[a-hj-uwyz]\b|(19|20)[0-9]{{2}}\b(?!-))(?<numeral>([0-9]{{1,4}}(?![0-9])|{Letters}){Inserted}?({Step}|:{Digits})*)"
-            + $@"|(?<numeral>{Ordinal}) {Word}(?=$|[.:]| ?[-–—])){AfterNumber}",
-        Options,
-        Timeout.Infinite
-    )]
-    public static partial Regex Worded { get; }
+    public static Regex Worded { get; } =
+        Interpreted(
+            $@"^({BeforeNumber}(?![a-z]+ |[a-hj-uwyz]\b|(19|20)[0-9]{{2}}\b(?!-))(?<numeral>([0-9]{{1,4}}(?![0-9])|{Letters}){Inserted}?({Step}|:{Digits})*)"
+                + $@"|(?<numeral>{Ordinal}) {Word}(?=$|[.:]| ?[-–—])){AfterNumber}"
+        );
 
     /// <summary>A number whose space was lost: "6.A majority", "6.QUORUM".</summary>
-    [GeneratedRegex(
-        $@"^((?<numeral>{Digits}(\.{Digits}){{1,5}})\.?|(?<numeral>{Digits}|[a-z])(\.|(?<mark>\))))(?={IndefiniteArticle}|(?!{Roman})\p{{Lu}}{{3}}|[“""]\p{{Lu}})",
-        Options,
-        Timeout.Infinite
-    )]
-    public static partial Regex Unspaced { get; }
+    public static Regex Unspaced { get; } =
+        Interpreted(
+            $@"^((?<numeral>{Digits}(\.{Digits}){{1,5}})\.?|(?<numeral>{Digits}|[a-z])(\.|(?<mark>\))))(?={IndefiniteArticle}|(?!{Roman})\p{{Lu}}{{3}}|[“""]\p{{Lu}})"
+        );
 
     /// <summary>"(a)", "4.2", "1.1.a.", "4-2.", "iv)". Initials such as "V.P." have no digit, and "2.5 times" is a figure.</summary>
-    [GeneratedRegex(
-        $@"^((?<mark>\()(?<numeral>({Digits}|{Letters}){Inserted}?)\)\.?( |$|(?=[(\p{{L}}]))"
-            + $@"|(?=[\w.]*[0-9])(?<numeral>{Outer}(({DottedStep}){{1,5}}(?<!\.[A-Za-z]+(?= \P{{Lu}}))|{Step}{{1,5}}(?=[.)] ))|{Digits}(?=\(\w{{1,4}}\)[.:]? \p{{Lu}}))"
-            + @"[.):]?( [-–—])?( |$|(?=\p{Lu}\p{Ll}|\(\w{1,4}\)[.:]? \p{Lu}))(?![%*=+×/]|per ?cent|[ap]\.?m\b|times\b)"
-            + $@"|(?<numeral>({Digits}|{Letters}){Inserted}?)(\.?(?<mark>\))|\.)( [-–—])?( |$|—|(?=\(|\p{{Lu}}\p{{Ll}})))",
-        Options,
-        Timeout.Infinite
-    )]
-    public static partial Regex Plain { get; }
+    public static Regex Plain { get; } =
+        Interpreted(
+            $@"^((?<mark>\()(?<numeral>({Digits}|{Letters}){Inserted}?)\)\.?( |$|(?=[(\p{{L}}]))"
+                + $@"|(?=[\w.]*[0-9])(?<numeral>{Outer}(({DottedStep}){{1,5}}(?<!\.[A-Za-z]+(?= \P{{Lu}}))|{Step}{{1,5}}(?=[.)] ))|{Digits}(?=\(\w{{1,4}}\)[.:]? \p{{Lu}}))"
+                + @"[.):]?( [-–—])?( |$|(?=\p{Lu}\p{Ll}|\(\w{1,4}\)[.:]? \p{Lu}))(?![%*=+×/]|per ?cent|[ap]\.?m\b|times\b)"
+                + $@"|(?<numeral>({Digits}|{Letters}){Inserted}?)(\.?(?<mark>\))|\.)( [-–—])?( |$|—|(?=\(|\p{{Lu}}\p{{Ll}})))"
+        );
 
     /// <summary>What is a label only if it counts on from the one before: "12 Quorum", "4-2 Quorum", "IV.A Quorum", "IV - Quorum", "SECOND:".</summary>
-    [GeneratedRegex(
-        $@"^((?<numeral>{Outer}{Step}{{1,5}})[.:]?|(?<numeral>{Digits}(?![a-z]){Inserted}?):?|(?<numeral>{Roman}|{Ordinal})([.:]|(?= [-–—])))"
-            + @"( [-–—])?( (?=[\p{Lu}(])|$)(?!(Jan|Febr)uary|March|April|May|June|July|August|(Septem|Octo|Novem|Decem)ber)",
-        Options,
-        Timeout.Infinite
-    )]
-    public static partial Regex Doubtful { get; }
+    public static Regex Doubtful { get; } =
+        Interpreted(
+            $@"^((?<numeral>{Outer}{Step}{{1,5}})[.:]?|(?<numeral>{Digits}(?![a-z]){Inserted}?):?|(?<numeral>{Roman}|{Ordinal})([.:]|(?= [-–—])))"
+                + @"( [-–—])?( (?=[\p{Lu}(])|$)(?!(Jan|Febr)uary|March|April|May|June|July|August|(Septem|Octo|Novem|Decem)ber)"
+        );
+
+    // These patterns are long and see only the start of a line, so compiling them costs more than all their matches.
+    private static Regex Interpreted(string pattern) => new(pattern, RegexOptions.ExplicitCapture, Timeout.InfiniteTimeSpan);
 }

@@ -75,7 +75,11 @@ internal sealed class UsableDraft(ImportedDocument document, ImportChoices choic
             SplitChangedRules();
             // Four sentences in five have no rule. Leaving them out here makes a changed choice quick.
             var text = DraftYamlWriter.Write(document, choices, bodies, sentences.Values.Where(s => !s.Rules.IsEmpty), law, checks: null);
-            var read = new ScenarioReader(ActiveLexicon.Lexicon).ReadText(text.ToString(), ScenarioReader.MainFile, choices.Open);
+            var read = new ScenarioReader(ActiveLexicon.Lexicon) { GivesAdvice = false }.ReadText(
+                text.ToString(),
+                ScenarioReader.MainFile,
+                choices.Open
+            );
             if (read.IsUsable)
                 return read.Scenario!;
             var errors = read.Diagnostics.Where(d => d.Severity == Severity.Error).ToList();

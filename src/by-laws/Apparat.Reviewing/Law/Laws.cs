@@ -29,6 +29,6 @@ public static class Laws
         if (LegalFormPattern.Choose(sentences) is not var (id, sentence))
             return null;
         var quoted = sentence.Split(' ') is { Length: > MostQuoted } words ? $"{string.Join(' ', words[..MostQuoted])} …" : sentence;
-        return new(All.Single(l => l.Id == id), $"The document says: “{quoted.TrimEnd('.')}”.") { Sentence = sentence };
+        return new(ShippedLaw.Read(id), $"The document says: “{quoted.TrimEnd('.')}”.") { Sentence = sentence };
     }
 }

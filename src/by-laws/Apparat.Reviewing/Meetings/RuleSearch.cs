@@ -253,14 +253,14 @@ internal sealed class RuleSearch(RuleIndex rules, Forum forum, Subject? occasion
     private IEnumerable<T> Rank<T>(IEnumerable<T> figures, Inquiry asked, PageFact? fact = null)
         where T : StatedFigure
     {
-        var (fit, relevance) = (new FigureFit(rules, asked), rules.Relevance(asked));
+        var (fit, relevance) = (new FigureFit(rules, asked), new Lazy<double[]>(() => rules.Relevance(asked)));
         var ranked = figures.Select(figure => (Figure: figure, Points: Points(figure))).OrderByDescending(f => f.Points).ToList();
         return ranked.TakeWhile(f => f.Points >= Math.Max(Enough, ranked[0].Points - Close)).Select(f => f.Figure);
 
         // The page knows the subject and the body of its own answer better than these signs do.
         double Points(T figure) =>
             fit.OfOccasion(figure.Source)
-            + (ForWords * relevance[figure.Source.Index])
+            + (ForWords * relevance.Value[figure.Source.Index])
             - (figure.Source.Cues.Contains(Cue.ByBallot) && asked.Matter != Subject.Unmet ? ForWords : 0)
             + (
                 fact is not null && figure.AsAnswer == fact.Answer.Value && rules.Of(fact.Answer).Contains(figure.Source)

@@ -10,18 +10,16 @@ public sealed record ShippedLaw(string Id, string Name)
     /// <summary>All of them, by short name.</summary>
     public static ImmutableArray<ShippedLaw> All => Catalogue.Value;
 
-    private static Lazy<ImmutableArray<ShippedLaw>> Catalogue { get; } =
-        new(() =>
-            [
-                .. from resource in typeof(ShippedLaw).Assembly.GetManifestResourceNames().Order(StringComparer.Ordinal)
-                where resource.StartsWith(Folder, StringComparison.Ordinal) && resource.EndsWith(".yaml", StringComparison.Ordinal)
-                let file = Path.GetFileName(resource)
-                select new ShippedLaw(
-                    Path.GetFileNameWithoutExtension(file),
-                    YamlText.Read(file, Open(file)!, new Diagnostics()).Root!["about"]!.Text
-                ),
-            ]
-        );
+    /// <summary>Their short names, for which no file is read.</summary>
+    internal static IEnumerable<string> Ids =>
+        from resource in typeof(ShippedLaw).Assembly.GetManifestResourceNames().Order(StringComparer.Ordinal)
+        where resource.StartsWith(Folder, StringComparison.Ordinal) && resource.EndsWith(".yaml", StringComparison.Ordinal)
+        select Path.GetFileNameWithoutExtension(resource);
+
+    private static Lazy<ImmutableArray<ShippedLaw>> Catalogue { get; } = new(() => [.. Ids.Select(Read)]);
+
+    internal static ShippedLaw Read(string id) =>
+        new(id, YamlText.Read($"{id}.yaml", Open($"{id}.yaml")!, new Diagnostics()).Root!["about"]!.Text);
 
     /// <summary>The bytes of a shipped law or of its bibliography; null if there is no such file.</summary>
     internal static byte[]? Open(string file)

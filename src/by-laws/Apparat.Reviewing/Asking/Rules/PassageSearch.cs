@@ -16,6 +16,7 @@ internal sealed class PassageSearch
     private const int KeyLength = 6;
 
     private readonly RuleSentence[] _all;
+    private readonly RuleSentence[] _fragments;
     private readonly HashSet<string>[] _own;
     private readonly HashSet<string>[] _headings;
     private readonly double _meanLength;
@@ -24,6 +25,7 @@ internal sealed class PassageSearch
     public PassageSearch(RuleSentence[] all)
     {
         _all = all;
+        _fragments = Array.FindAll(all, p => p.IsFragment);
         _own = [.. all.Select(p => p.OwnKeys)];
         _headings = [.. all.Select(p => p.HeadingKeys)];
         _meanLength = Math.Max(1, _own.Select(keys => keys.Count).DefaultIfEmpty().Average());
@@ -55,7 +57,7 @@ internal sealed class PassageSearch
             }
         }
         // A line of the table of contents has all the right words and says nothing.
-        foreach (var line in _all.Where(p => p.IsFragment))
+        foreach (var line in _fragments)
             scores[line.Index] /= 2;
         return scores;
     }
