@@ -4,6 +4,7 @@ using System.Text;
 using Apparat.ByLaws.Questions;
 using Apparat.Cli;
 using Apparat.Importing;
+using Apparat.Reviewing.Meetings;
 using Apparat.Reviewing.Page;
 using static Apparat.Tests.Rowers;
 
@@ -40,11 +41,18 @@ public sealed class AnswersFileFacts : AtTheConsole
     }
 
     [Theory]
-    [InlineData($"expelled_by: {{answer: members, quote: \"{MembersExpel}\", checked against: 8e3043}}", $"{MembersExpel} Not in May.")]
-    [InlineData($"expelled_by: {{answer: members, quote: \"{MembersExpel}\"}}", MayExpel)]
-    public void An_answer_without_a_version_is_marked_when_its_own_clause_changes(string entry, string clause)
+    [InlineData(
+        $"expelled_by: {{answer: members, quote: \"{MembersExpel}\", checked against: 8e3043}}",
+        $"{MembersExpel} Not in May.",
+        true
+    )]
+    [InlineData($"expelled_by: {{answer: members, quote: \"{MembersExpel}\"}}", MayExpel, false)]
+    public void An_answer_without_a_version_is_marked_when_its_own_clause_changes(string entry, string clause, bool wasSavedByApparat)
     {
-        Assert.Empty(With($"answers:\n  {entry}", MembersExpel, "Boats are red.").Notices);
+        Assert.Equal(
+            wasSavedByApparat ? [$"{DocumentChange.Unknown}"] : Array.Empty<string>(),
+            With($"answers:\n  {entry}", MembersExpel, "Boats are red.").Notices
+        );
         Assert.Contains(MembersExpel, Assert.Single(With($"answers:\n  {entry}", clause).Notices), StringComparison.Ordinal);
     }
 

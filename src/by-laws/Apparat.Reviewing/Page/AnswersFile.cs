@@ -330,7 +330,7 @@ internal static partial class AnswersFile
     private static string[] NameOf(ImmutableArray<string>? sentences) => Marks(VersionOf(sentences) is { } version ? [version] : null);
 
     private static string? VersionOf(ImmutableArray<string>? sentences) =>
-        sentences is { } marks ? $"v{RulebookRequest.CodeOf(marks)}" : null;
+        sentences is { } marks ? $"v{PassageIndex.MarkOf(ImportedDocument.Digest(string.Concat(marks)))}" : null;
 
     // The marks of a version stand once, for as long as an answer refers to them.
     private static void KeepVersions(CommentedYaml root, SavedAnswers saved)

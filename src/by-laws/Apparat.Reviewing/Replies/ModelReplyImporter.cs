@@ -41,6 +41,6 @@ internal static class ModelReplyImporter
 
     private static string AskForRepair(ParsedModelRulebook reading) =>
         $"Apparat left out {Writing.Count(reading.LeftOut.Count, "line")} of the reply, and uses the rest. For a repair, send the model this:\n"
-        + $"  Write RULEBOOK {RulebookRequest.CodeOf([.. reading.Saved.Sentences.Select(mark => SentenceMark.Parse(mark).Words)])} again in full, and mend these lines.\n"
+        + $"  Write RULEBOOK {RulebookRequest.CodeOf(reading.Saved.Sentences)} again in full, and mend these lines.\n"
         + string.Join('\n', reading.LeftOut.Take(MostNamed).Select(line => $"  {line}"));
 }

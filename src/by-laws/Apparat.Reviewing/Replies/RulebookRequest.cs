@@ -7,7 +7,8 @@ namespace Apparat.Reviewing.Replies;
 internal static class RulebookRequest
 {
     /// <summary>Stands in the request and in the reply, so that no reply is taken for another document or version.</summary>
-    public static string CodeOf(ImmutableArray<string> marks) => PassageIndex.MarkOf(ImportedDocument.Digest(string.Concat(marks)));
+    public static string CodeOf(ImmutableArray<string> marks) =>
+        PassageIndex.MarkOf(ImportedDocument.Digest(string.Concat(marks.Select(mark => SentenceMark.Parse(mark).Words))));
 
     public static string For(ImportedDocument document) => Fill(document, string.Join('\n', Number(document)).Trim());
 
