@@ -90,9 +90,14 @@ internal sealed record ConfirmedAnswerArgument(string Id, string? Words = null, 
 
     private SavedAnswers AddVerdict(ByLawDocument byLaws, CancellationToken cancel)
     {
-        var (open, verdict) = (byLaws.Review(cancel).Questions, Words?.ToLowerInvariant());
+        var review = byLaws.Review(cancel);
+        var (open, verdict) = (review.Questions, Words?.ToLowerInvariant());
         var question = open.FirstOrDefault(q => q.Key.Equals(Id, StringComparison.OrdinalIgnoreCase));
-        if (question is null && verdict == SavedAnswer.No && SavedAnswersEditor.DenyLoophole(byLaws.Draft, Id) is { } denied)
+        // An earlier release may have asked what is stated now, or no longer suspected.
+        var isStated = review.WeakPoints.Any(point => point.Key.Equals(Id, StringComparison.OrdinalIgnoreCase));
+        if (question is null && verdict == SavedAnswer.Yes && isStated)
+            return byLaws.Draft.Choices.Answers;
+        if (question is null && verdict == SavedAnswer.No && !isStated && SavedAnswersEditor.DenyUnasked(byLaws.Draft, Id) is { } denied)
             return denied;
         if (question is null)
             throw new ByLawException(

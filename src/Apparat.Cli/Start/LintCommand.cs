@@ -204,26 +204,41 @@ internal sealed class LintCommand(Terminal terminal)
         return command;
     }
 
+    // A short review ends with one next step. The full one lists them all.
     private static IEnumerable<string> Hints(List<LintedCharter> charters, bool hasAsked, bool inFull)
     {
         var documents = charters.FindAll(c => ScenarioSearch.IsDocument(c.File));
-        if (documents.Count > 1)
-            yield return "Each document was checked alone. If they are one set of rules, add --together.";
-        if (documents is [{ Review.Chain: { } chain } linked])
-            yield return QuestionText.Hint(chain, ImportSummary.Typed(linked.File));
-        var asked = documents.Find(c => c.Review!.Top.Any(point => point.Check.Length > 0));
-        if (asked is not null)
-            yield return $"To accept or dismiss each likely point with one key: apparat rules {ImportSummary.Typed(asked.File)}";
-        if (documents is [{ Review.IsReadByModel: false } unread])
-            yield return asked is null
-                ? ByLawLanguageModelReader.Offer(ImportSummary.Typed(unread.File))
-                : ByLawLanguageModelReader.OfferAfterRules;
-        if (documents is [{ Source.Sheet: not null } one] && !hasAsked)
-            yield return $"{(one.Review!.Control is null ? "To find out who can take control, and how soon" : "For every route to control, step by step")}: apparat control {ImportSummary.Typed(one.File)}";
-        if (documents is [_] && !hasAsked)
-            yield return "Add --motions for wording to propose at a meeting, or --html for a report to print.";
-        if (!inFull)
-            yield break;
+        var steps = documents switch
+        {
+            [] => [],
+            [var only] => NextSteps(only.Review!, ImportSummary.Typed(only.File), hasAsked).Distinct(),
+            _ => ["Each document was checked alone. If they are one set of rules, add --together."],
+        };
+        return inFull ? steps.Concat(MissingFacts(charters, documents)) : steps.Take(1);
+    }
+
+    private static IEnumerable<string> NextSteps(ByLawReview review, string file, bool hasAsked)
+    {
+        const string Motions = "Add --motions for wording to propose at a meeting, or --html for a report to print.";
+        if (review.Chain is { Question: not null } open)
+            yield return QuestionText.Hint(open, file);
+        if (review.Top.Any(point => point.IsInOpening) && !hasAsked)
+            yield return Motions;
+        if (review.AfterOpening.Any(point => point.Check.Length > 0))
+            yield return $"To accept or dismiss each likely point: apparat rules {file}";
+        if (!review.IsReadByModel)
+            yield return ByLawLanguageModelReader.Offer(file);
+        if (!hasAsked)
+        {
+            yield return $"For every route to control, step by step: apparat control {file}";
+            yield return Motions;
+        }
+        if (review.Chain is { } chain)
+            yield return QuestionText.Hint(chain, file);
+    }
+
+    private static IEnumerable<string> MissingFacts(List<LintedCharter> charters, List<LintedCharter> documents)
+    {
         if (documents is [var only] && only.Source!.Assumed.Values.Any(a => a.HasFlag(AssumedFacts.Size)))
             yield return "For head counts, add --members, --turnout and --seats.";
         if (charters.Exists(c => c is { Scenario.Law: null, Source.LawReason.Length: > 0 }))

@@ -14,9 +14,6 @@ internal sealed class ByLawLanguageModelReader(Terminal terminal, string what = 
     public static string Offer(string documents) =>
         $"A language model finds more. To copy the request for one: apparat rules {documents} --request";
 
-    /// <summary>The same below a line that ends in the command <c>rules</c>.</summary>
-    public const string OfferAfterRules = "A language model finds more. For the request to copy, add --request to that command.";
-
     /// <summary>The document with the reading of the model that is named, if any. An unchanged document is not sent twice.</summary>
     public ByLawDocument Read(ByLawDocument byLaws, ParseResult parse, CancellationToken cancel, bool sendsMore = false)
     {

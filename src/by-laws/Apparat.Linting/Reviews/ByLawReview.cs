@@ -188,9 +188,6 @@ public sealed record WeakPoint
     /// <summary>The findings of the linter behind it, the main one first.</summary>
     public required ImmutableArray<Finding> Findings { get; init; }
 
-    /// <summary>The ids of the answers on the page of rules that it rests on.</summary>
-    internal ImmutableArray<string> RestsOn { get; init; } = [];
-
     /// <summary>The amendment against it; null if none was asked for, or none was found.</summary>
     public DraftMotion? Motion { get; init; }
 

@@ -46,10 +46,14 @@ internal static class SavedAnswersEditor
         return saved with { Verdicts = saved.Verdicts.SetItem(question.Key, verdict with { Asked = question.Asked }) };
     }
 
-    /// <summary>A no to a loophole that the review does not ask about. Unlike a yes, it needs no sentence. Null if the key names none.</summary>
-    public static SavedAnswers? DenyLoophole(ScenarioDraft draft, string key)
+    /// <summary>A no to a point that the review does not ask about. Unlike a yes, it needs no sentence. Null if the key names none.</summary>
+    public static SavedAnswers? DenyUnasked(ScenarioDraft draft, string key)
     {
-        var (saved, keys) = (draft.Choices.Answers, LoopholeScorer.All.Select(LoopholeTable.KeyOf));
+        var saved = draft.Choices.Answers;
+        var ofTable = PointTable.Kinds.Keys.SelectMany(rule =>
+            rule.Contains(':', StringComparison.Ordinal) ? [rule] : draft.Scenario.Charter.Organs.Select(body => $"{rule}:{body.Name}")
+        );
+        var keys = LoopholeScorer.All.Select(LoopholeTable.KeyOf).Concat(ofTable);
         if (keys.FirstOrDefault(one => one.Equals(key, StringComparison.OrdinalIgnoreCase)) is not { } known)
             return null;
         return saved with { Verdicts = saved.Verdicts.SetItem(known, draft.Page.Saved.Versions.ToSave(SavedAnswer.No, [])) };

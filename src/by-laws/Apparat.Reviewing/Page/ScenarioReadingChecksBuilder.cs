@@ -11,9 +11,6 @@ internal static class ScenarioReadingChecksBuilder
     /// <summary>From this probability on, a less likely answer is worth a key of somebody who is checking the page anyway.</summary>
     private const double Conceivable = 0.06;
 
-    /// <summary>So few members are easily outnumbered.</summary>
-    public const int SmallQuorum = 15;
-
     /// <summary>The answers that are weak points by themselves.</summary>
     private static readonly (RuleQuestion Id, Func<CanonicalAnswer, bool> IsWeak)[] WeakAnswers =
     [

@@ -50,6 +50,7 @@ internal sealed class FindingGrader(ReviewContext rules, Point point, OrganId ac
                 : IsNote ? Note
                 : Warning,
                 "CAP003" => OfExpulsion(),
+                "CAP004" => rules.IsWithin(Body, actor) ? None : Warning,
                 "CAP005" => FillsSeats && IsBare ? Warning : Common,
                 "CAP006" => OfVacancies(),
                 "CAP007" => OfAmendingAlone(),

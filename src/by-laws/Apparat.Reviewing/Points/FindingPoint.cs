@@ -34,7 +34,7 @@ internal sealed class FindingPoint(ReviewContext rules, Finding finding)
         var hasWords = PointTable.Kinds.ContainsKey(_head) && (power is not null || _head is not ("CAP001" or "CAP003"));
         var provisions = hasWords ? ProvisionsOf(body, power) : _evidence;
         var kind = hasWords ? KindOf(body, provisions) : FallbackStory.Kind;
-        var actor = power?.Holder ?? (_head is "CAP008" or "CAP005" ? rules.Rule(provisions[0]).Decider : null) ?? _bodies[0];
+        var actor = power?.Holder ?? (_head is "CAP004" or "CAP005" or "CAP008" ? rules.Rule(provisions[0]).Decider : null) ?? _bodies[0];
         var subject = _head == "LAW001" ? provisions[1] : rules[rules.Whole(body)].Name;
         var restsOnGap = kind.Basis == Basis.Gap && rules.IsDocument;
         var point = new Point($"{_head}:{subject}", kind, body, [Placed(body, provisions)])
@@ -87,7 +87,7 @@ internal sealed class FindingPoint(ReviewContext rules, Finding finding)
         _head switch
         {
             "CAP002" or "CAP015" or "BAL002" or "LAW001" => _evidence,
-            "CAP005" or "MTG003" => [.. _evidence.Reverse()],
+            "CAP004" or "CAP005" or "MTG003" => [.. _evidence.Reverse()],
             "CAP008" => [rules.Norm<AdmissionNorm>(finding).Name],
             "GAP004" => [DecisionsOf(body).First()],
             "TEN001" or "TEN002" => power is null ? [] : [.. _evidence.Take(1).Union([power.Provision])],

@@ -326,6 +326,15 @@ internal static class PointTable
                 AlsoNeeds = [RuleIds.Elect],
                 NeedsFreeHand = true,
             },
+            ["CAP004"] = new(
+                "{actor} can fill vacancies among those who choose {actor}",
+                "Each empty seat on {body} can go to an ally.",
+                "Let those who choose {body} fill its vacancies too."
+            )
+            {
+                Basis = Basis.Words,
+                NeedsFreeHand = true,
+            },
             ["CAP005"] = new(
                 "a majority can add seats to {body} and fill them with friends",
                 "That turns a narrow majority into a safe one.",

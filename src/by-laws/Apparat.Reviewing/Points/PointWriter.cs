@@ -76,7 +76,7 @@ internal sealed class PointWriter(ReviewContext rules, Point point)
             Advice = _words.Fix,
             Caveats = [.. Caveats().Append(point.Finding.Caveat).OfType<string>().Distinct()],
             Findings = Findings,
-            RestsOn = [.. point.Rows.Select(AnswerRows.QuestionOn).OfType<string>().Distinct()],
+
             LacksWording = new UsualFixes(rules, point).Find() is null && rules.TestedFix.For(point.Rule, point.Clauses) is null,
         };
 

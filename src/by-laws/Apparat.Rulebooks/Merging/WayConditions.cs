@@ -49,13 +49,13 @@ internal static class WayConditions
             {
                 Kinds = kinds,
             },
-            (ScopeRow { Choosers: [_, ..] choosers }, PowerRow) => new(
+            (ScopeRow { Choosers: [_, ..] choosers }, _) => new(
                 $"Only for the seats filled by {Writing.List(choosers.Select(id => Organ.WithArticle(book.NameOf(id))))}",
                 detail.Sources,
                 ConditionKind.Limit
             ),
             // A note says better what the limit is.
-            (FreeRow { IsFree: false }, PowerRow) when !row.Conditions.Any(one => one.Kind == ConditionKind.Note) => new(
+            (FreeRow { IsFree: false }, _) when !row.Conditions.Any(one => one.Kind == ConditionKind.Note) => new(
                 "It cannot be used at will",
                 detail.Sources,
                 ConditionKind.Limit
