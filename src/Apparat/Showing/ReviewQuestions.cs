@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Apparat.ByLaws.Questions;
 using Apparat.Importing;
 using Apparat.Linting.Reviews;
@@ -33,6 +34,8 @@ internal sealed class ReviewQuestions(ScenarioDraft draft, ByLawReview review, C
             .Concat(OpenPoints.Where(point => point.Severity > Severity.Note).SelectMany(AskAbout))
             .DistinctBy(question => question.Id);
 
+    private static ControlChoice AsRead(string reading, ImmutableArray<string> ids) => new($"As it was read: {reading}", ids);
+
     private static ControlQuestion AskForVerdict(OpenQuestion point) =>
         new(
             point.Key,
@@ -47,10 +50,15 @@ internal sealed class ReviewQuestions(ScenarioDraft draft, ByLawReview review, C
     private bool IsNeededToJudge(PageFact fact) =>
         !_page.CanBeJudged && RulesPage.Basics.Contains(fact.Question) && fact.Certainty != Certainty.Confirmed;
 
-    private IEnumerable<ControlQuestion> AskWhoIsWho() =>
-        from role in _page.NamesCertainty == Certainty.PleaseCheck ? _page.OpenRoles : []
-        let choices = _page.NameChoices[role].Select(name => new ControlChoice(name, [$"{role}={name}"]))
-        select new ControlQuestion(role, PageWording.QuestionOn(role), [], [.. choices]) { Example = _page.Names.Of(role) };
+    // The first choice settles all names at once. Any other leads on to the next name.
+    private IEnumerable<ControlQuestion> AskWhoIsWho()
+    {
+        if (_page is not { NamesCertainty: Certainty.PleaseCheck, OpenRoles: [var role, ..] })
+            yield break;
+        var allAsRead = AsRead(PageWording.SheetOf(_page).WhoIsWho.Text, _page.OpenRoles);
+        var names = _page.NameChoices[role].Select(name => new ControlChoice(name, [$"{role}={name}"]));
+        yield return new(role, PageWording.QuestionOn(role), [], [allAsRead, .. names]) { Example = _page.Names.Of(role) };
+    }
 
     private IEnumerable<ControlQuestion> AskAbout(OpenQuestion point) =>
         point.TurnsOn.SelectMany(AskForRow).DefaultIfEmpty(AskForVerdict(point));
@@ -58,8 +66,8 @@ internal sealed class ReviewQuestions(ScenarioDraft draft, ByLawReview review, C
     private IEnumerable<ControlQuestion> AskForRow(string id)
     {
         var fact = id == RuleIds.Seats ? _page[BoardChosenBy] : _page[id];
-        var isConfirmed = id != RuleIds.Seats && fact.Certainty == Certainty.Confirmed;
-        if (isConfirmed || RowBehind(fact) is not { } row || IsSaved(row.Key))
+        var isKnown = id != RuleIds.Seats && !IsNeededToJudge(fact) && fact.Certainty is Certainty.Sure or Certainty.Confirmed;
+        if (isKnown || RowBehind(fact) is not { } row || IsSaved(row.Key))
             return [];
 
         var question = DocumentControl.AskFor(row, draft, cancel);
@@ -71,7 +79,7 @@ internal sealed class ReviewQuestions(ScenarioDraft draft, ByLawReview review, C
             question with
             {
                 Clauses = [.. question.Clauses.UnionBy(fact.Dispute?.Passages.Excerpts() ?? [], clause => clause.Id)],
-                Choices = isOffered ? question.Choices : question.Choices.Insert(0, new($"As it was read: {reading}", [id])),
+                Choices = isOffered ? question.Choices : question.Choices.Insert(0, AsRead(reading, [id])),
             },
         ];
     }

@@ -116,7 +116,7 @@ public sealed class ConfirmingFacts : AtTheConsole
             .. "--present 30 --decision amend --for 18 --against 6".Split(' '),
         ];
 
-        var first = await AtAKeyboard("2\nc\nmany\na\n@5\na\n", count);
+        var first = await AtAKeyboard("2\nt\nmany\nt\n@5\n", count);
         var second = await AtAKeyboard("", [.. count, "--kind", "special"]);
 
         Assert.Matches("(?s)two-thirds vote.*cannot use \"many\"", first.Error);
@@ -246,7 +246,7 @@ public sealed class ConfirmingFacts : AtTheConsole
         var text = $"{Rowers.Text()}\n\n## General meetings\n\n5. {Quorum}\n6. {Amending}\n";
         string[] count = ["meeting", Write("r.md", text), .. "--present 30 --decision amend --for 23 --against 6".Split(' ')];
 
-        var first = await AtAKeyboard("c\nc\n2\ny\n", count);
+        var first = await AtAKeyboard("5\n2\ny\n", count);
         Write("r.md", $"{text}7. Boats are red.\n");
         var (marked, asked, later) = (await Run([.. count, "--json"]), await AtAKeyboard("y\n", count), await AtAKeyboard("", count));
 

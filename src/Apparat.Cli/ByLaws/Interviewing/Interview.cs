@@ -61,19 +61,21 @@ internal sealed class Interview(Terminal terminal, Keyboard keyboard, Cancellati
     private static string PromptFor(ControlQuestion question) =>
         $"Choose a number, {(question.Example.Length > 0 ? "t type another answer, " : "")}Enter skip, {Stop} stop: ";
 
+    private string MenuOf(ControlQuestion question) => QuestionText.Menu(terminal, question);
+
     // An answer can settle other questions or raise new ones, so the command names them again after each.
     private ByLawDocument AskAll(ByLawDocument byLaws, Func<ByLawDocument, OpenQuestions> findOpen)
     {
-        var (asked, open) = (new HashSet<(string Id, string Text)>(), findOpen(byLaws));
+        var (asked, open) = (new HashSet<string>(), findOpen(byLaws));
         string[] told = [];
-        while (open.Questions.ExceptBy(asked, one => (one.Id, one.Text)).ToList() is [var next, ..] left)
+        while (open.Questions.ExceptBy(asked, MenuOf).ToList() is [var next, ..] left)
         {
             terminal.SayAll(open.SoFar.Except(told).Select(paragraph => $"\n{paragraph.TrimEnd()}"));
             terminal.Say(
                 $"\n{Writing.Count(left.Count, "question")} left.{(asked.Count == 0 ? " An answer may settle others, or raise more." : "")}"
             );
             told = open.SoFar;
-            asked.Add((next.Id, next.Text));
+            asked.Add(MenuOf(next));
             if (Ask(byLaws, next) is not { } answered)
             {
                 Skipped.UnionWith(left.Select(one => one.Id));
@@ -92,7 +94,7 @@ internal sealed class Interview(Terminal terminal, Keyboard keyboard, Cancellati
     // The same document if the person skips the question, and null if they stop.
     private ByLawDocument? Ask(ByLawDocument byLaws, ControlQuestion question)
     {
-        terminal.Say(QuestionText.Menu(terminal, question));
+        terminal.Say(MenuOf(question));
         while (keyboard.Read(PromptFor(question))?.ToLowerInvariant() is { } key and not Stop)
         {
             try

@@ -19,7 +19,7 @@ internal static class QuestionText
         {
             var repeatsHeading = at > 0 && question.Clauses[at - 1].Heading == clause.Heading;
             var place = repeatsHeading ? Writing.Capital(clause.Citation) : clause.Place;
-            var mark = clause.Id == question.Likely ? " (the likely sentence)" : "";
+            var mark = clause.Id == question.Likely ? ", the likely sentence" : "";
             Writing.Wrap(text, $"{place}{mark}: “{clause.Quote}”", terminal.Fit(Width), "  > ", "    ");
         }
         return text + Choices(terminal, question.Choices.Select(choice => choice.Label));

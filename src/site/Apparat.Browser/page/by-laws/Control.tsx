@@ -50,4 +50,3 @@ function Step({ step: { when, text, needs, conditions, clauses } }: { step: Cont
     </li>
   );
 }
-

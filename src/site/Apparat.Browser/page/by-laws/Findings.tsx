@@ -14,7 +14,7 @@ interface Props {
   inMargin: ReviewPointView[];
   onPoint(key: string): void;
   onModel(): void;
-onQuestions(): void;
+  onQuestions(): void;
   children: ComponentChildren;
 }
 
@@ -55,11 +55,15 @@ export function Findings({ view, settle, inMargin, onPoint, onModel, onQuestions
 }
 
 function Routes({ view: { control, interview, isReadByModel }, onQuestions, onModel }: Pick<Props, "view" | "onQuestions" | "onModel">) {
-const hasQuestions = interview.control.length > 0;
-if (!control && !hasQuestions) return null;
-const isBegun = !!control || isReadByModel;
-const questions = hasQuestions && <p class="on-screen"><button onClick={onQuestions}>{isBegun ? "Answer what is still open" : "Answer a few questions"}</button></p>;
-return (
+  const hasQuestions = interview.control.length > 0;
+  if (!control && !hasQuestions) return null;
+  const isBegun = !!control || isReadByModel;
+  const questions = hasQuestions && (
+    <p class="on-screen">
+      <button onClick={onQuestions}>{isBegun ? "Answer what is still open" : "Answer a few questions"}</button>
+    </p>
+  );
+  return (
     <>
       <h2 class={control ? undefined : "on-screen"}>How control could change</h2>
       {control && <Control control={control} />}

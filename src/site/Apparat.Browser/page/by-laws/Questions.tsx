@@ -33,7 +33,12 @@ export function Questions({ interview, settle, turn, onTurn }: Props) {
     .filter((question, at, all) => all.findIndex(({ id }) => id === question.id) === at)
     .toSorted((a, b) => skipped.lastIndexOf(a.id) - skipped.lastIndexOf(b.id));
   const [next] = open;
-  if (!next) return turn ? <h2 class="all-settled" ref={heading} tabIndex={-1}>No question is left.</h2> : null;
+  if (!next)
+    return turn ? (
+      <h2 class="all-settled" ref={heading} tabIndex={-1}>
+        No question is left.
+      </h2>
+    ) : null;
 
   function skip(id: string) {
     setSkipped([...skipped, id]);
@@ -50,7 +55,16 @@ export function Questions({ interview, settle, turn, onTurn }: Props) {
   return (
     <details class="questions" data-for={asker}>
       <summary>Questions for you ({open.length})</summary>
-      <QuestionCard key={next.id + next.choices[0]?.label} question={next} settle={settleAndMove} heading={<h3 ref={heading} tabIndex={-1}>{next.text}</h3>}>
+      <QuestionCard
+        key={next.id + next.choices[0]?.label}
+        question={next}
+        settle={settleAndMove}
+        heading={
+          <h3 ref={heading} tabIndex={-1}>
+            {next.text}
+          </h3>
+        }
+      >
         <div class="actions foot">
           <span class="hint">{reasons[asker]}</span>
           {open.length > 1 && <button onClick={() => skip(next.id)}>Skip</button>}

@@ -43,7 +43,7 @@ export function Workspace({ opened, session, at, isBusy }: Props) {
   const [wanted, setWanted] = useState<{ key: string }>();
   const [dialog, setDialog] = useState<"compare" | "download" | "answers" | "model">();
   const [turn, setTurn] = useState<Turn>();
-const [dismissed, setDismissed] = useState<Opened>();
+  const [dismissed, setDismissed] = useState<Opened>();
   // Where the visitor is at work. The note on a change keeps clear of it, so that it covers nothing that is in use.
   const [place, setPlace] = useState<"opening" | "review" | "document">("review");
   const isInOpening = place === "opening";
@@ -167,7 +167,8 @@ const [dismissed, setDismissed] = useState<Opened>();
               settle={settle}
               inMargin={isWide && !showsRules ? [...margin.values()].flatMap(({ points }) => points) : []}
               onPoint={(key) => setWanted({ key })}
-              onModel={() => setDialog("model")} onQuestions={() => setTurn({ first: "control" })}
+              onModel={() => setDialog("model")}
+              onQuestions={() => setTurn({ first: "control" })}
             >
               <TriedMotions version={version} onStop={() => session.choose(() => ({ motions: [] }))} />
             </Findings>

@@ -40,7 +40,9 @@ export function Opening({ opened: { id, view, version }, heading, settle, outcom
         {outcome}
       </div>
       {question && (
-        <section class="open-link on-screen" aria-label="The open question"><QuestionCard key={question.text} question={question} settle={settle} heading={<h2>{question.text}</h2>} /></section>
+        <section class="open-link on-screen" aria-label="The open question">
+          <QuestionCard key={question.text} question={question} settle={settle} heading={<h2>{question.text}</h2>} />
+        </section>
       )}
       {children}
       <div class="actions further">

@@ -363,7 +363,7 @@ export interface CheckView {
   clauses: ClauseView[];
   settings: SettingsView;
   control?: ControlView;
-  controlQuestion?: ControlQuestion;
+  interview: InterviewView;
 }
 
 export interface SavedAnswersFileView {
@@ -706,7 +706,6 @@ export interface RulesView {
   decisions: DecisionCardView[];
   key: string;
   notices: string[];
-  toSettle: ToSettleView[];
   change?: DocumentChange;
 }
 
@@ -749,11 +748,7 @@ export interface FindingView {
 
 export interface QuestionView {
   key: string;
-  severity: Severity;
-  level: string;
   text: string;
-  clauses: QuotedClause[];
-  turnsOn: string[];
 }
 
 export interface ClauseView {
@@ -777,14 +772,9 @@ export interface ControlView {
   steps: string[];
 }
 
-export interface ControlQuestion {
-  id: string;
-  text: string;
-  clauses: Excerpt[];
-  choices: ControlChoice[];
-  example: string;
-  likely: string;
-  isAskedByChain: boolean;
+export interface InterviewView {
+  review: ControlQuestion[];
+  control: ControlQuestion[];
 }
 
 export interface RuleMenu {
@@ -1074,13 +1064,9 @@ export interface DecisionCardView {
   lines: CardLineView[];
 }
 
-export interface ToSettleView {
-  id: string;
-  severity: Severity;
-}
-
 export interface DocumentChange {
   lines: string[];
+  notice: string;
 }
 
 export interface ChainAnswer {
@@ -1158,17 +1144,14 @@ export interface ControlAnswer {
   warning?: ControlRoute;
 }
 
-export interface Excerpt {
+export interface ControlQuestion {
   id: string;
-  citation: string;
-  quote: string;
-  heading: string;
-  place: string;
-}
-
-export interface ControlChoice {
-  label: string;
-  rules: string[];
+  text: string;
+  clauses: Excerpt[];
+  choices: ControlChoice[];
+  example: string;
+  likely: string;
+  isAskedByChain: boolean;
 }
 
 export interface RuleMenuItem {
@@ -1230,6 +1213,14 @@ export interface PaperLine {
   text: string;
 }
 
+export interface Excerpt {
+  id: string;
+  citation: string;
+  quote: string;
+  heading: string;
+  place: string;
+}
+
 export interface AmendedClause {
   citation: string;
   words: AmendedWords[];
@@ -1289,7 +1280,6 @@ export interface RoleNameChoicesView {
   id: string;
   question: string;
   names: string[];
-  isConfirmed: boolean;
 }
 
 export interface RulesSheetLineView {
@@ -1361,6 +1351,11 @@ export interface ControlFix {
   changes: string[];
   before: string;
   after: string;
+}
+
+export interface ControlChoice {
+  label: string;
+  rules: string[];
 }
 
 export interface VoteWeights {
@@ -1443,7 +1438,6 @@ export interface SuggestedAnswerView {
 export interface AnswerForm {
   options: OptionView[];
   figure: string;
-  typed: string;
 }
 
 export type LinkKind = "Chooses" | "Nominates" | "Vets" | "Replaces" | "Admits";

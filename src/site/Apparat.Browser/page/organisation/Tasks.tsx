@@ -23,7 +23,11 @@ export function Tasks({ id, hasVerdict }: { id: string; hasVerdict?: boolean }) 
       {view && hasVerdict && row("Who chooses", {}, view.chain.answer.headline)}
       {row("Weak points", {}, view ? weakPoints(view) : version ? `Review ${version.source.name}` : "Add your by-laws")}
       {version &&
-        row("Rules", { part: "rules" }, view && view.interview.review.length > 0 ? `${view.interview.review.length} to check` : "All on one page")}
+        row(
+          "Rules",
+          { part: "rules" },
+          view && view.interview.review.length > 0 ? `${view.interview.review.length} to check` : "All on one page",
+        )}
       {lists.length === 0 && row("Seats", { page: "seats" }, "Add a list of your board, to see who appointed whom")}
       {lists.map((table) => row("Seats", { page: "seats", ...table }, onSeats(table)))}
       {tablesOf(id, "votes").map((table) => row("Votes", { page: "votes", ...table }, onVotes(table)))}
