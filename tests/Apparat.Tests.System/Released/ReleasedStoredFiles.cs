@@ -107,7 +107,9 @@ public sealed class ReleasedStoredFiles : OnReleasedFiles
         Assert.Equal(lines + rules, Confirmed(before).Count);
         Assert.Equal(Confirmed(before), Confirmed(after));
         Assert.Equal(before.Draft.Page.Verdicts, after.Draft.Page.Verdicts);
-        Assert.Empty(after.Notices);
+        // The answers of 0.3.0 cannot show that no clause was added.
+        Assert.Equal(name.StartsWith("0.3.0", StringComparison.Ordinal), after.Change is not null);
+        Assert.Empty(after.Confirm("changes").Notices);
         Assert.Contains("format: 2", File.ReadAllLines(file));
         Assert.All(remarked.Where(line => line.Contains('#')), line => Assert.Contains(line[line.IndexOf('#')..], File.ReadAllText(file)));
 

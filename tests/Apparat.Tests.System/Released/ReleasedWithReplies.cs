@@ -57,9 +57,16 @@ public sealed class ReleasedWithReplies() : OnOneRelease("0.5.0", "allotment.txt
         Assert.Empty(then.Except(Saved()));
         Assert.False(ByLawDocument.Open([ByLaws]).Draft.Page.Verdicts["MTG002:handful"]);
 
-        // Comments and notes were added by hand.
-        List<string> Saved() =>
-            [.. File.ReadLines(AnswersPath).Select(line => line.Split('#')[0].Trim()).Where(line => line.Split(':')[0] != "note")];
+        // Comments and notes were added by hand. The name of a version only ties the answers to its marks.
+        List<string> Saved()
+        {
+            var lines = File.ReadLines(AnswersPath)
+                .Select(line => line.Split('#')[0].Trim())
+                .Where(line => line.Split(':')[0] != "note")
+                .ToList();
+            var version = lines[lines.IndexOf("versions:") + 1].Split(':')[0];
+            return lines.ConvertAll(line => line.Replace(version, "VERSION", StringComparison.Ordinal));
+        }
     }
 
     [Theory]

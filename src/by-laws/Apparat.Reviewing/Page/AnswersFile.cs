@@ -34,6 +34,7 @@ internal static partial class AnswersFile
     private const string VersionKey = "version";
     private const string HoldsForKey = "still holds for";
     private const string VersionsKey = "versions";
+    private const string Details = " headings and signs";
     private const string Versions = "# Marks of the sentences that the document had, by which Apparat knows the new ones.";
     private const string OfModel = "# As a language model read it. Nobody has confirmed this. Delete it all to do without.";
     private const string Unconfirmed = "# From a reply to the questionnaire. Nobody has confirmed these.";
@@ -110,7 +111,7 @@ internal static partial class AnswersFile
             return new(
                 section[ModelKey]?.Text ?? "",
                 [.. lines!.Items.Select(line => line.Text)],
-                [.. marks!.Text.Split(' ', StringSplitOptions.RemoveEmptyEntries)]
+                VersionIn(section[VersionKey], versions) ?? []
             )
             {
                 HoldsFor = VersionIn(section[HoldsForKey], versions),
@@ -262,8 +263,13 @@ internal static partial class AnswersFile
         node?.Text.Split(' ', StringSplitOptions.RemoveEmptyEntries).ToImmutableArray();
 
     // Without its marks, every sentence is new to a version.
-    private static ImmutableArray<string>? VersionIn(Node? name, Node? versions) =>
-        name is null ? null : MarksIn(versions?[name.Text]) ?? [];
+    private static ImmutableArray<string>? VersionIn(Node? name, Node? versions)
+    {
+        if (name is null)
+            return null;
+        var (words, details) = (MarksIn(versions?[name.Text]) ?? [], MarksIn(versions?[name.Text + Details]) ?? []);
+        return details.Length == words.Length ? [.. words.Zip(details, (first, rest) => first + rest)] : words;
+    }
 
     private static IEnumerable<(Node Key, Node Value)> EntriesOf(Node? map) =>
         map?.Entries.Where(e => e.Key.Text is not ("note" or "notes")) ?? [];
@@ -332,6 +338,15 @@ internal static partial class AnswersFile
     private static string? VersionOf(ImmutableArray<string>? sentences) =>
         sentences is { } marks ? $"v{PassageIndex.MarkOf(ImportedDocument.Digest(string.Concat(marks)))}" : null;
 
+    // The words have a line of their own, which is all that version 0.6.0 reads.
+    private static void WriteVersion(CommentedYaml versions, ImmutableArray<string> marks)
+    {
+        var (name, words) = (VersionOf(marks)!, marks.Select(mark => SentenceMark.Parse(mark).Words).ToList());
+        versions.Set(name, Marks([.. words]));
+        if (!words.SequenceEqual(marks, StringComparer.Ordinal))
+            versions.Set(name + Details, Marks([.. marks.Zip(words, (mark, first) => mark[first.Length..])]));
+    }
+
     // The marks of a version stand once, for as long as an answer refers to them.
     private static void KeepVersions(CommentedYaml root, SavedAnswers saved)
     {
@@ -342,10 +357,10 @@ internal static partial class AnswersFile
                 .Concat([saved.Reading?.Sentences, saved.Reading?.HoldsFor])
         )
         {
-            if (VersionOf(marks) is { } version)
-                versions.Set(version, Marks(marks));
+            if (marks is { } all)
+                WriteVersion(versions, all);
         }
-        foreach (var unused in versions.Keys.Except(used).ToList())
+        foreach (var unused in versions.Keys.Except(used).Except(used.Select(name => name + Details)).ToList())
             versions.Remove(unused);
         root.RemoveIfEmpty(VersionsKey, Versions);
     }
