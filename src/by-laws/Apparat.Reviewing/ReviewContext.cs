@@ -120,6 +120,10 @@ internal sealed class ReviewContext
     /// <summary>The powers by which a body is ordinarily filled.</summary>
     public IEnumerable<InfluenceEdge> Elections(OrganId body) => Charter.Ordinary.Where(e => e.Hold == Hold.Fill && IsWithin(e.Held, body));
 
+    /// <summary>The provisions by which somebody fills seats of a body, vacancies included.</summary>
+    public IEnumerable<string> Fillings(OrganId holder, OrganId body) =>
+        Charter.Graph.Edges.Where(e => (e.Hold, e.Holder) == (Hold.Fill, holder) && IsWithin(e.Held, body)).Select(e => e.Provision);
+
     /// <summary>The largest body that some voters elect; null if they elect none.</summary>
     public OrganId? ElectedBy(OrganId voters) =>
         Charter.JudgedBy(voters).Where(e => e.Hold == Hold.Fill).Select(e => (OrganId?)Whole(e.Held)).MaxBy(b => Charter.SizeOf(b!.Value));

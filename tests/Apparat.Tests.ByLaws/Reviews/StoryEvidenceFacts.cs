@@ -17,7 +17,7 @@ public sealed class StoryEvidenceFacts
 
         var point = Point(Confirmed(draft, "board_term", "12", "3"), "CAP003:Board");
 
-        Assert.All(point.Steps, step => Assert.Null(step.Day));
+        Assert.DoesNotMatch("20[0-9][0-9]", point.Story);
     }
 
     [Fact]

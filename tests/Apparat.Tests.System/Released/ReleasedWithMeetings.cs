@@ -16,7 +16,6 @@ public sealed class ReleasedWithMeetings() : OnOneRelease("0.6.0", "allotment.tx
 
     [Theory]
     [InlineData("rules", "rules allotment.txt")]
-    [InlineData("lint", "lint allotment.txt --exit-zero")]
     [InlineData("control", "control allotment.txt --members 80")]
     [InlineData("meeting-door", "meeting allotment.txt --on 2027-03-15 --members 80 --present 20")]
     [InlineData(
@@ -50,10 +49,34 @@ public sealed class ReleasedWithMeetings() : OnOneRelease("0.6.0", "allotment.tx
             (await Run("seats", Then(list), "--on", "2027-01-04", "--json")).Json["bodies"]
         );
 
-    [Theory]
-    [InlineData("allotment")]
-    [InlineData("rowing")]
-    public Task A_baseline_still_passes_the_check(string name) => StillAccepts(name);
+    [Fact]
+    public Task A_baseline_still_passes_the_check() => StillAccepts("rowing");
+
+    // 0.6.0 lost the power to expel, which 0.5.0 had found in the same rules. It also did not count the Chair's route as an error.
+    [Fact]
+    public async Task A_review_keeps_its_findings_and_what_was_accepted_but_for_two_corrections()
+    {
+        var said = await Run("lint", ByLaws, "--json", "--exit-zero");
+        var withBaseline = await Run("lint", ByLaws, "--json", "--baseline", Then("allotment-baseline.json"));
+
+        var (then, now) = (Printed("lint")["charters"]![0]!, said.Json["charters"]![0]!);
+        KeepsFieldsAndValues("lint", said.Json);
+        Assert.Equal(
+            Each(then["findings"], "rule", "severity")
+                .Except(["CAP001 warning"])
+                .Concat(["CAP001 error", "CAP003 error"])
+                .Order(StringComparer.Ordinal),
+            Each(now["findings"], "rule", "severity").Order(StringComparer.Ordinal)
+        );
+        Assert.Superset(
+            Each(then["review"]!["weak_points"], "key", "fingerprints"),
+            Each(now["review"]!["weak_points"], "key", "fingerprints")
+        );
+        Assert.All(["seats", "control", "could_judge"], name => KeepsEveryValue(then["review"]![name], now["review"]![name], Prose));
+        Assert.Equal(Each(then["review"]!["questions"], "key", "fingerprint"), Each(now["review"]!["questions"], "key", "fingerprint"));
+        var open = withBaseline.Json["charters"]![0]!["findings"]!.AsArray().Where(finding => finding!["accepted"] is null);
+        Assert.Equal("CAP003", (string?)Assert.Single(open)!["rule"]);
+    }
 
     [Fact]
     public async Task Each_form_of_confirming_is_taken()

@@ -66,17 +66,19 @@ public sealed class OverseerChosenByOverseen : LintRule
             var hasGroups = charter.Charter[over.Key.Holder].Joins.Length > 1;
             if (fillsDirectly && (!hasGroups || over.Any(e => told.Contains(e.Provision))))
                 continue;
-            if (!chosen.Include(over.Key.Holder) || chosen.Between(over.Key.Holder) is not [var first, .. var rest] between)
+            if (!chosen.Include(over.Key.Holder) || chosen.Between(over.Key.Holder) is not [var first, ..] between)
                 continue;
             // Bodies that choose one another are a circle of their own, and each has a hold on the next.
             if (charter.AppointeesOf(over.Key.Holder).Include(over.Key.Held))
                 continue;
+            if (fillsDirectly)
+                (first, between) = (over.Key.Holder, []);
             var (overseer, overseen) = (charter.Name(over.Key.Holder), charter.Name(over.Key.Held));
             yield return Judged(
                 charter,
                 Found(
                     charter.IsMembership(over.Key.Held)
-                        ? Message(charter, over.First(), charter.Name(first), overseen, charter.Through(rest.Add(over.Key.Holder)))
+                        ? Message(charter, over.First(), charter.Name(first), overseen, charter.Through(between.Add(over.Key.Holder)[1..]))
                         : Message(charter, over.First(), overseer, overseen, charter.Through(between)),
                     [overseer, overseen, .. between.Select(charter.Name)],
                     charter.Said([.. chosen.ProvisionsTo(over.Key.Holder), .. over.Select(e => e.Provision)])

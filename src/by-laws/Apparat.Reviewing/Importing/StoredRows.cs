@@ -31,22 +31,20 @@ internal static class StoredRows
         List<Row> rows = [new BodyRow(BodyIds.Board, checks.Board), new BodyRow(BodyIds.Chair, checks.Chair)];
         foreach (var question in RuleQuestion.All)
         {
-            var saved = new[] { checks.Confirmed, checks.Sure, checks.RoughlySure }
-                .Select(some => some.GetValueOrDefault(question.Id))
-                .ToList();
-            var text = saved.Concat(claims[question].Select(claim => claim.Answer)).FirstOrDefault(one => one is not null);
+            var (confirmed, sure) = (checks.Confirmed.GetValueOrDefault(question.Id), checks.Sure.GetValueOrDefault(question.Id));
+            var gist = checks.RoughlySure.GetValueOrDefault(question.Id);
+            var text = confirmed ?? sure ?? gist ?? claims[question].Select(claim => claim.Answer).FirstOrDefault();
             if (CanonicalAnswer.Parse(question, text ?? "") is not { } value)
                 continue;
-            var certainty = saved switch
-            {
-                [not null, ..] => Certainty.Confirmed,
-                [_, not null, _] => checks.IsFromRows ? Certainty.ReadByModel : Certainty.Sure,
-                _ => Certainty.PleaseCheck,
-            };
+            var certainty =
+                confirmed is not null ? Certainty.Confirmed
+                : sure is null ? Certainty.PleaseCheck
+                : checks.IsFromRows ? Certainty.ReadByModel
+                : Certainty.Sure;
             var sentences = claims[question].OrderBy(claim => claim.Answer != text).Select(claim => claim.Sentence).Distinct();
             var answer = new PageAnswer(value, value.IsSilent ? [] : [.. sentences]);
             var own = value.IsSilent ? answers.WithoutFigures(question, answer, certainty) : answers.Of(question, answer, certainty);
-            rows.AddRange(own.Select(row => saved[^1] is null || row is RuleRow ? row : row with { Chance = 1 }));
+            rows.AddRange(own.Select(row => gist is null || row is RuleRow ? row : row with { Chance = 1 }));
         }
         return Rulebook.Merge(checks.IsFromRows ? rows : new LimitReader(document.SectionOf).AddTo(rows), []);
     }
@@ -58,7 +56,7 @@ internal static class StoredRows
         {
             Suspends or Expels => RuleIds.Expel,
             Admits => RuleIds.Admit,
-            Dismisses => RuleIds.Remove,
+
             _ => "",
         };
         var row = new PowerRow(new("", decision)) { Sources = [.. document.SentencesOf(clause).Take(1).Select(document.ExcerptOf)] };

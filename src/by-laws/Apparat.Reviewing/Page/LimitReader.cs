@@ -63,7 +63,7 @@ internal sealed class LimitReader(Func<Excerpt, IEnumerable<Excerpt>> sectionOf)
             (_, RuleIds.Admit) => !Has(own, TopicPhrase.Approval),
             (_, RuleIds.Vacancy) => Has(own, TopicPhrase.Stopgaps),
             _ when Has(own, TopicPhrase.Misconduct, TopicPhrase.AtWill) => false,
-            (_, RuleIds.Remove) => Has(own, TopicPhrase.ForAbsence, TopicPhrase.Idleness),
+            (BodyIds.Board, RuleIds.Remove) => Has(own, TopicPhrase.ForAbsence, TopicPhrase.Idleness),
             // The learned reader does not count a lapse for unpaid dues. If it is sure of a power, the clause allows more.
             (_, RuleIds.Expel) => !power.IsSure && Has(own, TopicPhrase.Debts),
             _ => false,

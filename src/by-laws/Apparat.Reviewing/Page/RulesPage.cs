@@ -117,9 +117,6 @@ internal sealed record PageFact(RuleQuestion Question, PageAnswer Answer, Certai
     /// <summary>Whether it comes from a rare wording or from the user's yes or no, which know better than both readers.</summary>
     public bool IsCorrected => Origin == AnswerOrigin.Corrected;
 
-    /// <summary>What to show to somebody who checks it: the sentences of the choices, and against a silence also the closest others.</summary>
-    public IEnumerable<Passage> ToRead => Choices.SelectMany(choice => choice.Passages).Union(Answer.Value.IsSilent ? Passages : []);
-
     /// <summary>What one key can choose from: the answer, any that disputes it, the likeliest two others, and silence.</summary>
     public ImmutableArray<PageAnswer> Choices =>
         [

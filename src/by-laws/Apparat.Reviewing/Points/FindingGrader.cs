@@ -34,14 +34,13 @@ internal sealed class FindingGrader(ReviewContext rules, Point point, OrganId ac
 
     private bool HasPower => rules.HasPower(rules.Whole(Body));
 
-    private bool FillsSeats =>
-        rules.Charter.Graph.Edges.Any(edge => (edge.Hold, edge.Holder) == (Hold.Fill, actor) && rules.IsWithin(edge.Held, Body));
+    private bool FillsSeats => rules.Fillings(actor, Body).Any();
 
     private OrganId? Voters =>
         rules.Elections(Body).FirstOrDefault(election => election.From != election.To && election.Holder != actor)?.Holder;
 
     public Grade Grade() =>
-        point.Kind.Effect.Length == 0
+        point.Kind.IsOnlyRemark
             ? OfGap()
             : PointTable.HeadOf(point.Rule) switch
             {

@@ -87,7 +87,8 @@ internal sealed class FindingPoint(ReviewContext rules, Finding finding)
         _head switch
         {
             "CAP002" or "CAP015" or "BAL002" or "LAW001" => _evidence,
-            "CAP004" or "CAP005" or "MTG003" => [.. _evidence.Reverse()],
+            "CAP005" => [_evidence[^1], .. rules.Fillings(rules.Rule(_evidence[^1]).Decider!.Value, body).Take(1)],
+            "CAP004" or "MTG003" => [.. _evidence.Reverse()],
             "CAP008" => [rules.Norm<AdmissionNorm>(finding).Name],
             "GAP004" => [DecisionsOf(body).First()],
             "TEN001" or "TEN002" => power is null ? [] : [.. _evidence.Take(1).Union([power.Provision])],

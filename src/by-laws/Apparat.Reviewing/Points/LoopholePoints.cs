@@ -34,6 +34,7 @@ internal sealed class LoopholePoints(ReviewContext rules, OrganId board)
             .ToLookup(other => other.Kind, other => other.IsQuestion);
         return from kind in LoopholeScorer.All
             where told[kind].All(isQuestion => isQuestion && rules.VerdictOn(LoopholeTable.KeyOf(kind)) is not null)
+            where kind != Loophole.Newcomers || _book.Find<WaitRow>(BodyIds.Members) is not { Length.Count: > 0 }
             let sentences = rules.SentencesOn(kind).Union(kind == Loophole.Appointing ? AppointedSeats() : []).Take(MostSentences).ToList()
             where sentences is not []
             select Of(kind, sentences);

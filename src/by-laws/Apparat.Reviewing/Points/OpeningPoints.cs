@@ -43,6 +43,7 @@ internal sealed class OpeningPoints(ReviewContext rules, ChainAnswer chain)
             Grade = new[] { carrier.Grade, warning.Grade }.Max(),
             IsInOpening = true,
             IsUsual = false,
+            Route = warning.Route,
         };
         return
         [
@@ -103,6 +104,7 @@ internal sealed class OpeningPoints(ReviewContext rules, ChainAnswer chain)
         var kind = new PointKind("{route}", "The rules allow every step of that.", "Let each of those steps need a vote of {others}.");
         return Warning($"{rule}:route", kind, SentencesOf(route)) with
         {
+            Route = route,
             Grade = route.By is ControlGroup.Directors or ControlGroup.Office ? Grade.Error : Grade.Warning,
         };
     }
@@ -111,7 +113,7 @@ internal sealed class OpeningPoints(ReviewContext rules, ChainAnswer chain)
         route.Steps.SelectMany(step => step.Clauses).Select(clause => clause.Id);
 
     private Point Warning(string key, PointKind kind, IEnumerable<string> sentences) =>
-        Point.Of(rules, key, kind with { Gravity = PointKind.Worst }, Board, sentences) with
+        Point.Of(rules, key, kind, Board, sentences) with
         {
             Grade = Grade.Error,
             IsSettled = true,

@@ -48,7 +48,7 @@ internal sealed record Point(string Key, PointKind Kind, OrganId Body, Immutable
 
     public ImmutableArray<QuotedClause> Clauses { get; init; } = [];
 
-    /// <summary>Whether it holds whatever its rows leave open, since a person or the chain of choosers says so.</summary>
+    /// <summary>Whether it holds whatever its rows leave open, as after a person's yes.</summary>
     public bool IsSettled { get; init; }
 
     /// <summary>Whether nearly every such organisation has it. It counts, but is never among the points shown.</summary>
@@ -56,6 +56,9 @@ internal sealed record Point(string Key, PointKind Kind, OrganId Body, Immutable
 
     /// <summary>Whether the opening of the review tells it, as the chain or as a route to control.</summary>
     public bool IsInOpening { get; init; }
+
+    /// <summary>That route; null for any other point.</summary>
+    public ControlRoute? Route { get; init; }
 
     public Finding Finding => Findings[0];
 

@@ -23,7 +23,7 @@ internal sealed class PointJudge(ReviewContext rules)
     {
         if (point.Grade == Grade.None || IsFarFetched(point))
             return null;
-        if (point is { Kind.NeedsFreeHand: true, Grade: not Grade.Note, Rows: [var cause, ..] } && rules.Rows.IsLimited(cause))
+        if (point is { Kind.NeedsFreeHand: true, Rows: [var cause, ..] } && IsDenied(point, cause))
             return AsLimited(point, cause);
         var lacking = RowOnGap(point);
         if (lacking is { IsBeyondDoubt: true } && FillsGap(lacking))
@@ -49,9 +49,15 @@ internal sealed class PointJudge(ReviewContext rules)
         };
     }
 
+    // That a power is routine is the built-in reader's guess. It gives way to a person's yes, and leaves a note standing.
+    private bool IsDenied(Point point, Row cause) =>
+        point.Grade == Grade.Note || rules.VerdictOn(point.Key) == SavedAnswer.Yes
+            ? rules.Rows.HasGivenLimit(cause)
+            : rules.Rows.IsLimited(cause);
+
     // A reader should still learn that people can be turned out.
     private static Point? AsLimited(Point point, Row cause) =>
-        cause is { IsGiven: true, Id: RuleIds.Expel or RuleIds.Remove } && point.Kind.Remark != point.Kind.Title
+        cause is { IsGiven: true, Id: RuleIds.Expel or RuleIds.Remove } && point.Kind.Remark is not null
             ? point with
             {
                 Grade = Grade.Common,
@@ -94,12 +100,18 @@ internal sealed class PointJudge(ReviewContext rules)
     private RuleKey? KeyOfGap(Point point, string role) =>
         (point.Kind.Lacks!.Rule, role) switch
         {
-            (RuleIds.Quorum or RuleIds.Request or RuleIds.Tie or RuleIds.Term or RuleIds.Wait, BodyIds.Members or BodyIds.Board)
-            and (var id, _) => new(role, id),
-            (RuleIds.Remove, BodyIds.Board or BodyIds.Chair)
-                when rules.Elections(point.Body).FirstOrDefault(e => e.Holder != point.Body) is { } election => new(
+            (RuleIds.Quorum or RuleIds.Request or RuleIds.Tie or RuleIds.Term, BodyIds.Members or BodyIds.Board) and (var id, _) => new(
+                role,
+                id
+            ),
+            (RuleIds.Wait, _) => rules.Rows.Book.Find<WaitRow>(role)?.Key,
+            (RuleIds.Remove, BodyIds.Board) when rules.Elections(point.Body).Any(election => rules.AreMembers(election.Holder)) => new(
+                BodyIds.Members,
+                RuleIds.Remove
+            ),
+            (RuleIds.Remove, BodyIds.Chair) when rules.Elections(point.Body).FirstOrDefault() is { } election => new(
                 rules.Roles!.RoleOf(election.Holder),
-                RuleIds.On(RuleIds.Remove, role)
+                RuleIds.RemoveChair
             ),
             (RuleIds.Elect or RuleIds.Vacancy, BodyIds.Board or BodyIds.Chair) and (var id, _) => new(
                 BodyIds.Members,

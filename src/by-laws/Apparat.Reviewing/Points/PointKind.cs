@@ -46,12 +46,11 @@ internal sealed record PointKind(string Title, string Effect = "", string Fix = 
     /// <summary>What to ask while it rests on a guess. A no means that it is not there.</summary>
     public string Question { get; init; } = "Do its clauses mean that?";
 
-    /// <summary>Its one sentence where it is <see cref="Grade.Common"/>.</summary>
-    public string Remark
-    {
-        get => field ?? Title;
-        init;
-    }
+    /// <summary>Its one sentence where it is <see cref="Grade.Common"/>; null if its title serves.</summary>
+    public string? Remark { get; init; }
+
+    /// <summary>Whether it is always <see cref="Grade.Common"/>, and so has no effect and no fix.</summary>
+    public bool IsOnlyRemark => Fix.Length == 0;
 
     public Basis Basis { get; init; }
 

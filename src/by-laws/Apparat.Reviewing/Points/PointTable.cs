@@ -30,6 +30,7 @@ internal static class PointTable
             )
             {
                 Question = "Does it take effect without a vote?",
+                Remark = "{actor} alone can {remove} some members of {body}, though the rules limit that power",
                 NeedsFreeHand = true,
             },
             ["CAP001"] = new(

@@ -19,7 +19,7 @@ namespace Apparat.Reviewing.Points;
 internal sealed class PointWording(ReviewContext rules, Point point)
 {
     /// <summary>Without a capital or a full stop.</summary>
-    public string Title => Fill(point.IsCommon ? point.Kind.Remark : point.Kind.Title);
+    public string Title => Fill(point is { IsCommon: true, Kind.Remark: { } remark } ? remark : point.Kind.Title);
 
     public string Effect => Fill(point.Kind.Effect);
 

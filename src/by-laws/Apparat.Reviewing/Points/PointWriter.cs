@@ -51,7 +51,9 @@ internal sealed class PointWriter(ReviewContext rules, Point point)
             .Aggregate(1.0, (all, same) => all * same.Min());
 
     private double Gravity =>
-        point.IsUsual ? 0 : point.Kind.Gravity ?? TopPoints.GravityOf(point.Severity, rules.OddsOf(_loophole).Gravity);
+        point.IsInOpening ? PointKind.Worst
+        : point.IsUsual ? 0
+        : point.Kind.Gravity ?? TopPoints.GravityOf(point.Severity, rules.OddsOf(_loophole).Gravity);
 
     private LoopholeQuoteChecker Quotation => field ??= new(rules, _loophole);
 
@@ -116,22 +118,25 @@ internal sealed class PointWriter(ReviewContext rules, Point point)
         var isLikely = point.IsInOpening || Chance >= (point.Kind.Basis == Basis.Gap ? LikelyGap : Quotation.ShownFrom);
         // The usual rules of order set a quorum, and give a way to remove.
         var isFilled = point.Kind.Lacks?.Rule is RuleIds.Quorum or RuleIds.Remove && !rules.Document.On(ByLawTopic.RulesOfOrder).IsEmpty;
-        return new(brief, isLikely && IsBorneOut && !isFilled ? Chance : 0, Gravity) { IsStated = !point.IsQuestion };
+        return new(brief, isLikely && IsBorneOut && !isFilled ? Chance : 0, Gravity) { IsStated = !point.IsQuestion || point.IsInOpening };
     }
 
     private ImmutableArray<StoryStep> Steps()
     {
         var body = rules[point.Body].Name;
-        var route = rules.Brief?.Answer.Routes.FirstOrDefault(one => point.IsInOpening && one.IsWarning);
+
         var steps = !rules.IsDocument
             ? FallbackStory.StepsOf(rules, point.Finding)
-            : route?.Steps.Select(step => new StoryStep(
+            : point.Route?.Steps.Select(step => new StoryStep(
                 step.Sentence,
                 null,
                 body,
                 step.Day is { } day ? rules.Scenario.Calendar.From.AddDays(day) : null
             ));
-        return [.. Vote(), new(_words.Effect, point.Finding.Organs[0], body), .. steps ?? []];
+        // What is done to the voters tells at the next election, which is at most one term away.
+        var term = point.Rule is "CAP003" or "CAP008" ? rules.Rows.Book.Find<TermRow>(BodyIds.Board) : null;
+        var due = term is { Certainty: not Certainty.PleaseCheck } ? rules.After(term.Months) : null;
+        return [.. Vote(), new(_words.Effect, point.Finding.Organs[0], body, due), .. steps ?? []];
     }
 
     // How many of a board it takes, where its size and its majority are sure.

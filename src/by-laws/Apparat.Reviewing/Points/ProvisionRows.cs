@@ -85,14 +85,13 @@ internal sealed class ProvisionRows(ReviewContext rules)
     }
 
     /// <summary>Whether a power cannot be used as its holder likes against those whom others chose.</summary>
-    public bool IsLimited(Row row) =>
+    public bool IsLimited(Row row) => HasGivenLimit(row) || IsRoutine(row);
+
+    public bool HasGivenLimit(Row row) =>
         row is PowerRow power
-        && (
-            Book.Find<FreeRow>(power) is { IsFree: false, IsGiven: true }
-            || (power.IsRoutine && !IsFree(power))
-            || NeedsVoters(power)
-            || SparesElected(power)
-        );
+        && (Book.Find<FreeRow>(power) is { IsFree: false, IsGiven: true } || NeedsVoters(power) || SparesElected(power));
+
+    public bool IsRoutine(Row row) => row is PowerRow { IsRoutine: true } && !IsFree(row);
 
     // No rule is written from a row that says only "a committee". A frame has then read which one.
     private PowerRow? OfUnnamedBody(Rule rule) =>

@@ -85,7 +85,7 @@ internal sealed class RulebookPoints(ReviewContext rules, OrganId board)
             return null;
         var point = by.Role switch
         {
-            BodyIds.Chair => Of("CAP001:chair", seats) with { Grade = _book.SeatsOf(by.Id) is null ? Grade.Error : Grade.Warning },
+            BodyIds.Chair => Of("CAP001:chair", seats) with { Grade = IsChairUnelected() ? Grade.Error : Grade.Warning },
             BodyIds.Officer
             or BodyIds.Committee when rules.Chain?.Ends != ChainEnd.Members && _book.Powers(RuleIds.Elect).All(way => way.IsSure) => Of(
                 "CAP001:appointer",
@@ -98,6 +98,10 @@ internal sealed class RulebookPoints(ReviewContext rules, OrganId board)
         };
         return point is null ? null : point with { Actor = The(by.Id) };
     }
+
+    private bool IsChairUnelected() =>
+        _book.SeatsOf(BodyIds.Chair)?.Choosers.All(by => by.Id == BodyIds.Chair)
+        ?? rules.Rows.On(new(BodyIds.Members, RuleIds.ElectChair)).IsSure;
 
     private IEnumerable<Point> OutsideAmenders() =>
         from power in _book.Powers(RuleIds.Amend)
@@ -147,7 +151,7 @@ internal sealed class RulebookPoints(ReviewContext rules, OrganId board)
             ? null
             : Of("CAP006:dismissing", [removal, .. further]) with
             {
-                Grade = removal.IsRoutine ? Grade.Note : Grade.Warning,
+                Grade = rules.Rows.IsRoutine(removal) ? Grade.Note : Grade.Warning,
             };
     }
 
@@ -191,16 +195,21 @@ internal sealed class RulebookPoints(ReviewContext rules, OrganId board)
     private Point? InsiderQuorum()
     {
         var quorum = RowAnswers.CountsOf(Quorum).FirstOrDefault();
+        var count = rules.Members is { } members ? rules.SureSize(members) : null;
         var heads =
-            rules.Members is { } members && rules.SureSize(members) is { } count ? quorum?.Needed(count)
+            count is { } known ? quorum?.Needed(known)
             : quorum is { Amount.IsShare: false } ? quorum.Amount.Number
             : quorum?.OrNumber;
         var size = _book.Find<SizeRow>(BodyIds.Board);
         var seats = rules.SureSize(board) ?? size?.Most ?? rules.Charter.SizeOf(board);
         if (heads is not > 1 || 3 * seats < 2 * heads)
             return null;
-        var point = Of("MTG002:insiders", Quorum);
-        return rules.SureSize(board) is null ? point with { Rows = [Quorum, size ?? ProvisionRows.Unknown([])] } : point;
+        var growsWithMembers = quorum is { OrNumber: not null, TakesFewer: false } && count is null;
+        var open =
+            growsWithMembers ? ProvisionRows.Unknown([])
+            : rules.SureSize(board) is null ? size ?? ProvisionRows.Unknown([])
+            : null;
+        return Of("MTG002:insiders", Quorum) with { Rows = open is null ? [Quorum] : [Quorum, open] };
     }
 
     private Point? QuorumNeedsOfficers() =>

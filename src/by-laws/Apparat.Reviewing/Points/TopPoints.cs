@@ -28,7 +28,7 @@ internal static class TopPoints
         // Of the points on one clause or one power, the gravest stands for all.
         var own = all.Where(one => one.Probability * one.Gravity > 0)
             .OrderByDescending(one => (one.Point.IsInOpening, one.Gravity, one.Probability))
-            .DistinctBy(one => one.Point.Clause?.Id ?? one.Point.Key)
+            .DistinctBy(one => (one.Point.Clause?.Id ?? one.Point.Key, one.Point.IsInOpening))
             .DistinctBy(one => LoopholeTable.FamilyOf(one.Point.Key))
             .OrderByDescending(one => (one.Point.IsInOpening, one.Probability * one.Gravity))
             .ToList();
