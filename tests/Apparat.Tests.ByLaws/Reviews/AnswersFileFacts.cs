@@ -69,7 +69,8 @@ public sealed class AnswersFileFacts : AtTheConsole
 
         Assert.Contains(sentence, Assert.Single(next.Notices), StringComparison.Ordinal);
         Assert.Empty(With(again, MembersExpel, sentence).Notices);
-        Assert.Single(Parsed(again).Root!["versions"]!.Entries);
+        // One version: its words, and its headings and signs.
+        Assert.Equal(2, Parsed(again).Root!["versions"]!.Entries.Count());
     }
 
     [Fact]

@@ -177,8 +177,8 @@ public sealed class GivenAnswerFacts : AtTheConsole
     {
         var page = (await Run("rules", Write("club.txt", KiteClub))).Out;
 
-        Assert.Contains("[MTG002:insiders]", page, StringComparison.Ordinal);
-        Assert.DoesNotMatch(@"The Chair is chosen|\[members_quorum\]|\[expelled_by\]", page);
+        Assert.Contains("[members quorum]", page, StringComparison.Ordinal);
+        Assert.DoesNotMatch(@"The Chair is chosen|\[MTG002:insiders\]|\[expel-by\]", page);
     }
 
     [Fact]

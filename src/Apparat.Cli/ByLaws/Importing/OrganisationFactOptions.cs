@@ -1,6 +1,5 @@
 using System.CommandLine;
 using System.Globalization;
-using Apparat.Importing;
 
 namespace Apparat.Cli.Importing;
 
