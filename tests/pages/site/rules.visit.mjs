@@ -67,10 +67,13 @@ await visit(await onWebHost(), async (page, { follow, press, drop, findings, rul
   await page.locator(".title-bar button:disabled", { hasText: "Undo" }).waitFor();
   assert.deepEqual([await rules(), await findings()], [first, firstFindings]);
 
-  // The questions, on a phone and by keyboard, until the review has none left.
+  // The questions, on a phone and by keyboard.
   await page.setViewportSize({ width: 390, height: 844 });
   await page.getByText("Questions for you").click();
   await inspect("questions");
+  await asked.press("1");
+  await page.locator("[data-certainty=confirmed]").first().waitFor();
+  await findings();
   const skipped = await asked.textContent();
   await press("Skip");
   await asked.filter({ hasNotText: skipped }).waitFor();
