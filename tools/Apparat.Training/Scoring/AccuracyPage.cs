@@ -51,7 +51,14 @@ internal static class AccuracyPage
                 "answers marked sure",
                 "sure answers that are wrong"
             ),
-            Table("members' questions", score => score.Asked, "questions with a plain answer that get it", "verdicts that are wrong"),
+            Table(
+                "members' questions",
+                score => score.Asked,
+                "questions with a plain answer that get it",
+                "verdicts that are wrong",
+                "the deciding clause is among the three quoted",
+                "it is the first of them"
+            ),
             TableOfBuiltIn(
                 "the review",
                 score => score.Points,

@@ -67,8 +67,8 @@ internal static class PageMeasures
         }
     }
 
-    // Whether the start of one of the first quotations has enough running letters of a labelled one.
-    private static bool Shows(IEnumerable<string> quotes, IEnumerable<string> labelled)
+    /// <summary>Whether the start of one of the first quotations has enough running letters of a labelled one.</summary>
+    public static bool Shows(IEnumerable<string> quotes, IEnumerable<string> labelled)
     {
         var shown = quotes.Take(MostQuotes).Select(quote => Quotations.Letters(string.Concat(quote.Split(' ').Take(MostWords)))).ToList();
         var runs =
