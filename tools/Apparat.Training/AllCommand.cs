@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using Apparat.Training.Asking;
 using Apparat.Training.Duties;
 using Apparat.Training.Fetching;
 using Apparat.Training.Scoring;
@@ -31,7 +30,6 @@ internal static class AllCommand
         Train("the reader", WeightSet.Reader, TrainCommand.Train);
         Train("loopholes", WeightSet.Loopholes, LoopholesCommand.Train);
         Train("procedures", WeightSet.Procedures, ProceduresCommand.Train);
-        Train("questions", WeightSet.Questions, QuestionsCommand.Train);
         Time("Scoring", () => FolderScore.Measure(folder, log).Write(output));
         return 0;
 

@@ -17,10 +17,8 @@ internal sealed class OtherWeights : IDisposable
                 ReaderModel.Substitute.Value = ReaderModel.Read(stream);
             else if (set == WeightSet.Loopholes)
                 LoopholeSentenceModel.Substitute.Value = LoopholeSentenceModel.Read(stream);
-            else if (set == WeightSet.Procedures)
-                DutyReader.Substitute.Value = DutyReader.Load(stream);
             else
-                AskModel.Substitute.Value = AskModel.Read(stream);
+                DutyReader.Substitute.Value = DutyReader.Load(stream);
         }
         catch (Exception e) when (e is IOException or InvalidDataException or IndexOutOfRangeException)
         {
@@ -31,10 +29,5 @@ internal sealed class OtherWeights : IDisposable
     }
 
     public void Dispose() =>
-        (ReaderModel.Substitute.Value, LoopholeSentenceModel.Substitute.Value, DutyReader.Substitute.Value, AskModel.Substitute.Value) = (
-            null,
-            null,
-            null,
-            null
-        );
+        (ReaderModel.Substitute.Value, LoopholeSentenceModel.Substitute.Value, DutyReader.Substitute.Value) = (null, null, null);
 }

@@ -1,5 +1,4 @@
 using Apparat.Training;
-using Apparat.Training.Asking;
 using Apparat.Training.Duties;
 using Apparat.Training.Essays;
 using Apparat.Training.Fetching;
@@ -14,7 +13,6 @@ return args switch
     ["essays", .. var rest] => EssaysCommand.Run(rest, Console.Out, Console.Error),
     ["loopholes", .. var rest] => LoopholesCommand.Run(rest, Console.Out, Console.Error),
     ["procedures", .. var rest] => ProceduresCommand.Run(rest, Console.Out, Console.Error),
-    ["questions", .. var rest] => QuestionsCommand.Run(rest, Console.Out, Console.Error),
     _ => TrainCommand.Run(args, Console.Out, Console.Error),
 };
 
@@ -28,7 +26,7 @@ static int ShowHelp()
             Download the documents into FOLDER/docs.
         {ScoreCommand.Usage}
             Measure the page of rules, the answers to questions, the review and the steps of a vote.
-        [loopholes | procedures | questions] FILE.gz FOLDER...
+        [loopholes | procedures] FILE.gz FOLDER...
             Train one set of weights. Without a first word, that of the reader.
 
         The manual, also for the command essays, is docs/development/training.md.

@@ -26,13 +26,6 @@ internal sealed record WeightSet(
             SampleFeatures.DescribeLoopholes
         );
 
-    public static WeightSet Questions { get; } =
-        new(
-            "src/by-laws/Apparat.Reviewing/Asking/Choosing/asking.gz",
-            folder => [Path.Combine(folder, "asked.tsv")],
-            SampleFeatures.DescribeQuestions
-        );
-
     public static WeightSet Procedures { get; } =
         new(
             "src/by-laws/Apparat.Reviewing/Asking/Duties/procedures.gz",
@@ -41,7 +34,7 @@ internal sealed record WeightSet(
             SampleFeatures.DescribeProcedures
         );
 
-    public static WeightSet[] All { get; } = [Reader, Loopholes, Procedures, Questions];
+    public static WeightSet[] All { get; } = [Reader, Loopholes, Procedures];
 
     public string FileName => Path.GetFileName(SourcePath);
 

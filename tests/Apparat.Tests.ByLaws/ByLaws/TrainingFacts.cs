@@ -1,9 +1,7 @@
 using Apparat.ByLaws;
 using Apparat.ByLaws.Questions;
 using Apparat.ByLaws.Questions.Model;
-using Apparat.Reviewing.Asking;
 using Apparat.Training;
-using Apparat.Training.Asking;
 using Apparat.Training.Scoring;
 using Apparat.Training.Stamps;
 
@@ -67,22 +65,6 @@ public sealed class TrainingFacts : IDisposable
 
     [Fact]
     [Trait("Speed", "Slow")]
-    public void It_learns_from_questions_which_figure_answers_them()
-    {
-        Write(20);
-        var rows = Enumerable.Range(3, 20).Select(n => $"{n}\tHow many boats does the club own?\t{n + 30}\towns {n + 30} boats");
-        File.WriteAllLines($"{_folder}/asked.tsv", rows.Prepend("document\tquestion\texpected\tquote"));
-        using var said = new StringWriter();
-
-        Assert.Equal(0, QuestionsCommand.Run([$"{_folder}/asking.gz", _folder], said, said));
-
-        Assert.Contains("Right: 20 of 20", said.ToString(), StringComparison.Ordinal);
-        using var file = File.OpenRead($"{_folder}/asking.gz");
-        Assert.NotEqual(0, AskModel.Read(file).Ranking.Count);
-    }
-
-    [Fact]
-    [Trait("Speed", "Slow")]
     public void It_learns_which_sentence_opens_a_loophole_and_how_grave_that_is()
     {
         Write(20);
@@ -121,8 +103,8 @@ public sealed class TrainingFacts : IDisposable
         Assert.Matches(@"rules\s+right +100\.0% +3 of 3", again.ToString());
         Assert.Matches(@"rules\s+right +0\.0% +0 of 3", builtIn.ToString());
 
-        // The model of questions fits the new reader, and not the built-in one.
-        Assert.NotNull(Stamp.FindMisfit(WeightSet.Questions, WeightSet.Questions.Locate(target), _folder));
+        // The model of procedures fits the new reader, and not the built-in one.
+        Assert.NotNull(Stamp.FindMisfit(WeightSet.Procedures, WeightSet.Procedures.Locate(target), _folder));
         using var weights = new OtherWeights();
         weights.UseAllIn(target);
         Assert.All(WeightSet.All, set => Assert.Null(Stamp.FindMisfit(set, set.Locate(target), _folder)));

@@ -13,7 +13,6 @@ public sealed class TrainingStampFacts : IDisposable
     [InlineData("weights.gz")]
     [InlineData("loopholes.gz")]
     [InlineData("procedures.gz")]
-    [InlineData("asking.gz")]
     [Trait("Speed", "Slow")]
     public void The_shipped_weights_fit_the_labels_and_the_features(string file)
     {

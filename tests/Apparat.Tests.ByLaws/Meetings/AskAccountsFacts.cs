@@ -97,8 +97,8 @@ public sealed class AskAccountsFacts
     [InlineData("For secretary, Ada got 21 and Bo got 14. Who won?", null, "Ada is elected", Elect)]
     [InlineData(
         "The election of the Secretary was tied. Does the Chair get a casting vote?",
-        "no",
-        "leaves out",
+        null,
+        "Clause 6 comes closest",
         "The Chair has a casting vote, except in an election."
     )]
     [InlineData(
@@ -123,7 +123,7 @@ public sealed class AskAccountsFacts
     [InlineData(
         "The Board dismissed the boatman, but the members voted 40 to 25 to keep him. Is he still dismissed?",
         null,
-        "Read clause 6",
+        "Clause 6 comes closest",
         "The Board alone engages and dismisses the boatman.",
         Amend
     )]

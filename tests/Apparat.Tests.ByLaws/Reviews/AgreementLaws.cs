@@ -236,7 +236,7 @@ public sealed class AgreementLaws
     // Everybody comes and votes. The person who is to be removed may not count, if the clause says so.
     private static bool AgreesInAnswers(RuleIndex rules, Inquiry asked, RequiredCount? count)
     {
-        var (rule, meeting) = (HeuristicAnswers.FindRule(asked, rules), rules.Decisions(asked));
+        var (rule, meeting) = (new RowPicker(asked, rules).Listed, rules.Decisions(asked));
         if (count is null || !rule.HasFigure)
             return count is null && !rule.HasFigure;
         return (

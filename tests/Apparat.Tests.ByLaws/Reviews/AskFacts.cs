@@ -78,16 +78,10 @@ public sealed class AskFacts
     [InlineData("We were told on Monday that the AGM is on Friday of the same week. Is that enough notice?", "no")]
     [InlineData("Half of our 60 members signed a petition for a special meeting. Is that enough?", "yes")]
     [InlineData("Can the chair break a tie?", "yes")]
-    [InlineData("I am an honorary member. Do I get a vote?", "no")]
     [InlineData("Can I vote by proxy?", "silent")]
     [InlineData("We are 61 members. How many must ask before the board has to call a special meeting?", "7")]
     [InlineData("We are 61 members. How many must ask to get a secret ballot?", "5")]
     [InlineData("An amendment got 21 votes to 9 at a quorate meeting. Was it carried?", "yes")]
-    [InlineData("Can a director stand for a third term?", "no")]
-    [InlineData("I have done two terms on the board back to back. Can I go again?", "no")]
-    [InlineData("I have served one term as director. Can I run again?", "yes")]
-    [InlineData("Can I run again for director after my second term?", "no")]
-    [InlineData("I have served one term as director. Can I have two more terms?", "no")]
     [InlineData("61 members. Quorum?", "13")]
     [InlineData("Seven ringers out of 61 fronted up to the AGM. Could it proceed?", "no")]
     [InlineData("Ayes 19, noes 6, abstentions 5 on the amendment. Carried?", "no")]
@@ -160,6 +154,10 @@ public sealed class AskFacts
     [InlineData("I am a learner. Can I borrow the handbells?", "Learners may borrow")]
     [InlineData("May visitors climb the spire?", "shall not climb")]
     [InlineData("How can we get rid of our treasurer?", "may be removed")]
+    [InlineData("Can a director stand for a third term?", "two consecutive terms")]
+    [InlineData("I have done two terms on the board back to back. Can I go again?", "two consecutive terms")]
+    [InlineData("I am an honorary member. Do I get a vote?", "may not vote")]
+    [InlineData("How long is a director's term?", "for two years")]
     public void The_first_quotation_has_the_answer_and_all_are_exact(string question, string words)
     {
         var clauses = Asked(question).Clauses;

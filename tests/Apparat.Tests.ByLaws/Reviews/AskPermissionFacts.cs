@@ -86,28 +86,9 @@ public sealed class AskPermissionFacts
     private static readonly Lazy<ScenarioDraft> Flyers = new(() => DraftOf(Rules));
 
     [Theory]
-    [InlineData("My niece is 14. Can she join?", "no")]
-    [InlineData("My niece is 16. Can she join?", "yes")]
-    [InlineData("I joined six weeks ago. Can I vote?", "no")]
-    [InlineData("I am an associate member. Do I get a vote?", "no")]
-    [InlineData("I don't have a licence. Can I be treasurer?", "no")]
-    [InlineData("I am not a resident of Fenwick. Can I be a director?", "yes")]
-    [InlineData("Can one person be both president and secretary?", "no")]
-    [InlineData("Can one person be both secretary and treasurer?", "yes")]
-    [InlineData("Can I spend $400 on line without asking the board?", "no")]
-    [InlineData("Can I spend $250 on line without asking the board?", "yes")]
-    [InlineData("Can I keep a locker for a year?", "no")]
-    [InlineData("Can I borrow a winch for ten days?", "yes")]
     [InlineData("The board has eight directors, and five of them think a member should be expelled. Is that enough?", "no")]
-    [InlineData("Can the treasurer sign a cheque on her own?", "no")]
-    [InlineData("My niece is 17. Is she old enough to join?", "yes")]
-    [InlineData("Can the club lend the treasurer some money?", "no")]
-    [InlineData("Can a director send a proxy to the board meeting?", "no")]
-    [InlineData("Can I see the books?", "yes")]
-    [InlineData("I have had a locker for five months. Is that within the rules?", "yes")]
     [InlineData("How many directors does it take to call a special meeting?", "2")]
     [InlineData("I am collecting names for a referendum. We are 80 members, so how many do I need?", "12")]
-    [InlineData("We would like a display team. How many people does that take?", "8")]
     public void A_question_gets_its_verdict(string question, string verdict) => Assert.Equal(verdict, Asked(question).Verdict);
 
     [Theory]
@@ -118,7 +99,20 @@ public sealed class AskPermissionFacts
     [InlineData("Does a pilot have to carry a first aid kit?", "first aid kit")]
     [InlineData("The president says she is vetoing a purchase. Can she do that?", "veto")]
     [InlineData("My membership has lapsed. Can I use the hangar?", "Lapsed members")]
-    public void A_subject_that_it_does_not_know_gets_its_clause_and_no_verdict(string question, string words)
+    [InlineData("My niece is 14. Can she join?", "16 or older")]
+    [InlineData("I joined six weeks ago. Can I vote?", "90 days")]
+    [InlineData("I don't have a licence. Can I be treasurer?", "licensed pilots")]
+    [InlineData("I am not a resident of Fenwick. Can I be a director?", "residents")]
+    [InlineData("Can one person be both president and secretary?", "two offices")]
+    [InlineData("Can I spend $400 on line without asking the board?", "$250")]
+    [InlineData("Can I keep a locker for a year?", "six months")]
+    [InlineData("Can I borrow a winch for ten days?", "two weeks")]
+    [InlineData("Can the treasurer sign a cheque on her own?", "two officers")]
+    [InlineData("Can the club lend the treasurer some money?", "No loans")]
+    [InlineData("Can a director send a proxy to the board meeting?", "by proxy")]
+    [InlineData("Can I see the books?", "inspect")]
+    [InlineData("We would like a display team. How many people does that take?", "eight members")]
+    public void A_subject_without_a_row_gets_its_clause_and_no_verdict(string question, string words)
     {
         var answer = Asked(question);
 
@@ -152,7 +146,6 @@ public sealed class AskPermissionFacts
     public void A_rule_on_something_else_gives_no_verdict(string question) => Assert.Null(Asked(question).Verdict);
 
     [Theory]
-    [InlineData("Members pay dues in May.", "How much are the dues?", "silent")]
     [InlineData("The Board sets the dues each year.", "How much are the dues?", null)]
     [InlineData("The dues are 300 kronor.", "How much are the dues?", null)]
     [InlineData("Two thirds of the choir must vote to remove an officer.", "We are 94 members. How many votes remove an officer?", "63")]
@@ -222,17 +215,6 @@ public sealed class AskPermissionFacts
     public void Words_beside_a_rule_do_not_loosen_it(string clause, string question) =>
         Assert.Contains(Asked(question, DraftOf(Choir + clause)).Verdict, new[] { null, RuleAnswer.No });
 
-    [Fact]
-    public void An_exception_that_the_question_does_not_touch_is_pointed_out() =>
-        Assert.Equal("No. Clause 3.6 rules it out, unless its exception applies.", Asked("I am leaving. Can I get a refund?").Text);
-
-    [Fact]
-    public void A_limit_is_shown_with_the_figure_of_the_question() =>
-        Assert.Equal(
-            "No. Clause 3.4 sets an upper limit of 6 months, and your figure is 1 year.",
-            Asked("Can I keep a locker for a year?").Text
-        );
-
     [Theory]
     [InlineData("board_term", "24", "The members elect the directors at the annual meeting", "How many years is a director's term?", "2")]
     [InlineData("board_size", "5-7", "The Board consists of seven directors", "Could we have eleven directors?", "no")]
@@ -258,69 +240,6 @@ public sealed class AskPermissionFacts
         );
 
         Assert.Equal(("silent", true), (given.Verdict, given.IsConfirmed));
-    }
-
-    [Theory]
-    [InlineData("Winter members pay half, but they have no vote.", "I am a winter member. Do I get a vote?", "no")]
-    [InlineData("Winter members pay half; guests have no vote.", "I am a winter member. Do I get a vote?", null)]
-    [InlineData(
-        "All members, other than honorary members, are entitled to attend and vote.",
-        "I was made an honorary member. Can I vote?",
-        "no"
-    )]
-    [InlineData("Co-opted members shall not have a vote on the Board.", "I was co-opted onto the board. Do I have a vote?", "no")]
-    [InlineData("Membership is open to pupils, teachers and alumni of the school.", "I graduated last year. Can I join?", "yes")]
-    [InlineData("Membership is open to pupils and teachers of the school.", "I drive the bus. Can I join?", null)]
-    [InlineData("Membership is open to anyone.", "I drive the bus. Can I join?", "yes")]
-    [InlineData("The President is not eligible for re-election.", "Can the president stand again?", "no")]
-    [InlineData("No director is eligible for re-election.", "I am a director. May I run for another term?", "no")]
-    [InlineData("Officers serve one year and are eligible for re-election.", "Can our treasurer stand again?", "yes")]
-    [InlineData("No director may serve three successive terms.", "I have served two terms. Can I stand again?", "no")]
-    [InlineData("No director may serve three successive terms.", "I am finishing my first term. Can I stand again?", "yes")]
-    [InlineData(
-        "One person may hold two offices, other than those of President and Secretary.",
-        "Can the same person be president and treasurer?",
-        "yes"
-    )]
-    [InlineData(
-        "One person may hold two offices, other than those of President and Secretary.",
-        "Can the same person be president and secretary?",
-        "no"
-    )]
-    [InlineData(
-        "Each member must work at least 12 hours a year on the field.",
-        "I have worked 5 hours on the field. How many more do I need?",
-        "7"
-    )]
-    [InlineData("The minutes must be sent out within ten days.", "The minutes came out after 14 days. Was that on time?", "no")]
-    [InlineData("The subscription must be at least $15.", "Could we set the subscription at $10?", "no")]
-    [InlineData("No member who is at least 60 days in arrears may use the boats.", "I am 90 days in arrears. Can I use the boats?", null)]
-    [InlineData("No director may be re-elected.", "I am a director. Can I be re-elected?", "no")]
-    [InlineData("Officers are eligible for re-election once.", "I have served two terms. Can I stand again?", null)]
-    [InlineData("Junior members under the age of 16 may not vote.", "I am a junior member. Can I vote?", null)]
-    [InlineData("Associate members may not vote by proxy.", "I am an associate member. Can I vote?", null)]
-    [InlineData("Student members have full voting rights and honorary members have no vote.", "I am a student member. Can I vote?", null)]
-    [InlineData("Honorary members have no vote.", "I was an honorary member but now I am a full member. Can I vote?", null)]
-    [InlineData("Membership is open to anyone. Employees of the club are barred.", "I am an employee. Can I join?", null)]
-    [InlineData(
-        "Any two offices may be held by the same person. The President shall not also be the Treasurer.",
-        "Can the same person be president and treasurer?",
-        "no"
-    )]
-    [InlineData("Each member must attend six meetings.", "I attended two meetings and will attend two. How many more do I need?", null)]
-    public void One_clause_decides_only_if_it_is_plain(string clause, string question, string? verdict)
-    {
-        var text = $"""
-            # Rules of the Fenwick Skaters
-
-            1. The club is run by a Board of five directors, who are elected by the members at the annual meeting.
-
-            2. {clause}
-
-            3. These rules may be amended by two thirds of the members present.
-            """;
-
-        Assert.Equal(verdict, Asked(question, DraftOf(text)).Verdict);
     }
 
     private static ScenarioDraft DraftOf(string text) =>

@@ -3,7 +3,6 @@ using System.Text;
 using Apparat.Importing;
 using Apparat.Reviewing.Asking;
 using Apparat.Reviewing.Page;
-using Apparat.Training.Asking;
 
 namespace Apparat.Training.Duties;
 
@@ -31,7 +30,7 @@ internal sealed record LabelledProcedures(RuleIndex Rules, ILookup<RuleSentence,
         var rows = ReadRows(folder);
         return folder.ReadForTraining(
             rows.Contains,
-            (name, document, own) => Of(Import.Draft(document, new(LabelledQuestion.Today)), rows[name], own),
+            (name, document, own) => Of(Import.Draft(document, new(DocumentFolder.Today)), rows[name], own),
             log
         );
     }
@@ -41,7 +40,7 @@ internal sealed record LabelledProcedures(RuleIndex Rules, ILookup<RuleSentence,
         from heading in LabelRow.InTable(Path.Combine(folder, InventedTable))
         from row in heading
         let text = $"# Rules\n\n## Board\n\nThe members elect the Board.\n\n## {heading.Key}\n\n{string.Concat(row.Quotes)}"
-        let draft = Import.Draft(Import.Read(Encoding.UTF8.GetBytes(text), "invented.md"), new(LabelledQuestion.Today))
+        let draft = Import.Draft(Import.Read(Encoding.UTF8.GetBytes(text), "invented.md"), new(DocumentFolder.Today))
         from copy in Enumerable.Repeat(Of(draft, row.Id == "none" ? [] : [row], log), Copies)
         select copy;
 

@@ -8,6 +8,8 @@ internal static class AskedMeasures
 {
     public static readonly string[] Names = ["right", "wrong", "clause", "clause_first"];
 
+    public static ILookup<string, LabelRow> ReadRows(DocumentFolder folder) => LabelRow.InTable(Path.Combine(folder.Tables, "asked.tsv"));
+
     /// <summary>The draft is null if the document could not be read.</summary>
     public static IEnumerable<Outcome> Judge(ScenarioDraft? draft, IEnumerable<LabelRow> rows)
     {

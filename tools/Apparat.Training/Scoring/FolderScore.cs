@@ -1,7 +1,6 @@
 using System.Text.Json.Nodes;
 using Apparat.Documents;
 using Apparat.Importing;
-using Apparat.Training.Asking;
 using Apparat.Training.Duties;
 
 namespace Apparat.Training.Scoring;
@@ -27,7 +26,7 @@ internal sealed record FolderScore(
     /// <summary>With readings, each document has the answers that are saved beside it, such as a language model's.</summary>
     public static FolderScore Measure(DocumentFolder folder, TextWriter log, bool withReadings = false)
     {
-        var (labels, asked, duties) = (LabelRow.In(folder.Tables), LabelledQuestion.ReadRows(folder), LabelledProcedures.ReadRows(folder));
+        var (labels, asked, duties) = (LabelRow.In(folder.Tables), AskedMeasures.ReadRows(folder), LabelledProcedures.ReadRows(folder));
         var judged = Cores.Map(
             folder.ListForScoring(name => labels.Contains(name) || asked.Contains(name) || duties.Contains(name)),
             Judge,
@@ -113,8 +112,8 @@ internal sealed record FolderScore(
         try
         {
             if (withReading)
-                return ByLawDocument.Open([file], new() { Today = LabelledQuestion.Today, Law = ImportChoices.NoLaw }).Draft;
-            return Import.Draft(Import.Read(File.ReadAllBytes(file), file), new(LabelledQuestion.Today) { Law = ImportChoices.NoLaw });
+                return ByLawDocument.Open([file], new() { Today = DocumentFolder.Today, Law = ImportChoices.NoLaw }).Draft;
+            return Import.Draft(Import.Read(File.ReadAllBytes(file), file), new(DocumentFolder.Today) { Law = ImportChoices.NoLaw });
         }
         catch (DocumentException e)
         {

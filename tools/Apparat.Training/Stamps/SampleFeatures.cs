@@ -3,9 +3,7 @@ using Apparat.ByLaws.Questions.Model;
 using Apparat.ByLaws.Questions.Text;
 using Apparat.Importing;
 using Apparat.Reviewing.Asking;
-using Apparat.Training.Asking;
 using Apparat.Training.Duties;
-using Ranks = Apparat.Reviewing.Asking.SentenceRelevance;
 
 namespace Apparat.Training.Stamps;
 
@@ -18,20 +16,6 @@ internal static class SampleFeatures
     private const int SentencesAtOnce = 6;
 
     private static readonly RoleNames Names = new("Committee", "Members", "President");
-
-    private static readonly (string Question, string Quote)[] Asked =
-    [
-        ("We have 140 members. What is the quorum at a general meeting?", "quorum at a general meeting"),
-        ("Four came to the Committee meeting. Is that enough?", "quorum of the Committee"),
-        ("Notice of the AGM went out 15 days before. Is that long enough?", "clear days"),
-        ("20 of the 30 members present voted to amend the rules. Did it pass?", "may be amended"),
-        ("How many of our 80 members must sign to call a special meeting?", "written request"),
-        ("Can the Treasurer spend $700 without approval?", "may spend"),
-        ("May I vote by proxy?", "by proxy"),
-        ("How long is the term of a Committee member?", "term of two years"),
-        ("How do we remove the President?", "may remove a Committee member"),
-        ("Are dogs allowed?", ""),
-    ];
 
     public static IEnumerable<string> DescribeReader()
     {
@@ -58,19 +42,13 @@ internal static class SampleFeatures
     /// <summary>These features build on the page of rules, so they also depend on the reader's weights.</summary>
     public static IEnumerable<string> DescribeProcedures()
     {
-        var draft = Import.Draft(ReadSample(), new(LabelledQuestion.Today));
+        var draft = Import.Draft(ReadSample(), new(DocumentFolder.Today));
         var rules = LabelledProcedures.AsTheReaderSees(draft);
         return rules
             .All.Select(new DutyFeatures(rules).Of)
             .Select((signs, at) => Describe($"sentence {at}", signs))
             .Append(string.Join(' ', [.. Enum.GetNames<ProcedureScope>(), .. Enum.GetNames<Duty>()]));
     }
-
-    /// <summary>So do these.</summary>
-    public static IEnumerable<string> DescribeQuestions() =>
-        LabelledQuestion
-            .Of(ReadSample(), Asked.Select(one => new LabelRow("", one.Question, "clause", [one.Quote])))
-            .SelectMany(DescribeQuestion);
 
     // Each sentence is among the best once, so every answer that it can propose is listed.
     private static IEnumerable<string> DescribeAnswers(DocumentTerms terms, int[] best)
@@ -94,22 +72,6 @@ internal static class SampleFeatures
                         .Select(choice => Describe($"weighed {q} {choice.Value?.Answer}", choice.Features))
                 )
         );
-    }
-
-    private static IEnumerable<string> DescribeQuestion(LabelledQuestion question, int number)
-    {
-        var sentences = question.Answerer.Sentences(question.Inquiry);
-        var probabilities = CandidateProbabilities.Softmax([
-            .. sentences.Select(choice => choice.Value is { } one && question.Sentences.Contains(one) ? 5.0 : 0),
-        ]);
-        var ranks = SentenceRelevance.Of(sentences.Select(choice => choice.Value), probabilities, question.Answerer.Rules);
-        return sentences
-            .Select(choice => Describe($"ranked {number}", choice.Features))
-            .Concat(
-                question
-                    .Answerer.Propose(question.Inquiry.With(ranks))
-                    .Select(choice => Describe($"proposed {number} {choice.Value.Verdict}", choice.Features))
-            );
     }
 
     // The order of features means nothing to the weights.

@@ -23,9 +23,6 @@ internal static class PhraseList
     /// <summary>What speaks for a reading of a question.</summary>
     public static PhraseList<Clue> Clues => field ??= new("clues.txt", Clue.Find, Cues.NamedWords);
 
-    /// <summary>What one may or may not do.</summary>
-    public static PhraseList<PermissionPhrase> Permissions => field ??= new("permissions.txt", PermissionPhrase.Find);
-
     /// <summary>What a valid vote needs.</summary>
     public static PhraseList<StepPhrase> Steps => field ??= new("steps.txt", StepPhrase.Find);
 

@@ -91,7 +91,7 @@ internal sealed class MeetingRowReader(RuleIndex rules, Forum forum, MeetingKind
             {
                 Readings = AsStated(row),
                 Rivals = [.. uncited.Against(row), .. uncited.OtherPeriods(row)],
-                Doubts = [.. row.Doubts, .. uncited.LimitsOn(row)],
+                Doubts = [.. row.Doubts, .. uncited.LimitsOn(row), .. rules.Provisos.Denying(row)],
                 Others = [.. uncited.OfferFor(row)],
                 IsOwnCase =
                     row.Id == RuleIds.Notice
@@ -142,7 +142,7 @@ internal sealed class MeetingRowReader(RuleIndex rules, Forum forum, MeetingKind
             Tie = isLost ? TieOutcome.Lost : null,
             HasCastingVote =
                 all.All(ForbidsCasting) ? false
-                : all.Any(p => p.OnCounting.Contains(MeetingPhrase.SecondVote) && !p.Cues.Contains(Cue.Exception)) ? true
+                : all.Any(p => p.OnCounting.Contains(MeetingPhrase.SecondVote) && !p.Cues.Overlaps([Cue.Exception, Cue.Negation])) ? true
                 : null,
         };
 
@@ -151,6 +151,6 @@ internal sealed class MeetingRowReader(RuleIndex rules, Forum forum, MeetingKind
             sentence.OnCounting.Contains(MeetingPhrase.EqualRights) && PhraseList.Subjects.Words(Subject.Tie, sentence.Stems).Count() == 1;
 
         static bool ForbidsCasting(RuleSentence sentence) =>
-            PhraseList.Permissions.NamesIn(sentence.Stems).Contains(PermissionPhrase.ForbidsCasting);
+            sentence.OnCounting.Overlaps([MeetingPhrase.NoCasting, MeetingPhrase.TieLoses]);
     }
 }

@@ -14,27 +14,6 @@ internal sealed class PlannerAnswers(Inquiry asked, RuleIndex rules, ResolvedMee
 
     private bool WantsRule => asked.WantsNumber || asked is { Kind: InquiryKind.Notice, Notice: null };
 
-    /// <summary>What the figure of a row gives by itself, for the learned model to choose from. Null if the row states no rule.</summary>
-    public RuleAnswer? Propose(RuleRow row)
-    {
-        if (
-            row
-            is { Sources: [], IsGiven: false }
-                or { Sources: [], HasFigure: false }
-                or { Part: MeetingRuleKind.Deadline, HasFigure: false }
-        )
-            return null;
-        var bare = row with
-        {
-            Rivals = [],
-            Doubts = row.Doubts.RemoveAll(doubt => doubt.Only is not null),
-            Unread = row.NeedsCertainPeople ? [CountProviso.CertainPeople] : [],
-        };
-        var planner = new MeetingPlanner(meeting with { Delivery = null }, formFor(row) with { CastingVote = null });
-        var answer = Refuse(row) ?? (WantsRule ? Require(planner, bare) : Say(planner.Count(bare), row, isTieLost: true));
-        return (answer with { CountedBy = (row, asked) }).RestingOn(rules.Of(row), row.Certainty);
-    }
-
     /// <summary>The answer by a row and all that goes with it.</summary>
     public RuleAnswer By(RuleRow row)
     {
@@ -49,7 +28,9 @@ internal sealed class PlannerAnswers(Inquiry asked, RuleIndex rules, ResolvedMee
         var deciding = answer.CountedBy?.Rule ?? row;
         if (answer.Verdict is { } verdict && new UnusedFactFinder(asked, rules).Against(verdict, row) is { } doubt)
             answer = answer.Withheld(doubt);
-        answer = HeuristicAnswers.Checked(answer with { CountedBy = (row, asked) }, asked);
+        answer = answer with { CountedBy = (row, asked) };
+        if (FindFaultInNumbers() is { } fault)
+            answer = answer.Instead(fault) with { Arithmetic = [] };
         answer = answer with { Caveats = [.. answer.Caveats.Union(CautionsOn(row))] };
         return answer.RestingOn(rules.Of(deciding).Concat(answer.Grounds), deciding.Certainty);
     }
@@ -69,6 +50,15 @@ internal sealed class PlannerAnswers(Inquiry asked, RuleIndex rules, ResolvedMee
                 Arithmetic = [],
                 Choices = [.. unlike.Prepend(likeliest).Select(Offer)],
             };
+    }
+
+    private string? FindFaultInNumbers()
+    {
+        if (asked.Purpose is null)
+            return null;
+        if (NumberMeaningAssignment.Contradiction(asked.Counts) is { } problem)
+            return $"These numbers do not fit: {problem}.";
+        return asked.Unplaced.IsEmpty ? null : InquiryWording.Unplaced(asked);
     }
 
     private IEnumerable<string> CautionsOn(RuleRow row)
@@ -145,7 +135,7 @@ internal sealed class PlannerAnswers(Inquiry asked, RuleIndex rules, ResolvedMee
     }
 
     /// <summary>A count as an answer. Its words are those that a meeting shows.</summary>
-    public RuleAnswer Say(CountView count, RuleRow row, bool isTieLost = false)
+    public RuleAnswer Say(CountView count, RuleRow row)
     {
         if (count.Missing is { } missing)
             return RequirementWording.AskFor(missing, row, asked);
@@ -153,7 +143,7 @@ internal sealed class PlannerAnswers(Inquiry asked, RuleIndex rules, ResolvedMee
         {
             CountVerdict.Carried or CountVerdict.Quorate => RuleAnswer.Yes,
             CountVerdict.Lost or CountVerdict.NoQuorum => RuleAnswer.No,
-            CountVerdict.Tied when (isTieLost || HasNoTieBreak) && formFor(row).Tally.Candidates.IsEmpty => RuleAnswer.No,
+            CountVerdict.Tied when HasNoTieBreak && formFor(row).Tally.Candidates.IsEmpty => RuleAnswer.No,
             _ => null,
         };
         var text = verdict is null ? count.Text : $"{Writing.Capital(verdict)}, {char.ToLowerInvariant(count.Text[0])}{count.Text[1..]}";

@@ -61,18 +61,6 @@ public sealed record RuleAnswer(string Text, string? Verdict = null)
     /// <summary>The rule that it was counted by, and the reading of the question; null if nothing was counted.</summary>
     internal (RuleRow Rule, Inquiry Asked)? CountedBy { get; init; }
 
-    /// <summary>Whether it takes a number straight from its sentence. That never stands where a row has the figure.</summary>
-    internal bool IsByBareNumber { get; init; }
-
-    /// <summary>Why a verdict by that rule may not answer the question, as words to put before it; mostly null.</summary>
-    internal string? Reservation { get; init; }
-
-    /// <summary>Whether it holds whatever other sentence is closer, as an "only" does, or the lack of any sum of money.</summary>
-    internal bool IsPlain { get; init; }
-
-    /// <summary>The first words of its <see cref="SentenceRuling.Reason"/>, if it comes from a ruling.</summary>
-    internal string Reason { get; init; } = "";
-
     /// <summary>The sentences that it rests on, from which <see cref="Clauses"/> is made.</summary>
     internal ImmutableArray<RuleSentence> Grounds { get; init; } = [];
 
@@ -105,10 +93,6 @@ public sealed record RuleAnswer(string Text, string? Verdict = null)
     /// <summary>The doubt and the figures. Whether they are enough is left out, since a reader would take that for the answer.</summary>
     internal RuleAnswer Withheld(string doubt) =>
         Instead($"{doubt} Apart from that: {(Verdict is Yes or No ? BareText.Split(". ", 2)[^1] : Text)}");
-
-    /// <summary>The same without a verdict, after a <see cref="Reservation"/>.</summary>
-    internal RuleAnswer Reserved(string? reservation) =>
-        reservation is null || Verdict is null ? this : Instead($"{reservation} {BareText}") with { Reservation = reservation };
 
     /// <summary>The same, resting on these sentences. Unless the user has confirmed their reading, it says so.</summary>
     internal RuleAnswer RestingOn(IEnumerable<RuleSentence?> sentences, Certainty certainty = Certainty.PleaseCheck)

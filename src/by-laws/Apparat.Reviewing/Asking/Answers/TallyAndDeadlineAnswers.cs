@@ -46,7 +46,7 @@ internal static class TallyAndDeadlineAnswers
             || inquiry.OnCounting.Overlaps([MeetingPhrase.SomeLeft, MeetingPhrase.SomeBarred])
         )
             return null;
-        var rule = HeuristicAnswers.FindRule(inquiry, rules);
+        var rule = new RowPicker(inquiry, rules).Listed;
         if (rule is not { Unread: [], Readings: [{ Tests: [{ CountsHeads: false, Amount.IsShare: true, Required.IsPlain: true }] }] })
             return null;
         var percentages = inquiry.Stems.Where((_, at) => inquiry.Stems.ElementAtOrDefault(at + 1) == "%").Select(StemTokenizer.Number);

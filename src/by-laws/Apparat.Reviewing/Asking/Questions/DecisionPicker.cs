@@ -47,7 +47,9 @@ internal sealed class DecisionPicker(RuleIndex rules)
         RuleRow? Due(string? of) => meeting.Find(RuleIds.NoticeOf(of)) is { HasFigure: true } row ? row : null;
 
         RuleRow? Unlisted(MeetingRuleKind part) =>
-            meeting.Unlisted.Where(row => row.Part == part && row.Matters.Contains(id)).MaxBy(row => asked.Ranks?[rules.Of(row)[0]] ?? 0)
+            meeting
+                .Unlisted.Where(row => row.Part == part && row.Matters.Contains(id))
+                .MaxBy(row => rules.Relevance(asked)[rules.Of(row)[0].Index])
                 is { } found
                 ? RowOf(rules.FiguresOf(found)[0], part, asked, meeting)
                 : null;

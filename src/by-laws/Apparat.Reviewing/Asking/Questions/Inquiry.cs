@@ -6,7 +6,7 @@ namespace Apparat.Reviewing.Asking;
 /// <summary>What sort of answer a question wants.</summary>
 public enum InquiryKind
 {
-    /// <summary>Any other subject: a line of the page of rules, or else passages.</summary>
+    /// <summary>Any other subject: a rule without a count, or else passages.</summary>
     Other,
 
     /// <summary>How many must be there.</summary>
@@ -143,26 +143,15 @@ internal sealed record Inquiry(InquiryKind Kind, Forum Forum, Subject? Matter)
     /// <summary>The stems before those.</summary>
     public string[] Story => Stems[..Math.Max(0, Stems.AsSpan().IndexOf(Asking))];
 
-    /// <summary>The words for the party that is to act: "board" in "can the board do it?".</summary>
-    public string[] Actor { get; init; } = [];
-
-    /// <summary>The words for what somebody is said to be.</summary>
-    public string[] Has { get; init; } = [];
-
-    /// <summary>The words for what somebody is said not to be, have or have done.</summary>
-    public string[] Lacks { get; init; } = [];
-
-    public StatedQuantity[] Measures { get; init; } = [];
+    /// <summary>The <see cref="Units"/> of its numbers, and that which it asks for.</summary>
+    public HashSet<string> Measures { get; init; } = [];
 
     /// <summary>Says which of its numbers is not the user's; null if all are.</summary>
     public string? Assumed { get; init; }
 
-    /// <summary>Where the document answers it; null for a form, and until its words are looked up.</summary>
-    public SentenceRelevance? Ranks { get; init; }
-
     /// <summary>What "how many" counts.</summary>
     public string? AskedUnit =>
-        Array.FindIndex(Asking, stem => stem is "many" or "fewest") is >= 0 and var at ? StatedQuantity.NounAfter(Asking, at)
+        Array.FindIndex(Asking, stem => stem is "many" or "fewest") is >= 0 and var at ? Units.NounAfter(Asking, at)
         : Asking is [.., "in", "year" or "month" or "day", _] ? Asking[^2]
         : null;
 
@@ -268,8 +257,6 @@ internal sealed record Inquiry(InquiryKind Kind, Forum Forum, Subject? Matter)
         !Subjects.Overlaps([Subject.Absentee, Subject.Unmet, Subject.Adjourn])
         && !(Kind == InquiryKind.Quorum && (Matter is not null || Subjects.Contains(Subject.Special)))
         && Array.TrueForAll(Topics, topic => topic.Contains(PassageSearch.KeyOf(Matter)));
-
-    public Inquiry With(SentenceRelevance ranks) => this with { Ranks = ranks, Rivals = [.. Rivals.Select(rival => rival.With(ranks))] };
 
     /// <summary>The same with a number, unless it has one for that already.</summary>
     public Inquiry Assuming(Counted what, int? count) =>

@@ -62,7 +62,6 @@ internal static class InquiryReader
             .ToHashSet();
         TellOustingApart(subjects, cues, stems);
 
-        var story = stems[..Math.Max(0, stems.AsSpan().IndexOf(asking))];
         return new(InquiryKind.Other, Forum.Unknown, null)
         {
             Stems = stems,
@@ -70,10 +69,8 @@ internal static class InquiryReader
             Topics = Inquiry.TopicsIn(stems),
             AskedSubjects = PhraseList.Subjects.NamesIn(asking),
             OnCounting = PhraseList.Meetings.NamesIn(stems),
-            Actor = ActorAndTraitReader.Actor(WithBoard(asking, names)),
-            Has = ActorAndTraitReader.Has(story, asking),
-            Lacks = ActorAndTraitReader.Lacks(story),
-            Measures = [.. StatedQuantity.In(ParsedText.Of(question).Stems)],
+
+            Measures = [.. Units.In(ParsedText.Of(question).Stems), .. asks.Contains(Cue.AskLength) ? [Units.Time] : Array.Empty<string>()],
             Subjects = [.. subjects],
             Cues = [.. cues.Where(cue => !cue.Name.StartsWith("ask-", StringComparison.Ordinal)), .. asks],
             WantsNumber = asks.Overlaps([Cue.AskNumber, Cue.AskTime]) && !asks.Contains(Cue.AskMore),

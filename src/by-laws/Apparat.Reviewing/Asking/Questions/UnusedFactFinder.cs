@@ -101,7 +101,7 @@ internal sealed class UnusedFactFinder(Inquiry asked, RuleIndex rules)
             return "Your question tells of a refusal or a missing step, which Apparat cannot weigh.";
         return
             asked.OnCounting.Contains(MeetingPhrase.OpenVote)
-            && rules.Closest(asked, SentenceRelevance.Close).Union(clause).FirstOrDefault(p => p.Stems.Contains("ballot")) is { } ballot
+            && rules.Closest(asked, PassageSearch.Close).Union(clause).FirstOrDefault(p => p.Stems.Contains("ballot")) is { } ballot
             ? $"{Writing.Capital(ballot.Passage.Citation)} may ask for a ballot."
             : null;
     }

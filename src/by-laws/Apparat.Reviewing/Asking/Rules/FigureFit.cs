@@ -58,10 +58,6 @@ internal sealed class FigureFit(RuleIndex rules, Inquiry inquiry)
         };
     }
 
-    /// <summary>Some rules hold for one size of a body: "with 12 members, the quorum is 7".</summary>
-    public bool IsForThisSize(RuleSentence sentence) =>
-        sentence.Stems is ["if" or "when" or "dur" or "with", ..] && sentence.Stems.Contains($"{inquiry[Counted.Members]}");
-
     private static string[] Committee(string[] question, string[] board) =>
         Array.IndexOf(question, StemTokenizer.Stem("committee")) is > 0 and var at
         && PassageSearch.IsTelling(question[at - 1])

@@ -5,12 +5,18 @@ namespace Apparat.Reviewing.Asking;
 /// <summary>Ranks the sentences of a document by BM25 (Robertson and Zaragoza 2009), with subjects as further words.</summary>
 internal sealed class PassageSearch
 {
+    /// <summary>The score from which a sentence is about as close as the best.</summary>
+    public const double Close = 0.8;
+
     private const double Saturation = 1.2;
     private const double LengthEffect = 0.4;
     private const double OfHeading = 0.6;
     private const double OfNeighbour = 0.15;
     private const double OfSubject = 1.5;
     private const double OfBackground = 0.7;
+    private const double OfCited = 1.3;
+    private const double OfLikeMeasure = 1.5;
+    private const double ForAllTopics = 0.4;
 
     // So that "resign" finds "resignation".
     private const int KeyLength = 6;
@@ -31,15 +37,27 @@ internal sealed class PassageSearch
     }
 
     /// <summary>A score for each sentence, by its index; 1 for the best, and 0 if it shares nothing with the question.</summary>
-    public double[] Scores(Inquiry inquiry)
+    /// <param name="inquiry">The question.</param>
+    /// <param name="cited">The sentences of the rows that it is about.</param>
+    public double[] Scores(Inquiry inquiry, HashSet<RuleSentence> cited)
     {
         var scores = Points(inquiry);
+        // For a count, the fit of a figure takes the place of these signs.
+        foreach (var sentence in inquiry.Kind == InquiryKind.Other ? _all : [])
+            scores[sentence.Index] *= (cited.Contains(sentence) ? OfCited : 1) * FitOf(sentence, inquiry);
         var best = scores.DefaultIfEmpty().Max();
         return best > 0 ? Array.ConvertAll(scores, score => score / best) : scores;
     }
 
-    /// <summary>The same on the scale of BM25, which also tells how close the best one is.</summary>
-    public double[] Points(Inquiry inquiry)
+    // A question that tells of an age or a sum is mostly decided by a sentence with one.
+    private static double FitOf(RuleSentence sentence, Inquiry inquiry)
+    {
+        var hasLikeMeasure = inquiry.Measures.Count > 0 && sentence.Measures.Overlaps(inquiry.Measures);
+        var shareOfTopics = inquiry.Topics.Count(sentence.Keys.Overlaps) / Math.Max(1.0, inquiry.Topics.Length);
+        return (hasLikeMeasure ? OfLikeMeasure : 1) * (1 + (ForAllTopics * shareOfTopics));
+    }
+
+    private double[] Points(Inquiry inquiry)
     {
         var asked = KeysOf(inquiry.Asking, inquiry.AskedSubjects).ToHashSet();
         var scores = new double[_all.Length];
@@ -94,7 +112,7 @@ internal sealed class PassageSearch
     /// <summary>Whether a sentence or a heading of the document has a key.</summary>
     public bool Has(string key) => _uses.ContainsKey(key);
 
-    public double Rarity(string key)
+    private double Rarity(string key)
     {
         var uses = _uses.GetValueOrDefault(key);
         return StableMath.Log(1 + ((_all.Length - uses + 0.5) / (uses + 0.5)));

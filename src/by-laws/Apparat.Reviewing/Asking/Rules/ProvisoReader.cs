@@ -88,6 +88,13 @@ internal sealed class ProvisoReader(RuleIndex rules)
         static string OnAbsent(RuleSentence near) => $"the rule of {near.Passage.Citation} on those who are away or leave";
     }
 
+    /// <summary>The sentences by which some majority is not enough, unless they are on another grave decision than a rule is.</summary>
+    public IEnumerable<CountProviso> Denying(RuleRow rule) =>
+        from sentence in rule.Part == MeetingRuleKind.Majority ? rules.All : []
+        where sentence.DeniesMajority
+        where sentence.Subjects.Contains(rule.Matter) || !sentence.Subjects.Overlaps(DecisionSubjects.Grave)
+        select new CountProviso($"{sentence.Passage.Citation}, “{sentence.Text.TrimEnd('.')}”", CanSave: false) { ChangesFigure = true };
+
     // "While the club has fewer than 40 members, ...": a number of members that nobody has to reach.
     private bool OpensWithSize(StatedCount count)
     {

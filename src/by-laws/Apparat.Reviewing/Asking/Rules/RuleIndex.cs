@@ -119,13 +119,14 @@ internal sealed class RuleIndex
             Question = fact.Question,
             ForumScore = fact.Question.IsAbout(AnswerRoles.Board) ? -1 : 1,
         };
-        return fact.Answer is { Count: null, Value.Text: not "yes" }
+        var mayBeDenied = purpose == CountPurpose.Vote && source.DeniesMajority && !fact.IsGiven;
+        return mayBeDenied || fact.Answer is { Count: null, Value.Text: not "yes" }
             ? [own with { Count = null }]
             : [.. fact.Answer.Counts.Select(count => own with { Count = count })];
     }
 
     /// <summary>A score for each sentence, by its index; 1 for the closest.</summary>
-    public double[] Relevance(Inquiry inquiry) => inquiry.Ranks?.Relevance ?? Search.Scores(inquiry);
+    public double[] Relevance(Inquiry inquiry) => Search.Scores(inquiry, [.. AskedRows.For(inquiry, this).SelectMany(row => Of(row))]);
 
     /// <summary>The sentences that score at least so much in the search, the closest first.</summary>
     public IEnumerable<RuleSentence> Closest(Inquiry inquiry, double least)

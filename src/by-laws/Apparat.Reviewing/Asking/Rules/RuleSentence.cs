@@ -53,11 +53,12 @@ internal sealed class RuleSentence(ImportedSentence sentence, Passage passage, S
     /// <summary>What it says that matters to a count.</summary>
     public IReadOnlySet<MeetingPhrase> OnCounting => Words.Find(PhraseList.Meetings);
 
+    /// <summary>Whether it names a majority only to say that this is not enough. No rule is drawn from such a sentence.</summary>
+    public bool DeniesMajority => Cues.Contains(Cue.DeniedMajority);
+
     public bool HasFormula => RequiredCountReader.IsFormula(Words.Tokens);
 
-    public ModalClause[] Norms => field ??= [.. ModalClause.In(this)];
-
-    public StatedQuantity[] Measures => field ??= [.. StatedQuantity.In(Stems)];
+    public HashSet<string> Measures => field ??= Units.In(Stems);
 
     /// <summary>Its words and subjects as the search knows them.</summary>
     public HashSet<string> OwnKeys => field ??= [.. PassageSearch.KeysOf(Stems, Subjects)];

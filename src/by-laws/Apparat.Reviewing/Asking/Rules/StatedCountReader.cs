@@ -19,6 +19,8 @@ internal sealed class StatedCountReader(RuleIndex rules)
         var (text, figures) = FiguresIn(sentence);
         if (sentence.Stems is ["for", "exampl" or "instanc", ..])
             return [];
+        if (sentence.DeniesMajority)
+            return figures.Take(1).Select(figure => Read(sentence, text, figure) with { Count = null });
         if (sentence.Cues.Contains(Cue.Anyone) && !figures.Exists(f => Read(sentence, text, f).Cues.Contains(Cue.UseQuorum)))
             return [new(sentence, CountPurpose.Quorum, new(Quantity.WhoeverIsPresent)) { ForumScore = sentence.ForumScore }];
         var found = new List<StatedCount>();

@@ -36,8 +36,4 @@ internal static class NamedPartyReader
     /// <summary>The offices, the board and the adviser, as far as they are named.</summary>
     public static HashSet<string> Officials(string[] stems) =>
         [.. In(stems).Except([Members]), .. stems.Where(stem => stem is "advisor" or "adviser").Select(_ => "adviser")];
-
-    /// <summary>False if words are about certain offices, and the question names none of them.</summary>
-    public static bool IsOfOffice(string[] words, string[] question) =>
-        Offices(words) is var offices && (offices.Count == 0 || offices.Overlaps(Offices(question)));
 }

@@ -1,0 +1,32 @@
+namespace Apparat.Reviewing.Asking;
+
+/// <summary>Counts every likely reading of a question by every likely row. A verdict stands only if they agree.</summary>
+internal sealed class CountAnswers(RuleIndex rules, DecisionPicker decisions)
+{
+    /// <summary>Null if no row is on what is asked.</summary>
+    public RuleAnswer? To(Inquiry asked)
+    {
+        var answer = OnOneReading(asked);
+        if (answer?.Verdict is not { } verdict)
+            return answer;
+        return asked.Rivals.FirstOrDefault(rival => rival.NeedsFigure && (OnOneReading(rival)?.Verdict ?? verdict) != verdict) is { } other
+            ? answer.Instead(
+                $"That depends on what you mean. Another reading: {InquiryWording.Of(other, rules)} As it was understood: {answer.BareText}"
+            )
+            : answer;
+    }
+
+    private RuleAnswer? OnOneReading(Inquiry inquiry)
+    {
+        var picker = new RowPicker(inquiry, rules);
+        if (picker.Pick() is not [var row, .. var others])
+            return null;
+        var asked = inquiry.Forum == Forum.Unknown ? inquiry.Of(row.Key.Body) : inquiry;
+        var answers = new PlannerAnswers(asked, rules);
+        var mayNameDecision = row.Id == RuleIds.Ordinary && asked is { Topics: not [], Way: null } && others is [];
+        var answer = mayNameDecision ? answers.ByOrdinary(row, decisions.UncommonAt(rules.Decisions(asked))) : answers.ByOneOf(row, others);
+        return answer.Verdict is null || picker.IsSure(row)
+            ? answer
+            : answer.Instead($"Apparat is not sure that this rule{row.Cited} decides your case. If it does: {answer.BareText}");
+    }
+}

@@ -1,0 +1,89 @@
+using Apparat.English;
+using Apparat.Rulebooks.Chains;
+
+namespace Apparat.Reviewing.Asking;
+
+/// <summary>Shows the rows that a question is about, each with all its conditions.</summary>
+internal sealed class FactAnswers(Inquiry asked, RuleIndex rules)
+{
+    private readonly LinkWording _names = new(rules.Book);
+
+    private bool HasOneTopic =>
+        Inquiry.TopicsIn(asked.Asking).Count(topic => !topic.Any(PassageSearch.IsSubject)) <= 1
+        && asked.AskedSubjects.Intersect(DecisionSubjects.All).Count() <= 1;
+
+    /// <summary>Null if it is about no row, or if a quotation is the safer answer.</summary>
+    public RuleAnswer? Find()
+    {
+        var rows = AskedRows.For(asked, rules).FindAll(IsStated);
+        if (rows is [])
+            return null;
+        var verdict = new RowVerdict(asked, rules, rows).Find();
+        if (verdict is null && !(rows.TrueForAll(row => row.IsGiven) ? MayShowGiven(rows) : MayShowDrafted(rows)))
+            return null;
+        var opening = verdict switch
+        {
+            RuleAnswer.Yes or RuleAnswer.No => $"{Writing.Capital(verdict)}. ",
+            null when asked.IsYesOrNo => "Check your case against this rule. ",
+            _ => "",
+        };
+        var sources = rows.SelectMany(row => row.Sources.Concat(RowLimits.Of(row, rules.Book).SelectMany(limit => limit.Sources)));
+        return new RuleAnswer(opening + string.Join(' ', rows.Select(Say).Distinct()), verdict).RestingOn(
+            rules.Of(sources),
+            rows.Min(row => row.Certainty)
+        );
+    }
+
+    private static bool IsStated(Row row) =>
+        row is not (GapRow or ProxyRow { AreAllowed: null } or RuleRow { Tie: null, HasCastingVote: null });
+
+    private bool MayShowGiven(List<Row> rows) => HasOneTopic || (asked.IsYesOrNo && HasClosestSentence(rows));
+
+    // A drafted row may lack a limit of its sentence. After "may they?", it would be taken for a yes.
+    private bool MayShowDrafted(List<Row> rows)
+    {
+        var asksForTheRow = rows[0] switch
+        {
+            PowerRow or SeatRow or FirstPeriodRow => asked.Cues.Contains(Cue.AskWho) && HasClosestSentence(rows),
+            TermRow or SizeRow => NamedPartyReader.In(asked.Stems).SetEquals([rows[0].Key.Body]),
+            _ => false,
+        };
+        return asksForTheRow && HasOneTopic && asked.Story is [] && !rows.Exists(HasUnreadLimit);
+    }
+
+    private bool HasClosestSentence(List<Row> rows) => rules.Closest(asked, 1).Intersect(rows.SelectMany(row => rules.Of(row))).Any();
+
+    private bool HasUnreadLimit(Row row) =>
+        !row.Qualifiers.IsEmpty || rules.Of(row).Any(sentence => sentence.Cues.Overlaps([Cue.Negation, Cue.Exception, Cue.Approval]));
+
+    private string Say(Row row) =>
+        $"{Describe(row)}{row.Cited}."
+        + string.Concat(RowLimits.Of(row, rules.Book).Select(limit => $" {limit.Text}{Excerpt.Cite(limit.Sources)}."));
+
+    private string Describe(Row row)
+    {
+        var body = _names.The(row.Key.Body);
+        return row switch
+        {
+            PowerRow { Key.Body: BodyIds.Automatic } => $"No decision is needed to {AimOf(row)}",
+            PowerRow => $"The power to {AimOf(row)} lies with {body}",
+            SeatRow seats => $"Who chooses {body}: {Describe(seats)}",
+            FirstPeriodRow first => $"Who chooses {body} at first, {first.Period}: {Describe(first.Seats)}",
+            TermRow => $"The term of {body}: {FactWording.Of(row)}",
+            TermLimitRow => $"The limit on terms for {body}: {FactWording.Of(row)}",
+            SizeRow => $"The seats of {body}: {FactWording.Of(row)}",
+            ProxyRow { MostHeld: not null } => $"Proxies at a meeting of {body}: {FactWording.Of(row)}",
+            ProxyRow proxies => $"Proxies are {(proxies.AreAllowed == true ? "" : "not ")}allowed at a meeting of {body}",
+            RuleRow { Tie: not null, IsDraft: false } => $"On a tie at a meeting of {body}, {FactWording.Of(row)}",
+            RuleRow { HasCastingVote: true } => $"On a tie, {RowWording.Of(TieOutcome.CastingVote)}",
+            _ => "There is no casting vote",
+        };
+    }
+
+    private string Describe(SeatRow seats) =>
+        seats.Groups is [{ Amount: SeatCountQualifier.Rest, Consent: null, PerBranch: null, By.IsBody: true } all]
+            ? _names.The(all.By.Id)
+            : FactWording.Of(seats, chooser => _names.The(chooser.Id));
+
+    private static string AimOf(Row power) => InquiryWording.Aim(Subject.Find(power.Id)) ?? InquiryWording.AimOf(power);
+}

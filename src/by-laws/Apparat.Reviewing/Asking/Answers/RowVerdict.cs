@@ -1,0 +1,109 @@
+namespace Apparat.Reviewing.Asking;
+
+/// <summary>The yes, no or number that some rows give. A yes takes a plain question and a row without a condition.</summary>
+internal sealed class RowVerdict(Inquiry asked, RuleIndex rules, List<Row> rows)
+{
+    private readonly PlainClaim? _claim = PlainClaim.AskedIn(asked, rules.Book);
+
+    private bool IsAboutBoard => NamedPartyReader.In(asked.Stems).SetEquals([BodyIds.Board]) && !asked.Stems.Contains("officer");
+
+    // In "I am a junior. Can I vote by proxy?" the story may be what decides.
+    private bool HasStory => asked.Asking.Length < asked.Stems.Length;
+
+    /// <summary>Null if they leave the question open.</summary>
+    public string? Find()
+    {
+        if (!asked.IsYesOrNo)
+            return rows is [{ Certainty: not Certainty.PleaseCheck } row] && IsAboutBoard && IsUnlimited(row) ? FigureOf(row) : null;
+        if (rows.TrueForAll(row => Denies(row) && IsWholeDenial(row)))
+            return RuleAnswer.No;
+        // Any of several powers will do, but a rule on ties or seats must hold throughout.
+        var isGranted = rows[0] is PowerRow ? rows.Exists(IsFreeGrant) : rows.TrueForAll(IsFreeGrant);
+        return isGranted && !HasStory ? RuleAnswer.Yes : null;
+    }
+
+    private string? FigureOf(Row row) =>
+        (row, asked.AskedUnit) switch
+        {
+            (TermRow { Months: { } months }, "month") => $"{months}",
+            (TermRow { Months: { } months }, "year") when months % NoticeLength.MonthsInAYear == 0 =>
+                $"{months / NoticeLength.MonthsInAYear}",
+            (SizeRow { Least: { } least } size, _) when least == size.Most && asked is { WantsNumber: true, Topics.Length: <= 1 } =>
+                $"{least}",
+            _ => null,
+        };
+
+    private bool Denies(Row row) =>
+        row switch
+        {
+            ProxyRow { AreAllowed: false } => asked.IsMay && asked.AskedSubjects.Contains(Subject.Proxy),
+            SizeRow { Certainty: not Certainty.PleaseCheck } size => asked.IsMay && IsAboutBoard && IsOutside(size),
+            _ when _claim is null => false,
+            RuleRow ties => !HasCastingVote(ties),
+            SeatRow { IsGiven: true } seats => seats.Groups.All(group =>
+                group.By.IsBody && group.By.Id != _claim.Body && group.Consent is null
+            ),
+            PowerRow { IsGiven: true } power => power.Key.Body != _claim.Body && AreAllHoldersKnown(_claim),
+            _ => false,
+        };
+
+    private bool IsOutside(SizeRow size) =>
+        (asked[Counted.Seats] ?? asked[Counted.Members]) is { } seats && !HasStory && (seats < size.Least || seats > size.Most);
+
+    // A person confirms amending and removing body by body. The chair may also be removed as one of the board.
+    private bool AreAllHoldersKnown(PlainClaim claim) =>
+        claim.Rule switch
+        {
+            RuleIds.RemoveChair => false,
+            _ when rules.Book.IsComplete => true,
+            RuleIds.Amend or RuleIds.Remove => rules.Book.Rows.Any(row =>
+                row is GapRow { IsGiven: true } && row.Key == new RuleKey(claim.Body, claim.Rule)
+            ),
+            _ => rows.TrueForAll(row => row.IsConfirmed),
+        };
+
+    private bool IsWholeDenial(Row row) => IsUnlimited(row) && (row.IsGiven || !rules.Of(row).Any(NamesCases));
+
+    private static bool NamesCases(RuleSentence sentence) =>
+        sentence.Cues.Contains(Cue.Exception) || sentence.Subjects.Overlaps([Subject.Elect, .. DecisionSubjects.Grave]);
+
+    private bool IsFreeGrant(Row row) =>
+        _claim is not null && Grants(row, _claim.Body) && IsUnlimited(row) && (AreLimitsRead(row) || SaysNothingElse(row));
+
+    private bool Grants(Row row, string body) =>
+        row switch
+        {
+            PowerRow or ProxyRow { AreAllowed: true, Limit: null } => row.Key.Body == body,
+            SeatRow seats => seats.Groups.All(group => group.By.Id == body && group.Consent is null),
+            // The row does not say whose casting vote it is.
+            RuleRow ties => HasCastingVote(ties)
+                && body == BodyIds.Chair
+                && rules.Of(row).All(sentence => sentence.Subjects.Contains(Subject.Chair)),
+            _ => false,
+        };
+
+    private static bool HasCastingVote(RuleRow ties) => ties is { Tie: TieOutcome.CastingVote } or { Tie: null, HasCastingVote: true };
+
+    private bool IsUnlimited(Row row) => !RowLimits.Of(row, rules.Book).Any();
+
+    // To confirm who has a power is not to confirm that it is free.
+    private bool AreLimitsRead(Row row) =>
+        row is PowerRow power
+            ? rules.Book.Find<FreeRow>(power) is { IsGiven: true, IsFree: true }
+            : row.IsGiven && rules.Book.IsReadByModel;
+
+    // No list has all the ways to limit a power, so any further word counts as one.
+    private bool SaysNothingElse(Row row) =>
+        rules.IsWhole
+        && rules.Of(row) is [var source]
+        && PlainClaim.In(source.Stems, rules.Book) == _claim
+        && !rules.All.Any(other => other != source && MayLimit(other, source));
+
+    private static bool MayLimit(RuleSentence other, RuleSentence source)
+    {
+        var subjects = source.Subjects.Intersect([.. DecisionSubjects.All, Subject.Tie, Subject.Proxy]);
+        var follows = other.Index == source.Index + 1;
+        var goesOn = RuleIndex.AreOneClause(other, source) || other.Cues.Overlaps([Cue.Negation, Cue.Exception, Cue.Approval]);
+        return other.Subjects.Overlaps(subjects) || other.Cues.Contains(Cue.OnOtherClause) || (follows && goesOn);
+    }
+}

@@ -1,0 +1,61 @@
+namespace Apparat.Reviewing.Asking;
+
+/// <summary>Says that a document has no rule on something. That takes a sure gap in the rulebook, or the lack of every word for the subject.</summary>
+internal sealed class SilenceAnswers(Inquiry asked, RuleIndex rules)
+{
+    private const string NoRule = "Apparat found no rule on this.";
+    private const string NoWords = "The document seems to be silent on this: it has none of the usual words for the subject.";
+
+    /// <summary>Null if the document may say something.</summary>
+    public RuleAnswer? Find()
+    {
+        if (!rules.IsWhole)
+            return null;
+        if (FindGap() is { } gap)
+            return new RuleAnswer(NoRule, RuleAnswer.Silent).RestingOn([], gap.Certainty);
+        return LacksSubject() ? new RuleAnswer(NoWords, RuleAnswer.Silent).RestingOn([]) : null;
+    }
+
+    private Row? FindGap()
+    {
+        if (!asked.NeedsFigure)
+            return AskedRows.For(asked, rules) is [GapRow { IsConfirmed: true } gap] ? gap : null;
+        if (!asked.IsPlain || new RowPicker(asked, rules).Listed is not { HasFigure: false, Sources: [] } listed)
+            return null;
+        var key = listed.Key with { Case = null };
+        return listed.IsConfirmed
+            ? listed
+            : rules.Book.Rows.FirstOrDefault(row => row is GapRow { Certainty: Certainty.Sure } && row.Key == key);
+    }
+
+    private bool LacksSubject()
+    {
+        // In "what becomes of the dues if we disband?" the dues are not what is asked about.
+        if (asked.Matter is Subject.Dissolve or Subject.Merge)
+            return IsAbsent(asked.Matter.Value);
+        if (asked.Stems is [])
+            return AreAllAbsent(asked.Subjects);
+        // In "who signs when we rent a hall?" the rent is only the occasion.
+        string[] words = [.. asked.Asking.TakeWhile((stem, at) => at == 0 || stem != "when")];
+
+        // Everyday words name a subject only loosely: "who draws up the budget?" is not about a draw.
+        var takesEverydayWords = !asked.NeedsFigure && words is not ["who" or "wher" or "what", ..];
+        return AreAllAbsent(PhraseList.Subjects.NamesIn(words, takesEverydayWords));
+    }
+
+    private bool AreAllAbsent(IEnumerable<Subject> subjects) =>
+        subjects.Where(PhraseList.Subjects.IsMarked).ToList() is [_, ..] marked && marked.TrueForAll(IsAbsent);
+
+    private bool IsAbsent(Subject subject) =>
+        !rules.All.Any(sentence => sentence.About(subject) > 0)
+        && !HasPower(subject)
+        && PhraseList.Subjects.Words(subject, asked.Stems).All(IsUnheardOf);
+
+    // A reply may have read it in other words, or in another language.
+    private bool HasPower(Subject subject) =>
+        rules.Book.Rows.Any(row => row is PowerRow { IsGiven: true } && row.Id.StartsWith(subject.Name, StringComparison.Ordinal));
+
+    // "Year end" names the fiscal year, but a document with both words may well answer the question.
+    private bool IsUnheardOf(string[] phrase) =>
+        Inquiry.TopicsIn(phrase) is var topics && (topics is [] || topics.Any(topic => !topic.Any(rules.Search.Has)));
+}

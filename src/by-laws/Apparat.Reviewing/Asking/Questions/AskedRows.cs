@@ -1,0 +1,53 @@
+namespace Apparat.Reviewing.Asking;
+
+/// <summary>Finds the rows that a question without a count is about: a power, seats, a term, a tie or proxies.</summary>
+internal static class AskedRows
+{
+    /// <summary>Empty if it is about none. A <see cref="GapRow"/> says that the document lacks one.</summary>
+    public static List<Row> For(Inquiry asked, RuleIndex rules) =>
+        asked.Kind == InquiryKind.Other ? [.. Find(asked, rules).OfType<Row>()] : [];
+
+    private static Row?[] Find(Inquiry asked, RuleIndex rules)
+    {
+        var book = rules.Book;
+        var seated = NamedPartyReader.Offices(asked.Stems).Contains(BodyIds.Chair) ? BodyIds.Chair : BodyIds.Board;
+        return (PlainClaim.AskedIn(asked, book)?.Rule ?? RuleNamedIn(asked, seated)) switch
+        {
+            RuleIds.Tie => [.. TiesFor(asked, rules)],
+            PlainClaim.Proxies => [book.Find<ProxyRow>(asked.Subjects.Contains(Subject.Board) ? BodyIds.Board : BodyIds.Members)],
+            RuleIds.Elect => SeatsOf(BodyIds.Board, book),
+            RuleIds.ElectChair => SeatsOf(BodyIds.Chair, book),
+            { } decision => [.. book.Rows.Where(row => row is PowerRow or GapRow && row.Id == decision)],
+            null when asked.Subjects.Contains(Subject.Limit) => [book.Find<TermLimitRow>(seated)],
+            null when asked.Cues.Contains(Cue.AskTerm) => [book.Find<TermRow>(seated)],
+            null when asked.Cues.Contains(Cue.AskSize) => [book.Find<SizeRow>(BodyIds.Board)],
+            null => [],
+        };
+    }
+
+    private static string? RuleNamedIn(Inquiry asked, string seated) =>
+        asked.Matter switch
+        {
+            _ when asked.Subjects.Contains(Subject.Tie) => RuleIds.Tie,
+            _ when asked.Subjects.Contains(Subject.Proxy) => PlainClaim.Proxies,
+            Subject.Elect or Subject.Nominate when asked.Subjects.Contains(Subject.Limit) => null,
+            Subject.Elect when !asked.Cues.Contains(Cue.AskElects) => null,
+            Subject.Elect or Subject.Remove => RuleIds.On(asked.Matter.Value.Name, IsDoneToChair(asked) ? seated : BodyIds.Board),
+            var matter => matter?.Name,
+        };
+
+    // Somebody who is named before the verb is the one who acts.
+    private static bool IsDoneToChair(Inquiry asked) =>
+        NamedPartyReader.In(asked.Asking[(PhraseList.Subjects.StartOf(asked.Matter!.Value, asked.Asking) ?? 0)..]).Contains(BodyIds.Chair);
+
+    private static Row?[] SeatsOf(string body, Rulebook book) =>
+        book.Find<FirstPeriodRow>(body) is { } first && first.Seats == book.SeatsOf(body)
+            ? [first, book.Find<SeatRow>(body)]
+            : [book.SeatsOf(body)];
+
+    private static IEnumerable<RuleRow> TiesFor(Inquiry asked, RuleIndex rules)
+    {
+        Forum[] forums = asked.Forum == Forum.Unknown ? [Forum.Members, Forum.Board] : [asked.Forum];
+        return forums.Select(forum => rules.Decisions(forum, asked.Occasion).Ties).Where(row => row.HasFigure || !row.Sources.IsEmpty);
+    }
+}
