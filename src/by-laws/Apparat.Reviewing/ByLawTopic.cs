@@ -22,7 +22,6 @@ internal sealed record ByLawTopic(TopicPhrase[] Entries, string Name = "", bool 
     public static ByLawTopic Appeal { get; } = new([TopicPhrase.Appeal], "appeals");
     public static ByLawTopic LesserPapers { get; } = new([TopicPhrase.LesserPapers]);
     public static ByLawTopic MainPaper { get; } = new([TopicPhrase.MainPaper]);
-    public static ByLawTopic Misconduct { get; } = new([TopicPhrase.Misconduct]);
     public static ByLawTopic Calling { get; } =
         new([TopicPhrase.Assembly, TopicPhrase.Calling], "who can call a meeting", IsPerBody: true)
         {

@@ -85,7 +85,7 @@ internal static class ReviewWriter
     private static ChainAnswer WithDoubt(ChainAnswer chain, ImmutableArray<ReviewPoint> top)
     {
         var linked = chain.Links.SelectMany(link => link.Clauses).Select(clause => clause.Id);
-        var missed = top.Where(point => point.Rule is "CAP001" or "CAP002")
+        var missed = top.Where(point => point is { Rule: "CAP001" or "CAP002", IsOfModel: false })
             .SelectMany(point => point.Clauses)
             .ExceptBy(linked, clause => clause.Id);
         return chain.Ends == ChainEnd.Members && missed.FirstOrDefault() is { } other

@@ -6,7 +6,6 @@ using Apparat.Model;
 using Apparat.Reporting.Reviews;
 using Apparat.Reviewing;
 using Apparat.Reviewing.Page;
-using Apparat.Reviewing.Points;
 using Apparat.Tests.Importing;
 using static Apparat.Tests.Rowers;
 
@@ -217,9 +216,10 @@ public sealed class TopPointFacts
     {
         var draft = Draft(Read(Text(clause)));
         var rules = new ReviewContext(draft.Scenario, draft.ReviewSource, TestContext.Current.CancellationToken);
-        var test = new LoopholeQuoteChecker(rules, Enum.Parse<Apparat.ByLaws.Questions.Loophole>(kind));
+        var test = new LoopholeQuoteChecker(Enum.Parse<Apparat.ByLaws.Questions.Loophole>(kind), "Board", draft.Page.Rulebook.Rows);
+        var words = rules.Document.Quote(rules.Source.Sentences.First(sentence => sentence.Number == "5"));
 
-        Assert.Equal(shows, test.Shows(rules.Document.Quote(rules.Source.Sentences.First(sentence => sentence.Number == "5"))));
+        Assert.Equal(shows, test.Shows(words.Citation, words.Text, rules.Document.After(words.Id)));
     }
 
     [Fact]

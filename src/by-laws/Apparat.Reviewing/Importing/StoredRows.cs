@@ -46,11 +46,23 @@ internal static class StoredRows
             var own = value.IsSilent ? answers.WithoutFigures(question, answer, certainty) : answers.Of(question, answer, certainty);
             rows.AddRange(own.Select(row => gist is null || row is RuleRow ? row : row with { Chance = 1 }));
         }
-        return Rulebook.Merge(checks.IsFromRows ? rows : new LimitReader(document.SectionOf).AddTo(rows), []);
+        return Rulebook.Merge(checks.IsFromRows ? rows : ReaderOf(document, checks).AddTo([.. rows.Select(AsBelieved)]), []);
+
+        // The checks list a power without a sentence where neither reader believed in it.
+        Row AsBelieved(Row row) =>
+            LoopholeQuestionPicker.KindOf(row) is { } kind
+            && checks.Loopholes.TryGetValue(kind.Id(), out var sentences)
+            && sentences.IsEmpty
+            && !row.IsSure
+                ? row with
+                {
+                    Chance = 0,
+                }
+                : row;
     }
 
     /// <summary>A row for a rule that the rulebook has none for, such as the election of a treasurer. Only a frame has read it, unless a model has.</summary>
-    public static Row Of(Clause clause, Rule rule, DocumentIndex document, bool isReadByModel)
+    public static Row Of(Clause clause, Rule rule, DocumentIndex document, ReadingChecks checks)
     {
         var decision = rule switch
         {
@@ -60,11 +72,18 @@ internal static class StoredRows
             _ => "",
         };
         var row = new PowerRow(new("", decision)) { Sources = [.. document.SentencesOf(clause).Take(1).Select(document.ExcerptOf)] };
-        return isReadByModel
+        return checks.IsFromRows
             ? row with
             {
                 Certainty = Certainty.ReadByModel,
             }
-            : new LimitReader(_ => []).AddTo([row with { Chance = Row.PastUnweighed }])[0];
+            : ReaderOf(document, checks).AddTo([row with { Chance = Row.PastUnweighed }])[0];
     }
+
+    private static LimitReader ReaderOf(DocumentIndex document, ReadingChecks checks) =>
+        new(
+            document.SectionOf,
+            cited => document.Find([cited.Id]).SelectMany(sentence => sentence.LeftOut),
+            new(checks.Board, checks.Members, checks.Chair)
+        );
 }

@@ -1,5 +1,6 @@
 using Apparat.ByLaws;
 using Apparat.Importing;
+using Apparat.Reviewing.Asking;
 using Apparat.Reviewing.Meetings;
 
 namespace Apparat.Reviewing.Page;
@@ -53,7 +54,8 @@ internal sealed class BuiltInReader : IRuleSource
             frames.Chosen(Learned).SetItems(Given.Confirmed.Select(WithSentence))
         );
         var (pointed, rows) = (PointedTo(answers, confirmed), new AnswerRows(answers.Names, [.. _links.Bodies]));
-        var (ofMeetings, deferred) = MeetingRowReader.Read(new(_document, pointed, _cancel));
+        var text = new RuleIndex(_document, pointed, _cancel);
+        var (ofMeetings, deferred) = MeetingRowReader.Read(text);
         List<Row> read =
         [
             new BodyRow(BodyIds.Board, answers.Names.Board),
@@ -80,11 +82,16 @@ internal sealed class BuiltInReader : IRuleSource
         var own = RuleQuestion
             .All.Where(question => confirmed.ContainsKey(question.Id))
             .SelectMany(question => rows.WithoutFigures(question, confirmed[question.Id], Certainty.Confirmed));
-        var limits = new LimitReader(sentence => _learned.Passages.SectionOf(sentence).Excerpts());
+        var limits = new LimitReader(
+            sentence => _learned.Passages.SectionOf(sentence).Excerpts(),
+            sentence => Frames[sentence.Id].LeftOut,
+            answers.Names
+        );
+        var lone = new LoneSentenceReader(text, new([.. read.OfType<BodyRow>()], []));
         return new(
             answers,
-            [.. limits.AddTo(read).Select(row => row with { IsDraft = true })],
-            [.. frames.ChosenBeside(read), .. Given.Rows.Concat(limits.AddTo([.. own])).Select(_links.WithOwnSentences)],
+            [.. limits.AddTo(read).Select(lone.AddTo).Select(row => row with { IsDraft = true })],
+            [.. frames.ChosenBeside(read), .. Given.Rows.Concat(limits.AddTo([.. own])).Select(_links.WithOwnSentences).Select(lone.AddTo)],
             fact => RuleResolver.WithOthers(fact, answers[fact.Question])
         )
         {
@@ -98,6 +105,8 @@ internal sealed class BuiltInReader : IRuleSource
         if (fact.IsRoughlySure)
             return fact.Question is BoardSize ? Math.Min(fact.Chances.Exactly, AlmostSure) : 1;
         var witness = answers.Loopholes.FirstOrDefault(one => LoopholeQuestionPicker.FactOn(answers, one)?.Question == fact.Question);
+        if (witness is not null && LoopholeQuestionPicker.IsFarFetched(answers, witness))
+            return 0;
         var isWitnessed = witness is not null && LoopholeQuestionPicker.GivesThePower(fact.Answer.Value);
         return Math.Min(isWitnessed ? LoopholeQuestionPicker.Pool(answers, witness!) : fact.Chances.Roughly, AlmostSure);
     }

@@ -17,25 +17,30 @@ namespace Apparat.Reviewing.Page;
 
 /// <summary>The last step of the built-in reader. A short answer says who has a power, and this notes on its row the words that may narrow it.</summary>
 /// <param name="sectionOf">Gives a sentence with those near it under the same heading.</param>
-internal sealed class LimitReader(Func<Excerpt, IEnumerable<Excerpt>> sectionOf)
+/// <param name="leftOutOf">Gives the words of a sentence that no frame has read.</param>
+/// <param name="names">Who is who.</param>
+internal sealed class LimitReader(
+    Func<Excerpt, IEnumerable<Excerpt>> sectionOf,
+    Func<Excerpt, IEnumerable<string>> leftOutOf,
+    RoleNames names
+)
 {
     public List<Row> AddTo(IReadOnlyList<Row> rows) =>
         [
             .. rows.Select(row =>
                 row switch
                 {
-                    PowerRow { Sources: [_, ..] } power => Of(
-                        power,
-                        isShared: rows.Any(other => other is PowerRow { IsShared: true } && other.Id == row.Id)
-                    ),
+                    PowerRow { Sources: [_, ..] } power => Of(power, rows),
                     RuleRow { Sources: [_, ..] } figure => Of(figure),
+                    SeatRow or TermRow or TermLimitRow or SizeRow when IsHedged(row) => row with { LeewayAsRead = Leeway.Hedged },
                     _ => row,
                 }
             ),
         ];
 
-    private PowerRow Of(PowerRow power, bool isShared)
+    private PowerRow Of(PowerRow power, IReadOnlyList<Row> rows)
     {
+        var isShared = rows.Any(other => other is PowerRow { IsShared: true } && other.Id == power.Id);
         var own = power.Sources[0];
         IEnumerable<Excerpt> limits = (power.Key.Body, power.Id) switch
         {
@@ -51,9 +56,32 @@ internal sealed class LimitReader(Func<Excerpt, IEnumerable<Excerpt>> sectionOf)
         return power with
         {
             Unweighed = [.. limits],
-            IsRoutine = IsRoutine(power, own),
-            NamesGrounds = Has(own, TopicPhrase.Grounds, TopicPhrase.Reasons, TopicPhrase.Debts) && !Has(own, TopicPhrase.Waiver),
+            LeewayAsRead =
+                IsRoutine(power, own) ? Leeway.Routine
+                : IsHedged(power) || NamesGrounds(own) ? Leeway.Hedged
+                : Leeway.Unknown,
+            IsBorneOut = power.IsGiven || IsBorneOut(power, rows),
         };
+    }
+
+    private static bool IsHedged(Row row) =>
+        !row.Qualifiers.IsEmpty
+        || row.Sources.Any(own => ParsedText.Of(own.Quote).Find(PhraseList.Cues).Overlaps([Cue.Negation, Cue.Exception, Cue.Approval]));
+
+    // Words such as "without a hearing" widen a power.
+    private bool NamesGrounds(Excerpt own) =>
+        (Has(own, TopicPhrase.Grounds, TopicPhrase.Reasons, TopicPhrase.Debts) || leftOutOf(own).Any()) && !Has(own, TopicPhrase.Waiver);
+
+    // A guess must be shown by its sentence, and a sure power not refuted.
+    private bool IsBorneOut(PowerRow power, IReadOnlyList<Row> rows)
+    {
+        if (power.Key.Body == BodyIds.Members || LoopholeQuestionPicker.KindOf(power) is not { } kind)
+            return true;
+        var own = power.Sources[0];
+        var next =
+            sectionOf(own).SkipWhile(near => near.Id != own.Id).Skip(1).FirstOrDefault(near => near.Citation == own.Citation)?.Quote ?? "";
+        var test = new LoopholeQuoteChecker(kind, names.Board, rows);
+        return power.IsSure ? !test.Refutes(own.Quote, next) : test.Shows(own.Place, own.Quote, next);
     }
 
     private static bool IsRoutine(PowerRow power, Excerpt own) =>

@@ -95,7 +95,8 @@ internal static class LoopholeQuestionPicker
     private static bool CanMatter(RulesPage page, Loophole kind) =>
         (page.HasMembers || WithoutMembers.Contains(kind)) && !(kind == Loophole.Rulemaking && page[BoardAmends].Answer.Value.IsSilent);
 
-    private static bool IsFarFetched(RulesPage page, PageLoophole one) =>
+    /// <summary>Whether neither reader believes in a power that the page guesses at.</summary>
+    public static bool IsFarFetched(RulesPage page, PageLoophole one) =>
         one is { Kind: Loophole.Expelling or Loophole.Amending, Read.Probability: < DoubtfulLoophole }
         && FactOn(page, one)
             is { IsRoughlySure: false, IsCorrected: false, Dispute: null, Answer.Probability: > 0 and < DoubtfulAnswer } fact
@@ -117,6 +118,10 @@ internal static class LoopholeQuestionPicker
 
         static double LogOdds(double chance) => StableMath.Log((chance + 0.01) / (1.01 - chance));
     }
+
+    /// <summary>The loophole that a power is in the hands of those in office; null if it is none.</summary>
+    public static Loophole? KindOf(Row power) =>
+        Facts.Where(one => one.Value.Id == AnswerRows.QuestionOn(power)).Select(one => (Loophole?)one.Key).FirstOrDefault();
 
     public static PageFact? FactOn(RulesPage page, PageLoophole one) => Facts.TryGetValue(one.Kind, out var id) ? page[id] : null;
 

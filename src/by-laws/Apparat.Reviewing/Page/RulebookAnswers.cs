@@ -157,9 +157,8 @@ internal sealed class RulebookAnswers(Rulebook book, Func<Excerpt, Passage> sent
     private PageAnswer Name(IEnumerable<string> bodies, IEnumerable<Excerpt> cited) =>
         RowAnswers.Naming(bodies.Select(id => new SeatChooser(book.RoleOf(id), book.Find<BodyRow>(id)?.Name ?? "")), Sentences(cited));
 
-    private static IEnumerable<string> LimitsOf(Row row) =>
-        row
-            .Conditions.Where(condition => condition.Kind != ConditionKind.Grounds)
+    private IEnumerable<string> LimitsOf(Row row) =>
+        book.ConditionsOf(row)
             .Select(condition => condition.Text)
             .Concat(row.Exceptions.Where(one => !one.IsRefusal).Select(one => $"not if the answer is yes to “{one.Question}”"));
 

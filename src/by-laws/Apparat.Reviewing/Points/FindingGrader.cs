@@ -118,8 +118,9 @@ internal sealed class FindingGrader(ReviewContext rules, Point point, OrganId ac
     {
         var reviews = rules.Charter.Graph.Edges.Where(edge => edge.Held == actor && rules.Overrules(edge)).ToList();
         var isFinal = reviews is [] && rules.IsSilent(ByLawTopic.Appeal, actor) && !rules.Rows.Book.Powers(RuleIds.Appeal).Any();
-        var isAtWill =
-            !NeedsGrounds && !rules.IsConditional(point.Provisions[0]) && point.Rows is not [PowerRow { NamesGrounds: true }, ..];
+        var isAtWill = point.Rows is [var power, ..]
+            ? rules.Rows.Book.LeewayOf(power) < Leeway.Hedged
+            : !NeedsGrounds && Cause.Condition is null;
         return IsNote ? None
             : reviews.Exists(review => rules.AreMembers(review.Holder)) ? Common
             : isFinal && isAtWill && Cause is not Suspends ? Error

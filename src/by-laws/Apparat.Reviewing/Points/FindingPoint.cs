@@ -117,10 +117,11 @@ internal sealed class FindingPoint(ReviewContext rules, Finding finding)
         rules
             .Powers(finding, Hold.Expel, Hold.Remove)
             .Where(power => rules.AreMembers(power.Held))
-            .MaxBy(power => (!rules.Rows.Behind(power.Provision, power.Held, Basis.Power).Any(rules.Rows.IsLimited), power.Hold));
+            .MaxBy(power => (!rules.Rows.Behind(power.Provision, power.Held, Basis.Power).Any(rules.Rows.Book.IsHarmless), power.Hold));
 
     private bool IsLimited(string provision, OrganId body) =>
-        rules.Rule(provision).TailOf<Cause>() is not null || rules.Rows.Behind(provision, body, Basis.Power).Any(rules.Rows.IsLimited);
+        rules.Rule(provision).TailOf<Cause>() is not null
+        || rules.Rows.Behind(provision, body, Basis.Power).Any(rules.Rows.Book.IsHarmless);
 
     private OrganId? ElectedBy(OrganId members)
     {

@@ -15,7 +15,7 @@ using Apparat.Vocabulary.Tails;
 
 namespace Apparat.Reviewing.Points;
 
-/// <summary>The loopholes that the learned reader suspects. Each quotes its sentences, and is a question until it gets a yes.</summary>
+/// <summary>The loopholes that the learned reader suspects. Each is only a question. A yes to one on a power gives that power its row.</summary>
 internal sealed class LoopholePoints(ReviewContext rules, OrganId board)
 {
     private const int MostSentences = 3;
@@ -45,23 +45,42 @@ internal sealed class LoopholePoints(ReviewContext rules, OrganId board)
         var limited = _book
             .Powers(DecisionOf(kind))
             .Where(power => power.IsSure && power.Sources.Any(cited => cited.Id == sentences[0]))
-            .Where(rules.Rows.IsLimited);
+            .Where(_book.IsHarmless);
         var isOfBoard = rules.Charter.Rules.Any(read => read.Clause.Id.Text == sentences[0] && read.Rule.Decider == board);
         var point = Point.Of(rules, LoopholeTable.KeyOf(kind), LoopholeTable.KindOf(kind), board, sentences);
         return point with
         {
             Grade = LoopholeTable.GradeOf(kind),
             Actor = isOfBoard ? rules.The(board) : point.Actor,
-            Rows = [.. limited, ProvisionRows.Unknown([]) with { Chance = rules.OddsOf(kind).Chance }],
+            Rows =
+            [
+                .. limited,
+                new PowerRow(ProvisionRows.Unkeyed)
+                {
+                    Chance = Math.Clamp(rules.OddsOf(kind).Chance, 0.01, 0.99),
+                    IsBorneOut = IsBorneOut(kind, point),
+                },
+            ],
             // An appeal to the members takes the harm out of an expulsion, and their right to nominate out of a committee's.
             IsUsual = kind switch
             {
                 Loophole.Expelling => MembersCan(RuleIds.Appeal),
-                Loophole.Nominators => MembersCan(RuleIds.Nominate),
+                Loophole.Nominators => MembersCan(RuleIds.Nominate) || HasOpenFloor(),
                 _ => false,
             },
         };
     }
+
+    private bool IsBorneOut(Loophole kind, Point point) =>
+        rules.IsFromRows
+        || point.Clauses is not [var words, ..]
+        || new LoopholeQuoteChecker(kind, rules[board].Name, _book.Rows).Shows(words.Citation, words.Text, rules.Document.After(words.Id));
+
+    private bool HasOpenFloor() =>
+        rules
+            .Document.On(new([TopicPhrase.Nomination, TopicPhrase.OpenFloor]))
+            .Except(rules.Document.On(new([TopicPhrase.ClosedFloor])))
+            .Any();
 
     // The decision whose row may limit it; empty if there is none.
     private static string DecisionOf(Loophole kind) =>

@@ -21,7 +21,7 @@ internal sealed class PointJudge(ReviewContext rules)
     /// <summary>The point with all the rows that it rests on; null if it is dropped.</summary>
     public Point? Judge(Point point)
     {
-        if (point.Grade == Grade.None || IsFarFetched(point))
+        if (point.Grade == Grade.None || (point.Rows is [PowerRow { IsSure: false, Chance: 0 }, ..] && rules.VerdictOn(point.Key) is null))
             return null;
         if (point is { Kind.NeedsFreeHand: true, Rows: [var cause, ..] } && IsDenied(point, cause))
             return AsLimited(point, cause);
@@ -52,8 +52,8 @@ internal sealed class PointJudge(ReviewContext rules)
     // That a power is routine is the built-in reader's guess. It gives way to a person's yes, and leaves a note standing.
     private bool IsDenied(Point point, Row cause) =>
         point.Grade == Grade.Note || rules.VerdictOn(point.Key) == SavedAnswer.Yes
-            ? rules.Rows.HasGivenLimit(cause)
-            : rules.Rows.IsLimited(cause);
+            ? rules.Rows.Book.IsRuledOut(cause)
+            : rules.Rows.Book.IsHarmless(cause);
 
     // A reader should still learn that people can be turned out.
     private static Point? AsLimited(Point point, Row cause) =>
@@ -64,14 +64,6 @@ internal sealed class PointJudge(ReviewContext rules)
                 IsSettled = true,
             }
             : null;
-
-    // The reader of loopholes lists a power without a sentence where it rejects a weak guess at it.
-    private bool IsFarFetched(Point point) =>
-        point.Rows is [{ IsSure: false }, ..]
-        && rules.VerdictOn(point.Key) is null
-        && LoopholeTable
-            .Behind(point.Key)
-            .Any(kind => rules.Scenario.Checks!.Loopholes.TryGetValue(kind.Id(), out var sentences) && sentences.IsEmpty);
 
     private static bool FillsGap(Row row) => row is not (GapRow or TermRow { Months: null } or WaitRow { Length.Count: 0 });
 

@@ -78,7 +78,7 @@ internal static class PointTable
             },
             ["CAP003"] = new(
                 "{actor} can {remove} opponents before an election",
-                "They can shut out those who lead a challenge, on any grounds that the clause allows.",
+                "{They} can shut out those who lead a challenge.",
                 "Give a right of appeal to the members, and let the person keep their vote until it is decided."
             )
             {
@@ -89,7 +89,7 @@ internal static class PointTable
             },
             ["CAP007"] = new(
                 "{body} can rewrite these rules without anybody else's vote",
-                "They could lift the limits that these rules put on them, as far as the clause allows.",
+                "{They} could lift the limits that these rules put on them.",
                 "Let a change take effect only after approval by {others}."
             )
             {
@@ -318,7 +318,7 @@ internal static class PointTable
             },
             ["CAP006:dismissing"] = new(
                 "{actor} can remove people whom {others} elected",
-                "They can unseat somebody who disagrees, on any grounds that the clause allows.",
+                "{They} can unseat somebody who disagrees.",
                 "Leave removal to the people who elect, or let them fill the seat."
             )
             {

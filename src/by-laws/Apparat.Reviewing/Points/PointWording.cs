@@ -44,6 +44,9 @@ internal sealed class PointWording(ReviewContext rules, Point point)
         placeholder switch
         {
             "actor" => point.Actor,
+            "They" => point.Rows is [var cause, ..] && rules.Rows.Book.LeewayOf(cause) >= Leeway.Hedged
+                ? "Within the limits of the clause, they"
+                : "They",
             "body" => rules.The(point.Body),
             "one of body" => rules.OneOf(point.Body),
             "its" => Inflection.IsPlural(rules[point.Body].Name) ? "their" : "its",

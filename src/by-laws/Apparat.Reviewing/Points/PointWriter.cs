@@ -55,12 +55,8 @@ internal sealed class PointWriter(ReviewContext rules, Point point)
         : point.IsUsual ? 0
         : point.Kind.Gravity ?? TopPoints.GravityOf(point.Severity, rules.OddsOf(_loophole).Gravity);
 
-    private LoopholeQuoteChecker Quotation => field ??= new(rules, _loophole);
-
-    // What a person has said needs no quotation to bear it out.
-    private bool IsBorneOut =>
-        point is { IsSettled: true } or { IsInOpening: true } or { Clauses: [] } or { Rows: [{ IsGiven: true }, ..] }
-        || (point.IsQuestion ? Quotation.Shows(point.Clauses[0]) : !Quotation.Refutes(point.Clauses[0]));
+    // What a person or the opening has said needs no quotation to bear it out.
+    private bool IsBorneOut => point.IsSettled || point.IsInOpening || point.Rows is not [PowerRow { IsBorneOut: false }, ..];
 
     private bool IsCertain => Chance >= Certain && IsBorneOut && point.Guesses.TrueForAll(row => row.Unweighed.IsEmpty);
 
@@ -115,7 +111,9 @@ internal sealed class PointWriter(ReviewContext rules, Point point)
             Steps = Steps(),
             IsInOpening = point.IsInOpening,
         };
-        var isLikely = point.IsInOpening || Chance >= (point.Kind.Basis == Basis.Gap ? LikelyGap : Quotation.ShownFrom);
+        var isLikely =
+            point.IsInOpening
+            || Chance >= (point.Kind.Basis == Basis.Gap ? LikelyGap : LoopholeQuoteChecker.ShownFrom(rules.IsDocument ? _loophole : null));
         // The usual rules of order set a quorum, and give a way to remove.
         var isFilled = point.Kind.Lacks?.Rule is RuleIds.Quorum or RuleIds.Remove && !rules.Document.On(ByLawTopic.RulesOfOrder).IsEmpty;
         return new(brief, isLikely && IsBorneOut && !isFilled ? Chance : 0, Gravity) { IsStated = !point.IsQuestion || point.IsInOpening };

@@ -20,14 +20,15 @@ namespace Apparat.Reviewing.Points;
 internal sealed class ProvisionRows(ReviewContext rules)
 {
     /// <summary>The key of what no kind of row can say.</summary>
-    private static readonly RuleKey Unkeyed = new("", "");
+    public static readonly RuleKey Unkeyed = new("", "");
 
     public Rulebook Book =>
         field ??=
             rules.Source.Book ?? (rules.IsDocument ? StoredRows.Of(rules.Roles!, rules.Scenario.Checks!, rules.Document) : new([], []));
 
     /// <summary>The rule that anybody who qualifies can join; null if there is none.</summary>
-    public PowerRow? OpenDoor => Book.Powers(RuleIds.Admit).FirstOrDefault(way => way is { Key.Body: BodyIds.Automatic, IsRoutine: false });
+    public PowerRow? OpenDoor =>
+        Book.Powers(RuleIds.Admit).FirstOrDefault(way => way.Key.Body == BodyIds.Automatic && !Book.IsLimited(way));
 
     private List<WrittenRule> Written => field ??= [.. RulebookToScenario.For(Book, rules.Roles!).Write()];
 
@@ -48,10 +49,10 @@ internal sealed class ProvisionRows(ReviewContext rules)
         var written = Written
             .Where(one => !isSlate && one.GivesSamePower(rule, about, rules.Roles!))
             .MaxBy(one => one.Sentence?.Id == clause.Id.Text);
-        var head = written?.Rows[0] ?? OfUnnamedBody(rule) ?? StoredRows.Of(clause, rule, rules.Document, rules.IsFromRows);
+        var head = written?.Rows[0] ?? OfUnnamedBody(rule) ?? StoredRows.Of(clause, rule, rules.Document, rules.Scenario.Checks!);
         if (rules.Scenario.Checks!.Confirmed.ContainsKey(clause.Id.Text))
             return [head with { Certainty = Certainty.Confirmed, Unweighed = [] }];
-        var hasProviso = rule.TailOf<Proviso>() is { If: Proviso.Opening.SubjectTo } && head.IsGiven && !IsFree(head);
+        var hasProviso = rule.TailOf<Proviso>() is { If: Proviso.Opening.SubjectTo } && head.IsGiven && !Book.IsFree(head);
         return basis == Basis.Words ? [head, Unknown([])]
             : hasProviso ? [head, Unknown([]) with { Chance = Row.UsualChance }]
             : basis == Basis.Figure && written is not null && head is PowerRow power ? [head, MajorityOf(power, rule)]
@@ -84,15 +85,6 @@ internal sealed class ProvisionRows(ReviewContext rules)
         };
     }
 
-    /// <summary>Whether a power cannot be used as its holder likes against those whom others chose.</summary>
-    public bool IsLimited(Row row) => HasGivenLimit(row) || IsRoutine(row);
-
-    public bool HasGivenLimit(Row row) =>
-        row is PowerRow power
-        && (Book.Find<FreeRow>(power) is { IsFree: false, IsGiven: true } || NeedsVoters(power) || SparesElected(power));
-
-    public bool IsRoutine(Row row) => row is PowerRow { IsRoutine: true } && !IsFree(row);
-
     // No rule is written from a row that says only "a committee". A frame has then read which one.
     private PowerRow? OfUnnamedBody(Rule rule) =>
         (
@@ -102,16 +94,6 @@ internal sealed class ProvisionRows(ReviewContext rules)
             where power.Key.Body == claim.Answer
             select power
         ).FirstOrDefault();
-
-    private bool IsFree(Row row) => row is PowerRow power && Book.Find<FreeRow>(power) is { IsFree: true, IsGiven: true };
-
-    private bool NeedsVoters(PowerRow power) =>
-        power.Conditions.Any(one => one is { Kind: ConditionKind.Consent, Case: "", Bodies: [_, ..] } && one.Bodies.All(Book.IsElectorate));
-
-    private bool SparesElected(PowerRow power) =>
-        Book.Find<ScopeRow>(power) is { Choosers: [_, ..] reached, Certainty: not Certainty.PleaseCheck }
-        && !reached.Any(Book.IsElectorate)
-        && Book.SeatsOf(BodyIds.Board)?.Choosers.Any(by => !reached.Contains(by.Id)) == true;
 
     // A vote without a figure takes a simple majority about as often as not.
     private Row MajorityOf(PowerRow power, Rule rule) =>

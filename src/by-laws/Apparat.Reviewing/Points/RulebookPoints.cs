@@ -130,12 +130,10 @@ internal sealed class RulebookPoints(ReviewContext rules, OrganId board)
     private Point? Dismissal()
     {
         var removals = _book.Powers(RuleIds.Remove).Where(way => !_book.IsElectorate(way.Key.Body) && !_book.IsOnePerson(way.Key.Body));
-        if (removals.Where(way => !NeedsConsent(way)).MinBy(rules.Rows.IsLimited) is not { Key.Body: var holder } removal)
+        if (removals.Where(way => !NeedsConsent(way)).MinBy(_book.IsHarmless) is not { Key.Body: var holder } removal)
             return null;
         var (vote, quorum) = (VoteOf(removal), _book.Meeting(holder).Quorum);
-        var refill = _book
-            .Powers(RuleIds.Vacancy)
-            .FirstOrDefault(way => way.Key.Body == holder && !way.IsShared && !rules.Rows.IsLimited(way));
+        var refill = _book.Powers(RuleIds.Vacancy).FirstOrDefault(way => way.Key.Body == holder && !way.IsShared && !_book.IsHarmless(way));
         var isEasy = holder == BodyIds.Board && (vote is null || IsAtMost(vote.Amount, 2));
         var isThin =
             vote?.Base is not > MajorityBase.Present
@@ -151,7 +149,7 @@ internal sealed class RulebookPoints(ReviewContext rules, OrganId board)
             ? null
             : Of("CAP006:dismissing", [removal, .. further]) with
             {
-                Grade = rules.Rows.IsRoutine(removal) ? Grade.Note : Grade.Warning,
+                Grade = _book.LeewayOf(removal) == Leeway.Routine ? Grade.Note : Grade.Warning,
             };
     }
 

@@ -77,7 +77,8 @@ internal static class TopPoints
             Key = own.Key,
             Rule = own.Rule,
             Severity = own.Severity,
-            IsInOpening = own.IsInOpening,
+            // A model that quotes another clause first says more than the opening.
+            IsInOpening = own.IsInOpening && (read.Clause?.Id == own.Clause?.Id || read.Fix == own.Fix),
             Steps = own.Steps,
         };
 

@@ -57,7 +57,7 @@ internal sealed class ChainNotes(Chain chain)
         // A reply makes up an id for a power that fits no row, so the search cannot weigh it.
         var others =
             from power in _book.Rows.OfType<PowerRow>()
-            where _book.Find<FreeRow>(power) is { IsFree: true } && !_book.KnownDecisions.Contains(power.Id)
+            where _book.IsFree(power) && !_book.KnownDecisions.Contains(power.Id)
             select (
                 power.Key.Body,
                 Deed: $"{char.ToLowerInvariant(power.Title[0])}{power.Title[1..]}{Citations.Of(power.Sources.Take(1))}"
@@ -78,11 +78,8 @@ internal sealed class ChainNotes(Chain chain)
         _book
             .Powers(RuleIds.On(decision, body))
             .Where(power => power is { Certainty: not Certainty.PleaseCheck, IsShared: false, Key.Body: not BodyIds.Automatic })
-            .OrderBy(IsLimited)
+            .OrderBy(_book.IsLimited)
             .DistinctBy(power => power.Key);
-
-    private bool IsLimited(PowerRow power) =>
-        !_book.Find<FreeRow>(power)?.IsFree ?? power.Conditions.Any(condition => condition.Kind == ConditionKind.Grounds);
 
     private string Say(string decision, string body, PowerRow power)
     {
@@ -102,6 +99,6 @@ internal sealed class ChainNotes(Chain chain)
             RuleIds.Admit => "refuse new members",
             _ => "expel members",
         };
-        return $"{deed}{(IsLimited(power) ? " within set limits" : "")}{Citations.Of(power.Sources.Take(1))}";
+        return $"{deed}{(_book.IsLimited(power) ? " within set limits" : "")}{Citations.Of(power.Sources.Take(1))}";
     }
 }

@@ -50,8 +50,7 @@ internal sealed class PowersOver(string body, Rulebook book)
 
     private bool IsOfOthers(PowerRow power) => power.Key.Body != body;
 
-    private bool IsUnlimited(PowerRow power) =>
-        book.Find<FreeRow>(power)?.IsFree ?? !power.Conditions.Any(condition => condition.Kind == ConditionKind.Grounds);
+    private bool IsUnlimited(PowerRow power) => !book.IsLimited(power);
 
     private bool IsGuessed(PowerRow power) => book.Find<FreeRow>(power) is { Certainty: Certainty.PleaseCheck };
 

@@ -101,7 +101,7 @@ internal sealed class Organisation(Rulebook book, ControlFacts facts, Cancellati
                     .Select(power => new Decision(this, power)),
             ];
 
-    public bool IsUsable(PowerRow power) => !MustBeFree(power) || book.Find<FreeRow>(power) is { IsFree: true };
+    public bool IsUsable(PowerRow power) => !MustBeFree(power) || book.IsFree(power);
 
     /// <summary>The ways to empty some seats at will.</summary>
     public IEnumerable<Decision> RemovalsFrom(SeatClass seats) =>

@@ -6,11 +6,8 @@ internal sealed record PowerRow(RuleKey Key) : Row(Key)
     /// <summary>Whether it is only known that the body has a part in the decision, and not that it can act alone.</summary>
     public bool IsShared { get; init; }
 
-    /// <summary>Whether its sentence only applies a fixed test, such as arrears or absence, and so leaves nobody a free choice.</summary>
-    public bool IsRoutine { get; init; }
-
-    /// <summary>Whether its sentence speaks of grounds, which its holder may still be the one to judge.</summary>
-    public bool NamesGrounds { get; init; }
+    /// <summary>False if its sentence would not show this power to somebody who reads it, or names a safeguard that no row has.</summary>
+    public bool IsBorneOut { get; init; } = true;
 
     /// <summary>The id under which its majority, quorum and notice stand. A body's second way to amend has "amend-2".</summary>
     public string Way

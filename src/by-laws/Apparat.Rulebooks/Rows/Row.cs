@@ -49,6 +49,12 @@ internal abstract record Row(RuleKey Key)
     /// <summary>How likely a guess is right. It is 1 for a power that is sure although its figure is not.</summary>
     public double Chance { get; init; } = UsualChance;
 
+    /// <summary>What the built-in reader makes of its sentence. Commands ask <see cref="RowLimits.LeewayOf"/>, which weighs the other rows too.</summary>
+    public Leeway LeewayAsRead { get; init; }
+
+    /// <summary>Whether its sentence says nothing else, and no other sentence touches it.</summary>
+    public bool StandsAlone { get; init; }
+
     /// <summary>The sentences that may narrow or contradict it, and that nobody has weighed.</summary>
     public ImmutableArray<Excerpt> Unweighed { get; init; } = [];
 

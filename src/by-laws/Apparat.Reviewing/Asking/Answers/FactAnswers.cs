@@ -48,13 +48,10 @@ internal sealed class FactAnswers(Inquiry asked, RuleIndex rules)
             TermRow or SizeRow => NamedPartyReader.In(asked.Stems).SetEquals([rows[0].Key.Body]),
             _ => false,
         };
-        return asksForTheRow && HasOneTopic && asked.Story is [] && !rows.Exists(HasUnreadLimit);
+        return asksForTheRow && HasOneTopic && asked.Story is [] && !rows.Exists(row => rules.Book.LeewayOf(row) >= Leeway.Hedged);
     }
 
     private bool HasClosestSentence(List<Row> rows) => rules.Closest(asked, 1).Intersect(rows.SelectMany(row => rules.Of(row))).Any();
-
-    private bool HasUnreadLimit(Row row) =>
-        !row.Qualifiers.IsEmpty || rules.Of(row).Any(sentence => sentence.Cues.Overlaps([Cue.Negation, Cue.Exception, Cue.Approval]));
 
     private string Say(Row row) =>
         $"{Describe(row)}{row.Cited}."

@@ -67,8 +67,7 @@ internal sealed class RowVerdict(Inquiry asked, RuleIndex rules, List<Row> rows)
     private static bool NamesCases(RuleSentence sentence) =>
         sentence.Cues.Contains(Cue.Exception) || sentence.Subjects.Overlaps([Subject.Elect, .. DecisionSubjects.Grave]);
 
-    private bool IsFreeGrant(Row row) =>
-        _claim is not null && Grants(row, _claim.Body) && IsUnlimited(row) && (AreLimitsRead(row) || SaysNothingElse(row));
+    private bool IsFreeGrant(Row row) => _claim is not null && Grants(row, _claim.Body) && rules.Book.IsUnconditional(row);
 
     private bool Grants(Row row, string body) =>
         row switch
@@ -85,25 +84,4 @@ internal sealed class RowVerdict(Inquiry asked, RuleIndex rules, List<Row> rows)
     private static bool HasCastingVote(RuleRow ties) => ties is { Tie: TieOutcome.CastingVote } or { Tie: null, HasCastingVote: true };
 
     private bool IsUnlimited(Row row) => !RowLimits.Of(row, rules.Book).Any();
-
-    // To confirm who has a power is not to confirm that it is free.
-    private bool AreLimitsRead(Row row) =>
-        row is PowerRow power
-            ? rules.Book.Find<FreeRow>(power) is { IsGiven: true, IsFree: true }
-            : row.IsGiven && rules.Book.IsReadByModel;
-
-    // No list has all the ways to limit a power, so any further word counts as one.
-    private bool SaysNothingElse(Row row) =>
-        rules.IsWhole
-        && rules.Of(row) is [var source]
-        && PlainClaim.In(source.Stems, rules.Book) == _claim
-        && !rules.All.Any(other => other != source && MayLimit(other, source));
-
-    private static bool MayLimit(RuleSentence other, RuleSentence source)
-    {
-        var subjects = source.Subjects.Intersect([.. DecisionSubjects.All, Subject.Tie, Subject.Proxy]);
-        var follows = other.Index == source.Index + 1;
-        var goesOn = RuleIndex.AreOneClause(other, source) || other.Cues.Overlaps([Cue.Negation, Cue.Exception, Cue.Approval]);
-        return other.Subjects.Overlaps(subjects) || other.Cues.Contains(Cue.OnOtherClause) || (follows && goesOn);
-    }
 }

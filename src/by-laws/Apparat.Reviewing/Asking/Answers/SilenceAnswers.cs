@@ -51,9 +51,9 @@ internal sealed class SilenceAnswers(Inquiry asked, RuleIndex rules)
         && !HasPower(subject)
         && PhraseList.Subjects.Words(subject, asked.Stems).All(IsUnheardOf);
 
-    // A reply may have read it in other words, or in another language.
+    // A reader may have found it in other words, or in another language.
     private bool HasPower(Subject subject) =>
-        rules.Book.Rows.Any(row => row is PowerRow { IsGiven: true } && row.Id.StartsWith(subject.Name, StringComparison.Ordinal));
+        rules.Book.Rows.Any(row => row is PowerRow && row.Id.StartsWith(subject.Name, StringComparison.Ordinal));
 
     // "Year end" names the fiscal year, but a document with both words may well answer the question.
     private bool IsUnheardOf(string[] phrase) =>

@@ -21,16 +21,18 @@ internal sealed class UncountedPowers(Organisation organisation)
 
     /// <summary>Those that cannot be used at will.</summary>
     public IEnumerable<ControlStep> Limited() =>
-        Powers().Where(one => IsLimited(one.Power)).Select(one => Step(one.Power, SayLimited(one)));
+        Powers().Where(one => _book.IsLimited(one.Power)).Select(one => Step(one.Power, SayLimited(one)));
 
     /// <summary>Those that may give control in a way that the search does not try.</summary>
     public IEnumerable<ControlStep> Unweighed()
     {
-        var known = Powers().Where(one => !IsLimited(one.Power) && !IsSearched(one)).Select(one => Step(one.Power, SayUnweighed(one)));
+        var known = Powers()
+            .Where(one => !_book.IsLimited(one.Power) && !IsSearched(one))
+            .Select(one => Step(one.Power, SayUnweighed(one)));
         // A reply makes up an id for a power that fits no row.
         var others =
             from power in _book.Rows.OfType<PowerRow>()
-            where _book.Find<FreeRow>(power) is { IsFree: true } && power.Key.Body != BodyIds.Automatic
+            where _book.IsFree(power) && power.Key.Body != BodyIds.Automatic
             where !_book.KnownDecisions.Contains(power.Id) && Powers().All(one => one.Power.Id != power.Id)
             select Step(power, $"{Holder(power)} can {char.ToLowerInvariant(power.Title[0])}{power.Title[1..]}");
         return known.Concat(others);
@@ -63,8 +65,6 @@ internal sealed class UncountedPowers(Organisation organisation)
             select new PowerOn(power, decision, body);
         return usual.UnionBy(further, one => (one.Power.Key, one.Power.Way));
     }
-
-    private bool IsLimited(PowerRow power) => _book.Find<FreeRow>(power) is { IsFree: false };
 
     private bool IsSearched(PowerOn one) =>
         Organisation.Discretionary.Contains(one.Power.Id)

@@ -1,12 +1,12 @@
 using Apparat.Linting.Reviews;
 
-namespace Apparat.Reviewing.Points;
+namespace Apparat.Reviewing.Page;
 
 /// <summary>
 /// Whether a quotation would show a loophole to its reader. The learned model adds up many signs, so it also picks a sentence
 /// that lacks the deciding words, or has a safeguard beside them.
 /// </summary>
-internal sealed class LoopholeQuoteChecker(ReviewContext rules, Loophole? kind)
+internal sealed class LoopholeQuoteChecker(Loophole kind, string board, IEnumerable<Row> rows)
 {
     private const double Likely = 0.45;
 
@@ -67,49 +67,41 @@ internal sealed class LoopholeQuoteChecker(ReviewContext rules, Loophole? kind)
         [Loophole.Procedure] = (1, [], []),
     };
 
-    private readonly (double From, TopicPhrase[] Needs, TopicPhrase[] Excludes) _test =
-        kind is { } known && rules.IsDocument ? Tests.GetValueOrDefault(known, (0.6, [], [])) : (Likely, [], []);
+    private readonly (double From, TopicPhrase[] Needs, TopicPhrase[] Excludes) _test = TestOf(kind);
 
     /// <summary>A point that is less likely is not shown, however grave it would be.</summary>
-    public double ShownFrom => _test.From;
+    public static double ShownFrom(Loophole? kind) => kind is { } known ? TestOf(known).From : Likely;
 
-    public bool Shows(QuotedClause words) =>
-        !words.IsVerbatim
-        || rules.IsFromRows
-        || (
-            new ByLawTopic(_test.Needs).IsIn(NameTheBoard(words.Text), kind == Loophole.Admitting ? words.Citation : "") && !Refutes(words)
-        );
+    public bool Shows(string place, string words, string next) =>
+        new ByLawTopic(_test.Needs).IsIn(
+            words.Replace(board, "board", StringComparison.OrdinalIgnoreCase),
+            kind == Loophole.Admitting ? place : ""
+        ) && !Refutes(words, next);
 
-    /// <summary>That appointees have no vote, or that the members vote next, is often said in a sentence of its own.</summary>
-    public bool Refutes(QuotedClause words)
+    /// <summary>That appointees have no vote, or that the members vote next, is often said in the next sentence.</summary>
+    public bool Refutes(string words, string next)
     {
-        if (!words.IsVerbatim || rules.IsFromRows || new ByLawTopic([TopicPhrase.Unasked]).IsIn(words.Text))
+        if (Has(words, TopicPhrase.Unasked))
             return false;
-        if (_test.Excludes.Any(entry => new ByLawTopic([entry]).IsIn(words.Text)))
-            return true;
-        return kind switch
-        {
-            Loophole.Purging => AreOwnOfficers(words) || IsOnlyForAbsence(words),
-            Loophole.Amending => new ByLawTopic([TopicPhrase.ThenMembers]).IsIn(rules.Document.After(words.Id)),
-            Loophole.Appointing => new ByLawTopic([TopicPhrase.NoVote]).IsIn(rules.Document.After(words.Id)),
-            Loophole.Nominators => rules
-                .Document.On(new([TopicPhrase.Nomination, TopicPhrase.OpenFloor]))
-                .Except(rules.Document.On(new([TopicPhrase.ClosedFloor])))
-                .Any(),
-            _ => false,
-        };
+        return Has(words, _test.Excludes)
+            || kind switch
+            {
+                Loophole.Purging => AreOwnOfficers(words) || IsOnlyForAbsence(words),
+                Loophole.Amending => Has(next, TopicPhrase.ThenMembers),
+                Loophole.Appointing => Has(next, TopicPhrase.NoVote),
+                _ => false,
+            };
     }
 
-    private static bool IsOnlyForAbsence(QuotedClause words) =>
-        new ByLawTopic([TopicPhrase.ForAbsence]).IsIn(words.Text)
-        && !new[] { ByLawTopic.Misconduct, new([TopicPhrase.AtWill]) }.Any(ground => ground.IsIn(words.Text));
+    private static (double From, TopicPhrase[] Needs, TopicPhrase[] Excludes) TestOf(Loophole kind) =>
+        Tests.GetValueOrDefault(kind, (0.6, [], []));
+
+    private static bool Has(string words, params TopicPhrase[] phrases) => ParsedText.Of(words).Find(PhraseList.Topics).Overlaps(phrases);
+
+    private static bool IsOnlyForAbsence(string words) =>
+        Has(words, TopicPhrase.ForAbsence) && !Has(words, TopicPhrase.Misconduct, TopicPhrase.AtWill);
 
     // A board that takes back an office which it gave undoes no election.
-    private bool AreOwnOfficers(QuotedClause words) =>
-        rules is { Board: { } board, Chair: { } chair }
-        && rules.Elections(chair).Any(election => election.Holder == board)
-        && new ByLawTopic([TopicPhrase.OfOfficers]).IsIn(words.Text);
-
-    private string NameTheBoard(string text) =>
-        rules.Board is { } board ? text.Replace(rules[board].Name, "board", StringComparison.OrdinalIgnoreCase) : text;
+    private bool AreOwnOfficers(string words) =>
+        Has(words, TopicPhrase.OfOfficers) && rows.Any(row => row is PowerRow { Key.Body: BodyIds.Board, Id: RuleIds.ElectChair });
 }
