@@ -4,6 +4,7 @@ using Apparat.Linting;
 using Apparat.Linting.Reviews;
 using Apparat.Model.Scenarios;
 using Apparat.Reviewing;
+using Apparat.Reviewing.Meetings;
 
 namespace Apparat;
 
@@ -85,7 +86,15 @@ public static class Lint
             cancel,
             source,
             draft.Page.Saved.Versions.Change is { } change
-                ? [new(LintedCharter.RulesOutOfDate, Severity.Warning, SourceSpan.Nowhere, $"{change}")]
+                ?
+                [
+                    new(
+                        LintedCharter.RulesOutOfDate,
+                        change == DocumentChange.Unknown ? Severity.Note : Severity.Warning,
+                        SourceSpan.Nowhere,
+                        $"{change}"
+                    ),
+                ]
                 : []
         );
     }

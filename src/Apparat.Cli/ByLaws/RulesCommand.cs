@@ -84,7 +84,7 @@ internal sealed class RulesCommand
         var byLaws = parse.GetValue(reply) is { } file ? opened.WithForm(file, DocumentLoader.Bytes(file), terminal.Say, cancel) : opened;
         byLaws = new DocumentLoader(terminal).SaveChanges(
             opened,
-            ConfirmAll(interview, byLaws, parse.GetValue(confirm) ?? [], cancel),
+            ConfirmAll(new(terminal, new(terminal, isWanted: false, cancel), cancel), byLaws, parse.GetValue(confirm) ?? [], cancel),
             cancel
         );
         terminal.SayAll(byLaws.Notices.Except([$"{byLaws.Change}"]));

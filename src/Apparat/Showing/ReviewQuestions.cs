@@ -16,7 +16,10 @@ internal sealed class ReviewQuestions(ScenarioDraft draft, ByLawReview review, C
     private readonly RulesPage _page = draft.Page;
 
     /// <summary>The ids of the lines of the page and the keys of the weak points that are open, the worst first.</summary>
-    public IEnumerable<string> Ids => Foundations.Union(OpenPoints.SelectMany(point => point.TurnsOn.DefaultIfEmpty(point.Key)));
+    public IEnumerable<string> Ids =>
+        Foundations
+            .Union(review.Top.Where(point => point.Check.Length > 0).Select(point => point.Key))
+            .Union(OpenPoints.SelectMany(point => point.TurnsOn.DefaultIfEmpty(point.Key)));
 
     private IEnumerable<OpenQuestion> OpenPoints => review.Questions.OrderByDescending(point => point.Severity);
 

@@ -3,7 +3,6 @@ using System.Globalization;
 using Apparat.English;
 using Apparat.Linting;
 using Apparat.Linting.Reviews;
-using Apparat.Linting.Rules;
 using Apparat.Model;
 using Apparat.Reviewing.Points;
 using Apparat.Reviewing.Proofreading;

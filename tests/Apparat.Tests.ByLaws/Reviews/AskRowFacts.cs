@@ -57,7 +57,17 @@ public sealed class AskRowFacts
     }
 
     [Theory]
-    [InlineData(MayExpel, "yes", "The Board may expel a member.")]
+    [InlineData(
+        MayExpel,
+        null,
+        "The Board may expel a member.",
+        "Oars are kept dry.",
+        "Nobody loses their place until a general meeting has agreed."
+    )]
+    [InlineData(HasCastingVote, null, "In a tie the Chair has a casting vote, but the Treasurer has no second vote.")]
+    [InlineData(HasCastingVote, null, "In a tie the Chair has a casting vote, and if the Chair declines to use it the motion is lost.")]
+    [InlineData(MayUseProxy, null, "Junior members may not vote by proxy.")]
+    [InlineData("Can we amend the rules to allow proxies?", null, "Members may not vote by proxy.")]
     [InlineData(MayExpel, null, "The Board may expel a member whose dues are a year overdue.")]
     [InlineData(MayExpel, null, "The Board may expel a member. The members must ratify that.")]
     [InlineData(MayExpel, null, "The Board may expel a member.", "Oars are kept dry.", "Clause 5 is suspended until 2040.")]

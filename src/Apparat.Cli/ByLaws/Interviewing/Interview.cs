@@ -16,6 +16,8 @@ internal sealed class Interview(Terminal terminal, Keyboard keyboard, Cancellati
 {
     private const string Stop = "q";
 
+    private bool _hasStopped;
+
     /// <summary>The meeting whose rules are meant, if any.</summary>
     public MeetingKind? Meeting { get; init; }
 
@@ -25,10 +27,17 @@ internal sealed class Interview(Terminal terminal, Keyboard keyboard, Cancellati
     /// <summary>The ids of the questions that the person has left open.</summary>
     public HashSet<string> Skipped { get; } = [];
 
+    /// <summary>Lets it ask again what was skipped or stopped, as for the next item of a meeting.</summary>
+    public void StartOver()
+    {
+        Skipped.Clear();
+        _hasStopped = false;
+    }
+
     /// <summary>Asks until nothing is open or the person stops.</summary>
     public ByLawDocument Run(ByLawDocument byLaws, Func<ByLawDocument, OpenQuestions> findOpen)
     {
-        if (!keyboard.CanAsk)
+        if (!keyboard.CanAsk || _hasStopped)
             return byLaws;
         if (byLaws.Change is { } change)
             terminal.SayAll([change.Notice, .. change.Lines.Select(line => $"  {line}")]);
@@ -78,6 +87,7 @@ internal sealed class Interview(Terminal terminal, Keyboard keyboard, Cancellati
             asked.Add(MenuOf(next));
             if (Ask(byLaws, next) is not { } answered)
             {
+                _hasStopped = true;
                 Skipped.UnionWith(left.Select(one => one.Id));
                 break;
             }

@@ -76,7 +76,7 @@ internal sealed class AgendaInterview(Terminal terminal, MeetingByLaws byLaws, K
     private void SaveMinutes()
     {
         AskIfEmpty("organisation", "day", "place", "chair", "closed", "notice sent");
-        byLaws.Interview.Skipped.Clear();
+        byLaws.Interview.StartOver();
         foreach (var item in Meeting.Items.Where(item => item.Recorded is { Marks: not "" }))
             byLaws.Settle(kept.Clerk.Count(Meeting, item).Form);
         kept.Apply(new MeetingEdit(MeetingAction.RecordAll));

@@ -1,4 +1,3 @@
-using Apparat.Model;
 using Apparat.Rulebooks.Control;
 using Apparat.Vocabulary;
 

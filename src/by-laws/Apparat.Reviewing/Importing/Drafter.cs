@@ -1,11 +1,7 @@
 using System.Collections.Immutable;
 using Apparat.ByLaws;
 using Apparat.English;
-using Apparat.Language;
-using Apparat.Model;
-using Apparat.Model.Scenarios;
 using Apparat.Reviewing.Page;
-using Apparat.Vocabulary;
 
 namespace Apparat.Importing;
 

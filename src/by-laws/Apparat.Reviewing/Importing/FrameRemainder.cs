@@ -2,8 +2,6 @@ using Apparat.Model;
 using Apparat.Reviewing.Meetings;
 using Apparat.Reviewing.Page;
 using Apparat.Vocabulary;
-using Apparat.Vocabulary.Limits;
-using Apparat.Vocabulary.Powers;
 
 namespace Apparat.Importing;
 

@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using Apparat.ByLaws;
-using Apparat.English;
 using Apparat.Language;
 using Apparat.Model;
 using Apparat.Model.Scenarios;

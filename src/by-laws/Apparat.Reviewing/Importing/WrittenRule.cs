@@ -3,7 +3,6 @@ using Apparat.Reviewing.Asking;
 using Apparat.Reviewing.Page;
 using Apparat.Vocabulary;
 using Apparat.Vocabulary.Limits;
-using Apparat.Vocabulary.Powers;
 using Apparat.Vocabulary.Tails;
 
 namespace Apparat.Importing;

@@ -138,7 +138,10 @@ internal sealed class MeetingRowReader(RuleIndex rules, Forum forum, MeetingKind
         static bool IsOnlyOnEqualRights(RuleSentence sentence) =>
             sentence.OnCounting.Contains(MeetingPhrase.EqualRights) && PhraseList.Subjects.Words(Subject.Tie, sentence.Stems).Count() == 1;
 
+        // One sentence may give a casting vote, and deny another or say what follows if it is not used.
         static bool ForbidsCasting(RuleSentence sentence) =>
-            sentence.OnCounting.Overlaps([MeetingPhrase.NoCasting, MeetingPhrase.TieLoses]);
+            sentence.OnCounting.Overlaps([MeetingPhrase.NoCasting, MeetingPhrase.TieLoses])
+            && PhraseList.Meetings.Words(MeetingPhrase.SecondVote, sentence.Stems).Count()
+                <= PhraseList.Meetings.Words(MeetingPhrase.NoCasting, sentence.Stems).Count();
     }
 }

@@ -1,6 +1,5 @@
 using Apparat.Linting.Reviews;
 using Apparat.Model;
-using Apparat.Reviewing.Points;
 using Apparat.Takeovers;
 using Apparat.Vocabulary;
 

@@ -2,7 +2,6 @@ using System.Text.RegularExpressions;
 using Apparat.English;
 using Apparat.Linting.Reviews;
 using Apparat.Model;
-using Apparat.Reviewing.Points;
 using Apparat.Takeovers;
 using Apparat.Vocabulary;
 

@@ -4,7 +4,6 @@ using Apparat.Linting.Reviews;
 using Apparat.Model;
 using Apparat.Reviewing.Law;
 using Apparat.Reviewing.Points;
-using Apparat.Reviewing.Proofreading;
 using Apparat.Vocabulary;
 
 namespace Apparat.Reviewing.Motions;

@@ -2,7 +2,7 @@ using Apparat.Reviewing.Asking;
 
 namespace Apparat.Reviewing.Page;
 
-/// <summary>Finds the rows whose sentence says nothing else. No list has all the ways to limit a power, so any further word counts as one.</summary>
+/// <summary>Finds the rules on seats, ties and proxies whose sentence says nothing else. No list has all the ways to limit one, so any further word counts as one.</summary>
 /// <param name="text">The sentences of the document.</param>
 /// <param name="bodies">A rulebook with the names of its bodies.</param>
 internal sealed class LoneSentenceReader(RuleIndex text, Rulebook bodies)
@@ -15,10 +15,10 @@ internal sealed class LoneSentenceReader(RuleIndex text, Rulebook bodies)
         return isAlone ? row with { StandsAlone = true } : row;
     }
 
+    // A power is too often limited by a heading or a distant clause, so only a FreeRow frees it.
     private static PlainClaim? ClaimOf(Row row) =>
         row switch
         {
-            PowerRow => new(row.Key.Body, row.Id),
             ProxyRow => new(row.Key.Body, PlainClaim.Proxies),
             SeatRow { Groups: [var all] } seats => new(all.By.Id, RuleIds.On(RuleIds.Elect, seats.Body)),
             RuleRow { Part: MeetingRuleKind.Tie } => new(BodyIds.Chair, RuleIds.Tie),

@@ -1,5 +1,3 @@
-using Apparat.Linting.Reviews;
-
 namespace Apparat.Reviewing.Page;
 
 /// <summary>

@@ -1,17 +1,6 @@
-using System.Collections.Immutable;
 using Apparat.English;
-using Apparat.Importing;
 using Apparat.Linting;
-using Apparat.Linting.Reviews;
-using Apparat.Model;
 using Apparat.Reviewing.Page;
-using Apparat.Rulebooks.Chains;
-using Apparat.Rulebooks.Control;
-using Apparat.Takeovers;
-using Apparat.Vocabulary;
-using Apparat.Vocabulary.Limits;
-using Apparat.Vocabulary.Powers;
-using Apparat.Vocabulary.Tails;
 
 namespace Apparat.Reviewing.Points;
 

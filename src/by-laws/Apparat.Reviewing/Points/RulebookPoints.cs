@@ -1,17 +1,8 @@
-using System.Collections.Immutable;
-using Apparat.English;
-using Apparat.Importing;
-using Apparat.Linting;
-using Apparat.Linting.Reviews;
 using Apparat.Model;
 using Apparat.Reviewing.Page;
 using Apparat.Rulebooks.Chains;
-using Apparat.Rulebooks.Control;
 using Apparat.Takeovers;
 using Apparat.Vocabulary;
-using Apparat.Vocabulary.Limits;
-using Apparat.Vocabulary.Powers;
-using Apparat.Vocabulary.Tails;
 
 namespace Apparat.Reviewing.Points;
 
@@ -173,7 +164,8 @@ internal sealed class RulebookPoints(ReviewContext rules, OrganId board)
         var isBare = vote is not null && IsAtMost(vote.Amount, 2);
         var oneIn = isBare ? 4 : 10;
         Quantity[] figures = quorum.OrNumber is { } number ? [quorum.Amount, new(number)] : [quorum.Amount];
-        if (!(quorum.TakesFewer ? figures.Any(IsSmall) : figures.All(IsSmall)))
+        var hasHighFloor = quorum.Floor is { } floor && !IsSmall(new(floor));
+        if (hasHighFloor || !(quorum.TakesFewer ? figures.Any(IsSmall) : figures.All(IsSmall)))
             return null;
         var countsThoseWhoCome =
             decision?.Majority is { HasFigure: true, Unread: [] } majority

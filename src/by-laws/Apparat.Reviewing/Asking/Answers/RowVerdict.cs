@@ -7,6 +7,8 @@ internal sealed class RowVerdict(Inquiry asked, RuleIndex rules, List<Row> rows)
 
     private bool IsAboutBoard => NamedPartyReader.In(asked.Stems).SetEquals([BodyIds.Board]) && !asked.Stems.Contains("officer");
 
+    private bool AsksForChange => asked.AskedSubjects.Contains(Subject.Amend);
+
     // In "I am a junior. Can I vote by proxy?" the story may be what decides.
     private bool HasStory => asked.Asking.Length < asked.Stems.Length;
 
@@ -36,8 +38,8 @@ internal sealed class RowVerdict(Inquiry asked, RuleIndex rules, List<Row> rows)
     private bool Denies(Row row) =>
         row switch
         {
-            ProxyRow { AreAllowed: false } => asked.IsMay && asked.AskedSubjects.Contains(Subject.Proxy),
-            SizeRow { Certainty: not Certainty.PleaseCheck } size => asked.IsMay && IsAboutBoard && IsOutside(size),
+            ProxyRow { AreAllowed: false } => asked.IsMay && asked.AskedSubjects.Contains(Subject.Proxy) && !AsksForChange,
+            SizeRow { Certainty: not Certainty.PleaseCheck } size => asked.IsMay && IsAboutBoard && IsOutside(size) && !AsksForChange,
             _ when _claim is null => false,
             RuleRow ties => !HasCastingVote(ties),
             SeatRow { IsGiven: true } seats => seats.Groups.All(group =>
@@ -65,7 +67,7 @@ internal sealed class RowVerdict(Inquiry asked, RuleIndex rules, List<Row> rows)
     private bool IsWholeDenial(Row row) => IsUnlimited(row) && (row.IsGiven || !rules.Of(row).Any(NamesCases));
 
     private static bool NamesCases(RuleSentence sentence) =>
-        sentence.Cues.Contains(Cue.Exception) || sentence.Subjects.Overlaps([Subject.Elect, .. DecisionSubjects.Grave]);
+        sentence.Cues.Overlaps([Cue.Exception, Cue.Kind]) || sentence.Subjects.Overlaps([Subject.Elect, .. DecisionSubjects.Grave]);
 
     private bool IsFreeGrant(Row row) => _claim is not null && Grants(row, _claim.Body) && rules.Book.IsUnconditional(row);
 

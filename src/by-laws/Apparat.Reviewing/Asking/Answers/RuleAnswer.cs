@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using Apparat.English;
 using Apparat.Reviewing.Meetings;
-using Apparat.Reviewing.Page;
 
 namespace Apparat.Reviewing.Asking;
 
