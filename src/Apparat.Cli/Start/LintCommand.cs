@@ -224,10 +224,11 @@ internal sealed class LintCommand(Terminal terminal)
             yield return QuestionText.Hint(open, file);
         if (review.Top.Any(point => point.IsInOpening) && !hasAsked)
             yield return Motions;
-        if (review.AfterOpening.Any(point => point.Check.Length > 0))
-            yield return $"To accept or dismiss each likely point: apparat rules {file}";
         if (!review.IsReadByModel)
             yield return ByLawLanguageModelReader.Offer(file);
+        if (review.AfterOpening.Any(point => point.Check.Length > 0))
+            yield return $"To accept or dismiss each likely point: apparat rules {file}";
+
         if (!hasAsked)
         {
             yield return $"For every route to control, step by step: apparat control {file}";

@@ -135,7 +135,7 @@ internal static class ReviewWriter
         )
         {
             var whom = rules.Charter.SizeOf(board) > 1 ? $"members of {rules.The(board)}" : rules.The(board);
-            var (needed, voters) = rules.Charter.VotesFor(members, rules.Rule(removal.Provision).By(members).Majority);
+            var (needed, _) = rules.Charter.VotesFor(members, rules.Rule(removal.Provision).By(members).Majority);
             var conditions =
                 rules.IsConditional(removal.Provision) || rules.Rule(removal.Provision).Tails.Any(t => t is not Threshold)
                     ? ", which sets conditions"
@@ -144,7 +144,7 @@ internal static class ReviewWriter
             if (rules.Scenario.Law?.BySize.Contains(rules.Clause(removal.Provision).Id) == true)
                 yield return rules[members].Assumed.Contains("count")
                     ? $"That depends on the number of members, which Apparat assumed to be {rules.Charter.SizeOf(members)}."
-                    : $"That is {needed} of {voters} votes.";
+                    : $"That is {needed} of all {rules.Charter.SizeOf(members)} members.";
             if (rules.Recognised([removal.Provision]) is { } caveat)
                 yield return caveat;
         }

@@ -70,7 +70,7 @@ public sealed class TestedFixFacts : AtTheConsole
     {
         var said = await Say("control", Write("league.md", Text), "--confirm", "board seats=5 by the members", "--confirm", "board size=5");
 
-        Assert.Matches("the likely sentence\\): “Candidates shall[^?]*from the floor", said);
+        Assert.Matches("the likely sentence: “Candidates shall[^?]*from the floor", said);
         Assert.Contains("Who can put extra voting members on the Board", said);
     }
 

@@ -93,6 +93,21 @@ public sealed class AskRowFacts
     }
 
     [Fact]
+    public void A_power_that_is_only_for_arrears_is_limited_for_every_command()
+    {
+        var draft = Rowers.Confirmed(
+            KiteClub.Open(Rowers.Text("The Board may expel a member only for arrears.")).Draft,
+            "expelled_by",
+            "board",
+            "5"
+        );
+
+        Assert.True(draft.Page.Rulebook.IsLimited(draft.Page.Rulebook.Powers(RuleIds.Expel).Single()));
+        Assert.NotEmpty(draft.Page["expelled_by"].Answer.Limits);
+        Assert.DoesNotContain(Rowers.Linted(draft).Review!.Top, point => point.Rule == "CAP003");
+    }
+
+    [Fact]
     public void To_confirm_who_has_a_power_does_not_free_it()
     {
         var unread = KiteClub.Open(Rowers.Text("The Board may expel a member in their first year."));

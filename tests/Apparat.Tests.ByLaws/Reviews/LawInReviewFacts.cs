@@ -50,8 +50,8 @@ public sealed class LawInReviewFacts
 
     [Theory]
     [InlineData(English, 30, "a majority of the votes (Companies Act 2006, section 168")]
-    [InlineData(Californian, 30, "section 5222(a)(1)). That is 16 of 30 votes.")]
-    [InlineData(Californian, 49, "25 of 49")]
+    [InlineData(Californian, 30, "section 5222(a)(1)). That is 16 of all 30 members.")]
+    [InlineData(Californian, 49, "25 of all 49")]
     [InlineData(Californian, 50, "a majority of the votes (California Corporations Code, section 5222(a))")]
     public void The_summary_gives_the_majority_that_the_law_sets(string form, int members, string majority) =>
         Assert.Contains(

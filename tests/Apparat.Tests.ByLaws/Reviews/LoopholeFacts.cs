@@ -66,7 +66,6 @@ public sealed class LoopholeFacts : AtTheConsole
     [InlineData("CAP008:suspending", "The Board may bar a rower from all meetings.")]
     [InlineData("MTG005:extending", "In a year without a regatta, the terms of the directors are extended.")]
     [InlineData("BAL001:procedure", "The directors decide on the procedure for each election.")]
-    [InlineData("CAP017:adviser", "A director may be removed by the Faculty Adviser.")]
     public void A_loophole_is_a_question_with_its_sentence(string key, string clause) =>
         Assert.Equal(clause, ReviewOf(Draft(Read(Text(clause)))).Questions.Single(q => q.Key == key).Clauses.Single().Text);
 
@@ -212,6 +211,10 @@ public sealed class LoopholeFacts : AtTheConsole
     [InlineData("The Board can remove the Chair or any director by a majority vote.", true)]
     public void Removal_from_an_office_by_its_electors_is_no_weak_point(string clause, bool isWeak) =>
         Assert.Equal(isWeak, RulesOf(Linted(Draft(Read(Text(clause))))).Any(rule => rule is "CAP006" or "CAP016"));
+
+    [Fact]
+    public void A_loophole_that_a_sure_row_gives_is_stated() =>
+        Assert.Contains("CAP017", StatedIn(Linted(Draft(Read(Text("A director may be removed by the Faculty Adviser."))))));
 
     [Fact]
     public void A_name_keeps_its_ampersand()

@@ -52,12 +52,12 @@ internal static class StoredRows
                 : row;
     }
 
-    /// <summary>A row for a rule that the rulebook has none for, such as the election of a treasurer. Only a frame has read it, unless a model has.</summary>
+    /// <summary>A row for a rule that the rulebook has none for, such as a suspension or the election of a treasurer. Only a frame has read it, unless a model has.</summary>
     public static Row Of(Clause clause, Rule rule, DocumentIndex document, ReadingChecks checks)
     {
         var decision = rule switch
         {
-            Suspends or Expels => RuleIds.Expel,
+            Suspends => RuleIds.Expel,
             Admits => RuleIds.Admit,
 
             _ => "",
@@ -74,7 +74,7 @@ internal static class StoredRows
     private static LimitReader ReaderOf(DocumentIndex document, ReadingChecks checks) =>
         new(
             document.SectionOf,
-            cited => document.Find([cited.Id]).SelectMany(sentence => sentence.LeftOut),
+            cited => ([], document.Find([cited.Id]).Any(sentence => !sentence.LeftOut.IsEmpty)),
             new(checks.Board, checks.Members, checks.Chair)
         );
 }

@@ -62,7 +62,7 @@ internal sealed class AnswerRows(RoleNames names, ImmutableArray<Row> known)
             Sources = answer.Passages.Excerpts(),
             Certainty = certainty,
             Qualifiers = answer.Conditions,
-            Conditions = needsGrounds ? [new("It needs grounds", answer.Passages.Excerpts(), ConditionKind.Grounds)] : row.Conditions,
+            Conditions = needsGrounds ? [RowCondition.Grounds(answer.Passages.Excerpts())] : row.Conditions,
         };
     }
 

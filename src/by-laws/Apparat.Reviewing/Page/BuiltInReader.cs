@@ -1,5 +1,6 @@
 using Apparat.ByLaws;
 using Apparat.Importing;
+using Apparat.Model;
 using Apparat.Reviewing.Asking;
 using Apparat.Reviewing.Meetings;
 
@@ -84,7 +85,7 @@ internal sealed class BuiltInReader : IRuleSource
             .SelectMany(question => rows.WithoutFigures(question, confirmed[question.Id], Certainty.Confirmed));
         var limits = new LimitReader(
             sentence => _learned.Passages.SectionOf(sentence).Excerpts(),
-            sentence => Frames[sentence.Id].LeftOut,
+            sentence => (Frames[sentence.Id].Rules.Select(Frames.Parse).OfType<Rule>(), !Frames[sentence.Id].LeftOut.IsEmpty),
             answers.Names
         );
         var lone = new LoneSentenceReader(text, new([.. read.OfType<BodyRow>()], []));

@@ -1,15 +1,16 @@
 using Apparat.Model;
 using Apparat.Reviewing.Asking;
+using Apparat.Vocabulary;
 
 namespace Apparat.Reviewing.Page;
 
 /// <summary>The last step of the built-in reader. A short answer says who has a power, and this notes on its row the words that may narrow it.</summary>
 /// <param name="sectionOf">Gives a sentence with those near it under the same heading.</param>
-/// <param name="leftOutOf">Gives the words of a sentence that no frame has read.</param>
+/// <param name="framesOf">Gives the rules that the frames have read in a sentence, and whether they left words out.</param>
 /// <param name="names">Who is who.</param>
 internal sealed class LimitReader(
     Func<Excerpt, IEnumerable<Excerpt>> sectionOf,
-    Func<Excerpt, IEnumerable<string>> leftOutOf,
+    Func<Excerpt, (IEnumerable<Rule> Rules, bool IsPartial)> framesOf,
     RoleNames names
 )
 {
@@ -46,6 +47,7 @@ internal sealed class LimitReader(
             Unweighed = [.. limits],
             LeewayAsRead =
                 IsRoutine(power, own) ? Leeway.Routine
+                : IsFramedForCause(power) ? Leeway.ForCause
                 : IsHedged(power) || NamesGrounds(own) ? Leeway.Hedged
                 : Leeway.Unknown,
             IsBorneOut = power.IsGiven || IsBorneOut(power, rows),
@@ -56,9 +58,14 @@ internal sealed class LimitReader(
         !row.Qualifiers.IsEmpty
         || row.Sources.Any(own => ParsedText.Of(own.Quote).Find(PhraseList.Cues).Overlaps([Cue.Negation, Cue.Exception, Cue.Approval]));
 
+    private bool IsFramedForCause(PowerRow power) =>
+        power.Id is RuleIds.Expel or RuleIds.Remove
+        && framesOf(power.Sources[0]).Rules.Where(rule => rule is Expels or Dismisses).ToList() is [_, ..] removals
+        && removals.TrueForAll(rule => rule.TailOf<Cause>() is not null);
+
     // Words such as "without a hearing" widen a power.
     private bool NamesGrounds(Excerpt own) =>
-        (Has(own, TopicPhrase.Grounds, TopicPhrase.Reasons, TopicPhrase.Debts) || leftOutOf(own).Any()) && !Has(own, TopicPhrase.Waiver);
+        (Has(own, TopicPhrase.Grounds, TopicPhrase.Reasons, TopicPhrase.Debts) || framesOf(own).IsPartial) && !Has(own, TopicPhrase.Waiver);
 
     // A guess must be shown by its sentence, and a sure power not refuted.
     private bool IsBorneOut(PowerRow power, IReadOnlyList<Row> rows)
@@ -80,8 +87,8 @@ internal sealed class LimitReader(
             (_, RuleIds.Vacancy) => Has(own, TopicPhrase.Stopgaps),
             _ when Has(own, TopicPhrase.Misconduct, TopicPhrase.AtWill) => false,
             (BodyIds.Board, RuleIds.Remove) => Has(own, TopicPhrase.ForAbsence, TopicPhrase.Idleness),
-            // The learned reader does not count a lapse for unpaid dues. If it is sure of a power, the clause allows more.
-            (_, RuleIds.Expel) => !power.IsSure && Has(own, TopicPhrase.Debts),
+            // The learned reader does not count a lapse for unpaid dues. If it is sure of a power, the clause allows more, unless it says "only".
+            (_, RuleIds.Expel) => Has(own, power.IsSure ? TopicPhrase.OnlyDebts : TopicPhrase.Debts),
             _ => false,
         };
 

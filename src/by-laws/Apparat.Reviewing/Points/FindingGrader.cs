@@ -22,7 +22,7 @@ internal sealed class FindingGrader(ReviewContext rules, Point point, OrganId ac
 
     private bool IsBare => BareMajorityThreshold.Includes(Cause.By(actor).Majority);
 
-    private bool NeedsGrounds => Cause.TailOf<Cause>() is not null;
+    private bool NeedsGrounds => rules.Rows.IsLimited(point.Provisions[0], Body);
 
     private bool HasPower => rules.HasPower(rules.Whole(Body));
 

@@ -66,7 +66,8 @@ internal sealed class FindingPoint(ReviewContext rules, Finding finding)
             "CAP001" => Powers(body, Hold.Fill).MinBy(power => rules.Rule(power.Provision) is FillsVacancies),
             "CAP003" => Expulsion(),
             "CAP006" => Powers(body, Hold.Fill).FirstOrDefault(),
-            "CAP016" or "CAP017" => Powers(body, Hold.Remove, Hold.Expel).MinBy(power => IsLimited(power.Provision, body)),
+            "CAP016" or "CAP017" => Powers(body, Hold.Remove, Hold.Expel)
+                .MinBy(power => (IsHarmless(power), rules.Rows.IsLimited(power.Provision, body))),
             "BAL001" => Powers(body, Hold.List).FirstOrDefault(),
             "TEN001" => rules.Elections(body).FirstOrDefault(election => election.Holder != body),
             "TEN002" => rules.Elections(body).FirstOrDefault(election => election.From != election.To),
@@ -107,11 +108,10 @@ internal sealed class FindingPoint(ReviewContext rules, Finding finding)
         rules
             .Powers(finding, Hold.Expel, Hold.Remove)
             .Where(power => rules.AreMembers(power.Held))
-            .MaxBy(power => (!rules.Rows.Behind(power.Provision, power.Held, Basis.Power).Any(rules.Rows.Book.IsHarmless), power.Hold));
+            .MaxBy(power => (!IsHarmless(power), power.Hold));
 
-    private bool IsLimited(string provision, OrganId body) =>
-        rules.Rule(provision).TailOf<Cause>() is not null
-        || rules.Rows.Behind(provision, body, Basis.Power).Any(rules.Rows.Book.IsHarmless);
+    private bool IsHarmless(InfluenceEdge power) =>
+        rules.Rows.Behind(power.Provision, power.Held, Basis.Power).Any(rules.Rows.Book.IsHarmless);
 
     private OrganId? ElectedBy(OrganId members)
     {

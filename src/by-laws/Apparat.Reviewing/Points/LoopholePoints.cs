@@ -31,11 +31,11 @@ internal sealed class LoopholePoints(ReviewContext rules, OrganId board)
 
     private Point Of(Loophole kind, List<string> sentences)
     {
-        var limited = _book
+        var read = _book
             .Powers(DecisionOf(kind))
             .Where(power => power.IsSure && power.Sources.Any(cited => cited.Id == sentences[0]))
-            .Where(_book.IsHarmless);
-        var isOfBoard = rules.Charter.Rules.Any(read => read.Clause.Id.Text == sentences[0] && read.Rule.Decider == board);
+            .ToList();
+        var isOfBoard = rules.Charter.Rules.Any(one => one.Clause.Id.Text == sentences[0] && one.Rule.Decider == board);
         var point = Point.Of(rules, LoopholeTable.KeyOf(kind), LoopholeTable.KindOf(kind), board, sentences);
         return point with
         {
@@ -43,11 +43,13 @@ internal sealed class LoopholePoints(ReviewContext rules, OrganId board)
             Actor = isOfBoard ? rules.The(board) : point.Actor,
             Rows =
             [
-                .. limited,
+                .. read.Where(_book.IsHarmless),
                 new PowerRow(ProvisionRows.Unkeyed)
                 {
                     Chance = Math.Clamp(rules.OddsOf(kind).Chance, 0.01, 0.99),
-                    IsBorneOut = IsBorneOut(kind, point),
+                    IsBorneOut =
+                        read.Find(power => power.Key.Body == BodyIds.Board && kind != Loophole.Removing)?.IsBorneOut
+                        ?? IsBorneOut(kind, point),
                 },
             ],
             // An appeal to the members takes the harm out of an expulsion, and their right to nominate out of a committee's.

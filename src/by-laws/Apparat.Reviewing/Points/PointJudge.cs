@@ -112,7 +112,7 @@ internal sealed class PointJudge(ReviewContext rules)
             ? row
             : new GapRow(row.Key)
             {
-                Chance = row.IsBeyondDoubt ? Row.UsualChance : row.Chance,
+                Chance = row.IsBeyondDoubt || !rules.Document.IsWhole ? Math.Min(row.Chance, Row.UsualChance) : row.Chance,
                 Unweighed = [.. unread.OrderBy(sentence => !sentence.IsOpen).Select(rules.Document.ExcerptOf).Union(row.Unweighed)],
             };
     }

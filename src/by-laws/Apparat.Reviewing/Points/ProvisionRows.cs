@@ -42,7 +42,7 @@ internal sealed class ProvisionRows(ReviewContext rules)
         var written = Written
             .Where(one => !isSlate && one.GivesSamePower(rule, about, rules.Roles!))
             .MaxBy(one => one.Sentence?.Id == clause.Id.Text);
-        var head = written?.Rows[0] ?? OfUnnamedBody(rule) ?? StoredRows.Of(clause, rule, rules.Document, rules.Scenario.Checks!);
+        var head = written?.Rows[0] ?? Unwritten(rule) ?? StoredRows.Of(clause, rule, rules.Document, rules.Scenario.Checks!);
         if (rules.Scenario.Checks!.Confirmed.ContainsKey(clause.Id.Text))
             return [head with { Certainty = Certainty.Confirmed, Unweighed = [] }];
         var hasProviso = rule.TailOf<Proviso>() is { If: Proviso.Opening.SubjectTo } && head.IsGiven && !Book.IsFree(head);
@@ -51,6 +51,10 @@ internal sealed class ProvisionRows(ReviewContext rules)
             : basis == Basis.Figure && written is not null && head is PowerRow power ? [head, MajorityOf(power, rule)]
             : [head];
     }
+
+    /// <summary>Whether its row limits it. "For cause" in its own words counts too, since a motion or a hand-written clause has no row.</summary>
+    public bool IsLimited(string provision, OrganId about) =>
+        Behind(provision, about, Basis.Power).Any(Book.IsLimited) || rules.Rule(provision).TailOf<Cause>() is not null;
 
     /// <summary>The row that gives a rule, or else the one that says that the document has none.</summary>
     public Row On(RuleKey key)
@@ -78,13 +82,12 @@ internal sealed class ProvisionRows(ReviewContext rules)
         };
     }
 
-    // No rule is written from a row that says only "a committee". A frame has then read which one.
-    private PowerRow? OfUnnamedBody(Rule rule) =>
+    // No rule is written from a row that says only "a committee", or that a body has some part. A frame has then read more.
+    private PowerRow? Unwritten(Rule rule) =>
         (
             from claim in rules.Roles!.Of(rule)
-            where claim.Answer is BodyIds.Committee or BodyIds.Officer
             from power in Book.Powers(AnswerRows.DecisionOf(claim.Question) ?? "")
-            where power.Key.Body == claim.Answer
+            where power.Key.Body == claim.Answer && (power.IsShared || !BodyIds.IsMain(claim.Answer))
             select power
         ).FirstOrDefault();
 

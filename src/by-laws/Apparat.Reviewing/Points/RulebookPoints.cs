@@ -168,7 +168,8 @@ internal sealed class RulebookPoints(ReviewContext rules, OrganId board)
         if (hasHighFloor || !(quorum.TakesFewer ? figures.Any(IsSmall) : figures.All(IsSmall)))
             return null;
         var countsThoseWhoCome =
-            decision?.Majority is { HasFigure: true, Unread: [] } majority
+            decision?.Majority is { HasFigure: true } majority
+            && !(majority.IsDraft && majority.Unread.Any(proviso => proviso.CanSink))
             && majority.Readings.SelectMany(reading => reading.Tests).All(test => test.Base <= MajorityBase.Present);
         Row[] rows = countsThoseWhoCome ? [Quorum, power] : [Quorum, power, ProvisionRows.Unknown([])];
         return Of($"MTG002:{rules[members].Name}", PointTable.Kinds["MTG002:amending"], members, rows) with

@@ -73,7 +73,7 @@ internal sealed record DecisionCard(PowerRow Power, string Decider, ResolvedMeet
             Sources = one.Sources,
             Certainty = one.Certainty,
             Caution = one.Caution,
-            Conditions = given.Find(power => power.Key == one.Key)?.Conditions ?? [],
+            Conditions = [.. book.Powers(one.Id).Where(power => power.Key == one.Key).Take(1).SelectMany(book.ConditionsOf)],
         });
         // A person's short answer on who admits or nominates has nothing to put on a card.
         var others = given.Where(power =>

@@ -25,8 +25,12 @@ internal sealed class ProcedureMerger(Rulebook book, ProcedureRow draft)
     public ProcedureRow? Merge()
     {
         var majority = book.Meeting(draft.Key.Body).Find(draft.Way);
+        var isGivenToOthers =
+            book.Powers(draft.Id).ToList() is [_, ..] ways
+            && ways.TrueForAll(way => way is { IsConfirmed: true, Key.Body: BodyIds.Board or BodyIds.Members } && way.Key != draft.Key);
         if (
-            majority is { IsConfirmed: true, IsDraft: false, HasFigure: false, Sources: [] }
+            isGivenToOthers
+            || majority is { IsConfirmed: true, IsDraft: false, HasFigure: false, Sources: [] }
             || book.Rows.Any(row => row is GapRow { IsConfirmed: true } && row.Key == draft.Key)
         )
             return null;

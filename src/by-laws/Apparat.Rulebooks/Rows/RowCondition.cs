@@ -34,4 +34,6 @@ internal sealed record RowCondition(string Text, ImmutableArray<Excerpt> Sources
 
     /// <summary>The one case in which it is needed; empty if it always is.</summary>
     public string Case { get; init; } = "";
+
+    public static RowCondition Grounds(ImmutableArray<Excerpt> sources) => new("It needs grounds", sources, ConditionKind.Grounds);
 }

@@ -34,9 +34,15 @@ internal static class RowLimits
 
     /// <summary>Its own conditions in words.</summary>
     public static IEnumerable<RowCondition> ConditionsOf(this Rulebook book, Row row) =>
-        book.LeewayOf(row) == Leeway.Routine && row is { Conditions: [], Id: RuleIds.Expel or RuleIds.Remove }
-            ? [new("It may be only for the case that its clause names", row.Sources, ConditionKind.Limit)]
-            : row.Conditions;
+        (row, book.LeewayOf(row)) switch
+        {
+            ({ Conditions: [] }, Leeway.ForCause) => [RowCondition.Grounds(row.Sources)],
+            ({ Conditions: [], Id: RuleIds.Expel or RuleIds.Remove }, Leeway.Routine) =>
+            [
+                new("Only in the case that its clause names", row.Sources, ConditionKind.Limit),
+            ],
+            _ => row.Conditions,
+        };
 
     /// <summary>The same with its exceptions, and with the limits in other rows.</summary>
     public static IEnumerable<RowCondition> Of(Row row, Rulebook book) =>
@@ -68,7 +74,7 @@ internal static class RowLimits
         if (power.Id == RuleIds.Amend && book.Find<EntrenchmentRow>(BodyIds.Members) is { IsEntrenched: true } entrenchment)
             yield return new("Some rules are harder to change", entrenchment.Sources);
         var isOnSeats = power.Id is RuleIds.Remove or RuleIds.Vacancy;
-        if (isOnSeats && book.Find<FirstPeriodRow>(BodyIds.Board) is { } first && first.Seats == book.SeatsOf(BodyIds.Board))
+        if (isOnSeats && book.FirstPeriodOf(BodyIds.Board) is { } first)
             yield return new($"{Writing.Capital(first.Period)}, the seats have a rule of their own", first.Sources);
     }
 }

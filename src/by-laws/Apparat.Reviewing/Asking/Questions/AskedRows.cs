@@ -41,9 +41,7 @@ internal static class AskedRows
         NamedPartyReader.In(asked.Asking[(PhraseList.Subjects.StartOf(asked.Matter!.Value, asked.Asking) ?? 0)..]).Contains(BodyIds.Chair);
 
     private static Row?[] SeatsOf(string body, Rulebook book) =>
-        book.Find<FirstPeriodRow>(body) is { } first && first.Seats == book.SeatsOf(body)
-            ? [first, book.Find<SeatRow>(body)]
-            : [book.SeatsOf(body)];
+        book.FirstPeriodOf(body) is { } first ? [first, book.Find<SeatRow>(body)] : [book.SeatsOf(body)];
 
     private static IEnumerable<RuleRow> TiesFor(Inquiry asked, RuleIndex rules)
     {
