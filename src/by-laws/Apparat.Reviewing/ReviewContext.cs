@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Apparat.English;
+using Apparat.Importing;
 using Apparat.Language;
 using Apparat.Linting;
 using Apparat.Linting.Reviews;
@@ -89,9 +90,8 @@ internal sealed class ReviewContext
     /// <summary>The ids of the sentences that may open a loophole, the likeliest first.</summary>
     public ImmutableArray<string> SentencesOn(Loophole kind) => Scenario.Checks?.Loopholes.GetValueOrDefault(kind.Id(), []) ?? [];
 
-    /// <summary>The chance that the document has a loophole, and that it is then the worst. A scenario keeps neither.</summary>
-    public (double Chance, double Gravity) OddsOf(Loophole? kind) =>
-        Source.Loopholes.GetValueOrDefault(kind?.Id() ?? "", (Row.UsualChance, TopPoints.UsualGravity));
+    public SuspectedLoophole SuspicionOf(Loophole kind) =>
+        Source.Loopholes.GetValueOrDefault(kind.Id()) ?? StoredRows.SuspicionOf(kind, Scenario.Checks!, Document, Rows.Book);
 
     /// <summary>The bodies that a finding names.</summary>
     public List<OrganId> Bodies(Finding finding) => [.. finding.Organs.Where(_bodies.ContainsKey).Select(name => _bodies[name])];

@@ -37,8 +37,8 @@ public sealed record ReviewSource(ImmutableArray<CitedSentence> Sentences)
     /// <summary>The rows from which the scenario was written; null if only the scenario is at hand.</summary>
     internal Rulebook? Book { get; init; }
 
-    /// <summary>For each kind of loophole, the chance that the document has it, and that it is then the worst; empty likewise.</summary>
-    internal ImmutableDictionary<string, (double Chance, double Gravity)> Loopholes { get; init; } = [];
+    /// <summary>What their reader says of each kind of loophole; empty if only the scenario is at hand.</summary>
+    internal ImmutableDictionary<string, SuspectedLoophole> Loopholes { get; init; } = [];
 
     /// <summary>What proofreading found; empty if only the scenario is at hand.</summary>
     internal ImmutableArray<Takeovers.DraftingSlip> Slips { get; init; } = [];
@@ -105,6 +105,9 @@ public sealed record ReviewSource(ImmutableArray<CitedSentence> Sentences)
             _ => AssumedFacts.None,
         };
 }
+
+/// <summary>The chance that a document has a loophole, that it is then the worst, and whether its likeliest sentence shows it.</summary>
+internal sealed record SuspectedLoophole(double Chance, double Gravity, bool IsBorneOut);
 
 /// <summary>One sentence of a document.</summary>
 /// <param name="Id">The id of its clause in the scenario.</param>

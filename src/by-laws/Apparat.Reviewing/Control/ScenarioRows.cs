@@ -1,4 +1,5 @@
 using Apparat.English;
+using Apparat.Importing;
 using Apparat.Linting;
 using Apparat.Model;
 using Apparat.Reviewing.Asking;
@@ -111,8 +112,7 @@ internal sealed class ScenarioRows(Scenario scenario, LintContext charter, Organ
     // A power that mostly fails to decide is no link. Nor is one in a draft whose conditions nobody has read.
     private bool IsAtWill(InfluenceEdge power) =>
         charter.Mean(power.Share) > 0.5
-        && RuleOf(power) is { Condition: null } rule
-        && rule.TailOf<Cause>() is null
+        && StoredRows.LeewayOf(RuleOf(power)) == Leeway.Unknown
         && scenario.Checks is not { IsFromRows: false };
 
     private Row[] Power(OrganId holder, string decision, string provision, bool isFree, ImmutableArray<string> scope)

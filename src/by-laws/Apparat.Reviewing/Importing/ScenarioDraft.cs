@@ -81,7 +81,7 @@ public sealed record ScenarioDraft(
             Book = Page.Rulebook,
             Loopholes = Page.Loopholes.ToImmutableDictionary(
                 one => one.Kind.Id(),
-                one => (LoopholeQuestionPicker.Pool(Page, one), one.Read.Gravity)
+                one => new SuspectedLoophole(LoopholeQuestionPicker.Pool(Page, one), one.Read.Gravity, one.IsBorneOut)
             ),
             Slips = Slips,
             FindPlaces = new(() => ClausePlaces.Of(Source)),

@@ -1,7 +1,9 @@
+using Apparat.Linting.Reviews;
 using Apparat.Model;
 using Apparat.Model.Scenarios;
 using Apparat.Reviewing;
 using Apparat.Reviewing.Page;
+using Apparat.Reviewing.Points;
 using Apparat.Vocabulary;
 
 namespace Apparat.Importing;
@@ -37,7 +39,10 @@ internal static class StoredRows
             var own = value.IsSilent ? answers.WithoutFigures(question, answer, certainty) : answers.Of(question, answer, certainty);
             rows.AddRange(own.Select(row => gist is null || row is RuleRow ? row : row with { Chance = 1 }));
         }
-        return Rulebook.Merge(checks.IsFromRows ? rows : ReaderOf(document, checks).AddTo([.. rows.Select(AsBelieved)]), []);
+        return Rulebook.Merge(
+            checks.IsFromRows ? rows : ReaderOf(roles, document).AddTo([.. rows.Select(AsBelieved), .. Suspensions(roles, document)]),
+            []
+        );
 
         // The checks list a power without a sentence where neither reader believed in it.
         Row AsBelieved(Row row) =>
@@ -52,29 +57,40 @@ internal static class StoredRows
                 : row;
     }
 
-    /// <summary>A row for a rule that the rulebook has none for, such as a suspension or the election of a treasurer. Only a frame has read it, unless a model has.</summary>
-    public static Row Of(Clause clause, Rule rule, DocumentIndex document, ReadingChecks checks)
-    {
-        var decision = rule switch
-        {
-            Suspends => RuleIds.Expel,
-            Admits => RuleIds.Admit,
+    /// <summary>What the words of a scenario say of the limits of a rule.</summary>
+    public static Leeway LeewayOf(Rule rule) =>
+        rule.TailOf<Cause>() is not null ? Leeway.ForCause
+        : rule.Condition is null ? Leeway.Unknown
+        : Leeway.Hedged;
 
-            _ => "",
-        };
-        var row = new PowerRow(new("", decision)) { Sources = [.. document.SentencesOf(clause).Take(1).Select(document.ExcerptOf)] };
-        return checks.IsFromRows
-            ? row with
-            {
-                Certainty = Certainty.ReadByModel,
-            }
-            : ReaderOf(document, checks).AddTo([row with { Chance = Row.PastUnweighed }])[0];
+    /// <summary>A scenario keeps the sentences of its loopholes, but not their odds.</summary>
+    public static SuspectedLoophole SuspicionOf(Loophole kind, ReadingChecks checks, DocumentIndex document, Rulebook book)
+    {
+        var test = new LoopholeQuoteChecker(kind, checks.Board, book.Rows);
+        var first = document.Find(checks.Loopholes.GetValueOrDefault(kind.Id(), [])).Take(1).Select(document.Quote);
+        return new(
+            Row.UsualChance,
+            TopPoints.UsualGravity,
+            checks.IsFromRows || first.All(words => test.Shows(words.Citation, words.Text, document.After(words.Id)))
+        );
     }
 
-    private static LimitReader ReaderOf(DocumentIndex document, ReadingChecks checks) =>
+    private static IEnumerable<Row> Suspensions(ScenarioToPage roles, DocumentIndex document) =>
+        from clause in roles.Charter.Clauses
+        from rule in clause.Rules.OfType<Suspends>()
+        select new PowerRow(new(roles.IdOf(rule.Decider!.Value), RuleIds.Suspend))
+        {
+            Sources = [.. document.SentencesOf(clause).Take(1).Select(document.ExcerptOf)],
+        };
+
+    private static LimitReader ReaderOf(ScenarioToPage roles, DocumentIndex document) =>
         new(
             document.SectionOf,
-            cited => ([], document.Find([cited.Id]).Any(sentence => !sentence.LeftOut.IsEmpty)),
-            new(checks.Board, checks.Members, checks.Chair)
+            cited =>
+                roles
+                    .Charter.Clauses.Where(clause => clause.Id.Text == cited.Id)
+                    .Select(clause => (clause.Rules.AsEnumerable(), !clause.Origin.LeftOut.IsEmpty))
+                    .First(),
+            roles.Names
         );
 }

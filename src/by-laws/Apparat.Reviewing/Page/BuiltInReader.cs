@@ -90,7 +90,10 @@ internal sealed class BuiltInReader : IRuleSource
         );
         var lone = new LoneSentenceReader(text, new([.. read.OfType<BodyRow>()], []));
         return new(
-            answers,
+            answers with
+            {
+                Loopholes = [.. answers.Loopholes.Select(one => limits.AddTo(one, read))],
+            },
             [.. limits.AddTo(read).Select(lone.AddTo).Select(row => row with { IsDraft = true })],
             [.. frames.ChosenBeside(read), .. Given.Rows.Concat(limits.AddTo([.. own])).Select(_links.WithOwnSentences).Select(lone.AddTo)],
             fact => RuleResolver.WithOthers(fact, answers[fact.Question])

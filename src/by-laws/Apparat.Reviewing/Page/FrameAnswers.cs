@@ -45,7 +45,7 @@ internal sealed class FrameAnswers(UsableDraft frames, RoleNames names, LearnedA
     /// <inheritdoc cref="ChosenQuorums"/>
     public IEnumerable<Row> ChosenBeside(IReadOnlyList<Row> read) => new ChosenQuorums(frames, _claims, read).All(reader.Passages);
 
-    /// <summary>The page does not ask who dissolves, or who gives the members their notice.</summary>
+    /// <summary>The page does not ask who dissolves or suspends, or who gives the members their notice.</summary>
     public IEnumerable<PowerRow> FurtherPowers() =>
         (
             from one in frames.Rules
@@ -55,6 +55,7 @@ internal sealed class FrameAnswers(UsableDraft frames, RoleNames names, LearnedA
                     _claims.IdOf(body),
                     RuleIds.Dissolve
                 ),
+                Suspends { Decider: { } body } => new(_claims.IdOf(body), RuleIds.Suspend),
                 Convenes call when _claims.Of(call).Any() => new(_claims.IdOf(call.Office), RuleIds.Convene),
                 _ => null,
             }

@@ -27,6 +27,17 @@ internal sealed class LimitReader(
             ),
         ];
 
+    public PageLoophole AddTo(PageLoophole loophole, IReadOnlyList<Row> rows) =>
+        loophole.Passages is [{ Excerpt: var own }, ..] && loophole.Read.Probability >= LoopholeQuestionPicker.LeastProbability
+            ? loophole with
+            {
+                IsBorneOut = new LoopholeQuoteChecker(loophole.Kind, names.Board, rows).Shows(own.Place, own.Quote, After(own)),
+            }
+            : loophole;
+
+    private string After(Excerpt own) =>
+        sectionOf(own).SkipWhile(near => near.Id != own.Id).Skip(1).FirstOrDefault(near => near.Citation == own.Citation)?.Quote ?? "";
+
     private PowerRow Of(PowerRow power, IReadOnlyList<Row> rows)
     {
         var isShared = rows.Any(other => other is PowerRow { IsShared: true } && other.Id == power.Id);
@@ -73,8 +84,7 @@ internal sealed class LimitReader(
         if (power.Key.Body == BodyIds.Members || LoopholeQuestionPicker.KindOf(power) is not { } kind)
             return true;
         var own = power.Sources[0];
-        var next =
-            sectionOf(own).SkipWhile(near => near.Id != own.Id).Skip(1).FirstOrDefault(near => near.Citation == own.Citation)?.Quote ?? "";
+        var next = After(own);
         var test = new LoopholeQuoteChecker(kind, names.Board, rows);
         return power.IsSure ? !test.Refutes(own.Quote, next) : test.Shows(own.Place, own.Quote, next);
     }
@@ -88,7 +98,7 @@ internal sealed class LimitReader(
             _ when Has(own, TopicPhrase.Misconduct, TopicPhrase.AtWill) => false,
             (BodyIds.Board, RuleIds.Remove) => Has(own, TopicPhrase.ForAbsence, TopicPhrase.Idleness),
             // The learned reader does not count a lapse for unpaid dues. If it is sure of a power, the clause allows more, unless it says "only".
-            (_, RuleIds.Expel) => Has(own, power.IsSure ? TopicPhrase.OnlyDebts : TopicPhrase.Debts),
+            (_, RuleIds.Expel or RuleIds.Suspend) => Has(own, power.IsSure ? TopicPhrase.OnlyDebts : TopicPhrase.Debts),
             _ => false,
         };
 

@@ -15,13 +15,16 @@ internal sealed record PageLoophole(LoopholeReading Read, ImmutableArray<Passage
 
     /// <summary>Whether a sentence says it in so many words, so that nobody needs to be asked.</summary>
     public bool IsPlain { get; init; }
+
+    /// <summary>Whether its likeliest sentence would show it to a reader.</summary>
+    public bool IsBorneOut { get; init; } = true;
 }
 
 /// <summary>Chooses the few loopholes that a review asks about.</summary>
 internal static class LoopholeQuestionPicker
 {
     private const int Most = 5;
-    private const double LeastProbability = 0.09;
+    public const double LeastProbability = 0.09;
     private const double LeastWeight = 0.019;
 
     /// <summary>The probabilities from which a loophole is asked about against an unsure answer of the page, and against a sure one.</summary>

@@ -22,7 +22,7 @@ internal sealed class FindingGrader(ReviewContext rules, Point point, OrganId ac
 
     private bool IsBare => BareMajorityThreshold.Includes(Cause.By(actor).Majority);
 
-    private bool NeedsGrounds => rules.Rows.IsLimited(point.Provisions[0], Body);
+    private bool NeedsGrounds => rules.Rows.Book.IsLimited(point.Rows[0]);
 
     private bool HasPower => rules.HasPower(rules.Whole(Body));
 
@@ -110,9 +110,7 @@ internal sealed class FindingGrader(ReviewContext rules, Point point, OrganId ac
     {
         var reviews = rules.Charter.Graph.Edges.Where(edge => edge.Held == actor && rules.Overrules(edge)).ToList();
         var isFinal = reviews is [] && rules.IsSilent(ByLawTopic.Appeal, actor) && !rules.Rows.Book.Powers(RuleIds.Appeal).Any();
-        var isAtWill = point.Rows is [var power, ..]
-            ? rules.Rows.Book.LeewayOf(power) < Leeway.Hedged
-            : !NeedsGrounds && Cause.Condition is null;
+        var isAtWill = rules.Rows.Book.LeewayOf(point.Rows[0]) < Leeway.Hedged;
         return IsNote ? None
             : reviews.Exists(review => rules.AreMembers(review.Holder)) ? Common
             : isFinal && isAtWill && Cause is not Suspends ? Error

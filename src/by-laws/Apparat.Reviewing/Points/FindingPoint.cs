@@ -67,7 +67,7 @@ internal sealed class FindingPoint(ReviewContext rules, Finding finding)
             "CAP003" => Expulsion(),
             "CAP006" => Powers(body, Hold.Fill).FirstOrDefault(),
             "CAP016" or "CAP017" => Powers(body, Hold.Remove, Hold.Expel)
-                .MinBy(power => (IsHarmless(power), rules.Rows.IsLimited(power.Provision, body))),
+                .MinBy(power => (IsHarmless(power), rules.Rows.Book.IsLimited(RowOf(power)))),
             "BAL001" => Powers(body, Hold.List).FirstOrDefault(),
             "TEN001" => rules.Elections(body).FirstOrDefault(election => election.Holder != body),
             "TEN002" => rules.Elections(body).FirstOrDefault(election => election.From != election.To),
@@ -110,8 +110,9 @@ internal sealed class FindingPoint(ReviewContext rules, Finding finding)
             .Where(power => rules.AreMembers(power.Held))
             .MaxBy(power => (!IsHarmless(power), power.Hold));
 
-    private bool IsHarmless(InfluenceEdge power) =>
-        rules.Rows.Behind(power.Provision, power.Held, Basis.Power).Any(rules.Rows.Book.IsHarmless);
+    private bool IsHarmless(InfluenceEdge power) => rules.Rows.Book.IsHarmless(RowOf(power));
+
+    private Row RowOf(InfluenceEdge power) => rules.Rows.Behind(power.Provision, power.Held, Basis.Power)[0];
 
     private OrganId? ElectedBy(OrganId members)
     {

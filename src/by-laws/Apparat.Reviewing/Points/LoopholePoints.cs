@@ -31,10 +31,8 @@ internal sealed class LoopholePoints(ReviewContext rules, OrganId board)
 
     private Point Of(Loophole kind, List<string> sentences)
     {
-        var read = _book
-            .Powers(DecisionOf(kind))
-            .Where(power => power.IsSure && power.Sources.Any(cited => cited.Id == sentences[0]))
-            .ToList();
+        var read = _book.Powers(DecisionOf(kind)).Where(power => power.Sources.Any(cited => cited.Id == sentences[0]));
+        var suspicion = rules.SuspicionOf(kind);
         var isOfBoard = rules.Charter.Rules.Any(one => one.Clause.Id.Text == sentences[0] && one.Rule.Decider == board);
         var point = Point.Of(rules, LoopholeTable.KeyOf(kind), LoopholeTable.KindOf(kind), board, sentences);
         return point with
@@ -46,10 +44,8 @@ internal sealed class LoopholePoints(ReviewContext rules, OrganId board)
                 .. read.Where(_book.IsHarmless),
                 new PowerRow(ProvisionRows.Unkeyed)
                 {
-                    Chance = Math.Clamp(rules.OddsOf(kind).Chance, 0.01, 0.99),
-                    IsBorneOut =
-                        read.Find(power => power.Key.Body == BodyIds.Board && kind != Loophole.Removing)?.IsBorneOut
-                        ?? IsBorneOut(kind, point),
+                    Chance = Math.Clamp(suspicion.Chance, 0.01, 0.99),
+                    IsBorneOut = suspicion.IsBorneOut,
                 },
             ],
             // An appeal to the members takes the harm out of an expulsion, and their right to nominate out of a committee's.
@@ -61,11 +57,6 @@ internal sealed class LoopholePoints(ReviewContext rules, OrganId board)
             },
         };
     }
-
-    private bool IsBorneOut(Loophole kind, Point point) =>
-        rules.IsFromRows
-        || point.Clauses is not [var words, ..]
-        || new LoopholeQuoteChecker(kind, rules[board].Name, _book.Rows).Shows(words.Citation, words.Text, rules.Document.After(words.Id));
 
     private bool HasOpenFloor() =>
         rules

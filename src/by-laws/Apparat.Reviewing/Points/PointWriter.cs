@@ -20,7 +20,7 @@ internal sealed class PointWriter(ReviewContext rules, Point point)
     private const double LikelyGap = 0.85;
 
     private readonly PointWording _words = new(rules, point);
-    private readonly Loophole? _loophole = LoopholeTable.Behind(point.Key).Cast<Loophole?>().LastOrDefault();
+    private readonly Loophole? _loophole = !rules.IsDocument ? null : LoopholeTable.Behind(point.Key).Cast<Loophole?>().LastOrDefault();
 
     public Point Point => point;
 
@@ -46,7 +46,8 @@ internal sealed class PointWriter(ReviewContext rules, Point point)
     private double Gravity =>
         point.IsInOpening ? PointKind.Worst
         : point.IsUsual ? 0
-        : point.Kind.Gravity ?? TopPoints.GravityOf(point.Severity, rules.OddsOf(_loophole).Gravity);
+        : point.Kind.Gravity
+            ?? TopPoints.GravityOf(point.Severity, _loophole is { } kind ? rules.SuspicionOf(kind).Gravity : TopPoints.UsualGravity);
 
     // What a person or the opening has said needs no quotation to bear it out.
     private bool IsBorneOut => point.IsSettled || point.IsInOpening || point.Rows is not [PowerRow { IsBorneOut: false }, ..];
@@ -105,8 +106,7 @@ internal sealed class PointWriter(ReviewContext rules, Point point)
             IsInOpening = point.IsInOpening,
         };
         var isLikely =
-            point.IsInOpening
-            || Chance >= (point.Kind.Basis == Basis.Gap ? LikelyGap : LoopholeQuoteChecker.ShownFrom(rules.IsDocument ? _loophole : null));
+            point.IsInOpening || Chance >= (point.Kind.Basis == Basis.Gap ? LikelyGap : LoopholeQuoteChecker.ShownFrom(_loophole));
         // The usual rules of order set a quorum, and give a way to remove.
         var isFilled = point.Kind.Lacks?.Rule is RuleIds.Quorum or RuleIds.Remove && !rules.Document.On(ByLawTopic.RulesOfOrder).IsEmpty;
         return new(brief, isLikely && IsBorneOut && !isFilled ? Chance : 0, Gravity) { IsStated = !point.IsQuestion || point.IsInOpening };

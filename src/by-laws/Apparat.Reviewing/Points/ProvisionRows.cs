@@ -9,7 +9,7 @@ using Apparat.Vocabulary.Tails;
 
 namespace Apparat.Reviewing.Points;
 
-/// <summary>The rows behind the provisions of a scenario, and behind its gaps. One that was written by hand has none: it is its writer's word.</summary>
+/// <summary>The rows behind the provisions of a scenario, and behind its gaps. A clause that was written by hand is its writer's word.</summary>
 internal sealed class ProvisionRows(ReviewContext rules)
 {
     /// <summary>The key of what no kind of row can say.</summary>
@@ -33,7 +33,7 @@ internal sealed class ProvisionRows(ReviewContext rules)
     {
         var (clause, rule) = (rules.Clause(provision), rules.AsWritten(provision));
         if (!rules.IsDocument || rules.IsBinding(provision) || clause is { Says: null, DefaultOf: null })
-            return [];
+            return [AsStated(rule, Certainty.Confirmed)];
         // The law fills a gap, so its rule holds if the gap is there.
         if (clause.DefaultOf is not null)
             return [.. rules.Roles!.Of(rule).Take(1).Select(claim => On(AnswerRows.KeyOf(claim.Question))).DefaultIfEmpty(Unknown([]))];
@@ -42,7 +42,14 @@ internal sealed class ProvisionRows(ReviewContext rules)
         var written = Written
             .Where(one => !isSlate && one.GivesSamePower(rule, about, rules.Roles!))
             .MaxBy(one => one.Sentence?.Id == clause.Id.Text);
-        var head = written?.Rows[0] ?? Unwritten(rule) ?? StoredRows.Of(clause, rule, rules.Document, rules.Scenario.Checks!);
+        var head =
+            written?.Rows[0]
+            ?? Unwritten(rule)
+            ?? Suspension(rule, clause)
+            ?? AsStated(rule, rules.IsFromRows ? Certainty.ReadByModel : Certainty.PleaseCheck);
+        // A motion that is being tried may have added "for cause" since the row was read.
+        if (StoredRows.LeewayOf(rule) == Leeway.ForCause && !Book.IsLimited(head) && !Book.IsHarmless(head))
+            return [AsStated(rule, head.Certainty) with { Chance = head.Chance }];
         if (rules.Scenario.Checks!.Confirmed.ContainsKey(clause.Id.Text))
             return [head with { Certainty = Certainty.Confirmed, Unweighed = [] }];
         var hasProviso = rule.TailOf<Proviso>() is { If: Proviso.Opening.SubjectTo } && head.IsGiven && !Book.IsFree(head);
@@ -51,10 +58,6 @@ internal sealed class ProvisionRows(ReviewContext rules)
             : basis == Basis.Figure && written is not null && head is PowerRow power ? [head, MajorityOf(power, rule)]
             : [head];
     }
-
-    /// <summary>Whether its row limits it. "For cause" in its own words counts too, since a motion or a hand-written clause has no row.</summary>
-    public bool IsLimited(string provision, OrganId about) =>
-        Behind(provision, about, Basis.Power).Any(Book.IsLimited) || rules.Rule(provision).TailOf<Cause>() is not null;
 
     /// <summary>The row that gives a rule, or else the one that says that the document has none.</summary>
     public Row On(RuleKey key)
@@ -81,6 +84,20 @@ internal sealed class ProvisionRows(ReviewContext rules)
             _ => new GapRow(key) { Certainty = Book.IsComplete ? Certainty.ReadByModel : Certainty.PleaseCheck },
         };
     }
+
+    // Stands for a provision that no row of the rulebook gives, such as the election of a treasurer.
+    private static PowerRow AsStated(Rule rule, Certainty certainty) =>
+        new(Unkeyed)
+        {
+            Certainty = certainty,
+            Chance = Row.PastUnweighed,
+            LeewayAsRead = StoredRows.LeewayOf(rule),
+        };
+
+    private PowerRow? Suspension(Rule rule, Clause clause) =>
+        rule is Suspends
+            ? Book.Powers(RuleIds.Suspend).FirstOrDefault(power => power.Sources.Any(cited => cited.Id == clause.Id.Text))
+            : null;
 
     // No rule is written from a row that says only "a committee", or that a body has some part. A frame has then read more.
     private PowerRow? Unwritten(Rule rule) =>

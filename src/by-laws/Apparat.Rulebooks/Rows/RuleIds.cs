@@ -28,6 +28,7 @@ internal static class RuleIds
     public const string Remove = "remove";
     public const string Admit = "admit";
     public const string Expel = "expel";
+    public const string Suspend = "suspend";
     public const string Appeal = "appeal";
     public const string Call = "call";
     public const string Convene = "convene";
