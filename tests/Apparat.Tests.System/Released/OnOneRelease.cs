@@ -56,6 +56,14 @@ public abstract class OnOneRelease(string version, string byLaws) : OnReleasedFi
     internal static HashSet<string> Each(JsonNode? list, string key, string value) =>
         [.. list!.AsArray().Select(item => $"{item![key]} {item[value]}")];
 
+    // In the stored answers on amending, the third quotation is only the closest other passage.
+    internal static JsonNode WithDecidingClauses(JsonNode answer)
+    {
+        answer["clauses"]!.AsArray().RemoveAt(2);
+        answer["quotes"]!.AsArray().RemoveAt(2);
+        return answer;
+    }
+
     internal string Then(string name) => Path($"{version}/{name}");
 
     internal JsonNode Printed(string name) => JsonNode.Parse(File.ReadAllText(Then($"json/{name}.json")))!;

@@ -24,7 +24,6 @@ public sealed class ReleasedWithMeetings() : OnOneRelease("0.6.0", "allotment.tx
     )]
     [InlineData("meeting-election", "meeting allotment.txt --members 80 --present 30 --candidate Ada=16 --candidate Bo=14")]
     [InlineData("meeting-file", $"meeting {MeetingFile}")]
-    [InlineData("ask", "ask allotment.txt How-do-we-amend? --members 80 --meeting 2027-03-15")]
     [InlineData("ask-record", "ask stalin When-did-Lenin-die?")]
     [InlineData("what-if", "what-if history/bolshevik-party 7")]
     [InlineData("seats", "seats board.csv --on 2027-01-04")]
@@ -48,6 +47,15 @@ public sealed class ReleasedWithMeetings() : OnOneRelease("0.6.0", "allotment.tx
             Printed("seats-other-formats")["bodies"],
             (await Run("seats", Then(list), "--on", "2027-01-04", "--json")).Json["bodies"]
         );
+
+    [Fact]
+    public async Task An_answer_keeps_its_values_and_its_deciding_clauses()
+    {
+        var said = await Run("ask", ByLaws, "How do we amend?", "--members", "80", "--meeting", "2027-03-15", "--json");
+
+        Assert.Equal(ExitCode.Done, said.Code);
+        KeepsEveryValue(WithDecidingClauses(Printed("ask")), WithDecidingClauses(said.Json), "file", "document");
+    }
 
     [Fact]
     public Task A_baseline_still_passes_the_check() => StillAccepts("rowing");

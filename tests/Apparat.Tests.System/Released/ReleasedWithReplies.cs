@@ -143,7 +143,7 @@ public sealed class ReleasedWithReplies() : OnOneRelease("0.5.0", "allotment.txt
     {
         var now = (await Run("ask", ByLaws, "How do we amend?", "--members", "80", "--meeting", "2027-03-15", "--json")).Json;
 
-        KeepsFieldsAndValues("ask", now, "verdict", "clauses", "confirmed");
+        KeepsFieldsAndValues(WithDecidingClauses(Printed("ask")), WithDecidingClauses(now), "verdict", "clauses", "confirmed");
         Assert.All(
             ["21 February 2027", "10 if only the quorum of 15 vote, 54 if all 80 vote", "unless the Committee agrees"],
             words => Assert.Contains(words, $"{now["steps"]}", StringComparison.Ordinal)

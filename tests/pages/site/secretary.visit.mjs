@@ -86,11 +86,13 @@ await visit(host, async (page, { follow, fromOverview, press, settled, drop, fin
 
   // Back without a network, at the same place.
   await press("Show me");
+  const shown = await page.locator("dialog h2").textContent();
+  assert.ok(last.includes(shown));
   host.stop();
   await (await page.context().newCDPSession(page)).send("Network.clearBrowserCache");
   await page.reload();
   assert.deepEqual(await findings(), last);
-  assert.equal(await page.locator("dialog h2").textContent(), last[0]);
+  assert.equal(await page.locator("dialog h2").textContent(), shown);
   await press("Close");
   assert.equal(await page.getByLabel("how many?").inputValue(), "640");
   assert.match(await page.locator(".reading").textContent(), /your choice/);

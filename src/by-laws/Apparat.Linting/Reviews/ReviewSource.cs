@@ -37,6 +37,9 @@ public sealed record ReviewSource(ImmutableArray<CitedSentence> Sentences)
     /// <summary>The rows from which the scenario was written; null if only the scenario is at hand.</summary>
     internal Rulebook? Book { get; init; }
 
+    /// <summary>The rules that were written from them, before any motion was tried; null likewise.</summary>
+    internal Charter? Drafted { get; init; }
+
     /// <summary>What their reader says of each kind of loophole; empty if only the scenario is at hand.</summary>
     internal ImmutableDictionary<string, SuspectedLoophole> Loopholes { get; init; } = [];
 

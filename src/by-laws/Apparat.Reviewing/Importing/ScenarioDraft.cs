@@ -79,6 +79,7 @@ public sealed record ScenarioDraft(
                 .Facts.SelectMany(fact => fact.Answer.Passages, (fact, passage) => (Fact: fact.Id, Sentence: passage.Id))
                 .ToLookup(one => one.Fact, one => one.Sentence),
             Book = Page.Rulebook,
+            Drafted = Scenario.Charter,
             Loopholes = Page.Loopholes.ToImmutableDictionary(
                 one => one.Kind.Id(),
                 one => new SuspectedLoophole(LoopholeQuestionPicker.Pool(Page, one), one.Read.Gravity, one.IsBorneOut)

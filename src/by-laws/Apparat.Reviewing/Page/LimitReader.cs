@@ -46,7 +46,7 @@ internal sealed class LimitReader(
         {
             (BodyIds.Members or BodyIds.Automatic, _) => [],
             // An answer that names several bodies does not say whether each can act alone.
-            _ when isShared => [own],
+            _ when isShared && power.IsSure => [own],
             (_, RuleIds.Expel) when Has(own, TopicPhrase.NarrowExpulsion) => [own],
             (_, RuleIds.Remove) when Has(own, TopicPhrase.Appointees) => [own],
             (_, RuleIds.Remove) => Near(own, TopicPhrase.Ratifying),
@@ -71,7 +71,7 @@ internal sealed class LimitReader(
 
     private bool IsFramedForCause(PowerRow power) =>
         power.Id is RuleIds.Expel or RuleIds.Remove
-        && framesOf(power.Sources[0]).Rules.Where(rule => rule is Expels or Dismisses).ToList() is [_, ..] removals
+        && power.Sources.SelectMany(own => framesOf(own).Rules).Where(rule => rule is Expels or Dismisses).ToList() is [_, ..] removals
         && removals.TrueForAll(rule => rule.TailOf<Cause>() is not null);
 
     // Words such as "without a hearing" widen a power.

@@ -41,7 +41,7 @@ internal sealed class LoopholePoints(ReviewContext rules, OrganId board)
             Actor = isOfBoard ? rules.The(board) : point.Actor,
             Rows =
             [
-                .. read.Where(_book.IsHarmless),
+                .. read.Where(power => _book.IsHarmless(power) && (power.IsSure || power.Id != RuleIds.Admit)),
                 new PowerRow(ProvisionRows.Unkeyed)
                 {
                     Chance = Math.Clamp(suspicion.Chance, 0.01, 0.99),

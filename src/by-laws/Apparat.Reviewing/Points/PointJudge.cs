@@ -119,7 +119,7 @@ internal sealed class PointJudge(ReviewContext rules)
 
     // The page asks for a figure, so even a confirmed gap leaves out a rule that has none.
     private IEnumerable<Row> InOtherWords(Point point) =>
-        point.Kind.Lacks!.WithoutFigure is { } topic && rules.Document.On(topic) is [_, ..] sentences
+        rules.IsDocument && point.Kind.Lacks!.WithoutFigure is { } topic && rules.Document.On(topic) is [_, ..] sentences
             ? [ProvisionRows.Unknown(sentences.Select(rules.Document.ExcerptOf))]
             : [];
 

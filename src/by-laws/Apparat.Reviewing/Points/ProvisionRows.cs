@@ -47,8 +47,8 @@ internal sealed class ProvisionRows(ReviewContext rules)
             ?? Unwritten(rule)
             ?? Suspension(rule, clause)
             ?? AsStated(rule, rules.IsFromRows ? Certainty.ReadByModel : Certainty.PleaseCheck);
-        // A motion that is being tried may have added "for cause" since the row was read.
-        if (StoredRows.LeewayOf(rule) == Leeway.ForCause && !Book.IsLimited(head) && !Book.IsHarmless(head))
+        // A row no longer stands behind a rule that a motion has changed.
+        if (IsAmended(clause, rule) && !Book.IsHarmless(head))
             return [AsStated(rule, head.Certainty) with { Chance = head.Chance }];
         if (rules.Scenario.Checks!.Confirmed.ContainsKey(clause.Id.Text))
             return [head with { Certainty = Certainty.Confirmed, Unweighed = [] }];
@@ -93,6 +93,11 @@ internal sealed class ProvisionRows(ReviewContext rules)
             Chance = Row.PastUnweighed,
             LeewayAsRead = StoredRows.LeewayOf(rule),
         };
+
+    private bool IsAmended(Clause clause, Rule rule) =>
+        rules.Source.Drafted is { } drafted
+        && !ReferenceEquals(drafted, rules.Scenario.Charter)
+        && !drafted.Clauses.Where(old => old.Id == clause.Id).SelectMany(old => old.Rules).Any(old => old.Tails.SequenceEqual(rule.Tails));
 
     private PowerRow? Suspension(Rule rule, Clause clause) =>
         rule is Suspends

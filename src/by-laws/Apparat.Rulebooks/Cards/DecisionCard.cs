@@ -66,15 +66,19 @@ internal sealed record DecisionCard(PowerRow Power, string Decider, ResolvedMeet
     public static IEnumerable<PowerRow> WaysIn(Rulebook book)
     {
         var given = book.Rows.OfType<PowerRow>().Where(power => power.IsGiven).ToList();
-        var read = book.Procedures.Select(one => new PowerRow(one.Key)
-        {
-            Way = one.Way,
-            Title = one.Title,
-            Sources = one.Sources,
-            Certainty = one.Certainty,
-            Caution = one.Caution,
-            Conditions = [.. book.Powers(one.Id).Where(power => power.Key == one.Key).Take(1).SelectMany(book.ConditionsOf)],
-        });
+        // A committee's procedure stands under the members, and so has no power with its key.
+        var read =
+            from steps in book.Procedures
+            let power = book.Powers(steps.Id).FirstOrDefault(way => way.Key == steps.Key) ?? new(steps.Key)
+            select power with
+            {
+                Way = steps.Way,
+                Title = steps.Title,
+                Sources = steps.Sources,
+                Certainty = steps.Certainty,
+                Caution = steps.Caution,
+                Conditions = [.. book.ConditionsOf(power)],
+            };
         // A person's short answer on who admits or nominates has nothing to put on a card.
         var others = given.Where(power =>
             book.IsReadByModel || (power.Id is RuleIds.Amend or RuleIds.Remove && !book.Procedures.Any(one => one.Key == power.Key))

@@ -69,7 +69,10 @@ internal static class RowLimits
     {
         foreach (var limit in book.Meeting(power.Key.Body).Find(power.Way) is { } majority ? OwnOf(majority, book) : [])
             yield return limit;
-        if (power.IsShared)
+        var steps = book.Procedures.FirstOrDefault(one => one.Key == power.Key);
+        var mayNeedOthers =
+            steps is not null && (steps.AlsoMeets is not null || steps.Demands.Any(demand => demand.Kind == StepKind.Consent));
+        if (power.IsShared || mayNeedOthers)
             yield return new("It may not be able to act alone", []);
         if (power.Id == RuleIds.Amend && book.Find<EntrenchmentRow>(BodyIds.Members) is { IsEntrenched: true } entrenchment)
             yield return new("Some rules are harder to change", entrenchment.Sources);
