@@ -99,10 +99,16 @@ internal sealed class ProvisionRows(ReviewContext rules)
         && !ReferenceEquals(drafted, rules.Scenario.Charter)
         && !drafted.Clauses.Where(old => old.Id == clause.Id).SelectMany(old => old.Rules).Any(old => old.Tails.SequenceEqual(rule.Tails));
 
+    // Its row does not say whether a suspended member loses their vote.
     private PowerRow? Suspension(Rule rule, Clause clause) =>
-        rule is Suspends
-            ? Book.Powers(RuleIds.Suspend).FirstOrDefault(power => power.Sources.Any(cited => cited.Id == clause.Id.Text))
-            : null;
+        (
+            from power in Book.Powers(RuleIds.Suspend)
+            where rule is Suspends && power.Sources.Any(cited => cited.Id == clause.Id.Text)
+            select power with
+            {
+                Chance = Row.PastUnweighed,
+            }
+        ).FirstOrDefault();
 
     // No rule is written from a row that says only "a committee", or that a body has some part. A frame has then read more.
     private PowerRow? Unwritten(Rule rule) =>
