@@ -67,7 +67,7 @@ internal sealed class LoopholeQuoteChecker(Loophole kind, string board, IEnumera
 
     private readonly (double From, TopicPhrase[] Needs, TopicPhrase[] Excludes) _test = TestOf(kind);
 
-    /// <summary>A point that is less likely is not shown, however grave it would be.</summary>
+    /// <summary>A question that is no likelier is not shown, however grave it would be.</summary>
     public static double ShownFrom(Loophole? kind) => kind is { } known ? TestOf(known).From : Likely;
 
     public bool Shows(string place, string words, string next) =>

@@ -105,8 +105,8 @@ internal sealed class PointWriter(ReviewContext rules, Point point)
             Steps = Steps(),
             IsInOpening = point.IsInOpening,
         };
-        var isLikely =
-            point.IsInOpening || Chance >= (point.Kind.Basis == Basis.Gap ? LikelyGap : LoopholeQuoteChecker.ShownFrom(_loophole));
+        var isLikelyEnough = point.Kind.Basis == Basis.Gap ? Chance >= LikelyGap : Chance > LoopholeQuoteChecker.ShownFrom(_loophole);
+        var isLikely = point.IsInOpening || !point.IsQuestion || isLikelyEnough;
         // The usual rules of order set a quorum, and give a way to remove.
         var isFilled = point.Kind.Lacks?.Rule is RuleIds.Quorum or RuleIds.Remove && !rules.Document.On(ByLawTopic.RulesOfOrder).IsEmpty;
         return new(brief, isLikely && IsBorneOut && !isFilled ? Chance : 0, Gravity) { IsStated = !point.IsQuestion || point.IsInOpening };
