@@ -51,7 +51,7 @@ public sealed class ReleasedWithMeetings() : OnOneRelease("0.6.0", "allotment.tx
     [Fact]
     public async Task An_answer_keeps_its_values_and_its_deciding_clauses()
     {
-        var said = await Run("ask", ByLaws, "How do we amend?", "--members", "80", "--meeting", "2027-03-15", "--json");
+        var said = await Run("ask", ByLaws, "How-do-we-amend?", "--members", "80", "--meeting", "2027-03-15", "--json");
 
         Assert.Equal(ExitCode.Done, said.Code);
         KeepsEveryValue(WithDecidingClauses(Printed("ask")), WithDecidingClauses(said.Json), "file", "document");

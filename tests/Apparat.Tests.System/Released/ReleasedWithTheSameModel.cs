@@ -79,7 +79,10 @@ public sealed class ReleasedWithTheSameModel() : OnOneRelease("0.4.0", "rowing.t
         var now = (await Run("rules", ByLaws, "--json")).Json;
 
         KeepsFieldsAndValues("rules", now, "names");
-        Assert.Subset(Each(now["facts"], "id", "answer"), Each(Printed("rules")["facts"], "id", "answer"));
+        // 0.4.0 misread clause V.1, by which only the committee names candidates.
+        var answers = Each(now["facts"], "id", "answer");
+        Assert.Equal(["nominated_by members+committee"], Each(Printed("rules")["facts"], "id", "answer").Except(answers));
+        Assert.Contains("nominated_by committee", answers);
     }
 
     [Fact]

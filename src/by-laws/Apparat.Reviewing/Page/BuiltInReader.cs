@@ -43,7 +43,7 @@ internal sealed class BuiltInReader : IRuleSource
     /// <summary>The rules that the frames have read, as far as a scenario takes them.</summary>
     public UsableDraft Frames => field ??= new(_document, _choices, Bodies, _cancel);
 
-    private RulesPage Learned => field ??= _links.AddTo(LearnedAlone);
+    private RulesPage Learned => field ??= WithoutUnnamedNominators(_links.AddTo(LearnedAlone));
 
     private RulesPage LearnedAlone => field ??= PageBodies.AsRead(_document, _learned.Read(Given, _cancel), _learned.Passages);
 
@@ -113,6 +113,20 @@ internal sealed class BuiltInReader : IRuleSource
             return 0;
         var isWitnessed = witness is not null && LoopholeQuestionPicker.GivesThePower(fact.Answer.Value);
         return Math.Min(isWitnessed ? LoopholeQuestionPicker.Pool(answers, witness!) : fact.Chances.Roughly, AlmostSure);
+    }
+
+    // Members can mostly nominate, so the learned reader adds them even to a sentence that leaves it "only" to others.
+    private static RulesPage WithoutUnnamedNominators(RulesPage answers)
+    {
+        var fact = answers[NominatedBy];
+        var isLeftToOthers =
+            fact.Answer.Passages is [var sentence] && sentence.Words.Words.Contains("only") && !fact.Answer.Names("member");
+        var addsMembers = AnswerParser.RolesIn(fact.Answer.Value) is [AnswerRoles.Members, _, ..];
+        return fact.Certainty == Certainty.PleaseCheck && isLeftToOthers && addsMembers
+            ? answers.With(
+                RuleResolver.Strike(fact, other => other.Value.IsSilent || other.Value.Names(AnswerRoles.Members), AnswerOrigin.Guess)
+            )
+            : answers;
     }
 
     // If the voters are called by a guessed name that none of their clauses has, those clauses may be about somebody else.

@@ -39,7 +39,16 @@ internal sealed class FindingPoint(ReviewContext rules, Finding finding)
         if (_head == "CAP007" && rules.Charter.SizeOf(body) > MostSeats && point.Rows is [{ IsGiven: false }])
             point = point with { Rows = point.Rows.Add(ProvisionRows.Unknown([])) };
         var grader = new FindingGrader(rules, point, actor);
-        return point with { Grade = hasWords ? grader.Grade() : FallbackStory.GradeOf(rules, finding), IsUsual = grader.IsUsual() };
+        var grade = hasWords ? grader.Grade() : FallbackStory.GradeOf(rules, finding);
+        // No row says how long somebody stays who was appointed to a vacancy.
+        var isStayOpen =
+            (_head, grade) == ("CAP006", Grade.Warning) && rules.IsDocument && rules.Rule(provisions[0]).TailOf<RestOfTerm>() is null;
+        return point with
+        {
+            Grade = grade,
+            IsUsual = grader.IsUsual(),
+            Rows = isStayOpen ? point.Rows.Add(ProvisionRows.Unknown([])) : point.Rows,
+        };
     }
 
     private OrganId? BodyAtRisk() =>
