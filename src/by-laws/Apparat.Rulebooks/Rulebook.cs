@@ -81,6 +81,7 @@ internal sealed record Rulebook(ImmutableArray<Row> Rows, ImmutableArray<Resolve
             Title = Title,
             UnlistedOfAllBodies = LazyUnlisted,
             Proxies = Find<ProxyRow>(body),
+            Entrenchment = Find<EntrenchmentRow>(BodyIds.Members),
             Delivery = Find<DeliveryRow>(body) ?? Find<DeliveryRow>(BodyIds.Members),
             Month = own.Kind == MeetingKind.Annual ? Find<MonthRow>(body) : null,
         };

@@ -92,7 +92,9 @@ public sealed class CountExceptionFacts
         Assert.Equal(CountVerdict.Carried, Count(rule with { Certainty = Certainty.Confirmed }, Vote(10, 0)).Verdict);
         Assert.Equal(
             ["ordinary-a", "ordinary-b", "ordinary-words"],
-            CountExceptionQuestioner.AllOf(rule with { Exceptions = [Urgent, Urgent] }).Select(one => one.Id)
+            CountExceptionQuestioner
+                .AllOf(rule with { Exceptions = [Urgent, Urgent] }, new(rule.Key.Body, null, [rule]))
+                .Select(one => one.Id)
         );
     }
 

@@ -112,6 +112,21 @@ public sealed class ConfirmingFacts : AtTheConsole
     }
 
     [Fact]
+    public async Task To_confirm_the_majority_for_amendments_does_not_say_that_a_rule_may_be_amended()
+    {
+        var file = Write(
+            "club.txt",
+            "1. The members elect the Board.\n2. These Rules may be amended by three quarters of the votes cast at a general meeting. "
+                + "Rule 3 may not be amended.\n3. On dissolution no surplus shall be distributed among the members."
+        );
+        string[] vote = ["meeting", file, "--confirm", "amend", "--decision", "amend", "--for", "40", "--against", "2"];
+
+        Assert.Contains("That depends on a question. Does the amendment touch", (await Run(vote)).Out, StringComparison.Ordinal);
+        Assert.Contains("Carried.", (await Run([.. vote, "--exception", "amend-protected=no"])).Out, StringComparison.Ordinal);
+        Assert.DoesNotContain("Carried", (await Run([.. vote, "--exception", "amend-protected=yes"])).Out, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void The_notice_says_when_another_deadline_needs_it_sooner()
     {
         MeetingForm form = new(MeetingKind.Annual, new(), [], new(2027, 4, 20));

@@ -79,7 +79,7 @@ internal sealed class MeetingRowReader(RuleIndex rules, Forum forum, MeetingKind
             {
                 Readings = AsStated(row),
                 Rivals = [.. uncited.Against(row), .. uncited.OtherPeriods(row)],
-                Doubts = [.. row.Doubts, .. uncited.LimitsOn(row), .. rules.Provisos.Denying(row), .. rules.Provisos.Entrenching(row)],
+                Doubts = [.. row.Doubts, .. uncited.LimitsOn(row), .. rules.Provisos.Denying(row)],
                 Others = [.. uncited.OfferFor(row)],
                 IsOwnCase =
                     row.Id == RuleIds.Notice

@@ -6,11 +6,16 @@ namespace Apparat.Rulebooks;
 internal sealed class CountExceptionQuestioner(MeetingForm form)
 {
     /// <summary>Every question that a count by a rule may ask.</summary>
-    public static IEnumerable<ExceptionView> AllOf(RuleRow rule)
+    public static IEnumerable<ExceptionView> AllOf(RuleRow rule, ResolvedMeetingRules meeting)
     {
         var blank = new CountExceptionQuestioner(new(MeetingKind.Annual, new(), [], Decision: rule.Id));
         var words = blank.AskAbout(rule, blank.Unweighed(rule).Where(proviso => proviso.CanSave || proviso.CanSink));
-        return blank.Numbered(rule).Select(one => one.View).Append(words).OfType<ExceptionView>();
+        return blank
+            .Numbered(rule)
+            .Select(one => one.View)
+            .Append(words)
+            .Append(blank.AskIfProtected(rule, meeting.Entrenchment))
+            .OfType<ExceptionView>();
     }
 
     /// <summary>The exceptions of a rule that no answer has ruled out or put in its place.</summary>
@@ -68,7 +73,11 @@ internal sealed class CountExceptionQuestioner(MeetingForm form)
         return AwaitAnswer(count, view);
     }
 
-    /// <summary>The same for the rule on ties, which has no figure.</summary>
+    /// <summary>No amendment is carried while it may change a rule that is protected. To confirm its majority does not answer that.</summary>
+    public CountView CheckProtected(CountView count, RuleRow majority, EntrenchmentRow? entrenchment) =>
+        count.Verdict == CountVerdict.Carried && AskIfProtected(majority, entrenchment) is { } view ? AwaitAnswer(count, view) : count;
+
+    /// <summary>The open exceptions of the rule on ties, which has no figure.</summary>
     public CountView CheckTie(CountView count, RuleRow rule) => Numbered(rule).Select(one => one.View).Aggregate(count, Qualify);
 
     // To confirm a figure answers no condition beside it. Those of the ordinary majority only point to other kinds of motion.
@@ -112,6 +121,16 @@ internal sealed class CountExceptionQuestioner(MeetingForm form)
     {
         var (id, words) = ($"{rule.Id}-words", provisos.Select(proviso => proviso.Words).ToList());
         return words is [] ? null : new(id, $"Does this change the result: {Writing.List(words, "or")}?", [.. rule.Sources], Applies(id));
+    }
+
+    // A sentence that the majority cites itself is weighed with that rule.
+    private ExceptionView? AskIfProtected(RuleRow majority, EntrenchmentRow? entrenchment)
+    {
+        var cited = majority.Sources.Concat(majority.Exceptions.SelectMany(exception => exception.Sources));
+        if (majority.Id != RuleIds.Amend || entrenchment is not { IsEntrenched: true, Sources: [var limit, ..] } || cited.Contains(limit))
+            return null;
+        var id = $"{majority.Id}-protected";
+        return new(id, $"Does the amendment touch what this sentence protects: “{limit.Quote.TrimEnd('.')}”?", [limit], Applies(id));
     }
 
     // "Except for amendments" has no bearing on an election.

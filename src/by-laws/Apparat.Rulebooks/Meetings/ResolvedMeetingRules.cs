@@ -26,6 +26,8 @@ internal sealed record ResolvedMeetingRules(string Body, MeetingKind? Case, Immu
 
     public MonthRow? Month { get; init; }
 
+    public EntrenchmentRow? Entrenchment { get; init; }
+
     /// <summary>As a form names it. Every body with seats meets as a board does.</summary>
     public MeetingKind Kind => Body == BodyIds.Members ? Case ?? MeetingKind.Annual : MeetingKind.Board;
 

@@ -158,7 +158,7 @@ internal sealed class ModelAnswers(QuestionReply reply, RuleIndex rules)
 
     private List<ExceptionView> ReadExceptions(ResolvedMeetingRules meeting) =>
         [
-            .. from question in meeting.Rows.Concat(meeting.Unlisted).SelectMany(CountExceptionQuestioner.AllOf)
+            .. from question in meeting.Rows.Concat(meeting.Unlisted).SelectMany(row => CountExceptionQuestioner.AllOf(row, meeting))
             let word = reply.Word(question.Id, RuleAnswer.Yes, RuleAnswer.No)
             where word is not null
             select question with

@@ -53,7 +53,9 @@ internal sealed class QuestionRequest(ScenarioDraft draft, RuleIndex rules, stri
                 meeting.Unlisted.Where(row => !row.Matters.IsEmpty && !meeting.Rows.Any(listed => listed.HasFigureOf(row)))
             )
             where row is { HasFigure: true, Part: not MeetingRuleKind.Tie }
-            let questions = CountExceptionQuestioner.AllOf(row).Select(one => $"\n  question {one.Id}: {one.Question}{Cite(one.Clauses)}")
+            let questions = CountExceptionQuestioner
+                .AllOf(row, meeting)
+                .Select(one => $"\n  question {one.Id}: {one.Question}{Cite(one.Clauses)}")
             select $"{row.Id}: {row.Title}: {row.Words}{Cite(row.Sources)}{string.Concat(questions)}",
         ];
 

@@ -93,19 +93,7 @@ internal sealed class ProvisoReader(RuleIndex rules)
         from sentence in rule.Part == MeetingRuleKind.Majority ? rules.All : []
         where sentence.DeniesMajority
         where sentence.Subjects.Contains(rule.Matter) || !sentence.Subjects.Overlaps(DecisionSubjects.Grave)
-        select Hurdle(sentence) with
-        {
-            ChangesFigure = true,
-        };
-
-    /// <summary>The sentence by which some rules cannot be amended, or only by a harder vote.</summary>
-    public IEnumerable<CountProviso> Entrenching(RuleRow rule) =>
-        from sentence in rule is { Part: MeetingRuleKind.Majority, Id: RuleIds.Amend } ? rules.Answering(AmendmentLimits).Take(1) : []
-        where !rule.Sources.Contains(sentence.Excerpt)
-        select Hurdle(sentence);
-
-    private static CountProviso Hurdle(RuleSentence sentence) =>
-        new($"{sentence.Passage.Citation}, “{sentence.Text.TrimEnd('.')}”", CanSave: false);
+        select new CountProviso($"{sentence.Passage.Citation}, “{sentence.Text.TrimEnd('.')}”", CanSave: false) { ChangesFigure = true };
 
     // "While the club has fewer than 40 members, ...": a number of members that nobody has to reach.
     private bool OpensWithSize(StatedCount count)
