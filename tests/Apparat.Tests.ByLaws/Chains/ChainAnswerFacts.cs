@@ -236,6 +236,18 @@ public sealed class ChainAnswerFacts
     public void A_fix_gives_no_power_to_members_who_do_not_exist(string rules) =>
         Assert.Contains("an independent body", TypedRules.Open(rules).Chain().Fix);
 
+    [Theory]
+    [InlineData(
+        "The Founder appoints the Board. The Founder holds office for life. The Founder may remove any director at any time.",
+        "let an independent body elect the Board, and allow a removal from the Board only on stated grounds."
+    )]
+    [InlineData(
+        "The Members appoint the Trustees. The Trustees appoint the Members.",
+        "open the membership to all, or let an independent body choose the Members."
+    )]
+    public void A_fix_is_one_that_the_organisation_could_adopt_and_that_ends_the_hold(string rules, string fix) =>
+        Assert.EndsWith(fix, TypedRules.Open(rules).Chain().Fix, StringComparison.Ordinal);
+
     [Fact]
     public void An_answer_for_an_earlier_version_does_not_clear_a_new_circle()
     {

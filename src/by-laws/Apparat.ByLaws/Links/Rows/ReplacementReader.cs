@@ -28,9 +28,9 @@ internal sealed class ReplacementReader(ResolvedText text, RowNames names)
     {
         if (removal.By.IsElectorate && removal.From == text.Board)
             return false;
-        var own = _choices[removal.From].Where(choice => choice.By == removal.By && !choice.IsRefill).ToList();
+        var fillsSeats = _choices[removal.From].Any(choice => choice.By == removal.By && !choice.IsRefill);
         var reachesAll = text.IsBrief && removal.Statement.Patients.Exists(who => who.Has("any", "all") && who.Pronoun is null);
-        return own is [] || (reachesAll && own.Exists(choice => choice.Patient.Share is not null));
+        return !fillsSeats || reachesAll;
     }
 
     private IEnumerable<Row> RowsOf(Removal removal)

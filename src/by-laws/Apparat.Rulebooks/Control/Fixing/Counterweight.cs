@@ -21,7 +21,7 @@ internal sealed record Counterweight(string Id, string Words, params ImmutableAr
         if (book.Find<OutsideRow>(Outsiders) is not null)
             return Independent;
         if (rules.HasMembers && !AreMembersGuessed(book))
-            return new(BodyIds.Members, "the members");
+            return new(BodyIds.Members, new LinkWording(book).The(BodyIds.Members));
         if (book.Rows.OfType<ElectorateRow>().FirstOrDefault(row => row.IsElectorate) is { } voters)
             return new(voters.Body, rules.The(voters.Body));
         if (!HasDelegates(rules.Chain))

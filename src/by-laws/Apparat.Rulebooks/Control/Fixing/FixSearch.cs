@@ -11,7 +11,8 @@ internal sealed class FixSearch(Organisation draft, ControlStudy? study = null)
     private const int MostCuts = 3;
 
     /// <summary>The changes that end the warning of the chain, mostly one; empty if there is no warning or no such change.</summary>
-    public List<Safeguard> OfChain => field ??= draft.Chain.IsWarning ? Breaking([]) : [];
+    public List<Safeguard> OfChain =>
+        field ??= draft.Chain.IsWarning && Breaking([]) is [_, ..] cuts ? [.. cuts, .. AgainstDismissal(cuts)] : [];
 
     /// <summary>The first begins with <see cref="OfChain"/>, and goes on until no route is left to warn of.</summary>
     public List<ControlFix> OfRoutes => field ??= study?.Warning is { } warning ? [.. Against(warning)] : [];
@@ -44,6 +45,17 @@ internal sealed class FixSearch(Organisation draft, ControlStudy? study = null)
         if (enough.Where(one => one.After.Ends != ChainEnd.Unknown).Concat(enough).Select(one => one.Cut).FirstOrDefault() is { } last)
             return [.. chosen, last];
         return cuts is [var first, ..] && chosen.Count + 1 < MostCuts ? Breaking([.. chosen, first]) : [];
+    }
+
+    // A board that its old chooser can still dismiss at will stays theirs, whoever elects it.
+    private IEnumerable<Safeguard> AgainstDismissal(List<Safeguard> cuts)
+    {
+        var book = With(draft, cuts).Book;
+        var choosers = cuts.Where(cut => cut is { Kind: SafeguardKind.Elect, Body: BodyIds.Board, Chooser: not BodyIds.Board });
+        return book.Powers(RuleIds.Remove)
+            .Where(power => choosers.Any(cut => cut.Chooser == power.Key.Body) && power.IsSure && book.LimitsOf(power).IsAtWill)
+            .Select(power => new Safeguard(SafeguardKind.RemoveOnlyForCause) { Clause = power.Sources.FirstOrDefault() })
+            .Take(1);
     }
 
     private IEnumerable<ControlFix> Against(Route warning)

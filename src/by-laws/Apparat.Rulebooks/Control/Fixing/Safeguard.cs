@@ -52,6 +52,8 @@ internal sealed record Safeguard(SafeguardKind Kind, string Body = BodyIds.Board
         {
             SafeguardKind.ConsentToAmend => $"let every change of the rules need the approval of {others.Words}",
             SafeguardKind.ConsentToAdd => $"let every extra seat need the approval of {others.Words}",
+            SafeguardKind.Elect when Body == BodyIds.Members && others.IsIndependent && IsForAllSeats(rules.Book) =>
+                $"open the membership to all, or let {others.Words} choose {body}",
             SafeguardKind.Elect when IsForAllSeats(rules.Book) => $"let {others.Words} elect {body}",
             SafeguardKind.Elect =>
                 $"let {others.Words} fill the seats on {body} that {rules.The(Chooser)} now {rules.VerbOf(Chooser, "fill")}",
