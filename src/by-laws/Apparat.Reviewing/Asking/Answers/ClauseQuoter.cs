@@ -15,7 +15,9 @@ internal static class ClauseQuoter
         var quoted = new HashSet<RuleSentence>();
         foreach (var sentence in ranked.Where(p => !quoted.Contains(p)))
         {
-            var near = rules.Around(sentence, Reach).Where(p => RuleIndex.AreOneClause(p, sentence)).ToList();
+            // Without a number or a heading it is cited by its place, which names no other sentence.
+            var reach = sentence.Sentence is { Number: "", Heading: "" } ? 0 : Reach;
+            var near = rules.Around(sentence, reach).Where(p => RuleIndex.AreOneClause(p, sentence)).ToList();
             var leadIn = rules.All.Take(sentence.Index).LastOrDefault(p => p.Sentence.Id == sentence.Sentence.Sentence.LeadIn?.Id);
             List<RuleSentence> taken = leadIn is not null && Words(leadIn) + Words(sentence) < MostWords ? [leadIn, sentence] : [sentence];
             while (near.Where(p => Fits(p, taken)).MaxBy(p => relevance[p.Index] + (p.Index > sentence.Index ? 0.1 : 0)) is { } next)
