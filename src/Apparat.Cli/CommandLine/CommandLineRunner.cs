@@ -142,7 +142,10 @@ internal sealed class CommandLineRunner(Terminal terminal)
 
     private async Task<int> Invoke(ParseResult parsed, CancellationToken cancel)
     {
-        if (parsed.Action is not HelpWithExamples && UsageErrorWording.Of(parsed) is [_, ..] faults)
+        if (
+            parsed.Action is not HelpWithExamples
+            && UsageErrorWording.Of(parsed, _commands.Select(listed => listed.Command)) is [_, ..] faults
+        )
         {
             terminal.SayAll(faults.Select(fault => $"apparat: {fault}"));
             terminal.Say(UsageErrorWording.Advice(parsed));

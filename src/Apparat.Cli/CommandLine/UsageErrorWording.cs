@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.CommandLine.Parsing;
 using Apparat.Cli.Clusters;
 using Apparat.Cli.Guessing;
+using Apparat.English;
 using Apparat.Language;
 
 namespace Apparat.Cli;
@@ -9,6 +10,9 @@ namespace Apparat.Cli;
 /// <summary>Says what is wrong with the words of a command line, and what to type instead.</summary>
 internal static class UsageErrorWording
 {
+    // A longer list of the commands that take an option would not help to choose one.
+    private const int MostOwners = 4;
+
     private static readonly Dictionary<Type, string> Numbers = new()
     {
         [typeof(int)] = "a whole number up to 2147483647",
@@ -42,25 +46,38 @@ internal static class UsageErrorWording
     }
 
     /// <summary>What is wrong with the words of a command, before it is run.</summary>
-    public static IReadOnlyList<string> Of(ParseResult parsed) =>
+    /// <param name="parsed">The words.</param>
+    /// <param name="commands">All commands. They are looked at only for an unknown option.</param>
+    public static IReadOnlyList<string> Of(ParseResult parsed, IEnumerable<Command> commands) =>
         [
             .. DecimalCommas(parsed),
             // What follows an unknown command cannot be judged.
             .. parsed
                 .UnmatchedTokens.Take(parsed.CommandResult.Command.Subcommands.Count > 0 ? 1 : int.MaxValue)
-                .Select(word => Unknown(parsed.CommandResult.Command, word)),
+                .Select(word => Unknown(parsed.CommandResult.Command, word, commands)),
             // Of words it does not know the parser says no more than that.
             .. parsed.Errors.Where(e => parsed.UnmatchedTokens.Count == 0 || e.SymbolResult is not CommandResult).Select(Said),
-            .. UnknownOptions(parsed),
+            .. UnknownOptions(parsed, commands),
         ];
 
-    private static string Unknown(Command command, string word)
+    private static string Unknown(Command command, string word, IEnumerable<Command> commands)
     {
         if (word.StartsWith('-') && word.Length > 1)
-            return $"There is no option {word}.{Meant(word, command.Options.SelectMany(o => o.Aliases.Append(o.Name)).Where(name => name.Length > 2))}";
+            return NoOption(command, word, commands, otherwise: "");
         return command.Subcommands.Count > 0
             ? $"There is no command {word}.{Meant(word, command.Subcommands.Select(c => c.Name))}"
             : $"apparat {command.Name} does not take \"{word}\" here.";
+    }
+
+    private static string NoOption(Command command, string word, IEnumerable<Command> commands, string otherwise)
+    {
+        var names = command.Options.SelectMany(option => option.Aliases.Append(option.Name)).Where(name => name.Length > 2);
+        if (Meant(word, names) is [_, ..] meant)
+            return $"There is no option {word}.{meant}";
+        var owners = commands.Where(other => other.Options.Any(option => option.Name == word)).Select(other => other.Name).ToList();
+        return owners.Count is > 0 and <= MostOwners
+            ? $"There is no option {word} here. It goes with apparat {Writing.List(owners, "or")}."
+            : $"There is no option {word}.{otherwise}";
     }
 
     private static string Meant(string word, IEnumerable<string> names) =>
@@ -87,14 +104,12 @@ internal static class UsageErrorWording
     private static string Takes(Option option, string number, Token token) => $"{option.Name} takes {number}, not \"{token.Value}\".";
 
     // Where a command takes any number of files, an option that it does not know would be looked for as one of them.
-    private static IEnumerable<string> UnknownOptions(ParseResult parsed) =>
+    private static IEnumerable<string> UnknownOptions(ParseResult parsed, IEnumerable<Command> commands) =>
         parsed.UnmatchedTokens.Count > 0
             ? []
             : parsed
                 .Tokens.TakeWhile(t => t.Type != TokenType.DoubleDash)
                 .Where((_, i) => i == 0 || parsed.Tokens[i - 1].Value != ClusterOptions.Sbatch)
                 .Where(t => t.Type == TokenType.Argument && t.Value is ['-', '-', var first, ..] && char.IsLetterOrDigit(first))
-                .Select(t =>
-                    $"There is no option {t.Value}. {(Nearest.To(t.Value, parsed.CommandResult.Command.Options.Select(o => o.Name)) is { } meant ? $"Did you mean {meant}?" : "A file of that name needs -- in front of it.")}"
-                );
+                .Select(t => NoOption(parsed.CommandResult.Command, t.Value, commands, " A file of that name needs -- in front of it."));
 }

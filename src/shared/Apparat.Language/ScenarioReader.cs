@@ -59,7 +59,13 @@ public sealed class ScenarioReader(Lexicon lexicon)
         if (yaml.Root is { Kind: NodeKind.Map } root)
             scenario = Bind(context, ParentScenarioMerger.Whole(context, root));
         else if (yaml.Root is { } other)
-            diagnostics.Error("APP114", other.Span, "A scenario must be a list of names with values.", "scenario: its title", howToStart);
+            diagnostics.Error(
+                "APP114",
+                other.Span,
+                "A scenario must be a list of names with values.",
+                "scenario: its title",
+                "If these are by-laws, save them in a file such as rules.txt, and name that file. Otherwise: apparat new my-organisation"
+            );
         if (scenario is not null)
             scenario = scenario with { Digest = digest.Value.ToString() };
         return new(diagnostics.HasErrors ? null : scenario, [.. diagnostics.All], context.Lines, [.. context.Data])

@@ -84,6 +84,10 @@ public sealed class CommandLineFacts : AtTheConsole
         Assert.EndsWith(ExitCode.Table, said.Out, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task An_option_of_another_command_is_answered_with_that_command() =>
+        Assert.Matches("no option --confirm here. It goes with apparat .*rules", (await Run("lint", Board, "--confirm", "amend")).Error);
+
     [Theory]
     [InlineData("--jsno", "Did you mean --json?")]
     [InlineData("--format", "A file of that name needs -- in front of it.")]

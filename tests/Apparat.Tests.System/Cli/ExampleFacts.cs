@@ -33,7 +33,7 @@ public sealed partial class ExampleFacts
         var words = CommandLineParser.SplitCommandLine(line).Skip(1).TakeWhile(w => w != ">");
         var parsed = Program.Parse([.. words]);
 
-        Assert.Empty(UsageErrorWording.Of(parsed));
+        Assert.Empty(UsageErrorWording.Of(parsed, []));
         Assert.NotSame(Program, parsed.CommandResult.Command);
         var arguments = parsed.CommandResult.Children.OfType<ArgumentResult>().SelectMany(a => a.Tokens).Select(t => t.Value);
         // Folders of results, which lie under out, look like short names.
