@@ -21,7 +21,7 @@ internal sealed class MachineWording(SimulationResults results, SupporterTable t
         _trials.Scenario.Question!.Branch is { } day
         && table.Bodies[0].Lines[0].Shares.Where((_, at) => table.Days[at] < day).LastOrDefault() is { } bosses
             ? Invariant(
-                $"Until then the leaders are real, but {table.Holder}'s supporters ({bosses.Median}% of {table.Bodies[0].Label.ToLowerInvariant()}) are simulated. "
+                $"The simulation starts with the real leaders of {day.Year}, and estimates that {bosses.Median}% of {table.Bodies[0].Label.ToLowerInvariant()} backed {table.Holder}. "
             )
             : "";
 

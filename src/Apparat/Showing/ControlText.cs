@@ -70,7 +70,7 @@ internal sealed class ControlText(int width, bool withQuotes)
     {
         if (isDrawn && route.Steps.All(step => step.Conditions.IsEmpty))
         {
-            Line("That takes only the links above.", "  ");
+            Line("The arrows drawn above are enough for that.", "  ");
             return;
         }
         foreach (var (index, step) in route.Steps.Index())
