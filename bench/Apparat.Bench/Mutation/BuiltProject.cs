@@ -31,8 +31,9 @@ internal sealed class BuiltProject
         var generators = _arguments.AnalyzerReferences.SelectMany(one =>
             new AnalyzerFileReference(one.FilePath, new Loader()).GetGenerators(LanguageNames.CSharp)
         );
+        var inputs = new GeneratorInputs(_arguments);
         CSharpGeneratorDriver
-            .Create(generators, parseOptions: _arguments.ParseOptions)
+            .Create(generators, inputs.Files, _arguments.ParseOptions, inputs)
             .RunGeneratorsAndUpdateCompilation(plain, out var whole, out _);
         Compilation = whole;
     }
