@@ -21,7 +21,7 @@ public sealed class NeededRowsFacts
     [InlineData($"{FiveElected}|{Settled}|{Admits}|{Expels}", "appeal-by")]
     [InlineData($"{FiveElected}|{Settled}|admit-by=nobody|{Expels}", "")]
     public void The_directors_are_tried_once_each_power_that_could_serve_them_is_known(string rows, string asked) =>
-        Assert.Equal(asked, Told(new NeededRows(Organise(rows)).Before(ControlGroup.Directors)));
+        Assert.Equal(asked, Told(NeedsOf(Organise(rows)).Before(ControlGroup.Directors)));
 
     [Theory]
     [InlineData(FiveElected, "")]
@@ -30,7 +30,7 @@ public sealed class NeededRowsFacts
     [InlineData("board seats=5 by the Guild|board term=1 year|guild seats=3 by the chair", "")]
     [InlineData("board seats=5 by the Guild|board term=1 year|guild seats=3 by the Synod; 1 by the chair", "guild term")]
     public void Office_holders_are_tried_once_appointed_seats_have_a_term(string rows, string asked) =>
-        Assert.Equal(asked, Told(new NeededRows(Organise(rows)).Before(ControlGroup.Office)));
+        Assert.Equal(asked, Told(NeedsOf(Organise(rows)).Before(ControlGroup.Office)));
 
     [Theory]
     [InlineData(BoardAmends, "")]
@@ -38,7 +38,7 @@ public sealed class NeededRowsFacts
     [InlineData($"{MembersAmend}|request=none", "meets")]
     [InlineData(Recall, "vacancy-by, meets")]
     public void Meetings_of_the_members_matter_only_if_they_can_do_more_than_elect(string rows, string asked) =>
-        Assert.Equal(asked, Told(new NeededRows(Organise($"{FiveElected}|{rows}")).Before(ControlGroup.Members)));
+        Assert.Equal(asked, Told(NeedsOf(Organise($"{FiveElected}|{rows}")).Before(ControlGroup.Members)));
 
     [Theory]
     [InlineData(ControlGroup.Directors, "board seats=5 by the board", "")]
@@ -60,7 +60,7 @@ public sealed class NeededRowsFacts
     {
         var organisation = Organise(rows);
 
-        Assert.Equal(asked, Told(new NeededRows(organisation).For(new RouteSearch(organisation).By(group).First())));
+        Assert.Equal(asked, Told(NeedsOf(organisation).For(new RouteSearch(organisation).By(group).First())));
     }
 
     [Theory]
@@ -114,4 +114,6 @@ public sealed class NeededRowsFacts
     // As in typed rows, a key without a body is the members'.
     private static string Told(IEnumerable<MissingRow> rows) =>
         string.Join(", ", rows.Select(row => $"{row.Key}".Replace("members ", "", StringComparison.Ordinal)).Distinct());
+
+    private static NeededRows NeedsOf(Organisation organisation) => new(organisation, organisation.Book);
 }

@@ -14,7 +14,7 @@ internal sealed class ControlStudy
         (_draft, Organisation) = (new(book, facts, cancel), new(SettledRows.Of(book), facts, cancel));
         OnTheReading = book is { IsReadByModel: true, IsComplete: false } ? [Damaged] : [];
         Organisation.EnsureWithinLimits();
-        var needs = new NeededRows(Organisation);
+        var needs = new NeededRows(Organisation, book);
         foreach (var group in Enum.GetValues<ControlGroup>())
         {
             Missing = [.. needs.Before(group)];

@@ -32,7 +32,9 @@ internal enum RowTopic
 /// <remarks>
 /// A row that can open a route is needed before the search. One that can only make a route dearer or slower is needed once a route rests on it.
 /// </remarks>
-internal sealed class NeededRows(Organisation organisation)
+/// <param name="organisation">The rows that are settled.</param>
+/// <param name="draft">All rows, with the guesses.</param>
+internal sealed class NeededRows(Organisation organisation, Rulebook draft)
 {
     private readonly Rulebook _book = organisation.Book;
 
@@ -184,6 +186,8 @@ internal sealed class NeededRows(Organisation organisation)
             yield break;
         if (act.Kind == ActKind.Amend)
             yield return Of(power, "at", RowTopic.Occasion);
+        if (draft.Meeting(body.Id, vote.Kind).FindDecision(power.Way)?.Notice is { HasFigure: true, Id: not RuleIds.Notice } own)
+            yield return new(new(body.Id, own.Id, vote.Kind), RowTopic.Notice, power.Id);
         if (!vote.Rows.Notice.IsGiven)
             yield return new(new(body.Id, RuleIds.Notice, vote.Kind), RowTopic.Notice, power.Id);
     }

@@ -46,6 +46,14 @@ internal sealed class QuestionWriter(Organisation organisation, Organisation dra
         row.Topic switch
         {
             RowTopic.Deciders => [.. draft.Book.Powers(row.Decision)],
+            RowTopic.Notice when row.Key.Id != RuleIds.Notice =>
+            [
+                .. draft
+                    .Book.Meeting(row.Key.Body, row.Key.Case)
+                    .Decisions.Select(one => one.Notice)
+                    .Where(one => one.Id == row.Key.Id)
+                    .Take(1),
+            ],
             RowTopic.Majority or RowTopic.Quorum or RowTopic.Notice or RowTopic.Request =>
             [
                 .. draft.Book.Meeting(row.Key.Body, row.Key.Case).Rows.Where(one => one.Id == row.Key.Id && !one.Sources.IsEmpty),
@@ -140,6 +148,11 @@ internal sealed class QuestionWriter(Organisation organisation, Organisation dra
                 Plain("10% of the members"),
                 Plain("a majority of the members"),
                 Choice("The rules set none", RowWording.None)
+            ),
+            RowTopic.Notice when row.Key.Id != RuleIds.Notice => Open(
+                $"How long before the meeting must a motion to {organisation.Powers.Deed(new(new(row.Key.Body, row.Decision)))} be made known?",
+                "28 days",
+                Choice("The notice of the meeting is enough", RowWording.None)
             ),
             RowTopic.Notice => Open(
                 $"How much notice does {(row.Key.Case == MeetingKind.Annual ? "the" : "a")} {row.Key.Case.ToString()!.ToLowerInvariant()} meeting of {the} need?",
