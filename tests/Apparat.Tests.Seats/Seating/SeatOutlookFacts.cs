@@ -1,3 +1,4 @@
+using Apparat.Files.Tables;
 using Apparat.Recounting.Seating;
 using static Apparat.Tests.SeatLists;
 
@@ -88,6 +89,27 @@ public sealed class SeatOutlookFacts
 
         Assert.Equal((most, ifOne), (outlook.Course.Most, outlook.IfOneOffice?.Course.Most));
     }
+
+    [Fact]
+    public void A_forecast_that_leaves_out_the_empty_seats_says_so() =>
+        Assert.Contains(
+            "Holt can reach no more than 2 without filling the empty seats. It takes 4 for a majority.",
+            CountOnly("Name,Appointed by|Ada,Holt|Bo,Holt|Cy,Elected", Usual with { Seats = 7, By = "Holt" }).Verdict
+        );
+
+    [Fact]
+    public void The_question_on_ended_terms_counts_those_that_ended_lately_too() =>
+        Assert.Contains(
+            "The list has 2 such terms.",
+            Assert
+                .Throws<TableException>(() =>
+                    CountOnly(
+                        "Name,Appointed by,Since,Term|Ada,Holt,2019-06-01,2 years|Bo,Holt,2022-06-01,2 years|Cy,Holt,2024-06-01,2 years"
+                    )
+                )
+                .Message,
+            StringComparison.Ordinal
+        );
 
     [Theory]
     [InlineData("Mayor Holt", null, 2)]

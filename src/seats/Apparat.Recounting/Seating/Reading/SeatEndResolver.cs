@@ -115,16 +115,11 @@ internal sealed class SeatEndResolver
             .GroupBy(row => (row.Body, row.Seat.Person), (_, own) => own.MaxBy(row => row.Seat.TermEnds?.Last ?? DateOnly.MaxValue)!)
             .ToList();
         // A start long ago may be that of a first term, or of a member who is gone.
-        if (
-            open.FindAll(row =>
-                isCounted(row)
-                && row.HasComputedEnd
-                && row.Seat.TermEnds != row.Retires
-                && row.Seat.TermEnds!.Last.AddYears(1) < _options.LastKnownDay
-            )
-            is [_, ..] overdue
-        )
-            throw AskWhetherTheySit(overdue, new TableQuestionChoice(Option, Renewed, "They were appointed again"));
+        var computed = open.FindAll(row =>
+            isCounted(row) && row.HasComputedEnd && row.Seat.TermEnds != row.Retires && row.Seat.TermEnds!.Last < _options.LastKnownDay
+        );
+        if (computed.Exists(row => row.Seat.TermEnds!.Last.AddYears(1) < _options.LastKnownDay))
+            throw AskWhetherTheySit(computed, new TableQuestionChoice(Option, Renewed, "They were appointed again"));
         var ended = open.FindAll(row => row.IsSitting is null && row.Seat.TermEnds?.Last < _lastStart);
         // Without starts, ends that lie within one term's length are those of present members, however old the list is.
         var years = open.ConvertAll(row => row.Seat.TermEnds?.Last.Year);
