@@ -93,7 +93,10 @@ public sealed class TestedFixFacts : AtTheConsole
         var said = await Run("control", name, "--json");
 
         Assert.Equal((ExitCode.Done, people), (said.Code, (int)said.Json["routes"]![0]!["people"]!));
-        Assert.Equal($"To break it, let the members elect the {tier}.", (string?)said.Json["chain"]!["fix"]);
+        Assert.Equal(
+            $"To break it, let the members elect the {tier}, and allow a removal from the {tier} only on stated grounds, unless the members vote for it.",
+            (string?)said.Json["chain"]!["fix"]
+        );
         Assert.StartsWith("There is a circle", await Say("lint", name));
     }
 

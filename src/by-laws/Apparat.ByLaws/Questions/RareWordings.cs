@@ -53,6 +53,20 @@ internal static class RareWordings
         ),
     ]);
 
+    // Not "an amendment that takes away a right", which leaves the board all others.
+    private static readonly TokenPattern EveryAmendmentApproved = new([
+        new(
+            "rare/only-after-approval",
+            "An amendment adopted by the Board takes effect only after approval by the members.",
+            "amendment [adopted by *] [shall] take effect only after|with approval|consent by|of member"
+        ),
+        new(
+            "rare/not-without-approval",
+            "No amendment takes effect without the approval of the members.",
+            "no amendment [shall] take effect without approval|consent by|of member"
+        ),
+    ]);
+
     private static readonly TokenPattern BackedByBoard = new(
         "rare/backed-by-board",
         "if recommended by the Board",
@@ -156,6 +170,8 @@ internal static class RareWordings
         && !words[step.Start..step.End].Has("or")
         && !words.Has("without")
         && !words.Where((word, at) => word.Symbol == "or" && words.At(at + 1) == "by").Any();
+
+    public static bool LetsTheMembersApproveEveryAmendment(Token[] words) => EveryAmendmentApproved.IsIn(words);
 
     /// <summary>"Recommended by the Board" is a condition, unless an "or" nearby makes it one way of several.</summary>
     public static bool NeedsTheBoard(Token[] words) =>

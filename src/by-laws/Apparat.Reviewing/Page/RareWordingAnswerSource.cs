@@ -54,7 +54,12 @@ internal sealed class RareWordingAnswerSource(PassageIndex passages, AnswerDetai
     {
         var (question, words) = (fact.Question, deciding.Quote);
         var isAboutSomethingElse =
-            question == BoardAmends && (RareWordings.IsClerical(deciding.Tokens) || RareWordings.GoesOnToTheMembers(deciding.Tokens));
+            question == BoardAmends
+            && (
+                RareWordings.IsClerical(deciding.Tokens)
+                || RareWordings.GoesOnToTheMembers(deciding.Tokens)
+                || passages.With(RareWordings.LetsTheMembersApproveEveryAmendment).Any()
+            );
         var isDoubtful = question switch
         {
             BoardAmends => ByLawTopic.LesserPapers.IsIn(words) && !ByLawTopic.MainPaper.IsIn(words),

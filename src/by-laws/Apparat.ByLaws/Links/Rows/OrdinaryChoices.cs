@@ -1,3 +1,5 @@
+using Apparat.ByLaws.Words;
+
 namespace Apparat.ByLaws.Links;
 
 /// <summary>Picks out the statements by which the voting seats of each body are ordinarily filled.</summary>
@@ -6,10 +8,12 @@ internal sealed class OrdinaryChoices
     private readonly ResolvedText _text;
     private readonly ILookup<NamedBody, Choice> _choices;
     private readonly ILookup<NamedBody, Choice> _parts;
+    private readonly ILookup<NamedBody, Choice> _overruling;
 
     public OrdinaryChoices(ResolvedText text)
     {
         _text = text;
+        _overruling = text.Choices.Where(choice => choice.Sentence.Words.Has("despite", "notwithstanding")).ToLookup(choice => choice.Of);
         _choices = text.Choices.Where(IsOrdinary).ToLookup(choice => choice.Of);
         _parts = text.Statements.Where(statement => statement.IsAsserted).SelectMany(PartsIn).ToLookup(part => part.Of);
     }
@@ -72,10 +76,18 @@ internal sealed class OrdinaryChoices
             choice.Statement.Verb is "hire" or "employ" or "engage" or "recruit"
             && choice.Of == _text.Board
             && choice.Patient.Has("a", "an");
-        if (choice.IsRefill || hiresStaff || choice.Statement.Has(Sign.NoVote))
+        if (choice.IsRefill || hiresStaff || IsOverruled(choice) || choice.Statement.Has(Sign.NoVote))
             return false;
         return _text.IsBrief || (IsNamed(choice.By) && !choice.Statement.IsDescription && !IsForCommittee(choice));
     }
+
+    // "Despite anything else in these rules, they shall be elected by the members, and not chosen by the Chair."
+    private bool IsOverruled(Choice choice) =>
+        _overruling[choice.Of]
+            .Any(later =>
+                later.Sentence != choice.Sentence
+                && later.Sentence.Statements.Exists(one => one is { Act: Act.Choose, IsDenied: true } && one.Actors.Contains(choice.By))
+            );
 
     private static bool IsNamed(NamedBody body) =>
         body.Head.Is(WordClass.Somebody | WordClass.Organisation)

@@ -28,9 +28,10 @@ internal sealed class ReplacementReader(ResolvedText text, RowNames names)
     {
         if (removal.By.IsElectorate && removal.From == text.Board)
             return false;
-        var fillsSeats = _choices[removal.From].Any(choice => choice.By == removal.By && !choice.IsRefill);
-        var reachesAll = text.IsBrief && removal.Statement.Patients.Exists(who => who.Has("any", "all") && who.Pronoun is null);
-        return !fillsSeats || reachesAll;
+        var ordinary = _choices[removal.From].Where(choice => !choice.IsRefill).ToList();
+        var saysAll = removal.Statement.Patients.Exists(who => who.Has("any", "all") && who.Pronoun is null);
+        var fillsAll = ordinary.TrueForAll(choice => choice.By == removal.By && choice.Patient.Share is null);
+        return !ordinary.Exists(choice => choice.By == removal.By) || (text.IsBrief && (saysAll || fillsAll));
     }
 
     private IEnumerable<Row> RowsOf(Removal removal)

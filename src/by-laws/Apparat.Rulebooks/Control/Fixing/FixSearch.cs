@@ -47,15 +47,16 @@ internal sealed class FixSearch(Organisation draft, ControlStudy? study = null)
         return cuts is [var first, ..] && chosen.Count + 1 < MostCuts ? Breaking([.. chosen, first]) : [];
     }
 
-    // A board that its old chooser can still dismiss at will stays theirs, whoever elects it.
+    // People whom their old chooser can still dismiss at will must still obey, whoever elects them.
     private IEnumerable<Safeguard> AgainstDismissal(List<Safeguard> cuts)
     {
         var book = With(draft, cuts).Book;
-        var choosers = cuts.Where(cut => cut is { Kind: SafeguardKind.Elect, Body: BodyIds.Board, Chooser: not BodyIds.Board });
-        return book.Powers(RuleIds.Remove)
-            .Where(power => choosers.Any(cut => cut.Chooser == power.Key.Body) && power.IsSure && book.LimitsOf(power).IsAtWill)
-            .Select(power => new Safeguard(SafeguardKind.RemoveOnlyForCause) { Clause = power.Sources.FirstOrDefault() })
-            .Take(1);
+        return from cut in cuts
+            where cut.Kind == SafeguardKind.Elect && cut.Chooser != cut.Body
+            let dismissal = book.Powers(RuleIds.On(RuleIds.Remove, cut.Body))
+                .FirstOrDefault(power => power.Key.Body == cut.Chooser && power.IsSure && book.LimitsOf(power).IsAtWill)
+            where dismissal is not null
+            select new Safeguard(SafeguardKind.RemoveOnlyForCause, cut.Body) { Clause = dismissal.Sources.FirstOrDefault() };
     }
 
     private IEnumerable<ControlFix> Against(Route warning)

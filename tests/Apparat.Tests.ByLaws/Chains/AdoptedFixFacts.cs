@@ -1,0 +1,40 @@
+using Apparat.ByLaws.Questions;
+
+namespace Apparat.Tests;
+
+/// <summary>Once Apparat's own motion stands in the rules, the warning that it was written for is gone.</summary>
+public sealed class AdoptedFixFacts
+{
+    private const string Union =
+        "1. The General Secretary appoints the Branch Secretaries and may dismiss them at any time.{0}\n"
+        + "2. The Branch Secretaries elect the Executive Committee.\n3. The Executive Committee elects the General Secretary.";
+
+    private const string Council =
+        "1. The members elect the Council.\n2. The quorum for the Council is 8.\n3. These rules can be changed by a two-thirds vote of the Council. ";
+
+    [Fact]
+    public void An_election_that_holds_despite_an_appointment_ends_the_circle()
+    {
+        var motion =
+            " Despite anything else in these rules, the Branch Secretaries shall be elected by the members, and not chosen by the General Secretary.";
+
+        Assert.EndsWith(
+            "and allow a removal of the Branch Secretaries only on stated grounds.",
+            TypedRules.Open(Union.Replace("{0}", "", StringComparison.Ordinal)).Chain().Fix,
+            StringComparison.Ordinal
+        );
+        Assert.StartsWith(
+            "Under these rules, the members choose the Executive Committee",
+            TypedRules.Open(Union.Replace("{0}", motion, StringComparison.Ordinal)).Chain().Headline,
+            StringComparison.Ordinal
+        );
+    }
+
+    [Theory]
+    [InlineData("", true)]
+    [InlineData("An amendment adopted by the Council takes effect only after approval by the members.", false)]
+    [InlineData("No amendment takes effect without the approval of the members.", false)]
+    [InlineData("An amendment that lowers the quorum takes effect only after approval by the members.", true)]
+    public void A_board_no_longer_amends_alone_once_the_members_approve_every_amendment(string added, bool amendsAlone) =>
+        Assert.Equal(amendsAlone, !TypedRules.Open(Council + added).Draft.Page[RuleQuestion.BoardAmends].Answer.Value.IsSilent);
+}
