@@ -249,6 +249,26 @@ public sealed class ChainAnswerFacts
         Assert.EndsWith(fix, TypedRules.Open(rules).Chain().Fix, StringComparison.Ordinal);
 
     [Fact]
+    public void A_parliament_that_fills_some_seats_is_not_the_governing_body() =>
+        Assert.Equal(
+            "There is a circle: the Judicial Council chooses the people who choose the Judicial Council.",
+            TypedRules
+                .Open(
+                    "The Judicial Council has eleven members. The Chief Justice appoints six members of the Judicial Council. "
+                        + "Parliament elects the other five. The Chief Justice is chosen by the Judicial Council."
+                )
+                .Chain()
+                .Headline
+        );
+
+    [Fact]
+    public void A_paper_that_is_sent_is_no_body() =>
+        Assert.Equal(
+            ["Board", "Members"],
+            TypedRules.Open("The Members elect the Board. The text of an amendment is sent to the Members.").Chain().Bodies
+        );
+
+    [Fact]
     public void An_answer_for_an_earlier_version_does_not_clear_a_new_circle()
     {
         const string Before = "The Congress elects the Board.";

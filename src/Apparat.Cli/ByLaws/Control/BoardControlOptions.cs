@@ -91,6 +91,9 @@ internal sealed class BoardControlOptions(Terminal terminal)
         var typed = RulesCommand.Typed(files);
         if (!asJson && answer.Chain is { } chain)
             terminal.Say(QuestionText.Hint(chain, typed));
+        // No choice can be right if the chain begins at the wrong body.
+        if (!asJson && answer.Chain is { Question: not null, Bodies: [var board, ..] })
+            terminal.Say($"If “{board}” is not the governing body, add --confirm \"board=NAME\".");
         if (answer.Questions.IsEmpty)
             return ExitCode.Done;
         terminal.Say(

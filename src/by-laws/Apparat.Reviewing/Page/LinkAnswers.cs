@@ -95,7 +95,7 @@ internal sealed class LinkAnswers
             _ => false,
         };
         if (!outranks && !fact.Answer.Value.IsSilent)
-            return fact;
+            return _text.IsBrief && AnswerParser.RolesIn(fact.Answer.Value).SequenceEqual(roles) ? Citing(fact, seats) : fact;
         var named = RowAnswers.Naming(seats.Choosers, _passages.Of(seats.Sources));
 
         // In a few typed rules the chain follows that sentence alone, so it ranks as high as a correction of the learned answer.
@@ -103,6 +103,13 @@ internal sealed class LinkAnswers
         var origin = _text.IsBrief && fact.IsCorrected && !named.Value.Names(BodyIds.Board) ? fact.Origin : AnswerOrigin.Named;
         return RuleResolver.Weigh(fact, new(named, origin, _text.IsBrief ? Certainty.Sure : Certainty.PleaseCheck));
     }
+
+    // Where both readers agree, the page cites the sentence that the chain does.
+    private PageFact Citing(PageFact fact, SeatRow seats) =>
+        fact with
+        {
+            Answer = fact.Answer with { Passages = [.. _passages.Of(seats.Sources)] },
+        };
 
     // A sentence names who fills some of the seats. The learned answer may then be right about the others only.
     private PageFact WithNamedPart(PageFact fact, SeatRow seats)

@@ -95,7 +95,9 @@ internal sealed class BodyRegister
         var (agents, patients) = (Named(statement.Agents), statement.Act == Act.Choose ? Named(statement.Patients) : []);
         _chosen.UnionWith(statement.Act == Act.Choose ? statement.Patients : []);
         agents.ForEach(agent => agent.Acts = true);
-        patients.ForEach(patient => patient.IsChosen |= statement.IsAsserted);
+        // A branch sends delegates, but papers are sent and returned too.
+        var takesThings = statement.Verb is "send" or "return";
+        patients.ForEach(patient => patient.IsChosen |= statement.IsAsserted && (!takesThings || patient.Head.Is(WordClass.Somebody)));
         agents.ForEach(agent => Oppose(agent, patients));
         patients.ForEach(patient => Oppose(patient, agents));
 

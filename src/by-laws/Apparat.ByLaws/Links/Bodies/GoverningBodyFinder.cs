@@ -23,7 +23,8 @@ internal sealed class GoverningBodyFinder(BodyRegister register, List<Statement>
         var governing = stated.SelectMany(statement => statement.Actors).Where(MayGovern).ToList();
         var likeliest = register
             .Bodies.Where(body => MayGovern(body) && (body.IsChosen || RankOf(body) > Rank.None))
-            .OrderByDescending(RankOf)
+            .OrderBy(OnlySendsSome)
+            .ThenByDescending(RankOf)
             .ThenByDescending(body => body.IsChosen || RankOf(body) == Rank.Main)
             .ThenBy(ChoosesItsLike)
             .FirstOrDefault();
@@ -55,6 +56,14 @@ internal sealed class GoverningBodyFinder(BodyRegister register, List<Statement>
                 Rank.Group,
             _ => Rank.None,
         };
+
+    // A parliament that elects five judges of a council stands outside the rules of that council.
+    private bool OnlySendsSome(NamedBody body) =>
+        !body.IsChosen
+        && body.Head is "parliament" or "senate" or "cabinet"
+        && statements.Exists(statement =>
+            statement.Act == Act.Choose && statement.Actors.Contains(body) && statement.Patients.Exists(who => who.Share is not null)
+        );
 
     // Of a council and the committee that it elects, the committee runs things.
     private bool ChoosesItsLike(NamedBody body) =>
