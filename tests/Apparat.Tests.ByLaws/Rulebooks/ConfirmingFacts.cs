@@ -127,6 +127,33 @@ public sealed class ConfirmingFacts : AtTheConsole
     }
 
     [Fact]
+    public void A_quorum_of_delegates_is_not_counted_from_all_members()
+    {
+        var byLaws = TypedRules.Open(
+            "1. The members elect the delegates. The Conference elects the Committee.\n2. The quorum of the Conference is one third of the delegates."
+        );
+
+        Assert.Contains("only delegates count", byLaws.Ask("What is the quorum? We have 9000 members.").Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_route_by_an_amendment_waits_for_the_longer_notice_of_amendments()
+    {
+        var byLaws = TypedRules.Open(
+            "1. The Members elect a Board of five directors for one year.\n2. The Secretary shall give 14 days' notice of each meeting of the Members.\n"
+                + "3. A special meeting shall be called on the request of 25 percent of the Members.\n"
+                + "4. These Bylaws may be amended by two-thirds of the Members present at a meeting, provided the text of the amendment "
+                + "was sent to the Members at least 28 days before the meeting."
+        );
+
+        while (byLaws.Control().Questions is [var question, ..])
+            byLaws = question.Choices[0].Rules.Aggregate(byLaws, (sofar, rule) => sofar.Confirm(rule));
+
+        var steps = byLaws.Control().Routes.SelectMany(route => route.Steps);
+        Assert.Contains(steps, step => step.Needs.Contains("Notice takes 28 days (clause 4)", StringComparison.Ordinal));
+    }
+
+    [Fact]
     public void The_notice_says_when_another_deadline_needs_it_sooner()
     {
         MeetingForm form = new(MeetingKind.Annual, new(), [], new(2027, 4, 20));

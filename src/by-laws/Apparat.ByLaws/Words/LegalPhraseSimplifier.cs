@@ -91,8 +91,8 @@ internal static class LegalPhraseSimplifier
                 "dropped|stricken|struck|deleted from [membership] roll|roster|register|membership | ejected"
             )
         ),
-        ("dismiss", new("phrase/oust", "oust", "fire|oust|unseat|depose")),
-        ("dismissed", new("phrase/ousted", "ousted", "fired|ousted|unseated|deposed")),
+        ("dismiss", new("phrase/oust", "oust", "fire|sack|oust|unseat|depose")),
+        ("dismissed", new("phrase/ousted", "ousted", "fired|sacked|ousted|unseated|deposed")),
         (
             "terminate",
             new("phrase/end-membership", "cancel a membership", "end|cancel|withdraw|rescind &( [person|member 's] membership )")

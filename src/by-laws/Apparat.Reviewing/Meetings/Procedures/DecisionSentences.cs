@@ -270,8 +270,8 @@ internal sealed class DecisionSentences(RuleIndex rules, Rulebook drafts, Rulebo
                 ?.Says.Contains(StepPhrase.OwnPaper) == false
         );
 
-    // In a plain list of clauses, the next one may be about anything.
-    private bool IsOnOtherDecision(RuleSentence sentence) =>
+    /// <summary>In a plain list of clauses, the next one may be about anything.</summary>
+    public bool IsOnOtherDecision(RuleSentence sentence) =>
         sentence.Subjects.Overlaps(RuleSearch.CommonMatters)
         && sentence.About(_matter) < RuleSearch.Clearly
         && !Power.Exists(own => RuleIndex.AreOneClause(own, sentence));

@@ -16,7 +16,11 @@ internal sealed class UnexplainedWordsReader(
     private readonly List<RuleSentence> _sentences =
     [
         .. vote
-            .Core.Where(p => vote.IsBeside(p) && (vote.Power.Contains(p) || vote.Rules.Duties[p][Duty.Appeal] < DutyReader.Likely))
+            .Core.Where(p =>
+                vote.IsBeside(p)
+                && !vote.IsOnOtherDecision(p)
+                && (vote.Power.Contains(p) || vote.Rules.Duties[p][Duty.Appeal] < DutyReader.Likely)
+            )
             .OrderBy(p => !vote.Power.Contains(p)),
     ];
 
