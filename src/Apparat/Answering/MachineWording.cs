@@ -21,7 +21,7 @@ internal sealed class MachineWording(SimulationResults results, SupporterTable t
         _trials.Scenario.Question!.Branch is { } day
         && table.Bodies[0].Lines[0].Shares.Where((_, at) => table.Days[at] < day).LastOrDefault() is { } bosses
             ? Invariant(
-                $"The simulation starts with the real leaders of {day.Year}, and estimates that {bosses.Median}% of {table.Bodies[0].Label.ToLowerInvariant()} backed {table.Holder}. "
+                $"Leaders are the real ones until {day.Year}. The simulation estimates that {bosses.Median}% of {table.Bodies[0].Label.ToLowerInvariant()} then backed {table.Holder}.  "
             )
             : "";
 

@@ -1,4 +1,5 @@
 using Apparat.ByLaws.Questions;
+using Apparat.Rulebooks.Chains;
 
 namespace Apparat.Tests;
 
@@ -31,7 +32,26 @@ public sealed class AdoptedFixFacts
     }
 
     [Theory]
+    [InlineData("two of the Branch Secretaries shall be elected by the members, and not chosen by the General Secretary")]
+    [InlineData("if a branch asks, the Branch Secretaries shall be elected by the members, and not chosen by the General Secretary")]
+    [InlineData("the members elect the Branch Secretaries, and the General Secretary may not appoint the Auditor")]
+    public void A_narrower_election_gives_no_all_clear(string election) =>
+        Assert.NotEqual(
+            ChainEnd.Members,
+            TypedRules
+                .Open(Union.Replace("{0}", $" Despite anything else in these rules, {election}.", StringComparison.Ordinal))
+                .Chain()
+                .Ends
+        );
+
+    [Theory]
     [InlineData("", true)]
+    [InlineData("No amendment takes effect without the approval of the members if it raises the dues.", true)]
+    [InlineData("No amendment takes effect without the approval of the members or of the Council.", true)]
+    [InlineData(
+        "An amendment adopted by the Council takes effect only after approval by the members, by a majority of the votes cast.",
+        false
+    )]
     [InlineData("An amendment adopted by the Council takes effect only after approval by the members.", false)]
     [InlineData("No amendment takes effect without the approval of the members.", false)]
     [InlineData("An amendment that lowers the quorum takes effect only after approval by the members.", true)]

@@ -58,12 +58,12 @@ internal static class RareWordings
         new(
             "rare/only-after-approval",
             "An amendment adopted by the Board takes effect only after approval by the members.",
-            "amendment [adopted by *] [shall] take effect only after|with approval|consent by|of member"
+            "amendment [adopted by *] [shall] take effect only after|with approval|consent by|of member &( $ | . | , by )"
         ),
         new(
             "rare/not-without-approval",
             "No amendment takes effect without the approval of the members.",
-            "no amendment [shall] take effect without approval|consent by|of member"
+            "no amendment [shall] take effect without approval|consent by|of member &( $ | . | , by )"
         ),
     ]);
 
@@ -171,7 +171,8 @@ internal static class RareWordings
         && !words.Has("without")
         && !words.Where((word, at) => word.Symbol == "or" && words.At(at + 1) == "by").Any();
 
-    public static bool LetsTheMembersApproveEveryAmendment(Token[] words) => EveryAmendmentApproved.IsIn(words);
+    public static bool LetsTheMembersApproveEveryAmendment(Token[] words) =>
+        EveryAmendmentApproved.IsIn(words) && !words.Has("if", "where", "when", "unless", "except", "or");
 
     /// <summary>"Recommended by the Board" is a condition, unless an "or" nearby makes it one way of several.</summary>
     public static bool NeedsTheBoard(Token[] words) =>

@@ -57,13 +57,12 @@ internal sealed class GoverningBodyFinder(BodyRegister register, List<Statement>
             _ => Rank.None,
         };
 
-    // A parliament that elects five judges of a council stands outside the rules of that council.
+    // If all that the rules say of a parliament is that it elects some of a council, they are the rules of that council.
     private bool OnlySendsSome(NamedBody body) =>
-        !body.IsChosen
-        && body.Head is "parliament" or "senate" or "cabinet"
-        && statements.Exists(statement =>
-            statement.Act == Act.Choose && statement.Actors.Contains(body) && statement.Patients.Exists(who => who.Share is not null)
-        );
+        body is { Head: "parliament", IsChosen: false }
+        && statements
+            .Where(statement => statement.Subjects.Concat(statement.Objects).Concat(statement.Agents).Any(one => one.Body == body))
+            .All(statement => statement.Act == Act.Choose && statement.Patients.Exists(who => who.Share is not null));
 
     // Of a council and the committee that it elects, the committee runs things.
     private bool ChoosesItsLike(NamedBody body) =>

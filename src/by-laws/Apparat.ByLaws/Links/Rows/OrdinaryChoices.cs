@@ -13,7 +13,7 @@ internal sealed class OrdinaryChoices
     public OrdinaryChoices(ResolvedText text)
     {
         _text = text;
-        _overruling = text.Choices.Where(choice => choice.Sentence.Words.Has("despite", "notwithstanding")).ToLookup(choice => choice.Of);
+        _overruling = text.Choices.Where(PrevailsAlways).ToLookup(choice => choice.Of);
         _choices = text.Choices.Where(IsOrdinary).ToLookup(choice => choice.Of);
         _parts = text.Statements.Where(statement => statement.IsAsserted).SelectMany(PartsIn).ToLookup(part => part.Of);
     }
@@ -81,12 +81,22 @@ internal sealed class OrdinaryChoices
         return _text.IsBrief || (IsNamed(choice.By) && !choice.Statement.IsDescription && !IsForCommittee(choice));
     }
 
-    // "Despite anything else in these rules, they shall be elected by the members, and not chosen by the Chair."
+    // "Despite anything else in these rules, they shall be elected by the members": for all seats, and with no condition.
+    private static bool PrevailsAlways(Choice choice) =>
+        choice.Sentence.Words.Has("despite", "notwithstanding")
+        && choice.Sentence.Words.Has("anything")
+        && choice is { Patient: { Share: null, IsPartOf: false }, Statement.IsOptional: false }
+        && !choice.Sentence.Words.Any(word => word.Symbol.Is(WordClass.Condition));
+
+    // "..., and not chosen by the Chair."
     private bool IsOverruled(Choice choice) =>
         _overruling[choice.Of]
-            .Any(later =>
-                later.Sentence != choice.Sentence
-                && later.Sentence.Statements.Exists(one => one is { Act: Act.Choose, IsDenied: true } && one.Actors.Contains(choice.By))
+            .Where(later => later.Sentence != choice.Sentence)
+            .SelectMany(later => later.Sentence.Statements)
+            .Any(denial =>
+                denial is { Act: Act.Choose, IsDenied: true }
+                && denial.Actors.Contains(choice.By)
+                && denial.Patients.TrueForAll(who => who.Body == choice.Of)
             );
 
     private static bool IsNamed(NamedBody body) =>

@@ -20,6 +20,12 @@ internal sealed class ProvisoReader(RuleIndex rules)
         (Cue.Twice, CountPurpose.Vote, new("a second vote", CanSave: false)),
     ];
 
+    private static readonly TokenPattern OfDelegates = new(
+        "proviso/of-delegates",
+        "one third of the delegates",
+        "<share>|majority of [all] [voting|registered|accredited|elected] delegate"
+    );
+
     private readonly ConcurrentDictionary<RuleSentence, ParsedText[]> _conditions = [];
 
     private RuleSentence[] OnRemoteAttendance =>
@@ -72,7 +78,7 @@ internal sealed class ProvisoReader(RuleIndex rules)
     {
         if (IsOdd(count))
             yield return new($"whether the figure is really {count.InWords}") { ChangesFigure = true };
-        if (count is { Purpose: CountPurpose.Quorum, Amount.IsShare: true } && count.Source.Words.Tokens.Has("delegate"))
+        if (count is { Purpose: CountPurpose.Quorum, Amount.IsShare: true } && OfDelegates.IsIn(count.Source.Words.Tokens))
             yield return new("that only delegates count, so the number of members must be that of the delegates") { ChangesFigure = true };
         foreach (var near in rules.Around(count.Source, Reach))
         {

@@ -186,10 +186,19 @@ internal sealed class NeededRows(Organisation organisation, Rulebook draft)
             yield break;
         if (act.Kind == ActKind.Amend)
             yield return Of(power, "at", RowTopic.Occasion);
-        if (draft.Meeting(body.Id, vote.Kind).FindDecision(power.Way)?.Notice is { HasFigure: true, Id: not RuleIds.Notice } own)
+        if (LongerNotice(power, vote.Kind) is { } own)
             yield return new(new(body.Id, own.Id, vote.Kind), RowTopic.Notice, power.Id);
         if (!vote.Rows.Notice.IsGiven)
             yield return new(new(body.Id, RuleIds.Notice, vote.Kind), RowTopic.Notice, power.Id);
+    }
+
+    // The notice that a decision seems to need beyond that of its meeting; null if it needs none.
+    private RuleRow? LongerNotice(PowerRow power, MeetingKind kind)
+    {
+        var meeting = draft.Meeting(power.Key.Body, kind);
+        return meeting.FindDecision(power.Way)?.Notice is { } own && DaysOf(own) > DaysOf(meeting.Notice) ? own : null;
+
+        static int DaysOf(RuleRow notice) => notice.Times.Select(time => Days.In(time.Least)).DefaultIfEmpty().Max();
     }
 
     private bool Has(MissingRow row) =>
