@@ -262,6 +262,18 @@ public sealed class ChainAnswerFacts
         );
 
     [Fact]
+    public void Another_weak_point_in_a_sentence_of_the_circle_is_still_listed()
+    {
+        var review = TypedRules
+            .Open(
+                "1. The Chair appoints the Board, and may expel any member at will.\n2. The Board elects the Chair.\n3. The members meet every year."
+            )
+            .Review();
+
+        Assert.Equal([("CAP001", true), ("CAP003", false)], review.Top.Select(point => (point.Rule, point.IsInOpening)));
+    }
+
+    [Fact]
     public void A_paper_that_is_sent_is_no_body() =>
         Assert.Equal(
             ["Board", "Members"],

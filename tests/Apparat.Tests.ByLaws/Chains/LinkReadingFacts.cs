@@ -57,6 +57,15 @@ public sealed class LinkReadingFacts
         Elected + "The board decides who may join, and can expel anyone for any reason.",
         "Board admits and can expel Members; Members elect Board"
     )]
+    [InlineData(
+        "The board has nine seats. The members elect five of the board. The staff elect four of the board.",
+        "Members elect five of Board; Staff elects four of Board"
+    )]
+    [InlineData("The chair appoints the executive. They elect the chair.", "Chair appoints Executive; Executive elects Chair")]
+    [InlineData(
+        "The panel elects the chair. The chair has an assistant. The founder knows the chair. They appoint the board.",
+        "Panel appoints Board"
+    )]
     public void Each_kind_of_link_is_read_under_the_names_of_the_text(string text, string arrows) =>
         Assert.Equal(arrows, TypedRules.Open(text).Chain().Arrows(), ignoreCase: !text.Any(char.IsLower));
 

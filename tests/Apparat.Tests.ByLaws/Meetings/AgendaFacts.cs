@@ -255,6 +255,17 @@ public sealed class AgendaFacts : AtTheConsole
     }
 
     [Fact]
+    public async Task A_corrected_head_count_brings_an_objection_to_a_declared_result()
+    {
+        string[] rules = ["--confirm", "quorum=one third of the members", "--confirm", "ordinary"];
+        await Minutes([.. rules, .. "--members 18 --present 15 --add Sell --vote 1=carried,12-3".Split(' ')]);
+
+        var said = await Run("meeting", Rules, "--record", "--members", "180", "--head-count", "corrected");
+
+        Assert.Contains("Objection:", said.Out, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task The_list_gives_the_names_and_the_last_meeting_the_place_and_the_officers()
     {
         await Finish();

@@ -36,6 +36,9 @@ public sealed class ListFormatFacts
     [InlineData("<tr class=gone><td>Cy Lowe<td>x", "")]
     [InlineData("<tr><td><del>Cy Lowe</del> Di Marsh<td><s>2026</s> 2030", "|Di Marsh,2030")]
     [InlineData("<tr><td><b hidden>1</b><i class=key>2</i>Cy Lowe<td><input type=checkbox checked>", "|Cy Lowe,✓")]
+    [InlineData("<tr><td><span class=key>2</span><span class=name>Cy</span><span class=key>3</span> Lowe<td>x", "|Cy Lowe,x")]
+    [InlineData("<tr><td><span class=sortkey>Lowe</span>Cy Lowe<span class=reference>[1]</span><td>x", "|Cy Lowe,x")]
+    [InlineData("<tr><td>Cy Lowe<div class=mw-editsection>edit</div><script>sort()</script><td>x", "|Cy Lowe,x")]
     [InlineData("<tr><td><table><tr><td><img><td>Cy Lowe</table><td>x", "|Cy Lowe,x")]
     [InlineData("<tbody><tr><td>Cy<td rowspan=0>x<tr><td>Di<tbody><tr><td>Ed<td>z", "|Cy,x|Di,x|Ed,z")]
     public void A_page_is_read_as_it_is_shown(string rows, string cells) =>

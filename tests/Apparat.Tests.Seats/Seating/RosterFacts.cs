@@ -47,7 +47,28 @@ public sealed class RosterFacts
         "a.html",
         "<table><tr><td>Ada Fenn<br>Acme Widgets<br>Appointed by Mayor<tr><td>Bo Garth<br>Appointed by Mayor<tr><td>Cy Lowe<br>Appointed by Senate</table>"
     )]
+    [InlineData(
+        "a.txt",
+        "Ada Fenn\nAppointed by the Mayor\nBo Garth\nAppointed by the Mayor\nCy Lowe, appointed by the Senate\nChair Holt"
+    )]
     public void Each_layout_gives_the_same_members(string name, string text) => Assert.Equal(Three, Members(File(name, text)));
+
+    [Theory]
+    [InlineData("Ada Fenn", "Ada Fenn")]
+    [InlineData("Chair Ada Fenn", "Chair Ada Fenn")]
+    [InlineData("Chair Fenn", null)]
+    [InlineData("Fenn-Garth", null)]
+    [InlineData("Library Board", null)]
+    public void A_name_has_two_words_besides_a_post(string line, string? name) => Assert.Equal(name, RosterNames.In(SeatPhrases.In(line)));
+
+    [Theory]
+    [InlineData(
+        "Ada Fenn, appointed by the Mayor\n\nBo Garth, appointed by the Mayor\n\nCy Lowe\n\nNote: one seat is filled by the Senate"
+    )]
+    [InlineData("- Ada Fenn, appointed by the Mayor\n- Bo Garth, appointed by the Mayor\n- Cy Lowe\n- Appointed by the Senate")]
+    [InlineData("Ada Fenn, appointed by the Mayor\n\nBo Garth, appointed by the Mayor\n\nCy Lowe\n\nNote: Appointed by the Senate")]
+    public void A_note_or_a_further_item_is_no_detail_of_the_last_member(string text) =>
+        Assert.DoesNotContain("Cy Lowe: Senate", Members(File("a.md", text)), StringComparison.Ordinal);
 
     [Theory]
     [InlineData("Term expires 12/31/2027, appointed by the County Council", "County Council,,12/31/2027,")]

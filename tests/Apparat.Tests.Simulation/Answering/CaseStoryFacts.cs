@@ -31,6 +31,18 @@ public sealed class CaseStoryFacts : AtTheConsole
     }
 
     [Fact]
+    public void Without_an_authors_title_the_sides_are_headed_by_their_body() =>
+        Assert.Equal("Sides in the Politburo", new SideChart(Story with { SidesTitle = "" }).Lines(100).First());
+
+    [Fact]
+    public void The_key_to_the_sides_of_one_vote_names_its_year() =>
+        Assert.Contains(
+            "● Stalin and those still allies in 1925",
+            string.Join('\n', new SideChart(Story with { Steps = [Story.Steps.Single(step => step.Label == "Jan 1925")] }).Lines(100)),
+            StringComparison.Ordinal
+        );
+
+    [Fact]
     public void Its_counts_are_those_of_the_recount()
     {
         var votes = Shipped.Value.Votes!;
