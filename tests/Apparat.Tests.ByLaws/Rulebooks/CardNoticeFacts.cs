@@ -11,7 +11,7 @@ public sealed class CardNoticeFacts
     private const string HandIn = "Hand in the proposal at least";
 
     [Theory]
-    [InlineData("", $"{Call}. Apparat found no period for that.")]
+    [InlineData("", $"{Call}. The reading has no period for that.")]
     [InlineData("notice=none", $"{Call}. The rules set no period for that.")]
     [InlineData("draft: annual notice=none|special notice=none", $"{Call}. Apparat found no period for that.")]
     [InlineData("draft: annual notice=none @2", "Give notice of the meeting as the clause says.")]

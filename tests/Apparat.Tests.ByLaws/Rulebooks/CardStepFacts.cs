@@ -37,7 +37,7 @@ public sealed class CardStepFacts
     [InlineData("amend=can|draft: quorum=none @2", "Have a quorum of the members. @2")]
     [InlineData("amend=can|quorum=none @2", "The rules set no quorum of the members. Check your law. @2")]
     [InlineData("amend=can|draft: quorum=none", "Apparat found no quorum of the members. Check the document and your law.")]
-    [InlineData("chair call=can", "Apparat found no quorum. Check the document and your law.")]
+    [InlineData("chair call=can", "The reading has no quorum. Check the document and your law.")]
     [InlineData("panel remove=can|panel quorum=4", "Have a quorum of the Panel: 4 members.")]
     [InlineData(
         "amend=can|quorum=9 @2|special quorum=15 @3",

@@ -52,7 +52,7 @@ internal sealed class CountSteps(DecisionCard card, MeetingForm form)
             { HasFigure: true } => $"{have} for this vote: {SayHeads(quorum)}",
             { Sources: [_, ..] } and ({ Caution: [_, ..] } or { IsDraft: true }) => $"{have}. {quorum.Caution}".TrimEnd(),
             { IsGiven: true } => $"The rules set no quorum{whose}. Check your law.",
-            _ => $"Apparat found no quorum{whose}. Check the document and your law.",
+            _ => $"{(quorum.IsDraft ? "Apparat found" : "The reading has")} no quorum{whose}. Check the document and your law.",
         };
         return WithRemarks(new(StepTiming.AtTheVote, text, quorum.Sources) { Kind = StepKind.Quorum, Rule = quorum }, SayHeads);
     }

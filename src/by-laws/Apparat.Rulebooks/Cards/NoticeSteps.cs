@@ -39,7 +39,7 @@ internal sealed class NoticeSteps(DecisionCard card, MeetingForm form)
         {
             _ when card.Notices.All(one => one.Row.IsGiven) => $"{CallMeeting}. The rules set no period for that.",
             { Sources: [_, ..] } => "Give notice of the meeting as the clause says.",
-            _ => $"{CallMeeting}. Apparat found no period for that.",
+            _ => $"{CallMeeting}. {(notice.IsDraft ? "Apparat found" : "The reading has")} no period for that.",
         };
         return new(StepTiming.Ahead, text, notice.Sources);
     }
