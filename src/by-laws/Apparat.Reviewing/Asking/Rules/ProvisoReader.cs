@@ -79,7 +79,7 @@ internal sealed class ProvisoReader(RuleIndex rules)
         if (IsOdd(count))
             yield return new($"whether the figure is really {count.InWords}") { ChangesFigure = true };
         if (count is { Purpose: CountPurpose.Quorum, Amount.IsShare: true } && OfDelegates.IsIn(count.Source.Words.Tokens))
-            yield return new("that only delegates count, so the number of members must be that of the delegates") { ChangesFigure = true };
+            yield return new("whether you gave the number of delegates, since only delegates count") { ChangesFigure = true };
         foreach (var near in rules.Around(count.Source, Reach))
         {
             if (near.Cues.Contains(Cue.Uncounted))

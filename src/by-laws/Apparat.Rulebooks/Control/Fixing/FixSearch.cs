@@ -47,7 +47,7 @@ internal sealed class FixSearch(Organisation draft, ControlStudy? study = null)
         return cuts is [var first, ..] && chosen.Count + 1 < MostCuts ? Breaking([.. chosen, first]) : [];
     }
 
-    // People whom their old chooser can still dismiss at will must still obey, whoever elects them.
+    // A new election frees nobody while the old chooser can still dismiss its winners at will.
     private IEnumerable<Safeguard> AgainstDismissal(List<Safeguard> cuts)
     {
         var book = With(draft, cuts).Book;
