@@ -261,6 +261,27 @@ public sealed class WholeRulebookFacts
             );
     }
 
+    [Theory]
+    [InlineData("The quorum at a General Meeting is 20 members.")]
+    [InlineData("Business needs a score in the room.")]
+    public void A_confirmed_quorum_stands_only_in_its_own_clause_though_another_has_the_same_figure(string quorum)
+    {
+        var byLaws = KiteClub
+            .Open(
+                $"""
+                1. The Board consists of seven directors.
+                2. {quorum}
+                3. The members may amend these rules by two thirds of those present.
+                4. The quorum for an amendment is 20 members.
+                """
+            )
+            .Confirm("quorum=20 members@2")
+            .Confirm("amend-quorum=20 members@4", MeetingKind.Annual);
+
+        var stating = Assert.Single(byLaws.Draft.Sentences, sentence => sentence.Rules.Contains("Members need 20 Members"));
+        Assert.Equal(quorum, stating.Source.Text);
+    }
+
     [Fact]
     public void Rows_of_every_kind_give_the_same_cards_scenario_and_routes_in_any_words()
     {

@@ -28,8 +28,11 @@ internal sealed class FrameRemainder(Rulebook book, ScenarioToPage roles, Usable
     private bool IsConsentGiven =>
         book.Rows.Any(row => row is ConsentRow { Way: RuleIds.Amend } || (row.IsGiven && row.Id == RuleIds.ConsentTo(RuleIds.Amend)));
 
-    /// <summary>The written rules whose power or quorum no frame has read.</summary>
-    public IEnumerable<WrittenRule> Unframed => written.Except(draft.Rules.SelectMany(one => TwinsOf(one.Rule, one.Sentence)));
+    /// <summary>The written rules for which no frame stands in.</summary>
+    public IEnumerable<WrittenRule> Unframed =>
+        written.Except(
+            draft.Rules.SelectMany(one => TwinsOf(one.Rule, one.Sentence).Where(twin => !StandsElsewhere(twin, one.Rule, one.Sentence)))
+        );
 
     public SiftedRule Sift(string text, DraftSentence sentence)
     {
@@ -38,6 +41,8 @@ internal sealed class FrameRemainder(Rulebook book, ScenarioToPage roles, Usable
         var twins = TwinsOf(read, sentence);
         if (sentence.IsChosen && twins.Exists(twin => IsSourceOf(twin, read)))
             return new(text, [text], []);
+        if (twins.Exists(twin => StandsElsewhere(twin, read, sentence)))
+            return new(text, [], []);
         var allowed = Without(read, roles.Of(read).Where(claim => !IsInRows(claim, read, twins) && !HasNoKindOfRow(claim, read, sentence)));
         var differing = twins.FindAll(twin => allowed is null || !twin.IsPartOf(allowed));
         var isWhollyStruck =
@@ -67,6 +72,16 @@ internal sealed class FrameRemainder(Rulebook book, ScenarioToPage roles, Usable
                 .OrderBy(one => (IsOfOtherBody(rule, one.Rule), !one.IsPartOf(rule)))
                 .DistinctBy(one => HeadOf(one)?.Question),
         ];
+
+    // A confirmed figure stands once, in the clause that it cites. The same figure in another sentence may be about something else.
+    private bool StandsElsewhere(WrittenRule twin, Rule read, DraftSentence sentence) =>
+        twin.Rows[0] is RuleRow { IsConfirmed: true, Sources.IsEmpty: false }
+        && !sentence.IsChosen
+        && HasSameFigure(read, twin)
+        && !Cites(twin, sentence);
+
+    private bool Cites(WrittenRule one, DraftSentence sentence) =>
+        one.Rows[0].Sources.Any(cited => cited.Id == sentence.Source.Id || draft[cited.Id].Source.AddsTo == sentence.Source.Id);
 
     // A reading that a person chose gave its row, and keeps what that has no room for.
     private bool IsSourceOf(WrittenRule twin, Rule chosen) =>
@@ -126,13 +141,9 @@ internal sealed class FrameRemainder(Rulebook book, ScenarioToPage roles, Usable
             .Any(claim => claim == head || (claim.Question, claim.Answer, head.Answer) == (head.Question, SavedAnswer.Yes, "majority"));
 
     // The row has another figure from the same sentence, or is the only one of its kind.
-    private bool IsMisread(WrittenRule one, DraftSentence sentence)
-    {
-        var isCited = one.Rows[0]
-            .Sources.Any(cited => cited.Id == sentence.Source.Id || draft[cited.Id].Source.AddsTo == sentence.Source.Id);
-        return (isCited && (one.Rows[0] is RuleRow || !Echoed.Contains(one)))
-            || (HeadOf(one) is null && one.Rows[0] is RuleRow or { IsGiven: true });
-    }
+    private bool IsMisread(WrittenRule one, DraftSentence sentence) =>
+        (Cites(one, sentence) && (one.Rows[0] is RuleRow || !Echoed.Contains(one)))
+        || (HeadOf(one) is null && one.Rows[0] is RuleRow or { IsGiven: true });
 
     private bool IsInRows(PageAnswerOfRule claim, Rule rule, List<WrittenRule> twins) =>
         claim.Question switch
