@@ -32,6 +32,7 @@ public sealed class WordingFacts
     }
 
     [Fact]
+    [Trait("Speed", "Slow")]
     public void Jumbled_sentences_are_read_without_a_crash_and_only_their_own_words_are_left_out()
     {
         var random = new Random(1);

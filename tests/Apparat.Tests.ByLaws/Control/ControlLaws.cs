@@ -17,6 +17,7 @@ public sealed class ControlLaws
         For(SampleCount.Of(Clubs, few: 60), Replays);
 
     [Fact]
+    [Trait("Speed", "Slow")]
     public void A_further_consent_or_a_higher_majority_never_makes_a_route_cheaper() =>
         For(SampleCount.Of(Clubs, few: 20), HurdlesNeverHelp);
 

@@ -12,9 +12,8 @@ namespace Apparat.Tests;
 /// <summary>What machines get of findings.</summary>
 public sealed class LintOutputFacts
 {
-    private static readonly Task<JsonSchema> Schema = JsonSchema.FromFileAsync(
-        Path.Combine(Golden.Root, "tests", "Schemas", "sarif-2.1.0.json")
-    );
+    private static Task<JsonSchema> Schema =>
+        field ??= JsonSchema.FromFileAsync(Path.Combine(Golden.Root, "tests", "Schemas", "sarif-2.1.0.json"));
 
     private static readonly ImmutableArray<LintedCharter> Charters =
     [
@@ -52,6 +51,7 @@ public sealed class LintOutputFacts
     }
 
     [Fact]
+    [Trait("Speed", "Slow")]
     public async Task The_schema_refuses_a_result_without_a_message_and_a_line_that_is_no_line()
     {
         var (silent, nowhere) = (JsonNode.Parse(Sarif())!, JsonNode.Parse(Sarif())!);

@@ -19,6 +19,7 @@ public sealed class AmendmentLaws
         .Confirm("expelled_by=board@10");
 
     [Theory]
+    [Trait("Speed", "Slow")]
     [InlineData(true)]
     [InlineData(false)]
     public void A_sentence_that_is_added_struck_or_changed_marks_every_count(bool hasReply)

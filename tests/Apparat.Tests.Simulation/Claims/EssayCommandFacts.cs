@@ -36,6 +36,7 @@ public sealed class EssayCommandFacts : AtTheConsole
     }
 
     [Theory]
+    [Trait("Speed", "Slow")]
     [InlineData("essay.html", "<h1>Notes</h1><p>Lenin died in <b>1922</b>.</p><p>Bukharin edited <i>Pravda</i>.</p>", "utf-8")]
     [InlineData("essay.md", "# Notes\n\nLenin died in **1922**.\n\nBukharin edited _Pravda_.\n", "utf-8")]
     [InlineData("essay.rtf", @"{\rtf1 Notes\par Lenin died in {\b 1922}.\par Bukharin edited Pravda.\par}", "utf-8")]

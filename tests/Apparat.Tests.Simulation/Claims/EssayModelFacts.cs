@@ -48,6 +48,7 @@ public sealed class EssayModelFacts : AtTheConsole
     }
 
     [Fact]
+    [Trait("Speed", "Slow")]
     public async Task A_folder_goes_on_past_a_bad_essay_and_after_an_interruption()
     {
         var folder = Class("anna", "bert", "cara");

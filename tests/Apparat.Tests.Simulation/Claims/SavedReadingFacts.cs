@@ -76,6 +76,7 @@ public sealed class SavedReadingFacts : AtTheConsole
 
     // The last mark on cpsu-1953 called a true date wrong, by a row that has been corrected since.
     [Theory]
+    [Trait("Speed", "Slow")]
     [InlineData("bolshevik-party", "✓✗✓-")]
     [InlineData("cpsu-1953", "✗✓✓-")]
     public void A_reply_that_cites_rows_only_by_position_keeps_its_marks(string name, string signs)

@@ -7,6 +7,7 @@ namespace Apparat.Tests;
 public sealed class ScriptedGameFacts : AtTheConsole
 {
     [Theory]
+    [Trait("Speed", "Slow")]
     [InlineData("Stalin", "6969", "hush strike left unite blame force finish", ExitCode.Done)]
     [InlineData("Trotsky", "5497", "preempt conform nep unite accuse", ExitCode.Done)]
     [InlineData("Stalin", "0", "4", ExitCode.WrongUse)]

@@ -26,6 +26,7 @@ public sealed class LineOrderLaws
         AnyScenario.WithSeed.Obeys((draft, _) => Assert.Equal(Said(draft.Read()).Select(Rename), Said(Renamed(draft).Read(), Rename)), 15);
 
     [Fact]
+    [Trait("Speed", "Slow")]
     public void The_smallest_amendments_are_the_same_in_another_order() =>
         AnyScenario.WithSeed.Obeys((draft, seed) => Assert.Equal(Amendments(draft.Read()), Amendments(draft.Shuffled(seed).Read())), 4);
 

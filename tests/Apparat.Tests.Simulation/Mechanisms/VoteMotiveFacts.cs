@@ -10,6 +10,7 @@ public sealed class VoteMotiveFacts
     private const string Flagship = "history/bolshevik-party";
 
     [Theory]
+    [Trait("Speed", "Slow")]
     [InlineData(Flagship)]
     [InlineData(Flagship, "Zinoviev opposes Stalin", "Kamenev abstains", "Molotov votes for Trotsky")]
     [InlineData("history/cpsu-1953")]

@@ -9,6 +9,7 @@ namespace Apparat.Tests;
 public sealed class EssayToolFacts : AtTheConsole
 {
     [Fact]
+    [Trait("Speed", "Slow")]
     public async Task An_assistant_gets_the_same_request_and_its_reply_serves_the_command()
     {
         var file = Write("essay.txt", SampleEssay.Text);

@@ -6,6 +6,7 @@ namespace Apparat.Tests;
 public sealed class FindingFirstFacts : AtTheConsole
 {
     [Theory]
+    [Trait("Speed", "Slow")]
     [InlineData("words", "You write a scenario in sentences")]
     [InlineData(
         $"amend {Board} --finding CAP001 --cost 3",

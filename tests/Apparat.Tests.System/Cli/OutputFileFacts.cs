@@ -128,6 +128,7 @@ public sealed class OutputFileFacts : AtTheConsole
     }
 
     [Theory]
+    [Trait("Speed", "Slow")]
     [MemberData(nameof(Forms))]
     public async Task A_report_fills_an_empty_file_and_replaces_any_earlier_report(string form)
     {

@@ -97,6 +97,7 @@ public sealed class ReleasedWithMeetings() : OnOneRelease("0.6.0", "allotment.tx
     }
 
     [Fact]
+    [Trait("Speed", "Slow")]
     public async Task Each_form_of_confirming_is_taken()
     {
         File.Delete(Then("allotment.answers.yaml"));

@@ -45,6 +45,7 @@ public sealed class ReleasedWithReplies() : OnOneRelease("0.5.0", "allotment.txt
     }
 
     [Fact]
+    [Trait("Speed", "Slow")]
     public async Task The_reply_and_each_form_of_confirming_save_the_answers_that_they_saved_then()
     {
         var then = Saved();
