@@ -57,4 +57,16 @@ public sealed class AdoptedFixFacts
     [InlineData("An amendment that lowers the quorum takes effect only after approval by the members.", true)]
     public void A_board_no_longer_amends_alone_once_the_members_approve_every_amendment(string added, bool amendsAlone) =>
         Assert.Equal(amendsAlone, !TypedRules.Open(Council + added).Draft.Page[RuleQuestion.BoardAmends].Answer.Value.IsSilent);
+
+    [Theory]
+    [InlineData("4. The Club has a code of conduct.", true)]
+    [InlineData("## Code of conduct\n\n4.", true)]
+    [InlineData("4.", false)]
+    [InlineData("## Amendments\n\n4. Any member may propose an amendment.", false)]
+    public void An_approval_that_stands_with_another_paper_leaves_the_board_its_power(string before, bool amendsAlone)
+    {
+        var byLaws = KiteClub.Open($"# Rules\n\n{Council}\n\n{before} No amendment takes effect without the approval of the members.");
+
+        Assert.Equal(amendsAlone, !byLaws.Draft.Page[RuleQuestion.BoardAmends].Answer.Value.IsSilent);
+    }
 }

@@ -71,6 +71,8 @@ internal sealed class PassageIndex
 
     public Passage? WithId(string id) => _byId.TryGetValue(id, out var index) ? this[index] : null;
 
+    public bool AreInOneClause(Passage one, Passage other) => _clauses[_byId[one.Id]] == _clauses[_byId[other.Id]];
+
     /// <summary>The sentence so many places after one, or before it; null if that is in another clause.</summary>
     public Passage? Beside(Passage passage, int offset)
     {

@@ -58,7 +58,7 @@ internal sealed class RareWordingAnswerSource(PassageIndex passages, AnswerDetai
             && (
                 RareWordings.IsClerical(deciding.Tokens)
                 || RareWordings.GoesOnToTheMembers(deciding.Tokens)
-                || passages.With(RareWordings.LetsTheMembersApproveEveryAmendment).Any()
+                || passages.With(RareWordings.LetsTheMembersApproveEveryAmendment).Any(other => IsOnSamePaper(other, deciding))
             );
         var isDoubtful = question switch
         {
@@ -83,6 +83,12 @@ internal sealed class RareWordingAnswerSource(PassageIndex passages, AnswerDetai
             _ => null,
         };
     }
+
+    // "No amendment takes effect" names no paper, so it is about whatever its clause or its heading is about.
+    private bool IsOnSamePaper(Passage limit, Passage power) =>
+        passages.AreInOneClause(limit, power)
+        || ByLawTopic.Amending.IsIn(limit.Heading)
+        || (passages.Beside(limit, -1) is null && limit.Heading == power.Heading);
 
     private OfferedAnswer Offer(RuleQuestion question, string text, ImmutableArray<Passage> sentences, bool isSure = false) =>
         Offer(details.AddTo(question, new(AnswerParser.Of(question, text), sentences)), isSure);
