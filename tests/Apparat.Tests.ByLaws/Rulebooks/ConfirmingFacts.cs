@@ -136,21 +136,27 @@ public sealed class ConfirmingFacts : AtTheConsole
         Assert.Contains("only delegates count", byLaws.Ask("What is the quorum? We have 9000 members.").Text, StringComparison.Ordinal);
     }
 
-    [Fact]
-    public void A_route_by_an_amendment_waits_for_the_longer_notice_of_amendments()
+    [Theory]
+    [InlineData(28, "28 days (clause 4)")]
+    [InlineData(7, "14 days (clause 2)")]
+    public void A_route_by_an_amendment_waits_for_the_longer_of_its_two_notices(int days, string longer)
     {
         var byLaws = TypedRules.Open(
-            "1. The Members elect a Board of five directors for one year.\n2. The Secretary shall give 14 days' notice of each meeting of the Members.\n"
+            "1. The Members elect a Board of five directors for one year.\n2. Members get 14 days' notice of a general meeting.\n"
                 + "3. A special meeting shall be called on the request of 25 percent of the Members.\n"
                 + "4. These Bylaws may be amended by two-thirds of the Members present at a meeting, provided the text of the amendment "
-                + "was sent to the Members at least 28 days before the meeting."
+                + $"was sent to the Members at least {days} days before the meeting."
         );
+        // Only a longer notice is asked for.
+        if (days < 14)
+            byLaws = byLaws.Confirm($"amend-notice={days} days@4", MeetingKind.Special);
 
         while (byLaws.Control().Questions is [var question, ..])
             byLaws = question.Choices[0].Rules.Aggregate(byLaws, (sofar, rule) => sofar.Confirm(rule));
 
         var steps = byLaws.Control().Routes.SelectMany(route => route.Steps);
-        Assert.Contains(steps, step => step.Needs.Contains("Notice takes 28 days (clause 4)", StringComparison.Ordinal));
+        Assert.Contains(steps, step => step.Needs.Contains($"Notice takes {longer}", StringComparison.Ordinal));
+        Assert.DoesNotContain(steps, step => step.Needs.Contains("Notice takes 7 days", StringComparison.Ordinal));
     }
 
     [Fact]

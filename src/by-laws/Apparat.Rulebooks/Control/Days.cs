@@ -15,6 +15,9 @@ internal static class Days
 
     public static int After(int day, long wait) => (int)Math.Min(Never, day + wait);
 
+    /// <summary>The longest time that a rule on notice asks for.</summary>
+    public static int Of(RuleRow notice) => notice.Times.Select(time => In(time.Least)).DefaultIfEmpty().Max();
+
     /// <summary>Silence is no time.</summary>
     public static int In(NoticeLength? length) =>
         After(

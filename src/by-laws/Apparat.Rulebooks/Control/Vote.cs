@@ -44,14 +44,14 @@ internal sealed class Vote
     /// <summary>Whether people only sign, and need not meet.</summary>
     public bool IsPetition { get; init; }
 
-    /// <summary>The days of its notice, with those of delivery.</summary>
+    /// <summary>Its own notice, or that of the meeting if that is longer: both must be given.</summary>
+    public RuleRow NoticeRule => Days.Of(_meeting.Notice) > Days.Of(Rows.Notice) ? _meeting.Notice : Rows.Notice;
+
+    /// <summary>The days of that notice, with those of delivery.</summary>
     public int Notice =>
-        Rows.Notice.Times.IsEmpty
+        NoticeRule.Times.IsEmpty
             ? 0
-            : Days.After(
-                Rows.Notice.Times.Max(time => Days.In(time.Least)),
-                _meeting.Delivery?.Body == Body.Id ? Days.In(_meeting.Delivery.Delay) : 0
-            );
+            : Days.After(Days.Of(NoticeRule), _meeting.Delivery?.Body == Body.Id ? Days.In(_meeting.Delivery.Delay) : 0);
 
     /// <summary>What the votes in favour must reach, on any reading.</summary>
     public IEnumerable<CountTest> Tests => _figures.Majority.Readings.SelectMany(reading => reading.Tests);
@@ -97,7 +97,7 @@ internal sealed class Vote
     public Vote WithoutMeeting()
     {
         var hasOwnMajority = Rows.Majority is { IsInherited: false, Id: not RuleIds.Ordinary };
-        return new(Body, _meeting, Rows with { Quorum = Own(Rows.Quorum), Notice = Own(Rows.Notice) })
+        return new(Body, _meeting.With(Own(_meeting.Notice)), Rows with { Quorum = Own(Rows.Quorum), Notice = Own(Rows.Notice) })
         {
             IsPetition = Rows.Request is { HasFigure: true } && !hasOwnMajority,
         };

@@ -186,9 +186,10 @@ internal sealed class NeededRows(Organisation organisation, Rulebook draft)
             yield break;
         if (act.Kind == ActKind.Amend)
             yield return Of(power, "at", RowTopic.Occasion);
-        if (LongerNotice(power, vote.Kind) is { } own)
-            yield return new(new(body.Id, own.Id, vote.Kind), RowTopic.Notice, power.Id);
-        if (!vote.Rows.Notice.IsGiven)
+        var longer = LongerNotice(power, vote.Kind);
+        if (longer is not null)
+            yield return new(new(body.Id, longer.Id, vote.Kind), RowTopic.Notice, power.Id);
+        if (longer is null || !vote.Rows.Notice.IsGiven)
             yield return new(new(body.Id, RuleIds.Notice, vote.Kind), RowTopic.Notice, power.Id);
     }
 
@@ -196,9 +197,7 @@ internal sealed class NeededRows(Organisation organisation, Rulebook draft)
     private RuleRow? LongerNotice(PowerRow power, MeetingKind kind)
     {
         var meeting = draft.Meeting(power.Key.Body, kind);
-        return meeting.FindDecision(power.Way)?.Notice is { } own && DaysOf(own) > DaysOf(meeting.Notice) ? own : null;
-
-        static int DaysOf(RuleRow notice) => notice.Times.Select(time => Days.In(time.Least)).DefaultIfEmpty().Max();
+        return meeting.FindDecision(power.Way)?.Notice is { } own && Days.Of(own) > Days.Of(meeting.Notice) ? own : null;
     }
 
     private bool Has(MissingRow row) =>

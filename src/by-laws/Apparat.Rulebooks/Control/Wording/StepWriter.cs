@@ -161,7 +161,7 @@ internal sealed class StepWriter(Organisation organisation, Route route)
         if (act.Decision.Find<WithinRow>() is { Length.Count: > 0 } within)
             yield return $"The meeting follows within {within.Length}.";
         if (act.Kind > ActKind.Elect && vote.Notice > 0)
-            yield return $"Notice takes {Writing.Count(vote.Notice, "day")}{Citations.Of(vote.Rows.Notice.Sources.Take(1))}.";
+            yield return $"Notice takes {Writing.Count(vote.Notice, "day")}{Citations.Of(vote.NoticeRule.Sources.Take(1))}.";
         if (act.Decision.Meetings > 1)
             yield return $"It must pass at {Count(act.Decision.Meetings, "meeting")}.";
         if (
