@@ -61,8 +61,8 @@ public sealed class AdoptedFixFacts
     [Theory]
     [InlineData("4. The Club has a code of conduct.", true)]
     [InlineData("## Code of conduct\n\n4.", true)]
+    [InlineData("## Amendments to the code of conduct\n\n4.", true)]
     [InlineData("4.", false)]
-    [InlineData("## Amendments\n\n4. Any member may propose an amendment.", false)]
     public void An_approval_that_stands_with_another_paper_leaves_the_board_its_power(string before, bool amendsAlone)
     {
         var byLaws = KiteClub.Open($"# Rules\n\n{Council}\n\n{before} No amendment takes effect without the approval of the members.");

@@ -280,6 +280,24 @@ public sealed class WholeRulebookFacts
 
         var stating = Assert.Single(byLaws.Draft.Sentences, sentence => sentence.Rules.Contains("Members need 20 Members"));
         Assert.Equal(quorum, stating.Source.Text);
+        Assert.DoesNotContain(byLaws.Draft.Sentences.Skip(1), sentence => sentence.Aside == "read under bodies");
+    }
+
+    [Fact]
+    public void A_sentence_that_adds_a_condition_to_a_confirmed_figure_keeps_it()
+    {
+        var byLaws = KiteClub
+            .Open(
+                """
+                1. The Board consists of seven directors.
+                2. The members elect the Board.
+                3. Twenty members may call a special general meeting, with 21 days notice.
+                4. A requisition needs a score of names.
+                """
+            )
+            .Confirm("members_call_meeting=20 members@4");
+
+        Assert.Contains("20 Members call a meeting of Members with 21 days notice", byLaws.Draft.Sentences.SelectMany(one => one.Rules));
     }
 
     [Fact]

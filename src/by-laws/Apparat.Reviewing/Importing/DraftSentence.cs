@@ -47,7 +47,9 @@ public sealed record DraftSentence(ImportedSentence Source, SentenceStatus Statu
         Status switch
         {
             SentenceStatus.Aside => IsChosen ? "your choice" : Source.Clause.Aside ?? "not about power",
-            SentenceStatus.Read when Rules.IsEmpty => Source.AddsTo is null ? "read under bodies" : "read with another clause",
+            SentenceStatus.Read when Rules.IsEmpty => Source is { AddsTo: null, Reading.Rules.IsEmpty: true }
+                ? "read under bodies"
+                : "read with another clause",
             _ => null,
         };
 

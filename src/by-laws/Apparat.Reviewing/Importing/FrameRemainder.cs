@@ -73,10 +73,11 @@ internal sealed class FrameRemainder(Rulebook book, ScenarioToPage roles, Usable
                 .DistinctBy(one => HeadOf(one)?.Question),
         ];
 
-    // A confirmed figure stands once, in the clause that it cites. The same figure in another sentence may be about something else.
+    // A confirmed figure stands once, in the clause that it cites. Elsewhere the bare figure adds nothing, and may be about something else.
     private bool StandsElsewhere(WrittenRule twin, Rule read, DraftSentence sentence) =>
         twin.Rows[0] is RuleRow { IsConfirmed: true, Sources.IsEmpty: false }
         && !sentence.IsChosen
+        && read.Tails.IsEmpty
         && HasSameFigure(read, twin)
         && !Cites(twin, sentence);
 

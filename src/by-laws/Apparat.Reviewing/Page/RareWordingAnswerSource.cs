@@ -84,11 +84,9 @@ internal sealed class RareWordingAnswerSource(PassageIndex passages, AnswerDetai
         };
     }
 
-    // "No amendment takes effect" names no paper, so it is about whatever its clause or its heading is about.
+    // "No amendment takes effect" names no paper. It follows on from its own clause, or else from its section.
     private bool IsOnSamePaper(Passage limit, Passage power) =>
-        passages.AreInOneClause(limit, power)
-        || ByLawTopic.Amending.IsIn(limit.Heading)
-        || (passages.Beside(limit, -1) is null && limit.Heading == power.Heading);
+        passages.AreInOneClause(limit, power) || (passages.Beside(limit, -1) is null && limit.Heading == power.Heading);
 
     private OfferedAnswer Offer(RuleQuestion question, string text, ImmutableArray<Passage> sentences, bool isSure = false) =>
         Offer(details.AddTo(question, new(AnswerParser.Of(question, text), sentences)), isSure);

@@ -72,7 +72,7 @@ internal sealed class Assumptions(Organisation organisation, List<Route> routes)
             routes
                 .SelectMany(route => route.Acts)
                 .Any(act =>
-                    act is { Kind: > ActKind.Elect, Vote: { Body.Size: > 1, Kind: not MeetingKind.Annual, Rows.Notice.HasFigure: false } }
+                    act is { Kind: > ActKind.Elect, Vote: { Body.Size: > 1, Kind: not MeetingKind.Annual, NoticeRule.HasFigure: false } }
                 )
         )
             yield return "Where Apparat knows no period of notice, none is needed.";

@@ -43,7 +43,7 @@ internal sealed class StepWriter(Organisation organisation, Route route)
         var (power, rows) = (act.Decision.Power, act.Vote.Rows);
         Row?[] used = act.Vote.IsPetition
             ? [power, rows.Request]
-            : [power, rows.Request, rows.Majority, rows.Quorum, act.Kind > ActKind.Elect ? rows.Notice : null];
+            : [power, rows.Request, rows.Majority, rows.Quorum, act.Kind > ActKind.Elect ? act.Vote.NoticeRule : null];
         return new(
             Say(act),
             [.. SourcesOf(act).Distinct()],
