@@ -1,0 +1,72 @@
+using Apparat.ByLaws;
+using Apparat.ByLaws.Links;
+using Apparat.ByLaws.Questions;
+
+namespace Apparat.Tests;
+
+/// <summary>The rows that the reader of links gives by itself, for the texts in <c>Cases/links</c>.</summary>
+/// <remarks>
+/// A case is a paragraph: "# " and its name, a line "> " for each sentence, and then its rows. Among the sentences, "## " opens a
+/// heading, "- " an item of a list, and "…" stands for the rest of whole by-laws. A row ends with the numbers of its sentences.
+/// </remarks>
+public sealed class LinkRowCases
+{
+    private const string Mark = "> ";
+    private static readonly string Folder = Path.Combine(Golden.Root, "tests", "Cases", "links");
+    private static readonly string Rest = string.Join(' ', Enumerable.Repeat("Boats are washed.", 140));
+
+    public static IEnumerable<TheoryDataRow<string, string>> Cases =>
+        from file in Directory.EnumerateFiles(Folder).Order(StringComparer.Ordinal)
+        from text in File.ReadAllText(file).Trim().Split("\n\n")
+        select new TheoryDataRow<string, string>(Path.GetFileName(file), text);
+
+    [Theory]
+    [MemberData(nameof(Cases))]
+    public void A_text_gives_its_rows(string file, string text)
+    {
+        var lines = text.Split('\n').Skip(1).ToLookup(line => line.StartsWith(Mark, StringComparison.Ordinal));
+
+        var read = string.Join('\n', RowsOf([.. SentencesIn(lines[true].Select(line => line[Mark.Length..]))]));
+
+        Assert.True(read == string.Join('\n', lines[false]), $"In {file}:\n{text}\nThe reader gives:\n{read}");
+    }
+
+    private static IEnumerable<SourceSentence> SentencesIn(IEnumerable<string> lines)
+    {
+        var (heading, leadIn, count) = ("", 0, 0);
+        foreach (var line in lines)
+        {
+            if (line.StartsWith("## ", StringComparison.Ordinal))
+            {
+                heading = line[3..];
+                continue;
+            }
+            var isItem = line.StartsWith("- ", StringComparison.Ordinal);
+            yield return new(isItem ? line[2..] : line.Replace("…", Rest, StringComparison.Ordinal), [heading], isItem ? leadIn : null);
+            leadIn = isItem ? leadIn : count;
+            count++;
+        }
+    }
+
+    private static IEnumerable<string> RowsOf(SourceSentence[] sentences)
+    {
+        var text = LinkReader.Read(sentences, board: null, CancellationToken.None);
+        var names = new RowNames(text, new(text.Board.Shown, text.Members.Shown, "Chair"), at => new($"{at + 1}", "", sentences[at].Text));
+        var rows = new LinkRows(text, names).Write();
+        var bodies = rows.OfType<BodyRow>().Select(body => $"{body.Name} ({body.Role}{(body.IsProperName ? ", a name" : "")})");
+        return rows.Where(row => row is not BodyRow).Select(InWords).Prepend($"bodies: {string.Join(", ", bodies)}");
+    }
+
+    private static string InWords(Row row) =>
+        $"{row.Key}{ValueOf(row)}{(row.IsSure ? "" : ", a guess")} [{string.Join(' ', row.Sources.Select(source => source.Id))}]";
+
+    private static string ValueOf(Row row) =>
+        row switch
+        {
+            PowerRow => "",
+            UnreadRow unread => $" = {unread.Kind}",
+            FirstPeriodRow first => $"{ValueOf(first.Seats)}, {first.Period}",
+            SeatRow seats => $" = {FactWording.Of(seats)} ({string.Join(", ", seats.Groups.Select(group => group.Verb ?? "no verb"))})",
+            _ => $" = {FactWording.Of(row)}",
+        };
+}
