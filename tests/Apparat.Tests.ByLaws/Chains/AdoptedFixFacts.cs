@@ -60,6 +60,7 @@ public sealed class AdoptedFixFacts
 
     [Theory]
     [InlineData("4. The Club has a code of conduct.", true)]
+    [InlineData("4. The Club has a code of conduct.\n5.", true)]
     [InlineData("## Code of conduct\n\n4.", true)]
     [InlineData("## Amendments to the code of conduct\n\n4.", true)]
     [InlineData("4.", false)]

@@ -142,7 +142,8 @@ public sealed class ConfirmingFacts : AtTheConsole
     public void A_route_by_an_amendment_waits_for_the_longer_of_its_two_notices(int days, string longer)
     {
         var byLaws = TypedRules.Open(
-            "1. The Members elect a Board of five directors for one year.\n2. Members get 14 days' notice of a general meeting.\n"
+            "1. The Members elect a Board of five directors for one year.\n"
+                + "2. The Secretary shall give 14 days' notice of each meeting of the Members.\n"
                 + "3. A special meeting shall be called on the request of 25 percent of the Members.\n"
                 + "4. These Bylaws may be amended by two-thirds of the Members present at a meeting, provided the text of the amendment "
                 + $"was sent to the Members at least {days} days before the meeting."

@@ -73,6 +73,9 @@ internal sealed class PassageIndex
 
     public bool AreInOneClause(Passage one, Passage other) => _clauses[_byId[one.Id]] == _clauses[_byId[other.Id]];
 
+    /// <summary>The sentence before one, in any clause; null for the first.</summary>
+    public Passage? Before(Passage passage) => _byId[passage.Id] is > 0 and var own ? this[own - 1] : null;
+
     /// <summary>The sentence so many places after one, or before it; null if that is in another clause.</summary>
     public Passage? Beside(Passage passage, int offset)
     {

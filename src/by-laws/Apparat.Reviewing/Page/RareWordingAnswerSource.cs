@@ -84,9 +84,10 @@ internal sealed class RareWordingAnswerSource(PassageIndex passages, AnswerDetai
         };
     }
 
-    // "No amendment takes effect" names no paper. It follows on from its own clause, or else from its section.
+    // "No amendment takes effect" names no paper, so it is about the one in the sentences just before it.
     private bool IsOnSamePaper(Passage limit, Passage power) =>
-        passages.AreInOneClause(limit, power) || (passages.Beside(limit, -1) is null && limit.Heading == power.Heading);
+        passages.AreInOneClause(limit, power)
+        || (limit.Heading == power.Heading && passages.Before(limit) is { } before && passages.AreInOneClause(before, power));
 
     private OfferedAnswer Offer(RuleQuestion question, string text, ImmutableArray<Passage> sentences, bool isSure = false) =>
         Offer(details.AddTo(question, new(AnswerParser.Of(question, text), sentences)), isSure);

@@ -35,7 +35,7 @@ internal sealed class DutyReader(RuleIndex rules)
     public double Fit(RuleSentence sentence, Forum forum, Subject? occasion) =>
         this[sentence]
             .OfAny(
-                (forum, occasion) switch
+                (forum, NamesKindOfMeeting(sentence) ? occasion : null) switch
                 {
                     _ when !rules.Page.HasMembers =>
                     [
@@ -48,7 +48,7 @@ internal sealed class DutyReader(RuleIndex rules)
                     (Forum.Board, null) => [ProcedureScope.BoardRegular, ProcedureScope.BoardSpecial],
                     (Forum.Board, _) => [occasion == Subject.Special ? ProcedureScope.BoardSpecial : ProcedureScope.BoardRegular],
                     (_, null) => [ProcedureScope.Annual, ProcedureScope.Special, ProcedureScope.Regular],
-                    _ => [Enum.Parse<ProcedureScope>(occasion.Value.Name, ignoreCase: true)],
+                    (_, { } kind) => [Enum.Parse<ProcedureScope>(kind.Name, ignoreCase: true)],
                 }
             );
 
@@ -60,6 +60,10 @@ internal sealed class DutyReader(RuleIndex rules)
         return likeliest == Duty.Voting || odds[likeliest] < Plausible ? null
             : likeliest == Duty.Warn ? likeliest
             : period.IsHandedIn ? Duty.HandIn
-            : Duty.Notice;
+                        : Duty.Notice;
     }
+
+    // The weights tell the kinds apart badly. What is said of "each meeting" holds for all of them.
+    private static bool NamesKindOfMeeting(RuleSentence sentence) =>
+        Array.Exists(DecisionSubjects.Occasions, occasion => sentence.About(occasion) > 0);
 }
