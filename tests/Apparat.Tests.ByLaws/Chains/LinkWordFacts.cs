@@ -102,7 +102,7 @@ public sealed class LinkWordFacts
     }
 
     [Theory]
-    [InlineData("Each year the chair names two and the staff elect one.", "Each year the chair names two and |the staff elect one.")]
+    [InlineData("Each year the chair names two and the staff elect one.", "Each year the chair names two |and the staff elect one.")]
     [InlineData("In May, the chair names two and may remove them.", "In May, the chair names two and |may remove them.")]
     [InlineData("He hires and fires staff; we pay.", "He hires and fires staff; |fires staff; |we pay.")]
     [InlineData("Two are named by the City, one by the County.", "Two are named by the City, |one by the County.")]

@@ -113,7 +113,7 @@ internal sealed class BallotReader
     // "Despite anything else in these rules, any member may also nominate", unless that is for some other office.
     private bool Overrides(Statement nomination, Statement gate)
     {
-        var offices = nomination.After("for").Bodies().ToList();
+        var offices = nomination.After("for").Concat(nomination.Patients).Bodies().Where(body => !body.IsElectorate).ToList();
         return nomination.IsByElectorate
             && nomination.Sentence.Words.Has("despite", "notwithstanding")
             && (offices is [] || offices.Intersect(BodiesAtStake(gate)).Any());

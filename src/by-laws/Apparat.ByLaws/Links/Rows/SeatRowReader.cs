@@ -52,12 +52,23 @@ internal sealed class SeatRowReader(ResolvedText text, RowNames names, SizeReade
     {
         if (choices[0] is { IsPart: true, Statement: var list })
             return list.Objects is [_] && (text.IsBrief || body != text.Board);
-        var leavesOthers = choices.Exists(choice => choice.Patient.IsPartOf || choice.Statement.IsOptional);
+        var leavesOthers = choices.Exists(choice => choice.Patient.IsPartOf || choice.Statement.IsOptional || IsForOneClass(choice));
         if (!only.IsCounted)
             return only.Amount == SeatCountQualifier.Rest || (!leavesOthers && choices.TrueForAll(choice => choice.Patient.Share is null));
         var seats = only.Seats * (choices.Exists(IsYearly) ? MostYears : 1);
         return sizes.Of(body) is var (size, _) ? seats >= size.Seats : body != text.Board || (seats >= FewestOfBoard && !leavesOthers);
     }
+
+    // "The community directors", where other directors are not spoken of. "The club directors" are all of them.
+    private bool IsForOneClass(Choice choice) =>
+        IsClass(choice, choice.Patient) && !choice.Patient.Name!.Modifiers.Any(word => word.Is(WordClass.Organisation | WordClass.Body));
+
+    // "The independent directors" are only some of them.
+    private bool IsClass(Choice choice, Mention seats) =>
+        choice.Of == text.Board
+        && seats.Name is { Modifiers: [_, ..] } name
+        && name.Head.Is(WordClass.Sitter)
+        && name.Key != choice.Of.Name.Key;
 
     private bool IsYearly(Choice choice)
     {
@@ -95,14 +106,7 @@ internal sealed class SeatRowReader(ResolvedText text, RowNames names, SizeReade
         var isOneSeat = seats.Has("a", "an", "another") && (seats.IsSeats || seats.Sense == Sense.Seats) && !choice.By.IsElectorate;
         if (isOneSeat || seats.Body!.IsOnePerson)
             return new(SeatCountQualifier.Exactly, 1);
-
-        // "The independent directors" are only some of them.
-        var isClass =
-            choice.Of == text.Board
-            && seats.Name is { Modifiers: [_, ..] } name
-            && name.Head.Is(WordClass.Sitter)
-            && name.Key != choice.Of.Name.Key;
-        return isClass ? sizes.OfClass(seats.Name!) ?? new(SeatCountQualifier.Some) : new(SeatCountQualifier.Rest);
+        return IsClass(choice, seats) ? sizes.OfClass(seats.Name!) ?? new(SeatCountQualifier.Some) : new(SeatCountQualifier.Rest);
     }
 
     private NamedBody? ConsentTo(Choice choice)

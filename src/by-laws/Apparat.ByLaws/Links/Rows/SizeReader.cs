@@ -39,7 +39,11 @@ internal sealed class SizeReader
                 && !sentence.Words.Has("quorum")
                 && (
                     !counted.Contains(people)
-                    || (people is { IsPartOf: false, Name.IsDefinite: true } && !people.Has("other", "remaining", "last"))
+                    || (
+                        people is { IsPartOf: false, Name.IsDefinite: true }
+                        && (people.IsDefinite || people.Has("all"))
+                        && !people.Has("other", "remaining", "last")
+                    )
                 );
         }
     }

@@ -178,7 +178,7 @@ internal sealed class PhraseCutter(Token[] sentence)
             || word.Number() is not null
         )
             return false;
-        var mayBeVerb = !word.Is(KnownNoun) && !word.HasCapital();
+        var mayBeVerb = (!word.Is(KnownNoun) || IsOfficeAsVerbAt(at)) && !word.HasCapital();
         if (NeedsVerb || (mayBeVerb && Last.Symbol is "who" or "which" && !IsFiniteAt(at + 1) && !IsFiniteAt(at + 2)))
             return true;
         var followsSubject =
@@ -187,6 +187,10 @@ internal sealed class PhraseCutter(Token[] sentence)
         var isGerund = word.Symbol.EndsWith("ing", StringComparison.Ordinal) && !IsNounAt(at + 1);
         return mayBeVerb && followsSubject && (BeginsObjectAt(at + 1) || isGerund);
     }
+
+    // "The President chairs the board", "who heads a party".
+    private bool IsOfficeAsVerbAt(int at) =>
+        _words[at].Is(WordClass.Office) && _words[at].IsPlural && _words.At(at + 1) is "the" or "a" or "an" or "its" or "all" or "every";
 
     private bool BeginsObjectAt(int at, WordClass besidesArticles = WordClass.None) =>
         _words.At(at).Is(WordClass.Article | besidesArticles) || _words.ElementAtOrDefault(at)?.Number() is not null;

@@ -6,7 +6,7 @@ internal sealed class StatementParser(LinkSentence sentence)
     private readonly List<Phrase> _phrases = sentence.Phrases;
     private readonly List<Statement> _statements = [];
 
-    // Nouns that wait for their verb, and those that wait beyond a clause which describes them.
+    // Nouns that wait for their verb, and those that wait beyond a description or a condition.
     private List<Mention> _subjects = [];
     private List<Mention>? _interrupted;
 
@@ -27,6 +27,9 @@ internal sealed class StatementParser(LinkSentence sentence)
     private Phrase Previous => At(_at - 1);
 
     private bool AwaitsVerb => _open is { Verb: null };
+
+    // After the main clause, "unless" may run over several commas.
+    private bool IsInLastException => _condition == "unless" && _statements is not [];
 
     public List<Statement> Parse()
     {
@@ -78,8 +81,7 @@ internal sealed class StatementParser(LinkSentence sentence)
                 Describe();
                 break;
             case PhraseKind.Comma
-                when _condition is not null
-                    && (_open is { Verb: not null } or { Act: Act.Is } || (_open is null && _condition != "unless")):
+                when _condition is not null && (_open is { Verb: not null } or { Act: Act.Is } || (_open is null && !IsInLastException)):
                 (_condition, _open, _list, _subjects) = (null, null, null, []);
                 break;
             case PhraseKind.Break
@@ -89,7 +91,8 @@ internal sealed class StatementParser(LinkSentence sentence)
                 break;
             case PhraseKind.Break or PhraseKind.Condition or PhraseKind.Relative:
                 _lastNoun = phrase.Kind == PhraseKind.Break ? null : _lastNoun;
-                (_subjects, _interrupted, _antecedent, _open, _list) = ([], null, null, null, null);
+                _interrupted = phrase.Kind == PhraseKind.Condition && _subjects is not [] ? _subjects : null;
+                (_subjects, _antecedent, _open, _list) = ([], null, null, null);
                 _condition =
                     phrase.Kind == PhraseKind.Break
                     || phrase.Symbol is "that" or "while" or "because" or "although" or "provided"
@@ -203,7 +206,7 @@ internal sealed class StatementParser(LinkSentence sentence)
     private Statement Open(Phrase verb)
     {
         var before = _statements.LastOrDefault();
-        var start = _subjects is [var first, ..] ? first.Start : _phrases[_at].Words[0].Start;
+        var start = _subjects is [var first, ..] ? StartOfClause(first) : _phrases[_at].Words[0].Start;
         var subjects = SubjectsOf(verb, before);
         var goesOn = subjects == before?.Subjects && verb.Kind is PhraseKind.Verb or PhraseKind.Participle;
         _open = new(sentence, subjects)
@@ -219,6 +222,13 @@ internal sealed class StatementParser(LinkSentence sentence)
         _statements.Add(_open);
         (_subjects, _list) = ([], null);
         return _open;
+    }
+
+    // In "and thereafter the owners elect", the adverb belongs to the new clause.
+    private int StartOfClause(Mention subject)
+    {
+        var before = At(_phrases.FindIndex(phrase => phrase.Kind == PhraseKind.Noun && phrase.Mention == subject) - 1);
+        return before.Kind == PhraseKind.And ? before.Words[0].Start : subject.Start;
     }
 
     private List<Mention> SubjectsOf(Phrase verb, Statement? before)
