@@ -39,6 +39,24 @@ public sealed class PageCases
         Assert.Equal(hasTable, MarkdownPageReader.HasTable(text));
 
     [Theory]
+    [InlineData("a.html", "<p hidden>Draft<h2>Board</h2><ul><li>Ada</ul>", "Board, Ada")]
+    [InlineData("a.html", "<ul><li class=gone>Ada<li>Bo</ul><style>.gone { text-decoration: line-through }</style>", "~Ada, Bo")]
+    [InlineData("a.html", "<ul><li style='text-decoration: line-through'><p>Ada<li>Bo</ul>", "~Ada, Bo")]
+    [InlineData("a.html", "<ul><li style='text-decoration: line-through'>Ada<ul><li>Bo</ul><li>Cy</ul>", "~Ada, ~Bo, Cy")]
+    [InlineData("a.md", "<!--\nName | Post\n--- | ---\nAda | Chair\n-->\n\n- Bo", "Bo")]
+    [InlineData(
+        "a.xml",
+        "<w:p><w:r><w:rPr><w:b/></w:rPr><w:t>Ed Mc</w:t></w:r><w:r><w:rPr><w:b/></w:rPr><w:t>Nair</w:t></w:r></w:p>",
+        "Ed McNair"
+    )]
+    public void A_look_reaches_as_far_as_on_the_screen(string name, string page, string seen) =>
+        Assert.Equal(seen, string.Join(", ", Read(name, page).Lines.Select(line => line.IsCrossedOut ? $"~{line.Text}" : line.Text)));
+
+    [Fact]
+    public void A_list_ends_although_its_last_item_is_hidden() =>
+        Assert.Equal([1, 0], Read("a.html", "<ul><li>Ada<li hidden>Bo</ul><p>Cy").Lines.Select(line => line.Depth));
+
+    [Theory]
     [InlineData("li.gone", false)]
     [InlineData("li:first-child", true)]
     public void A_strike_that_is_not_followed_is_remembered_past_later_style_sheets(string selector, bool isUnread) =>

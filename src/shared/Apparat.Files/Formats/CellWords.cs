@@ -42,10 +42,13 @@ internal sealed class CellWords
         var kept = all.ToCharArray();
         runs.ForEach(run => Array.Fill(kept, ' ', run.Start, run.Length));
         var rest = CellText.Of(new(kept)).Trim(' ', '\n', '-', '–', '—', ':', ',', ';', '/', '→', '>');
-        var isOnlyATitle = NonPersonRowWords.IsLikeAFullName(struck) && !rest.Contains(' ') && !NonPersonRowWords.IsVacancy(rest);
-        var followsOtherWords = !isOnlyATitle && all[..runs[0].Start].Count(char.IsLetter) > LettersOfATitle;
-        return followsOtherWords || Replaces(rest, struck) ? (rest, false) : (CellText.Of(all), true);
+        var isCrossedOut = NonPersonRowWords.IsLikeAFullName(struck) && HasNoName(rest);
+        var followsOtherWords = all[..runs[0].Start].Count(char.IsLetter) > LettersOfATitle;
+        return !isCrossedOut && (followsOtherWords || Replaces(rest, struck)) ? (rest, false) : (CellText.Of(all), true);
     }
+
+    private static bool HasNoName(string rest) =>
+        (!rest.Contains(' ') || NonPersonRowWords.IsATitle(rest)) && !NonPersonRowWords.IsVacancy(rest);
 
     private static bool Replaces(string rest, string struck) =>
         rest is [var first, ..]

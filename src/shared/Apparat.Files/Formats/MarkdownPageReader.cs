@@ -36,7 +36,7 @@ internal static partial class MarkdownPageReader
             return WebPage.Empty;
         try
         {
-            return WebTableReader.Read(file, AsHtml(text.Split('\n'), IsNamed(file) ? WithHtml : WithoutHtml), loader);
+            return WebTableReader.Read(file, AsHtml(text.Split('\n'), allowsHtml: IsNamed(file)), loader);
         }
         catch (ArgumentException)
         {
@@ -57,11 +57,17 @@ internal static partial class MarkdownPageReader
     }
 
     // Markdig's own tables need an empty line after them, which GitHub's do not, and take twice the time.
-    private static string AsHtml(string[] lines, MarkdownPipeline pipeline)
+    private static string AsHtml(string[] lines, bool allowsHtml)
     {
+        var pipeline = allowsHtml ? WithHtml : WithoutHtml;
         var (html, done) = (new StringBuilder(), 0);
         for (var at = 0; at + 1 < lines.Length; at++)
         {
+            if (at >= done && allowsHtml && lines[at].TrimStart().StartsWith("<!--", StringComparison.Ordinal))
+            {
+                at = EndOfComment(lines, at);
+                continue;
+            }
             if (at < done || !lines[at].Contains('|') || !RuleOfATable.IsMatch(lines[at + 1]))
                 continue;
             html.Append(Text(WithCaption(lines[done..at]), done, pipeline)).Append("<table>");
@@ -72,6 +78,9 @@ internal static partial class MarkdownPageReader
         }
         return html.Append(Text(lines[done..], done, pipeline)).ToString();
     }
+
+    private static int EndOfComment(string[] lines, int start) =>
+        Array.FindIndex(lines, start, line => line.Contains("-->", StringComparison.Ordinal)) is >= 0 and var end ? end : lines.Length;
 
     // A bold line right above a table is its heading.
     private static string[] WithCaption(string[] above)

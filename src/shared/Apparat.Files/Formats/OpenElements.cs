@@ -1,6 +1,7 @@
 using AngleSharp.Dom;
 using AngleSharp.Html.Parser;
 using AngleSharp.Html.Parser.Tokens;
+using Apparat.English;
 using Apparat.Files.Appearance;
 
 namespace Apparat.Files.Tables;
@@ -13,6 +14,12 @@ internal sealed class OpenElements(HtmlStyles styles)
     private const int MostKindsInAParent = 32;
     private const TextAppearance Unseen = TextAppearance.Hidden | TextAppearance.Raised;
 
+    // HTML lets a page leave out the end of a paragraph before any of these.
+    private static readonly HashSet<string> EndsOfAParagraph = WordScanner.Set(
+        "address article aside blockquote dd details dialog div dl dt fieldset figcaption figure footer form h1 h2 h3 h4 h5 h6 header "
+            + "hgroup hr li main menu nav ol p pre search section table ul"
+    );
+
     private readonly List<(Kind Kind, TextAppearance Look)> _open = [];
     private readonly List<Kind> _outermost = [];
     private int _kindsKept;
@@ -21,18 +28,11 @@ internal sealed class OpenElements(HtmlStyles styles)
 
     public bool IsStruck => Look.HasFlag(TextAppearance.Struck);
 
-    /// <summary>Whether a style sheet crosses out words with a selector that is not followed.</summary>
-    public bool HasUnreadStrikes { get; private set; }
-
     public TextAppearance Look => _open is [.., var last] ? last.Look : TextAppearance.Plain;
 
-    private IDocument Page => field ??= new HtmlParser().ParseDocument("");
+    private bool IsInAnItem => _open.FindLast(one => one.Kind.Name is "li" or "ul" or "ol").Kind?.Name == "li";
 
-    public void AddStyles(string sheet, string? media)
-    {
-        Forget();
-        HasUnreadStrikes |= !styles.Add(sheet, media);
-    }
+    private IDocument Page => field ??= new HtmlParser().ParseDocument("");
 
     /// <summary>Gives whether the element is hidden. The words of a hidden table, row or cell are read all the same: a tab or filter may hide it.</summary>
     public bool Open(HtmlTagToken tag)
@@ -40,8 +40,10 @@ internal sealed class OpenElements(HtmlStyles styles)
         // A cell ends the one before it, and a row both.
         if (tag.Name is "td" or "th" or "tr")
             Close("td", "th");
-        if (tag.Name is "tr" || (tag.Name is "p" or "li" && _open is [.., var last] && last.Kind.Name == tag.Name))
+        if (tag.Name == "tr" || (tag.Name == "li" && IsInAnItem))
             Close(tag.Name);
+        if (EndsOfAParagraph.Contains(tag.Name))
+            Close("p");
         if (tag.IsSelfClosing || tag.Name is "br" or "hr" or "img" or "input" or "link" or "meta" or "col" or "wbr" or "source" or "area")
             return IsUnseen;
         var kind = KindOf(tag, _open is [.., var parent] ? parent.Kind : null);
@@ -52,14 +54,17 @@ internal sealed class OpenElements(HtmlStyles styles)
         return look.HasFlag(TextAppearance.Hidden);
     }
 
-    /// <summary>Closes the last element with one of the names. Nothing inside a table closes what is outside it.</summary>
-    public void Close(params ReadOnlySpan<string> names)
+    /// <summary>Closes the last element with one of the names, and gives whether it was unseen. Nothing inside a table closes what is outside it.</summary>
+    public bool Close(params ReadOnlySpan<string> names)
     {
         var at = _open.Count - 1;
         while (at >= 0 && !names.Contains(_open[at].Kind.Name) && _open[at].Kind.Name != "table")
             at--;
-        if (at >= 0 && names.Contains(_open[at].Kind.Name))
-            _open.RemoveRange(at, _open.Count - at);
+        if (at < 0 || !names.Contains(_open[at].Kind.Name))
+            return IsUnseen;
+        var look = _open[at].Look;
+        _open.RemoveRange(at, _open.Count - at);
+        return (look & Unseen) != TextAppearance.Plain;
     }
 
     // Code, footnote marks, links to edit, and the keys by which a table is sorted.

@@ -4,11 +4,12 @@ using AngleSharp.Html;
 using AngleSharp.Html.Parser;
 using AngleSharp.Html.Parser.Tokens;
 using AngleSharp.Text;
+using Apparat.Files.Appearance;
 
 namespace Apparat.Files.Tables;
 
 /// <summary>Reads each table of a saved web page as a sheet, and the rest as lines. No script runs and nothing is fetched.</summary>
-/// <remarks>It goes through the tags once. A tree of the page would take many times the file's size.</remarks>
+/// <remarks>It goes through the tags, first for the styles and then for the words. A tree of the page would take many times the file's size.</remarks>
 internal sealed class WebTableReader(TableInputFile file, TableLoader loader)
 {
     /// <summary>On a page that was made from another format, it gives an element's line in the original.</summary>
@@ -22,12 +23,13 @@ internal sealed class WebTableReader(TableInputFile file, TableLoader loader)
     private readonly Stack<WebTable> _open = [];
     private readonly HashSet<string> _names = new(StringComparer.OrdinalIgnoreCase);
     private readonly PageLineCollector _text = new();
+    private readonly HtmlStyles _styles = new(loader.Cancel);
     private StringBuilder? _openHeading;
     private string _heading = "";
     private string? _title;
     private long _cells;
 
-    private OpenElements Elements => field ??= new(new(loader.Cancel));
+    private OpenElements Elements => field ??= new(_styles);
 
     /// <summary>Empty, with an error, if the tables are too large.</summary>
     public static WebPage Read(TableInputFile file, string text, TableLoader loader)
@@ -38,19 +40,39 @@ internal sealed class WebTableReader(TableInputFile file, TableLoader loader)
         int Count(string tag) => text.AsSpan().Count(tag) + text.AsSpan().Count(tag.ToUpperInvariant());
     }
 
-    private WebPage Read(string text)
+    private static IEnumerable<HtmlToken> TokensOf(string text)
     {
         using var source = new TextSource(text);
         using var tokens = new HtmlTokenizer(source, HtmlEntityProvider.Resolver);
-        HtmlTagToken? last = null;
         for (var token = tokens.Get(); token.Type != HtmlTokenType.EndOfFile; token = tokens.Get())
         {
             if (token is { Type: HtmlTokenType.StartTag, Name: "script" or "style" })
                 tokens.State = HtmlParseMode.Rawtext;
+            yield return token;
+        }
+    }
+
+    // A style sheet also holds for the words above it. False if one crosses out words with a selector that is not followed.
+    private bool AddStyles(string text)
+    {
+        var (isFollowed, last) = (true, (HtmlToken?)null);
+        foreach (var token in TokensOf(text[..Math.Max(0, text.LastIndexOf("</style", StringComparison.OrdinalIgnoreCase))]))
+        {
+            loader.Cancel.ThrowIfCancellationRequested();
+            if (token.Type == HtmlTokenType.Character && last is HtmlTagToken { Type: HtmlTokenType.StartTag, Name: "style" } sheet)
+                isFollowed &= _styles.Add(token.Data, sheet.GetAttribute("media"));
+            last = token;
+        }
+        return isFollowed;
+    }
+
+    private WebPage Read(string text)
+    {
+        var hasUnreadStrikes = !AddStyles(text);
+        foreach (var token in TokensOf(text))
+        {
             if (token is HtmlTagToken tag)
-                Take(last = tag, opens: token.Type == HtmlTokenType.StartTag);
-            else if (token.Type == HtmlTokenType.Character && last is { Type: HtmlTokenType.StartTag, Name: "style" })
-                Elements.AddStyles(token.Data, last.GetAttribute("media"));
+                Take(tag, opens: token.Type == HtmlTokenType.StartTag);
             else if (token.Type == HtmlTokenType.Character && !Elements.IsUnseen)
                 Write(token.Data.Replace('\n', ' '));
             if (!loader.Admits(file, _text.Lines.Count, _cells))
@@ -62,7 +84,7 @@ internal sealed class WebTableReader(TableInputFile file, TableLoader loader)
         var sheets = _tables
             .Where(table => table.Sheet.Rows.Count > 1)
             .Select(table => table.Sheet.ToSheet(file) with { PageTitle = table.Heading, Notes = NotesBelow(table) });
-        return new([.. sheets], _text.Lines) { Title = _title, HasUnreadStrikes = Elements.HasUnreadStrikes };
+        return new([.. sheets], _text.Lines) { Title = _title, HasUnreadStrikes = hasUnreadStrikes };
     }
 
     private List<string> NotesBelow(WebTable table) =>
@@ -99,9 +121,7 @@ internal sealed class WebTableReader(TableInputFile file, TableLoader loader)
 
     private void Take(HtmlTagToken tag, bool opens)
     {
-        var isHidden = opens ? Elements.Open(tag) : Elements.IsUnseen;
-        if (!opens)
-            Elements.Close(tag.Name);
+        var isHidden = opens ? Elements.Open(tag) : Elements.Close(tag.Name);
         if (isHidden && tag.Name is not ("table" or "tr" or "td" or "th"))
             return;
         if (_open.Count == 0)

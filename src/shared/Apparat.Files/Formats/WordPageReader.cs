@@ -37,7 +37,8 @@ internal sealed class WordPageReader
                 return WebPage.Empty;
             var reader = new WordPageReader(styles is null ? null : Load(styles));
             reader.WriteInside(Load(body), 0);
-            return WebTableReader.Read(file, $"{reader._page}", loader);
+            // Word splits runs anywhere, even inside a name.
+            return WebTableReader.Read(file, $"{reader._page.Replace("</b><b>", "").Replace("</s><s>", "")}", loader);
         }
         catch (Exception e) when (e is InvalidDataException or XmlException)
         {

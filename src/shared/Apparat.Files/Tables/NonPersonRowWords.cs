@@ -38,6 +38,13 @@ internal static class NonPersonRowWords
             + "office faculty school parish county squad crew voices players year new late agm meeting list register sheet"
     );
 
+    private static readonly HashSet<string> Posts = WordScanner.Set(
+        "chair chairman chairwoman chairperson co vice president secretary treasurer clerk director trustee member officer commissioner "
+            + "mayor governor chancellor representative liaison manager chief executive deputy"
+    );
+
+    private static readonly HashSet<string> Honorifics = WordScanner.Set("mr mrs ms dr prof professor rev sir dame hon cllr councillor");
+
     private static readonly HashSet<string> Surnames = WordScanner.Set("ward lane bass guest west north wing senior");
 
     private static readonly HashSet<string> RemarkOpeners = WordScanner.Set(
@@ -111,6 +118,11 @@ internal static class NonPersonRowWords
     /// <summary>The row that a form gives as a pattern.</summary>
     public static bool IsAnExample(string[] words) =>
         words is ["e", "g", _, _, ..] or ["eg" or "example" or "sample" or "test", ..] or [_, _, "example"];
+
+    public static bool IsPost(string word) => Posts.Contains(word);
+
+    /// <summary>"Vice Chair" or "Cllr Dr", with no name.</summary>
+    public static bool IsATitle(string text) => Array.TrueForAll(In(text), word => IsPost(word) || Honorifics.Contains(word));
 
     public static bool IsLikeAFullName(string text) =>
         text.Split(' ') is [[var first, ..], .., [var last, ..]]

@@ -52,5 +52,5 @@ internal static class VotingColumnCheck
 
     private static bool IsYesOrNo(string cell) => CellTextReader.YesOrNo(cell) is not null || Ticks.Contains(cell);
 
-    private static bool SaysYes(string cell) => CellTextReader.YesOrNo(cell) ?? !CellTextReader.IsBlank(cell);
+    private static bool SaysYes(string cell) => CellTextReader.YesOrNo(cell) ?? (Ticks.Contains(cell) || !CellTextReader.IsBlank(cell));
 }

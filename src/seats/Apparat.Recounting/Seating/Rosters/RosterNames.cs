@@ -15,11 +15,6 @@ internal static class RosterNames
 
     private static readonly HashSet<string> Articles = WordScanner.Set("le la les el los las il der die das o os");
 
-    private static readonly HashSet<string> Posts = WordScanner.Set(
-        "chair chairman chairwoman chairperson co vice president secretary treasurer clerk director trustee member officer commissioner "
-            + "mayor governor chancellor representative liaison manager chief executive deputy"
-    );
-
     private static readonly HashSet<string> Things = WordScanner.Set(
         "board council committee commission authority foundation association university college institute department office city county "
             + "district school library senate assembly court inc ltd llc corporation company group project projects services term terms seat "
@@ -38,14 +33,14 @@ internal static class RosterNames
     public static string? SingleIn(SeatPhrases line) =>
         line.Rest is [var word, ..]
         && NonPersonRowWords.In(word) is [var only]
-        && !Posts.Contains(only)
+        && !NonPersonRowWords.IsPost(only)
         && !Things.Contains(only)
         && !NonPersonRowWords.IsGroup(word)
             ? word
             : null;
 
     public static bool IsPost(string part) =>
-        part.Split(' ').Length < MostWords && NonPersonRowWords.In(part) is [.., var last] && Posts.Contains(last);
+        part.Split(' ').Length < MostWords && NonPersonRowWords.In(part) is [.., var last] && NonPersonRowWords.IsPost(last);
 
     private static string? NameIn(string part, bool mayGoOn)
     {
@@ -53,12 +48,15 @@ internal static class RosterNames
             return part;
         var all = part.Split(' ').SkipWhile(word => word is [>= '0' and <= '9', .., '.']).ToList();
         var words = all.TakeWhile(IsOfAName).ToList();
-        var own = NonPersonRowWords.In(string.Join(' ', words)).SkipWhile(Posts.Contains).ToList();
+        var own = NonPersonRowWords.In(string.Join(' ', words)).SkipWhile(NonPersonRowWords.IsPost).ToList();
         var name = string.Join(' ', words);
         var isWhole = words.Count == all.Count || (mayGoOn && !Articles.Contains(all[0].ToLowerInvariant()));
         var hasTwoWords = words.Count is > 1 and <= MostWords && own.Count > 1;
         return
-            isWhole && hasTwoWords && !own.Exists(word => Posts.Contains(word) || Things.Contains(word)) && !NonPersonRowWords.IsGroup(name)
+            isWhole
+            && hasTwoWords
+            && !own.Exists(word => NonPersonRowWords.IsPost(word) || Things.Contains(word))
+            && !NonPersonRowWords.IsGroup(name)
             ? name
             : null;
     }
