@@ -35,7 +35,7 @@ internal sealed class DutyReader(RuleIndex rules)
     public double Fit(RuleSentence sentence, Forum forum, Subject? occasion) =>
         this[sentence]
             .OfAny(
-                (forum, NamesKindOfMeeting(sentence) ? occasion : null) switch
+                (forum, IsOnEveryMeeting(sentence) ? null : occasion) switch
                 {
                     _ when !rules.Page.HasMembers =>
                     [
@@ -60,10 +60,11 @@ internal sealed class DutyReader(RuleIndex rules)
         return likeliest == Duty.Voting || odds[likeliest] < Plausible ? null
             : likeliest == Duty.Warn ? likeliest
             : period.IsHandedIn ? Duty.HandIn
-                        : Duty.Notice;
+            : Duty.Notice;
     }
 
-    // The weights tell the kinds apart badly. What is said of "each meeting" holds for all of them.
-    private static bool NamesKindOfMeeting(RuleSentence sentence) =>
-        Array.Exists(DecisionSubjects.Occasions, occasion => sentence.About(occasion) > 0);
+    // The weights tell the kinds apart badly. What is said of "each meeting" holds for all, unless a kind is named nearby.
+    private static bool IsOnEveryMeeting(RuleSentence sentence) =>
+        sentence.OnCounting.Contains(MeetingPhrase.EveryMeeting)
+        && Array.TrueForAll(DecisionSubjects.Occasions, occasion => sentence.About(occasion) == 0);
 }
