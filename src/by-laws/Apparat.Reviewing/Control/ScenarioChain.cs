@@ -32,7 +32,8 @@ internal static class ScenarioChain
         };
     }
 
-    // A draft names it. Otherwise it is the board, or the chosen body of the highest rank. Among equals, a circle must not be missed.
+    // A draft names it. Otherwise it is the board, or the chosen body of the highest rank. Among equals, a circle must not be missed,
+    // and a whole comes before its parts.
     private static Organ? GoverningBody(Scenario scenario, LintContext charter)
     {
         if (scenario.Checks is { } draft)
@@ -49,7 +50,7 @@ internal static class ScenarioChain
             where organ is { Count: null, PartOf: null } && (chosen.Contains(organ.Id) || organ.Joins.Any(chosen.Contains))
             orderby organ.Name != "Board", charter.SizeOf(organ.Id) == 1, organ.Rank descending, !inCircles.Contains(
                 charter.Graph[organ.Id].Index
-            )
+            ), organ.Joins.IsEmpty
             select organ;
         return bodies.FirstOrDefault();
     }

@@ -199,7 +199,7 @@ internal sealed class UsualFixes(ReviewContext rules, Point point)
         Tail[] hurdles = higher is null ? [new Cause()] : [higher.Threshold, new Cause()];
         var removals = point.Provisions.Union(point.Finding.Evidence.Select(one => one.Name));
         return new(
-            $"{The} may {VerbOf(Rule)} one of its own members only for a stated reason{(higher is null ? "" : $", and only by {higher.Words} of {votes}")}.",
+            $"{The} may {VerbOf(Rule)} {(rules.AreMembers(Body) ? "a member" : "one of its own members")} only for a stated reason{(higher is null ? "" : $", and only by {higher.Words} of {votes}")}.",
             [.. removals.Select(removal => ((string?)removal, ProposedFix.With(rules.Rule(removal), hurdles)))]
         );
     }

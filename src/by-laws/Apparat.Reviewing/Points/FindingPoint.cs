@@ -121,7 +121,7 @@ internal sealed class FindingPoint(ReviewContext rules, Finding finding)
         rules
             .Powers(finding, Hold.Expel, Hold.Remove)
             .Where(power => rules.AreMembers(power.Held))
-            .MaxBy(power => (!LimitsOf(power).SeemsToSpareVoters, power.Hold));
+            .MaxBy(power => (!LimitsOf(power).SeemsToSpareVoters, power.Hold, !LimitsOf(power).IsLimited));
 
     private RowLimits LimitsOf(InfluenceEdge power) =>
         rules.Rows.Book.LimitsOf(rules.Rows.Behind(power.Provision, power.Held, Basis.Power)[0]);

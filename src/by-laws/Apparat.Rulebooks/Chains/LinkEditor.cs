@@ -129,7 +129,7 @@ internal sealed class LinkEditor
         if (BodyIds.For(name) is BodyIds.Automatic or "unknown" or "nobody" or RowWording.None)
             throw new ByLawException($"\"{name}\" cannot be the name of a body. Give its full name, or delete the link.");
         var words = new LinkWording(_book);
-        var ids = _book.Bodies.Select(body => body.Id).Union([BodyIds.Board, BodyIds.Members]).ToList();
+        var ids = _book.Bodies.Select(body => body.Id).Union([BodyIds.Board, BodyIds.Members, BodyIds.Chair]).ToList();
         var isShortForBoard = words.Name(BodyIds.Board).EndsWith($" {name}", StringComparison.OrdinalIgnoreCase);
         var known =
             ids.Find(id => id == typed)
