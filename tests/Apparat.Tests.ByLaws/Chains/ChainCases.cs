@@ -1,6 +1,6 @@
 using Apparat.Rulebooks.Chains;
 using Apparat.Rulebooks.Control;
-using static Apparat.Tests.WorkedCases;
+using static Apparat.Tests.MarkedRulebook;
 
 namespace Apparat.Tests;
 
@@ -8,13 +8,13 @@ namespace Apparat.Tests;
 public sealed class ChainCases
 {
     [Theory]
-    [MemberData(nameof(In), "chains.txt", MemberType = typeof(WorkedCases))]
-    public void Rows_give_their_chain(string name) => Hold("chains.txt", name, input => Told(AnswerTo(input)));
+    [MemberData(nameof(CaseFile.In), "rulebooks/chains.txt", MemberType = typeof(CaseFile))]
+    public void Rows_give_their_chain(string file, int number) => CaseFile.Holds(file, number, input => Told(AnswerTo(input)));
 
     [Theory]
-    [MemberData(nameof(In), "link-edits.txt", MemberType = typeof(WorkedCases))]
-    public void A_link_that_is_added_or_deleted_gives_its_rows(string name) =>
-        Hold("link-edits.txt", name, input => input[1..].Select(change => Saved(MarkedRulebook.Of(input[0]), change.Split('='))));
+    [MemberData(nameof(CaseFile.In), "rulebooks/link-edits.txt", MemberType = typeof(CaseFile))]
+    public void A_link_that_is_added_or_deleted_gives_its_rows(string file, int number) =>
+        CaseFile.Holds(file, number, input => input[1..].Select(change => Saved(MarkedRulebook.Of(input[0]), change.Split('='))));
 
     [Theory]
     [InlineData(LinkKind.Chooses, "board", "board seats=all by members", "chair seats=1 by members|board size=5")]

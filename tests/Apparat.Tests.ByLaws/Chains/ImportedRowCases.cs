@@ -2,7 +2,7 @@ using Apparat.ByLaws;
 using Apparat.Importing;
 using Apparat.Model;
 using Apparat.Reviewing;
-using static Apparat.Tests.WorkedCases;
+using static Apparat.Tests.MarkedRulebook;
 
 namespace Apparat.Tests;
 
@@ -40,8 +40,8 @@ public sealed class ImportedRowCases
     }
 
     [Theory]
-    [MemberData(nameof(In), "stored-rows.txt", MemberType = typeof(WorkedCases))]
-    public void A_scenario_gives_back_the_rows_of_its_document(string name) => Hold("stored-rows.txt", name, Stored);
+    [MemberData(nameof(CaseFile.In), "rulebooks/stored-rows.txt", MemberType = typeof(CaseFile))]
+    public void A_scenario_gives_back_the_rows_of_its_document(string file, int number) => CaseFile.Holds(file, number, Stored);
 
     [Theory]
     [InlineData("board", "Confirmed")]

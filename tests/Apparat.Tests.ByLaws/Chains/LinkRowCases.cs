@@ -6,30 +6,16 @@ namespace Apparat.Tests;
 
 /// <summary>The rows that the reader of links gives by itself, for the texts in <c>Cases/links</c>.</summary>
 /// <remarks>
-/// A case is a paragraph: "# " and its name, a line "> " for each sentence, and then its rows. Among the sentences, "## " opens a
-/// heading, "- " an item of a list, and "…" stands for the rest of whole by-laws. A row ends with the numbers of its sentences.
+/// Each line is a sentence. "## " opens a heading, "- " an item of a list, and "…" stands for the rest of whole by-laws.
+/// A row ends with the numbers of its sentences.
 /// </remarks>
 public sealed class LinkRowCases
 {
-    private const string Mark = "> ";
-    private static readonly string Folder = Path.Combine(Golden.Root, "tests", "Cases", "links");
     private static readonly string Rest = string.Join(' ', Enumerable.Repeat("Boats are washed.", 140));
 
-    public static IEnumerable<TheoryDataRow<string, string>> Cases =>
-        from file in Directory.EnumerateFiles(Folder).Order(StringComparer.Ordinal)
-        from text in File.ReadAllText(file).Trim().Split("\n\n")
-        select new TheoryDataRow<string, string>(Path.GetFileName(file), text);
-
     [Theory]
-    [MemberData(nameof(Cases))]
-    public void A_text_gives_its_rows(string file, string text)
-    {
-        var lines = text.Split('\n').Skip(1).ToLookup(line => line.StartsWith(Mark, StringComparison.Ordinal));
-
-        var read = string.Join('\n', RowsOf([.. SentencesIn(lines[true].Select(line => line[Mark.Length..]))]));
-
-        Assert.True(read == string.Join('\n', lines[false]), $"In {file}:\n{text}\nThe reader gives:\n{read}");
-    }
+    [MemberData(nameof(CaseFile.In), "links", MemberType = typeof(CaseFile))]
+    public void A_text_gives_its_rows(string file, int number) => CaseFile.Holds(file, number, lines => RowsOf([.. SentencesIn(lines)]));
 
     private static IEnumerable<SourceSentence> SentencesIn(IEnumerable<string> lines)
     {

@@ -9,28 +9,19 @@ namespace Apparat.Tests;
 /// </remarks>
 public sealed class LinkSentenceCases
 {
-    private const string Indent = "    ";
+    [Theory]
+    [MemberData(nameof(CaseFile.In), "link-sentences/clauses.txt", MemberType = typeof(CaseFile))]
+    [MemberData(nameof(CaseFile.In), "link-sentences/verbs-and-names.txt", MemberType = typeof(CaseFile))]
+    public void A_sentence_gives_its_phrases_and_statements(string file, int number) =>
+        CaseFile.HoldsEachLine(file, number, text => Parsed(new(0, text)));
 
     [Theory]
-    [InlineData("clauses.txt")]
-    [InlineData("verbs-and-names.txt")]
-    public void A_sentence_gives_its_phrases_and_statements(string file) =>
-        Holds(file, sentence => sentence.Statements.Select(InWords).Prepend(string.Join(' ', sentence.Phrases.Select(Marked))));
+    [MemberData(nameof(CaseFile.In), "link-sentences/noun-phrases.txt", MemberType = typeof(CaseFile))]
+    public void A_noun_phrase_says_whom_it_means_and_how_many(string file, int number) =>
+        CaseFile.HoldsEachLine(file, number, text => new LinkSentence(0, text).Mentions.Select(InWords));
 
-    [Fact]
-    public void A_noun_phrase_says_whom_it_means_and_how_many() => Holds("noun-phrases.txt", phrase => phrase.Mentions.Select(InWords));
-
-    private static void Holds(string file, Func<LinkSentence, IEnumerable<string>> read)
-    {
-        string[] path = ["tests", "Cases", "link-sentences", file];
-        var lines =
-            from text in File.ReadAllLines(Path.Combine([Golden.Root, .. path]))
-            where text is not [' ', ..]
-            from line in text is "" or ['#', ..] ? [text] : read(new(0, text)).Select(found => Indent + found).Prepend(text)
-            select $"{line}\n";
-
-        Golden.Holds(string.Concat(lines), path);
-    }
+    private static IEnumerable<string> Parsed(LinkSentence sentence) =>
+        sentence.Statements.Select(InWords).Prepend(string.Join(' ', sentence.Phrases.Select(Marked)));
 
     private static string Marked(Phrase phrase) =>
         phrase.Kind switch

@@ -3,7 +3,7 @@ using Apparat.Importing;
 using Apparat.Reviewing.Asking;
 using Apparat.Reviewing.Page;
 using Apparat.Reviewing.Rulebooks;
-using static Apparat.Tests.WorkedCases;
+using static Apparat.Tests.MarkedRulebook;
 
 namespace Apparat.Tests;
 
@@ -18,13 +18,13 @@ public sealed class ReadChooserCases
             .Draft;
 
     [Theory]
-    [MemberData(nameof(In), "choosers.txt", MemberType = typeof(WorkedCases))]
-    public void A_text_gives_the_choosers_of_the_page_and_of_the_rows(string name) => Hold("choosers.txt", name, Read);
+    [MemberData(nameof(CaseFile.In), "rulebooks/choosers.txt", MemberType = typeof(CaseFile))]
+    public void A_text_gives_the_choosers_of_the_page_and_of_the_rows(string file, int number) => CaseFile.Holds(file, number, Read);
 
     [Theory]
-    [MemberData(nameof(In), "names.txt", MemberType = typeof(WorkedCases))]
-    public void A_text_says_who_is_who(string name) =>
-        Hold("names.txt", name, input => [$"{RoleNameFinder.In(Rowers.Read(string.Join(' ', input)), CancellationToken.None)}"]);
+    [MemberData(nameof(CaseFile.In), "rulebooks/names.txt", MemberType = typeof(CaseFile))]
+    public void A_text_says_who_is_who(string file, int number) =>
+        CaseFile.Holds(file, number, input => [$"{RoleNameFinder.In(Rowers.Read(string.Join(' ', input)), CancellationToken.None)}"]);
 
     [Theory]
     [InlineData("The Mayor appoints the Board", "Mayor > chooses > board (outside)")]

@@ -1,5 +1,4 @@
 using Apparat.Rulebooks.Control;
-using static Apparat.Tests.WorkedCases;
 
 namespace Apparat.Tests;
 
@@ -7,17 +6,19 @@ namespace Apparat.Tests;
 public sealed class RouteCases
 {
     [Theory]
-    [MemberData(nameof(In), "routes.txt", MemberType = typeof(WorkedCases))]
-    public void Rows_give_their_routes_with_the_time_of_each_step(string name) =>
-        Hold("routes.txt", name, input => Told(ControlRows.Study(MarkedRulebook.Of(input[0]) with { IsReadByModel = true })));
+    [MemberData(nameof(CaseFile.In), "rulebooks/routes.txt", MemberType = typeof(CaseFile))]
+    public void Rows_give_their_routes_with_the_time_of_each_step(string file, int number) =>
+        CaseFile.Holds(file, number, input => Told(ControlRows.Study(MarkedRulebook.Of(input[0]) with { IsReadByModel = true })));
 
     [Theory]
-    [MemberData(nameof(In), "ballots.txt", MemberType = typeof(WorkedCases))]
-    public void Rows_say_who_decides_on_the_candidates(string name) => Hold("ballots.txt", name, input => Ballots(Organise(input[0])));
+    [MemberData(nameof(CaseFile.In), "rulebooks/ballots.txt", MemberType = typeof(CaseFile))]
+    public void Rows_say_who_decides_on_the_candidates(string file, int number) =>
+        CaseFile.Holds(file, number, input => Ballots(Organise(input[0])));
 
     [Theory]
-    [MemberData(nameof(In), "cuts.txt", MemberType = typeof(WorkedCases))]
-    public void The_mildest_change_against_a_chain_comes_first(string name) => Hold("cuts.txt", name, input => Changes(Organise(input[0])));
+    [MemberData(nameof(CaseFile.In), "rulebooks/cuts.txt", MemberType = typeof(CaseFile))]
+    public void The_mildest_change_against_a_chain_comes_first(string file, int number) =>
+        CaseFile.Holds(file, number, input => Changes(Organise(input[0])));
 
     [Theory]
     [InlineData("read: board size=9|read: mayor outside=yes|guessed: chair size=1|model: board retire=3", "1 2 4")]

@@ -9,13 +9,11 @@ namespace Apparat.Tests;
 /// </summary>
 public sealed class VoteCases
 {
-    public static IEnumerable<TheoryDataRow<string, int>> Cases => Transcript.CasesIn("votes");
-
     [Theory]
-    [MemberData(nameof(Cases))]
-    public void Each_step_shows_what_is_recorded(string file, int number) => Transcript.Holds(file, number, new Secretary());
+    [MemberData(nameof(CaseFile.In), "votes", MemberType = typeof(CaseFile))]
+    public void Each_step_shows_what_is_recorded(string file, int number) => CaseFile.HoldsEachStep(file, number, new Secretary().Play);
 
-    private sealed class Secretary : Transcript.IPlayer
+    private sealed class Secretary
     {
         private static readonly PreparedMeeting Usual = new(
             "rules.md",

@@ -10,13 +10,11 @@ namespace Apparat.Tests;
 /// </summary>
 public sealed class AskCases
 {
-    public static IEnumerable<TheoryDataRow<string, int>> Cases => Transcript.CasesIn("ask");
-
     [Theory]
-    [MemberData(nameof(Cases))]
-    public void Each_question_gets_its_recorded_answer(string file, int number) => Transcript.Holds(file, number, new Member());
+    [MemberData(nameof(CaseFile.In), "ask", MemberType = typeof(CaseFile))]
+    public void Each_question_gets_its_recorded_answer(string file, int number) => CaseFile.HoldsEachStep(file, number, new Member().Play);
 
-    private sealed class Member : Transcript.IPlayer
+    private sealed class Member
     {
         private const string Bodies = "BODY members = Members [1]\nBODY chair = Chair [4]\nBODY board = Board [2]\n";
 

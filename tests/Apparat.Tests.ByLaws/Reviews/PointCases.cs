@@ -18,9 +18,6 @@ namespace Apparat.Tests;
 /// <summary>Small sets of rules, each with the points that its review makes. tests/Cases/points/README.md explains the files.</summary>
 public sealed partial class PointCases
 {
-    private const string Folder = "tests/Cases/points";
-    private const string Indent = "    ";
-
     private const string RulebookOfRowers =
         "BODY board = Board [2] | seats: 9 [2] | filled: all by members [3] | term: 1 year [3] | "
         + "BODY chair = Chair [4] | filled: 1 by board [4] | BODY members = Members [1]";
@@ -37,21 +34,17 @@ public sealed partial class PointCases
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
-    public static IEnumerable<TheoryDataRow<string>> CasesIn(string file) =>
-        from paragraph in Paragraphs(file)
-        select new TheoryDataRow<string>(paragraph.Split('\n')[0]);
+    [Theory]
+    [MemberData(nameof(CaseFile.In), "points/scenarios.txt", MemberType = typeof(CaseFile))]
+    public void A_scenario_gets_its_points_and_their_usual_fixes(string file, int number) =>
+        Holds(file, number, lines => Points(new(ScenarioOf(lines), null, Cancel), lines));
 
     [Theory]
-    [MemberData(nameof(CasesIn), "scenarios.txt")]
-    public void A_scenario_gets_its_points_and_their_usual_fixes(string title) =>
-        Holds("scenarios.txt", title, lines => Points(new(ScenarioOf(lines), null, Cancel), lines));
-
-    [Theory]
-    [MemberData(nameof(CasesIn), "documents.txt")]
-    public void A_document_gets_its_points_and_questions(string title) =>
+    [MemberData(nameof(CaseFile.In), "points/documents.txt", MemberType = typeof(CaseFile))]
+    public void A_document_gets_its_points_and_questions(string file, int number) =>
         Holds(
-            "documents.txt",
-            title,
+            file,
+            number,
             lines =>
             {
                 var draft = DraftOf(lines);
@@ -60,11 +53,11 @@ public sealed partial class PointCases
         );
 
     [Theory]
-    [MemberData(nameof(CasesIn), "chains.txt")]
-    public void A_scenario_shows_who_chooses_its_governing_body(string title) =>
+    [MemberData(nameof(CaseFile.In), "points/chains.txt", MemberType = typeof(CaseFile))]
+    public void A_scenario_shows_who_chooses_its_governing_body(string file, int number) =>
         Holds(
-            "chains.txt",
-            title,
+            file,
+            number,
             lines =>
             {
                 var scenario = After("1. ", lines).Any() ? DraftOf(lines).Scenario : ScenarioOf(lines);
@@ -78,19 +71,12 @@ public sealed partial class PointCases
             }
         );
 
-    private static string[] Paragraphs(string file) => File.ReadAllText(Path.Combine(Golden.Root, Folder, file)).TrimEnd().Split("\n\n");
-
-    private static void Holds(string file, string title, Func<string[], IEnumerable<string>> tell)
-    {
-        var cases = Paragraphs(file);
-        var at = cases.Index().Single(one => one.Item.StartsWith($"{title}\n", StringComparison.Ordinal)).Index;
-        var given = cases[at].Split('\n').Where(line => !line.StartsWith(Indent, StringComparison.Ordinal)).ToArray();
-
-        var told = tell(given).Where(line => line.Length > 0).DefaultIfEmpty("Nothing.");
-
-        cases[at] = string.Join('\n', given.Concat(told.Select(line => Indent + line.TrimEnd())));
-        Golden.Holds(string.Join("\n\n", cases) + "\n", Folder, file);
-    }
+    private static void Holds(string file, int number, Func<string[], IEnumerable<string>> tell) =>
+        CaseFile.Holds(
+            file,
+            number,
+            input => tell([CaseFile.TitleOf(file, number), .. input]).Where(line => line.Length > 0).DefaultIfEmpty("Nothing.")
+        );
 
     private static IEnumerable<string> After(string start, string[] lines) =>
         lines.Where(line => line.StartsWith(start, StringComparison.Ordinal)).Select(line => line[start.Length..]);

@@ -1,6 +1,6 @@
 using Apparat.Reviewing.Asking;
 using Apparat.Reviewing.Page;
-using static Apparat.Tests.WorkedCases;
+using static Apparat.Tests.MarkedRulebook;
 
 namespace Apparat.Tests;
 
@@ -10,13 +10,13 @@ public sealed class LimitCases
     private const string NextClause = "Next clause: ";
 
     [Theory]
-    [MemberData(nameof(In), "limits.txt", MemberType = typeof(WorkedCases))]
-    public void Other_rows_limit_a_row(string name) => Hold("limits.txt", name, input => input.Select(Limits));
+    [MemberData(nameof(CaseFile.In), "rulebooks/limits.txt", MemberType = typeof(CaseFile))]
+    public void Other_rows_limit_a_row(string file, int number) => CaseFile.Holds(file, number, input => input.Select(Limits));
 
     [Theory]
-    [MemberData(nameof(In), "limiting-words.txt", MemberType = typeof(WorkedCases))]
-    public void The_words_of_its_section_limit_a_row(string name) =>
-        Hold("limiting-words.txt", name, input => [Read(input[0], input[1..])]);
+    [MemberData(nameof(CaseFile.In), "rulebooks/limiting-words.txt", MemberType = typeof(CaseFile))]
+    public void The_words_of_its_section_limit_a_row(string file, int number) =>
+        CaseFile.Holds(file, number, input => [Read(input[0], input[1..])]);
 
     [Theory]
     [InlineData("automatic admit", "Anyone who qualifies becomes a member, without a decision")]

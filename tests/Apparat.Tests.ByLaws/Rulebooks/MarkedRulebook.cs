@@ -1,3 +1,5 @@
+using Apparat.Reviewing.Asking;
+
 namespace Apparat.Tests;
 
 /// <summary>A <see cref="TypedRulebook"/> where words before a colon say what cannot be typed: "guessed: board size=9".</summary>
@@ -13,6 +15,10 @@ internal static class MarkedRulebook
         );
         return book with { IsReadByModel = book.Rows.Any(row => row.Certainty == Certainty.ReadByModel), IsComplete = true };
     }
+
+    /// <summary>" [1 3]" for the first and the third clause, or nothing.</summary>
+    public static string Cite(IEnumerable<Excerpt> clauses) =>
+        string.Join(' ', clauses.Select(clause => clause.Id)) is [_, ..] ids ? $" [{ids}]" : "";
 
     private static Row AsBody(Row row) =>
         row is NameRow name ? new BodyRow(name.Body, name.Name) { Sources = row.Sources, Certainty = row.Certainty } : row;

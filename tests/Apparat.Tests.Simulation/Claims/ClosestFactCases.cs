@@ -13,8 +13,9 @@ public sealed class ClosestFactCases
 
     [Fact]
     public void A_sentence_gets_the_fact_that_it_is_about_or_none() =>
-        HoldsAfterEachLine(
+        CaseFile.HoldsEachLine(
             "closest-facts.txt",
+            number: 1,
             sentence =>
             {
                 var read = new SentenceSequenceChecker(Shipped.Value.Finder).Read(sentence);
@@ -25,8 +26,9 @@ public sealed class ClosestFactCases
 
     [Fact]
     public void A_question_gets_the_topic_that_covers_most_of_it_or_none() =>
-        HoldsAfterEachLine(
+        CaseFile.HoldsEachLine(
             "closest-topics.txt",
+            number: 1,
             question =>
                 Shipped.Value.Search.TopicOf(question) is { Fit: var fit, Answers: [var first, ..] }
                     ?
@@ -71,10 +73,4 @@ public sealed class ClosestFactCases
     [InlineData("New Economic Policy", "Why did the NEP end?", true)]
     public void A_cue_needs_one_choice_of_each_part_and_nothing_that_it_rules_out(string cue, string text, bool isIn) =>
         Assert.Equal(isIn, new Cue(cue, Shipped.Value.Finder.Lexer).IsIn(Shipped.Value.Finder.Lexer.Read(text), Cue.StemsOf(text)));
-
-    private static void HoldsAfterEachLine(string file, Func<string, IEnumerable<string>> answer)
-    {
-        var asked = File.ReadAllLines(Path.Combine(Golden.Root, "tests", "Cases", file)).Where(line => line is not [' ', ..]);
-        Golden.Holds(string.Concat(asked.Select(line => $"{line}\n    {string.Join("\n    ", answer(line))}\n")), "tests", "Cases", file);
-    }
 }
