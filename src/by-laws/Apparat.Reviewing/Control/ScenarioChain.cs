@@ -32,8 +32,7 @@ internal static class ScenarioChain
         };
     }
 
-    // A draft names it. Otherwise it is the board, or the chosen body of the highest rank. Among equals, a circle must not be missed,
-    // and a whole comes before its parts.
+    // A draft names it. Otherwise it is the board, or the chosen body of the highest rank. Among equals, a circle must not be missed.
     private static Organ? GoverningBody(Scenario scenario, LintContext charter)
     {
         if (scenario.Checks is { } draft)
@@ -50,9 +49,13 @@ internal static class ScenarioChain
             where organ is { Count: null, PartOf: null } && (chosen.Contains(organ.Id) || organ.Joins.Any(chosen.Contains))
             orderby organ.Name != "Board", charter.SizeOf(organ.Id) == 1, organ.Rank descending, !inCircles.Contains(
                 charter.Graph[organ.Id].Index
-            ), organ.Joins.IsEmpty
+            )
             select organ;
-        return bodies.FirstOrDefault();
+        var first = bodies.FirstOrDefault();
+        return first is null or { Name: "Board" } || inCircles.Contains(charter.Graph[first.Id].Index)
+            ? first
+            // Some seats of a council do not govern by themselves.
+            : bodies.FirstOrDefault(whole => whole.Joins.Contains(first.Id) && whole.Rank == first.Rank) ?? first;
     }
 
     // The linter counts a list that is not always followed, so it may find a circle that outlasts the fix.
