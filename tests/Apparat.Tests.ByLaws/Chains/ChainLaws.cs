@@ -32,7 +32,7 @@ public sealed class ChainLaws
         ("name", "named"),
     ];
 
-    public static TheoryData<int> Seeds => [.. Enumerable.Range(1, SampleCount.Of(800, few: 64))];
+    public static TheoryData<int> Seeds => [.. Enumerable.Range(1, SampleCount.Of(800))];
 
     [Theory]
     [MemberData(nameof(Seeds))]

@@ -25,6 +25,7 @@ public sealed class InventedByLaws
         Drafts.GetOrAdd(name, n => Import.Draft(Import.Read(File.ReadAllBytes(PathOf(n)), n), NoChoices));
 
     [Theory]
+    [Trait("Speed", "Slow")]
     [MemberData(nameof(Names))]
     public void Readings_are_the_recorded_ones(string name)
     {

@@ -42,9 +42,10 @@ public sealed class RecordedVoteLaws
     });
 
     [Fact]
+    [Trait("Speed", "Slow")]
     public void Only_an_edit_of_its_own_result_or_figures_changes_a_result()
     {
-        var meetings = SampleCount.Of(150, few: 4);
+        var meetings = SampleCount.Of(150);
         var wouldHaveTurned = Enumerable.Range(0, meetings).Sum(HoldOne);
 
         Assert.True(wouldHaveTurned >= meetings, $"Counting again would have turned only {wouldHaveTurned} votes.");

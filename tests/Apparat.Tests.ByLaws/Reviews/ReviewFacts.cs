@@ -46,6 +46,7 @@ public sealed class ReviewFacts
     }
 
     [Fact]
+    [Trait("Speed", "Slow")]
     public void Every_case_of_every_lint_rule_can_be_reviewed_and_gets_the_recorded_stories_and_motions()
     {
         var told = new SortedSet<string>(StringComparer.Ordinal);

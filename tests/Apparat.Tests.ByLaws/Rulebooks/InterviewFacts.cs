@@ -36,6 +36,7 @@ public sealed class InterviewFacts : AtTheConsole
     }
 
     [Theory]
+    [Trait("Speed", "Slow")]
     [InlineData(0)]
     [InlineData(1)]
     [InlineData(3)]

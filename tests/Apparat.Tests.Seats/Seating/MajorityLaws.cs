@@ -10,6 +10,7 @@ namespace Apparat.Tests;
 public sealed class MajorityLaws
 {
     [Fact]
+    [Trait("Speed", "Slow")]
     public void A_majority_gives_one_number_through_all_three_options()
     {
         var random = new Random(1);
@@ -30,7 +31,7 @@ public sealed class MajorityLaws
             cancel: TestContext.Current.CancellationToken
         );
         var majorities = Enumerable
-            .Range(0, SampleCount.Of(3 * amounts.Length * bases.Length, few: amounts.Length))
+            .Range(0, SampleCount.Of(3 * amounts.Length * bases.Length))
             .Select(at => $"{amounts[at % amounts.Length]} of {bases[(at + (at / amounts.Length)) % bases.Length]}");
         foreach (var words in majorities.Append("half of those present plus one"))
         {
