@@ -16,7 +16,7 @@ public sealed class CrossedOutWordFacts
     [InlineData("Councillor ~Cy Lowe~", "Councillor Cy Lowe", true)]
     [InlineData("Vice Chair ~Cy Lowe~", "Vice Chair Cy Lowe", true)]
     [InlineData("Cllr Dr ~Cy Lowe~", "Cllr Dr Cy Lowe", true)]
-    [InlineData("~Cy Lowe~ Deputy Chair", "Cy Lowe Deputy Chair", true)]
+    [InlineData("~Nora Holt~ Deputy Mayor", "Deputy Mayor", false)]
     [InlineData("Mrs ~Lowe~ (retired)", "Mrs Lowe (retired)", true)]
     [InlineData("~Mayor~ until May", "Mayor until May", true)]
     [InlineData("~Cy Lowe~ → Di Marsh", "Di Marsh", false)]

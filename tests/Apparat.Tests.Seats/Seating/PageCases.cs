@@ -43,6 +43,7 @@ public sealed class PageCases
     [InlineData("a.html", "<ul><li class=gone>Ada<li>Bo</ul><style>.gone { text-decoration: line-through }</style>", "~Ada, Bo")]
     [InlineData("a.html", "<ul><li style='text-decoration: line-through'><p>Ada<li>Bo</ul>", "~Ada, Bo")]
     [InlineData("a.html", "<ul><li style='text-decoration: line-through'>Ada<ul><li>Bo</ul><li>Cy</ul>", "~Ada, ~Bo, Cy")]
+    [InlineData("a.html", "<p><s><div>Ada</div></s></p><p>Bo", "~Ada, Bo")]
     [InlineData("a.md", "<!--\nName | Post\n--- | ---\nAda | Chair\n-->\n\n- Bo", "Bo")]
     [InlineData(
         "a.xml",

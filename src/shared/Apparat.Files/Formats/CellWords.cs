@@ -42,9 +42,9 @@ internal sealed class CellWords
         var kept = all.ToCharArray();
         runs.ForEach(run => Array.Fill(kept, ' ', run.Start, run.Length));
         var rest = CellText.Of(new(kept)).Trim(' ', '\n', '-', '–', '—', ':', ',', ';', '/', '→', '>');
-        var isCrossedOut = NonPersonRowWords.IsLikeAFullName(struck) && HasNoName(rest);
+        var isOnlyATitle = NonPersonRowWords.IsLikeAFullName(struck) && HasNoName(rest);
         var followsOtherWords = all[..runs[0].Start].Count(char.IsLetter) > LettersOfATitle;
-        return !isCrossedOut && (followsOtherWords || Replaces(rest, struck)) ? (rest, false) : (CellText.Of(all), true);
+        return (followsOtherWords ? !isOnlyATitle : Replaces(rest, struck)) ? (rest, false) : (CellText.Of(all), true);
     }
 
     private static bool HasNoName(string rest) =>

@@ -30,8 +30,6 @@ internal sealed class OpenElements(HtmlStyles styles)
 
     public TextAppearance Look => _open is [.., var last] ? last.Look : TextAppearance.Plain;
 
-    private bool IsInAnItem => _open.FindLast(one => one.Kind.Name is "li" or "ul" or "ol").Kind?.Name == "li";
-
     private IDocument Page => field ??= new HtmlParser().ParseDocument("");
 
     /// <summary>Gives whether the element is hidden. The words of a hidden table, row or cell are read all the same: a tab or filter may hide it.</summary>
@@ -40,9 +38,9 @@ internal sealed class OpenElements(HtmlStyles styles)
         // A cell ends the one before it, and a row both.
         if (tag.Name is "td" or "th" or "tr")
             Close("td", "th");
-        if (tag.Name == "tr" || (tag.Name == "li" && IsInAnItem))
+        if (tag.Name == "tr" || (tag.Name == "li" && EndsByItself("li")))
             Close(tag.Name);
-        if (EndsOfAParagraph.Contains(tag.Name))
+        if (EndsOfAParagraph.Contains(tag.Name) && EndsByItself("p"))
             Close("p");
         if (tag.IsSelfClosing || tag.Name is "br" or "hr" or "img" or "input" or "link" or "meta" or "col" or "wbr" or "source" or "area")
             return IsUnseen;
@@ -74,6 +72,10 @@ internal sealed class OpenElements(HtmlStyles styles)
             tag.Name is "span" or "div"
             && tag.GetAttribute("class").Split(' ').Any(kind => kind is "reference" or "sortkey" or "mw-editsection")
         );
+
+    // Not while a list is open inside it, or a strike, which a browser carries over to what follows.
+    private bool EndsByItself(string name) =>
+        _open.FindLast(one => one.Kind.Name == name || one.Kind.Name is "ul" or "ol" or "s" or "del" or "strike").Kind?.Name == name;
 
     // Many pages give each row an id of its own. It counts only if a style names it, or no two rows would be of one kind.
     private bool BearsOnLook(HtmlAttributeToken attribute) =>

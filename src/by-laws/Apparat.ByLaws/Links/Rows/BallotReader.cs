@@ -113,7 +113,9 @@ internal sealed class BallotReader
     // "Despite anything else in these rules, any member may also nominate", unless that is for some other office.
     private bool Overrides(Statement nomination, Statement gate)
     {
-        var offices = nomination.After("for").Concat(nomination.Patients).Bodies().Where(body => !body.IsElectorate).ToList();
+        var offices = nomination.After("for").Bodies().ToList() is [_, ..] named
+            ? named
+            : nomination.Patients.Where(who => who.Sense == Sense.Candidate).Bodies().ToList();
         return nomination.IsByElectorate
             && nomination.Sentence.Words.Has("despite", "notwithstanding")
             && (offices is [] || offices.Intersect(BodiesAtStake(gate)).Any());

@@ -10,7 +10,7 @@ internal static class OmittedVerbs
         {
             whole.Add(phrases[at]);
             if (phrases[at].Kind is PhraseKind.Verb or PhraseKind.Participle)
-                verb = LinkLexicon.VerbOf(phrases[at].Symbol)?.Act >= Act.Choose ? phrases[at] : null;
+                verb = LinkLexicon.VerbOf(phrases[at].Symbol)?.Act == Act.Choose ? phrases[at] : null;
             else if (phrases[at].Kind == PhraseKind.Noun && (At(at - 1).IsJoint || At(at - 1).Kind == PhraseKind.Break))
                 whole.AddRange(After(at));
         }

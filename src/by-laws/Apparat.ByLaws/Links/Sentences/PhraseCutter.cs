@@ -190,7 +190,10 @@ internal sealed class PhraseCutter(Token[] sentence)
 
     // "The President chairs the board", "who heads a party".
     private bool IsOfficeAsVerbAt(int at) =>
-        _words[at].Is(WordClass.Office) && _words[at].IsPlural && _words.At(at + 1) is "the" or "a" or "an" or "its" or "all" or "every";
+        _words[at].Is(WordClass.Office)
+        && _words[at].IsPlural
+        && _words.At(at + 1) is "the" or "a" or "an" or "its" or "all" or "every"
+        && !IsFiniteAt(at + 2);
 
     private bool BeginsObjectAt(int at, WordClass besidesArticles = WordClass.None) =>
         _words.At(at).Is(WordClass.Article | besidesArticles) || _words.ElementAtOrDefault(at)?.Number() is not null;

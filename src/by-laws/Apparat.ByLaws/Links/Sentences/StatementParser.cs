@@ -6,9 +6,12 @@ internal sealed class StatementParser(LinkSentence sentence)
     private readonly List<Phrase> _phrases = sentence.Phrases;
     private readonly List<Statement> _statements = [];
 
-    // Nouns that wait for their verb, and those that wait beyond a description or a condition.
+    // Nouns that wait for their verb, and those that wait beyond a clause which describes them.
     private List<Mention> _subjects = [];
     private List<Mention>? _interrupted;
+
+    // The subjects before a condition within commas: "The chair, when the members meet, appoints the board".
+    private List<Mention> _beforeCondition = [];
 
     // The list that a noun after "and" would join.
     private List<Mention>? _list;
@@ -28,8 +31,11 @@ internal sealed class StatementParser(LinkSentence sentence)
 
     private bool AwaitsVerb => _open is { Verb: null };
 
-    // After the main clause, "unless" may run over several commas.
-    private bool IsInLastException => _condition == "unless" && _statements is not [];
+    // "Unless" may run over several commas. Before the main verb, its only comma ends it.
+    private bool ExceptionGoesOn =>
+        _condition == "unless"
+        && _beforeCondition is []
+        && (_statements is not [] || _phrases.FindIndex(_at + 1, phrase => phrase.Kind == PhraseKind.Comma) >= 0);
 
     public List<Statement> Parse()
     {
@@ -81,8 +87,9 @@ internal sealed class StatementParser(LinkSentence sentence)
                 Describe();
                 break;
             case PhraseKind.Comma
-                when _condition is not null && (_open is { Verb: not null } or { Act: Act.Is } || (_open is null && !IsInLastException)):
-                (_condition, _open, _list, _subjects) = (null, null, null, []);
+                when _condition is not null && (_open is { Verb: not null } or { Act: Act.Is } || (_open is null && !ExceptionGoesOn)):
+                (_condition, _open, _list) = (null, null, null);
+                (_subjects, _beforeCondition) = (Agrees(_beforeCondition, At(_at + 1)) ? _beforeCondition : [], []);
                 break;
             case PhraseKind.Break
                 when phrase.Symbol == ":"
@@ -91,8 +98,8 @@ internal sealed class StatementParser(LinkSentence sentence)
                 break;
             case PhraseKind.Break or PhraseKind.Condition or PhraseKind.Relative:
                 _lastNoun = phrase.Kind == PhraseKind.Break ? null : _lastNoun;
-                _interrupted = phrase.Kind == PhraseKind.Condition && _subjects is not [] ? _subjects : null;
-                (_subjects, _antecedent, _open, _list) = ([], null, null, null);
+                _beforeCondition = phrase.Kind == PhraseKind.Condition && Previous.Kind == PhraseKind.Comma ? _subjects : [];
+                (_subjects, _interrupted, _antecedent, _open, _list) = ([], null, null, null, null);
                 _condition =
                     phrase.Kind == PhraseKind.Break
                     || phrase.Symbol is "that" or "while" or "because" or "although" or "provided"
@@ -102,6 +109,10 @@ internal sealed class StatementParser(LinkSentence sentence)
                 break;
         }
     }
+
+    // A verb in -s has no plural subject.
+    private static bool Agrees(List<Mention> subjects, Phrase verb) =>
+        verb.IsFinite && subjects is [var first, ..] && !(verb.Words[0].IsPlural && (first.Name?.IsPlural ?? first.IsPlural));
 
     private void Describe()
     {
@@ -227,7 +238,7 @@ internal sealed class StatementParser(LinkSentence sentence)
     // In "and thereafter the owners elect", the adverb belongs to the new clause.
     private int StartOfClause(Mention subject)
     {
-        var before = At(_phrases.FindIndex(phrase => phrase.Kind == PhraseKind.Noun && phrase.Mention == subject) - 1);
+        var before = At(_phrases.FindLastIndex(_at, phrase => phrase.Kind == PhraseKind.Noun && phrase.Mention == subject) - 1);
         return before.Kind == PhraseKind.And ? before.Words[0].Start : subject.Start;
     }
 
