@@ -44,6 +44,7 @@ public sealed class PageCases
     [InlineData("a.html", "<ul><li style='text-decoration: line-through'><p>Ada<li>Bo</ul>", "~Ada, Bo")]
     [InlineData("a.html", "<ul><li style='text-decoration: line-through'>Ada<ul><li>Bo</ul><li>Cy</ul>", "~Ada, ~Bo, Cy")]
     [InlineData("a.html", "<p><s><div>Ada</div></s></p><p>Bo", "~Ada, Bo")]
+    [InlineData("a.html", "<p class=more>Ada</p><noscript><style>.more { display: none }</style></noscript>", "Ada")]
     [InlineData("a.md", "<!--\nName | Post\n--- | ---\nAda | Chair\n-->\n\n- Bo", "Bo")]
     [InlineData(
         "a.xml",
@@ -52,6 +53,10 @@ public sealed class PageCases
     )]
     public void A_look_reaches_as_far_as_on_the_screen(string name, string page, string seen) =>
         Assert.Equal(seen, string.Join(", ", Read(name, page).Lines.Select(line => line.IsCrossedOut ? $"~{line.Text}" : line.Text)));
+
+    [Fact]
+    public void A_comment_without_an_end_in_a_block_of_code_hides_no_table() =>
+        Assert.Single(Read("a.md", "```\n<!-- example\n```\n\nName | Post\n--- | ---\nAda | Chair").Tables);
 
     [Fact]
     public void A_list_ends_although_its_last_item_is_hidden() =>

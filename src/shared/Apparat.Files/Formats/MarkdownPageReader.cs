@@ -60,12 +60,13 @@ internal static partial class MarkdownPageReader
     private static string AsHtml(string[] lines, bool allowsHtml)
     {
         var pipeline = allowsHtml ? WithHtml : WithoutHtml;
+        var lastEndOfComment = allowsHtml ? Array.FindLastIndex(lines, EndsComment) : -1;
         var (html, done) = (new StringBuilder(), 0);
         for (var at = 0; at + 1 < lines.Length; at++)
         {
-            if (at >= done && allowsHtml && lines[at].TrimStart().StartsWith("<!--", StringComparison.Ordinal))
+            if (at >= done && at <= lastEndOfComment && lines[at].TrimStart().StartsWith("<!--", StringComparison.Ordinal))
             {
-                at = EndOfComment(lines, at);
+                at = Array.FindIndex(lines, at, EndsComment);
                 continue;
             }
             if (at < done || !lines[at].Contains('|') || !RuleOfATable.IsMatch(lines[at + 1]))
@@ -79,8 +80,7 @@ internal static partial class MarkdownPageReader
         return html.Append(Text(lines[done..], done, pipeline)).ToString();
     }
 
-    private static int EndOfComment(string[] lines, int start) =>
-        Array.FindIndex(lines, start, line => line.Contains("-->", StringComparison.Ordinal)) is >= 0 and var end ? end : lines.Length;
+    private static bool EndsComment(string line) => line.Contains("-->", StringComparison.Ordinal);
 
     // A bold line right above a table is its heading.
     private static string[] WithCaption(string[] above)

@@ -55,11 +55,17 @@ internal sealed class WebTableReader(TableInputFile file, TableLoader loader)
     // A style sheet also holds for the words above it. False if one crosses out words with a selector that is not followed.
     private bool AddStyles(string text)
     {
-        var (isFollowed, last) = (true, (HtmlToken?)null);
+        var (isFollowed, isDormant, last) = (true, false, (HtmlToken?)null);
         foreach (var token in TokensOf(text[..Math.Max(0, text.LastIndexOf("</style", StringComparison.OrdinalIgnoreCase))]))
         {
             loader.Cancel.ThrowIfCancellationRequested();
-            if (token.Type == HtmlTokenType.Character && last is HtmlTagToken { Type: HtmlTokenType.StartTag, Name: "style" } sheet)
+            if (token is HtmlTagToken { Name: "noscript" or "template" })
+                isDormant = token.Type == HtmlTokenType.StartTag;
+            if (
+                !isDormant
+                && token.Type == HtmlTokenType.Character
+                && last is HtmlTagToken { Type: HtmlTokenType.StartTag, Name: "style" } sheet
+            )
                 isFollowed &= _styles.Add(token.Data, sheet.GetAttribute("media"));
             last = token;
         }

@@ -42,7 +42,9 @@ internal sealed class SeatRowReader(ResolvedText text, RowNames names, SizeReade
         return new(names.IdOf(body), [.. groups])
         {
             Sources = [.. groups.Select(group => group.Source).OfType<Excerpt>().Distinct()],
-            Certainty = Certainty.Sure,
+            Certainty = choices.Exists(choice => choice.By.IsElectorate && choice.Sentence.Has(Sign.ByLeave))
+                ? Certainty.PleaseCheck
+                : Certainty.Sure,
             IsDraft = true,
         };
     }

@@ -188,12 +188,20 @@ internal sealed class PhraseCutter(Token[] sentence)
         return mayBeVerb && followsSubject && (BeginsObjectAt(at + 1) || isGerund);
     }
 
-    // "The President chairs the board", "who heads a party".
-    private bool IsOfficeAsVerbAt(int at) =>
-        _words[at].Is(WordClass.Office)
-        && _words[at].IsPlural
-        && _words.At(at + 1) is "the" or "a" or "an" or "its" or "all" or "every"
-        && !IsFiniteAt(at + 2);
+    // "The President chairs the board" and "who heads a party", but "the committee chairs the President appoints".
+    private bool IsOfficeAsVerbAt(int at)
+    {
+        if (
+            !_words[at].Is(WordClass.Office)
+            || !_words[at].IsPlural
+            || _words.At(at + 1) is not ("the" or "a" or "an" or "its" or "all" or "every")
+        )
+            return false;
+        var end = at + 2;
+        while (IsNounAt(end))
+            end++;
+        return Last.Kind == PhraseKind.Relative || !IsFiniteAt(end);
+    }
 
     private bool BeginsObjectAt(int at, WordClass besidesArticles = WordClass.None) =>
         _words.At(at).Is(WordClass.Article | besidesArticles) || _words.ElementAtOrDefault(at)?.Number() is not null;

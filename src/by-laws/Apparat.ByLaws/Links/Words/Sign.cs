@@ -20,6 +20,9 @@ internal enum Sign
 
     /// <summary>What follows is only believed, asked or proposed.</summary>
     Hearsay,
+
+    /// <summary>It holds only as far as the board or an officer allows.</summary>
+    ByLeave,
     NoVote,
     FirstPeriod,
     Afterwards,
