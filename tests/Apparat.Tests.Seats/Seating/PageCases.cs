@@ -3,7 +3,7 @@ using Apparat.Tests.Importing;
 
 namespace Apparat.Tests;
 
-/// <summary>What is read from the pages in <c>Cases/pages</c>. An .xml file there is the body of a Word document.</summary>
+/// <summary>What is read from the pages in <c>Cases/pages</c>. A .word file there is the body of a Word document.</summary>
 public sealed class PageCases
 {
     private const string WordSpace = "xmlns:w='http://schemas.openxmlformats.org/wordprocessingml/2006/main'";
@@ -22,8 +22,8 @@ public sealed class PageCases
     [InlineData("tables.md")]
     [InlineData("bare.md")]
     [InlineData("pasted.txt")]
-    [InlineData("lists.xml")]
-    [InlineData("tables.xml")]
+    [InlineData("lists.word")]
+    [InlineData("tables.word")]
     public void A_page_is_read_as_a_reader_sees_it(string name)
     {
         var page = Read(name, File.ReadAllText(Path.Combine(Golden.Root, "tests", "Cases", "pages", name)));
@@ -47,7 +47,7 @@ public sealed class PageCases
     [InlineData("a.html", "<p class=more>Ada</p><noscript><style>.more { display: none }</style></noscript>", "Ada")]
     [InlineData("a.md", "<!--\nName | Post\n--- | ---\nAda | Chair\n-->\n\n- Bo", "Bo")]
     [InlineData(
-        "a.xml",
+        "a.word",
         "<w:p><w:r><w:rPr><w:b/></w:rPr><w:t>Ed Mc</w:t></w:r><w:r><w:rPr><w:b/></w:rPr><w:t>Nair</w:t></w:r></w:p>",
         "Ed McNair"
     )]
@@ -112,7 +112,7 @@ public sealed class PageCases
         Path.GetExtension(name) switch
         {
             ".html" => WebTableReader.Read(TableInputFile.Of(name, []), text, _loader),
-            ".xml" => WordPageReader.Read(Word(text), _loader),
+            ".word" => WordPageReader.Read(Word(text), _loader),
             _ => MarkdownPageReader.Read(TableInputFile.Of(name, []), text, _loader),
         };
 
