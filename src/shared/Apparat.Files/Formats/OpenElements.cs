@@ -1,7 +1,6 @@
 using AngleSharp.Dom;
 using AngleSharp.Html.Parser;
 using AngleSharp.Html.Parser.Tokens;
-using Apparat.English;
 using Apparat.Files.Appearance;
 
 namespace Apparat.Files.Tables;
@@ -13,12 +12,6 @@ internal sealed class OpenElements(HtmlStyles styles)
     private const int MostKindsKept = 2000;
     private const int MostKindsInAParent = 32;
     private const TextAppearance Unseen = TextAppearance.Hidden | TextAppearance.Raised;
-
-    // HTML lets a page leave out the end of a paragraph before any of these.
-    private static readonly HashSet<string> EndsOfAParagraph = WordScanner.Set(
-        "address article aside blockquote dd details dialog div dl dt fieldset figcaption figure footer form h1 h2 h3 h4 h5 h6 header "
-            + "hgroup hr li main menu nav ol p pre search section table ul"
-    );
 
     private readonly List<(Kind Kind, TextAppearance Look)> _open = [];
     private readonly List<Kind> _outermost = [];
@@ -40,7 +33,7 @@ internal sealed class OpenElements(HtmlStyles styles)
             Close("td", "th");
         if (tag.Name == "tr" || (tag.Name == "li" && EndsByItself("li")))
             Close(tag.Name);
-        if (EndsOfAParagraph.Contains(tag.Name) && EndsByItself("p"))
+        if (HtmlBlocks.Has(tag.Name) && EndsByItself("p"))
             Close("p");
         if (tag.IsSelfClosing || tag.Name is "br" or "hr" or "img" or "input" or "link" or "meta" or "col" or "wbr" or "source" or "area")
             return IsUnseen;

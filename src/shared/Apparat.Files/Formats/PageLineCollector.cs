@@ -6,10 +6,6 @@ namespace Apparat.Files.Tables;
 /// <summary>Parts the text of a web page into the lines that a reader sees.</summary>
 internal sealed class PageLineCollector
 {
-    private static readonly HashSet<string> Blocks = WordScanner.Set(
-        "p div li ul ol dl dt dd h1 h2 h3 h4 h5 h6 br hr table section article main header blockquote figure figcaption summary address pre"
-    );
-
     private static readonly HashSet<string> Surroundings = WordScanner.Set("nav footer title select");
 
     private CellWords _words = new();
@@ -39,7 +35,7 @@ internal sealed class PageLineCollector
         if (Surroundings.Contains(tag))
             _surroundings = Math.Max(0, _surroundings + (opens ? 1 : -1));
         _followsAnElement |= !opens;
-        if (_surroundings > 0 || !Blocks.Contains(tag))
+        if (_surroundings > 0 || !(tag == "br" || HtmlBlocks.Has(tag)))
             return;
         EndLine();
         var deeper = tag is "ul" or "ol" ? (opens ? 1 : -1) : 0;
