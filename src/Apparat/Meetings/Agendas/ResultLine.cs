@@ -11,6 +11,8 @@ internal sealed record TypedVote(string Text, bool IsFurther, bool IsAmendment);
 /// <summary>Cuts a typed line into its votes, and a vote into the parts that <see cref="ResultReader"/> reads.</summary>
 internal static class ResultLine
 {
+    private const string Motion = "(the )?(main )?motion ";
+
     /// <summary>The votes of a line. "Then" begins another only before figures or a result, and not in "referred to the board, then to us".</summary>
     public static List<TypedVote> Split(string line)
     {
@@ -18,9 +20,13 @@ internal static class ResultLine
             return line.Trim() is [_, ..] figures ? [new(figures, IsFurther: false, IsAmendment: false)] : [];
         var (parts, words) = SplitOffWords(line.Trim());
         var votes = new List<TypedVote>();
+        // "The amendment was lost and the motion carried". The pattern of outcomes is long, and most lines have no use for it.
+        var betweenOutcomes = ItemReader.Match(parts, $" (and|but) {Motion}").Success
+            ? $@"|(?<={DeclaredWords.Outcome}|[0-9]),? (and|but) (?={Motion}(was )?{DeclaredWords.Outcome})"
+            : "";
         var pieces = Regex.Split(
             parts,
-            @"(?<link>(^|[,;])\s*(and )?then\b[ :,]*|[,;]\s*(?=(the )?(main )?motion ))",
+            $@"(?<link>(^|[,;])\s*(and )?then\b[ :,]*|[,;]\s*(?={Motion}){betweenOutcomes})",
             RegexOptions.IgnoreCase | RegexOptions.ExplicitCapture,
             Regex.InfiniteMatchTimeout
         );
