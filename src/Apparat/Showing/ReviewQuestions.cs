@@ -76,7 +76,7 @@ internal sealed class ReviewQuestions(ScenarioDraft draft, ByLawReview review, C
         var question = DocumentControl.AskFor(row, draft, cancel);
         var isOffered =
             !fact.Answer.Value.IsSilent && row.Topic is not (RowTopic.Deciders or RowTopic.Seats or RowTopic.Term or RowTopic.Consent);
-        var reading = id == RuleIds.Seats ? review.Seats!.Words : new PageWording(_page.Names).Say(fact.Question, fact.Answer);
+        var reading = id == RuleIds.Seats ? review.Seats!.Words : new PageWording(_page).Say(fact.Question, fact.Answer);
         return
         [
             question with

@@ -12,7 +12,7 @@ internal static class RulesJson
     public static JsonObject Of(ByLawDocument byLaws, ByLawReview review)
     {
         var (draft, book) = (byLaws.Draft, byLaws.Book);
-        var (page, wording) = (draft.Page, new PageWording(draft.Page.Names));
+        var (page, wording) = (draft.Page, new PageWording(draft.Page));
         return new()
         {
             ["schema"] = "apparat/rules/1",

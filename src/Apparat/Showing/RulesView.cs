@@ -22,7 +22,7 @@ internal sealed record RulesView(
     public static RulesView Of(ScenarioDraft draft)
     {
         var page = draft.Page;
-        var (sheet, wording) = (PageWording.SheetOf(page), new PageWording(page.Names));
+        var (sheet, wording) = (PageWording.SheetOf(page), new PageWording(page));
         return new(
             new(
                 sheet.WhoIsWho.Text,

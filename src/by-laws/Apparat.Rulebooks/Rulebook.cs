@@ -43,10 +43,16 @@ internal sealed record Rulebook(ImmutableArray<Row> Rows, ImmutableArray<Resolve
     [JsonIgnore]
     public IEnumerable<BodyRow> Bodies => Rows.OfType<BodyRow>().Where(body => body.Exists).DistinctBy(body => body.Id);
 
+    [JsonIgnore]
+    public ConferenceRow? Conference => Find<ConferenceRow>(BodyIds.Members);
+
     /// <summary>Puts what a person has confirmed in place of what was read.</summary>
     public static Rulebook Merge(IReadOnlyList<Row> read, IReadOnlyList<Row> confirmed)
     {
         var powers = new PowerMerger([.. read], confirmed);
+        var conference = read.OfType<ConferenceRow>().FirstOrDefault();
+        if (conference is not null)
+            (read, confirmed) = ([.. read, .. conference.OwnRulesIn(read)], [.. conference.OwnRulesIn(confirmed), .. confirmed]);
         var meetings =
             from body in new[] { BodyIds.Members, BodyIds.Board }.Union(
                 read.Concat(confirmed).OfType<RuleRow>().Select(row => row.Key.Body)
@@ -57,7 +63,7 @@ internal sealed record Rulebook(ImmutableArray<Row> Rows, ImmutableArray<Resolve
             let meeting = merger.At(kind)
             select meeting with
             {
-                Rows = [.. meeting.Rows.Select(powers.WithConfirmedConsent)],
+                Rows = [.. meeting.Rows.Select(row => powers.WithConfirmedConsent(conference?.Mark(row) ?? row))],
             };
         return WayConditions.AddTo(new([.. powers.Merge()], [.. meetings]));
     }
@@ -66,7 +72,7 @@ internal sealed record Rulebook(ImmutableArray<Row> Rows, ImmutableArray<Resolve
     public Rulebook With(DeferredRows rows) =>
         this with
         {
-            LazyUnlisted = new(() => [.. rows.Unlisted().Where(rule => !IsReplaced(rule))]),
+            LazyUnlisted = new(() => [.. rows.Unlisted().Where(rule => !IsReplaced(rule)).Select(rule => Conference?.Mark(rule) ?? rule)]),
             LazyProcedures = new(() => [.. rows.Procedures(this).Select(draft => new ProcedureMerger(this, draft).Merge())]),
         };
 
@@ -79,6 +85,8 @@ internal sealed record Rulebook(ImmutableArray<Row> Rows, ImmutableArray<Resolve
         return own with
         {
             Title = Title,
+            Conference =
+                Conference is { } conference && (body == conference.Conference || IsHeldBy(conference, own)) ? conference.Name : null,
             UnlistedOfAllBodies = LazyUnlisted,
             Proxies = Find<ProxyRow>(body),
             Entrenchment = Find<EntrenchmentRow>(BodyIds.Members),
@@ -93,6 +101,9 @@ internal sealed record Rulebook(ImmutableArray<Row> Rows, ImmutableArray<Resolve
     /// <summary>What is known of one way to a decision; null if nothing is.</summary>
     public T? Find<T>(PowerRow power)
         where T : WayRow => Rows.OfType<T>().FirstOrDefault(row => row.Body == power.Key.Body && row.Way == power.Way);
+
+    /// <summary>The id of the body that uses a power. That of the general meeting may be a conference's.</summary>
+    public string HolderOf(Row power) => Conference is { } conference && conference.Has(power) ? conference.Conference : power.Key.Body;
 
     /// <summary>Each way to a decision, by any body.</summary>
     public IEnumerable<PowerRow> Powers(string decision) => Rows.OfType<PowerRow>().Where(power => power.Id == decision);
@@ -167,6 +178,10 @@ internal sealed record Rulebook(ImmutableArray<Row> Rows, ImmutableArray<Resolve
     public SeatChooser ChooserOf(string body) => new(RoleOf(body), NameOf(body)) { Id = body };
 
     public string NameOf(string body) => Find<BodyRow>(body)?.Name ?? Writing.Capital(body.Replace('-', ' '));
+
+    // Rules may have both a conference and a meeting of all members.
+    private static bool IsHeldBy(ConferenceRow conference, ResolvedMeetingRules meeting) =>
+        Array.FindAll([meeting.Notice, meeting.Quorum], rule => !rule.Sources.IsEmpty) is [_, ..] stated && stated.All(conference.Has);
 
     // Once a person has confirmed the rule that was read from a figure, no other row has that figure. A correction replaces all in its sentence.
     private bool IsReplaced(RuleRow unlisted) =>

@@ -12,6 +12,26 @@ public sealed class LinkReadingFacts
         Enumerable.Range(10, 40).Select(number => $"\n\n{number}. Boat {number} shall be washed and stored in the shed after use.")
     );
 
+    [Fact]
+    public void A_board_that_makes_up_the_members_is_said_to_do_so() =>
+        Assert.Equal(
+            "There is a circle: those who sit on the Board are also the members who choose them.",
+            KiteClub
+                .Open("The Board runs the charity. The directors are the only members. The members elect the directors.")
+                .Chain(TestContext.Current.CancellationToken)
+                .Headline
+        );
+
+    [Fact]
+    public void Whole_by_laws_are_not_cleared_by_a_part_of_the_seats() =>
+        Assert.Equal(
+            "Who chooses most of the Board?",
+            KiteClub
+                .Open($"The Board runs the club. The members elect three of the nine directors.{Filler}")
+                .Chain(TestContext.Current.CancellationToken)
+                .Headline
+        );
+
     [Theory]
     [InlineData("The chair appoints the board. The board elects the chair", "Chair appoints Board; Board elects Chair")]
     [InlineData("The chair picks the board\nThe board hires the chair.", "Chair picks Board; Board hires Chair")]

@@ -19,6 +19,8 @@ internal static class LinkReader
     /// <summary>Real by-laws have some dozens.</summary>
     public const int MostLinks = 2000;
 
+    private static readonly string[] WordsOfTurns = ["stagger", "rotation", "retir", "expir"];
+
     /// <summary>A quick test before any reader starts. Only a text with very many sentences or lists on choosing is parsed for it.</summary>
     public static bool HasTooManyLinks(IEnumerable<string> sentences)
     {
@@ -57,8 +59,11 @@ internal static class LinkReader
                 );
         }
 
-        return new(read, isBrief, board);
+        return new(read, isBrief, board) { SpeaksOfTurns = sentences.Any(IsOnTurns) };
     }
+
+    private static bool IsOnTurns(SourceSentence sentence) =>
+        Array.Exists(WordsOfTurns, word => sentence.Text.Contains(word, StringComparison.OrdinalIgnoreCase));
 
     // An item goes on from the words that open its list, and an answer from its question.
     private static string WithWhatItCompletes(IReadOnlyList<SourceSentence> sentences, int index)

@@ -81,6 +81,8 @@ internal sealed class BuiltInReader : IRuleSource
         var replaced = linked.Select(row => row.Key).ToHashSet();
         read = [.. read.Where(row => row is RuleRow || !replaced.Contains(row.Key)), .. linked];
         read.AddRange(frames.FurtherHolders(read));
+        if (_links.Conference is var (id, conference))
+            read.Add(new ConferenceReader(conference).Read(text, id));
         var own = RuleQuestion
             .All.Where(question => confirmed.ContainsKey(question.Id))
             .SelectMany(question => rows.WithoutFigures(question, confirmed[question.Id], Certainty.Confirmed));

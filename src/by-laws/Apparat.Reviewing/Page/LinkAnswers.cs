@@ -25,10 +25,14 @@ internal sealed class LinkAnswers
         var naming = new RowNames(_text, names, index => passages[index].Excerpt);
         _appealsOfOthers = [.. new MembershipReader(_text, naming).AppealsOfOthers.Select(sentence => passages[sentence.Index].Id)];
         var rows = new LinkRows(_text, naming).Write();
+        Conference = _text.Conference is { } conference ? (naming.IdOf(conference), conference) : null;
         _rows = [.. rows.Select(row => row is BodyRow body && BodyIds.IsMain(body.Id) ? body with { Name = names.Of(body.Id) } : row)];
     }
 
     public IEnumerable<BodyRow> Bodies => _rows.OfType<BodyRow>();
+
+    /// <summary>The conference of delegates, if there is one, with its id.</summary>
+    public (string Id, NamedBody Body)? Conference { get; }
 
     private SeatRow? BoardSeats => _rows.OfType<SeatRow>().FirstOrDefault(seats => seats.Body == BodyIds.Board);
 
@@ -166,6 +170,10 @@ internal sealed class LinkAnswers
                 : named;
         if (guess is not { Groups: [var rest] })
             return BoardSeats ?? guess;
+
+        // A sentence that gives somebody only a part of the seats speaks against a guess that gives them all.
+        if (BoardSeats is { LeavesOthers: true, Groups: [var part, _] } && part.By.Id == rest.By.Id)
+            return BoardSeats;
 
         // No sentence names who fills the other seats, so the learned answer needs support from the rest of the text.
         return guess with

@@ -6,7 +6,7 @@ using Apparat.Model;
 namespace Apparat.Reviewing.Page;
 
 /// <summary>Says the page in plain sentences, with the document's own names.</summary>
-internal sealed class PageWording(RoleNames names)
+internal sealed class PageWording(RoleNames names, ConferenceRow? conference = null)
 {
     private static readonly (string Title, RuleQuestion[] Ids)[] Sections =
     [
@@ -21,6 +21,9 @@ internal sealed class PageWording(RoleNames names)
     private readonly PowerWording _powers = new(
         new([new BodyRow(BodyIds.Board, names.Board), new BodyRow(BodyIds.Chair, names.Chair)], [])
     );
+
+    public PageWording(RulesPage page)
+        : this(page.Names, page.Rulebook.Conference) { }
 
     private string SayWhoIsWho(bool hasMembers) =>
         hasMembers
@@ -53,7 +56,7 @@ internal sealed class PageWording(RoleNames names)
     /// <summary>The whole page, to be printed.</summary>
     public static RulesSheet SheetOf(RulesPage page)
     {
-        var wording = new PageWording(page.Names);
+        var wording = new PageWording(page);
         return new(
             page.Title,
             new("", wording.SayWhoIsWho(page.HasMembers), "", Of(page.NamesCertainty)),
@@ -160,17 +163,17 @@ internal sealed class PageWording(RoleNames names)
             (NominatedBy or VacancyFilledBy or AdmittedBy or ExpelledBy or ChairRemovedBy, var holder) =>
                 $"{Who(answer)} can {DeedOf(id, holder)}",
             (ChairChosenBy, _) => $"{Chair} is chosen by {Who(answer)}",
-            (MembersRemove, _) => $"{Members} can {DeedOf(id)}{Vote(answer)}",
+            (MembersRemove, _) => $"{WhoMeets(answer)} can {DeedOf(id)}{Vote(answer)}",
             (BoardRemoves, _) => $"{Board} can {DeedOf(id, BodyIds.Board)}{Vote(answer)}",
             (AppealTo, _) => $"an expelled member can appeal to {Who(answer)}",
             (MembersQuorum, _) =>
-                $"the quorum of {Members} is {answer.Row?.Words ?? answer.Count?.Say("the members") ?? SayUncounted(answer)}",
+                $"the quorum of {WhoMeets(answer)} is {answer.Row?.Words ?? answer.Count?.Say(WhoIsCounted(answer)) ?? SayUncounted(answer)}",
             (BoardQuorum, _) => $"the quorum of {Board} is {answer.Row?.Words ?? answer.Count?.Say("its members") ?? SayUncounted(answer)}",
             (MembersCallMeeting, var amount) =>
-                $"a meeting of {Members} can be forced by {(amount == "any" && answer.Count is not null ? "1 member" : answer.Row?.Words ?? answer.Count?.Say("the members") ?? SayUncounted(answer))}",
-            (NoticeDays, _) => $"the annual meeting of {Members} needs {Notice(answer)}",
+                $"a meeting of {WhoMeets(answer)} can be forced by {(amount == "any" && answer.Count is not null ? "1 member" : answer.Row?.Words ?? answer.Count?.Say(WhoIsCounted(answer)) ?? SayUncounted(answer))}",
+            (NoticeDays, _) => $"{(IsOfConference(answer) ? "a" : "the annual")} meeting of {WhoMeets(answer)} needs {Notice(answer)}",
             (MembersProxies, var yes) => $"members may {(yes == "yes" ? "" : "not ")}vote by proxy",
-            (MembersAmend, _) => $"{Members} can adopt a change to these rules{Vote(answer)}",
+            (MembersAmend, _) => $"{WhoMeets(answer)} can adopt a change to these rules{Vote(answer)}",
             (BoardAmends, _) => $"without a vote of the members, {Board} can change these rules{Vote(answer)}",
             (ChairSucceededBy, AnswerRoles.Deputy) => $"if {Chair} leaves office, {Who(answer)} takes over",
             (ChairSucceededBy, _) => $"if {Chair} leaves office, the succession falls to {Who(answer)}",
@@ -211,6 +214,14 @@ internal sealed class PageWording(RoleNames names)
             AmendmentNotice => "the rules set no period of notice for a change",
             _ => "the rules put no limit on what may be changed",
         };
+
+    private bool IsOfConference(PageAnswer answer) =>
+        answer.Passages is [var sentence, ..] && conference?.Sources.Contains(sentence.Excerpt) == true;
+
+    private string WhoIsCounted(PageAnswer answer) =>
+        answer.Passages is [var sentence, ..] && conference?.CountsDelegates(sentence.Excerpt) == true ? "the delegates" : "the members";
+
+    private string WhoMeets(PageAnswer answer) => IsOfConference(answer) ? Organ.WithArticle(conference!.Name) : Members;
 
     // An answer does not tell whether several bodies decide together or each alone.
     private string Who(PageAnswer answer) =>

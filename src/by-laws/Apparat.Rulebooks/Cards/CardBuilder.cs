@@ -38,7 +38,9 @@ internal sealed class CardBuilder
     {
         var vote = IsCall ? null : _meeting.FindDecision(_power.Way);
         var decision = vote ?? _meeting.Complete(new(new(_meeting.Body, _power.Way), MeetingRuleKind.Majority));
-        var decider = _procedure is { IsNameGuessed: true } ? "the members" : new PowerWording(_book).Holder(_power.Key.Body);
+        var holder = IsCall ? _power.Key.Body : _book.HolderOf(_power);
+        var decider =
+            holder == BodyIds.Members && _procedure is { IsNameGuessed: true } ? "the members" : new PowerWording(_book).Holder(holder);
         var card = new DecisionCard(_power, decider, _meeting)
         {
             Kinds = _kinds,
@@ -96,7 +98,8 @@ internal sealed class CardBuilder
         || (_book.Meeting(body, kind).Notice is { IsDraft: false } notice && notice.Key.Case == kind);
 
     private bool HasOwnRules() =>
-        _meeting.Rows.Any(row =>
+        _meeting.Conference is not null
+        || _meeting.Rows.Any(row =>
             row is { IsGiven: true, HasFigure: true, IsInherited: false, Part: MeetingRuleKind.Quorum or MeetingRuleKind.Majority }
         );
 

@@ -44,7 +44,10 @@ internal sealed class CountSteps(DecisionCard card, MeetingForm form)
 
     private ProcedureStep Gather(RuleRow quorum)
     {
-        var whose = card.Power.Key.Body == card.Meeting.Body ? $" of {card.Decider}" : "";
+        var whose =
+            card.Power.Key.Body == card.Meeting.Body
+                ? $" of {(card.Meeting.Conference is { } name ? Model.Organ.WithArticle(name) : card.Decider)}"
+                : "";
         var have = $"{(card.IsByBallot ? "If it goes to a meeting, have" : "Have")} a quorum{whose}";
         var text = quorum switch
         {

@@ -83,6 +83,7 @@ internal sealed class NoticeSteps(DecisionCard card, MeetingForm form)
         string NameOf(List<MeetingKind> kinds) =>
             groups is [_] && (card.Kinds is [_] || kinds.Count > 1) ? ""
             : groups.Count > 1 && kinds.Contains(MeetingKind.Regular) ? " any other meeting"
+            : kinds is [MeetingKind.Annual] && card.Meeting.Conference is not null ? " the ordinary meeting"
             : $" {Writing.List(kinds.Select(CardSteps.NameOf), "or")}";
     }
 

@@ -31,6 +31,9 @@ internal sealed class ChainHeadline(Chain chain)
                 $"{_words.Does(Top, "choose")} {(_words.ShareOf(link) is null ? "" : "most of ")}{own} successors",
             [{ Kind: LinkKind.Chooses }] =>
                 $"there is a circle: {_words.Does(Top, "choose")} {own} {(chain.Book.IsOnePerson(Top) ? "successor" : "successors")}, and {_words.Verb(Top, "decide")} who sits on {Board}",
+            [{ To: BodyIds.Members, Group.Verb: SeatGroup.VerbOfSitters } only, { Kind: LinkKind.Chooses }]
+                when _words.ShareOf(only) is null =>
+                $"there is a circle: those who sit on {_words.The(Top)} are also the members who choose them",
             [_] => $"there is a circle: {_words.Does(Top, "decide")} who may stand in {own} election",
             [.., { Kind: LinkKind.Nominates or LinkKind.Vets }] =>
                 $"there is a circle: {_words.Does(Top, "choose")} the people who decide who may stand against {_words.The(Top)}",

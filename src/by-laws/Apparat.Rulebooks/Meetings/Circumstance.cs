@@ -15,6 +15,12 @@ internal enum Circumstance
     SomeLeft,
     SomeAreRemote,
 
+    /// <summary>Its numbers are said to be those of delegates.</summary>
+    CountsDelegates,
+
+    /// <summary>They are said to be those of the members.</summary>
+    CountsMembers,
+
     /// <summary>Nobody broke the tie on a motion.</summary>
     NoCastingVote,
 }

@@ -136,6 +136,7 @@ internal sealed class CountExceptionQuestioner(MeetingForm form)
     // "Except for amendments" has no bearing on an election.
     private bool BearsOnVote(CountProviso proviso) =>
         (proviso.Only is not { } circumstance || form.Circumstances.Contains(circumstance))
+        && (proviso.Unless is not { } settling || !form.Circumstances.Contains(settling))
         && (
             !proviso.CanSave
             || proviso.Matters.IsEmpty

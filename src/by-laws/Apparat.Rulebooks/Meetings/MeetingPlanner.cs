@@ -38,7 +38,12 @@ internal sealed class MeetingPlanner(ResolvedMeetingRules rules, MeetingForm for
         var isAnybodyCounted = form.Tally is not { Members: null, Present: null, Weights: null };
         return new(
             rules.Title,
-            $"{form.Kind} meeting",
+            (rules.Conference, form.Kind) switch
+            {
+                (null, var kind) => $"{kind} meeting",
+                (var name, MeetingKind.Annual) => $"{name} meeting",
+                var (name, kind) => $"{kind} {name} meeting",
+            },
             Array.ConvertAll(rules.Deadlines, _deadlines.Date),
             [.. _deadlines.Notes()],
             rules.Quorum.View,

@@ -11,6 +11,9 @@ internal sealed record ResolvedMeetingRules(string Body, MeetingKind? Case, Immu
     /// <summary>That of the document.</summary>
     public string Title { get; init; } = "";
 
+    /// <summary>The name of the conference of delegates whose meeting it is, if any.</summary>
+    public string? Conference { get; init; }
+
     /// <summary>The further rules that a form can choose by their ids.</summary>
     public ImmutableArray<RuleRow> Unlisted
     {

@@ -30,6 +30,7 @@ internal sealed class VoteCounter(ResolvedMeetingRules rules, MeetingForm form)
         var needed = majority.Readings.Select(reading =>
             reading.Tests.IsEmpty ? "the most"
             : reading.IsRejection ? "none"
+            : CountsOthersThanDelegates(reading) ? "unknown"
             : MeetingCount.Of(new() { Majority = reading.Tests }, BeforeTheVote).Needed is { } votes ? Figure(votes)
             : "unknown"
         );
@@ -53,7 +54,9 @@ internal sealed class VoteCounter(ResolvedMeetingRules rules, MeetingForm form)
                     Signed = null,
                     Candidates = [],
                 };
-        return new([.. rule.Readings.Select(reading => reading.Tests.Select(test => MeetingCount.Apply(test, tally)).ToArray())]);
+        return new([
+            .. rule.Readings.Select(reading => reading.Tests.Select(test => MeetingCount.Apply(test, tally, reading.Voter)).ToArray()),
+        ]);
     }
 
     public CountView CountVote(RuleRow decision, RuleRow quorumRule)
@@ -98,6 +101,12 @@ internal sealed class VoteCounter(ResolvedMeetingRules rules, MeetingForm form)
             {
                 Tests = quorum.Tests,
             };
+        if (decision.Readings is [_, ..] && decision.Readings.All(CountsOthersThanDelegates))
+            return new(
+                CountVerdict.Open,
+                $"It takes {decision.Words}{decision.Cited}. This meeting counts delegates, so count that vote yourself.",
+                []
+            );
         var isElection = !_tally.Candidates.IsEmpty;
         var needsRankedCount = isElection && decision.IsRanked && !_tally.HasOutrightWinner;
         if (needsRankedCount && quorum.Verdict != CountVerdict.NoQuorum)
@@ -195,6 +204,13 @@ internal sealed class VoteCounter(ResolvedMeetingRules rules, MeetingForm form)
         };
     }
 
+    // The form of a conference has the number of its delegates, and not that of all members.
+    private bool CountsOthersThanDelegates(CountReading reading) =>
+        rules.Conference is not null
+        && !form.Circumstances.Contains(Circumstance.CountsMembers)
+        && !reading.CountsDelegates
+        && reading.Tests.Any(test => test is { Amount.IsShare: true, Of: MeetingNumber.Members });
+
     public bool IsLevel => _tally.Candidates.IsEmpty && _tally.Yes == _tally.No;
 
     public bool HasProxies => _tally.Proxies > 0 || _tally.Weights?.ByProxy > 0;
@@ -216,7 +232,7 @@ internal sealed class VoteCounter(ResolvedMeetingRules rules, MeetingForm form)
         [
             .. rule
                 .Readings.SelectMany(WaysOnProxies)
-                .Select(reading => new CountedReading(reading, MeetingCount.OfQuorum(reading.Tests, tally))),
+                .Select(reading => new CountedReading(reading, MeetingCount.OfQuorum(reading.Tests, tally, reading.Voter))),
         ];
         var tests = ways.SelectMany(way => way.Result.Quorum).ToList();
         var (needed, had) = (SayAll(tests.Select(test => test.Needed)), SayAll(tests.Select(test => test.Had)));
@@ -325,7 +341,7 @@ internal sealed class VoteCounter(ResolvedMeetingRules rules, MeetingForm form)
         missing switch
         {
             MeetingNumber.Members or MeetingNumber.Seats => _tally.Weights is null or { All: not null }
-                ? "Give the number of members."
+                ? $"Give the number of {(rules.Conference is null ? "members" : "delegates")}."
                 : "Give the votes of all members.",
             MeetingNumber.Present or MeetingNumber.InPerson => _tally.Weights is null or { InPerson: not null }
                 ? "Give the number present."

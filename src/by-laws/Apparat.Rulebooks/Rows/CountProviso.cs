@@ -20,4 +20,7 @@ internal sealed record CountProviso(string Words, bool CanSave = true, bool CanS
 
     /// <summary>The one circumstance in which it matters; null if it always does.</summary>
     public Circumstance? Only { get; init; }
+
+    /// <summary>The one circumstance that settles it, if any.</summary>
+    public Circumstance? Unless { get; init; }
 }

@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using Apparat.Model;
 
 namespace Apparat.Rulebooks;
@@ -13,6 +14,13 @@ internal sealed record CountReading(params ImmutableArray<CountTest> Tests)
 
     /// <summary>Whether the ballots rank the candidates. Apparat does not count those.</summary>
     public bool IsRanked { get; init; }
+
+    /// <summary>Whether those who may vote are the delegates of a conference.</summary>
+    public bool CountsDelegates { get; init; }
+
+    /// <summary>What one of them is called.</summary>
+    [JsonIgnore]
+    public string Voter => CountsDelegates ? "delegate" : "member";
 
     /// <summary>Whether the motion passes unless its test of the votes against is met.</summary>
     public bool IsRejection => Tests is [{ Counted: MeetingNumber.No, AtMost: false }];
@@ -35,6 +43,17 @@ internal sealed record CountReading(params ImmutableArray<CountTest> Tests)
     /// <summary>Itself, or one reading with the proxies and one without if that can matter.</summary>
     public CountReading[] Settle(bool hasProxies) =>
         IsOpenOnProxies && hasProxies
-            ? [new(Tests), new([.. Tests.Select(test => test with { Counted = MeetingNumber.InPerson })])]
+            ?
+            [
+                this with
+                {
+                    IsOpenOnProxies = false,
+                },
+                this with
+                {
+                    IsOpenOnProxies = false,
+                    Tests = [.. Tests.Select(test => test with { Counted = MeetingNumber.InPerson })],
+                },
+            ]
             : [this];
 }

@@ -28,8 +28,8 @@ internal static class RowWording
         reading.IsRanked ? Ranked
         : reading.Tests.IsEmpty ? MostVotes
         : reading.IsRejection
-            ? $"{Unless}{Of(reading.Tests[0] with { Counted = MeetingNumber.Yes }, body, isOpenOnProxies: false)}{(reading.Tests[0].Amount.IsShare ? Reject : " are against")}"
-        : string.Join(" and ", reading.Tests.Select(test => Of(test, body, reading.IsOpenOnProxies)));
+            ? $"{Unless}{Of(reading.Tests[0] with { Counted = MeetingNumber.Yes }, body, reading)}{(reading.Tests[0].Amount.IsShare ? Reject : " are against")}"
+        : string.Join(" and ", reading.Tests.Select(test => Of(test, body, reading)));
 
     /// <summary>What to type, for a message.</summary>
     public static string Examples(MeetingRuleKind part) =>
@@ -43,7 +43,7 @@ internal static class RowWording
             _ => $"\"two thirds of the votes cast\", \"a majority of those present\", \"75% of all members\" or \"{MostVotes}\"",
         };
 
-    private static string Of(CountTest test, string body, bool isOpenOnProxies)
+    private static string Of(CountTest test, string body, CountReading reading)
     {
         if (test.AtMost)
             return $"at most {test.Amount.Number} against";
@@ -56,17 +56,17 @@ internal static class RowWording
             (MeetingNumber.InPerson, var others) => others ? "the others present in person" : "those present in person",
             (MeetingNumber.Seats, var others) => others ? "the other seats" : "all seats",
             (_, var others) when isWeighted => others ? "the other votes" : "all votes",
-            (_, true) => "the other members",
-            _ when body != BodyIds.Members => "those in office",
-            _ => isVote || test.Counted == MeetingNumber.Signed ? "all members" : "the members",
+            (_, true) => $"the other {reading.Voter}s",
+            _ when body != BodyIds.Members && !reading.CountsDelegates => "those in office",
+            _ => $"{(isVote || test.Counted == MeetingNumber.Signed ? "all" : "the")} {reading.Voter}s",
         };
         var figure =
-            (isVote || isWeighted) && !test.Amount.IsShare
-                ? Writing.Count(test.Amount.Number, "vote")
+            !test.Amount.IsShare && (isVote || isWeighted || reading.CountsDelegates)
+                ? Writing.Count(test.Amount.Number, isVote || isWeighted ? "vote" : reading.Voter)
                 : count.Say(whom).Replace("all of all", "all", StringComparison.Ordinal);
 
         var how =
-            isVote || isOpenOnProxies || test.Counted == MeetingNumber.Signed ? ""
+            isVote || reading.IsOpenOnProxies || test.Counted == MeetingNumber.Signed ? ""
             : test.Counted == MeetingNumber.InPerson ? ", in person"
             : ", in person or by proxy";
         return figure + test.Required.Bounds + how;

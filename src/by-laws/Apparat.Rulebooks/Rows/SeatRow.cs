@@ -43,6 +43,9 @@ internal enum SeatCountQualifier
 /// <summary>The voting seats that one body fills. Its number counts only if it is exact or a limit.</summary>
 internal sealed record SeatGroup(SeatChooser By, SeatCountQualifier Amount, int Seats = 0)
 {
+    /// <summary>The <see cref="Verb"/> where the choosers take the seats themselves.</summary>
+    public const string VerbOfSitters = "supply";
+
     /// <summary>Who must confirm its choice, if anybody.</summary>
     public SeatChooser? Consent { get; init; }
 
@@ -68,6 +71,9 @@ internal sealed record BranchSeats(int Seats, string Name);
 /// <summary>Who fills the seats of a body.</summary>
 internal sealed record SeatRow(string Body, ImmutableArray<SeatGroup> Groups) : Row(new RuleKey(Body, RuleIds.Seats))
 {
+    /// <summary>Whether its sentence gives its one chooser only a part of the seats, as "three of the nine" does.</summary>
+    public bool LeavesOthers { get; init; }
+
     /// <summary>The name of the board's row in the file of answers.</summary>
     public const string OfBoard = "board seats";
 

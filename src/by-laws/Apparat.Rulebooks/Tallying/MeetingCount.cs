@@ -29,9 +29,9 @@ public static class MeetingCount
     }
 
     /// <summary>The quorum alone. Votes only show who was there.</summary>
-    internal static CountResult OfQuorum(ImmutableArray<CountTest> tests, MeetingTally facts)
+    internal static CountResult OfQuorum(ImmutableArray<CountTest> tests, MeetingTally facts, string voter)
     {
-        var results = Apply(tests, facts);
+        ImmutableArray<CountedTest> results = [.. tests.Select(test => Apply(test, facts, voter))];
         return new(
             AllHold(results) is not { } holds ? CountVerdict.Open
                 : holds ? CountVerdict.Quorate
@@ -42,7 +42,7 @@ public static class MeetingCount
     }
 
     /// <summary>One test. A number that is missing does no harm if every value that it could have gives the same result.</summary>
-    internal static CountedTest Apply(CountTest test, MeetingTally facts, string? ofWhom = null)
+    internal static CountedTest Apply(CountTest test, MeetingTally facts, string voter = "member")
     {
         var isWeighted = facts.Weights is not null && !test.CountsHeads;
         var (count, step) = (test.Required, test.CountsHeads ? 1 : facts.Step);
@@ -65,10 +65,10 @@ public static class MeetingCount
             : isOver || isForecast
                 ? (whole.Most, test.Of == MeetingNumber.Cast ? " That is if all of them vote." : " That is if all of them come.")
             : ((decimal?)null, "");
-        ofWhom =
-            whole.Least != whole.Most && isUnder && test.Of != MeetingNumber.Cast
-                ? "who took part"
-                : ofWhom ?? (test.LeavesOut > 0 && !isWeighted ? "others" : NameOf(test.Of, isWeighted));
+        var ofWhom =
+            whole.Least != whole.Most && isUnder && test.Of != MeetingNumber.Cast ? "who took part"
+            : test.LeavesOut > 0 && !isWeighted ? "others"
+            : NameOf(test.Of, isWeighted, voter);
         var sum = size is { } of ? count.ShowSum(of, ofWhom, step, test.AtMost) : "";
         return new(test, holds, Limit(size) ?? (isOver ? high : null), had.Least == had.Most || isOver ? had.Least : null, sum + proviso)
         {
@@ -122,11 +122,11 @@ public static class MeetingCount
         return new(verdict, [], ranked[0].Results) { Elected = [.. elected.Select(c => c.Name)], Tied = [.. tied.Select(c => c.Name)] };
     }
 
-    private static string NameOf(MeetingNumber number, bool isWeighted) =>
+    private static string NameOf(MeetingNumber number, bool isWeighted, string voter) =>
         number switch
         {
             MeetingNumber.Members or MeetingNumber.Seats when isWeighted => "votes in all",
-            MeetingNumber.Members => "members",
+            MeetingNumber.Members => $"{voter}s",
             MeetingNumber.Seats => "seats",
             MeetingNumber.InPerson => isWeighted ? "votes present in person" : "present in person",
             MeetingNumber.Present => isWeighted ? "votes present" : "present",

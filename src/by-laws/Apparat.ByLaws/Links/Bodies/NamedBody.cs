@@ -43,6 +43,9 @@ internal sealed class NamedBody(BodyName name, int sentence)
                 : !IsMany && name.Modifiers.Any(word => word.Is(WordClass.Outsider))
         );
 
+    /// <summary>Whether the text also calls it by a role, such as "the sole member".</summary>
+    public bool HasSecondName => Names.Exists(one => one.Head != Head);
+
     public bool IsCalledHeOrShe { get; set; }
 
     /// <summary>Whether they are ordinary members or voters.</summary>

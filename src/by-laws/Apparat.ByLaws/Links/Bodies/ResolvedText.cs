@@ -40,6 +40,9 @@ internal sealed class ResolvedText
     /// <summary>Whether it is a few typed rules. In whole by-laws a limit may stand pages away, so silence proves less.</summary>
     public bool IsBrief { get; }
 
+    /// <summary>Whether any sentence, on links or not, suggests that seats come up in turn.</summary>
+    public bool SpeaksOfTurns { get; init; }
+
     /// <summary>The governing body. If the text names none, no mention has it by name.</summary>
     public NamedBody Board { get; }
 
@@ -62,6 +65,15 @@ internal sealed class ResolvedText
 
     public List<NamedBody> Bodies => _register.Bodies;
 
+    /// <summary>The assembly that fills seats of the governing body, if delegates sit there and not all members.</summary>
+    public NamedBody? Conference =>
+        Choices
+            .Where(choice => choice.Of == Board)
+            .Select(choice => choice.By)
+            .FirstOrDefault(body =>
+                body != Board && body is { IsElectorate: false, IsMany: false } && body.Head.Is(WordClass.Assembly) && HasDelegates(body)
+            );
+
     public NamedBody? Find(string name) => _register.Find(BodyRegister.NameOf(name));
 
     /// <summary>Whether some people can be the members under another name, as the maintainers of a project are.</summary>
@@ -80,6 +92,15 @@ internal sealed class ResolvedText
 
     /// <inheritdoc cref="WithNext"/>
     public LinkSentence? Before(LinkSentence sentence) => IsBrief ? Sentences.FindLast(other => other.Index < sentence.Index) : null;
+
+    private bool HasDelegates(NamedBody assembly) =>
+        assembly.Names.Exists(name => name.Words.Any(word => word.Is(WordClass.Delegate)))
+        || Statements.Exists(statement =>
+            statement is { Act: Act.Consist, IsAsserted: true }
+            && statement.Subjects.Bodies().Contains(assembly)
+            && statement.Objects is [_, ..]
+            && statement.Objects.TrueForAll(part => part.Body?.Head.Is(WordClass.Delegate | WordClass.Office) == true)
+        );
 
     private void MarkElectorates()
     {

@@ -29,7 +29,7 @@ internal sealed record Choice(Statement Statement, Mention Agent, Mention Patien
 
     /// <summary>The verb for its arrow.</summary>
     public string Verb =>
-        IsPart ? "supply"
+        IsPart ? SeatGroup.VerbOfSitters
         : Statement.Verb is "elect" or "appoint" or "hire" or "pick" or "name" or "select" ? Statement.Verb
         : "choose";
 

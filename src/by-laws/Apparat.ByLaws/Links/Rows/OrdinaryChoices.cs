@@ -103,7 +103,7 @@ internal sealed class OrdinaryChoices
         body.Head.Is(WordClass.Somebody | WordClass.Organisation)
         || body is { Name: { HasCapitals: true, IsDefinite: true }, Head: not "incorporator" }
         // One word alone may have its capital only from the start of its sentence.
-        || (body.IsProperName && body.Names.Exists(name => name.Modifiers is not [] || name.Head != body.Head));
+        || (body.IsProperName && (body.HasSecondName || body.Names.Exists(name => name.Modifiers is not [])));
 
     // "The Board may create committees and appoint directors to them."
     private bool IsForCommittee(Choice choice)

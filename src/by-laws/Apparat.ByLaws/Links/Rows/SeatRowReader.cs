@@ -46,6 +46,7 @@ internal sealed class SeatRowReader(ResolvedText text, RowNames names, SizeReade
                 ? Certainty.PleaseCheck
                 : Certainty.Sure,
             IsDraft = true,
+            LeavesOthers = groups is [_, { By.IsBody: false }] && choices.Exists(SetsSeatsApart),
         };
     }
 
@@ -72,10 +73,22 @@ internal sealed class SeatRowReader(ResolvedText text, RowNames names, SizeReade
         && name.Head.Is(WordClass.Sitter)
         && name.Key != choice.Of.Name.Key;
 
+    // "Three of the nine directors" are not those whose turn it is, unless the text says so.
+    private bool SetsSeatsApart(Choice choice) =>
+        choice is { IsCounted: true, Patient.IsPartOf: true }
+        && !SaysYearly(choice)
+        && !choice.Sentence.Words.Has("every", "each", "replace")
+        && !text.SpeaksOfTurns;
+
+    private static bool SaysYearly(Choice choice) =>
+        choice.Patient.Sense == Sense.Successor
+        || choice.Sentence.Words.Has("annually", "annual")
+        || (choice.Sentence.Words.Has("year") && !choice.Sentence.Words.Has("old", "age"));
+
     private bool IsYearly(Choice choice)
     {
-        var saysSo = choice.Patient.Sense == Sense.Successor || choice.Sentence.Words.Has("year", "annually", "annual");
-        return choice.Statement.Verb == "elect" && (saysSo || (!text.IsBrief && choice.By.IsElectorate));
+        var isImplied = !text.IsBrief && choice.By.IsElectorate && !SetsSeatsApart(choice);
+        return choice.Statement.Verb == "elect" && (SaysYearly(choice) || isImplied);
     }
 
     private SeatGroup GroupOf(List<Choice> choices)

@@ -7,10 +7,15 @@ namespace Apparat.Reviewing.Asking;
 internal sealed class FactAnswers(Inquiry asked, RuleIndex rules)
 {
     private readonly LinkWording _names = new(rules.Book);
+    private readonly bool _asksWhoChooses = PlainClaim.ChosenBodyIn(asked, rules.Book) is not null;
 
+    // The name of a body may have several words.
     private bool HasOneTopic =>
-        Inquiry.TopicsIn(asked.Asking).Count(topic => !topic.Any(PassageSearch.IsSubject)) <= 1
-        && asked.AskedSubjects.Intersect(DecisionSubjects.All).Count() <= 1;
+        _asksWhoChooses
+        || (
+            Inquiry.TopicsIn(asked.Asking).Count(topic => !topic.Any(PassageSearch.IsSubject)) <= 1
+            && asked.AskedSubjects.Intersect(DecisionSubjects.All).Count() <= 1
+        );
 
     /// <summary>Null if it is about no row, or if a quotation is the safer answer.</summary>
     public RuleAnswer? Find()
@@ -51,12 +56,19 @@ internal sealed class FactAnswers(Inquiry asked, RuleIndex rules)
     {
         var asksForTheRow = rows[0] switch
         {
+            SeatRow seats when _asksWhoChooses && IsWholeArrow(seats) => true,
+            SeatRow seats when _asksWhoChooses && !BodyIds.IsMain(seats.Body) => false,
             PowerRow or SeatRow or FirstPeriodRow => asked.Cues.Contains(Cue.AskWho) && HasClosestSentence(rows),
             TermRow or SizeRow => NamedPartyReader.In(asked.Stems).SetEquals([rows[0].Key.Body]),
             _ => false,
         };
         return asksForTheRow && HasOneTopic && asked.Story is [] && !rows.Exists(row => rules.Book.LimitsOf(row).Leeway >= Leeway.Hedged);
     }
+
+    // These are the arrows that "lint" draws. Of other bodies, the reader of links may have read only a part.
+    private bool IsWholeArrow(SeatRow seats) =>
+        seats is { IsSure: true, Groups: [{ Amount: SeatCountQualifier.Rest }] }
+        && new Chain(rules.Book).Links.Exists(link => link.Rows.Contains(seats));
 
     private bool HasClosestSentence(List<Row> rows) => rules.Closest(asked, 1).Intersect(rows.SelectMany(row => rules.Of(row))).Any();
 
@@ -70,6 +82,8 @@ internal sealed class FactAnswers(Inquiry asked, RuleIndex rules)
         return row switch
         {
             PowerRow power => new PowerWording(rules.Book).Say(power),
+            SeatRow { Groups: [{ Verb: SeatGroup.VerbOfSitters, Amount: SeatCountQualifier.Rest }] } seats =>
+                $"Who sits on {body}: {Describe(seats)}",
             SeatRow seats => $"Who chooses {body}: {Describe(seats)}",
             FirstPeriodRow first => $"Who chooses {body} at first, {first.Period}: {Describe(first.Seats)}",
             TermRow => $"The term of {body}: {FactWording.Of(row)}",

@@ -7,10 +7,7 @@ internal static class InquiryWording
 {
     public static string Of(Inquiry inquiry, RuleIndex rules)
     {
-        var body =
-            inquiry.Forum == Forum.Unknown
-                ? ""
-                : $" of {(inquiry.OtherBody is { } other ? Model.Organ.WithArticle(rules.Book.NameOf(other)) : rules.NameOf(inquiry.Forum))}";
+        var body = inquiry.Forum == Forum.Unknown ? "" : $" of {BodyOf(inquiry, rules)}";
         var meeting =
             inquiry.Subjects.Contains(Subject.Special) ? "a special meeting"
             : inquiry.Subjects.Contains(Subject.Annual) ? "the annual meeting"
@@ -33,6 +30,11 @@ internal static class InquiryWording
         return inquiry.Kind == InquiryKind.Other ? "" : string.Join(' ', numbers.Prepend(question));
     }
 
+    private static string BodyOf(Inquiry inquiry, RuleIndex rules) =>
+        inquiry.OtherBody is { } other ? Model.Organ.WithArticle(rules.Book.NameOf(other))
+        : rules.Book.Conference is null ? rules.NameOf(inquiry.Forum)
+        : rules.NameOfHolder(DecisionPicker.RowFor(inquiry, rules), inquiry.Forum);
+
     public static string Label(Counted what, Forum forum) =>
         what switch
         {
@@ -49,9 +51,11 @@ internal static class InquiryWording
             _ => what.ToString(),
         };
 
-    public static string AskFor(Counted what, Forum forum) =>
+    public static string AskFor(Counted what, Forum forum, RuleRow rule) =>
         what switch
         {
+            Counted.Members when rule.Readings is [{ CountsDelegates: true }, ..] =>
+                "How many delegates are there? Add it, as in “we have 80 delegates”.",
             Counted.Members when forum == Forum.Board => "How many are in office? Add it, as in “we have 7 directors”.",
             Counted.Members => "How many members have you? Add it, as in “we have 80 members”.",
             Counted.Present => "How many are present? Add it, as in “12 are present”.",

@@ -38,7 +38,7 @@ internal static class RequirementWording
             MeetingNumber.Cast or MeetingNumber.No when !asked.WantsNumber => Counted.Against,
             _ => Counted.Present,
         };
-        return new($"{SayRule(row)} {InquiryWording.AskFor(what, asked.Forum)}") { Missing = what };
+        return new($"{SayRule(row)} {InquiryWording.AskFor(what, asked.Forum, row)}") { Missing = what };
     }
 
     // A second figure of a drafted sentence may have to be added to the first, or be the one that is asked for.

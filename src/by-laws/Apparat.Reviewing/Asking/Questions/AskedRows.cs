@@ -14,6 +14,8 @@ internal static class AskedRows
     private static Row?[] Find(Inquiry asked, RuleIndex rules)
     {
         var book = rules.Book;
+        if (PlainClaim.ChosenBodyIn(asked, book) is { } chosen)
+            return SeatsOf(chosen, book);
         var seated = SeatedIn(asked);
         return (PlainClaim.AskedIn(asked, book)?.Rule ?? RuleNamedIn(asked, seated)) switch
         {

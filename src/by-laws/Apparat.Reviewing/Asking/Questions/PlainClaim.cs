@@ -28,6 +28,8 @@ internal sealed record PlainClaim(string Body, string Rule)
         (Cue.PlainVacancy, RuleIds.Vacancy),
     ];
 
+    private static readonly string[] ChoosingVerbs = ParsedText.Of("elect appoint choose chosen pick select").Stems;
+
     /// <summary>Null if the sentence that asks says anything else.</summary>
     public static PlainClaim? AskedIn(Inquiry asked, Rulebook book) =>
         asked.Asking is [var first, ..] && PhraseList.Cues.Lists(Cue.PlainVerb, first) ? In(asked.Asking, book) : null;
@@ -40,15 +42,32 @@ internal sealed record PlainClaim(string Body, string Rule)
             from verb in Enumerable.Range(0, words.Length)
             from deed in Deeds
             where AreJust(deed.Words, words[verb..])
-            let body = deed.Rule == Proxies && AreJust(Cue.PlainMember, words[..verb]) ? BodyIds.Members : BodyNamed(words[..verb], book)
+            let body = deed.Rule == Proxies && AreJust(Cue.PlainMember, words[..verb])
+                ? BodyIds.Members
+                : BodiesNamed(words[..verb], book).FirstOrDefault()
             where body is not null
             select new PlainClaim(body, deed.Rule);
         return claims.FirstOrDefault();
     }
 
-    private static string? BodyNamed(string[] words, Rulebook book) =>
-        book.Bodies.FirstOrDefault(body => WithoutFillers(ParsedText.Of(body.Name).Stems).SequenceEqual(words))?.Id
-        ?? Array.Find(Roles, role => AreJust(role.Words, words)).Id;
+    /// <summary>The id of the body in "who appoints the Treasurer?" or "how is the Council elected?"; null if it asks anything else.</summary>
+    public static string? ChosenBodyIn(Inquiry asked, Rulebook book) =>
+        WithoutFillers(asked.Asking) switch
+        {
+            ["who", var verb, .. var name] when ChoosingVerbs.Contains(verb) => SeatedBodyNamed(name, book),
+            ["how", "is" or "are" or "be", .. var name, var verb] when ChoosingVerbs.Contains(verb) => SeatedBodyNamed(name, book),
+            _ => null,
+        };
+
+    // The meeting of the members may have the name of a conference, which alone has seats.
+    private static string? SeatedBodyNamed(string[] words, Rulebook book) =>
+        BodiesNamed(words, book).FirstOrDefault(body => book.SeatsOf(body) is not null);
+
+    private static IEnumerable<string> BodiesNamed(string[] words, Rulebook book) =>
+        book
+            .Bodies.Where(body => WithoutFillers(ParsedText.Of(body.Name).Stems).SequenceEqual(words))
+            .Select(body => body.Id)
+            .Concat(Roles.Where(role => AreJust(role.Words, words)).Select(role => role.Id));
 
     private static string[] WithoutFillers(string[] stems) =>
         Array.FindAll(stems, stem => stem is not ("the" or "our" or "," or "." or "?") && !PhraseList.Cues.Lists(Cue.PlainVerb, stem));

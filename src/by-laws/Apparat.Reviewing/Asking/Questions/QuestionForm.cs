@@ -78,6 +78,10 @@ internal sealed class QuestionForm(Inquiry asked, RuleIndex rules)
             yield return Circumstance.MoreMayHaveCome;
         if (asked[Counted.Absent] > 0)
             yield return Circumstance.SomeAreAbsent;
+        if (asked.Measures.Contains("member"))
+            yield return Circumstance.CountsMembers;
+        else if (asked.Measures.Overlaps(ParsedText.Of("delegates").Stems))
+            yield return Circumstance.CountsDelegates;
         if (asked[Counted.Remote] > 0)
             yield return Circumstance.SomeAreRemote;
         if (asked.OnCounting.Contains(MeetingPhrase.SomeLeft))

@@ -79,7 +79,11 @@ internal sealed class ProvisoReader(RuleIndex rules)
         if (IsOdd(count))
             yield return new($"whether the figure is really {count.InWords}") { ChangesFigure = true };
         if (count is { Purpose: CountPurpose.Quorum, Amount.IsShare: true } && OfDelegates.IsIn(count.Source.Words.Tokens))
-            yield return new("whether you gave the number of delegates, since only delegates count") { ChangesFigure = true };
+            yield return new("whether you gave the number of delegates, since only delegates count")
+            {
+                ChangesFigure = true,
+                Unless = Circumstance.CountsDelegates,
+            };
         foreach (var near in rules.Around(count.Source, Reach))
         {
             if (near.Cues.Contains(Cue.Uncounted))

@@ -162,6 +162,10 @@ internal sealed class RuleIndex
     /// <summary>"the Board".</summary>
     public string NameOf(Forum forum) => Organ.WithArticle(forum == Forum.Board ? Page.Names.Board : Page.Names.Members);
 
+    /// <summary>The same, unless the row is that of a conference of delegates.</summary>
+    public string NameOfHolder(Row row, Forum forum) =>
+        Book.Conference is { } conference && conference.Has(row) ? Organ.WithArticle(conference.Name) : NameOf(forum);
+
     /// <summary>The sentences under the same heading that stand at most so far from one, with that one.</summary>
     public IEnumerable<RuleSentence> Around(RuleSentence provision, int reach) =>
         All[Math.Max(0, provision.Index - reach)..Math.Min(All.Length, provision.Index + reach + 1)]

@@ -37,7 +37,7 @@ internal sealed record Procedure(Forum Forum, IReadOnlyList<RuleSentence> Ground
             return new(asked.Forum, rules.Of(way), [])
             {
                 Question =
-                    $"Who can change these rules? Apparat's guess is {rules.NameOf(asked.Forum)} ({rules.Cite(rules.Of(way)[0])}). Confirm or correct that on the page of rules, and it gives the steps.",
+                    $"Who can change these rules? Apparat's guess is {rules.NameOfHolder(way, asked.Forum)} ({rules.Cite(rules.Of(way)[0])}). Confirm or correct that on the page of rules, and it gives the steps.",
             };
         var steps = CardSteps.Of(card, FormFor(card, asked)).ToList();
         steps.Add(FurtherReadingStep.Of(rules, steps, card.Reading.IsEmpty ? SearchFor(way, rules) : card.Reading));
