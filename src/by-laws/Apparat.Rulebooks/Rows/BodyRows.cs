@@ -68,8 +68,8 @@ internal sealed record MonthRow(string Body) : Row(new RuleKey(Body, "month"));
 /// <summary>Whether some changes of the rules are forbidden, or harder than others.</summary>
 internal sealed record EntrenchmentRow(bool IsEntrenched) : Row(new RuleKey(BodyIds.Members, "entrenchment"));
 
-/// <summary>A body of delegates that meets where other rules have a general meeting. The row's sentences are those on its meetings.</summary>
-/// <remarks>The rules of a general meeting stand under the id of the members, whoever sits there. This row says which of them are the conference's.</remarks>
+/// <summary>A body of delegates that meets where other rules have a general meeting. Its sources are the sentences on its meetings.</summary>
+/// <remarks>The rules of a general meeting stand under the id of the members, whoever sits there. <see cref="Has"/> says which of them are the conference's.</remarks>
 /// <param name="Conference">The id of that body.</param>
 /// <param name="Name">Its name.</param>
 internal sealed record ConferenceRow(string Conference, string Name) : Row(new RuleKey(BodyIds.Members, "conference"))
