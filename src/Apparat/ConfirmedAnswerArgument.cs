@@ -86,9 +86,7 @@ internal sealed record ConfirmedAnswerArgument(string Id, string? Words = null, 
         };
 
     private SavedAnswers AddName(ScenarioDraft draft) =>
-        Name is null
-        || draft.Page.NameChoices[Id].Contains(Name, StringComparer.Ordinal)
-        || (Name.Length > 0 && LearnedAnswers.IsIn(draft.Source, Name))
+        Name is null || draft.Page.NameChoices[Id].Contains(Name, StringComparer.Ordinal) || (Name.Length > 0 && draft.Source.HasName(Name))
             ? SavedAnswersEditor.Name(draft, Id, Name ?? draft.Page.Names.Of(Id))
             : throw new ByLawException($"The document does not name \"{Name}\". Write the name as it stands there.");
 

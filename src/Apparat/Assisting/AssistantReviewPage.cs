@@ -7,7 +7,7 @@ namespace Apparat.Assisting;
 /// <summary>An assistant's review as a page to print. It says whose reading it is, and shows each sentence as the document has it.</summary>
 internal static class AssistantReviewPage
 {
-    public static string Render(QuotableDocument document, string assistant, CheckedWeakPoint[] points)
+    public static string Render(QuotableDocument document, string assistant, CheckedPoint[] points)
     {
         var title = document.Draft.Source.Document.Title;
         var marked = points.Count(point => point.Doubts.Any());
@@ -30,7 +30,7 @@ internal static class AssistantReviewPage
         return $"{HtmlFragments.Head($"Assistant's review: {title}", "review.css")}{body}\n</main>\n</body>\n</html>\n";
     }
 
-    private static Html Section(int number, CheckedWeakPoint point, QuotableDocument document) =>
+    private static Html Section(int number, CheckedPoint point, QuotableDocument document) =>
         Html.In(
             point.Severity switch
             {

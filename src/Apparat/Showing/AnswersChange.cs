@@ -26,7 +26,7 @@ internal sealed record AnswersChange
 
     public GivenAnswer? Answer { get; init; }
 
-    public GivenWeakPointVerdict? Verdict { get; init; }
+    public GivenVerdict? Verdict { get; init; }
 
     public GivenRule? Rule { get; init; }
 
@@ -92,8 +92,7 @@ internal sealed record AnswersChange
     }
 
     private static string Named(ScenarioDraft draft, string typed) =>
-        typed.Trim() is [_, ..] name
-        && (draft.Page.NameChoices.Values.Any(names => names.Contains(name)) || LearnedAnswers.IsIn(draft.Source, name))
+        typed.Trim() is [_, ..] name && (draft.Page.NameChoices.Values.Any(names => names.Contains(name)) || draft.Source.HasName(name))
             ? name
             : throw new ByLawException($"The document does not name “{typed}”. Write the name as it stands there.");
 }
@@ -131,7 +130,7 @@ internal sealed record GivenAnswer(string Id, string Answer, string[] Sentences)
 }
 
 /// <summary>Whether the weak point behind the question with this key is there.</summary>
-internal sealed record GivenWeakPointVerdict(string Key, bool IsThere)
+internal sealed record GivenVerdict(string Key, bool IsThere)
 {
     public OpenQuestion Among(ByLawReview review) =>
         review.Questions.FirstOrDefault(open => open.Key == Key) ?? throw new ByLawException("This question is no longer open.");

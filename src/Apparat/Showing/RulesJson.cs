@@ -69,7 +69,7 @@ internal static class RulesJson
             ["text"] = wording.Say(fact),
             ["status"] = PageWording.Of(fact.Certainty),
             ["sure"] = fact.Certainty != Certainty.PleaseCheck,
-            ["roughly_sure"] = fact.IsRoughlySure,
+            ["roughly_sure"] = fact.Trust == Trust.Sure,
             ["suggested"] = fact.Certainty == Certainty.ReadByModel,
             ["share_of"] = (fact.Question.Kind == AnswerKind.Vote ? fact.Answer.Count?.Base : null) switch
             {

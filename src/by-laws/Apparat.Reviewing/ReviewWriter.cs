@@ -25,7 +25,7 @@ internal static class ReviewWriter
             where !wanted.Findings.IsEmpty
             select new PointWriter(rules, wanted)
         ).ToList();
-        var proofread = SlipWeakPointWriter.Of(rules.Slips.Where(isWanted)).ToList();
+        var proofread = SlipWriter.Of(rules.Slips.Where(isWanted)).ToList();
         ImmutableArray<WeakPoint> points =
         [
             .. all.Where(one => one.Point.IsWeakPoint)

@@ -24,7 +24,7 @@ public sealed class ReadChooserCases
     [Theory]
     [MemberData(nameof(CaseFile.In), "rulebooks/names.txt", MemberType = typeof(CaseFile))]
     public void A_text_says_who_is_who(string file, int number) =>
-        CaseFile.Holds(file, number, input => [$"{RoleNameFinder.In(Rowers.Read(string.Join(' ', input)), CancellationToken.None)}"]);
+        CaseFile.Holds(file, number, input => [$"{Rowers.Read(string.Join(' ', input)).FindRoles(CancellationToken.None)}"]);
 
     [Theory]
     [InlineData("The Mayor appoints the Board", "Mayor > chooses > board (outside)")]

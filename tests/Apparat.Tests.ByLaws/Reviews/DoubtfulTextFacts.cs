@@ -34,7 +34,7 @@ public sealed class DoubtfulTextFacts
         Assert.Superset(new HashSet<string> { "GAP004", "BAL004", "TEN001" }, RulesOf(whole).ToHashSet());
         Assert.Empty(StatedIn(inPart));
         Assert.Contains("appeal_to", inPart.Review!.Questions.Single(q => q.Key == "CAP003:Board").TurnsOn);
-        Assert.DoesNotContain(Draft(InPart).Page.Facts, fact => fact.Answer.Value.IsSilent && fact.IsRoughlySure);
+        Assert.DoesNotContain(Draft(InPart).Page.Facts, fact => fact.Answer.Value.IsSilent && fact.Trust == Trust.Sure);
         Assert.Equal(("CAP003:Board", Model.Severity.Error), (whole.Review!.WeakPoints[0].Key, whole.Review.WeakPoints[0].Severity));
         Assert.DoesNotMatch("(found|certain that) no clause|No clause|have gaps", Outputs(InPart, "text").First());
         Assert.Contains("read only in part", Badge.Render([inPart]), StringComparison.Ordinal);

@@ -178,7 +178,8 @@ public sealed class FindingOrQuestionFacts : AtTheConsole
     [Fact]
     public void The_quorum_of_a_body_with_an_unusual_name_is_not_sure_to_be_that_of_the_members() =>
         Assert.False(
-            Draft(Read(Text("A quorum is reached when three members of the Stewardship are present."))).Page["members_quorum"].IsRoughlySure
+            Draft(Read(Text("A quorum is reached when three members of the Stewardship are present."))).Page["members_quorum"].Trust
+                == Trust.Sure
         );
 
     [Fact]

@@ -68,7 +68,7 @@ public sealed class RulesPageFacts
     )]
     [InlineData("The Board has no power to require a member to resign from the Club.", "expelled_by", "board")]
     public void A_sentence_that_only_looks_like_a_plain_wording_corrects_nothing(string clause, string id, string wrong) =>
-        Assert.False(Draft(Read(Text(clause))).Page[id] is { IsRoughlySure: true } fact && fact.Answer.Value.Text == wrong);
+        Assert.False(Draft(Read(Text(clause))).Page[id] is { Trust: Trust.Sure } fact && fact.Answer.Value.Text == wrong);
 
     [Theory]
     [InlineData("if the change is recommended by a vote of the Board", "board")]

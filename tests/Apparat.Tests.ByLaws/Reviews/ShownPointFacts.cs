@@ -111,7 +111,7 @@ public sealed class ShownPointFacts
     private static QuotedClause Clause(string id) => new(id, $"Clause {id}", "", IsVerbatim: true);
 
     private static ReviewPoint OfModel(int index, params string[] clauses) =>
-        TopPoints.Of(new ReplyWeakPoint("a danger", "how", "a fix", []), index) with
+        TopPoints.Of(new ReplyPoint("a danger", "how", "a fix", []), index) with
         {
             Clauses = [.. clauses.Select(Clause)],
         };

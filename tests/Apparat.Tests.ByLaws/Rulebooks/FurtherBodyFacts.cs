@@ -7,6 +7,11 @@ public sealed class FurtherBodyFacts
 {
     private const string Committees = "The quorum of the Audit Committee is six. The quorum of the Finance Committee is three.";
 
+    private const string NeedsAnOfficer = "The quorum at a general meeting is ten members, including the President or the Secretary.";
+    private const string NeedsTwoOfficers = "The quorum at a general meeting is ten members, including at least two officers.";
+    private const string NeedsApproval =
+        "These rules may be amended by two thirds of the votes cast at a general meeting, subject to approval by the Dean.";
+
     [Theory]
     [InlineData("The Grounds Committee shall consist of five volunteers.", "How many members does the Grounds Committee have?", "5")]
     [InlineData("The Senate has twelve seats.", "How many seats does the Senate have?", "12")]
@@ -31,6 +36,61 @@ public sealed class FurtherBodyFacts
     )]
     public void No_yes_rests_on_another_body_or_on_half_a_rule(string clause, string question) =>
         Assert.NotEqual(RuleAnswer.Yes, Ask(clause, question).Verdict);
+
+    [Theory]
+    [InlineData("shall consist of the Treasurer and two other members", "3")]
+    [InlineData("is composed of four teachers and two alternates", "4")]
+    [InlineData("shall consist of two teachers, one student and the Secretary", "4")]
+    [InlineData("consists of seven members, four elected members and three appointed members", "7")]
+    [InlineData("shall consist of five members, one of whom shall be a director", "5")]
+    [InlineData("shall consist of not fewer than three nor more than five members", "3 to 5")]
+    [InlineData("shall have at least three members", "at least 3")]
+    [InlineData("shall consist of two members and the heads of the branches", null)]
+    [InlineData("shall consist of two members from each branch", null)]
+    [InlineData("shall have three meetings a year", null)]
+    public void A_size_is_the_sum_of_its_parts_if_all_can_be_counted(string words, string? size) =>
+        Assert.Equal(
+            size,
+            Open($"The Grants Committee {words}.").Book.Find<SizeRow>("grants-committee") is { } row ? FactWording.Of(row) : null
+        );
+
+    [Theory]
+    [InlineData("How big is the Grants Committee?", null)]
+    [InlineData("What is the most people the Grants Committee can have?", "5")]
+    [InlineData("What is the fewest members that the Grants Committee needs?", "3")]
+    [InlineData("How many students are on the Grants Committee?", null)]
+    [InlineData("Can the Grants Committee have four members?", RuleAnswer.Yes)]
+    [InlineData("Can the Grants Committee have six members?", RuleAnswer.No)]
+    [InlineData("Can the Grants Committee have four members, none of them a student?", null)]
+    [InlineData("How many months is a term on the Grants Committee?", "24")]
+    [InlineData("Is the Grants Committee elected for two years?", RuleAnswer.Yes)]
+    [InlineData("Is the Grants Committee elected for three years?", RuleAnswer.No)]
+    [InlineData("Does the Chair of the Grants Committee serve two years?", null)]
+    [InlineData("How many years in a row can I serve on the Grants Committee?", null)]
+    public void A_question_on_seats_or_terms_gets_a_verdict_only_on_the_figure_that_was_read(string question, string? verdict) =>
+        Assert.Equal(
+            verdict,
+            Ask(
+                "The Grants Committee consists of three to five members. The members elect the Grants Committee for two years.",
+                question
+            ).Verdict
+        );
+
+    [Theory]
+    [InlineData(NeedsAnOfficer, "20 members came to the general meeting, including the Secretary. Was that a quorum?", RuleAnswer.Yes)]
+    [InlineData(
+        NeedsAnOfficer,
+        "20 members came to the general meeting, but neither the President nor the Secretary. Was that a quorum?",
+        RuleAnswer.No
+    )]
+    [InlineData(NeedsAnOfficer, "20 members came to the general meeting, including the Treasurer. Was that a quorum?", null)]
+    [InlineData(NeedsTwoOfficers, "20 members came to the general meeting, including 3 officers. Was that a quorum?", RuleAnswer.Yes)]
+    [InlineData(NeedsTwoOfficers, "20 members came to the general meeting, including just one officer. Was that a quorum?", RuleAnswer.No)]
+    [InlineData(NeedsApproval, "The members voted 20 for and 2 against an amendment, and the Dean approved. Did it pass?", RuleAnswer.Yes)]
+    [InlineData(NeedsApproval, "The members voted 20 for and 2 against an amendment, but the Dean said no. Did it pass?", RuleAnswer.No)]
+    [InlineData(NeedsApproval, "The members voted 20 for and 2 against an amendment. Did it pass?", null)]
+    public void A_second_condition_is_met_or_missed_only_if_the_question_says_so(string clause, string question, string? verdict) =>
+        Assert.Equal(verdict, Ask(clause, question).Verdict);
 
     [Fact]
     public void Bounds_on_the_officers_are_no_bounds_on_the_quorum()

@@ -1,5 +1,6 @@
 using Apparat.Reviewing.Asking;
 using Apparat.Reviewing.Page;
+using Apparat.Reviewing.Readers;
 using static Apparat.Tests.MarkedRulebook;
 
 namespace Apparat.Tests;
@@ -76,7 +77,7 @@ public sealed class LimitCases
             $"{row.LeewayAsRead}",
             row.Unweighed.IsEmpty ? "" : $"not weighed{Cite(row.Unweighed)}",
             .. row.Conditions.Select(one => $"“{one.Text}”{Cite(one.Sources)}"),
-            row is PowerRow { IsBorneOut: false, Key.Body: not BodyIds.Automatic } ? "not borne out" : "",
+            row is PowerRow { Trust: Trust.Unsupported, Key.Body: not BodyIds.Automatic } ? "not borne out" : "",
             row is RuleRow { NeedsOfficers: true } ? "needs officers" : "",
         ]);
     }

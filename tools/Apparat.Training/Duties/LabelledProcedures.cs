@@ -3,6 +3,7 @@ using System.Text;
 using Apparat.Importing;
 using Apparat.Reviewing.Asking;
 using Apparat.Reviewing.Page;
+using Apparat.Reviewing.Readers;
 
 namespace Apparat.Training.Duties;
 

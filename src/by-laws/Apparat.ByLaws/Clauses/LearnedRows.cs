@@ -6,7 +6,7 @@ using static Apparat.Rulebooks.Chains.ClauseAnswer;
 
 namespace Apparat.ByLaws.Clauses;
 
-/// <summary>The rows that the learned answers propose. Each is a guess with its chance: <see cref="RowArbiter"/> says which are sure.</summary>
+/// <summary>The rows that the learned answers propose. Each is a guess with its chance: <see cref="ChainWeighingStep"/> says which are sure.</summary>
 internal sealed class LearnedRows(LearnedClauses learned, RowNames names)
 {
     private const int MostTried = 5;

@@ -14,9 +14,6 @@ internal static class QuestionReader
     private const double WorthReading = 0.1;
     private const double SureOfName = 0.8;
 
-    // In a close call a rule goes before silence, since its clause shows at a glance whether it is right.
-    private const double WeightOfSilence = 0.75;
-
     /// <param name="sentences">The sentences that are rules.</param>
     /// <param name="reading">What the sentence reader made of them, as evidence.</param>
     /// <param name="names">Who is who, if the user has said so.</param>
@@ -106,7 +103,7 @@ internal static class QuestionReader
             .. choices
                 .Zip(probabilities, (choice, probability) => choice.Value is null ? null : choice.Value with { Probability = probability })
                 .OfType<AnswerOption>()
-                .OrderByDescending(option => option.Probability * (option.Answer.IsSilent ? WeightOfSilence : 1)),
+                .OrderByDescending(option => option.Weight),
         ];
         var deciding = options
             .Where((o, rank) => rank == 0 || o.Probability >= WorthReading)

@@ -23,6 +23,9 @@ internal static class PhraseList
     /// <summary>What speaks for a reading of a question.</summary>
     public static PhraseList<Clue> Clues => field ??= new("clues.txt", Clue.Find, Cues.NamedWords);
 
+    /// <summary>What a question on the seats of a body asks.</summary>
+    public static PhraseList<SeatPhrase> Seats => field ??= new("seats.txt", SeatPhrase.Find);
+
     /// <summary>What a valid vote needs.</summary>
     public static PhraseList<StepPhrase> Steps => field ??= new("steps.txt", StepPhrase.Find);
 

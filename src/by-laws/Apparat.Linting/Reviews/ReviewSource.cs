@@ -109,8 +109,8 @@ public sealed record ReviewSource(ImmutableArray<CitedSentence> Sentences)
         };
 }
 
-/// <summary>The chance that a document has a loophole, that it is then the worst, and whether its likeliest sentence shows it.</summary>
-internal sealed record SuspectedLoophole(double Chance, double Gravity, bool IsBorneOut);
+/// <summary>The chance that a document has a loophole, that it is then the worst, and whether its likeliest sentence fails to show it.</summary>
+internal sealed record SuspectedLoophole(double Chance, double Gravity, bool FailsQuoteCheck);
 
 /// <summary>One sentence of a document.</summary>
 /// <param name="Id">The id of its clause in the scenario.</param>

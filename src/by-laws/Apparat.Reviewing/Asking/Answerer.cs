@@ -65,6 +65,7 @@ internal sealed class Answerer(ScenarioDraft draft, CancellationToken cancel)
     {
         var answer =
             TallyAndDeadlineAnswers.To(asked, Rules)
+            ?? new SeatAnswers(asked, Rules).Find()
             ?? WithWayOn(FromRows(asked) ?? new SilenceAnswers(asked, Rules).Find() ?? Quote(asked), asked);
         return Presented(new HolderCheck(Rules).Of(answer, asked), asked);
     }

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Apparat.ByLaws;
 using Apparat.English;
 using Apparat.Reviewing.Page;
+using Apparat.Reviewing.Readers;
 
 namespace Apparat.Importing;
 
@@ -14,17 +15,17 @@ internal static class Drafter
         var source = IRuleSource.For(document, choices, cancel);
         var page = source.Read().ToPage(new(document));
         var frames = (source as BuiltInReader)?.Frames;
-        var choosers = new FurtherChoosers(page.Rulebook);
-        var framed = frames is null ? [] : choosers.KeptApart(source.Bodies);
-        choices = WithSizesUnder(new RulebookBodies(choosers.Book, page.Names, choices.Sizes, framed).Names, choices);
-        var bodies = new RulebookBodies(choosers.Book, page.Names, choices.Sizes, framed);
+        var book = RulebookToScenario.WithChainStated(page.Rulebook);
+        var framed = frames is null ? [] : source.Bodies;
+        choices = WithSizesUnder(new RulebookBodies(book, page.Names, choices.Sizes, framed).Names, choices);
+        var bodies = new RulebookBodies(book, page.Names, choices.Sizes, framed);
         // A rule names bodies by their place in a charter, so those are declared first.
         var declared =
             frames is null
                 ? new(document.WithoutRules(bodies.All()), ImportChoices.None with { Sizes = choices.Sizes }, bodies.All(), cancel)
             : bodies.All().SequenceEqual(source.Bodies) ? frames
             : new(frames.Document, choices, bodies.All(), cancel);
-        var rules = new RulebookToScenario(choosers.Book, bodies, declared.Scenario.Charter);
+        var rules = new RulebookToScenario(book, bodies, declared.Scenario.Charter);
         var draft = frames is not null
             ? declared
             : new(
@@ -36,7 +37,7 @@ internal static class Drafter
                 cancel
             );
         // Only a frame or a person's reading of one sentence can say something that is in no row.
-        var remainder = new FrameRemainder(choosers.Book, new(declared.Scenario.Charter, bodies.Names), draft, [.. rules.Write()]);
+        var remainder = new FrameRemainder(book, new(declared.Scenario.Charter, bodies.Names), draft, [.. rules.Write()]);
         if (frames is not null || !choices.Sentences.IsEmpty)
         {
             var clauses = new FramedClauses(draft, remainder, bodies.Names);

@@ -55,6 +55,16 @@ public sealed record ImportedDocument(
                     : LinkReader.Read(Sources, FindClauses(cancel).Select(clause => clause.Index), board, cancel)
         );
 
+    /// <summary>Who is who, unless somebody has said so.</summary>
+    internal RoleNames FindRoles(CancellationToken cancel) =>
+        ReadLinks(null, cancel).AssignRoles(ReadQuestions(null, cancel), isAllRead: !FindUnread(cancel).AreSeveral);
+
+    /// <summary>Whether a name stands in it. "Officers" and the like may also be what Apparat calls a body that has none.</summary>
+    internal bool HasName(string name) =>
+        Reading.Bodies.Any(body => AnswerDetailReader.IsCalled(body, name))
+        || Sentences.Any(s => s.Text.Contains(name, StringComparison.OrdinalIgnoreCase))
+        || (HasBuiltInReading && AnswerRoles.Named.Any(role => ReadQuestions(null, CancellationToken.None).Names.Of(role) == name));
+
     /// <summary>Its bodies, and which of them each sentence is about.</summary>
     internal BodyScopes ReadBodies(RoleNames names, CancellationToken cancel) =>
         _scopes.GetOrAdd(

@@ -2,6 +2,7 @@ using Apparat.Model;
 using Apparat.Reviewing.Asking;
 using Apparat.Reviewing.Meetings;
 using Apparat.Reviewing.Page;
+using Apparat.Rulebooks.Chains;
 using Apparat.Vocabulary;
 using Apparat.Vocabulary.Limits;
 using Apparat.Vocabulary.Powers;
@@ -45,8 +46,30 @@ internal sealed class RulebookToScenario(Rulebook book, RulebookBodies bodies, C
     /// <summary>For a scenario that has its bodies already.</summary>
     public static RulebookToScenario For(Rulebook book, ScenarioToPage roles)
     {
-        var whole = new FurtherChoosers(book).Book;
+        var whole = WithChainStated(book);
         return new(whole, new(whole, roles.Names, [], []), roles.Charter);
+    }
+
+    /// <summary>
+    /// A scenario takes the built-in reader's seats from the frames, which know only the members, the board and the chair. Where the chain
+    /// passes through further bodies, its sure rows are marked as stated, and the scenario is written from those.
+    /// </summary>
+    public static Rulebook WithChainStated(Rulebook book)
+    {
+        if (book.IsReadByModel || new Chain(book) is not { Ends: not ChainEnd.Unknown, Proof: { } proof } chain)
+            return book;
+        var line = chain.MainLine.Union(proof.LineTo(BodyIds.Board)).ToList();
+        var bodies = line.SelectMany(link => new[] { link.From, link.To }).ToHashSet();
+        // The frames know nominating committees well.
+        return
+            line.TrueForAll(link => link.Kind == LinkKind.Chooses) && bodies.Any(body => !BodyIds.IsMain(body) && !book.IsElectorate(body))
+            ? book with
+            {
+                Rows = [.. book.Rows.Select(row => IsOfChain(row) ? row with { IsDraft = false } : row)],
+            }
+            : book;
+
+        bool IsOfChain(Row row) => row is SeatRow or SizeRow or BodyRow && row.Certainty == Certainty.Sure && bodies.Contains(row.Key.Body);
     }
 
     // Of the figures that the built-in reader only guesses, a scenario takes the quorums and those that the page shows.

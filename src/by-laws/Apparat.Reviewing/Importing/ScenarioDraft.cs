@@ -82,7 +82,7 @@ public sealed record ScenarioDraft(
             Drafted = Scenario.Charter,
             Loopholes = Page.Loopholes.ToImmutableDictionary(
                 one => one.Kind.Id(),
-                one => new SuspectedLoophole(LoopholeQuestionPicker.Pool(Page, one), one.Read.Gravity, one.IsBorneOut)
+                one => new SuspectedLoophole(LoopholeQuestionPicker.Pool(Page, one), one.Read.Gravity, one.FailsQuoteCheck)
             ),
             Slips = Slips,
             FindPlaces = new(() => ClausePlaces.Of(Source)),

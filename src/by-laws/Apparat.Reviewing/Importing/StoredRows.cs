@@ -5,6 +5,7 @@ using Apparat.Reviewing;
 using Apparat.Reviewing.Asking;
 using Apparat.Reviewing.Page;
 using Apparat.Reviewing.Points;
+using Apparat.Reviewing.Readers;
 using Apparat.Vocabulary;
 
 namespace Apparat.Importing;
@@ -93,7 +94,7 @@ internal static class StoredRows
         return new(
             Row.UsualChance,
             TopPoints.UsualGravity,
-            checks.IsFromRows || first.All(words => test.Shows(words.Citation, words.Text, document.After(words.Id)))
+            !checks.IsFromRows && first.Any(words => !test.Shows(words.Citation, words.Text, document.After(words.Id)))
         );
     }
 

@@ -1,5 +1,6 @@
 using Apparat.Reviewing.Asking;
 using Apparat.Reviewing.Page;
+using Apparat.Reviewing.Readers;
 
 namespace Apparat.Reviewing.Meetings;
 

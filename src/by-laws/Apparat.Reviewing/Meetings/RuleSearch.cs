@@ -409,9 +409,9 @@ internal sealed class RuleSearch(RuleIndex rules, string body, Subject? occasion
         };
     }
 
-    // A rule on all decisions does not become one on a matter that only an earlier clause names. An expulsion mostly takes no more.
+    // A rule on all decisions does not become one on a matter that only an earlier clause names.
     private static bool IsForAllBusinessAfter(Subject matter, RuleSentence sentence) =>
-        matter != Subject.Expel && sentence.Cues.Contains(Cue.AnyBusiness) && sentence.About(matter) is > 0 and < Clearly;
+        sentence.Cues.Contains(Cue.AnyBusiness) && sentence.About(matter) is > 0 and < Clearly;
 
     /// <summary>Under the heading of the board or a committee, "the members present" are its own.</summary>
     public bool IsUnderOtherBody(RuleSentence sentence) =>

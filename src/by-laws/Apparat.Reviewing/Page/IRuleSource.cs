@@ -1,5 +1,6 @@
 using Apparat.ByLaws;
 using Apparat.Importing;
+using Apparat.Reviewing.Readers;
 
 namespace Apparat.Reviewing.Page;
 

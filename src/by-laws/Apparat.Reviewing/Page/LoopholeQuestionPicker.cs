@@ -16,8 +16,8 @@ internal sealed record PageLoophole(LoopholeReading Read, ImmutableArray<Passage
     /// <summary>Whether a sentence says it in so many words, so that nobody needs to be asked.</summary>
     public bool IsPlain { get; init; }
 
-    /// <summary>Whether its likeliest sentence would show it to a reader.</summary>
-    public bool IsBorneOut { get; init; } = true;
+    /// <inheritdoc cref="Row.FailsQuoteCheck"/>
+    public bool FailsQuoteCheck { get; init; }
 }
 
 /// <summary>Chooses the few loopholes that a review asks about.</summary>
@@ -71,7 +71,9 @@ internal static class LoopholeQuestionPicker
             .OrderByDescending(one => one.Read.Weight)
             .ToLookup(one => FactOn(page, one) is { } fact && GivesThePower(fact.Answer.Value));
         var others = likely[false]
-            .Where(one => FactOn(page, one) is not { } fact || one.Read.Probability >= (fact.IsRoughlySure ? AgainstSure : AgainstUnsure))
+            .Where(one =>
+                FactOn(page, one) is not { } fact || one.Read.Probability >= (fact.Trust == Trust.Sure ? AgainstSure : AgainstUnsure)
+            )
             .Take(Most)
             .Where(one => FactOn(page, one) is not ({ IsGiven: true } or { IsCorrected: true }));
         var farFetched = page.Loopholes.Where(one => IsFarFetched(page, one)).Select(one => one with { Passages = [] });
@@ -101,8 +103,7 @@ internal static class LoopholeQuestionPicker
     /// <summary>Whether neither reader believes in a power that the page guesses at.</summary>
     public static bool IsFarFetched(RulesPage page, PageLoophole one) =>
         one is { Kind: Loophole.Expelling or Loophole.Amending, Read.Probability: < DoubtfulLoophole }
-        && FactOn(page, one)
-            is { IsRoughlySure: false, IsCorrected: false, Dispute: null, Answer.Probability: > 0 and < DoubtfulAnswer } fact
+        && FactOn(page, one) is { Trust: Trust.Guess, IsCorrected: false, Dispute: null, Answer.Probability: > 0 and < DoubtfulAnswer } fact
         && GivesThePower(fact.Answer.Value);
 
     /// <summary>The chance that a loophole is there. Where the page asks about the same power, the log-odds of both readers are pooled.</summary>

@@ -57,7 +57,7 @@ internal static class ModelQuestionnaire
             );
         var (passages, refused) = (new PassageIndex(document), ImmutableArray.CreateBuilder<string>());
         var names = AnswersFile.NamesIn(root, Refuse);
-        if (names is not null && !LearnedAnswers.IsIn(document, names.Board))
+        if (names is not null && !document.HasName(names.Board))
         {
             Refuse(root[AnswersFile.NamesKey]!, $"The document does not name “{names.Board}”.");
             names = null;

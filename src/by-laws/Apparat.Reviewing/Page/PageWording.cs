@@ -102,7 +102,7 @@ internal sealed class PageWording(RoleNames names, Rulebook? book = null)
     /// <summary>A line of the page. Only a person can say that the rules are silent: a reader has merely found nothing.</summary>
     public string Say(PageFact fact) =>
         fact is not { Certainty: not Certainty.Confirmed, Answer: { Value.IsSilent: true, Row: null } } ? Say(fact.Question, fact.Answer)
-        : fact.Origin == AnswerOrigin.Model ? $"The reading has nothing on {Topic(fact.Question)}."
+        : fact.IsOfModel ? $"The reading has nothing on {Topic(fact.Question)}."
         : $"Apparat found no clause on {Topic(fact.Question)}.";
 
     public string Say(RuleQuestion question, PageAnswer answer) =>

@@ -19,12 +19,12 @@ internal sealed class RulebookAnswers(Rulebook book, Func<Excerpt, Passage> sent
         var (answer, certainty) =
             (gap is null or { IsDraft: true } ? Find(question, key) : null)
             ?? new(
-                new(CanonicalAnswer.Silent, []),
+                PageAnswer.Silence,
                 gap?.Certainty ?? (book.IsComplete && !NotRequested.Contains(question) ? Certainty.ReadByModel : Certainty.PleaseCheck)
             );
         return new(question, answer, certainty)
         {
-            Origin = book.IsReadByModel && certainty != Certainty.Confirmed ? AnswerOrigin.Model : AnswerOrigin.Learned,
+            IsOfModel = book.IsReadByModel && certainty != Certainty.Confirmed,
             Passages = PassageIndex.FirstApart(answer.Passages),
         };
     }
@@ -165,7 +165,7 @@ internal sealed class RulebookAnswers(Rulebook book, Func<Excerpt, Passage> sent
         return consents is []
             ? certainty is null
                 ? null
-                : new(new(CanonicalAnswer.Silent, []), certainty.Value)
+                : new(PageAnswer.Silence, certainty.Value)
             : new(
                 Name(consents.SelectMany(one => one.Bodies), consents.SelectMany(one => one.Sources)) with
                 {

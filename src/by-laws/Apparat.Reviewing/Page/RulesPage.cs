@@ -50,7 +50,7 @@ internal sealed record RulesPage(string Title, RoleNames Names, Certainty NamesC
 
     /// <summary>Whether enough is understood for a review to mean something: a few rules, or the user's word on who elects and who amends.</summary>
     public bool CanBeJudged =>
-        Facts.Count(f => f.IsRoughlySure && !f.Answer.Value.IsSilent) >= FewestUnderstood
+        Facts.Count(f => f.Trust == Trust.Sure && !f.Answer.Value.IsSilent) >= FewestUnderstood
         || Basics.All(id => this[id].Certainty == Certainty.Confirmed);
 
     public bool HasMembers => this[RuleQuestion.HasMembers].Answer.Value.Text != "no";
@@ -76,10 +76,10 @@ internal sealed record PageFact(RuleQuestion Question, PageAnswer Answer, Certai
     /// <summary>Up to three clauses to read in order to check it: those of the answer, then the likeliest others.</summary>
     public ImmutableArray<Passage> Passages { get; init; } = [];
 
-    /// <summary>Whether at least its <see cref="AnswerParser.Gist"/> is sure: the power, if not its majority.</summary>
-    public bool IsRoughlySure
+    /// <summary>That in its <see cref="AnswerParser.Gist"/>: the power, if not its majority.</summary>
+    public Trust Trust
     {
-        get => field || Certainty != Certainty.PleaseCheck;
+        get => Certainty == Certainty.PleaseCheck ? field : Trust.Sure;
         init;
     }
 
@@ -99,53 +99,57 @@ internal sealed record PageFact(RuleQuestion Question, PageAnswer Answer, Certai
                 : ChanceThat(other => other == Answer.Value)
         );
 
-    /// <summary>The chance that the true answer is of some sort. One that another reader has put first gets at least even odds.</summary>
-    public double ChanceThat(Func<CanonicalAnswer, bool> holds)
-    {
-        var isSettled = Certainty == Certainty.Confirmed || (IsCorrected && Answer.Value.IsSilent);
-        if (isSettled)
-            return holds(Answer.Value) ? 1 : 0;
-        if (Origin == AnswerOrigin.Model)
-            return holds(Answer.Value) ? ChanceOfModel : 0;
-        var least = Origin is not (AnswerOrigin.Guess or AnswerOrigin.Learned) && holds(Answer.Value) ? 0.5 : 0;
-        return Math.Clamp(Others.Prepend(Answer).Where(one => holds(one.Value)).Sum(one => one.Probability), least, 1);
-    }
-
-    /// <summary>Silence is never sure while any reader finds the rule in a sentence.</summary>
-    public PageFact WithDoubtedSilence(Passage sentence) =>
-        this is { Answer.Value.IsSilent: true, IsGiven: false, IsRoughlySure: true }
-            ? this with
-            {
-                Certainty = Certainty.PleaseCheck,
-                IsRoughlySure = false,
-                Passages = PassageIndex.FirstApart(Passages.Prepend(sentence)),
-            }
-            : this;
-
     /// <summary>What the built-in reader finds, against that of a language model; null if there is none.</summary>
     public PageAnswer? Dispute { get; init; }
 
-    /// <summary>Where its answer comes from.</summary>
-    public AnswerOrigin Origin { get; init; }
+    /// <summary>Whether a language model gave it, even if it is now disputed.</summary>
+    public bool IsOfModel { get; init; }
 
-    /// <summary>Whether it comes from a rare wording or from the user's yes or no, which know better than both readers.</summary>
-    public bool IsCorrected => Origin == AnswerOrigin.Corrected;
+    /// <summary>Whether it comes from a plain wording or from the user's yes or no, which leave nothing to ask.</summary>
+    public bool IsCorrected { get; init; }
 
     /// <summary>What one key can choose from: the answer, any that disputes it, the likeliest two others, and silence.</summary>
     public ImmutableArray<PageAnswer> Choices =>
-        [
-            .. Others
-                .Take(2)
-                .Prepend(Dispute ?? Answer)
-                .Prepend(Answer)
-                .Append(new(ByLaws.Questions.CanonicalAnswer.Silent, []))
-                .DistinctBy(a => a.Value),
-        ];
+        [.. Others.Take(2).Prepend(Dispute ?? Answer).Prepend(Answer).Append(PageAnswer.Silence).DistinctBy(a => a.Value)];
+
+    /// <summary>The chance that the true answer is of some sort.</summary>
+    public double ChanceThat(Func<CanonicalAnswer, bool> holds)
+    {
+        if (Certainty == Certainty.Confirmed || (IsCorrected && Answer.Value.IsSilent))
+            return holds(Answer.Value) ? 1 : 0;
+        if (IsOfModel)
+            return holds(Answer.Value) ? ChanceOfModel : 0;
+        return Math.Min(Others.Prepend(Answer).Where(one => holds(one.Value)).Sum(one => one.Probability), 1);
+    }
+
+    /// <summary>The line with another answer first. That gets at least even odds, and the old one stays as a rival.</summary>
+    public PageFact Instead(PageAnswer answer, Certainty certainty = Certainty.PleaseCheck)
+    {
+        var same = Others.Prepend(Answer).ToLookup(one => one.Value == answer.Value);
+        var before = same[true].Sum(one => one.Probability);
+        var (chance, scale) = before < 0.5 ? (0.5, 0.5 / (1 - before)) : (before, 1);
+        return new(Question, answer with { Probability = chance }, certainty)
+        {
+            Others = [.. same[false].Select(other => other with { Probability = other.Probability * scale })],
+            Passages = PassageIndex.FirstApart(answer.Passages.Concat(Passages)),
+        };
+    }
+
+    /// <summary>The line as a rulebook gives it, with the rivals and the doubts of this one.</summary>
+    public PageFact ShownAs(PageFact line) =>
+        line.Answer.Value == Answer.Value && line.Certainty == Certainty
+            ? this with
+            {
+                Answer = line.Answer with { Probability = Answer.Probability },
+            }
+            : Instead(line.Answer, line.Certainty);
 }
 
 /// <summary>An answer with the sentences that give it, the deciding one first. Silence has none.</summary>
 internal sealed record PageAnswer(CanonicalAnswer Value, ImmutableArray<Passage> Passages)
 {
+    public static PageAnswer Silence { get; } = new(CanonicalAnswer.Silent, []);
+
     /// <summary>The row that it stands for, if any.</summary>
     public RuleRow? Row { get; init; }
 
@@ -161,7 +165,7 @@ internal sealed record PageAnswer(CanonicalAnswer Value, ImmutableArray<Passage>
     /// <summary>The conditions on which its rows give this power, in words. With any, no finding may take it for granted.</summary>
     public ImmutableArray<string> Limits { get; init; } = [];
 
-    /// <summary>How likely the learned reader finds it.</summary>
+    /// <summary>How likely the built-in reader finds it.</summary>
     public double Probability { get; init; }
 
     /// <summary>For a vote or an amount, its exact figure: once for each way to take its words, the usual one first.</summary>

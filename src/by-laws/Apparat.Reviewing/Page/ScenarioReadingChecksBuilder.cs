@@ -44,7 +44,7 @@ internal static class ScenarioReadingChecksBuilder
                     page.Loopholes.Where(one => one.IsPlain)
                         .Select(one => KeyValuePair.Create(LoopholeTable.KeyOf(one.Kind), SavedAnswer.Yes))
                 ),
-            RoughlySure = Those(fact => fact is { Certainty: Certainty.PleaseCheck, IsRoughlySure: true }),
+            RoughlySure = Those(fact => fact is { Certainty: Certainty.PleaseCheck, Trust: Trust.Sure }),
             Confirmed = Those(fact => fact.Certainty == Certainty.Confirmed).SetItems(chosen).SetItems(verdicts),
 
             Loopholes = LoopholeQuestionPicker.WorthAsking(page),

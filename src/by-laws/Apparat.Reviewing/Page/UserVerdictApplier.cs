@@ -33,7 +33,7 @@ internal static class UserVerdictApplier
             )
                 continue;
             var power = new CanonicalAnswer(fact.Question.Kind == AnswerKind.Vote ? SavedAnswer.Yes : AnswerRoles.Board);
-            page = page.With(RuleResolver.Weigh(fact, new(new(power, [one.Passages[0]]), AnswerOrigin.Corrected)));
+            page = page.With(Correct(fact, new(power, [one.Passages[0]])));
         }
         foreach (var (rule, about, question, isDenied) in Grounds)
         {
@@ -41,14 +41,24 @@ internal static class UserVerdictApplier
             if (!page.Verdicts.TryGetValue(key, out var isThere))
                 continue;
             if (isThere && IsHeldByLeaders(fact) && verdicts[key].Shown.Any(shown => shown.Id == fact.Answer.Passages.FirstOrDefault()?.Id))
-                page = page.With(RuleResolver.Weigh(fact, new(fact.Answer, AnswerOrigin.Corrected, Certainty.Confirmed)));
+                page = page.With(Correct(fact, fact.Answer, Certainty.Confirmed));
             else if (isThere && !ScenarioReadingChecksBuilder.IsWeak(question, fact.Answer.Value) && FindWeakRival(fact) is { } meant)
-                page = page.With(RuleResolver.Weigh(fact, new(meant, AnswerOrigin.Corrected)));
+                page = page.With(Correct(fact, meant));
             else if (!isThere && isDenied is not null && (saved.Verdicts[key].Asked ?? question.Id) == question.Id)
-                page = page.With(RuleResolver.Strike(fact, answer => isDenied(answer.Value), AnswerOrigin.Corrected));
+                page = page.With(Correct(fact, FindUndenied(fact, isDenied)));
         }
         return page;
     }
+
+    private static PageFact Correct(PageFact fact, PageAnswer answer, Certainty certainty = Certainty.PleaseCheck) =>
+        fact.Instead(answer, certainty) with
+        {
+            IsCorrected = true,
+        };
+
+    // A no does not say what is true, so the next answer is to be checked.
+    private static PageAnswer FindUndenied(PageFact fact, Func<CanonicalAnswer, bool> isDenied) =>
+        fact.Others.Prepend(fact.Answer).Append(PageAnswer.Silence).FirstOrDefault(other => !isDenied(other.Value), fact.Answer);
 
     // The key of such a weak point names the board even where a committee has the power. The question named the holder that was read.
     private static bool IsHeldByLeaders(PageFact fact) =>

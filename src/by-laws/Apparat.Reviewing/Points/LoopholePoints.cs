@@ -68,13 +68,13 @@ internal sealed class LoopholePoints(ReviewContext rules, OrganId board)
         {
             Grade = LoopholeTable.GradeOf(kind),
             Actor = SoleHolderOf(read) ?? point.Actor,
-            IsBorneOut = suspicion.IsBorneOut,
+
             Rows =
             [
                 .. read.Where(power =>
                     power.Id == DecisionOf(kind) && _book.LimitsOf(power).SeemsToSpareVoters && (power.IsSure || power.Id != RuleIds.Admit)
                 ),
-                new Doubt(Math.Clamp(suspicion.Chance, 0.01, 0.99)),
+                new Doubt(Math.Clamp(suspicion.Chance, 0.01, 0.99)) { FailsQuoteCheck = suspicion.FailsQuoteCheck },
             ],
             // An appeal to the members takes the harm out of an expulsion, and their right to nominate out of a committee's.
             IsUsual = kind switch

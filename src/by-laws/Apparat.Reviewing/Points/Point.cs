@@ -42,13 +42,6 @@ internal sealed record Point(string Key, PointKind Kind, OrganId Body, Immutable
     /// <summary>Whether it holds whatever its rows leave open, as after a person's yes.</summary>
     public bool IsSettled { get; init; }
 
-    /// <summary>False if its quotation would not show it to a reader.</summary>
-    public bool IsBorneOut
-    {
-        get => field && Rows is not [PowerRow { IsBorneOut: false }, ..];
-        init;
-    } = true;
-
     /// <summary>Whether nearly every such organisation has it. It counts, but is never among the points shown.</summary>
     public bool IsUsual { get; init; }
 
@@ -73,9 +66,15 @@ internal sealed record Point(string Key, PointKind Kind, OrganId Body, Immutable
     public bool IsCommon => Grade == Grade.Common;
 
     /// <summary>The rows that make it a question.</summary>
-    public List<Row> Guesses => IsSettled ? [] : [.. Rows.Where(row => !row.IsBeyondDoubt)];
+    public List<Row> Guesses => IsSettled ? [] : [.. Rows.Where(row => row.Trust < Trust.Sure)];
 
-    public bool IsQuestion => Guesses is not [];
+    /// <summary>That of its weakest row. Only its own quotation can leave it unsupported.</summary>
+    public Trust Trust =>
+        IsSettled ? Trust.Sure
+        : Rows.Where((row, at) => at == 0 || row is Doubt).Any(row => row.Trust == Trust.Unsupported) ? Trust.Unsupported
+        : Rows.Select(row => row.IsSure ? row.Trust : Trust.Guess).DefaultIfEmpty(Trust.Sure).Min();
+
+    public bool IsQuestion => Trust < Trust.Sure;
 
     public bool IsWeakPoint => !IsCommon && !IsQuestion;
 

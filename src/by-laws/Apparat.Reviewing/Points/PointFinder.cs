@@ -25,7 +25,7 @@ internal static class PointFinder
         var judge = new PointJudge(rules);
         var judged = rules
             .Findings.Except(rules.Slips)
-            .Select(finding => new FindingPoint(rules, finding).Make())
+            .Select(finding => new LinterPoint(rules, finding).Make())
             .OfType<Point>()
             .Select(judge.Judge);
         var points = InOrder(judged.OfType<Point>())

@@ -14,7 +14,7 @@ internal sealed class PointJudge(ReviewContext rules)
         if (point is { Kind.NeedsFreeHand: true, Rows: [var cause, ..] } && IsDenied(point, cause))
             return AsLimited(point, cause);
         var lacking = RowOnGap(point);
-        if (lacking is { IsBeyondDoubt: true } && FillsGap(lacking))
+        if (lacking is { Trust: Trust.Sure } && FillsGap(lacking))
             return null;
 
         var others =
@@ -104,12 +104,12 @@ internal sealed class PointJudge(ReviewContext rules)
         if (FillsGap(row))
             return new GapRow(row.Key) { Chance = (1 - row.Chance) / 2, Unweighed = row.Sources };
         var unread = Unread(point);
-        var isSure = row.IsBeyondDoubt && rules.Document.IsWhole && !unread.Exists(sentence => sentence.IsOpen);
+        var isSure = row.Trust == Trust.Sure && rules.Document.IsWhole && !unread.Exists(sentence => sentence.IsOpen);
         return row.IsConfirmed || isSure
             ? row
             : new GapRow(row.Key)
             {
-                Chance = row.IsBeyondDoubt || !rules.Document.IsWhole ? Math.Min(row.Chance, Row.UsualChance) : row.Chance,
+                Chance = row.Trust == Trust.Sure || !rules.Document.IsWhole ? Math.Min(row.Chance, Row.UsualChance) : row.Chance,
                 Unweighed = [.. unread.OrderBy(sentence => !sentence.IsOpen).Select(rules.Document.ExcerptOf).Union(row.Unweighed)],
             };
     }

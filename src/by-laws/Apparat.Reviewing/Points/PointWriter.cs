@@ -49,10 +49,10 @@ internal sealed class PointWriter(ReviewContext rules, Point point)
         : point.Kind.Gravity
             ?? TopPoints.GravityOf(point.Severity, _loophole is { } kind ? rules.SuspicionOf(kind).Gravity : TopPoints.UsualGravity);
 
-    // What a person or the opening has said needs no quotation to bear it out.
-    private bool IsBorneOut => point.IsSettled || point.IsInOpening || point.IsBorneOut;
+    // What the opening has said needs no quotation.
+    private bool MayBeShown => point.IsInOpening || point.Trust > Trust.Unsupported;
 
-    private bool IsCertain => Chance >= Certain && IsBorneOut && point.Guesses.TrueForAll(row => row.Unweighed.IsEmpty);
+    private bool IsCertain => Chance >= Certain && MayBeShown && point.Guesses.TrueForAll(row => row.Unweighed.IsEmpty);
 
     public string AsRemark() => $"{Title} [{point.Rule}].{(point is { Kind.Lacks: null, Finding.Caveat: { } caveat } ? $" {caveat}" : "")}";
 
@@ -86,7 +86,7 @@ internal sealed class PointWriter(ReviewContext rules, Point point)
             TurnsOn = answers.Contains(null) ? [] : [.. answers.OfType<string>().Distinct()],
             Probability = Chance,
             Gravity = Gravity,
-            Asked = point is { IsCommon: false, Rows: [{ IsBeyondDoubt: true }, ..] } ? answers[0] : null,
+            Asked = point is { IsCommon: false, Rows: [{ Trust: Trust.Sure }, ..] } ? answers[0] : null,
         };
     }
 
@@ -109,7 +109,7 @@ internal sealed class PointWriter(ReviewContext rules, Point point)
         var isLikely = point.IsInOpening || !point.IsQuestion || isLikelyEnough;
         // The usual rules of order set a quorum, and give a way to remove.
         var isFilled = point.Kind.Lacks?.Rule is RuleIds.Quorum or RuleIds.Remove && !rules.Document.On(ByLawTopic.RulesOfOrder).IsEmpty;
-        return new(brief, isLikely && IsBorneOut && !isFilled ? Chance : 0, Gravity) { IsStated = !point.IsQuestion || point.IsInOpening };
+        return new(brief, isLikely && MayBeShown && !isFilled ? Chance : 0, Gravity) { IsStated = !point.IsQuestion || point.IsInOpening };
     }
 
     private ImmutableArray<StoryStep> Steps()

@@ -70,7 +70,7 @@ internal sealed class ProvisionRows(ReviewContext rules)
         var seats = key.Id == RuleIds.Elect ? Book.Find<SeatRow>(BodyIds.Board) : null;
         return (own, figure) switch
         {
-            _ when seats is { IsBeyondDoubt: true } => seats,
+            _ when seats is { Trust: Trust.Sure } => seats,
             (_, { Part: not MeetingRuleKind.Majority, IsGiven: true, IsDraft: false, HasFigure: false, Sources: [] }) => new GapRow(key)
             {
                 Certainty = figure.Certainty,

@@ -60,7 +60,7 @@ internal sealed class RulebookPoints(ReviewContext rules, OrganId board)
     private Point? InsiderSeats()
     {
         const string Key = "CAP001:seats";
-        if (rules.Source.Seating is not { Majority: [_, ..] } seating || _book.SeatsOf(BodyIds.Board) is not { IsBeyondDoubt: true } seats)
+        if (rules.Source.Seating is not { Majority: [_, ..] } seating || _book.SeatsOf(BodyIds.Board) is not { Trust: Trust.Sure } seats)
             return null;
         var sentences = seats.Groups.Where(group => group.By.IsInsider).Select(group => group.Source?.Id).OfType<string>();
         return Point.Of(rules, Key, PointTable.Kinds[Key], board, sentences.Union(seating.Clauses.Select(clause => clause.Id))) with
@@ -71,7 +71,7 @@ internal sealed class RulebookPoints(ReviewContext rules, OrganId board)
 
     private Point? SoleAppointer()
     {
-        if (_book.SeatsOf(BodyIds.Board) is not { IsBeyondDoubt: true, Groups: [{ Consent: null, By: var by }] } seats)
+        if (_book.SeatsOf(BodyIds.Board) is not { Trust: Trust.Sure, Groups: [{ Consent: null, By: var by }] } seats)
             return null;
         var point = by.Role switch
         {
@@ -135,7 +135,7 @@ internal sealed class RulebookPoints(ReviewContext rules, OrganId board)
             && RowAnswers.CountsOf(quorum).Any(count => count.Amount is { IsShare: false, Number: <= FewDirectors });
         Row[]? further = (refill, isEasy, isThin) switch
         {
-            ({ IsBeyondDoubt: true }, _, _) or (not null, false, false) => [refill],
+            ({ Trust: Trust.Sure }, _, _) or (not null, false, false) => [refill],
             (_, true, _) => [],
             (_, _, true) => [quorum, new Doubt()],
             _ => null,

@@ -44,7 +44,7 @@ internal static class TopPoints
         };
 
     /// <summary>A language model's weak point, with whole sentences. It is no finding, so it fails no check.</summary>
-    public static ReviewPoint Of(ReplyWeakPoint point, int index) =>
+    public static ReviewPoint Of(ReplyPoint point, int index) =>
         new()
         {
             Key = $"model:{index + 1}",

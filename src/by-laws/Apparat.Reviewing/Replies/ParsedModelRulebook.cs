@@ -6,7 +6,7 @@ using Apparat.Rulebooks.Chains;
 namespace Apparat.Reviewing.Replies;
 
 /// <summary>A weak point as a language model tells it.</summary>
-internal sealed record ReplyWeakPoint(string Danger, string How, string Fix, ImmutableArray<Passage> Sources);
+internal sealed record ReplyPoint(string Danger, string How, string Fix, ImmutableArray<Passage> Sources);
 
 /// <summary>What the saved rulebook of a language model says of this version of a document.</summary>
 internal sealed class ParsedModelRulebook
@@ -34,7 +34,7 @@ internal sealed class ParsedModelRulebook
         Rows = [.. new ReplyFacts(this).OfBodies(), .. Verdict(), .. rules.Powers(), .. rules.All()];
         if (!passages.IsEnglish)
             Rows = [.. Rows.Select(CitedFigureChecker.Withdraw)];
-        Points = [.. Blocks.Where(block => block.Kind == BlockKind.Weak).Select(PointOf).OfType<ReplyWeakPoint>()];
+        Points = [.. Blocks.Where(block => block.Kind == BlockKind.Weak).Select(PointOf).OfType<ReplyPoint>()];
     }
 
     public SavedModelRulebook Saved { get; }
@@ -54,10 +54,10 @@ internal sealed class ParsedModelRulebook
     public ImmutableArray<Row> Rows { get; }
 
     /// <summary>The gravest first.</summary>
-    public ImmutableArray<ReplyWeakPoint> Points { get; }
+    public ImmutableArray<ReplyPoint> Points { get; }
 
     /// <summary>The same without those on a power whose holders a person has since corrected.</summary>
-    public IEnumerable<ReplyWeakPoint> PointsUnder(Rulebook book)
+    public IEnumerable<ReplyPoint> PointsUnder(Rulebook book)
     {
         var read = Rows.OfType<PowerRow>().ToList();
         var added = book.Rows.Where(row =>
@@ -110,7 +110,7 @@ internal sealed class ParsedModelRulebook
                 : $"\"{read.Unread}\" is left over"
         );
 
-    private static bool IsAbout(ReplyWeakPoint point, Row power) =>
+    private static bool IsAbout(ReplyPoint point, Row power) =>
         point.Sources.Any(sentence => power.Sources.Any(cited => cited.Id == sentence.Id))
         || PhraseList.Subjects.NamesIn(ParsedText.Of($"{point.Danger}. {point.How}").Stems).Any(subject => subject.Name == power.Id);
 
@@ -199,7 +199,7 @@ internal sealed class ParsedModelRulebook
             : null;
     }
 
-    private static ReplyWeakPoint? PointOf(ReplyBlock block) =>
+    private static ReplyPoint? PointOf(ReplyBlock block) =>
         block.Row("how") is { } how
             ? new(block.Name.TrimEnd('.'), how.Value, block.Row("fix")?.Value ?? "", [.. how.Sources.Union(block.Sources)])
             : null;

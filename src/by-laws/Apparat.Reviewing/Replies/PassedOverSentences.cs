@@ -1,6 +1,7 @@
 using Apparat.Importing;
 using Apparat.Reviewing.Meetings;
 using Apparat.Reviewing.Page;
+using Apparat.Reviewing.Readers;
 
 namespace Apparat.Reviewing.Replies;
 

@@ -6,6 +6,9 @@ internal enum Circumstance
     /// <summary>Those whom the clause of the quorum names were missing.</summary>
     LacksCertainPeople,
 
+    /// <summary>All whom the clause names were there, or agreed.</summary>
+    HasCertainPeople,
+
     /// <summary>The usual quorum was there, or does not matter.</summary>
     QuorumIsGranted,
 

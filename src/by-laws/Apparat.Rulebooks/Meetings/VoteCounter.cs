@@ -252,7 +252,7 @@ internal sealed class VoteCounter(ResolvedMeetingRules rules, MeetingForm form)
             ),
             [CountVerdict.Quorate] => (
                 CountVerdict.Quorate,
-                $"There is a quorum{(rule.NeedsCertainPeople ? ", if those whom the clause names are there" : "")}. {figures}"
+                $"There is a quorum{(rule.NeedsCertainPeople && !form.Circumstances.Contains(Circumstance.HasCertainPeople) ? ", if those whom the clause names are there" : "")}. {figures}"
             ),
             [CountVerdict.NoQuorum] => (
                 CountVerdict.NoQuorum,

@@ -1,6 +1,6 @@
 namespace Apparat.Rulebooks;
 
-/// <summary>How far an answer can be relied on.</summary>
+/// <summary>Who vouches for the whole of an answer, as users are told. What may follow from it is its <see cref="Trust"/>.</summary>
 internal enum Certainty
 {
     PleaseCheck,

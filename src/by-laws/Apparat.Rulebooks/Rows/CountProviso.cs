@@ -6,7 +6,10 @@ namespace Apparat.Rulebooks;
 /// <param name="CanSink">Whether it can turn a yes.</param>
 internal sealed record CountProviso(string Words, bool CanSave = true, bool CanSink = true)
 {
-    public static readonly CountProviso CertainPeople = new("who must be among them", CanSave: false);
+    public static readonly CountProviso CertainPeople = new("who must be among them", CanSave: false)
+    {
+        Unless = Circumstance.HasCertainPeople,
+    };
 
     public static readonly CountProviso OtherCount = new("another way to count, or a further round", CanSave: false);
 

@@ -7,9 +7,6 @@ internal sealed record PowerRow(RuleKey Key) : Row(Key)
     /// <remarks>The merge clears this once a given <see cref="FreeRow"/> says that the body can act at will.</remarks>
     public bool IsShared { get; init; }
 
-    /// <summary>False if its sentence would not show this power to somebody who reads it, or names a safeguard that no row has.</summary>
-    public bool IsBorneOut { get; init; } = true;
-
     /// <summary>The id under which its majority, quorum and notice stand. A body's second way to amend has "amend-2".</summary>
     public string Way
     {

@@ -57,6 +57,9 @@ internal abstract record Row(RuleKey Key)
     /// <summary>The sentences that may narrow or contradict it, and that nobody has weighed.</summary>
     public ImmutableArray<Excerpt> Unweighed { get; init; } = [];
 
+    /// <summary>What the built-in reader makes of its quotation. Commands ask <see cref="Trust"/>.</summary>
+    public bool FailsQuoteCheck { get; init; }
+
     /// <summary>Whether the built-in reader found it. That reader drafts each kind of meeting by itself.</summary>
     public bool IsDraft { get; init; }
 
@@ -84,10 +87,13 @@ internal abstract record Row(RuleKey Key)
 
     public bool IsConfirmed => Certainty == Certainty.Confirmed;
 
-    public bool IsSure => Certainty != Certainty.PleaseCheck || Chance >= 1;
+    public Trust Trust =>
+        FailsQuoteCheck && !IsGiven ? Trust.Unsupported
+        : Certainty == Certainty.PleaseCheck && Chance < 1 ? Trust.Guess
+        : Unweighed.IsEmpty ? Trust.Sure
+        : Trust.Qualified;
 
-    /// <summary>Whether a review may state what follows from it.</summary>
-    public bool IsBeyondDoubt => IsSure && Unweighed.IsEmpty;
+    public bool IsSure => Trust > Trust.Guess;
 
     /// <summary>The chance that it is right, and that nothing narrows it.</summary>
     public virtual double ChanceToHold => (IsSure ? 1 : Chance) * (Unweighed.IsEmpty || this is GapRow ? 1 : UsualChance);

@@ -22,7 +22,7 @@ internal static class SaveReviewTool
                 point.Texts("quotes").Select((words, at) => ($"{point.Place}.quotes[{at}]", words)).Concat(CountTool.Quotations(point))
             )
         );
-        var points = Array.ConvertAll(given, point => new CheckedWeakPoint(document, point));
+        var points = Array.ConvertAll(given, point => new CheckedPoint(document, point));
         var file = Save(
             folder,
             Path.GetFileNameWithoutExtension(document.File) ?? "by-laws",
@@ -39,7 +39,7 @@ internal static class SaveReviewTool
         };
     }
 
-    private static JsonObject Show(int index, CheckedWeakPoint point) =>
+    private static JsonObject Show(int index, CheckedPoint point) =>
         new()
         {
             ["number"] = index + 1,

@@ -20,8 +20,7 @@ internal sealed class DocumentRegister
     private readonly HashSet<string> _firstWords = ["committee", "subcommittee"];
     private readonly Dictionary<NamedBody, FurtherBody> _further = [];
     private readonly IReadOnlyList<SourceSentence> _sentences;
-    private readonly ResolvedText _linked;
-    private readonly RoleNames _names;
+
     private readonly TermReader _roles;
     private readonly string _title;
 
@@ -40,19 +39,36 @@ internal sealed class DocumentRegister
         CancellationToken cancel
     )
     {
-        (_sentences, _title, _linked, _names, _roles) = (sentences, title, linked, names, roles);
+        (_sentences, _title, Linked, Names, _roles) = (sentences, title, linked, names, roles);
         var read = Enumerable.Range(0, sentences.Count).Where(index => MayGiveOwnRule(TokensOf(index)));
         Text = LinkReader.Read(sentences, read.Union(linked.Sentences.Select(one => one.Index)).Order(), names.Board, cancel);
+        Chair = Text.Find(names.Chair);
         foreach (var body in Text.Bodies.Where(IsSetUp).Concat(InHeadings()).Where(body => CanMeet(body) && !HasRole(body)))
             Add(body);
+        AddShortNames();
     }
 
     /// <summary>The sentences from which the bodies are known.</summary>
     public ResolvedText Text { get; }
 
+    /// <summary>Those of them that bear on choosing.</summary>
+    public ResolvedText Linked { get; }
+
+    /// <summary>Which bodies have the roles of the board, the members and the chair.</summary>
+    public RoleNames Names { get; }
+
+    /// <summary>Null if <see cref="Text"/> does not name it.</summary>
+    public NamedBody? Chair { get; }
+
     public IEnumerable<FurtherBody> Further => _further.Values.Distinct();
 
     public FurtherBody? this[NamedBody body] => _further.GetValueOrDefault(body);
+
+    /// <summary>Its role, or its own id; null for the members, and for somebody without rules of their own.</summary>
+    public string? IdOf(NamedBody body) =>
+        body == Text.Board ? BodyIds.Board
+        : body == Chair ? BodyIds.Chair
+        : this[body]?.Id;
 
     /// <summary>The further bodies that some words name, in their order.</summary>
     /// <param name="tokens">The words.</param>
@@ -83,11 +99,22 @@ internal sealed class DocumentRegister
     }
 
     private static bool MayGiveOwnRule(Token[] tokens) =>
-        Array.Exists(tokens, word => OnOwnRules.Contains(word.Symbol))
+        (Array.Exists(tokens, word => OnOwnRules.Contains(word.Symbol)) || IsGivenMembers(tokens, "committee"))
         && Array.Exists(tokens, word => word.Is(WordClass.Body | WordClass.Delegate) && word is not { Symbol: "board", Article: not null });
 
-    private static bool IsSetUp(NamedBody body) =>
-        body.Names.Exists(name => name is { IsDefinite: true, IsPlural: false } && (name.HasCapitals || body.IsChosen));
+    private bool IsSetUp(NamedBody body) =>
+        body.Names.Exists(name => name is { IsDefinite: true, IsPlural: false } && (name.HasCapitals || body.IsChosen))
+        || (body.Name is { IsPlural: false, Modifiers: [_, ..] } && IsGivenMembers(TokensOf(body.Sentence), body.Head));
+
+    // "An audit committee consisting of three members".
+    private static bool IsGivenMembers(Token[] tokens, string noun) =>
+        tokens
+            .Where(
+                (word, at) =>
+                    word.Symbol == noun
+                    && (tokens.At(at + 1) == "consist" || (tokens.At(at + 1), tokens.At(at + 2)) is ("of", Token.Number or "atleast"))
+            )
+            .Any();
 
     private static bool CanMeet(NamedBody body) =>
         body is { IsElectorate: false, IsMany: false }
@@ -122,7 +149,7 @@ internal sealed class DocumentRegister
     // The members and the board go by many names. One that could be theirs is taken for another body's only on a clear sign.
     private bool HasRole(NamedBody body)
     {
-        if (body == Text.Board || body == Text.Find(_names.Members) && !IsConference(body))
+        if (body == Text.Board || body == Text.Find(Names.Members) && !IsConference(body))
             return true;
         if (IsConference(body))
             return false;
@@ -135,7 +162,7 @@ internal sealed class DocumentRegister
             || (body.Head.Is(WordClass.Assembly) && !HaveOwnQuorum(body));
     }
 
-    private bool IsConference(NamedBody body) => _linked.Conference is { } conference && _linked.Find(body.Shown) == conference;
+    private bool IsConference(NamedBody body) => Linked.Conference is { } conference && Linked.Find(body.Shown) == conference;
 
     // Whether the members have a general meeting besides some assembly.
     private bool HaveOwnQuorum(NamedBody assembly) =>
@@ -148,9 +175,9 @@ internal sealed class DocumentRegister
     {
         // The chain may know it by a shorter name, and both must give it one id.
         var shown =
-            _linked.Find(body.Shown) is { } linked
-            && linked != _linked.Board
-            && _linked.Choices.Exists(one => one.Of == linked || one.By == linked)
+            Linked.Find(body.Shown) is { } linked
+            && linked != Linked.Board
+            && Linked.Choices.Exists(one => one.Of == linked || one.By == linked)
                 ? linked.Shown
                 : body.Shown;
         var further =
@@ -166,6 +193,23 @@ internal sealed class DocumentRegister
             _firstWords.Add(key.Split(' ')[0]);
         }
         _firstWords.Add(body.Head);
+    }
+
+    // The "Departmental Textbook Committee" is also the "Textbook Committee", unless another body is.
+    private void AddShortNames()
+    {
+        var endings =
+            from body in Further
+            let words = BodyDirectory.KeyOf(body.Name).Split(' ')
+            where words.Length > 2 && words[^1] == body.Noun
+            group body by string.Join(' ', words[^2..]) into same
+            where same.Count() == 1 && _roles.Read(ParsedText.Of(same.Key).Tokens) is not [{ Role: BodyIds.Board }]
+            select same;
+        foreach (var same in endings.ToList())
+        {
+            _byName.TryAdd(same.Key, same.First());
+            _firstWords.Add(same.Key.Split(' ')[0]);
+        }
     }
 
     private BodyMention? MentionAt(Token[] tokens, int at, FurtherBody? implied)

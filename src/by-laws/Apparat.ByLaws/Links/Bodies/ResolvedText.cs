@@ -1,3 +1,5 @@
+using Apparat.ByLaws.Questions;
+
 namespace Apparat.ByLaws.Links;
 
 /// <summary>The statements of a text, once each mention has its body and the governing one is known.</summary>
@@ -69,6 +71,23 @@ internal sealed class ResolvedText
 
     public NamedBody? Find(string name) => _register.Find(BodyRegister.NameOf(name));
 
+    /// <summary>Gives the three roles to bodies of this text. A likely name stays wherever it fits.</summary>
+    /// <param name="likely">The learned reader's names.</param>
+    /// <param name="isAllRead">Whether nearly every bearing sentence was understood. If not, a role is moved only from a congress.</param>
+    public RoleNames AssignRoles(LearnedReading likely, bool isAllRead)
+    {
+        var names = likely.Names;
+        // In any text, that reader may take a congress for the body that it elects.
+        var isCongress = BodyRegister.NameOf(names.Board)?.Head.Is(WordClass.Assembly) == true;
+        if (!HasBoard || !(isAllRead || isCongress))
+            return names;
+        var isUnlinked = !Choices.Exists(choice => choice.Of == Board || choice.By == Board);
+        var fits =
+            Find(names.Board) == Board || (likely.IsSureOfNames && !isCongress && isUnlinked && Find(names.Board) is { IsChosen: true });
+        var board = fits ? names.Board : Board.Shown;
+        return isAllRead ? new(board, NameOfMembers(names.Members), NameOfChair(names.Chair)) : names with { Board = board };
+    }
+
     /// <summary>Whether some people can be the members under another name, as the maintainers of a project are.</summary>
     public bool AreCalledMembers(NamedBody body) =>
         body != Board
@@ -87,6 +106,29 @@ internal sealed class ResolvedText
 
     private LinkSentence? Beside(LinkSentence sentence, int step) =>
         Sentences.ElementAtOrDefault(sentence.Place + step) is { } other && other.Heading == sentence.Heading ? other : null;
+
+    private string NameOfMembers(string likely)
+    {
+        var voters = Choices
+            .Where(choice => choice.By.IsElectorate)
+            .OrderBy(choice => choice.By != Members)
+            .ThenByDescending(choice => choice.Patient.Share?.Seats)
+            .Select(choice => choice.By)
+            .FirstOrDefault(Members);
+        var fits = Find(likely) is { IsElectorate: false, IsSomebody: true } other
+            ? AreCalledMembers(other)
+            : voters == Members || Find(likely) == voters;
+        return fits ? likely : voters.Shown;
+    }
+
+    private string NameOfChair(string likely) =>
+        Find(likely) switch
+        {
+            { IsElectorate: false, IsMany: false } chair => chair.Shown,
+            // An office has one holder.
+            { IsMany: true } => Bodies.Find(body => body is { IsOnePerson: true, IsChosen: true })?.Shown ?? "Chair",
+            _ => likely,
+        };
 
     private bool HasDelegates(NamedBody assembly) =>
         assembly.Names.Exists(name => name.Words.Any(word => word.Is(WordClass.Delegate)))

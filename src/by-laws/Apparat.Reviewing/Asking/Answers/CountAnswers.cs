@@ -22,7 +22,7 @@ internal sealed class CountAnswers(RuleIndex rules, DecisionPicker decisions)
         if (picker.Pick() is not [var row, .. var others])
             return null;
         var asked = inquiry.Body is null ? inquiry.Of(row.Key.Body == rules.Book.Conference?.Id ? BodyIds.Members : row.Key.Body) : inquiry;
-        var answers = new PlannerAnswers(asked, rules);
+        var answers = new PlannerAnswers(new AbsenceReader(asked, rules).WithoutOfficers(row), rules);
         var mayNameDecision = row.Id == RuleIds.Ordinary && asked is { Topics: not [], Way: null } && others is [];
         var answer = mayNameDecision ? answers.ByOrdinary(row, decisions.UncommonAt(rules.Decisions(asked))) : answers.ByOneOf(row, others);
         return answer.Verdict is null || picker.IsSure(row)

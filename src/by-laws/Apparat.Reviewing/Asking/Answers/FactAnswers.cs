@@ -9,12 +9,8 @@ internal sealed class FactAnswers(Inquiry asked, RuleIndex rules)
     private readonly LinkWording _names = new(rules.Book);
     private readonly bool _asksWhoChooses = PlainClaim.ChosenBodyIn(asked, rules.Book) is not null;
 
-    // The name of a body may have several words.
     private bool HasOneTopic =>
         _asksWhoChooses
-        || (
-            asked.Holder.IsFurther && asked.Cues.Overlaps([Cue.AskSize, Cue.AskTerm]) && !asked.AskedSubjects.Overlaps(DecisionSubjects.All)
-        )
         || (
             Inquiry.TopicsIn(asked.Asking).Count(topic => !topic.Any(PassageSearch.IsSubject)) <= 1
             && asked.AskedSubjects.Intersect(DecisionSubjects.All).Count() <= 1

@@ -17,6 +17,11 @@ internal sealed class PlannerAnswers(Inquiry asked, RuleIndex rules, ResolvedMee
     /// <summary>The answer by a row and all that goes with it.</summary>
     public RuleAnswer By(RuleRow row)
     {
+        if (FindMissedCondition(row) is { } missed)
+            return new RuleAnswer($"No, {missed}{row.Cited}.", RuleAnswer.No) { CountedBy = (row, asked) }.RestingOn(
+                rules.Of(row),
+                row.Certainty
+            );
         var planner = new MeetingPlanner(meeting, formFor(row));
         var answer =
             Refuse(row)
@@ -51,6 +56,14 @@ internal sealed class PlannerAnswers(Inquiry asked, RuleIndex rules, ResolvedMee
                 Choices = [.. unlike.Prepend(likeliest).Select(Offer)],
             };
     }
+
+    // Then it does not matter what the numbers count.
+    private string? FindMissedCondition(RuleRow row) =>
+        asked.WantsNumber || !asked.IsYesOrNo ? null
+        : ApprovalReader.In(asked, row, rules) == false ? "it also needs the approval that was not given"
+        : row.Part == MeetingRuleKind.Quorum && new AbsenceReader(asked, rules).ShowsMissing(row)
+            ? "there is no quorum. The clause also says who must be there"
+        : null;
 
     private string? FindFaultInNumbers()
     {

@@ -31,13 +31,9 @@ internal sealed class RowVerdict(Inquiry asked, RuleIndex rules, List<Row> rows)
             (TermRow { Months: { } months }, "month") => $"{months}",
             (TermRow { Months: { } months }, "year") when months % NoticeLength.MonthsInAYear == 0 =>
                 $"{months / NoticeLength.MonthsInAYear}",
-            (SizeRow { Least: { } least } size, _)
-                when least == size.Most && asked.WantsNumber && asked.Topics.Length <= TopicsOfName(size) => $"{least}",
+            (SizeRow { Least: { } least } size, _) when least == size.Most && asked.WantsNumber && asked.Topics.Length <= 1 => $"{least}",
             _ => null,
         };
-
-    // A question on a size has no topic but the name of the body.
-    private int TopicsOfName(Row row) => Math.Max(1, Inquiry.TopicsIn(ParsedText.Of(rules.Book.NameOf(row.Key.Body)).Stems).Length);
 
     private bool Denies(Row row) =>
         row switch

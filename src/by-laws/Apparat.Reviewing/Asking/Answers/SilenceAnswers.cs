@@ -13,6 +13,12 @@ internal sealed class SilenceAnswers(Inquiry asked, RuleIndex rules)
         asked.Subjects.Overlaps([Subject.Expel, Subject.Remove, Subject.Discipline, Subject.Admit, Subject.Amend, Subject.Vacancy])
         || PlainClaim.AskedIn(asked, rules.Book) is { Rule: not PlainClaim.Proxies };
 
+    // In "who signs the rental contract?" the rent is only an example.
+    private bool IsOnDeed =>
+        !asked.NeedsFigure
+        && asked.AskedSubjects.Intersect([Subject.Sign, Subject.Minutes, Subject.Records, Subject.Property]).Any(deed => !IsAbsent(deed))
+        && asked.Matter is not (Subject.Dissolve or Subject.Merge);
+
     /// <summary>Null if the document may say something.</summary>
     public RuleAnswer? Find()
     {
@@ -20,7 +26,7 @@ internal sealed class SilenceAnswers(Inquiry asked, RuleIndex rules)
             return null;
         if (FindGap() is { } gap)
             return new RuleAnswer(NoRule, RuleAnswer.Silent).RestingOn([], gap.Certainty);
-        return !IsOnPower && LacksSubject() ? new RuleAnswer(NoWords, RuleAnswer.Silent).RestingOn([]) : null;
+        return !IsOnPower && !IsOnDeed && LacksSubject() ? new RuleAnswer(NoWords, RuleAnswer.Silent).RestingOn([]) : null;
     }
 
     private Row? FindGap()

@@ -38,8 +38,10 @@ internal static class AskedRows
             RuleIds.ElectChair => SeatsOf(BodyIds.Chair, book),
             { } decision => [.. book.Rows.Where(row => row is PowerRow or GapRow && row.Id == decision)],
             null when asked.Subjects.Contains(Subject.Limit) => [book.Find<TermLimitRow>(seated)],
+            // SeatAnswers has the size and the term of a further body.
+            null when asked.Holder.IsFurther => [],
             null when asked.Cues.Contains(Cue.AskTerm) => [book.Find<TermRow>(seated)],
-            null when asked.Cues.Contains(Cue.AskSize) => [book.Find<SizeRow>(asked.Holder.IsFurther ? seated : BodyIds.Board)],
+            null when asked.Cues.Contains(Cue.AskSize) => [book.Find<SizeRow>(BodyIds.Board)],
             null => [],
         };
     }

@@ -18,27 +18,14 @@ internal sealed class InquiryCompleter(ScenarioDraft draft, RuleIndex rules)
         };
 
     // If only one body has the power, a question need not name it.
-    private Inquiry Settled(Inquiry inquiry)
-    {
-        return inquiry switch
+    private Inquiry Settled(Inquiry inquiry) =>
+        inquiry switch
         {
-            { Kind: InquiryKind.Other, WantsNumber: true, Counts.Count: 1 } when KindOfClosest(inquiry) is { } kind => inquiry with
-            {
-                Kind = kind,
-                Matter = DecisionSubjects.Of(inquiry, kind),
-            },
             { Kind: InquiryKind.Signatures, Matter: Subject.Call } => inquiry with { Matter = null },
             { Kind: InquiryKind.Vote, Forum: Forum.Unknown, Matter: Subject.Amend or Subject.Remove or Subject.Expel }
                 when Picker.SoleDecider(inquiry.Matter.Value) is { } body => inquiry.Of(body),
             _ => inquiry,
         };
-    }
-
-    // "How many do we need?" may not say for what kind of count. The closest sentence then does.
-    private InquiryKind? KindOfClosest(Inquiry inquiry) =>
-        rules.Requirements.IntersectBy(rules.Closest(inquiry, 1), r => r.Source).FirstOrDefault() is { } rule
-            ? Inquiry.KindOf(rule.Purpose)
-            : null;
 
     // A size that the question leaves out may be among the user's settings, or fixed by the document.
     public Inquiry WithSize(Inquiry inquiry)

@@ -42,7 +42,7 @@ internal sealed class QuestionForm(Inquiry asked, RuleIndex rules)
         )
         {
             NoticeGiven = TellsNotice ? asked.Notice : null,
-            Circumstances = [.. CircumstancesOf(row.Part == MeetingRuleKind.Majority ? meeting.Complete(row).Quorum : row)],
+            Circumstances = [.. CircumstancesOf(row, row.Part == MeetingRuleKind.Majority ? meeting.Complete(row).Quorum : row)],
         };
 
     /// <summary>The form that the user can go on with; null if a meeting has no field for the question.</summary>
@@ -68,10 +68,13 @@ internal sealed class QuestionForm(Inquiry asked, RuleIndex rules)
         };
     }
 
-    private IEnumerable<Circumstance> CircumstancesOf(RuleRow quorum)
+    private IEnumerable<Circumstance> CircumstancesOf(RuleRow row, RuleRow quorum)
     {
-        if (new AbsenceReader(asked, rules).ShowsMissing(quorum))
+        var absence = new AbsenceReader(asked, rules);
+        if (absence.ShowsMissing(quorum))
             yield return Circumstance.LacksCertainPeople;
+        else if (row == quorum ? absence.ShowsPresent(quorum) : !quorum.NeedsCertainPeople && ApprovalReader.In(asked, row, rules) == true)
+            yield return Circumstance.HasCertainPeople;
         if (asked.Matter == Subject.Unmet || (asked.Cues.Contains(Cue.HasQuorum) && Told.Present is null))
             yield return Circumstance.QuorumIsGranted;
         if (Told.Present is null && (quorum.Id == RuleIds.Quorum || asked[Counted.Cast] is null))

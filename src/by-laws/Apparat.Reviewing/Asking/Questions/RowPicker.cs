@@ -49,7 +49,7 @@ internal sealed class RowPicker(Inquiry asked, RuleIndex rules)
             return [special];
         if (ranked.Find(one => IsAskedByName ? one.Row == Listed : IsOnTheQuestion(one.Row)) is not ({ } best, var points))
             return IsStated && IsOnTheQuestion(Listed) ? [Listed] : [];
-        var rivals = ranked.Where(one => one.Points > points - Margin || (best == Listed && IsSpecial(one.Row)));
+        var rivals = ranked.Where(one => one.Points > points - Margin || (best == Listed && rules.Of(one.Row).Any(NamesTheCase)));
         return [.. rivals.Select(one => one.Row).Prepend(best).Distinct()];
     }
 
@@ -58,6 +58,9 @@ internal sealed class RowPicker(Inquiry asked, RuleIndex rules)
     {
         if (row.IsGiven || IsChosen || (asked.IsPlain && row == Listed))
             return true;
+        // People sign for many things, and the rules give each its own number.
+        if (asked is { Kind: InquiryKind.Signatures, Matter: not null } && !rules.Of(row).Any(sentence => sentence.About(asked.Matter) > 0))
+            return false;
         var isClosest = rules.Of(row).Any(sentence => Relevance[sentence.Index] == 1);
         if (row != Listed)
             return (isClosest && NamesItsKind()) || (IsSpecial(row) && SetsAnotherShare(row));

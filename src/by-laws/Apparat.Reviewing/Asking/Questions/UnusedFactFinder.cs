@@ -5,6 +5,8 @@ namespace Apparat.Reviewing.Asking;
 /// <summary>Finds what a question tells and the form of a meeting has no field for. A verdict that passed over it could mislead.</summary>
 internal sealed class UnusedFactFinder(Inquiry asked, RuleIndex rules)
 {
+    private const int Reach = 3;
+
     private readonly MeetingTally _told = new QuestionForm(asked, rules).Told;
 
     /// <summary>The reason to withhold a verdict; null if there is none.</summary>
@@ -14,6 +16,13 @@ internal sealed class UnusedFactFinder(Inquiry asked, RuleIndex rules)
             return verdict == RuleAnswer.No && asked[Counted.Present] is { } present
                 ? $"Apparat could not use the {present} in your question. Those who come can often waive notice."
                 : null;
+        // "How many of the board must be at a general meeting?"
+        if (
+            asked is { WantsNumber: true, Body: BodyIds.Members }
+            && row.NeedsCertainPeople
+            && asked.Asking.Any(stem => PhraseList.Cues.Lists(Cue.Seated, stem))
+        )
+            return $"The quorum has a further condition{row.Cited}.";
         if (verdict == RuleAnswer.Yes && OnWhoCame(row) is { } condition)
             return condition;
         return OnNumbers()
@@ -34,8 +43,19 @@ internal sealed class UnusedFactFinder(Inquiry asked, RuleIndex rules)
             row.Part == MeetingRuleKind.Majority
                 ? (rules.Decisions(asked).Complete(row).Quorum, absence.SaysWhoWasAway)
                 : (row, absence.SaysWho);
-        return isTold && (quorum.NeedsCertainPeople || quorum.Proviso.Length > 0)
-            ? $"The quorum has a further condition{quorum.Cited}."
+        if (isTold && (quorum.NeedsCertainPeople || quorum.Proviso.Length > 0) && !(row == quorum && absence.ShowsPresent(quorum)))
+            return $"The quorum has a further condition{quorum.Cited}.";
+        // Another sentence of its section may say who must be there.
+        var named = rules.Of(quorum).Take(absence.SaysWhoWasAway ? 1 : 0).SelectMany(own => rules.Around(own, Reach));
+        return
+            named.FirstOrDefault(near =>
+                near.Cues.Contains(Cue.Presence)
+                && near.Cues.Contains(Cue.AnOfficial)
+                && near.Subjects.Contains(Subject.Quorum)
+                && !rules.Requirements.Any(figure => figure.Source == near && figure.Amount is { OutOf: not 1 })
+            )
+                is { } other
+            ? $"{Writing.Capital(other.Passage.Citation)} may also say who must be there."
             : null;
     }
 

@@ -60,7 +60,11 @@ internal sealed class ProvisoReader(RuleIndex rules)
                     words.Tokens,
                     token => token.Count?.Amount.IsShare == true || (figure is StatedLeadTime && token.Period is not null)
                 )
-            select new CountProviso($"“{words.Text}”", CanSave: says.Contains(MeetingPhrase.Excepts)) { Matters = [.. MattersIn(words)] };
+            select new CountProviso($"“{words.Text}”", CanSave: says.Contains(MeetingPhrase.Excepts))
+            {
+                Matters = [.. MattersIn(words)],
+                Unless = NamesCertainPeople(words, count) ? Circumstance.HasCertainPeople : null,
+            };
         var named =
             from kind in Kinds
             where
@@ -110,6 +114,11 @@ internal sealed class ProvisoReader(RuleIndex rules)
         where sentence.DeniesMajority
         where sentence.Subjects.Contains(rule.Matter) || !sentence.Subjects.Overlaps(DecisionSubjects.Grave)
         select new CountProviso($"{sentence.Passage.Citation}, “{sentence.Text.TrimEnd('.')}”", CanSave: false) { ChangesFigure = true };
+
+    private static bool NamesCertainPeople(ParsedText words, StatedCount? count) =>
+        count?.Purpose == CountPurpose.Quorum
+            ? words.Find(PhraseList.Cues).Contains(Cue.CertainPeople) && !words.Find(PhraseList.Meetings).Contains(MeetingPhrase.Excepts)
+            : words.Find(PhraseList.Meetings).Contains(MeetingPhrase.NeedsApprovalOf);
 
     // The next sentence of its clause says who else must be there, or must agree.
     private bool AsksForMore(RuleSentence next, StatedCount count) =>

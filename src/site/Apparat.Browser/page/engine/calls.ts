@@ -442,7 +442,7 @@ export interface VisitorImportChoices {
 export interface AnswersChange {
   names?: string[];
   answer?: GivenAnswer;
-  verdict?: GivenWeakPointVerdict;
+  verdict?: GivenVerdict;
   rule?: GivenRule;
   rows?: string[];
   forget?: string;
@@ -880,7 +880,7 @@ export interface GivenAnswer {
   sentences: string[];
 }
 
-export interface GivenWeakPointVerdict {
+export interface GivenVerdict {
   key: string;
   isThere: boolean;
 }

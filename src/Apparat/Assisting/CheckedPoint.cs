@@ -6,9 +6,9 @@ namespace Apparat.Assisting;
 internal sealed record TextWithFlaggedFigures(string Text, List<Range> Marks);
 
 /// <summary>A weak point as the assistant tells it, after the checks. The document must have its quotations.</summary>
-internal sealed class CheckedWeakPoint
+internal sealed class CheckedPoint
 {
-    public CheckedWeakPoint(QuotableDocument document, ToolArguments given)
+    public CheckedPoint(QuotableDocument document, ToolArguments given)
     {
         var facts = given.Part("facts");
         if (given.Has("facts") && given.Parts("tests") is [])

@@ -9,7 +9,7 @@ using static Apparat.Reviewing.Points.Grade;
 namespace Apparat.Reviewing.Points;
 
 /// <summary>How much a finding matters to the people under the rules. The linter also reports what is harmless or usual in by-laws.</summary>
-internal sealed class FindingGrader(ReviewContext rules, Point point, OrganId actor)
+internal sealed class PointGrader(ReviewContext rules, Point point, OrganId actor)
 {
     private const int Year = NoticeLength.MonthsInAYear;
     private const int Handful = 3;
@@ -84,7 +84,7 @@ internal sealed class FindingGrader(ReviewContext rules, Point point, OrganId ac
         {
             "CAP003" => RestsOnGuessedAppeal,
             "CAP006" => true,
-            "CAP007" => rules.Members is null && rules.Rows.Book.Find<BodyRow>(BodyIds.Members) is { Exists: false, IsBeyondDoubt: true },
+            "CAP007" => rules.Members is null && rules.Rows.Book.Find<BodyRow>(BodyIds.Members) is { Exists: false, Trust: Trust.Sure },
             "CAP016" => rules.AreMembers(Body),
             "GAP004" => rules.Members is not null && !rules.AreMembers(Body),
             _ => false,

@@ -7,7 +7,7 @@ using Apparat.Vocabulary;
 namespace Apparat.Reviewing.Points;
 
 /// <summary>Makes a point of one finding of the linter: it names the body at risk, the provision that is the cause, and their rows.</summary>
-internal sealed class FindingPoint(ReviewContext rules, Finding finding)
+internal sealed class LinterPoint(ReviewContext rules, Finding finding)
 {
     /// <summary>A larger "board" may well be the assembly, whose power to amend is no weak point.</summary>
     private const int MostSeats = 40;
@@ -35,7 +35,7 @@ internal sealed class FindingPoint(ReviewContext rules, Finding finding)
             Rows = restsOnGap ? [] : [.. provisions.SelectMany(provision => rules.Rows.Behind(provision, body, kind.Basis))],
             Clauses = [.. restsOnGap ? [] : ClausesOf(body, provisions)],
         };
-        var grader = new FindingGrader(rules, point, actor);
+        var grader = new PointGrader(rules, point, actor);
         point = point with { Grade = hasWords ? grader.Grade() : FallbackStory.GradeOf(rules, finding), IsUsual = grader.IsUsual() };
         return rules.IsDocument && NeedsMoreThanRows(point) ? point with { Rows = point.Rows.Add(new Doubt()) } : point;
     }

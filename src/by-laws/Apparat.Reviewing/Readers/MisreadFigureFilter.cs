@@ -1,20 +1,25 @@
 using Apparat.ByLaws.Figures;
 using Apparat.Importing;
+using Apparat.Reviewing.Page;
 
-namespace Apparat.Reviewing.Page;
+namespace Apparat.Reviewing.Readers;
 
-/// <summary>Takes back an answer of the built-in reader whose sentence gives its figure to something else, such as an age read as a term.</summary>
-internal sealed class MisreadFigureFilter(PassageIndex passages, AnswerDetailReader details, ImportedDocument document)
+/// <summary>Rules out an answer whose sentence gives its figure to something else, such as an age read as a term, and looks for the right one.</summary>
+internal sealed class MisreadFigureFilter(
+    PassageIndex passages,
+    AnswerDetailReader details,
+    ImportedDocument document,
+    LearnedReader learned
+) : IRowReader
 {
     private const int Year = 12;
 
-    public PageFact Correct(PageFact fact)
-    {
-        if (fact.Answer.Passages is not [var deciding, ..])
-            return fact;
-        var better = IsMisplaced(fact.Question, fact.Answer) ? FindInstead(fact, deciding) : FindMajorityAfter(fact, deciding);
-        return better is null ? fact : RuleResolver.Weigh(fact, new(better, AnswerOrigin.Corrected));
-    }
+    public IEnumerable<Proposal> Propose(Proposal likeliest, RowArbiter arbiter) =>
+        FindMajorityAfter(likeliest) is { } vote ? [likeliest.Against(vote, Proposal.Outright)] : [];
+
+    public Proposal? Correct(Proposal ruledOut, RowArbiter arbiter) => ruledOut.Against(FindInstead(ruledOut, arbiter), ruledOut.Chance);
+
+    public bool RulesOut(Proposal proposal) => IsMisplaced(proposal.Question, proposal.Answer);
 
     private bool IsMisplaced(RuleQuestion question, PageAnswer answer) =>
         answer.Passages is [var sentence, ..]
@@ -36,27 +41,32 @@ internal sealed class MisreadFigureFilter(PassageIndex passages, AnswerDetailRea
             rule.StartsWith($"{board} ", StringComparison.Ordinal) && rule.Contains($" from {board}", StringComparison.Ordinal)
         );
 
-    private PageAnswer FindInstead(PageFact fact, Passage misread)
+    private PageAnswer FindInstead(Proposal misread, RowArbiter arbiter)
     {
+        var (question, own) = (misread.Question, misread.Sentence!);
         var nearby =
-            from sentence in fact.Passages.Prepend(passages.Beside(misread, -1)).OfType<Passage>()
-            where sentence.Words.Find(PhraseList.Subjects).Any(subject => subject.Name == fact.Question.Topic)
-            select ReadOnlyFigure(fact.Question, sentence);
-        return fact.Others.Where(other => !other.Value.IsSilent && !other.Passages.Contains(misread))
-                .Concat(nearby.OfType<PageAnswer>())
-                .FirstOrDefault(other => !IsMisplaced(fact.Question, other))
-            ?? new(CanonicalAnswer.Silent, []);
+            from sentence in PassageIndex
+                .FirstApart(learned.SentencesOn(question).Prepend(own))
+                .Prepend(passages.Beside(own, -1))
+                .OfType<Passage>()
+            where sentence.Words.Find(PhraseList.Subjects).Any(subject => subject.Name == question.Topic)
+            select ReadOnlyFigure(question, sentence);
+        return arbiter
+            .Learned(question)
+            .Select(other => other.Answer)
+            .Where(other => !other.Value.IsSilent && !other.Passages.Contains(own))
+            .Concat(nearby.OfType<PageAnswer>())
+            .FirstOrDefault(other => !IsMisplaced(question, other), PageAnswer.Silence);
     }
 
     // One sentence gives the power, and the next says what carries the motion.
-    private PageAnswer? FindMajorityAfter(PageFact fact, Passage power)
-    {
-        var isGuessed =
-            fact is { Question.Kind: AnswerKind.Vote, Answer.Value.Text: "majority" or "yes" } && !power.Tokens.Has("majority", "vote");
-        return isGuessed && passages.Beside(power, 1) is { } next && RareWordings.SaysWhatCarriesIt(next.Tokens)
-            ? ReadOnlyFigure(fact.Question, next)
+    private PageAnswer? FindMajorityAfter(Proposal read) =>
+        read is { Question.Kind: AnswerKind.Vote, Value.Text: "majority" or "yes", Sentence: { } power }
+        && !power.Tokens.Has("majority", "vote")
+        && passages.Beside(power, 1) is { } next
+        && RareWordings.SaysWhatCarriesIt(next.Tokens)
+            ? ReadOnlyFigure(read.Question, next)
             : null;
-    }
 
     private PageAnswer? ReadOnlyFigure(RuleQuestion question, Passage sentence) =>
         question.Kind is AnswerKind.Vote or AnswerKind.Amount

@@ -1,9 +1,10 @@
 using Apparat.Model;
 using Apparat.Reviewing.Asking;
+using Apparat.Reviewing.Page;
 using Apparat.Vocabulary;
 using Apparat.Vocabulary.Tails;
 
-namespace Apparat.Reviewing.Page;
+namespace Apparat.Reviewing.Readers;
 
 /// <summary>The last step of the built-in reader. A short answer says who has a power, and this notes on its row the words that may narrow it.</summary>
 /// <param name="sectionOf">Gives a sentence with those near it under the same heading.</param>
@@ -34,7 +35,7 @@ internal sealed class LimitReader(
         loophole.Passages is [{ Excerpt: var own }, ..] && loophole.Read.Probability >= LoopholeQuestionPicker.LeastProbability
             ? loophole with
             {
-                IsBorneOut = new LoopholeQuoteChecker(loophole.Kind, names.Board, rows).Shows(own.Place, own.Quote, After(own)),
+                FailsQuoteCheck = !new LoopholeQuoteChecker(loophole.Kind, names.Board, rows).Shows(own.Place, own.Quote, After(own)),
             }
             : loophole;
 
@@ -73,7 +74,7 @@ internal sealed class LimitReader(
                 : IsForCause(power) ? Leeway.ForCause
                 : IsHedged(power) || NamesGrounds(own) ? Leeway.Hedged
                 : Leeway.Unknown,
-            IsBorneOut = power.IsGiven || IsBorneOut(power, rows),
+            FailsQuoteCheck = !power.IsGiven && !IsShown(power, rows),
         };
     }
 
@@ -115,14 +116,16 @@ internal sealed class LimitReader(
         (Has(own, TopicPhrase.Grounds, TopicPhrase.Reasons, TopicPhrase.Debts) || framesOf(own).IsPartial) && !Has(own, TopicPhrase.Waiver);
 
     // A guess must be shown by its sentence, and a sure power not refuted.
-    private bool IsBorneOut(PowerRow power, IReadOnlyList<Row> rows)
+    private bool IsShown(PowerRow power, IReadOnlyList<Row> rows)
     {
         if (power.Key.Body == BodyIds.Members || LoopholeQuestionPicker.KindOf(power) is not { } kind)
             return true;
         var own = power.Sources[0];
-        var next = After(own);
+
         var test = new LoopholeQuoteChecker(kind, names.Board, rows);
-        return power.IsSure ? !test.Refutes(own.Quote, next) : test.Shows(own.Place, own.Quote, next);
+        return power.IsSure
+            ? power.Sources.Any(cited => !test.Refutes(cited.Quote, After(cited)))
+            : test.Shows(own.Place, own.Quote, After(own));
     }
 
     private static bool IsRoutine(PowerRow power, Excerpt own) =>

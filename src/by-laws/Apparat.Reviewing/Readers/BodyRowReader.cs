@@ -1,30 +1,23 @@
 using Apparat.ByLaws.Links;
+using Apparat.Importing;
 using Apparat.Reviewing.Asking;
+using Apparat.Reviewing.Page;
 
-namespace Apparat.Reviewing.Page;
+namespace Apparat.Reviewing.Readers;
 
-/// <summary>The rows that give each body its own seats and terms.</summary>
-internal sealed class BodyRowReader
+/// <summary>Gives each body its own seats and terms, and rules out one body's figure for another.</summary>
+internal sealed class BodyRowReader : IRowReader
 {
+    private readonly ImportedDocument _document;
     private readonly BodyScopes _scopes;
     private readonly PassageIndex _passages;
-    private readonly NamedBody? _chair;
     private readonly List<Row> _tenure;
 
-    public BodyRowReader(BodyScopes scopes, RoleNames names, PassageIndex passages)
+    public BodyRowReader(ImportedDocument document, BodyScopes scopes, PassageIndex passages)
     {
-        (_scopes, _passages) = (scopes, passages);
-        var register = scopes.Register;
-        _chair = register.Text.Find(names.Chair);
-        var reader = new TenureReader(
-            register,
-            body =>
-                body == register.Text.Board ? BodyIds.Board
-                : body == _chair ? BodyIds.Chair
-                : register[body]?.Id,
-            sentence => scopes.ImpliedAt(sentence)?.Id
-        );
-        _tenure = [.. register.Text.Sentences.SelectMany(sentence => reader.In(sentence).Select(row => Cited(row, sentence.Index)))];
+        (_document, _scopes, _passages) = (document, scopes, passages);
+        var reader = new TenureReader(scopes.Register, scopes.Register.IdOf, sentence => scopes.ImpliedAt(sentence)?.Id);
+        _tenure = [.. scopes.Register.Text.Sentences.SelectMany(sentence => reader.In(sentence).Select(row => Cited(row, sentence.Index)))];
     }
 
     /// <summary>The further bodies.</summary>
@@ -37,12 +30,11 @@ internal sealed class BodyRowReader
             Sources = [_passages[body.Sentence].Excerpt],
         });
 
-    /// <summary>Some rows with the sizes and terms that they lack, and with each further body that has a rule.</summary>
-    public List<Row> AddTo(List<Row> read)
+    /// <summary>Some rows with each further body that has a rule in them.</summary>
+    public List<Row> WithTheirBodies(List<Row> rows)
     {
-        List<Row> rows = [.. read, .. Read().ExceptBy(read.Select(row => row.Key), row => row.Key)];
         var ruled = rows.Where(row => row is not BodyRow && !row.Sources.IsEmpty).Select(row => row.Key.Body).ToHashSet();
-        var (known, own) = (read.OfType<BodyRow>().ToList(), Bodies.ToList());
+        var (known, own) = (rows.OfType<BodyRow>().ToList(), Bodies.ToList());
         var further = own.FindAll(body => ruled.Contains(body.Id) || (body.IsCommittee && ruled.Contains(BodyIds.Committee)));
         if (rows.Exists(row => row is not PowerRow && row.Key.Body == BodyIds.Committee && !row.Sources.IsEmpty))
             further.Add(new(BodyIds.Committee, FurtherBody.AnyCommittee.Name));
@@ -62,22 +54,60 @@ internal sealed class BodyRowReader
                 : body;
     }
 
-    // The size, the term and the limit of the board are learned.
-    private IEnumerable<Row> Read()
+    /// <summary>All sizes and terms but those of the board, which are proposed.</summary>
+    public IEnumerable<Row> Read()
     {
+        foreach (
+            var (index, sentence) in _document
+                .Sentences.Where(one => !one.Clause.IsNote)
+                .Index()
+                .Where(one => one.Item.Tokens.Has(Token.Number))
+        )
+        {
+            if (CompositionReader.In(sentence.Tokens, _scopes.Register.MentionsIn(sentence.Tokens, _scopes.ImpliedAt(index))) is { } size)
+                yield return Cited(size, index);
+        }
+        // "The twenty senators" gives a size in passing.
         var sizes = new SizeReader(_scopes.Register.Text);
         foreach (var body in _scopes.Register.Text.Bodies)
         {
-            if (_scopes.Register[body] is { } further && sizes.Of(body) is var (size, sentence))
+            if (_scopes.Register[body] is { IsCommittee: false } further && sizes.Of(body) is var (size, sentence))
                 yield return Cited(new SizeRow(further.Id, size.Least, size.Seats), sentence.Index);
         }
         foreach (var row in _tenure.Where(row => row.Key.Body != BodyIds.Board || row is RetirementRow))
             yield return row;
     }
 
-    /// <summary>Whether a sentence has the figure that a question of the page asks for, but for another body.</summary>
-    public bool IsOfOtherBody(RuleQuestion question, Passage sentence) =>
-        question switch
+    // The sentences that describe the board have its seats and term, where the learned reader is in doubt.
+    public IEnumerable<Proposal> Propose(Proposal likeliest, RowArbiter arbiter)
+    {
+        if (
+            likeliest is not { Question: BoardSize or BoardTerm, IsWeak: true }
+            || RulebookBodies.Find(_document.Reading.Bodies, _scopes.Register.Names.Board) is not { } board
+        )
+            return [];
+        var text = (likeliest.Question, board.Term?.Split(' ')) switch
+        {
+            (BoardSize, _) => board.LeastSeats == board.MostSeats ? $"{board.LeastSeats}" : $"{board.LeastSeats}-{board.MostSeats}",
+            (_, [var years, ['y', ..]]) => $"{AnswerParser.Whole(years) * 12}",
+            (_, [var months, ['m', ..]]) => months,
+            _ => "",
+        };
+        var described = _document
+            .Sentences.Where(one => one.Reading.Describes.Contains(board.Name))
+            .Select(one => _passages.WithId(one.Id))
+            .OfType<Passage>()
+            .ToList();
+        var cited = arbiter.Learned(likeliest.Question).Select(one => one.Sentence).Intersect(described).Concat(described).FirstOrDefault();
+        return CanonicalAnswer.Parse(likeliest.Question, text) is { } read && read != likeliest.Value && cited is not null
+            ? [likeliest.Refined(new(read, [cited]), Proposal.Outright)]
+            : [];
+    }
+
+    // The weights and the frames know only the members and the board, and may take the figure of any other body for theirs.
+    public bool RulesOut(Proposal proposal) =>
+        proposal.Sentence is { } sentence
+        && proposal.Question switch
         {
             MembersQuorum or MembersProxies or NoticeDays => IsOnlyOnFurther(sentence, mayBeGeneralMeeting: false),
             BoardQuorum or BoardSize => IsOnlyOnFurther(sentence, mayBeGeneralMeeting: true),
@@ -97,7 +127,7 @@ internal sealed class BodyRowReader
         return row.Key.Body == BodyIds.Chair
             ? text.Choices.Exists(one => one.Of == text.Board && one.By.IsOnePerson && one.Patient.Share is null)
                 || (
-                    text.Choices.Exists(one => one.By == text.Board && one.Of == _chair)
+                    text.Choices.Exists(one => one.By == text.Board && one.Of == _scopes.Register.Chair)
                     && _tenure.Exists(other => other.Key.Body == BodyIds.Board)
                 )
             : row.Key.Body != BodyIds.Board;

@@ -1,6 +1,7 @@
 using Apparat.Reviewing.Asking;
+using Apparat.Reviewing.Page;
 
-namespace Apparat.Reviewing.Page;
+namespace Apparat.Reviewing.Readers;
 
 /// <summary>Finds the rules on seats, ties and proxies whose sentence says nothing else. No list has all the ways to limit one, so any further word counts as one.</summary>
 /// <param name="text">The sentences of the document.</param>

@@ -6,12 +6,12 @@ using static Apparat.Rulebooks.Chains.ClauseAnswer;
 
 namespace Apparat.ByLaws.Clauses;
 
-/// <summary>Weighs the rows of the reader of links against the learned ones, and alone decides which are sure.</summary>
+/// <summary>The chain reader's last step. It weighs the parsed links against the learned answers, and gives each row its chance.</summary>
 /// <remarks>
 /// The reader of links is exact on what it understands, and blind to the rest. So its rows stand if no bearing sentence went unread.
 /// Otherwise the learned answer leads. It is sure from a high chance, unless the parser contradicts it or no sentence says it.
 /// </remarks>
-internal sealed class RowArbiter
+internal sealed class ChainWeighingStep
 {
     // These were set by cross-validation. A false all-clear is the worst answer, so a small chance is enough for a doubt.
     private const double SureOfMembers = 0.9;
@@ -36,7 +36,7 @@ internal sealed class RowArbiter
     /// <param name="learned">The learned answers on the same sentences.</param>
     /// <param name="names">The ids that both use.</param>
     /// <param name="unread">The sentences that the reader of links may not have understood.</param>
-    public RowArbiter(Chain linked, LearnedClauses learned, RowNames names, UnreadClauses unread)
+    public ChainWeighingStep(Chain linked, LearnedClauses learned, RowNames names, UnreadClauses unread)
     {
         (_linked, _learned, _names, _unread, _proposed) = (linked, learned, names, unread, new(learned, names));
         _rows = [.. unread.AreSeveral ? linked.Book.Rows.Where(IsWorthKeeping).Select(AsGuess) : linked.Book.Rows];
@@ -52,7 +52,7 @@ internal sealed class RowArbiter
 
     private Rulebook Book => new([.. _rows], []);
 
-    public ImmutableArray<Row> Decide()
+    public ImmutableArray<Row> Weigh()
     {
         if (_learned.Scores.Text.Sentences is [])
             return [.. _rows];

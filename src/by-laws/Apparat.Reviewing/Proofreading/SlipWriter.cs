@@ -5,7 +5,7 @@ using Apparat.Linting.Reviews;
 namespace Apparat.Reviewing.Proofreading;
 
 /// <summary>Puts the findings of proofreading into a review. Those of one rule make one weak point, so that they do not crowd out the rest.</summary>
-internal static class SlipWeakPointWriter
+internal static class SlipWriter
 {
     public static IEnumerable<WeakPoint> Of(IEnumerable<Finding> findings) =>
         findings.GroupBy(f => f.Rule).Select(same => Of(same.Key, [.. same]));

@@ -1,0 +1,68 @@
+using Apparat.ByLaws.Questions;
+using Apparat.Importing;
+using Apparat.Reviewing.Page;
+using Apparat.Reviewing.Readers;
+
+namespace Apparat.Tests;
+
+/// <summary>How one proposal or objection moves the learned reader's answers on the <see cref="Rowers"/>.</summary>
+public sealed class RowArbiterFacts
+{
+    private static readonly ImportedDocument Document = Rowers.Read(Rowers.Text());
+    private static readonly PassageIndex Passages = new(Document);
+
+    [Theory]
+    [InlineData(Proposal.Even, "9")]
+    [InlineData(Proposal.Framed, "9")]
+    [InlineData(Proposal.Outright, "11")]
+    [InlineData(Proposal.Plain, "11")]
+    public void A_sure_answer_gives_way_only_to_what_a_sentence_says_outright(double chance, string winner)
+    {
+        var fact = Arbiter(new Witness(RuleQuestion.BoardSize, "11", chance))[RuleQuestion.BoardSize];
+
+        Assert.Equal(winner, fact.Answer.Value.Text);
+        Assert.Contains(fact.Others, other => other.Value.Text == (winner == "9" ? "11" : "9"));
+    }
+
+    [Fact]
+    public void The_order_of_the_readers_changes_no_answer()
+    {
+        Witness[] readers = [new(RuleQuestion.BoardSize, "11", Proposal.Outright), new(RuleQuestion.BoardSize, "13", Proposal.Named)];
+
+        Assert.Equal("13", Arbiter(readers)[RuleQuestion.BoardSize].Answer.Value.Text);
+        Assert.Equal("13", Arbiter(readers[1], readers[0])[RuleQuestion.BoardSize].Answer.Value.Text);
+    }
+
+    [Fact]
+    public void A_proposal_that_any_reader_rules_out_cannot_win()
+    {
+        var fact = Arbiter(new Witness(RuleQuestion.BoardSize, "11", Proposal.Plain), new Objector())[RuleQuestion.BoardSize];
+
+        Assert.Equal((true, Trust.Guess), (fact.Answer.Value.IsSilent, fact.Trust));
+    }
+
+    [Fact]
+    public void The_faintest_proposal_keeps_a_silence_from_being_sure()
+    {
+        var doubted = Arbiter(new Witness(RuleQuestion.ExpelledBy, "board", Proposal.Even))[RuleQuestion.ExpelledBy];
+
+        Assert.Equal(Trust.Sure, Arbiter()[RuleQuestion.ExpelledBy].Trust);
+        Assert.Equal((true, Trust.Guess, "1"), (doubted.Answer.Value.IsSilent, doubted.Trust, doubted.Passages[0].Id));
+    }
+
+    private static RowArbiter Arbiter(params IRowReader[] witnesses) =>
+        new(new(Document, Document.ReadQuestions(null, CancellationToken.None), Passages), witnesses);
+
+    private sealed class Witness(RuleQuestion question, string answer, double chance) : IRowReader
+    {
+        public IEnumerable<Proposal> Propose(Proposal likeliest, RowArbiter arbiter) =>
+            likeliest.Question == question ? [new(question, new(AnswerParser.Of(question, answer), [Passages[0]]), chance)] : [];
+    }
+
+    private sealed class Objector : IRowReader
+    {
+        public IEnumerable<Proposal> Propose(Proposal likeliest, RowArbiter arbiter) => [];
+
+        public bool RulesOut(Proposal proposal) => proposal.Sentence is not null;
+    }
+}
