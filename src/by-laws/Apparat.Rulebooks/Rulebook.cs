@@ -87,8 +87,8 @@ internal sealed record Rulebook(ImmutableArray<Row> Rows, ImmutableArray<Resolve
     {
         var own = OwnMeeting(body, kind);
         if (StandInFor(body) is { } other)
-            own = OwnMeeting(other, kind)
-                .Rows.Where(row => IsStated(row) && !IsStated(own.Find(row.Id)))
+            own = Meeting(other, kind)
+                .Rows.Where(row => IsStated(row) && !IsStated(own.Find(row.Id)) && (other != BodyIds.Board || FitsAnySize(row)))
                 .Aggregate(own, (rules, row) => rules.With(row));
         return own with
         {
@@ -109,10 +109,11 @@ internal sealed record Rulebook(ImmutableArray<Row> Rows, ImmutableArray<Resolve
     public T? Find<T>(PowerRow power)
         where T : WayRow => Rows.OfType<T>().FirstOrDefault(row => row.Body == power.Key.Body && row.Way == power.Way);
 
-    /// <summary>The id of the body whose rules hold where this one has none: a conference for the members, or any committee for one.</summary>
+    /// <summary>The id of the body whose rules hold where this one has none: a conference for the members, any committee for one, or the board for all committees.</summary>
     public string? StandInFor(string body) =>
         body == BodyIds.Members ? Conference?.Id
         : Rows.Any(row => row is BodyRow { IsCommittee: true } && row.Id == body) ? BodyIds.Committee
+        : Find<BodyRow>(body) is { FollowsBoard: true } ? BodyIds.Board
         : null;
 
     /// <summary>Each way to a decision, by any body.</summary>
@@ -201,6 +202,11 @@ internal sealed record Rulebook(ImmutableArray<Row> Rows, ImmutableArray<Resolve
     private static bool IsHeldBy(BodyRow conference, ResolvedMeetingRules meeting) =>
         Array.FindAll([meeting.Notice, meeting.Quorum], rule => !rule.Sources.IsEmpty) is [_, ..] stated
         && Array.TrueForAll(stated, rule => rule.Key.Body == conference.Id);
+
+    // A committee has neither the board's number of seats nor its powers.
+    private static bool FitsAnySize(RuleRow rule) =>
+        rule is { Id: RuleIds.Quorum or RuleIds.Ordinary, Readings: [_, ..] }
+        && rule.Readings.SelectMany(reading => reading.Tests).All(test => test.Required is { Amount.IsShare: true, OrNumber: null });
 
     private static bool IsStated(RuleRow? rule) => rule is { IsInherited: false } and ({ IsGiven: true } or { Sources: [_, ..] });
 

@@ -8,6 +8,12 @@ namespace Apparat.Reviewing.Readers;
 /// <summary>Gives each body its own seats and terms, and rules out one body's figure for another.</summary>
 internal sealed class BodyRowReader : IRowReader
 {
+    private static readonly TokenPattern AsTheBoard = new(
+        "body/as-the-board",
+        "Meetings of committees shall be governed by the rules on meetings of the Board.",
+        "meeting and action|proceeding of [such] committee [of board] [shall] be governed by ... meeting"
+    );
+
     private readonly ImportedDocument _document;
     private readonly BodyScopes _scopes;
     private readonly PassageIndex _passages;
@@ -35,9 +41,12 @@ internal sealed class BodyRowReader : IRowReader
     {
         var ruled = rows.Where(row => row is not BodyRow && !row.Sources.IsEmpty).Select(row => row.Key.Body).ToHashSet();
         var (known, own) = (rows.OfType<BodyRow>().ToList(), Bodies.ToList());
-        var further = own.FindAll(body => ruled.Contains(body.Id) || (body.IsCommittee && ruled.Contains(BodyIds.Committee)));
-        if (rows.Exists(row => row is not PowerRow && row.Key.Body == BodyIds.Committee && !row.Sources.IsEmpty))
-            further.Add(new(BodyIds.Committee, FurtherBody.AnyCommittee.Name));
+        ImmutableArray<Excerpt> asTheBoard = [.. _passages.With(AsTheBoard.IsIn).Take(1).Excerpts()];
+        var further = own.FindAll(body =>
+            ruled.Contains(body.Id) || (body.IsCommittee && (ruled.Contains(BodyIds.Committee) || asTheBoard is [_]))
+        );
+        if (asTheBoard is [_] || rows.Exists(row => row is not PowerRow && row.Key.Body == BodyIds.Committee && !row.Sources.IsEmpty))
+            further.Add(new(BodyIds.Committee, FurtherBody.AnyCommittee.Name) { FollowsBoard = asTheBoard is [_], Sources = asTheBoard });
         return
         [
             .. rows.Select(row => row is BodyRow body ? WithItsKind(body) : row),
@@ -64,7 +73,14 @@ internal sealed class BodyRowReader : IRowReader
                 .Where(one => one.Item.Tokens.Has(Token.Number))
         )
         {
-            if (CompositionReader.In(sentence.Tokens, _scopes.Register.MentionsIn(sentence.Tokens, _scopes.ImpliedAt(index))) is { } size)
+            if (
+                CompositionReader.In(
+                    sentence.Tokens,
+                    _scopes.Register.MentionsIn(sentence.Tokens, _scopes.ImpliedAt(index)),
+                    _scopes.ImpliedAt(index)
+                ) is
+                { } size
+            )
                 yield return Cited(size, index);
         }
         // "The twenty senators" gives a size in passing.

@@ -19,6 +19,9 @@ internal sealed record BodyRow(string Body, string Name) : Row(new RuleKey(Body,
 
     /// <summary>Whether the rules for any committee hold where it has none of its own.</summary>
     public bool IsCommittee { get; init; }
+
+    /// <summary>Whether the rules say that it meets and votes as the board does.</summary>
+    public bool FollowsBoard { get; init; }
 }
 
 /// <summary>The fewest and the most seats of a body; null where there is no bound.</summary>

@@ -16,6 +16,12 @@ internal sealed class DocumentRegister
         $"quorum quorate majority {Token.Share} consist composed comprise comprised seat term serve meet"
     );
 
+    private static readonly TokenPattern WithMembers = new(
+        "register/with-members",
+        "committee of three",
+        "committee ( [,] [shall] consist of | of [atleast] <number> )"
+    );
+
     private readonly Dictionary<string, FurtherBody> _byName = [];
     private readonly HashSet<string> _firstWords = ["committee", "subcommittee"];
     private readonly Dictionary<NamedBody, FurtherBody> _further = [];
@@ -43,7 +49,13 @@ internal sealed class DocumentRegister
         var read = Enumerable.Range(0, sentences.Count).Where(index => MayGiveOwnRule(TokensOf(index)));
         Text = LinkReader.Read(sentences, read.Union(linked.Sentences.Select(one => one.Index)).Order(), names.Board, cancel);
         Chair = Text.Find(names.Chair);
-        foreach (var body in Text.Bodies.Where(IsSetUp).Concat(InHeadings()).Where(body => CanMeet(body) && !HasRole(body)))
+        foreach (
+            var body in Text
+                .Bodies.Where(IsSetUp)
+                .Concat(InHeadings())
+                .Concat(GivenMembers())
+                .Where(body => CanMeet(body) && !HasRole(body))
+        )
             Add(body);
         AddShortNames();
     }
@@ -99,22 +111,11 @@ internal sealed class DocumentRegister
     }
 
     private static bool MayGiveOwnRule(Token[] tokens) =>
-        (Array.Exists(tokens, word => OnOwnRules.Contains(word.Symbol)) || IsGivenMembers(tokens, "committee"))
+        Array.Exists(tokens, word => OnOwnRules.Contains(word.Symbol))
         && Array.Exists(tokens, word => word.Is(WordClass.Body | WordClass.Delegate) && word is not { Symbol: "board", Article: not null });
 
-    private bool IsSetUp(NamedBody body) =>
-        body.Names.Exists(name => name is { IsDefinite: true, IsPlural: false } && (name.HasCapitals || body.IsChosen))
-        || (body.Name is { IsPlural: false, Modifiers: [_, ..] } && IsGivenMembers(TokensOf(body.Sentence), body.Head));
-
-    // "An audit committee consisting of three members".
-    private static bool IsGivenMembers(Token[] tokens, string noun) =>
-        tokens
-            .Where(
-                (word, at) =>
-                    word.Symbol == noun
-                    && (tokens.At(at + 1) == "consist" || (tokens.At(at + 1), tokens.At(at + 2)) is ("of", Token.Number or "atleast"))
-            )
-            .Any();
+    private static bool IsSetUp(NamedBody body) =>
+        body.Names.Exists(name => name is { IsDefinite: true, IsPlural: false } && (name.HasCapitals || body.IsChosen));
 
     private static bool CanMeet(NamedBody body) =>
         body is { IsElectorate: false, IsMany: false }
@@ -145,6 +146,19 @@ internal sealed class DocumentRegister
                 yield return Text.Find(heading) ?? new(name, index);
         }
     }
+
+    // "An audit committee consisting of three members" may be named nowhere else.
+    private IEnumerable<NamedBody> GivenMembers() =>
+        from index in Enumerable.Range(0, _sentences.Count)
+        where _sentences[index].Text.Contains("committee", StringComparison.OrdinalIgnoreCase)
+        let tokens = TokensOf(index)
+        from found in WithMembers.All(tokens)
+        let first = Array.FindLastIndex(tokens, found.Start, word => word.Article is not null)
+        where first >= 0 && found.Start - first is 1 or 2 && !tokens[first..found.Start].Has(WordLists.SmallWords)
+        let words = _sentences[index].Text[tokens[first].Start..tokens[found.Start].End]
+        let name = BodyRegister.NameOf(words)
+        where name is not null
+        select Text.Find(words) ?? new(name, index);
 
     // The members and the board go by many names. One that could be theirs is taken for another body's only on a clear sign.
     private bool HasRole(NamedBody body)

@@ -12,7 +12,7 @@ internal static class CompositionReader
     private static readonly TokenPattern Opening = new(
         "composition/opening",
         "which shall consist of",
-        "[,] [which|that] [shall] [be] ( consist [of] | have | of ) [total of]"
+        "[, .. ,] [,] [which|that] [shall] [be] ( consist [of] | have | of ) [total of]"
     );
 
     private static readonly TokenPattern Amount = new(
@@ -25,10 +25,18 @@ internal static class CompositionReader
     private static readonly TokenPattern Bound = new("composition/bound", "and not more than five", "[,] [and|but] atmost most=<number>");
 
     /// <summary>The size that a sentence gives one of the bodies that it names; null if it gives none.</summary>
-    public static SizeRow? In(Token[] tokens, List<BodyMention> mentions) =>
+    public static SizeRow? In(Token[] tokens, List<BodyMention> mentions, FurtherBody? implied) =>
         mentions
+            .Concat(
+                implied is not null && tokens.At(0) is "membership" or "it" && tokens.Has("consist")
+                    ? [new(implied, BodyPart.Implied, 0, 1)]
+                    : []
+            )
             .Where(one =>
-                one.Body != FurtherBody.AnyCommittee && !tokens[..one.Start].Has("quorum", "majority", "officer", "meeting", "each")
+                one.Body != FurtherBody.AnyCommittee
+                && tokens.At(one.Start - 1) != "each"
+                && !tokens[..one.Start].Has("quorum", "majority")
+                && (tokens.At(one.Start - 2), tokens.At(one.Start - 1)) is not ("officer" or "meeting", "of")
             )
             .Select(one =>
                 SizeAfter(tokens, one) is var (least, most) && (least ?? most) > 1 ? new SizeRow(one.Body.Id, least, most) : null
@@ -142,7 +150,7 @@ internal static class CompositionReader
 
     private static bool IsPeople(Token word) =>
         word.Is((WordClass.Somebody & ~WordClass.Body) | WordClass.Seat | WordClass.Candidate)
-        || word.Symbol is "people" or "person" or "individual" or "alternate" or "substitute";
+        || word.Symbol is "people" or "person" or "individual" or "volunteer" or "alternate" or "substitute";
 
     /// <summary>Some who belong to the body, and the place after the words for them.</summary>
     private sealed record Part(int? Least, int? Most, int End, bool HasSeat, bool IsNumbered);

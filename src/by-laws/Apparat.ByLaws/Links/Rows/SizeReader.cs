@@ -33,10 +33,9 @@ internal sealed class SizeReader
             {
                 if (
                     statement is { Act: Act.Has or Act.Consist or Act.Is, Subjects: [var whole], Objects: [var seats] }
-                    && (
-                        IsWholeCommittee(statement, text)
-                        || (!counted.Contains(seats) && (seats.Sense == Sense.Seats || seats.Body == whole.Body))
-                    )
+                    && !counted.Contains(seats)
+                    && (seats.Sense == Sense.Seats || seats.Body == whole.Body)
+                    && !statement.SaysEach
                 )
                     Add(whole.Body, seats.Share, sentence);
             }
@@ -61,12 +60,6 @@ internal sealed class SizeReader
 
     /// <summary>Seven for "the independent directors", if another sentence says "seven independent directors".</summary>
     public Headcount? OfClass(BodyName name) => _ofClasses.GetValueOrDefault(name.Key);
-
-    // "The committee consists of five volunteers appointed by the Board", and nothing in the sentence adds to them.
-    private static bool IsWholeCommittee(Statement statement, ResolvedText text) =>
-        statement is { Act: Act.Consist, Subjects: [{ Body: { Head: "committee" } body }], Sentence.Words: var words }
-        && body != text.Board
-        && !words.Has(":", "and", "plus", "together", "addition", "well", "each", "quorum");
 
     private void Add(NamedBody? body, Headcount? size, LinkSentence sentence)
     {

@@ -1,3 +1,4 @@
+using System.Globalization;
 using Apparat.ByLaws.Links;
 using Apparat.English;
 using Apparat.Rulebooks.Chains;
@@ -95,9 +96,10 @@ internal sealed class SeatAnswers
             : _says.Contains(SeatPhrase.Fewest) || (_says.Contains(SeatPhrase.Needed) && size.Most is null) || size.Least == size.Most
                 ? size.Least
             : null;
-        var numbers = _asked.Tokens.Where(word => word.Symbol == Token.Number).Select(word => word.Value).Distinct().ToList();
+        var numbers = NumbersIn(_asked.Asking);
         if (!_asked.IsYesOrNo)
-            return numbers is [] ? bound?.ToString(System.Globalization.CultureInfo.InvariantCulture) : null;
+            return numbers is [] ? bound?.ToString(CultureInfo.InvariantCulture) : null;
+        numbers = numbers is [] ? NumbersIn(_asked.Stems) : numbers;
         if (numbers is not [var claimed] || _says.Contains(SeatPhrase.Compared))
             return null;
         if (claimed < size.Least || (claimed > size.Most && !_says.Contains(SeatPhrase.Enough)))
@@ -110,6 +112,8 @@ internal sealed class SeatAnswers
             : bound is null ? null
             : RuleAnswer.YesIf(claimed == bound);
     }
+
+    private static List<int> NumbersIn(string[] stems) => [.. stems.Select(StemTokenizer.Number).OfType<int>().Distinct()];
 
     // "How many students?" may ask for one part, unless the clause has no other.
     private bool CountsOneKind(SizeRow size) =>

@@ -15,9 +15,8 @@ internal sealed class SilenceAnswers(Inquiry asked, RuleIndex rules)
 
     // In "who signs the rental contract?" the rent is only an example.
     private bool IsOnDeed =>
-        !asked.NeedsFigure
-        && asked.AskedSubjects.Intersect([Subject.Sign, Subject.Minutes, Subject.Records, Subject.Property]).Any(deed => !IsAbsent(deed))
-        && asked.Matter is not (Subject.Dissolve or Subject.Merge);
+        (asked.Cues.Contains(Cue.AskWho) && asked.AskedSubjects.Intersect([Subject.Sign, Subject.Records]).Any(deed => !IsAbsent(deed)))
+        || (asked.AskedSubjects.Contains(Subject.Minutes) && !IsAbsent(Subject.Minutes));
 
     /// <summary>Null if the document may say something.</summary>
     public RuleAnswer? Find()

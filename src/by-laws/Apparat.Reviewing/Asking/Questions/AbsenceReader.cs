@@ -10,6 +10,16 @@ internal sealed class AbsenceReader(Inquiry asked, RuleIndex rules)
 
     public bool SaysWhoWasAway => _away.Count > 0;
 
+    /// <summary>Whether it says how many of those who came sit on the board.</summary>
+    public bool SaysHowManySeated =>
+        asked
+            .Stems.Where(
+                (stem, at) =>
+                    StemTokenizer.Number(stem) < asked[Counted.Present]
+                    && PhraseList.Cues.NamesAround(asked.Stems, at).Contains(Cue.SeatedPresent)
+            )
+            .Any();
+
     /// <summary>Whether it says anything of who was there, besides how many.</summary>
     public bool SaysWho =>
         SaysWhoWasAway || OfficesIn(asked.Stems).Any() || asked.Stems.Any(stem => stem is "but" or "except" or "not" or "them" or "whom");

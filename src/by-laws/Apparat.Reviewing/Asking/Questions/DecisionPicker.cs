@@ -16,7 +16,8 @@ internal sealed class DecisionPicker(RuleIndex rules)
             ? rules.Decisions(MeetingKind.Adjourned)
             : rules.Decisions(asked);
         var id = asked.Way?.Way ?? asked.Matter?.Name ?? RuleIds.Ordinary;
-        var isRoutine = asked.Way is null && DecisionSubjects.Routine.Contains(asked.Matter);
+        // An expulsion mostly takes no more than any other business.
+        var isRoutine = asked.Way is null && (DecisionSubjects.Routine.Contains(asked.Matter) || asked.Matter == Subject.Expel);
         RuleRow?[] votes =
         [
             meeting.FindAny(id),
@@ -90,12 +91,7 @@ internal sealed class DecisionPicker(RuleIndex rules)
         var register = rules.Scopes.Register;
         var mentions = register.MentionsIn(asked.Tokens).FindAll(one => one.Body != FurtherBody.AnyCommittee);
         if (mentions.MaxBy(one => one.Part) is not { } named)
-            return NamesUnknownCommittee(asked) && HasRuleOf(BodyIds.Committee)
-                ? asked.Of(BodyIds.Committee) with
-                {
-                    SureOfBody = 1,
-                }
-                : asked;
+            return NamesUnknownCommittee(asked) ? asked.Of(BodyIds.Committee) with { SureOfBody = 1 } : asked;
         var roles = register.RolesBeside(asked.Tokens, mentions);
         var isMeant = named.Part switch
         {
@@ -109,9 +105,7 @@ internal sealed class DecisionPicker(RuleIndex rules)
         };
         return isMeant ? asked.Of(AsAsked(named.Body.Id)) with { SureOfBody = 1 } : asked;
 
-        bool HasRule() => HasRuleOf(named.Body.Id);
-
-        bool HasRuleOf(string body) => RowFor(asked.Of(body), rules).Sources is [_, ..];
+        bool HasRule() => RowFor(asked.Of(named.Body.Id), rules).Sources is [_, ..];
     }
 
     /// <summary>The same question about each further body that acts or meets in it, if there are several.</summary>
@@ -125,15 +119,23 @@ internal sealed class DecisionPicker(RuleIndex rules)
             : [];
     }
 
-    // The rules need not name "our grants committee". Some people call any board a committee, but not where it has committees of its own.
-    private bool NamesUnknownCommittee(Inquiry asked) =>
-        rules.Book.Bodies.Any(body => body.Id == BodyIds.Committee)
-        && !rules.Page.Names.Board.Contains(FurtherBody.AnyCommittee.Noun, StringComparison.OrdinalIgnoreCase)
-        && asked.Tokens.Has(FurtherBody.AnyCommittee.Noun)
-        && !asked.Tokens.Has("executive", "management")
-        && !DecisionSubjects.Grave.Append(Subject.Elect).Contains(asked.Matter)
-        && !rules.Scopes.Register.RolesBeside(asked.Tokens, []).Has(Term.GeneralMeeting, Term.BoardMeeting)
-        && !asked.Stems.Contains("board");
+    // The rules need not name "our grants committee". Some people call any board "the committee", but not where it has committees of its own.
+    private bool NamesUnknownCommittee(Inquiry asked)
+    {
+        var isOthersVote = asked.Kind != InquiryKind.Quorum && DecisionSubjects.Grave.Append(Subject.Elect).Contains(asked.Matter);
+        if (isOthersVote || asked.Tokens.Has("executive", "management"))
+            return false;
+        if (asked.Tokens.Has("subcommittee"))
+            return true;
+        if (
+            !asked.Tokens.Has(FurtherBody.AnyCommittee.Noun)
+            || rules.Page.Names.Board.Contains(FurtherBody.AnyCommittee.Noun, StringComparison.OrdinalIgnoreCase)
+        )
+            return false;
+        var isOneOfSeveral = asked.OnCounting.Contains(MeetingPhrase.SomeCommittee);
+        return !rules.Scopes.Register.RolesBeside(asked.Tokens, []).Has(Term.GeneralMeeting)
+            && (isOneOfSeveral || (rules.Book.Bodies.Any(body => body.Id == BodyIds.Committee) && !asked.Stems.Contains("board")));
+    }
 
     // Where the members have no meeting of their own, a question on the conference is one on the general meeting.
     private string AsAsked(string body) =>

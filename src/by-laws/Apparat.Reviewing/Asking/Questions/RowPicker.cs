@@ -1,3 +1,5 @@
+using Apparat.Reviewing.Meetings;
+
 namespace Apparat.Reviewing.Asking;
 
 /// <summary>Picks the row to count by: the one that the rulebook lists for the decision, unless another one fits the words better.</summary>
@@ -14,6 +16,16 @@ internal sealed class RowPicker(Inquiry asked, RuleIndex rules)
     // A word that so few sentences have names one decision.
     private const int MostUses = 4;
 
+    private static readonly Subject[] SpecialCases =
+    [
+        Subject.Adjourn,
+        Subject.Absentee,
+        Subject.Spend,
+        Subject.Nominate,
+        Subject.Agenda,
+        Subject.Resolution,
+    ];
+
     private readonly FigureFit _fit = new(rules, asked);
 
     /// <summary>The rulebook's row for the body, the meeting and the matter. It may have no figure.</summary>
@@ -29,6 +41,10 @@ internal sealed class RowPicker(Inquiry asked, RuleIndex rules)
     private bool IsStated => !Listed.Sources.IsEmpty || Listed is { IsGiven: true, HasFigure: true };
 
     private bool IsForAllBusiness => rules.Of(Listed) is [var general, ..] && general.Cues.Contains(Cue.AnyBusiness);
+
+    // The name of such a body draws the search to all its sentences.
+    private bool IsUsualRuleOfFurther =>
+        asked is { Holder.IsFurther: true, Matter: null } && Listed is { Id: RuleIds.Quorum or RuleIds.Ordinary, HasFigure: true };
 
     private bool IsChosen => asked.Stems is [] || asked.Way is not null;
 
@@ -49,22 +65,33 @@ internal sealed class RowPicker(Inquiry asked, RuleIndex rules)
             return [special];
         if (ranked.Find(one => IsAskedByName ? one.Row == Listed : IsOnTheQuestion(one.Row)) is not ({ } best, var points))
             return IsStated && IsOnTheQuestion(Listed) ? [Listed] : [];
-        var rivals = ranked.Where(one => one.Points > points - Margin || (best == Listed && rules.Of(one.Row).Any(NamesTheCase)));
+        var rivals = ranked.Where(one => one.Points > points - Margin || (best == Listed && IsSpecial(one.Row)));
         return [.. rivals.Select(one => one.Row).Prepend(best).Distinct()];
     }
 
     /// <summary>Whether a picked row may give a verdict. A drafted one needs the closest sentence, or a question that names it.</summary>
     public bool IsSure(RuleRow row)
     {
+        if (!IsChosen && !row.IsGiven && ((!row.IsSure && row.Chance < Row.UsualChance) || MayHaveOwnRule(row)))
+            return false;
         if (row.IsGiven || IsChosen || (asked.IsPlain && row == Listed))
             return true;
-        // People sign for many things, and the rules give each its own number.
-        if (asked is { Kind: InquiryKind.Signatures, Matter: not null } && !rules.Of(row).Any(sentence => sentence.About(asked.Matter) > 0))
-            return false;
         var isClosest = rules.Of(row).Any(sentence => Relevance[sentence.Index] == 1);
         if (row != Listed)
             return (isClosest && NamesItsKind()) || (IsSpecial(row) && SetsAnotherShare(row));
         return isClosest || NamesItsKind();
+    }
+
+    // The question names a case that the row does not, and another sentence has a figure for it.
+    private bool MayHaveOwnRule(RuleRow row)
+    {
+        var own = rules.Of(row);
+        var figures = asked.Purpose is { } purpose
+            ? rules.Requirements.Where(one => one.Purpose == purpose)
+            : rules.Periods.AsEnumerable<StatedFigure>();
+        var others = figures.Select(figure => figure.Source).Except(own).Where(sentence => sentence.Holder.For(row.Key.Body) >= 0).ToList();
+        var cases = asked.Subjects.Intersect(SpecialCases).Where(one => !own.Any(sentence => sentence.About(one) >= RuleSearch.Clearly));
+        return cases.Any(one => others.Exists(sentence => sentence.Subjects.Contains(one)));
     }
 
     // Any few people may be read as a quorum, and any few days as a notice.
@@ -72,7 +99,7 @@ internal sealed class RowPicker(Inquiry asked, RuleIndex rules)
         asked.Kind switch
         {
             InquiryKind.Quorum => asked.AskedSubjects.Contains(Subject.Quorum)
-                || (asked.Cues.Contains(Cue.AMeeting) && asked[Counted.Present] is not null),
+                || ((asked.Cues.Contains(Cue.AMeeting) || asked.Holder.IsFurther) && asked[Counted.Present] is not null),
             InquiryKind.Notice => asked.OnCounting.Contains(MeetingPhrase.ToldAhead)
                 || PhraseList.Subjects.NamesIn(asked.Stems).Contains(Subject.Notice),
             _ => true,
@@ -125,7 +152,8 @@ internal sealed class RowPicker(Inquiry asked, RuleIndex rules)
         + (NamesTheCase(figure.Source) ? ForNamingTheCase : 0)
         + Math.Min(MostForNearbyWords, PassageSearch.KeysIn(asked.Stems).Intersect(figure.Nearby).Count());
 
-    private bool IsOnTheQuestion(RuleRow row) => rules.Of(row).Any(IsClose) || (row == Listed ? !IsAnsweredElsewhere() : IsSpecial(row));
+    private bool IsOnTheQuestion(RuleRow row) =>
+        rules.Of(row).Any(IsClose) || (row == Listed ? IsUsualRuleOfFurther || !IsAnsweredElsewhere() : IsSpecial(row));
 
     private bool IsClose(RuleSentence sentence) => Relevance[sentence.Index] >= PassageSearch.Close;
 

@@ -1,4 +1,5 @@
 using Apparat.English;
+using Apparat.Reviewing.Meetings;
 
 namespace Apparat.Reviewing.Asking;
 
@@ -20,10 +21,10 @@ internal sealed class UnusedFactFinder(Inquiry asked, RuleIndex rules)
         if (
             asked is { WantsNumber: true, Body: BodyIds.Members }
             && row.NeedsCertainPeople
-            && asked.Asking.Any(stem => PhraseList.Cues.Lists(Cue.Seated, stem))
+            && asked.Asking.SkipWhile(stem => stem != "many").Take(Reach + 2).Any(stem => PhraseList.Cues.Lists(Cue.Seated, stem))
         )
             return $"The quorum has a further condition{row.Cited}.";
-        if (verdict == RuleAnswer.Yes && OnWhoCame(row) is { } condition)
+        if (verdict == RuleAnswer.Yes && (OnWhoCame(row) ?? OnOwnQuorum(row)) is { } condition)
             return condition;
         return OnNumbers()
             ?? OnProxies(verdict)
@@ -45,6 +46,8 @@ internal sealed class UnusedFactFinder(Inquiry asked, RuleIndex rules)
                 : (row, absence.SaysWho);
         if (isTold && (quorum.NeedsCertainPeople || quorum.Proviso.Length > 0) && !(row == quorum && absence.ShowsPresent(quorum)))
             return $"The quorum has a further condition{quorum.Cited}.";
+        if (row == quorum && absence.SaysHowManySeated && !absence.ShowsPresent(quorum))
+            return "Your question tells how many of those present hold an office, and the rules may ask for that.";
         // Another sentence of its section may say who must be there.
         var named = rules.Of(quorum).Take(absence.SaysWhoWasAway ? 1 : 0).SelectMany(own => rules.Around(own, Reach));
         return
@@ -56,6 +59,32 @@ internal sealed class UnusedFactFinder(Inquiry asked, RuleIndex rules)
             )
                 is { } other
             ? $"{Writing.Capital(other.Passage.Citation)} may also say who must be there."
+            : null;
+    }
+
+    // "In a meeting at which two thirds are present" may stand in the sentence of a majority, or in another one on its matter.
+    private string? OnOwnQuorum(RuleRow row)
+    {
+        if (row is not { Part: MeetingRuleKind.Majority, IsGiven: false } || !(_told.Present < _told.Members))
+            return null;
+        var (own, counted) = (rules.Of(row), rules.Of(rules.Decisions(asked).Complete(row).Quorum));
+        var uncounted = rules
+            .Requirements.Where(figure => figure is { Purpose: CountPurpose.Quorum, IsSecondQuorum: false })
+            .Select(figure => figure.Source)
+            .Where(one =>
+                own.Contains(one) || (DecisionSubjects.Grave.Contains(asked.Matter) && one.AboutMatter(asked.Matter) >= RuleSearch.Clearly)
+            )
+            .Concat(
+                own.SelectMany(one =>
+                    rules
+                        .Around(one, 1)
+                        .Where(near => RuleIndex.AreOneClause(near, one) && near.OnCounting.Contains(MeetingPhrase.NeedsAttendance))
+                )
+            )
+            .Except(counted)
+            .Concat(own.Where(one => one.OnCounting.Contains(MeetingPhrase.NeedsEverybody)));
+        return uncounted.FirstOrDefault() is { } other
+            ? $"{Writing.Capital(other.Passage.Citation)} may ask for more people to be there."
             : null;
     }
 
