@@ -112,7 +112,7 @@ internal sealed record Rulebook(ImmutableArray<Row> Rows, ImmutableArray<Resolve
     /// <summary>The id of the body whose rules hold where this one has none: a conference for the members, any committee for one, or the board for all committees.</summary>
     public string? StandInFor(string body) =>
         body == BodyIds.Members ? Conference?.Id
-        : Rows.Any(row => row is BodyRow { IsCommittee: true } && row.Id == body) ? BodyIds.Committee
+        : body != BodyIds.Committee && Rows.Any(row => row is BodyRow { IsCommittee: true } && row.Id == body) ? BodyIds.Committee
         : Find<BodyRow>(body) is { FollowsBoard: true } ? BodyIds.Board
         : null;
 

@@ -48,6 +48,9 @@ public sealed class FurtherBodyFacts
     [InlineData("shall consist of two members and the heads of the branches", null)]
     [InlineData("shall consist of two members from each branch", null)]
     [InlineData("shall have three meetings a year", null)]
+    [InlineData("shall consist of the President, Secretary, Treasurer and two other members", "5")]
+    [InlineData("shall consist of three members and the Club's Legal Counsel", null)]
+    [InlineData("shall have two co-chairs", null)]
     public void A_size_is_the_sum_of_its_parts_if_all_can_be_counted(string words, string? size) =>
         Assert.Equal(
             size,
@@ -62,6 +65,7 @@ public sealed class FurtherBodyFacts
     [InlineData("Can the Grants Committee have four members?", RuleAnswer.Yes)]
     [InlineData("Can the Grants Committee have six members?", RuleAnswer.No)]
     [InlineData("Can the Grants Committee have four members, none of them a student?", null)]
+    [InlineData("Can the Grants Committee suspend four members?", null)]
     [InlineData("How many months is a term on the Grants Committee?", "24")]
     [InlineData("Is the Grants Committee elected for two years?", RuleAnswer.Yes)]
     [InlineData("Is the Grants Committee elected for three years?", RuleAnswer.No)]
@@ -89,6 +93,22 @@ public sealed class FurtherBodyFacts
     [InlineData(NeedsApproval, "The members voted 20 for and 2 against an amendment, and the Dean approved. Did it pass?", RuleAnswer.Yes)]
     [InlineData(NeedsApproval, "The members voted 20 for and 2 against an amendment, but the Dean said no. Did it pass?", RuleAnswer.No)]
     [InlineData(NeedsApproval, "The members voted 20 for and 2 against an amendment. Did it pass?", null)]
+    [InlineData(
+        NeedsApproval,
+        "The members voted 20 for and 2 against an amendment. It has yet to be approved by the Dean. Did it pass?",
+        null
+    )]
+    [InlineData(
+        NeedsApproval,
+        "The members voted 20 for and 2 against an amendment. The Dean refused at first but then approved it. Did it pass?",
+        null
+    )]
+    [InlineData(NeedsAnOfficer, "20 members came to the general meeting, including the Vice President. Was that a quorum?", null)]
+    [InlineData(
+        "The quorum at a general meeting is ten members, including at least two officers, one of whom must be a founder.",
+        "20 members came to the general meeting, including 3 officers. Was that a quorum?",
+        null
+    )]
     public void A_second_condition_is_met_or_missed_only_if_the_question_says_so(string clause, string question, string? verdict) =>
         Assert.Equal(verdict, Ask(clause, question).Verdict);
 

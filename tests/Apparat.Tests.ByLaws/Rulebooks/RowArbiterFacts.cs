@@ -50,16 +50,16 @@ public sealed class RowArbiterFacts
         Assert.Equal((true, Trust.Guess, "1"), (doubted.Answer.Value.IsSilent, doubted.Trust, doubted.Passages[0].Id));
     }
 
-    private static RowArbiter Arbiter(params IRowReader[] witnesses) =>
+    private static RowArbiter Arbiter(params IWitness[] witnesses) =>
         new(new(Document, Document.ReadQuestions(null, CancellationToken.None), Passages), witnesses);
 
-    private sealed class Witness(RuleQuestion question, string answer, double chance) : IRowReader
+    private sealed class Witness(RuleQuestion question, string answer, double chance) : IWitness
     {
         public IEnumerable<Proposal> Propose(Proposal likeliest, RowArbiter arbiter) =>
             likeliest.Question == question ? [new(question, new(AnswerParser.Of(question, answer), [Passages[0]]), chance)] : [];
     }
 
-    private sealed class Objector : IRowReader
+    private sealed class Objector : IWitness
     {
         public IEnumerable<Proposal> Propose(Proposal likeliest, RowArbiter arbiter) => [];
 

@@ -58,6 +58,6 @@ internal sealed record AnswerOption(CanonicalAnswer Answer, double Probability, 
     /// <summary>The part of its probability that comes from other sentences than that one.</summary>
     public double FromOthers { get; init; }
 
-    /// <summary>What it counts against others. In a close call a rule goes before silence, since its clause shows at a glance whether it is right.</summary>
+    /// <summary>The probability by which the answers are ranked. In a close call a rule goes before silence, since its clause shows at a glance whether it is right.</summary>
     public double Weight => Probability * (Answer.IsSilent ? 0.75 : 1);
 }

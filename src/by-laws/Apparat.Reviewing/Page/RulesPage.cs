@@ -76,7 +76,7 @@ internal sealed record PageFact(RuleQuestion Question, PageAnswer Answer, Certai
     /// <summary>Up to three clauses to read in order to check it: those of the answer, then the likeliest others.</summary>
     public ImmutableArray<Passage> Passages { get; init; } = [];
 
-    /// <summary>That in its <see cref="AnswerParser.Gist"/>: the power, if not its majority.</summary>
+    /// <summary>How far its <see cref="AnswerParser.Gist"/> can be relied on. A power may be sure while its majority is a guess.</summary>
     public Trust Trust
     {
         get => Certainty == Certainty.PleaseCheck ? field : Trust.Sure;

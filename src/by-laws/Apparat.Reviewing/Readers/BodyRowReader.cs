@@ -6,12 +6,12 @@ using Apparat.Reviewing.Page;
 namespace Apparat.Reviewing.Readers;
 
 /// <summary>Gives each body its own seats and terms, and rules out one body's figure for another.</summary>
-internal sealed class BodyRowReader : IRowReader
+internal sealed class BodyRowReader : IWitness
 {
     private static readonly TokenPattern AsTheBoard = new(
         "body/as-the-board",
         "Meetings of committees shall be governed by the rules on meetings of the Board.",
-        "meeting and action|proceeding of [such] committee [of board] [shall] be governed by ... meeting"
+        "meeting and action|proceeding of [such] committee [of board] [shall] be governed by ... meeting .. board|director"
     );
 
     private readonly ImportedDocument _document;
@@ -36,7 +36,7 @@ internal sealed class BodyRowReader : IRowReader
             Sources = [_passages[body.Sentence].Excerpt],
         });
 
-    /// <summary>Some rows with each further body that has a rule in them.</summary>
+    /// <summary>Adds a row for each further body that has a rule among these.</summary>
     public List<Row> WithTheirBodies(List<Row> rows)
     {
         var ruled = rows.Where(row => row is not BodyRow && !row.Sources.IsEmpty).Select(row => row.Key.Body).ToHashSet();

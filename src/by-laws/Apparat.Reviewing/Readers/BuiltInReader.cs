@@ -22,7 +22,7 @@ internal sealed class BuiltInReader : IRuleSource
     private readonly LearnedReader _learned;
     private readonly BodyRowReader _bodies;
     private readonly ChainReader _chain;
-    private readonly IRowReader[] _witnesses;
+    private readonly IWitness[] _witnesses;
     private readonly GivenAnswers _given;
     private readonly RulesPage _head;
 

@@ -7,7 +7,7 @@ using Apparat.Rulebooks.Chains;
 namespace Apparat.Reviewing.Readers;
 
 /// <summary>Proposes the rows on who chooses whom.</summary>
-internal sealed class ChainReader : IRowReader
+internal sealed class ChainReader : IWitness
 {
     private readonly PassageIndex _passages;
     private readonly ImmutableArray<Row> _rows;
@@ -77,11 +77,11 @@ internal sealed class ChainReader : IRowReader
             return WithNamedPart(learned, seats);
 
         var named = RowAnswers.Naming(seats.Choosers, _passages.Of(seats.Sources));
-        var againstIt = arbiter.Learned(learned.Question).Where(one => one.Gist == learned.Gist).Sum(one => one.Answer.Probability);
+        var chanceOfLearned = arbiter.Learned(learned.Question).Where(one => one.Gist == learned.Gist).Sum(one => one.Answer.Probability);
         var knowsBetter = seats.Groups.MaxBy(SizeOf)!.By switch
         {
             _ when learned.Value.IsSilent => true,
-            { Role: var main } when !seats.IsSure => !learned.Value.Names(main) && againstIt < seats.Chance,
+            { Role: var main } when !seats.IsSure => !learned.Value.Names(main) && chanceOfLearned < seats.Chance,
             // "The members" must not clear a board that may choose itself.
             { Id: var main } => main != BodyIds.Members || seats.Groups.Any(IsOfAppointer),
         };

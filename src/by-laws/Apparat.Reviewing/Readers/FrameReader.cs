@@ -9,7 +9,7 @@ using Apparat.Vocabulary.Powers;
 namespace Apparat.Reviewing.Readers;
 
 /// <summary>Proposes what the rules of single sentences say: those that the frames read, and those that the user chose.</summary>
-internal sealed class FrameReader(UsableDraft frames, RoleNames names, PassageIndex passages, AnswerDetailReader details) : IRowReader
+internal sealed class FrameReader(UsableDraft frames, RoleNames names, PassageIndex passages, AnswerDetailReader details) : IWitness
 {
     private readonly ScenarioToPage _roles = new(frames.Scenario.Charter, names);
 
@@ -45,12 +45,12 @@ internal sealed class FrameReader(UsableDraft frames, RoleNames names, PassageIn
                 ? agreeing == claims.Count
                 : agreeing > 0 || (read.Value.Text == SavedAnswer.Yes && question.Kind == AnswerKind.Vote && !likeliest.Value.IsSilent);
         var proposal =
-            IsNarrower(likeliest, claims) ? likeliest.Refined(read, Proposal.Outright)
-            : addsNothing ? likeliest with { Chance = Proposal.Even }
-            : agreeing > 0 || !IsOutright(read, likeliest) ? likeliest.Refined(read, likeliest.IsWeak ? Proposal.Framed : Proposal.Even)
-            // Only the word "quorum" would have led the learned reader to it, so its silence says nothing against the rule.
-            : question == MembersQuorum ? likeliest.Against(read, Proposal.Outright, isSure: claims is [_])
-            : likeliest.Refined(read, Proposal.Outright);
+            addsNothing && !IsNarrower(likeliest, claims)
+                ? likeliest with
+                {
+                    Chance = Proposal.Even,
+                }
+                : Contest(likeliest, read, claims, agreeing > 0);
         return [proposal with { Details = [.. claims.SelectMany(claim => FurtherHolder(claim, proposal.Answer))] }];
     }
 
@@ -71,6 +71,20 @@ internal sealed class FrameReader(UsableDraft frames, RoleNames names, PassageIn
 
     /// <inheritdoc cref="ChosenQuorums"/>
     public IEnumerable<Row> ChosenBeside(IReadOnlyList<Row> read) => new ChosenQuorums(frames, _roles, read).All(passages);
+
+    private Proposal Contest(Proposal learned, PageAnswer read, List<Claim> claims, bool agreesInPart)
+    {
+        var isOutright = IsNarrower(learned, claims) || (!agreesInPart && IsOutright(read, learned));
+        // Only the word "quorum" would have led the learned reader to it, so its silence says nothing against the rule.
+        if (isOutright && learned.Question == MembersQuorum)
+            return learned.Against(read, Proposal.Outright, isSure: claims is [_]);
+        return learned.Refined(
+            read,
+            isOutright ? Proposal.Outright
+                : learned.IsWeak ? Proposal.Framed
+                : Proposal.Even
+        );
+    }
 
     private Row? RowOf(Rule rule) =>
         rule switch

@@ -10,14 +10,15 @@ internal sealed class MisreadFigureFilter(
     AnswerDetailReader details,
     ImportedDocument document,
     LearnedReader learned
-) : IRowReader
+) : IWitness
 {
     private const int Year = 12;
 
     public IEnumerable<Proposal> Propose(Proposal likeliest, RowArbiter arbiter) =>
         FindMajorityAfter(likeliest) is { } vote ? [likeliest.Against(vote, Proposal.Outright)] : [];
 
-    public Proposal? Correct(Proposal ruledOut, RowArbiter arbiter) => ruledOut.Against(FindInstead(ruledOut, arbiter), ruledOut.Chance);
+    public Proposal? Correct(Proposal ruledOut, RowArbiter arbiter) =>
+        FindInstead(ruledOut, arbiter) is { } figure ? ruledOut.Against(figure, ruledOut.Chance) : null;
 
     public bool RulesOut(Proposal proposal) => IsMisplaced(proposal.Question, proposal.Answer);
 
@@ -41,7 +42,7 @@ internal sealed class MisreadFigureFilter(
             rule.StartsWith($"{board} ", StringComparison.Ordinal) && rule.Contains($" from {board}", StringComparison.Ordinal)
         );
 
-    private PageAnswer FindInstead(Proposal misread, RowArbiter arbiter)
+    private PageAnswer? FindInstead(Proposal misread, RowArbiter arbiter)
     {
         var (question, own) = (misread.Question, misread.Sentence!);
         var nearby =
@@ -56,7 +57,7 @@ internal sealed class MisreadFigureFilter(
             .Select(other => other.Answer)
             .Where(other => !other.Value.IsSilent && !other.Passages.Contains(own))
             .Concat(nearby.OfType<PageAnswer>())
-            .FirstOrDefault(other => !IsMisplaced(question, other), PageAnswer.Silence);
+            .FirstOrDefault(other => !IsMisplaced(question, other));
     }
 
     // One sentence gives the power, and the next says what carries the motion.

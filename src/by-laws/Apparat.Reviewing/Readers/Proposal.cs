@@ -5,7 +5,7 @@ namespace Apparat.Reviewing.Readers;
 /// <summary>One reader's reading of a rule that the page asks for. The <see cref="RowArbiter"/> makes rows of the one that wins.</summary>
 /// <param name="Question">Which rule it is.</param>
 /// <param name="Answer">What it says, with its sentences.</param>
-/// <param name="Chance">How likely it is by that reader alone. The learned reader's is calibrated, and the others' are set.</param>
+/// <param name="Chance">How likely it is by that reader alone. The learned reader's is its calibrated <see cref="AnswerOption.Weight"/>. The others' are set.</param>
 internal sealed record Proposal(RuleQuestion Question, PageAnswer Answer, double Chance)
 {
     /// <summary>It moves no answer, but keeps silence from being sure.</summary>
@@ -41,6 +41,8 @@ internal sealed record Proposal(RuleQuestion Question, PageAnswer Answer, double
     public Passage? Sentence => Answer.Passages.FirstOrDefault();
 
     public string Gist => AnswerParser.Gist(Question, Value);
+
+    public bool LeavesNothingToAsk => Chance >= Plain;
 
     public bool IsWeak => Certainty == Certainty.PleaseCheck && Math.Max(Chance, Answer.Probability) < Likely;
 

@@ -7,7 +7,7 @@ namespace Apparat.Reviewing.Readers;
 /// A proposal that any reader rules out is dropped. The learned reader gives each answer its prior chance, and every other proposal
 /// multiplies the weight of its answer by its odds. The heaviest answer wins. It is as sure as its strongest proposal, unless a reader disagrees.
 /// </remarks>
-internal sealed class RowArbiter(LearnedReader learned, params IRowReader[] witnesses)
+internal sealed class RowArbiter(LearnedReader learned, params IWitness[] witnesses)
 {
     /// <summary>No reader can be certain that an answer is wrong.</summary>
     private const double LeastPrior = 0.02;
@@ -30,7 +30,7 @@ internal sealed class RowArbiter(LearnedReader learned, params IRowReader[] witn
                 others.Where(one => one.Value == value).MaxBy(one => one.Chance)
             );
             var winner = prior is null || witness?.Chance > Proposal.Even ? witness! : prior;
-            return WithDissent(FactOf(winner, priors[0]), others.FindAll(one => one.Value != value));
+            return WithDissent(FactOf(winner, priors[0]), others.FindAll(one => one.Value != value), priors[0].Sentence);
 
             double Weight(CanonicalAnswer answer) =>
                 others
@@ -102,14 +102,13 @@ internal sealed class RowArbiter(LearnedReader learned, params IRowReader[] witn
         return _witnessed[question] = [.. proposed.Concat(corrected.OfType<Proposal>()).Where(Stands)];
     }
 
-    // An answer that was ruled out stays on offer, since the objection may be wrong.
     private PageFact FactOf(Proposal winner, Proposal likeliest)
     {
         var question = winner.Question;
         var read = new PageFact(question, likeliest.Answer, likeliest.Certainty)
         {
             Trust = likeliest.Trust,
-            Others = [.. learned.On(question).Select(one => one.Answer).Where(other => other.Value != likeliest.Value)],
+            Others = [.. Learned(question).Skip(1).Where(one => one.Chance > 0).Select(one => one.Answer)],
             Passages = PassageIndex.FirstApart(likeliest.Answer.Passages.Concat(learned.SentencesOn(question))),
         };
         return winner == likeliest
@@ -117,12 +116,12 @@ internal sealed class RowArbiter(LearnedReader learned, params IRowReader[] witn
             : read.Instead(winner.Answer, winner.Certainty) with
             {
                 Trust = winner.Trust,
-                IsCorrected = winner.Chance == Proposal.Plain,
+                IsCorrected = winner.LeavesNothingToAsk,
             };
     }
 
     // Silence is never sure while any reader finds the rule. Nor is a power while a reader gives it to others.
-    private static PageFact WithDissent(PageFact fact, List<Proposal> dissent)
+    private static PageFact WithDissent(PageFact fact, List<Proposal> dissent, Passage? corrected)
     {
         var (value, rivals) = (fact.Answer.Value, dissent.FindAll(one => !one.Value.IsSilent));
         fact = fact with
@@ -133,9 +132,14 @@ internal sealed class RowArbiter(LearnedReader learned, params IRowReader[] witn
                 .. fact.Others,
             ],
         };
-        if (value.IsSilent && rivals is [_, ..] && fact.Trust == Trust.Sure)
+        if (
+            value.IsSilent
+            && rivals is [_, ..]
+            && (fact.Trust == Trust.Sure || (fact.IsCorrected && rivals.Exists(one => one.Sentence != corrected)))
+        )
             return fact with
             {
+                IsCorrected = false,
                 Certainty = Certainty.PleaseCheck,
                 Trust = Trust.Guess,
                 Passages = PassageIndex.FirstApart(rivals[0].Answer.Passages.Take(1).Concat(fact.Passages)),

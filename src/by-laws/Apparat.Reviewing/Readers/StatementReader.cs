@@ -8,7 +8,7 @@ namespace Apparat.Reviewing.Readers;
 /// <param name="naming">Their ids.</param>
 /// <param name="passages">All sentences.</param>
 /// <param name="isAllRead">Whether the parser has understood nearly all that bear on choosing.</param>
-internal sealed class StatementReader(DocumentRegister register, RowNames naming, PassageIndex passages, bool isAllRead) : IRowReader
+internal sealed class StatementReader(DocumentRegister register, RowNames naming, PassageIndex passages, bool isAllRead) : IWitness
 {
     private readonly ResolvedText _text = register.Linked;
 

@@ -10,7 +10,7 @@ namespace Apparat.Reviewing.Readers;
 /// <param name="title">That of the document.</param>
 /// <param name="hasMembers">Whether somebody has said that there are voting members besides the board.</param>
 internal sealed class WordingReader(PassageIndex passages, AnswerDetailReader details, RoleNames names, string title, bool hasMembers)
-    : IRowReader
+    : IWitness
 {
     private readonly Passage? _onlyDirectors = hasMembers
         ? null

@@ -6,8 +6,11 @@ internal enum Circumstance
     /// <summary>Those whom the clause of the quorum names were missing.</summary>
     LacksCertainPeople,
 
-    /// <summary>All whom the clause names were there, or agreed.</summary>
+    /// <summary>They were all there.</summary>
     HasCertainPeople,
+
+    /// <summary>The one whose approval the clause of the majority needs has given it.</summary>
+    HasApproval,
 
     /// <summary>The usual quorum was there, or does not matter.</summary>
     QuorumIsGranted,

@@ -19,7 +19,7 @@ internal sealed class DocumentRegister
     private static readonly TokenPattern WithMembers = new(
         "register/with-members",
         "committee of three",
-        "committee ( [,] [shall] consist of | of [atleast] <number> )"
+        "committee ( [,|:] [shall|to] consist of | of [atleast] <number> )"
     );
 
     private readonly Dictionary<string, FurtherBody> _byName = [];
@@ -245,6 +245,7 @@ internal sealed class DocumentRegister
             || !char.IsLetter(tokens[at - 1].Symbol[0])
             || tokens[at - 1].Is(WordClass.Preposition | WordClass.Article | WordClass.Manner | WordClass.Filler)
             || tokens.At(at - 1) is "of" or "many" or "standing" or "hoc"
+            || (tokens.At(at - 2), tokens.At(at - 1)) is (Token.Number, "member" or "person")
         );
 
     private static bool IsOneOfMany(Token[] tokens, int at) =>

@@ -12,7 +12,7 @@ internal static class CompositionReader
     private static readonly TokenPattern Opening = new(
         "composition/opening",
         "which shall consist of",
-        "[, .. ,] [,] [which|that] [shall] [be] ( consist [of] | have | of ) [total of]"
+        "( [, .. ,] [,] [which|that] [shall] [be] ( consist [of] | have | of ) | ( : [to] | [shall] be appointed|elected .. and [shall] [be] ) consist of ) [total of]"
     );
 
     private static readonly TokenPattern Amount = new(
@@ -58,6 +58,17 @@ internal static class CompositionReader
             || PartAt(tokens, start) is not { } first
         )
             return null;
+        // "Shall have two co-chairs" gives no size.
+        if (
+            tokens.At(start - 1) == "have"
+            && (
+                tokens.At(first.End - 1) is not ("member" or "seat" or "people" or Token.Number)
+                || tokens[start..first.End]
+                    .Count(word => char.IsLetter(word.Symbol[0]) && !WordLists.SmallWords.Contains(word.Symbol) && word.Symbol != "voting")
+                    > 1
+            )
+        )
+            return null;
         List<Part> parts = [first];
         for (var at = first.End; at < tokens.Length && tokens[at].Symbol != ";"; at++)
         {
@@ -68,10 +79,13 @@ internal static class CompositionReader
                 // In "appointed by the Chair and the Secretary" nobody is added.
                 if (!part.IsNumbered && tokens[parts[^1].End..at].Has("by", "with", "to"))
                     return null;
+                // Between two parts that were counted stands one that was not.
+                if (tokens[parts[^1].End..at].SkipWhile(word => word.Symbol != ",").Any(IsPeople))
+                    return null;
                 parts.Add(part);
                 at = part.End - 1;
             }
-            else if (AddsUncounted(tokens, at))
+            else if (AddsUncounted(tokens, at) || GoesOnWithList(tokens, parts[^1].End, at))
                 return null;
         }
         return Sum(parts.FindAll(part => part.HasSeat), tokens);
@@ -93,6 +107,20 @@ internal static class CompositionReader
     private static bool OpensBreakdown(Token[] tokens, int at) =>
         tokens[at].Symbol is ":" or "including" or "include" or "being" or "namely" or "follows" or "whom"
         || (tokens[at].Symbol == Token.Number && tokens.At(at + 1) == "of" && tokens.At(at + 2) is "whom" or "which" or "them");
+
+    // "Three members and the Club's Legal Counsel", but not "three members and shall meet".
+    private static bool GoesOnWithList(Token[] tokens, int afterPart, int at) =>
+        tokens[at].Symbol is "," or "and"
+        && at + 1 < tokens.Length
+        && !tokens[afterPart..at].Any(EndsList)
+        && (tokens[at + 1].Article?.Symbol is "the" or "a" or "an" || !EndsList(tokens[at + 1]))
+        && tokens[at + 1].Symbol is not ("and" or Token.Number);
+
+    private static bool EndsList(Token word) =>
+        WordLists.SmallWords.Contains(word.Symbol)
+        || WordLists.Verbs.Contains(word.Symbol)
+        || word.StartsPhrase
+        || word.Symbol is "none" or "chosen";
 
     private static bool AddsUncounted(Token[] tokens, int at) =>
         tokens[at].Symbol
@@ -128,8 +156,7 @@ internal static class CompositionReader
         var hasSeat = !words[..(noun + 1)].Has("alternate", "substitute", "nonvoting");
         if (amount is null)
             return
-                words is [{ Article: not null }, ..]
-                && noun is >= 0 and < 3
+                (words is [{ Article: not null }, ..] ? noun is >= 0 and < 3 : noun == 0)
                 && words[noun] is { IsPlural: false } one
                 && one.Is(WordClass.Office)
                 ? new(1, 1, from + noun + 1, hasSeat, IsNumbered: false)

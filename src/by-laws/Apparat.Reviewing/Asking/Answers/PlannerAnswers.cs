@@ -57,7 +57,7 @@ internal sealed class PlannerAnswers(Inquiry asked, RuleIndex rules, ResolvedMee
             };
     }
 
-    // Then it does not matter what the numbers count.
+    // A missed condition decides by itself, even where the numbers of the question are unclear.
     private string? FindMissedCondition(RuleRow row) =>
         asked.WantsNumber || !asked.IsYesOrNo ? null
         : ApprovalReader.In(asked, row, rules) == false ? "it also needs the approval that was not given"

@@ -25,13 +25,20 @@ internal sealed class RowVerdict(Inquiry asked, RuleIndex rules, List<Row> rows)
         return isGranted && !HasStory ? RuleAnswer.Yes : null;
     }
 
-    private string? FigureOf(Row row) =>
-        (row, asked.AskedUnit) switch
+    /// <summary>A term as a whole number of years or months; null if it is none.</summary>
+    public static string? InUnit(TermRow term, string? unit) =>
+        (term.Months, unit) switch
         {
-            (TermRow { Months: { } months }, "month") => $"{months}",
-            (TermRow { Months: { } months }, "year") when months % NoticeLength.MonthsInAYear == 0 =>
-                $"{months / NoticeLength.MonthsInAYear}",
-            (SizeRow { Least: { } least } size, _) when least == size.Most && asked.WantsNumber && asked.Topics.Length <= 1 => $"{least}",
+            ({ } months, "month") => $"{months}",
+            ({ } months, "year") when months % NoticeLength.MonthsInAYear == 0 => $"{months / NoticeLength.MonthsInAYear}",
+            _ => null,
+        };
+
+    private string? FigureOf(Row row) =>
+        row switch
+        {
+            TermRow term => InUnit(term, asked.AskedUnit),
+            SizeRow { Least: { } least } size when least == size.Most && asked.WantsNumber && asked.Topics.Length <= 1 => $"{least}",
             _ => null,
         };
 

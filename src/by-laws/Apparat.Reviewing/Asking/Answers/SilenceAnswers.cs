@@ -14,7 +14,7 @@ internal sealed class SilenceAnswers(Inquiry asked, RuleIndex rules)
         || PlainClaim.AskedIn(asked, rules.Book) is { Rule: not PlainClaim.Proxies };
 
     // In "who signs the rental contract?" the rent is only an example.
-    private bool IsOnDeed =>
+    private bool AsksWhoSignsOrKeepsRecords =>
         (asked.Cues.Contains(Cue.AskWho) && asked.AskedSubjects.Intersect([Subject.Sign, Subject.Records]).Any(deed => !IsAbsent(deed)))
         || (asked.AskedSubjects.Contains(Subject.Minutes) && !IsAbsent(Subject.Minutes));
 
@@ -25,7 +25,9 @@ internal sealed class SilenceAnswers(Inquiry asked, RuleIndex rules)
             return null;
         if (FindGap() is { } gap)
             return new RuleAnswer(NoRule, RuleAnswer.Silent).RestingOn([], gap.Certainty);
-        return !IsOnPower && !IsOnDeed && LacksSubject() ? new RuleAnswer(NoWords, RuleAnswer.Silent).RestingOn([]) : null;
+        return !IsOnPower && !AsksWhoSignsOrKeepsRecords && LacksSubject()
+            ? new RuleAnswer(NoWords, RuleAnswer.Silent).RestingOn([])
+            : null;
     }
 
     private Row? FindGap()

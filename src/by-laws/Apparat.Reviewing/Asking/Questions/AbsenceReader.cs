@@ -4,7 +4,9 @@ namespace Apparat.Reviewing.Asking;
 internal sealed class AbsenceReader(Inquiry asked, RuleIndex rules)
 {
     // So many words may stand between a number and those whom it counts.
-    private const int Reach = 5;
+    private const int Reach = 7;
+
+    private static readonly string Vice = StemTokenizer.Stem("vice");
 
     private readonly HashSet<string> _away = [.. PhraseList.Cues.Words(Cue.IsAway, asked.Stems).SelectMany(OfficialsIn)];
 
@@ -24,24 +26,26 @@ internal sealed class AbsenceReader(Inquiry asked, RuleIndex rules)
     public bool SaysWho =>
         SaysWhoWasAway || OfficesIn(asked.Stems).Any() || asked.Stems.Any(stem => stem is "but" or "except" or "not" or "them" or "whom");
 
-    // "The Treasurer and one other officer" are two.
-    private bool NamesAnOfficer => OfficesIn([.. asked.Stems.Where((_, at) => at > 0 && asked.Stems[at - 1] is "the" or "our")]).Any();
+    private HashSet<string> Came => [.. PhraseList.Cues.Words(Cue.OfficeCame, asked.Stems).SelectMany(OfficesIn).Except(_away)];
 
-    /// <summary>The offices that some stems name. The chair has its id.</summary>
+    private bool TellsOfStandIn => asked.Cues.Contains(Cue.StandIn) && !asked.Cues.Contains(Cue.NoStandIn);
+
+    /// <summary>The offices that some stems name. The chair has its id, and a deputy "vice-" before that of the office.</summary>
     public static IEnumerable<string> OfficesIn(string[] stems) =>
-        stems
-            .Where((stem, at) => PhraseList.Cues.Lists(Cue.Office, stem) && stems.ElementAtOrDefault(at - 1) != "vic")
-            .Select(stem => stem is "president" or "chairman" or "chairperson" ? BodyIds.Chair : stem);
+        from at in Enumerable.Range(0, stems.Length)
+        where PhraseList.Cues.Lists(Cue.Office, stems[at]) && stems[at] != Vice
+        let office = stems[at] is "president" or "chairman" or "chairperson" ? BodyIds.Chair : stems[at]
+        select stems.ElementAtOrDefault(at - 1) == Vice ? $"vice-{office}" : office;
 
-    /// <summary>Whether it shows that they were missing.</summary>
+    /// <summary>Whether it shows that they were missing. Of a choice between offices, all must have been.</summary>
     public bool ShowsMissing(RuleRow quorum)
     {
-        if (ConditionOf(quorum) is not { } words)
+        if (ConditionOf(quorum) is not { } words || TellsOfStandIn)
             return false;
-        var needed = OfficialsIn(words).ToHashSet();
-        var (offices, isChoice) = (OfficesIn(words).ToHashSet(), words.Contains("or") || words.Contains("1"));
-        return (_away.Overlaps(needed) && (_away.IsSupersetOf(offices.Count > 0 ? offices : needed) || !isChoice))
-            || SeatedBeyond(words, quorum) < 0;
+        var (offices, officials) = (OfficesIn(words).ToHashSet(), OfficialsIn(words).ToHashSet());
+        var isChoice = words.Contains("or") || (offices.Count > 1 && words.Any(stem => StemTokenizer.Number(stem) is not null));
+        var areAllAway = _away.IsSupersetOf(offices.Count > 0 ? offices : officials) || (_away.Contains(BodyIds.Board) && Came.Count == 0);
+        return (_away.Overlaps(officials) && (areAllAway || !isChoice)) || SurplusOfOfficers(words, quorum) < 0;
     }
 
     /// <summary>Whether it shows that they were there. That takes a condition which asks only for some offices, or for a number of officers.</summary>
@@ -49,23 +53,31 @@ internal sealed class AbsenceReader(Inquiry asked, RuleIndex rules)
     {
         if (
             ConditionOf(quorum) is not { } words
-            || SaysWhoWasAway
-            || asked.Cues.Contains(Cue.Negation)
-            || asked.OnCounting.Contains(MeetingPhrase.SomeLeft)
+            || asked.OnCounting.Overlaps([MeetingPhrase.SomeLeft, MeetingPhrase.SomeBarred])
+            || asked.Cues.Contains(Cue.OtherOccasion)
         )
             return false;
-        var (needed, hasAnd) = (OfficesIn(words).ToHashSet(), words.Skip(1).Contains("and"));
-        if (needed.Count == 0)
-            return SeatedBeyond(words, quorum) >= 0 && !words.SkipWhile(stem => !IsSeated(stem)).Contains("and");
-        var came = PhraseList.Cues.Words(Cue.OfficeCame, asked.Stems).SelectMany(OfficesIn).ToHashSet();
-        return !words.Any(stem => StemTokenizer.Number(stem) > 1) && words.Contains("or") && !hasAnd
-            ? came.Overlaps(needed)
-            : !words.Any(stem => StemTokenizer.Number(stem) is not null || IsSeated(stem) || stem == "vic") && came.IsSupersetOf(needed);
+        var (offices, numbers) = (OfficesIn(words).ToHashSet(), words.Select(StemTokenizer.Number).OfType<int>().ToList());
+        if (
+            words.Any(stem => PassageSearch.IsTelling(stem) && !Inquiry.IsParty(stem) && !PhraseList.Cues.Lists(Cue.OfCondition, stem))
+            && !words.Contains("or")
+        )
+            return false;
+        if (offices.Count == 0)
+            return !SaysWhoWasAway
+                && SurplusOfOfficers(words, quorum) >= 0
+                && SeatedIn(words, quorum) is [_]
+                && !words.SkipWhile(stem => !IsSeated(stem)).Contains("and");
+        var needsAnyOne = words.Contains("or") && !words.Skip(1).Contains("and") && numbers.TrueForAll(number => number == 1);
+        if (needsAnyOne)
+            return Came.Overlaps(offices);
+        var needsJustThese = numbers is [] && !words.Any(IsSeated);
+        return needsJustThese && Came.IsSupersetOf(offices);
     }
 
     /// <summary>The question without the number of officers among those present, once that has met the condition.</summary>
     public Inquiry WithoutOfficers(RuleRow quorum) =>
-        ShowsPresent(quorum) && NumbersOf(asked.Stems, quorum) is [var officers] && officers < asked[Counted.Present]
+        ShowsPresent(quorum) && SeatedIn(asked.Stems, quorum) is [var officers] && officers < asked[Counted.Present]
             ? asked with
             {
                 Unplaced = asked.Unplaced.Remove(officers),
@@ -73,11 +85,12 @@ internal sealed class AbsenceReader(Inquiry asked, RuleIndex rules)
             }
             : asked;
 
+    // The words of its own sentence from where they say who must be there.
     private string[]? ConditionOf(RuleRow quorum) =>
         quorum.NeedsCertainPeople
-        && rules.Of(quorum) is [var source, ..]
-        && PhraseList.Cues.StartOf(Cue.CertainPeople, source.Stems) is { } start
-            ? source.Stems[start..]
+        && rules.Of(quorum) is [{ Sentence.Parsed.Stems: var stems }, ..]
+        && PhraseList.Cues.StartOf(Cue.CertainPeople, stems) is { } start
+            ? stems[start..]
             : null;
 
     private static bool IsSeated(string stem) => PhraseList.Cues.Lists(Cue.Seated, stem);
@@ -90,15 +103,17 @@ internal sealed class AbsenceReader(Inquiry asked, RuleIndex rules)
         ];
 
     // "Fourteen came, but only two were on the committee" lacks one, where the clause goes on "of whom three must be on the committee".
-    private int? SeatedBeyond(string[] condition, RuleRow quorum)
+    private int? SurplusOfOfficers(string[] condition, RuleRow quorum)
     {
-        if (condition.Any(stem => stem is "not" or "or") || asked.Story.Contains("not") || NamesAnOfficer)
+        // An officer who is named would have to be added to the number.
+        var namesOfficer = OfficesIn([.. asked.Stems.Where((_, at) => at > 0 && asked.Stems[at - 1] is "the" or "our")]).Any();
+        if (condition.Any(stem => stem is "not" or "or") || asked.Story.Contains("not") || namesOfficer)
             return null;
-        return (NumbersOf(condition, quorum), NumbersOf(asked.Stems, quorum)) is ([var needed, ..], [var came]) ? came - needed : null;
+        return (SeatedIn(condition, quorum), SeatedIn(asked.Stems, quorum)) is ([var needed, ..], [var came]) ? came - needed : null;
     }
 
-    // The 3 of "three (3) of the five officers".
-    private static List<int> NumbersOf(string[] stems, RuleRow quorum)
+    // The numbers that count people in office, such as the 3 of "three (3) of the five officers".
+    private static List<int> SeatedIn(string[] stems, RuleRow quorum)
     {
         // At a meeting of the board, "five of the board" are all who came.
         Func<string, bool> isMeant = quorum.Key.Body == BodyIds.Members ? IsSeated : StemTokenizer.Stem("officer").Equals;
@@ -112,11 +127,7 @@ internal sealed class AbsenceReader(Inquiry asked, RuleIndex rules)
             let after = words[(at + 1)..] is ["of", "the" or "our", var whole, .. var rest] && StemTokenizer.Number(whole) is not null
                 ? rest
                 : words[(at + 1)..]
-            where
-                after
-                    .Take(Reach)
-                    .TakeWhile(stem => StemTokenizer.Number(stem) is null && stem is not ("," or "." or "and" or "but"))
-                    .Any(isMeant)
+            where after.Take(Reach).TakeWhile(stem => !StemTokenizer.EndsPhrase(stem)).Any(isMeant)
             select StemTokenizer.Number(words[at])!.Value,
         ];
     }

@@ -13,14 +13,23 @@ internal static class ApprovalReader
         )
             return null;
         var rest = clause[(clause.AsSpan().IndexOf(lead) + lead.Length)..];
-        var name = rest.TakeWhile(stem => stem is "the" or "." || PassageSearch.IsTelling(stem));
+        var name = rest.TakeWhile(stem => stem is "the" or "." || PassageSearch.IsTelling(stem) || StemTokenizer.Number(stem) is not null)
+            .ToList();
+        var isAlone = rest.ElementAtOrDefault(name.Count) is not ("or" or "and" or "of") && !rest.Contains(StemTokenizer.Stem("unless"));
+        string[] words = [.. name.Where(PassageSearch.IsTelling)];
         if (
-            name.LastOrDefault(PassageSearch.IsTelling) is not { } who
-            || rest.Any(stem => stem is "or" or "and" or "unles")
-            || asked.Stems.Count(who.Equals) != 1
+            !isAlone
+            || words is not [.., var last]
+            || asked.Stems.Count(last.Equals) != 1
+            || PhraseList.Meetings.NamesIn(asked.Story).Contains(MeetingPhrase.Unsettled)
         )
             return null;
-        var told = PhraseList.Meetings.NamesAround(asked.Stems, Array.IndexOf(asked.Stems, who));
+        // "The Sheriff" may be the County Sheriff, but "the student council" is not the National Council.
+        var at = Array.IndexOf(asked.Stems, last);
+        var before = asked.Stems.ElementAtOrDefault(at - 1) ?? "";
+        if (PassageSearch.IsTelling(before) && !words.Contains(before))
+            return null;
+        var told = PhraseList.Meetings.NamesAround(asked.Stems, at);
         return told.Contains(MeetingPhrase.Refused) ? false
             : told.Contains(MeetingPhrase.Agreed) ? true
             : null;

@@ -73,8 +73,12 @@ internal static class NumberMeaningReader
         };
         foreach (var (meaning, points) in meanings)
         {
-            // "The other eight" are all but the person concerned.
-            var count = meaning == Counted.Members && numeral.Says.Contains(MeetingPhrase.TheOthers) ? number + 1 : number;
+            // "The other eight" are all but the person concerned. "The Secretary and three others" are four.
+            var isOneMore =
+                meaning == Counted.Members
+                    ? numeral.Says.Contains(MeetingPhrase.TheOthers)
+                    : numeral.Says.Contains(MeetingPhrase.WithOfficer);
+            var count = isOneMore ? number + 1 : number;
             var mayBePeople = number is > 1 and not (> 1900 and < 2100) && !numeral.Says.Contains(MeetingPhrase.NoPeople);
             if (meaning is not { } what)
                 yield return tally with

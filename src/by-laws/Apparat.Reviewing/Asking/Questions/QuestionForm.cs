@@ -73,8 +73,10 @@ internal sealed class QuestionForm(Inquiry asked, RuleIndex rules)
         var absence = new AbsenceReader(asked, rules);
         if (absence.ShowsMissing(quorum))
             yield return Circumstance.LacksCertainPeople;
-        else if (row == quorum ? absence.ShowsPresent(quorum) : !quorum.NeedsCertainPeople && ApprovalReader.In(asked, row, rules) == true)
+        else if (absence.ShowsPresent(quorum))
             yield return Circumstance.HasCertainPeople;
+        if (ApprovalReader.In(asked, row, rules) == true)
+            yield return Circumstance.HasApproval;
         if (asked.Matter == Subject.Unmet || (asked.Cues.Contains(Cue.HasQuorum) && Told.Present is null))
             yield return Circumstance.QuorumIsGranted;
         if (Told.Present is null && (quorum.Id == RuleIds.Quorum || asked[Counted.Cast] is null))

@@ -44,7 +44,7 @@ internal sealed class UnusedFactFinder(Inquiry asked, RuleIndex rules)
             row.Part == MeetingRuleKind.Majority
                 ? (rules.Decisions(asked).Complete(row).Quorum, absence.SaysWhoWasAway)
                 : (row, absence.SaysWho);
-        if (isTold && (quorum.NeedsCertainPeople || quorum.Proviso.Length > 0) && !(row == quorum && absence.ShowsPresent(quorum)))
+        if (isTold && (quorum.NeedsCertainPeople || quorum.Proviso.Length > 0) && !absence.ShowsPresent(quorum))
             return $"The quorum has a further condition{quorum.Cited}.";
         if (row == quorum && absence.SaysHowManySeated && !absence.ShowsPresent(quorum))
             return "Your question tells how many of those present hold an office, and the rules may ask for that.";

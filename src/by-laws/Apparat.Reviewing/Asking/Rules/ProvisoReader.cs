@@ -63,7 +63,7 @@ internal sealed class ProvisoReader(RuleIndex rules)
             select new CountProviso($"“{words.Text}”", CanSave: says.Contains(MeetingPhrase.Excepts))
             {
                 Matters = [.. MattersIn(words)],
-                Unless = NamesCertainPeople(words, count) ? Circumstance.HasCertainPeople : null,
+                Unless = SettledBy(words, count),
             };
         var named =
             from kind in Kinds
@@ -115,10 +115,15 @@ internal sealed class ProvisoReader(RuleIndex rules)
         where sentence.Subjects.Contains(rule.Matter) || !sentence.Subjects.Overlaps(DecisionSubjects.Grave)
         select new CountProviso($"{sentence.Passage.Citation}, “{sentence.Text.TrimEnd('.')}”", CanSave: false) { ChangesFigure = true };
 
-    private static bool NamesCertainPeople(ParsedText words, StatedCount? count) =>
-        count?.Purpose == CountPurpose.Quorum
-            ? words.Find(PhraseList.Cues).Contains(Cue.CertainPeople) && !words.Find(PhraseList.Meetings).Contains(MeetingPhrase.Excepts)
-            : words.Find(PhraseList.Meetings).Contains(MeetingPhrase.NeedsApprovalOf);
+    private static Circumstance? SettledBy(ParsedText words, StatedCount? count) =>
+        count?.Purpose switch
+        {
+            CountPurpose.Quorum
+                when words.Find(PhraseList.Cues).Contains(Cue.CertainPeople)
+                    && !words.Find(PhraseList.Meetings).Contains(MeetingPhrase.Excepts) => Circumstance.HasCertainPeople,
+            CountPurpose.Vote when words.Find(PhraseList.Meetings).Contains(MeetingPhrase.NeedsApprovalOf) => Circumstance.HasApproval,
+            _ => null,
+        };
 
     // The next sentence of its clause says who else must be there, or must agree.
     private bool AsksForMore(RuleSentence next, StatedCount count) =>

@@ -1,7 +1,7 @@
 namespace Apparat.Reviewing.Readers;
 
-/// <summary>A witness beside the <see cref="LearnedReader"/>. It proposes and objects, and never changes what another has found.</summary>
-internal interface IRowReader
+/// <summary>A reader beside the <see cref="LearnedReader"/>. It proposes and objects, and never changes what another has found.</summary>
+internal interface IWitness
 {
     /// <summary>Its readings of one rule.</summary>
     /// <param name="likeliest">The learned reader's best one that nobody has ruled out.</param>
