@@ -10,7 +10,7 @@ internal sealed class BodyRowReader : IWitness
 {
     private static readonly TokenPattern AsTheBoard = new(
         "body/as-the-board",
-        "Meetings of committees shall be governed by the rules on meetings of the Board.",
+        "Meetings and actions of committees shall be governed by the rules on meetings of the Board.",
         "meeting and action|proceeding of [such] committee [of board] [shall] be governed by ... meeting .. board|director"
     );
 

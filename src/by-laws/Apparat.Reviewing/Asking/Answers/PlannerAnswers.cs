@@ -33,6 +33,11 @@ internal sealed class PlannerAnswers(Inquiry asked, RuleIndex rules, ResolvedMee
         var deciding = answer.CountedBy?.Rule ?? row;
         if (answer.Verdict is { } verdict && new UnusedFactFinder(asked, rules).Against(verdict, row) is { } doubt)
             answer = answer.Withheld(doubt);
+        // The reader itself finds this figure less likely than its usual guess.
+        if (answer.Verdict is not null && asked.Stems is not [] && deciding is { IsSure: false, Chance: < Row.UsualChance })
+            answer = answer.Instead(
+                $"Apparat is not sure that it has read this rule{deciding.Cited} rightly. If it has: {answer.BareText}"
+            );
         answer = answer with { CountedBy = (row, asked) };
         if (FindFaultInNumbers() is { } fault)
             answer = answer.Instead(fault) with { Arithmetic = [] };

@@ -21,11 +21,20 @@ internal sealed class InquiryCompleter(ScenarioDraft draft, RuleIndex rules)
     private Inquiry Settled(Inquiry inquiry) =>
         inquiry switch
         {
+            { Kind: InquiryKind.Other, WantsNumber: true, Counts.Count: 1 } when IsOnRequest(inquiry) => inquiry with
+            {
+                Kind = InquiryKind.Signatures,
+                Matter = DecisionSubjects.Of(inquiry, InquiryKind.Signatures),
+            },
             { Kind: InquiryKind.Signatures, Matter: Subject.Call } => inquiry with { Matter = null },
             { Kind: InquiryKind.Vote, Forum: Forum.Unknown, Matter: Subject.Amend or Subject.Remove or Subject.Expel }
                 when Picker.SoleDecider(inquiry.Matter.Value) is { } body => inquiry.Of(body),
             _ => inquiry,
         };
+
+    // "How many do I need?" may not say that it is about signatures. The closest sentence then does.
+    private bool IsOnRequest(Inquiry inquiry) =>
+        rules.Requirements.IntersectBy(rules.Closest(inquiry, 1), r => r.Source).FirstOrDefault() is { Purpose: CountPurpose.Request };
 
     // A size that the question leaves out may be among the user's settings, or fixed by the document.
     public Inquiry WithSize(Inquiry inquiry)

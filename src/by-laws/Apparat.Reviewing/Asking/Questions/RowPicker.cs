@@ -72,7 +72,7 @@ internal sealed class RowPicker(Inquiry asked, RuleIndex rules)
     /// <summary>Whether a picked row may give a verdict. A drafted one needs the closest sentence, or a question that names it.</summary>
     public bool IsSure(RuleRow row)
     {
-        if (!IsChosen && !row.IsGiven && ((!row.IsSure && row.Chance < Row.UsualChance) || MayHaveOwnRule(row)))
+        if (!IsChosen && !row.IsGiven && MayHaveOwnRule(row))
             return false;
         if (row.IsGiven || IsChosen || (asked.IsPlain && row == Listed))
             return true;
