@@ -35,10 +35,7 @@ internal static class LoopFindingBuilder
         var names = circles.OrderByDescending(c => c.Length).SelectMany(c => c.Steps).Select(s => s.Provision).Distinct().ToList();
         var evidence = charter.Said(names);
         // Among equally small fixes, prefer the one after which control takes the most seats.
-        var cut = CircleCut
-            .Of(charter.Graph, edges)
-            .OrderByDescending(c => charter.CostOf(nodes, c.ToHashSet()).Size ?? int.MaxValue)
-            .FirstOrDefault();
+        var cut = CircleCut.Of(charter.Graph, edges).OrderByDescending(c => SeatsWithout(charter, nodes, c.ToHashSet())).FirstOrDefault();
         var cure = cut.IsDefaultOrEmpty ? null : Cure(charter, nodes, hub, gain.AtMeans, cost, [.. cut]);
         return new Finding
         {
@@ -114,7 +111,7 @@ internal static class LoopFindingBuilder
             var best = names.GroupBy(n => Math.Round(GainWithout(charter, hub, [n]), 9)).MinBy(g => g.Key);
             if (best is not null && best.Key < gain - 0.005)
             {
-                var strike = best.MaxBy(n => charter.CostOf(nodes, ImmutableHashSet.Create(n)).Size ?? int.MaxValue)!;
+                var strike = best.MaxBy(n => SeatsWithout(charter, nodes, [n]))!;
                 yield return $"With only clause {strike} removed, {Change(charter, nodes, gain, best.Key, cost, [strike])}.";
             }
         }
@@ -137,6 +134,10 @@ internal static class LoopFindingBuilder
                 : $"Starting with {charter.Graph.Nodes[hub].Name} alone, one group would not have a majority in every body of the loop within 100 years.";
         }
     }
+
+    // Where one search had to be given up, a hundred more would take minutes and decide nothing.
+    private static int SeatsWithout(LintContext charter, IReadOnlySet<int> nodes, HashSet<string> struck) =>
+        charter.CostOf(nodes).IsExact ? charter.CostOf(nodes, struck).Size ?? int.MaxValue : 0;
 
     private static Cure Cure(LintContext charter, IReadOnlySet<int> nodes, int hub, double gain, CaptureSets cost, HashSet<string> cut)
     {
