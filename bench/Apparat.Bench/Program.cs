@@ -47,6 +47,9 @@ switch (args)
     case ["--links", var file]:
         Apparat.Bench.LinkReaderCost.Print(file);
         return;
+    case ["--years", var file]:
+        Apparat.Bench.YearCountCost.Print(file);
+        return;
     case ["--voting-power", ..]:
         Apparat.Bench.VotingPowerCost.Print();
         return;

@@ -50,7 +50,8 @@ public static class Import
                 )
                 : new DocumentException(
                     DocumentProblem.NoByLaws,
-                    $"{imported.Document.FileName} does not seem to hold by-laws: Apparat found no rule on who elects, appoints, removes or decides."
+                    $"{imported.Document.FileName} does not seem to hold by-laws: Apparat found no rule on who elects, appoints, removes or decides"
+                        + (Showing.SketchView.IsOne(imported) ? $"; {JottedRules.Example}." : ".")
                 );
         return imported;
     }

@@ -28,6 +28,16 @@ public static class ScenarioFile
                 $"The folder \"{name}\" has no scenario.yaml. If the scenario has another name, give the file itself.",
                 name
             );
+        if (JottedRules.Are(name))
+            throw new FileNotFoundException(
+                $"These are rules, and this command needs a scenario. {OwnRules.NeedPeople($"\"{name}\"")}",
+                name
+            );
+        if (JottedRules.MayBeSentence(name) && Meant(name) is null)
+            throw new FileNotFoundException(
+                $"There is no file or scenario \"{name}\", and Apparat finds no rule in these words. For rules, {JottedRules.Example}.",
+                name
+            );
         throw new FileNotFoundException(
             $"There is no scenario \"{name}\". {(Meant(name) is { } meant ? $"Did you mean {meant}?" : "To see those that come with Apparat: apparat examples")}",
             name
@@ -81,8 +91,7 @@ public static class ScenarioFile
         Find(name) is var path && ScenarioSearch.IsProse(path)
             ? throw new DocumentException(
                 DocumentProblem.OtherFormat,
-                $"{name} is a document, and this command needs a scenario. {OwnRules.NeedPeople} "
-                    + "To draft the rules of a scenario from the document, use apparat import; to review it, apparat lint."
+                $"{name} is a document, and this command needs a scenario. {OwnRules.NeedPeople(name.Contains(' ') ? $"\"{name}\"" : name)}"
             )
             : path;
 

@@ -120,7 +120,8 @@ internal sealed class CommandLineRunner(Terminal terminal)
 
     private ParseResult Take(GuessedCommandLine guess)
     {
-        terminal.Say($"Taken as: {guess.Line}");
+        if (!guess.IsSilent)
+            terminal.Say($"Taken as: {guess.Line}");
         terminal.Files.KeepsEarlierOutput = true;
         return WithSavedOptions(MakeFor(guess.Words).Parse(guess.Words), guess.Words);
     }

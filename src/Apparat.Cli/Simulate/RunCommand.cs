@@ -250,7 +250,7 @@ internal sealed class RunCommand(Terminal terminal)
         yield return scenario.Outcomes.IsEmpty
             ? new Paragraph(
                 scenario.Cast.Contenders.IsEmpty
-                    ? $"This scenario has no contenders, so there is nothing to count. {OwnRules.NeedPeople}"
+                    ? $"This scenario has no contenders, so there is nothing to count. {OwnRules.NeedPeople(scenario)}"
                     : Counterfactual.NoOutcomes
             )
             : new Table(

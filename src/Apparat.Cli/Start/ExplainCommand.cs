@@ -64,7 +64,7 @@ internal sealed class ExplainCommand(Terminal terminal)
         _runs.DefaultValueFactory = null;
         var command = new Command(
             "explain",
-            "Answer the scenario's question: how far does an office explain the outcome? Prints the answer and saves a page with pictures."
+            "Say how far an office explains an outcome. For a scenario, it answers its question and saves a page with pictures. For by-laws, or a few rules in quotes, it counts the years until the holder of an office needs no allies, and takes the options of lint."
         )
         {
             _scenario,
@@ -211,7 +211,9 @@ internal sealed class ExplainCommand(Terminal terminal)
                 scenario = scenario with { Question = scenario.Question! with { Branch = null } };
             if (scenario.Question is null)
                 throw new UsageException(
-                    "This scenario has no question. Add \"question:\" to the scenario: see apparat words, or docs/reference/scenario-files.md."
+                    scenario.Checks is null
+                        ? "This scenario has no question. Add \"question:\" to the scenario: see apparat words, or docs/reference/scenario-files.md."
+                        : $"This draft has no question. {OwnRules.NeedPeople(scenario)}"
                 );
             return Has(options._exact) && scenario.Factors.Length > MostExactFactors
                 ? throw new UsageException(

@@ -13,6 +13,9 @@ namespace Apparat.Cli;
 /// <summary><c>apparat lint</c>: what can be known of charters without playing anything, in as many forms as asked for.</summary>
 internal sealed class LintCommand(Terminal terminal)
 {
+    public const string Name = "lint";
+    public const string YearsOption = "--years";
+
     public Command Make()
     {
         var files = SharedOptions.Completed(
@@ -79,6 +82,10 @@ internal sealed class LintCommand(Terminal terminal)
             Arity = ArgumentArity.ZeroOrOne,
         };
         var all = SharedOptions.Flag("--all", "For by-laws: show every weak point and question, and not only the five gravest.");
+        var years = SharedOptions.Flag(
+            YearsOption,
+            "For by-laws: show only how far an office protects its holder, year by year, as apparat explain does."
+        );
         var force = SharedOptions.Force();
         var asserts = new Option<string[]>("--assert")
         {
@@ -87,7 +94,7 @@ internal sealed class LintCommand(Terminal terminal)
             AllowMultipleArgumentsPerToken = false,
         };
         var command = new Command(
-            "lint",
+            Name,
             "Find weak points in the rules: who can take over which body, which bodies choose one another, and what the rules leave open."
         )
         {
@@ -97,6 +104,7 @@ internal sealed class LintCommand(Terminal terminal)
             outs,
             json,
             all,
+            years,
             html,
             motions,
             failOn,
@@ -178,7 +186,11 @@ internal sealed class LintCommand(Terminal terminal)
                 foreach (var output in wanted.OrderBy(o => o.File != "-"))
                     (output with { Tell = Tell }).Write(terminal, linter, threshold, written, parse.GetValue(force));
                 if (shown.Contains("text"))
-                    terminal.SayAll(Hints(charters, hasAsked: wantsPage || wantsMotions, inFull: parse.GetValue(all)));
+                    terminal.SayAll(
+                        parse.GetValue(years) && !parse.GetValue(all)
+                            ? HintsOnYears(charters)
+                            : Hints(charters, hasAsked: wantsPage || wantsMotions, inFull: parse.GetValue(all))
+                    );
                 if (wantsPage && charters is [var only])
                     SaveReport(only, parse.GetValue(html), parse.GetValue(force), written, cancel);
                 if (wantsMotions && charters is [var amended])
@@ -196,9 +208,19 @@ internal sealed class LintCommand(Terminal terminal)
                     : (found || !holds) && !parse.GetValue(exitZero) ? ExitCode.Findings
                     : written.End(ExitCode.Done);
 
+                ByLawReview InBrief(ByLawReview review) =>
+                    charters.Exists(one => one.IsSketch && ReferenceEquals(one.Review, review))
+                        ? Showing.SketchView.WithGapsLast(review)
+                        : review;
+
                 string Tell(ByLawReview review) =>
-                    (parse.GetValue(all) ? ReviewText.Render(review) : ReviewText.InBrief(review, isCheck ? threshold : null))
-                    + (wantsMotions ? ReviewText.Motions(review) : "");
+                    (parse.GetValue(years), parse.GetValue(all)) switch
+                    {
+                        (true, true) => $"{ReviewText.Years(review)}\n{ReviewText.Render(review)}",
+                        (true, false) => ReviewText.Years(review),
+                        (false, true) => ReviewText.Render(review),
+                        _ => ReviewText.InBrief(InBrief(review), isCheck ? threshold : null),
+                    } + (wantsMotions ? ReviewText.Motions(review) : "");
             }
         );
         return command;
@@ -215,6 +237,32 @@ internal sealed class LintCommand(Terminal terminal)
             _ => ["Each document was checked alone. If they are one set of rules, add --together."],
         };
         return inFull ? steps.Concat(MissingFacts(charters, documents)) : steps.Take(1);
+    }
+
+    private static IEnumerable<string> HintsOnYears(List<LintedCharter> charters)
+    {
+        if (charters is not [{ Review.Chain: { } chain } only])
+            yield break;
+        if (!ScenarioSearch.IsDocument(only.File))
+        {
+            yield return "For the arrows and the weak points, give the same words to apparat lint.";
+            yield break;
+        }
+
+        var file = ImportSummary.Typed(only.File);
+        if (chain.Years is null || !chain.Asked.IsEmpty)
+            yield return chain.Years is null
+                ? QuestionText.Hint(chain, file)
+                : $"Apparat has a question on who chooses whom: apparat control {file}";
+        if (
+            chain
+                .Years?.Figures.Where(figure => figure.Text.Length > 0)
+                .OrderBy(figure => (!figure.IsTerm, !figure.IsAssumed))
+                .FirstOrDefault() is
+            { } changed
+        )
+            yield return $"To change a figure, say for example: apparat control {file} --confirm {ImportSummary.Typed(changed.Confirm + changed.Value)}";
+        yield return $"For the arrows and the weak points: apparat lint {file}";
     }
 
     private static IEnumerable<string> NextSteps(ByLawReview review, string file, bool hasAsked)

@@ -1,4 +1,7 @@
+using Apparat.Linting.Reviews;
+using Apparat.Model;
 using Apparat.Reporting.Reviews;
+using Apparat.Reviewing;
 using Apparat.Reviewing.Asking;
 using Apparat.Reviewing.Page;
 using Apparat.Rulebooks.Chains;
@@ -9,6 +12,12 @@ namespace Apparat.Showing;
 /// <remarks>For the id of each question to check, it has the sentences of the sections that the question quotes from.</remarks>
 internal sealed record ChainView(ChainAnswer Answer, string? Ring, string? RingFile, Dictionary<string, Excerpt[]> Sections)
 {
+    /// <summary>Null if there is nothing to break, or no change that does it.</summary>
+    public MendedChain? Mended { get; init; }
+
+    /// <summary>Whether the game plays this very ring, with a player in its office.</summary>
+    public bool CanBePlayed { get; init; }
+
     public static ChainView Of(ChainAnswer chain, Func<Excerpt, IEnumerable<Passage>> sectionOf)
     {
         var ring = ChainRing.Of(chain, canChoose: true);
@@ -17,5 +26,69 @@ internal sealed record ChainView(ChainAnswer Answer, string? Ring, string? RingF
             question => question.Clauses.SelectMany(sectionOf).Distinct().Excerpts().ToArray()
         );
         return new(chain, ring?.Figure.ToString(), ring?.File(chain.Headline), sections);
+    }
+}
+
+/// <summary>A chain after the change that breaks its circle, or the hold of an office.</summary>
+/// <param name="Change">That change, as a sentence.</param>
+/// <param name="Headline">Where the chain then ends.</param>
+/// <param name="Ring">Its ring. The dots are those of the same holder as before.</param>
+/// <param name="Fix">What to ask a motion for; null if the change is not among the tested fixes of the review.</param>
+internal sealed record MendedChain(string Change, string Headline, string? Ring, FindingView? Fix)
+{
+    /// <summary>Stands for the key of a finding where a motion is wanted against the chain itself.</summary>
+    public const string Key = "chain";
+
+    public static MendedChain? Of(ChainAnswer chain, ReviewSource source, CancellationToken cancel)
+    {
+        var changes = chain.Changes.IsEmpty && chain is { OpensWithYears: true, Years.Cut: { } cut } ? [cut] : chain.Changes;
+        if (changes.IsEmpty || source.Chain([.. changes.Select(change => change.Safeguard)], cancel) is not { } after)
+            return null;
+
+        // Only where the chain now has a plain end is it known that the old holder wins no seat.
+        var isSameHolder = after.Years?.Holder == chain.Years?.Holder;
+        var winsNone = !isSameHolder && after is { Ends: ChainEnd.Members or ChainEnd.Appointer, Years: not null };
+        var drawn = isSameHolder
+            ? after
+            : after with
+            {
+                Years =
+                    winsNone && chain.Years is { } years
+                        ? years with
+                        {
+                            Tiers = [.. years.Tiers.Select(tier => tier with { Own = [0] })],
+                            Figures = [],
+                        }
+                        : null,
+                OpensWithYears = false,
+            };
+
+        // The chain now ends elsewhere, but the arrows that the change leaves alone are still there.
+        var kept = chain
+            .Links.Where(link => !after.Links.Any(other => other.To == link.To))
+            .Select(link => link with { IsOnMainLine = false });
+        return new(
+            string.Join(' ', changes.Select(change => change.Sentence)),
+            after.OpensWithYears ? $"{after.Headline} {after.Notes[0]}"
+                : !winsNone || chain.Years?.Holder is not { } holder ? after.Headline
+                : $"{after.Headline} The office of {holder} then decides none of the seats that were counted.",
+            ChainRing.Of(drawn with { Links = [.. after.Links, .. kept] })?.Figure.ToString(),
+            chain.Changes.IsEmpty
+                ? null
+                : new(Key, Severity.Error, "", chain.Headline, [], [], [new("What would stop it", chain.Fix)], CanFix: true)
+        );
+    }
+
+    /// <summary>The motions that make its changes, whether a weak point carries them or not.</summary>
+    public static MotionsView MotionsFor(Scenario scenario, ReviewSource source, ByLawReview review, CancellationToken cancel)
+    {
+        var points = Review
+            .WithMotions(scenario, source, review with { WeakPoints = [] }, cancel)
+            .WarningsOfOpening.Take(review.Chain?.Changes.Length ?? 0)
+            .ToList();
+        return new(
+            [.. points.Where(point => point.Motion is not null).Select(point => MotionView.Of(point.Motion!, review, point))],
+            points.FirstOrDefault()?.WhyNoMotion ?? ""
+        );
     }
 }

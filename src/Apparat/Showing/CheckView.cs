@@ -32,15 +32,42 @@ internal sealed record CheckView(
     InterviewView Interview
 )
 {
+    /// <summary>Null for whole by-laws.</summary>
+    public SketchView? Sketch { get; init; }
+
     /// <param name="draft">The document.</param>
     /// <param name="scenario">Its scenario, with any motions that are being tried.</param>
+    /// <param name="source">The document after those motions.</param>
     /// <param name="review">The review of that scenario.</param>
     /// <param name="clauses">Its paragraphs.</param>
     /// <param name="cancel">Stops the work.</param>
     public static CheckView Of(
         ScenarioDraft draft,
         Scenario scenario,
+        ReviewSource source,
         ByLawReview review,
+        ClauseView[] clauses,
+        CancellationToken cancel
+    )
+    {
+        var chain = review.Chain ?? source.Chain([], cancel)!;
+        var ring = ChainView.Of(chain, new Reviewing.Page.PassageIndex(draft.Source).SectionOf) with
+        {
+            Mended = MendedChain.Of(chain, source, cancel),
+            CanBePlayed = PlayedRules.GameMatchesRing(chain, scenario, cancel),
+        };
+        var sketch = SketchView.Of(draft, review, cancel);
+        return Of(draft, scenario, sketch is null ? review : SketchView.WithoutGaps(review), ring, clauses, cancel) with
+        {
+            Sketch = sketch,
+        };
+    }
+
+    private static CheckView Of(
+        ScenarioDraft draft,
+        Scenario scenario,
+        ByLawReview review,
+        ChainView chain,
         ClauseView[] clauses,
         CancellationToken cancel
     ) =>
@@ -52,7 +79,7 @@ internal sealed record CheckView(
                     .Select(alert => alert.Replace("with: apparat rules", "under “Questions for you”.", StringComparison.Ordinal)),
             ],
             RulesView.Of(draft),
-            ChainView.Of(review.Chain ?? draft.ReviewSource.Chain([], cancel)!, new Reviewing.Page.PassageIndex(draft.Source).SectionOf),
+            chain,
             review.Opening,
             review.NoPoint,
             review.Seats is { } seats ? new([.. seats.Drawn], seats.Words, seats.Question, [.. seats.Clauses], seats.Certainty) : null,

@@ -184,6 +184,9 @@ internal sealed record Rulebook(ImmutableArray<Row> Rows, ImmutableArray<Resolve
 
     public bool IsOnePerson(string body) => RoleOf(body) is BodyIds.Chair or BodyIds.Officer || Find<SizeRow>(body) is { Most: 1 };
 
+    /// <summary>The same, or somebody outside the rules with the title of a person.</summary>
+    public bool IsPerson(string body) => IsOnePerson(body) || (Find<BodyRow>(body) is { IsPerson: true } && Find<SizeRow>(body) is null);
+
     public string RoleOf(string body) => Find<BodyRow>(body)?.Role ?? body;
 
     public SeatChooser ChooserOf(string body) => new(RoleOf(body), NameOf(body)) { Id = body };

@@ -10,18 +10,11 @@ internal static class GameScenarioBuilder
 
     private static readonly string[] Names = ["Ada", "Basil", "Celia"];
 
-    /// <summary>The body of highest rank. Without ranks, it is the one with the most powers.</summary>
-    public static Organ MainBody(Charter charter)
-    {
-        var powers = charter.Influences.ToLookup(i => i.Influence.From);
-        return charter
-                .Organs.Where(o => !charter.HasCountedMembers(o.Id) && o.PartOf is null && (o.Joins.IsEmpty || charter.HasParts(o.Id)))
-                .Where(o => Seats(charter, o).Skip(Names.Length - 1).Any())
-                .MaxBy(o => (o.Rank, powers[o.Id].Count()))
-            ?? throw new RefusedCallException(
-                $"These rules have no board or committee with {Names.Length} seats or more, so there is nothing to compete for."
-            );
-    }
+    public static Organ MainBody(Charter charter) =>
+        PlayedRules.MainBody(charter)
+        ?? throw new RefusedCallException(
+            $"These rules have no board or committee with {PlayedRules.Players} seats or more, so there is nothing to compete for."
+        );
 
     /// <summary>Seats three invented equals in the main body. The first is its head, if it has one.</summary>
     public static Scenario WithContenders(Scenario scenario)
@@ -31,9 +24,9 @@ internal static class GameScenarioBuilder
         if (!scenario.Cast.People.IsEmpty)
             throw new RefusedCallException("A game needs at least two contenders. List them under \"contenders\" in the scenario.");
         var (charter, body) = (scenario.Charter, MainBody(scenario.Charter));
-        var office = charter.Organs.Where(o => o.OfficeOf == body.Id).Select(o => o.Id).Take(1);
+        var office = PlayedRules.OfficeOf(charter, body);
         var people = Seats(charter, body)
-            .Take(Names.Length)
+            .Take(PlayedRules.Players)
             .Select(
                 (seat, i) =>
                     new Person
@@ -41,7 +34,7 @@ internal static class GameScenarioBuilder
                         Id = new(i),
                         Name = Names[i],
                         Key = Key.Of(Names[i]),
-                        Holds = i == 0 ? [seat, .. office] : [seat],
+                        Holds = i == 0 && office is not null ? [seat, office.Id] : [seat],
                     }
             )
             .ToList();

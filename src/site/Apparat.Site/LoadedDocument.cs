@@ -54,9 +54,10 @@ internal sealed class LoadedDocument(ImportedDocument document)
             ?? _versions.Add(key, ByLawDocument.Of(ReadFor(call, cancel), ChoicesOf(call), call.Choices.Answers ?? "", cancel));
     }
 
+    // A sketch in which no rule is found opens an empty ring.
     private ImportedDocument ReadFor(DocumentCall call, CancellationToken cancel) =>
         ByLawDocument.NeedsBuiltInReader(document, call.Choices.Answers ?? "")
-            ? _withRules ??= Import.ReadRules(document, cancel)
+            ? _withRules ??= SketchView.IsOne(document) ? SketchView.Read(document, cancel) : Import.ReadRules(document, cancel)
             : document;
 
     private DocumentCallReply Reviewed(DocumentCall call, ByLawDocument byLaws, Scenario scenario, CancellationToken cancel)
@@ -69,6 +70,8 @@ internal sealed class LoadedDocument(ImportedDocument document)
         if (call is EditSavedAnswersCall answers)
             return new() { Answers = answers.Change.ToFile(byLaws, TheReview, cancel) };
         var review = TheReview();
+        if (call is RemedyMotionsCall { Finding: MendedChain.Key })
+            return new() { Motions = MendedChain.MotionsFor(scenario, source, review, cancel) };
         if (call is RemedyMotionsCall wanted)
         {
             var only = review with { WeakPoints = [.. review.WeakPoints.Where(point => point.Key == wanted.Finding)] };
@@ -83,7 +86,10 @@ internal sealed class LoadedDocument(ImportedDocument document)
         }
         var writer = new SentenceWriter(Words.Lexicon, draft.Scenario);
         var clauses = ClauseView.AllOf(draft, rule => _readings.GetOrAdd(rule, static (text, w) => new(text, w.InEnglish(text)), writer));
-        return new() { Check = CheckView.Of(draft, scenario, call.Choices.Motions is [] ? review : AsTrial(review), clauses, cancel) };
+        return new()
+        {
+            Check = CheckView.Of(draft, scenario, source, call.Choices.Motions is [] ? review : AsTrial(review), clauses, cancel),
+        };
 
         ByLawReview TheReview() => _reviews.Find(key) ?? _reviews.Add(key, Review.Of(scenario, source, cancel));
     }

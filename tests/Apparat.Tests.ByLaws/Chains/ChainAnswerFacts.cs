@@ -145,7 +145,11 @@ public sealed class ChainAnswerFacts
     [InlineData("Chair appoints Board", "unlink=Board > chooses > Chair")]
     [InlineData("Synod chooses Chair; Chair appoints Board", "unlink=Board > chooses > Chair", "link=the Synod")]
     [InlineData("Congress chooses Board", "board seats=all by the Congress@appoints the board")]
-    [InlineData("Members elect five of Board; Chair appoints two of Board", "board size=7", "link=Members > chooses 5 > Board")]
+    [InlineData(
+        "Members elect five of Board; Chair appoints two of Board; Board elects Chair",
+        "board size=7",
+        "link=Members > chooses 5 > Board"
+    )]
     [InlineData("Members elect Board", "link=Members > chooses > Board", "link=Chair > vets > Board", "unlink=Chair > vets > Board")]
     [InlineData(
         "Members elect Board",

@@ -88,7 +88,7 @@ public sealed class DoubtfulTextFacts
                         "github" => GithubFindings.Render([charter]),
                         "junit" => JunitFindings.Render([charter], Severity.Warning),
                         _ => JsonSerializer.Serialize(
-                            CheckView.Of(draft, charter.Scenario!, Review.Of(charter.Scenario!), [], default),
+                            CheckView.Of(draft, charter.Scenario!, draft.ReviewSource, Review.Of(charter.Scenario!), [], default),
                             CallJson.Default.CheckView
                         ),
                     }

@@ -20,7 +20,17 @@ public sealed class BodyRowGrammarFacts
     [InlineData("board seats=2 by the St. Anne parish", "2 by the St. Anne parish")]
     [InlineData("board seats=2 by the Chair and the Parish appoints 1", "2 by the Chair; 1 by the Parish")]
     [InlineData("board seats=3 by the members (class A)", "3 by the Members (class A)")]
+    [InlineData("board seats=5 by the members; 4 by the chair, for 1 year", "5 by the Members; 4 by the Chair, for 1 year")]
     public void Each_group_of_seats_has_its_number_and_its_chooser(string typed, string meaning) => Assert.Equal(meaning, MeaningOf(typed));
+
+    [Theory]
+    [InlineData("board retire=3 each year", "3")]
+    [InlineData("board retire=3 every 2 years", "3 every 2 years")]
+    [InlineData("board retire=all together", "none")]
+    [InlineData("chair sits=yes", "yes")]
+    [InlineData("chair sits=elected", "elected")]
+    public void Rounds_and_the_seat_of_an_office_are_saved_as_they_are_meant(string typed, string meaning) =>
+        Assert.Equal(meaning, MeaningOf(typed));
 
     [Theory]
     [InlineData("board size=5 and 9", "and 9")]

@@ -36,7 +36,7 @@ internal sealed class ControlCommand(Terminal terminal)
         command.SetAction(
             (parse, cancel) =>
                 Task.FromResult(
-                    parse.GetValue(files) is [var name] && !ScenarioSearch.IsDocument(name)
+                    parse.GetValue(files) is [var name] && !ScenarioSearch.IsDocument(name) && !JottedRules.Are(name)
                         ? OfScenario(name, parse, cancel)
                         : OfByLaws(parse, cancel)
                 )

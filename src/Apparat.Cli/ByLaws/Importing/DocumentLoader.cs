@@ -21,8 +21,11 @@ internal sealed class DocumentLoader(Terminal terminal)
     public static string FolderFor(string file) => ImportFolder.NameFor(NameOf(file));
 
     /// <summary>Opens files as one set of rules, with all that the user has saved about them.</summary>
-    public ByLawDocument Open(string[] files, ByLawOptions options, CancellationToken cancel) =>
-        Open(Read(files, cancel), LintTarget.OfDocuments(files), options, cancel);
+    public ByLawDocument Open(string[] files, ByLawOptions options, CancellationToken cancel)
+    {
+        var set = LintTarget.OfDocuments(files);
+        return Open(Read(set, cancel), set, options, cancel);
+    }
 
     public ByLawDocument Open(ImportedDocument document, LintTarget set, ByLawOptions options, CancellationToken cancel)
     {
@@ -74,6 +77,9 @@ internal sealed class DocumentLoader(Terminal terminal)
     /// <summary>Reads files as one set of rules. Each is named by its path from the folder of the first.</summary>
     public ImportedDocument Read(string[] files, CancellationToken cancel) =>
         Read<ImportedDocument>(files, Pasted, IsForModel || ByLawDocument.HasSavedReply(files[0]) ? AsSentences : AsRules, cancel);
+
+    public ImportedDocument Read(LintTarget set, CancellationToken cancel) =>
+        set.Words is { } words ? Read([JottedRules.AsDocument(words)], cancel) : Read(set.Files, cancel);
 
     public ImportedDocument Read(DocumentSource[] sources, CancellationToken cancel) => Watched(sources, AsRules, cancel);
 

@@ -10,7 +10,10 @@ internal sealed record LintTarget(string[] Files, ImportFolder? Draft)
     /// <summary>Whether Apparat found it in a folder, and the user did not name it.</summary>
     public bool IsFound { get; private init; }
 
-    public bool IsDocument => ScenarioSearch.IsDocument(Files[0]);
+    /// <summary>The rules themselves, if they were given in place of a file. Like standard input, they have no answers beside them.</summary>
+    public string? Words { get; private init; }
+
+    public bool IsDocument => Words is not null || ScenarioSearch.IsDocument(Files[0]);
 
     /// <summary>The folder into which this or another version of a document was imported; null if there is none.</summary>
     public ImportFolder? EarlierImportOf(ImportedDocument document) => Draft?.IsVersionOf(document) == true ? Draft : null;
@@ -19,6 +22,8 @@ internal sealed record LintTarget(string[] Files, ImportFolder? Draft)
     /// <exception cref="UsageException">It is a folder with nothing to check.</exception>
     public static List<LintTarget> AllOf(Terminal terminal, string name, ByLawFileFinder search)
     {
+        if (JottedRules.Are(name))
+            return [OfDocuments([name])];
         if (!Directory.Exists(name))
             return
             [
@@ -38,7 +43,7 @@ internal sealed record LintTarget(string[] Files, ImportFolder? Draft)
     }
 
     public static List<LintTarget> Together(List<LintTarget> sets) =>
-        sets.TrueForAll(set => set.IsDocument)
+        sets.TrueForAll(set => set is { IsDocument: true, Words: null })
             ? [OfDocuments([.. sets.SelectMany(set => set.Files).DistinctBy(Path.GetFullPath)])]
             : throw new UsageException(
                 "--together joins documents, not scenarios. Name the documents, such as constitution.pdf by-laws.docx."
@@ -69,7 +74,10 @@ internal sealed record LintTarget(string[] Files, ImportFolder? Draft)
     }
 
     // Import names the folder after the first document.
-    public static LintTarget OfDocuments(string[] files) => new(files, ImportFolder.FindFor(files[0]));
+    public static LintTarget OfDocuments(string[] files) =>
+        files is [var words] && JottedRules.Are(words)
+            ? new([ScenarioFile.StandardInput], Draft: null) { Words = words }
+            : new(files, ImportFolder.FindFor(files[0]));
 
     private static ImportFolder? DraftOf(Terminal terminal, string scenario)
     {

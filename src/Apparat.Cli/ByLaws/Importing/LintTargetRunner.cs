@@ -114,7 +114,7 @@ internal sealed class LintTargetRunner(Terminal terminal, LintSettingsResolver s
 
     private LintedCharter Document(LintTarget set)
     {
-        var document = new DocumentLoader(terminal) { IsForModel = HasModel && !set.IsFound }.Read(set.Files, cancel);
+        var document = new DocumentLoader(terminal) { IsForModel = HasModel && !set.IsFound }.Read(set, cancel);
         if (
             IsGuess(set)
             && !ByLawDocument.HasSavedReply(set.Files[0])
@@ -135,6 +135,6 @@ internal sealed class LintTargetRunner(Terminal terminal, LintSettingsResolver s
             : earlier?.DocumentPaths.SequenceEqual(set.Files.Select(Path.GetFullPath), StringComparer.Ordinal) == true
                 ? StaleDraftChecker.Of(earlier, set.Files, document, Severity.Note)
             : null;
-        return With(Lint.Document(draft, set.Files[0], Changes, cancel), stale);
+        return With(Lint.Document(draft, set.Files[0], Changes, cancel), stale) with { IsSketch = Showing.SketchView.IsOne(document) };
     }
 }

@@ -19,6 +19,7 @@ internal sealed class CommandGuesser(
 )
 {
     private const int MostCommandsForAWord = 3;
+    private const string Explain = "explain";
 
     private static readonly string[] JobsForByLaws = ["lint", "rules", "meeting", "control"];
     private static readonly string[] WordsForAReview =
@@ -68,6 +69,8 @@ internal sealed class CommandGuesser(
             return [];
         if (typed.Subjects.Where(FileCommandGuesser.IsFile).ToArray() is [_, ..] files)
             return ForFiles(files, [.. typed.Subjects.Except(files)]);
+        if (rest is [] && JottedRules.Are(first))
+            return [new([InputKind.ByLaws.Command, first])];
         if (ForQuestion() is { } asked)
             return [asked];
         if (Misspelt(first) is { } meant)
@@ -119,8 +122,11 @@ internal sealed class CommandGuesser(
             return [new([InputKind.Members.Command, list])];
         if (command.Name == "claims")
             return ForClaims();
-        if (command.Name is CheckCommand.Name or "explain" && typed.Subjects.Where(ScenarioSearch.IsProse).ToArray() is [_, ..] documents)
-            return ForFiles(documents, [.. typed.Subjects.Except(documents)]);
+        if (command.Name is CheckCommand.Name or Explain && typed.Subjects.Where(ScenarioSearch.IsProse).ToArray() is [_, ..] documents)
+            return ForFiles(documents, [.. typed.Subjects.Except(documents)])
+                .Select(job => command.Name == Explain && job.Words is ["lint", .. var files] ? GuessedCommandLine.Years(files) : job);
+        if (command.Name == Explain && typed.Subjects is [var rules] && RulesIn(rules) is [_, ..] own)
+            return [GuessedCommandLine.Years(own)];
         if (typed.Subjects.Any(IsExplicit) || !InputKind.All.Any(kind => Takes(command, kind)))
             return [];
         return command.Name switch
@@ -130,6 +136,20 @@ internal sealed class CommandGuesser(
             WhatIfCommand.Name => ForWhatIf(),
             _ => ForExample(command, typed.Subjects),
         };
+    }
+
+    // A draft has no question to simulate until somebody writes one, so it stands for its documents.
+    private static string[] RulesIn(string subject)
+    {
+        if (JottedRules.Are(subject))
+            return [subject];
+        var scenario = Directory.Exists(subject) ? Path.Combine(subject, ScenarioFile.MainFile) : subject;
+        if (Path.GetFileName(scenario) != ScenarioFile.MainFile || !File.Exists(scenario) || ShippedExample.HasQuestion(scenario))
+            return [];
+        var documents = new Apparat.Importing.ImportFolder(Path.GetDirectoryName(Path.GetFullPath(scenario))!).DocumentPaths;
+        return documents.All(ScenarioSearch.IsDocument)
+            ? [.. documents.Select(ScenarioFile.FromHere), .. documents.Length > 1 ? ["--together"] : Array.Empty<string>()]
+            : [];
     }
 
     // All shipped records are searched, so a question that names nobody may go to any of them.
@@ -166,7 +186,7 @@ internal sealed class CommandGuesser(
     private bool HasNoUseForMembers(Command command, string file) =>
         command.Name == InputKind.Votes.Command
             ? !typed.Has("--column") && !typed.Has("--side") && !Recount.StandsForItsFolder(file)
-            : Takes(command, InputKind.ByLaws) || command.Name is CheckCommand.Name or "explain" or "run" or "forecast" or "reach";
+            : Takes(command, InputKind.ByLaws) || command.Name is CheckCommand.Name or Explain or "run" or "forecast" or "reach";
 
     private IEnumerable<GuessedCommandLine> ForExample(Command command, string[] words, params string[] after)
     {
@@ -180,10 +200,13 @@ internal sealed class CommandGuesser(
 
         GuessedCommandLine Line(ShippedExample example)
         {
-            if (command.Name is "explain" or "compare" && WhatIfOn(example) is { } whatIf)
+            if (command.Name is Explain or "compare" && WhatIfOn(example) is { } whatIf)
                 return whatIf;
+            if (command.Name == Explain && example.Kind == InputKind.ByLaws)
+                return GuessedCommandLine.Years([example.Argument], example.Title);
+
             // Only explain answers a whole question. Another command would lose what the other words ask for.
-            var dropsWords = command.Name != "explain" && !ExampleSearch.OnlyName(words, example);
+            var dropsWords = command.Name != Explain && !ExampleSearch.OnlyName(words, example);
             return new([command.Name, example.Argument, .. after], example.Title)
             {
                 IsOnlyAdvice = mayReplaceFiles || guardsABuild || dropsWords,
@@ -251,7 +274,7 @@ internal sealed class CommandGuesser(
     /// <summary>Whether a word names its file exactly. A path that leads nowhere is a mistake to report, and no title.</summary>
     private bool IsExplicit(string word)
     {
-        if (word == ScenarioFile.StandardInput || FileCommandGuesser.IsFile(word) || ScenarioFile.IsAtHand(word))
+        if (word == ScenarioFile.StandardInput || FileCommandGuesser.IsFile(word) || ScenarioFile.IsAtHand(word) || JottedRules.Are(word))
             return true;
         var isWrittenAsPath = word.AsSpan().ContainsAny('/', '\\') || (Path.HasExtension(word) && !word.Contains(' '));
         return isWrittenAsPath && !Shipped.Exists(example => example.Name == word);
@@ -293,7 +316,7 @@ internal sealed class CommandGuesser(
     private static bool Takes(Command command, InputKind kind) =>
         command.Arguments.FirstOrDefault()?.Name switch
         {
-            "scenario" => kind.IsScenario || kind.Command == command.Name,
+            "scenario" => kind.IsScenario || kind.Command == command.Name || (kind == InputKind.ByLaws && command.Name == Explain),
             "file" => kind.IsScenario || kind == InputKind.ByLaws,
             "document" or "document and question" => kind == InputKind.ByLaws,
             _ => kind.Command == command.Name,

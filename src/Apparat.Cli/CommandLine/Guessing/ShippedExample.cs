@@ -44,6 +44,9 @@ internal sealed class ShippedExample(string name, string file)
                     .ThenBy(example => example.Name, StringComparer.Ordinal),
             ];
 
+    /// <summary>By its line in the file, which is much quicker than reading the scenario.</summary>
+    public static bool HasQuestion(string scenario) => LineAfter("question:", scenario) is not null;
+
     public bool Has(string fileBeside) => File.Exists(Path.Combine(Shelf, name, fileBeside));
 
     /// <summary>Whether its files have a word. That is much quicker to find out than who its people are.</summary>
@@ -58,7 +61,7 @@ internal sealed class ShippedExample(string name, string file)
         var name = Path.ChangeExtension(Path.GetRelativePath(Shelf, path), null).Replace('\\', '/');
         var scenario = Path.Combine(path, ScenarioFile.MainFile);
         if (File.Exists(scenario))
-            return Titled(scenario, "scenario:", LineAfter("question:", scenario) is null ? InputKind.Scenario : InputKind.Question);
+            return Titled(scenario, "scenario:", HasQuestion(scenario) ? InputKind.Question : InputKind.Scenario);
         return name.Split('/')[0] switch
         {
             "by-laws" when Path.GetExtension(path) == ".md" => Titled(path, "# ", InputKind.ByLaws),

@@ -360,7 +360,7 @@ internal sealed class PlayCommand(Terminal terminal)
     {
         var contenders = scenario.Cast.Contenders.Select(c => scenario[c]).ToList();
         if (contenders.Count == 0)
-            throw new UsageException($"This scenario has no contenders, so there is nobody to play. {OwnRules.NeedPeople}");
+            throw new UsageException($"This scenario has no contenders, so there is nobody to play. {OwnRules.NeedPeople(scenario)}");
         var choice = $"Give --as one of these names: {string.Join(", ", contenders.Select(p => p.Name))}.";
         return names.Length == 0 ? throw new UsageException($"Whom do you play? {choice}") : [.. names.Select(Contender).Distinct()];
 

@@ -20,6 +20,9 @@ public sealed record LintedCharter(string File, string Name, LintResult Result)
     /// <summary>For a document, the scenario file that was imported from it; null if there is none.</summary>
     internal string? DraftFile { get; init; }
 
+    /// <summary>Whether it is only a few typed sentences. That changes what a terminal shows, and nothing else.</summary>
+    internal bool IsSketch { get; init; }
+
     /// <summary>The code of the alert that a draft is out of date.</summary>
     internal const string OutOfDate = "APP153";
 

@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using Apparat.Rulebooks.Chains;
 using Apparat.Rulebooks.Control;
+using Apparat.Rulebooks.Years;
 
 namespace Apparat.Linting.Reviews;
 
@@ -12,6 +13,7 @@ internal static class ControlJson
         {
             ["schema"] = "apparat/board-control/1",
             ["chain"] = Of(answer.Chain),
+            ["years"] = Of(answer.Chain?.Years),
             ["headline"] = answer.Headline,
             ["summary"] = Texts(answer.Summary),
             ["routes"] = JsonFindings.Array(answer.Routes.Where(route => !route.IsFurther), Of),
@@ -45,6 +47,22 @@ internal static class ControlJson
                 ["question"] = chain.Question is { } question ? Of(question) : null,
                 ["links"] = JsonFindings.Array(chain.Links, Of),
                 ["to_check"] = JsonFindings.Array(chain.ToCheck, ToCheck),
+            };
+
+    public static JsonObject? Of(YearCount? years) =>
+        years is null
+            ? null
+            : new()
+            {
+                ["holder"] = years.Holder,
+                ["body"] = years.Body,
+                ["seats"] = years.Seats,
+                ["needed"] = years.Needed,
+                ["own"] = JsonFindings.Array(years.Own, own => own),
+                ["alone_from"] = years.AloneFrom,
+                ["example"] = years.IsExample,
+                ["assumed"] = Texts(years.Assumed),
+                ["text"] = years.Text,
             };
 
     public static string IdOf(ControlGroup group) => group.ToString().ToLowerInvariant();

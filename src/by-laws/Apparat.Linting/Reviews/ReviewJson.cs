@@ -14,6 +14,7 @@ public static class ReviewJson
         {
             ["title"] = review.Title,
             ["chain"] = ControlJson.Of(review.Chain),
+            ["years"] = ControlJson.Of(review.Chain?.Years),
             ["alerts"] = Texts(review.Alerts),
             ["summary"] = review.Summary,
             ["opening"] = review.Opening,

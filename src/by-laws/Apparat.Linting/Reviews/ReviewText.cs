@@ -36,6 +36,18 @@ public static class ReviewText
         return text.Append("This is not legal advice.\n").ToString();
     }
 
+    /// <summary>Only how far an office protects its holder. Until that can be counted, it is the chain with its open question.</summary>
+    internal static string Years(ByLawReview review)
+    {
+        var text = new StringBuilder();
+        foreach (var alert in review.Alerts)
+            TextFindings.Wrap(text, alert, "! ", "  ");
+        if (review.Chain?.Years is { } years)
+            return text.Append(YearText.Of(years, TextFindings.Width)).ToString();
+        text.Append("Apparat cannot count the years until it knows who chooses whom.\n");
+        return text.Append(review.Chain is { } chain ? ChainText.Of(chain, TextFindings.Width) : "").ToString();
+    }
+
     /// <summary>The motions of a review, and once the steps to pass them.</summary>
     internal static string Motions(ByLawReview review)
     {

@@ -59,7 +59,7 @@ internal static class DocumentChain
     private static ChainAnswer Write(ScenarioDraft draft, CancellationToken cancel) => Write(draft, RulesOf(draft, cancel));
 
     private static ChainAnswer Write(ScenarioDraft draft, Organisation rules) =>
-        new ChainWriter(rules.Chain, new ChainDocument(draft, rules.Cancel)).Write();
+        new ChainWriter(rules.Chain, new ChainDocument(draft, rules.Cancel), new(rules)).Write();
 
     // Where every sentence was read, no clause is left to ask about. Older answers must still not hide a circle or another chooser.
     private static ChainAnswer? AfterChange(ScenarioDraft draft, ChainAnswer saved, CancellationToken cancel)

@@ -10,7 +10,10 @@ internal static class DocumentControl
     public static ControlStudy Study(ScenarioDraft draft, CancellationToken cancel, SittingTerms? terms = null)
     {
         var sizes = SizesOf(draft);
-        var facts = new ControlFacts(sizes.TryGetValue(BodyIds.Members, out var members) ? members : null, draft.Choices.Turnout);
+        var facts = new ControlFacts(
+            sizes.TryGetValue(BodyIds.Members, out var members) ? members : StatedMembers(draft.Page.Rulebook),
+            draft.Choices.Turnout
+        );
         return new(
             draft.Page.Rulebook,
             facts with
@@ -22,6 +25,11 @@ internal static class DocumentControl
             cancel
         );
     }
+
+    private static int? StatedMembers(Rulebook book) =>
+        book.IsElectorate(BodyIds.Members) && book.Find<SizeRow>(BodyIds.Members) is { IsDraft: true, Certainty: Certainty.Sure } size
+            ? size.Most
+            : null;
 
     /// <summary>By the ids of their bodies.</summary>
     public static ImmutableDictionary<string, int> SizesOf(ScenarioDraft draft) =>

@@ -168,7 +168,7 @@ public sealed record ImportedDocument(
     {
         var indices = rules.Index().ToDictionary(s => s.Item.Sentence.Id, s => s.Index);
         return rules.ConvertAll(s => new SourceSentence(
-            s.Sentence.Text,
+            ArrowNotation.InWords(s.Sentence.Text),
             [.. s.Clause.Headings],
             s.Sentence.LeadIn is { } leadIn ? indices[leadIn.Id] : null
         ));

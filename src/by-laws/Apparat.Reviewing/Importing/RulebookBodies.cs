@@ -137,7 +137,11 @@ internal sealed class RulebookBodies(Rulebook book, RoleNames names, ImmutableDi
     {
         var board = Find(Framed, names.Board) is { Kind: BodyKind.Committee } found ? found : null;
         var rows = book
-            .Rows.Where(row => row is SizeRow or TermRow && (body == board || !row.IsDraft) && NameOf(row.Key.Body) == body.Name)
+            .Rows.Where(row =>
+                row is SizeRow or TermRow
+                && (body == board || !row.IsDraft || row.Certainty == Certainty.Sure)
+                && NameOf(row.Key.Body) == body.Name
+            )
             .ToList();
         var (size, term) = (rows.OfType<SizeRow>().FirstOrDefault(), rows.OfType<TermRow>().FirstOrDefault());
         if (size is not null || body == board)

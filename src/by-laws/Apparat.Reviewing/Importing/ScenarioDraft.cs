@@ -45,7 +45,15 @@ public sealed record ScenarioDraft(
         Source.HasBuiltInReading ? Source.Slips : Reviewing.Proofreading.Proofreader.OfWordsAlone(Source);
 
     /// <summary>The scenario as a file. It is written each time this is asked for.</summary>
-    public string Yaml => DraftYamlWriter.Write(Source, Choices, Bodies, Sentences, Law, Scenario.Checks).ToString();
+    public string Yaml => $"{LackingArrows}{DraftYamlWriter.Write(Source, Choices, Bodies, Sentences, Law, Scenario.Checks)}";
+
+    // A comment for the top of the file; mostly empty.
+    private string LackingArrows =>
+        string.Concat(
+            new DraftedChain(Scenario, DocumentChain.WithoutFix(this, CancellationToken.None), CancellationToken.None).Lacking.Select(
+                link => $"# This draft lacks an arrow of the document: {link.Sentence.ReplaceLineEndings(" ")}.\n"
+            )
+        );
 
     /// <summary>The same as <c>apparat fmt</c> lays it out, which is how it is saved.</summary>
     public string FormattedYaml => new ScenarioFormatter(ActiveLexicon.Lexicon).Format(Yaml, ScenarioReader.MainFile, Choices.Open).Text;

@@ -121,22 +121,7 @@ internal sealed class AnswerRows(RoleNames names, ImmutableArray<Row> known)
         new(key, MeetingRuleKind.Majority)
         {
             IsInherited = answer.Value.Text == SavedAnswer.Yes,
-            Readings =
-            [
-                .. from count in answer.Counts
-                from whole in BasesOf(count, key.Body)
-                select new CountReading(CountTest.From(count, MeetingNumber.Yes, whole)),
-            ],
-        };
-
-    private static MeetingNumber[] BasesOf(RequiredCount count, string body) =>
-        count.Base switch
-        {
-            null when body == BodyIds.Members => [MeetingNumber.Cast, MeetingNumber.Present],
-            null => [MeetingNumber.Cast, MeetingNumber.Present, MeetingNumber.Members],
-            MajorityBase.Voting => [MeetingNumber.Cast],
-            MajorityBase.Present => [MeetingNumber.Present],
-            _ => [MeetingNumber.Members],
+            Readings = [.. answer.Counts.SelectMany(count => CountReading.OfMajority(count, key.Body))],
         };
 
     private static RuleRow HeadCountOf(RuleKey key, PageAnswer answer)

@@ -18,7 +18,9 @@ internal static class BodySheet
 
     private static IEnumerable<Row> RowsOf(string body, Rulebook book)
     {
-        var seats = book.Rows.Where(row => row.Key.Body == body && row is SizeRow or TermRow or TermLimitRow or RetirementRow);
+        var seats = book.Rows.Where(row =>
+            row.Key.Body == body && row is SizeRow or TermRow or TermLimitRow or RetirementRow or OwnSeatRow
+        );
         return body switch
         {
             BodyIds.Members => [],

@@ -16,6 +16,8 @@ internal sealed class OpeningPoints(ReviewContext rules, ChainAnswer chain)
         var all = points.FindAll(point => !IsDisproved(point));
         if (chain.IsWarning)
             all = WithWarning(all, OfChain(), RetellsChain);
+        else if (chain.OpensWithYears)
+            all = all.ConvertAll(point => RetellsYears(point) ? point with { IsInOpening = true } : point);
         if (rules.Brief?.Answer.Warning is { } route && !(route.FollowsChain && chain.IsWarning))
             all = WithWarning(all, OfRoute(route), point => Retells(point, route));
         return all;
@@ -46,6 +48,9 @@ internal sealed class OpeningPoints(ReviewContext rules, ChainAnswer chain)
     private static bool IsOnChoosing(Point point) => point.Rule is "CAP001" or "CAP002";
 
     private bool IsOnChain(Point point) => point.Clauses.Take(1).Any(rules.TestedFix.IsOnChain);
+
+    // The count of years says more of the same appointments. It is no warning, so the point keeps its grade.
+    private bool RetellsYears(Point point) => !point.IsCommon && (IsOnChoosing(point) || point.Rule == "CAP005") && IsOnChain(point);
 
     private bool RetellsChain(Point point) =>
         IsOnChain(point) && (IsOnChoosing(point) || chain.Changes.Contains(rules.TestedFix.For(point.Rule, point.Clauses)!));

@@ -5,8 +5,8 @@ using Apparat.Reviewing.Page;
 
 namespace Apparat.Reviewing.Readers;
 
-/// <summary>Gives each body its own seats and terms, and rules out one body's figure for another.</summary>
-internal sealed class BodyRowReader : IWitness
+/// <summary>Gives each body its own seats, and rules out one body's figure for another.</summary>
+internal sealed class BodyRowReader(ImportedDocument document, BodyScopes scopes, PassageIndex passages) : IWitness
 {
     private static readonly TokenPattern AsTheBoard = new(
         "body/as-the-board",
@@ -14,26 +14,14 @@ internal sealed class BodyRowReader : IWitness
         "meeting and action|proceeding of [such] committee [of board] [shall] be governed by ... meeting .. board|director"
     );
 
-    private readonly ImportedDocument _document;
-    private readonly BodyScopes _scopes;
-    private readonly PassageIndex _passages;
-    private readonly List<Row> _tenure;
-
-    public BodyRowReader(ImportedDocument document, BodyScopes scopes, PassageIndex passages)
-    {
-        (_document, _scopes, _passages) = (document, scopes, passages);
-        var reader = new TenureReader(scopes.Register, scopes.Register.IdOf, sentence => scopes.ImpliedAt(sentence)?.Id);
-        _tenure = [.. scopes.Register.Text.Sentences.SelectMany(sentence => reader.In(sentence).Select(row => Cited(row, sentence.Index)))];
-    }
-
     /// <summary>The further bodies.</summary>
     public IEnumerable<BodyRow> Bodies =>
-        _scopes.Register.Further.Select(body => new BodyRow(body.Id, body.Name)
+        scopes.Register.Further.Select(body => new BodyRow(body.Id, body.Name)
         {
             Role = BodyIds.Committee,
             HoldsGeneralMeeting = body.HoldsGeneralMeeting,
             IsCommittee = body.IsCommittee,
-            Sources = [_passages[body.Sentence].Excerpt],
+            Sources = [passages[body.Sentence].Excerpt],
         });
 
     /// <summary>Adds a row for each further body that has a rule among these.</summary>
@@ -41,7 +29,7 @@ internal sealed class BodyRowReader : IWitness
     {
         var ruled = rows.Where(row => row is not BodyRow && !row.Sources.IsEmpty).Select(row => row.Key.Body).ToHashSet();
         var (known, own) = (rows.OfType<BodyRow>().ToList(), Bodies.ToList());
-        ImmutableArray<Excerpt> asTheBoard = [.. _passages.With(AsTheBoard.IsIn).Take(1).Excerpts()];
+        ImmutableArray<Excerpt> asTheBoard = [.. passages.With(AsTheBoard.IsIn).Take(1).Excerpts()];
         var further = own.FindAll(body =>
             ruled.Contains(body.Id) || (body.IsCommittee && (ruled.Contains(BodyIds.Committee) || asTheBoard is [_]))
         );
@@ -63,11 +51,11 @@ internal sealed class BodyRowReader : IWitness
                 : body;
     }
 
-    /// <summary>All sizes and terms but those of the board, which are proposed.</summary>
+    /// <summary>All sizes but that of the board, which is proposed.</summary>
     public IEnumerable<Row> Read()
     {
         foreach (
-            var (index, sentence) in _document
+            var (index, sentence) in document
                 .Sentences.Where(one => !one.Clause.IsNote)
                 .Index()
                 .Where(one => one.Item.Tokens.Has(Token.Number))
@@ -76,22 +64,20 @@ internal sealed class BodyRowReader : IWitness
             if (
                 CompositionReader.In(
                     sentence.Tokens,
-                    _scopes.Register.MentionsIn(sentence.Tokens, _scopes.ImpliedAt(index)),
-                    _scopes.ImpliedAt(index)
+                    scopes.Register.MentionsIn(sentence.Tokens, scopes.ImpliedAt(index)),
+                    scopes.ImpliedAt(index)
                 ) is
                 { } size
             )
                 yield return Cited(size, index);
         }
         // "The twenty senators" gives a size in passing.
-        var sizes = new SizeReader(_scopes.Register.Text);
-        foreach (var body in _scopes.Register.Text.Bodies)
+        var sizes = new SizeReader(scopes.Register.Text);
+        foreach (var body in scopes.Register.Text.Bodies)
         {
-            if (_scopes.Register[body] is { IsCommittee: false } further && sizes.Of(body) is var (size, sentence))
+            if (scopes.Register[body] is { IsCommittee: false } further && sizes.Of(body) is var (size, sentence))
                 yield return Cited(new SizeRow(further.Id, size.Least, size.Seats), sentence.Index);
         }
-        foreach (var row in _tenure.Where(row => row.Key.Body != BodyIds.Board || row is RetirementRow))
-            yield return row;
     }
 
     // The sentences that describe the board have its seats and term, where the learned reader is in doubt.
@@ -99,7 +85,7 @@ internal sealed class BodyRowReader : IWitness
     {
         if (
             likeliest is not { Question: BoardSize or BoardTerm, IsWeak: true }
-            || RulebookBodies.Find(_document.Reading.Bodies, _scopes.Register.Names.Board) is not { } board
+            || RulebookBodies.Find(document.Reading.Bodies, scopes.Register.Names.Board) is not { } board
         )
             return [];
         var text = (likeliest.Question, board.Term?.Split(' ')) switch
@@ -109,9 +95,9 @@ internal sealed class BodyRowReader : IWitness
             (_, [var months, ['m', ..]]) => months,
             _ => "",
         };
-        var described = _document
+        var described = document
             .Sentences.Where(one => one.Reading.Describes.Contains(board.Name))
-            .Select(one => _passages.WithId(one.Id))
+            .Select(one => passages.WithId(one.Id))
             .OfType<Passage>()
             .ToList();
         var cited = arbiter.Learned(likeliest.Question).Select(one => one.Sentence).Intersect(described).Concat(described).FirstOrDefault();
@@ -126,33 +112,18 @@ internal sealed class BodyRowReader : IWitness
         && proposal.Question switch
         {
             MembersQuorum or MembersProxies or NoticeDays => IsOnlyOnFurther(sentence, mayBeGeneralMeeting: false),
-            BoardQuorum or BoardSize => IsOnlyOnFurther(sentence, mayBeGeneralMeeting: true),
+            BoardQuorum or BoardSize or BoardTerm or BoardTermLimit => IsOnlyOnFurther(sentence, mayBeGeneralMeeting: true),
             ChairRemovedBy => IsOnlyOnFurther(sentence, mayBeGeneralMeeting: true) && !MayRemoveOfficer(sentence),
-            BoardTerm or BoardTermLimit => IsOnlyOnFurther(sentence, mayBeGeneralMeeting: true)
-                || _tenure.FindAll(row => row.Sources[0].Id == sentence.Id) is [_, ..] rows && rows.TrueForAll(IsOwnTerm),
             _ => false,
         };
 
     private bool MayRemoveOfficer(Passage sentence) =>
-        _scopes.Register.PartiesIn(sentence.Tokens).Count > 1 || PhraseList.Subjects.NamesIn(sentence.Words.Stems).Contains(Subject.Remove);
-
-    // Where the board is its officers, the chair's term is the board's too.
-    private bool IsOwnTerm(Row row)
-    {
-        var text = _scopes.Register.Text;
-        return row.Key.Body == BodyIds.Chair
-            ? text.Choices.Exists(one => one.Of == text.Board && one.By.IsOnePerson && one.Patient.Share is null)
-                || (
-                    text.Choices.Exists(one => one.By == text.Board && one.Of == _scopes.Register.Chair)
-                    && _tenure.Exists(other => other.Key.Body == BodyIds.Board)
-                )
-            : row.Key.Body != BodyIds.Board;
-    }
+        scopes.Register.PartiesIn(sentence.Tokens).Count > 1 || PhraseList.Subjects.NamesIn(sentence.Words.Stems).Contains(Subject.Remove);
 
     private bool IsOnlyOnFurther(Passage sentence, bool mayBeGeneralMeeting) =>
-        _passages.IndexOf(sentence.Id) is var index
-        && _scopes.IsOnlyOnFurther(index)
-        && (mayBeGeneralMeeting || _scopes[index] is { Body.HoldsGeneralMeeting: false });
+        passages.IndexOf(sentence.Id) is var index
+        && scopes.IsOnlyOnFurther(index)
+        && (mayBeGeneralMeeting || scopes[index] is { Body.HoldsGeneralMeeting: false });
 
-    private Row Cited(Row row, int sentence) => row with { Sources = [_passages[sentence].Excerpt] };
+    private Row Cited(Row row, int sentence) => row with { Sources = [passages[sentence].Excerpt] };
 }

@@ -21,6 +21,7 @@ internal sealed class BuiltInReader : IRuleSource
     private readonly AnswerDetailReader _details;
     private readonly LearnedReader _learned;
     private readonly BodyRowReader _bodies;
+    private readonly TenureRowReader _tenure;
     private readonly ChainReader _chain;
     private readonly IWitness[] _witnesses;
     private readonly GivenAnswers _given;
@@ -36,6 +37,7 @@ internal sealed class BuiltInReader : IRuleSource
         var statements = new StatementReader(scopes.Register, naming, _passages, isAllRead: !_document.FindUnread(cancel).AreSeveral);
         _learned = new(_document, head.Reading, _passages);
         _bodies = new(_document, scopes, _passages);
+        _tenure = new(_document, scopes, naming, _passages, cancel);
         _chain = new(_document, scopes.Register, naming, _passages, cancel);
         _given = new(
             new(_document, choices.Answers, _passages, names)
@@ -48,6 +50,7 @@ internal sealed class BuiltInReader : IRuleSource
         _witnesses =
         [
             _bodies,
+            _tenure,
             _chain,
             statements,
             new MisreadFigureFilter(_passages, _details, _document, _learned),
@@ -90,7 +93,7 @@ internal sealed class BuiltInReader : IRuleSource
                 .Select(row => row is PowerRow ? WithItsBody(row, text) : row),
             _bodies.Read().DistinctBy(row => row.Key)
         );
-        var read = _bodies.WithTheirBodies(decided);
+        var read = _bodies.WithTheirBodies(_tenure.AddTo(decided));
         var own = RuleQuestion
             .All.Where(question => confirmed.ContainsKey(question.Id))
             .SelectMany(question => Answers.WithoutFigures(question, confirmed[question.Id], Certainty.Confirmed));

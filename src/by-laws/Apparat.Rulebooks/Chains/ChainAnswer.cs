@@ -1,5 +1,6 @@
 using Apparat.English;
 using Apparat.Rulebooks.Control;
+using Apparat.Rulebooks.Years;
 
 namespace Apparat.Rulebooks.Chains;
 
@@ -61,6 +62,12 @@ public sealed record ChainAnswer(ChainEnd Ends, string Headline, ImmutableArray<
 
     /// <summary>What qualifies the headline, such as a consent or a power over the electors. Each is a sentence or two.</summary>
     public ImmutableArray<string> Notes { get; init; } = [];
+
+    /// <summary>How far an office on the chain protects its holder; null for a scenario, and while it is open who chooses whom.</summary>
+    public YearCount? Years { get; init; }
+
+    /// <summary>Whether the headline or the first note is that of <see cref="Years"/>.</summary>
+    public bool OpensWithYears { get; init; }
 
     /// <summary>The tested change that breaks a circle, or the hold of an appointer for life, as a sentence; empty if there is none.</summary>
     public string Fix { get; init; } = "";

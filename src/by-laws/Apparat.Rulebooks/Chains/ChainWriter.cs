@@ -1,12 +1,14 @@
 using Apparat.English;
 using Apparat.Rulebooks.Control;
+using Apparat.Rulebooks.Years;
 
 namespace Apparat.Rulebooks.Chains;
 
 /// <summary>Puts the answer on a chain together, and checks it against a language model's own verdict.</summary>
 /// <param name="chain">The chain.</param>
 /// <param name="document">What its rows were read from; null for a scenario.</param>
-internal sealed class ChainWriter(Chain chain, IChainDocument? document = null)
+/// <param name="years">Counts its years; null for a scenario, whose rows have no terms.</param>
+internal sealed class ChainWriter(Chain chain, IChainDocument? document = null, YearCounter? years = null)
 {
     private readonly Rulebook _book = chain.Book;
 
@@ -47,7 +49,31 @@ internal sealed class ChainWriter(Chain chain, IChainDocument? document = null)
                     .Distinct(),
             ],
         };
-        return Checked(WithFirstPeriod(answer));
+        return WithYears(Checked(WithFirstPeriod(answer)));
+    }
+
+    // That the members fill most seats must not be the headline where an office has nearly enough votes, or enough.
+    private ChainAnswer WithYears(ChainAnswer answer)
+    {
+        var isDisputed = answer.Ends != chain.Ends;
+        if (isDisputed || years?.Count() is not var (count, opening))
+            return answer;
+        if (opening is null)
+            return answer with { Years = count };
+        var (first, second) = answer.Ends is ChainEnd.Members or ChainEnd.Shared
+            ? (count.Headline, answer.Headline)
+            : (answer.Headline, count.Headline);
+        var further = answer.Links.IsEmpty ? [] : opening.Select(Show).ExceptBy(answer.Links.Select(EndsOf), EndsOf);
+        return answer with
+        {
+            Years = count,
+            OpensWithYears = true,
+            Headline = first,
+            Notes = answer.Notes.Insert(0, second),
+            Links = [.. answer.Links, .. further],
+        };
+
+        static (string, LinkKind, string) EndsOf(ChainLink link) => (link.From, link.Kind, link.To);
     }
 
     private string Headline(ControlQuestion? question) =>

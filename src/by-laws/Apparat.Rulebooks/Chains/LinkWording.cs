@@ -19,6 +19,12 @@ internal sealed class LinkWording(Rulebook book)
 
     public bool IsPlural(string body) => book.Find<BodyRow>(body) is not { IsProperName: true } && Inflection.IsPlural(Name(body));
 
+    /// <summary>"on the Committee", "among the Trustees".</summary>
+    public string Among(string body) => $"{(IsPlural(body) ? "among" : "on")} {The(body)}";
+
+    /// <summary>"five on the Committee", "five Trustees".</summary>
+    public string Counted(string number, string body) => IsPlural(body) ? $"{number} {Name(body)}" : $"{number} on {The(body)}";
+
     /// <summary>"elects" for a committee, "elect" for trustees.</summary>
     public string Verb(string body, string verb) => IsPlural(body) ? verb : Inflection.Plural(verb);
 

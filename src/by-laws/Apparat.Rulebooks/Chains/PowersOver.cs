@@ -19,6 +19,13 @@ internal sealed class PowersOver(string body, Rulebook book)
         }
     }
 
+    /// <summary>The powers of others to empty some seats at will, and all powers to fill a vacancy in them. Without one, their chooser does.</summary>
+    public (List<PowerRow> Dismissals, List<PowerRow> Refills) Dismissing(SeatGroup seats) =>
+        (
+            Reaching(RuleIds.Remove, seats).FindAll(power => IsOfOthers(power) && CanGiveAGrip(power) && book.LimitsOf(power).IsAtWill),
+            [.. book.Powers(RuleIds.On(RuleIds.Vacancy, body)).Where(power => power.IsSure && power.Key.Body != BodyIds.Automatic)]
+        );
+
     /// <summary>To admit the ordinary members alone, to expel them, and to hear any appeal.</summary>
     public IEnumerable<Grip> OnMembers()
     {

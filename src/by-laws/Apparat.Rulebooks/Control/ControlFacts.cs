@@ -19,4 +19,7 @@ internal sealed record ControlFacts(int? Members = null, double? Turnout = null)
 
     /// <summary>How many members usually vote.</summary>
     public int Voters => (int)Math.Round(Roll * (decimal)(Turnout ?? AssumedTurnout), MidpointRounding.AwayFromZero);
+
+    /// <summary>Whether seats for life come up too. No route waits for them, but the count of years does.</summary>
+    public bool RefillsSeatsForLife { get; init; }
 }

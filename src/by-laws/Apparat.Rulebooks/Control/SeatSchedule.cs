@@ -6,16 +6,20 @@ internal readonly record struct Holding(int Elected, int From, int Seats, int El
 /// <summary>When the seats of one class come up, and how many of them a group holds as it goes on winning.</summary>
 internal sealed class SeatSchedule
 {
+    private const int LongestTerm = 100;
+
     private readonly SeatClass _seats;
     private readonly RetirementRow? _retirement;
     private readonly TermRow? _term;
     private readonly LeadRow? _lead;
+    private readonly Lazy<ImmutableArray<(int Day, int Seats)>> _rounds;
     private readonly Dictionary<int, ImmutableArray<Holding>> _sweeps = [];
 
     public SeatSchedule(SeatClass seats, Organisation organisation)
     {
         var (book, body) = (organisation.Book, seats.Body.Id);
         (_seats, _retirement, _term, _lead) = (seats, book.Find<RetirementRow>(body), book.Find<TermRow>(body), book.Find<LeadRow>(body));
+        HasOwnTerm = seats.Group.Months is not null && (_term is not { IsGiven: true } || book.SeatsOf(body)!.IsGiven);
         var method = seats.IsByMembers ? book.Find<MethodRow>(body) : null;
         IsProportional = method is { IsProportional: true };
         Sources = [.. new Row?[] { (Row?)_retirement ?? _term, _lead, method }.SelectMany(row => row?.Sources.Take(1) ?? [])];
@@ -27,9 +31,9 @@ internal sealed class SeatSchedule
             .ToList();
         IsAssumed = known.Count < seats.Seats;
         var isAnnual = _term is not { IsForLife: true } && organisation.ElectionOf(seats).Occasions is [MeetingKind.Annual];
-        HasTerm = _retirement is not null || _term?.Months is not null || isAnnual || EndsAtAnnualMeeting;
+        HasTerm = _retirement is not null || Months is not null || isAnnual || EndsAtAnnualMeeting;
         var comesUp = HasTerm || organisation.EndsEveryTerm;
-        Rounds = Merge(known, comesUp ? [.. Assumed(seats.Seats - known.Count)] : []);
+        _rounds = new(() => Merge(known, comesUp ? [.. Assumed(seats.Seats - known.Count)] : []));
     }
 
     public bool IsProportional { get; }
@@ -45,7 +49,25 @@ internal sealed class SeatSchedule
     public ImmutableArray<Excerpt> Sources { get; }
 
     /// <summary>Each day on which seats come up, in order, with their number.</summary>
-    public ImmutableArray<(int Day, int Seats)> Rounds { get; }
+    public ImmutableArray<(int Day, int Seats)> Rounds => _rounds.Value;
+
+    /// <summary>Whether these seats have another term than the rest of their body.</summary>
+    public bool HasOwnTerm { get; }
+
+    /// <summary>Their term; null if it has no length.</summary>
+    public int? Months => HasOwnTerm ? _seats.Group.Months : _term?.Months;
+
+    /// <summary>A term that nobody outlives is one for life.</summary>
+    public bool IsForLife =>
+        Years > LongestTerm
+        || (_retirement is { } slow && (long)slow.Every * Rotation.RoundsFor(_seats.Body.Size, slow.Yearly) > LongestTerm && Months is null)
+        || (!HasOwnTerm && _term is { IsForLife: true });
+
+    /// <summary>Whether the rules say how soon all of them come up.</summary>
+    public bool HasPace => HasTerm && !IsForLife;
+
+    /// <summary>The rows on their term and their rounds.</summary>
+    public IEnumerable<Row> Rows => new Row?[] { _term, _retirement }.OfType<Row>();
 
     // A term may be given in words alone.
     private bool EndsAtAnnualMeeting =>
@@ -54,7 +76,26 @@ internal sealed class SeatSchedule
             new WordCursor(term.Text).Sees("until|to [the] [end|close] [of] [the] [next|following] annual|agm")
         );
 
-    private int Years => Math.Max(1, ((_term?.Months ?? 0) + 11) / 12);
+    private int Years => Rotation.RoundUp(Months ?? 1, NoticeLength.MonthsInAYear);
+
+    /// <summary>How some of them come up once all terms have just begun. A route starts today instead, half a year before a round.</summary>
+    /// <remarks>Where a term and the size of a round disagree, the term holds, unless a person has given only the other.</remarks>
+    public Rotation FromNewTerm(int seats)
+    {
+        if (!HasPace)
+            return Rotation.Evenly(seats, IsForLife ? Rotation.YearsOfLife : Rotation.UsualYears);
+        if (_retirement is not { Yearly: var each })
+            return new(Years, [seats]);
+
+        var isAll = _seats.Body.Classes is [_];
+        var stated = Math.Min(LongestTerm, Rotation.RoundsFor(isAll ? seats : _seats.Body.Size, each));
+        var goesByTerm = Months is not null && !(_retirement.IsGiven && _term is not { IsGiven: true });
+        var every = Math.Min(_retirement.Every, goesByTerm ? Years : LongestTerm);
+        var rounds = goesByTerm ? Rotation.RoundUp(Years, every) : stated;
+        return isAll && !each.IsShare && Rotation.RoundsFor(seats, each) == rounds
+            ? new(every, [.. Enumerable.Range(0, rounds).Select(round => Math.Min(each.Number, seats - (round * each.Number)))])
+            : Rotation.Evenly(seats, rounds, every);
+    }
 
     /// <summary>For a group that wins every seat from some day on.</summary>
     public ImmutableArray<Holding> Sweep(int from) =>
@@ -86,18 +127,23 @@ internal sealed class SeatSchedule
 
     // The day of each seat, as often as it comes up.
     private IEnumerable<int> Assumed(int seats) =>
-        Days.Annual.SelectMany(
-            (day, year) =>
-                Enumerable.Repeat(
-                    day,
-                    _retirement?.Yearly switch
-                    {
-                        { IsShare: true } share => Math.Min(seats, share.In(seats * (year + 1)) - (year == 0 ? 0 : share.In(seats * year))),
-                        { Number: var number } => Math.Min(seats, number),
-                        null => year % Years == 0 ? seats : 0,
-                    }
-                )
-        );
+        Days
+            .Annual.Where((_, year) => year % (_retirement?.Every ?? 1) == 0)
+            .SelectMany(
+                (day, year) =>
+                    Enumerable.Repeat(
+                        day,
+                        _retirement?.Yearly switch
+                        {
+                            { IsShare: true } share => Math.Min(
+                                seats,
+                                share.In(seats * (year + 1)) - (year == 0 ? 0 : share.In(seats * year))
+                            ),
+                            { Number: var number } => Math.Min(seats, number),
+                            null => year % Years == 0 ? seats : 0,
+                        }
+                    )
+            );
 
     // Where terms are known, each seat counts once: a seat that comes up again must not stand for one that is still held.
     private ImmutableArray<(int Day, int Seats)> Merge(List<int> known, List<int> assumed) =>

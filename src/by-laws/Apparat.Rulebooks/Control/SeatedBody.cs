@@ -16,8 +16,8 @@ internal sealed class SeatedBody
         var (range, row) = (book.Find<SizeRow>(id), book.SeatsOf(id));
         // The number of members is not that of a general meeting which others fill.
         var stated = id != BodyIds.Members && facts.Seats.TryGetValue(id, out var given) ? given : StatedSize(book, range, row);
-        IsFinal =
-            !IsBoard && (IsElectorate || book.Find<OutsideRow>(id) is { IsOutside: true } || book.Find<TermRow>(id) is { IsForLife: true });
+        var staysForLife = !facts.RefillsSeatsForLife && book.Find<TermRow>(id) is { IsForLife: true };
+        IsFinal = !IsBoard && (IsElectorate || book.Find<OutsideRow>(id) is { IsOutside: true } || staysForLife);
         var groups = IsFinal ? [] : row?.Groups ?? [];
         var exact = (int)
             Math.Min(int.MaxValue, groups.Where(group => group.Amount == SeatCountQualifier.Exactly).Sum(group => (long)group.Seats));

@@ -75,7 +75,10 @@ internal static class RowGrammar
             "unread" when words.Take(RowWording.None) => new GapRow(new(body, name)),
             "term" => Term(body, words),
             "limit" => Limit(body, words),
-            "retire" when Yearly(words) is { } yearly => new RetirementRow(body, yearly),
+            RuleIds.Retire when words.Take(RowWording.None, "[all] together") => new GapRow(new(body, name)),
+            RuleIds.Retire => Retirement(body, words),
+            RuleIds.Sits when words.Take("elected") => new OwnSeatRow(body, HolderSeat.Elected),
+            RuleIds.Sits when YesOrNo(words) is { } yes => new OwnSeatRow(body, yes ? HolderSeat.Any : HolderSeat.None),
             "method" when words.Take("proportional [representation]", "stv", "single transferable vote", "cumulative [voting]") =>
                 new MethodRow(body, true),
             "method" when words.Take("majority|plurality", "[the] most [vote]", "first past the post") => new MethodRow(body, false),
@@ -163,14 +166,19 @@ internal static class RowGrammar
         return limit;
     }
 
-    private static Quantity? Yearly(WordCursor words)
+    private static RetirementRow? Retirement(string body, WordCursor words)
     {
         var amount = words.Take("all")
             ? new(1, 1)
             : words.TakeShare() ?? (Counted(words, "seat") is <= SeatGrammar.MostSeats and var seats ? new Quantity(seats) : null);
         words.Take("of [the] seat|member|them");
+        var months = words.Try(() =>
+            words.Take("[retire] each|every") && words.TakeLength() is { Kind: DayKind.Months, Count: > 0 } length
+                ? length.Count
+                : (int?)null
+        );
         words.Take("[retire] each|every|a|per year", "yearly|annually");
-        return amount;
+        return amount is { Number: > 0 } some ? new(body, some) { Every = Math.Max(1, (months ?? 0) / NoticeLength.MonthsInAYear) } : null;
     }
 
     private static NoticeLength? Delay(WordCursor words) => Longest(words) ?? (words.Take("none|0") ? new(0, DayKind.Plain) : null);

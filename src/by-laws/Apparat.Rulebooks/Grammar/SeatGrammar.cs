@@ -128,6 +128,7 @@ internal sealed class SeatGrammar(WordCursor words, RowContext context)
         var isInBrackets = words.Take("(");
         var longer =
             group.Consent is null && words.Take("[and] confirmed|approved|ratified by") ? WithConsent(group)
+            : group.Months is null && words.Take("for") ? WithTerm(group)
             // Those who choose the holder of an office fill its seat.
             : TakeByOffice() || (group.By.Id == BodyIds.Members && words.Take("at [the] agm", "at the annual [general] meeting")) ? group
             : isInBrackets && group.Label.Length == 0 ? WithLabel(group)
@@ -137,6 +138,9 @@ internal sealed class SeatGrammar(WordCursor words, RowContext context)
 
     private SeatGroup? WithConsent(SeatGroup group) =>
         words.TakeBody(context, mayHaveAnd: true) is { } other ? group with { Consent = other } : null;
+
+    private SeatGroup? WithTerm(SeatGroup group) =>
+        words.TakeLength() is { Kind: DayKind.Months, Count: > 0 and var months } ? group with { Months = months } : null;
 
     // Brackets may name the seats, as in "(the officers)". They may not take their votes away.
     private SeatGroup? WithLabel(SeatGroup group)

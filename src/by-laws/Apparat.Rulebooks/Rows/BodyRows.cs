@@ -14,6 +14,9 @@ internal sealed record BodyRow(string Body, string Name) : Row(new RuleKey(Body,
     /// <summary>Whether its name takes no article, as that of a person does.</summary>
     public bool IsProperName { get; init; }
 
+    /// <summary>Whether its title is that of one person, even if it is no office under these rules, as with a mayor.</summary>
+    public bool IsPerson { get; init; }
+
     /// <summary>Whether it is a conference of delegates that meets where other rules have a general meeting.</summary>
     public bool HoldsGeneralMeeting { get; init; }
 
@@ -40,8 +43,26 @@ internal sealed record TermLimitRow(string Body, bool IsLimited, int? Terms = nu
     public int? Months { get; init; }
 }
 
-/// <summary>How many seats of each group come up every year: a number or a share.</summary>
-internal sealed record RetirementRow(string Body, Quantity Yearly) : Row(new RuleKey(Body, "retire"));
+/// <summary>How many seats of each group come up at a time: a number or a share.</summary>
+internal sealed record RetirementRow(string Body, Quantity Yearly) : Row(new RuleKey(Body, RuleIds.Retire))
+{
+    /// <summary>The years from one such round to the next.</summary>
+    public int Every { get; init; } = 1;
+}
+
+internal enum HolderSeat
+{
+    None,
+
+    /// <summary>The rules do not say whose seat it is.</summary>
+    Any,
+
+    /// <summary>One that others fill.</summary>
+    Elected,
+}
+
+/// <summary>Whether the holder of an office has a voting seat on the governing body.</summary>
+internal sealed record OwnSeatRow(string Body, HolderSeat Seat) : Row(new RuleKey(Body, RuleIds.Sits));
 
 /// <summary>Whether the members' elections give a minority its share of the seats.</summary>
 internal sealed record MethodRow(string Body, bool IsProportional) : Row(new RuleKey(Body, "method"));

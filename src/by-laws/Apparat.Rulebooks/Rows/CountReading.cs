@@ -25,6 +25,20 @@ internal sealed record CountReading(params ImmutableArray<CountTest> Tests)
     /// <summary>Whether the motion passes unless its test of the votes against is met.</summary>
     public bool IsRejection => Tests is [{ Counted: MeetingNumber.No, AtMost: false }];
 
+    /// <summary>The ways to take a majority of some body: one for each base that its words leave open.</summary>
+    public static IEnumerable<CountReading> OfMajority(RequiredCount count, string body)
+    {
+        MeetingNumber[] bases = count.Base switch
+        {
+            null when body == BodyIds.Members => [MeetingNumber.Cast, MeetingNumber.Present],
+            null => [MeetingNumber.Cast, MeetingNumber.Present, MeetingNumber.Members],
+            MajorityBase.Voting => [MeetingNumber.Cast],
+            MajorityBase.Present => [MeetingNumber.Present],
+            _ => [MeetingNumber.Members],
+        };
+        return bases.Select(whole => new CountReading(CountTest.From(count, MeetingNumber.Yes, whole)));
+    }
+
     /// <summary>The numbers of a meeting, with those whom this reading counts as its members.</summary>
     public MeetingTally CountedIn(MeetingTally tally) =>
         CountsDelegates && tally.Delegates is { } delegates

@@ -19,7 +19,11 @@ internal static class FactWording
             TermRow { Months: { } months } => InMonths(months),
             TermLimitRow { Terms: { } terms } => Writing.Count(terms, "term"),
             TermLimitRow { Months: { } months } => InMonths(months),
-            RetirementRow retirement => new RequiredCount(retirement.Yearly).InWords,
+            RetirementRow { Every: var every } retirement => new RequiredCount(retirement.Yearly).InWords
+                + (every > 1 ? $" every {every} years" : ""),
+            OwnSeatRow { Seat: var seat } => seat == HolderSeat.Elected ? "elected"
+            : seat == HolderSeat.Any ? "yes"
+            : "no",
             MethodRow method => method.IsProportional ? "proportional" : "majority",
             IPeriodRow { Length: { Count: > 0 } length } => length.Kind == DayKind.Months ? InMonths(length.Count) : $"{length}",
             DeliveryRow { Delay: { } delay } => $"{delay}",
@@ -62,7 +66,8 @@ internal static class FactWording
         };
         var by = group.By == SeatChooser.ByOffice ? group.By.Name : $"by {(group.By.IsBody ? nameOf(group.By) : group.By.Name)}";
         var label = group.Label.Length > 0 ? $" ({group.Label})" : "";
-        return $"{amount} {by}{label}{(group.Consent is { } consent ? $", confirmed by {nameOf(consent)}" : "")}";
+        var term = group.Months is { } months ? $", for {InMonths(months)}" : "";
+        return $"{amount} {by}{label}{(group.Consent is { } consent ? $", confirmed by {nameOf(consent)}" : "")}{term}";
     }
 
     private static string NameOf(SeatChooser body) => BodyIds.IsMain(body.Id) || body.Id == BodyIds.Automatic ? body.Id : body.Name;

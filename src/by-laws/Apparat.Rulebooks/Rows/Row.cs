@@ -16,6 +16,7 @@ namespace Apparat.Rulebooks;
 [JsonDerivedType(typeof(EntrenchmentRow), "entrenchment")]
 [JsonDerivedType(typeof(GapRow), "gap")]
 [JsonDerivedType(typeof(RetirementRow), "retirement")]
+[JsonDerivedType(typeof(OwnSeatRow), "ownseat")]
 [JsonDerivedType(typeof(MethodRow), "method")]
 [JsonDerivedType(typeof(LeadRow), "lead")]
 [JsonDerivedType(typeof(WaitRow), "wait")]

@@ -17,6 +17,8 @@ internal static class RuleIds
     public const string ElectChair = "elect-chair";
     public const string Seats = "seats";
     public const string Term = "term";
+    public const string Retire = "retire";
+    public const string Sits = "sits";
     public const string Wait = "wait";
     public const string Name = "body-name";
     public const string Written = "written";

@@ -61,6 +61,9 @@ internal sealed record SeatGroup(SeatChooser By, SeatCountQualifier Amount, int 
     /// <summary>Null unless each branch fills its own seats.</summary>
     public BranchSeats? PerBranch { get; init; }
 
+    /// <summary>Their term, where the seats of other choosers have another.</summary>
+    public int? Months { get; init; }
+
     [JsonIgnore]
     public bool IsCounted => Amount is SeatCountQualifier.Exactly or SeatCountQualifier.AtMost;
 }

@@ -1,5 +1,7 @@
+using Apparat.English;
 using Apparat.Reporting.Rings;
 using Apparat.Rulebooks.Chains;
+using Apparat.Rulebooks.Years;
 
 namespace Apparat.Reporting.Reviews;
 
@@ -15,7 +17,11 @@ internal static class ChainRing
             return null;
         var top = chain.Links.FirstOrDefault(link => link.IsOnMainLine)?.From;
         var names = chain.Links.SelectMany(link => new[] { link.From, link.To }).Prepend(top ?? chain.Bodies[0]).Distinct().ToList();
-        var boxes = names.ConvertAll(name => new RingBox(name) { IsFilled = name == top && chain.Ends != ChainEnd.Unknown });
+        var marked =
+            chain is { OpensWithYears: true, Ends: not ChainEnd.Circle } ? chain.Years!.Holder
+            : chain.Ends == ChainEnd.Unknown ? null
+            : top;
+        var boxes = names.ConvertAll(name => WithSeats(new(name) { IsFilled = name == marked }, chain.Years));
         var arrows = chain.Links.Select(ArrowOf).ToList();
         if (chain.LacksFirstLink)
         {
@@ -29,7 +35,24 @@ internal static class ChainRing
             {
                 IsOnMainLine = link.IsOnMainLine,
                 IsDashed = link.IsAssumed,
+                Note = link.Kind == LinkKind.Chooses ? TermOf(link, chain.Years) : "",
                 Choice = canChoose ? place : null,
             };
     }
+
+    private static RingBox WithSeats(RingBox box, YearCount? years) =>
+        years?.Tiers.FirstOrDefault(tier => tier.Body == box.Name && tier.Seats > 1) is { } tier
+            ? box with
+            {
+                Note = Marked(Writing.Count(tier.Seats, "seat"), tier.IsSizeAssumed),
+                Seats = years.Holder is null ? null : new(tier.Dots, tier.FilledDots, tier.IsSizeAssumed),
+            }
+            : box;
+
+    private static string TermOf(ChainLink link, YearCount? years) =>
+        years?.Figures.FirstOrDefault(one => one.IsTerm && one.Body == link.To && (one.Chooser ?? link.From) == link.From) is { } term
+            ? Marked(term.Text, term.IsAssumed)
+            : "";
+
+    private static string Marked(string figure, bool isAssumed) => isAssumed ? $"{figure} (assumed)" : figure;
 }

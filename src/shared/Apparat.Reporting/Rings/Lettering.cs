@@ -5,7 +5,7 @@ namespace Apparat.Reporting.Rings;
 /// <summary>The words of a box or an arrow in lines, and the room that they take.</summary>
 internal sealed record Lettering(List<(string Text, TextStyle Style)> Lines, double Width, double Height)
 {
-    public const int BarHeight = 12;
+    private const int BarHeight = 12;
 
     private const int MostLines = 8;
     private const int Padding = 8;
@@ -21,15 +21,22 @@ internal sealed record Lettering(List<(string Text, TextStyle Style)> Lines, dou
         var hasNote = box.Note.Length > 0;
         var name = Name with { Bold = box.IsFilled || hasNote };
         var words = Set([hasNote ? 100 : 76, 104, isNarrow ? 124 : 160], (box.Name, name), (box.Figure, Figure), (box.Note, Small));
-        var bar = box.Supporters.IsEmpty ? 0 : BarHeight;
-        return words with { Width = Math.Max(90, words.Width + (2 * Padding)), Height = Math.Max(40, words.Height + bar + Padding) };
+        var width = Math.Max(words.Width, (box.Seats?.InRow ?? 0) * SeatDots.Pitch);
+        return words with { Width = Math.Max(90, width + (2 * Padding)), Height = Math.Max(40, words.Height + RoomBelow(box) + Padding) };
     }
+
+    /// <summary>The height of what a box has under its words.</summary>
+    public static int RoomBelow(RingBox box) =>
+        box.Seats is { } dots ? (dots.Rows * SeatDots.Pitch) + (Padding / 2)
+        : box.Supporters.IsEmpty ? 0
+        : BarHeight;
 
     public static Lettering Of(RingArrow arrow, bool isNarrow) =>
         Set(
             isNarrow ? [62, 82] : [62, 82, 120],
             (arrow.Does, arrow.Verdict.Length > 0 ? Small : Deed),
-            (arrow.Verdict, Small with { Bold = true })
+            (arrow.Verdict, Small with { Bold = true }),
+            (arrow.Note, Small)
         );
 
     // It takes the least width at which no part needs more than two lines.

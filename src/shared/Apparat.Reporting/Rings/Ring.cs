@@ -37,9 +37,30 @@ internal sealed record RingBox(string Name)
     /// <summary>The parts of a bar: the supporters of each contender, and then everybody else.</summary>
     public ImmutableArray<int> Supporters { get; init; } = [];
 
+    /// <summary>Null unless its seats are drawn.</summary>
+    public SeatDots? Seats { get; init; }
+
     public bool IsFilled { get; init; }
 
     public bool IsDashed { get; init; }
+}
+
+/// <summary>The seats of a box as dots, which fill up over the years. A picture shows the last year, and a page can go back.</summary>
+/// <param name="Count">How many dots there are.</param>
+/// <param name="Filled">How many are filled in each year.</param>
+/// <param name="IsAssumed">Whether their number is assumed.</param>
+internal sealed record SeatDots(int Count, ImmutableArray<int> Filled, bool IsAssumed)
+{
+    public const int Pitch = 12;
+
+    private const int MostInRow = 10;
+
+    public int Rows => ((Count - 1) / MostInRow) + 1;
+
+    public int InRow => ((Count - 1) / Rows) + 1;
+
+    /// <summary>The year from which a dot is filled; null for never.</summary>
+    public int? YearOf(int dot) => dot < Filled[^1] ? Filled.TakeWhile(filled => filled <= dot).Count() : null;
 }
 
 /// <summary>What one box does to another, or to itself. Both are given by their places in <see cref="Ring.Boxes"/>.</summary>
@@ -47,6 +68,9 @@ internal sealed record RingArrow(int From, string Does, int To)
 {
     /// <summary>If the arrow is a claim, what the evidence says of it.</summary>
     public string Verdict { get; init; } = "";
+
+    /// <summary>What stands under its verb, such as "for 3 years".</summary>
+    public string Note { get; init; } = "";
 
     public bool IsOnMainLine { get; init; }
 

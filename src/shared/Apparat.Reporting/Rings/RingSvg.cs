@@ -39,18 +39,24 @@ internal sealed class RingSvg(Ring ring, bool isOnPage)
         var (arrow, track, words, label) = placed;
         var colour = arrow.IsOnMainLine ? Strong : Colour("soft", "#5f594f");
         var (line, head) = (Points(UnderBoxes(track.Points)), Points(Head(track)));
+        var deed = arrow.Note.Length == 0 ? words.Lines : words.Lines.FindAll(one => one.Style == words.Lines[0].Style);
         Html shapes = $"""
             <polyline points="{line}" fill="none" stroke="{colour}" stroke-width="2"{Dashes(arrow.IsDashed)}/>
             <polygon points="{head}" fill="{colour}"/>
-            {Text(words.Lines, new(label.Middle.X, label.Top), colour)}
+            {Text(deed, new(label.Middle.X, label.Top), colour)}
             """;
+        var below = new Point(label.Middle.X, label.Top + deed.Sum(one => one.Style.LineHeight));
+        Html? note =
+            arrow.Note.Length == 0 ? null : (Html)$"<g pointer-events=\"none\">{Text(words.Lines[deed.Count..], below, colour)}</g>";
         if (!isOnPage || arrow.Choice is not { } choice)
-            return shapes;
+            return $"{shapes}{note}";
+
+        // The note is no part of the name of the button, so it lies on top and lets a click through.
         return $"""
             <g role="button" tabindex="0" data-arrow="{choice}" aria-label="{ring.Say(arrow)}">
             <polyline points="{line}" fill="none" stroke="transparent" stroke-width="24"/>
             <rect {Place(label.Joined(Area.Around(Head(track))).Grown(4))} rx="8" fill="transparent"/>
-            {shapes}</g>
+            {shapes}</g>{note}
             """;
     }
 
@@ -58,11 +64,30 @@ internal sealed class RingSvg(Ring ring, bool isOnPage)
     {
         var (box, area, lines) = (ring.Boxes[placed.Number], placed.Area, placed.Words.Lines);
         var (fill, edge, ink) = box.IsFilled ? (Strong, Strong, Paper) : (Colour("tint", "#efebe1"), Colour("control", "#8f887a"), Ink);
-        var height = lines.Sum(line => line.Style.LineHeight) + (box.Supporters.IsEmpty ? 0 : Lettering.BarHeight);
+        var height = lines.Sum(line => line.Style.LineHeight) + Lettering.RoomBelow(box);
         return $"""
             <rect {Place(area)} rx="9" fill="{fill}" stroke="{edge}"{Dashes(box.IsDashed)}/>
-            {Text(lines, new(area.Middle.X, area.Middle.Y - (height / 2.0)), ink)}{Bar(box.Supporters, area.Grown(-7))}
+            {Text(lines, new(area.Middle.X, area.Middle.Y - (height / 2.0)), ink)}{Bar(box.Supporters, area.Grown(-7))}{Dots(box, area)}
             """;
+    }
+
+    // A page empties the dots whose year has not come yet.
+    private Html? Dots(RingBox box, Area area)
+    {
+        if (box.Seats is not { } dots)
+            return null;
+        var (edge, fill) = box.IsFilled ? (Paper, Paper) : (Colour("soft", "#5f594f"), Strong);
+        var first = new Point(area.Middle.X - ((dots.InRow - 1) * SeatDots.Pitch / 2.0), area.Bottom - (dots.Rows * SeatDots.Pitch) + 1);
+        var dashes = Html.If(dots.IsAssumed, $" stroke-dasharray=\"2 1.5\"");
+        return $"<g stroke=\"{edge}\"{dashes}>{Html.Each(Enumerable.Range(0, dots.Count), Dot)}</g>";
+
+        Html Dot(int dot)
+        {
+            var (x, y) = (first.X + (dot % dots.InRow * SeatDots.Pitch), first.Y + (dot / dots.InRow * SeatDots.Pitch));
+            return dots.YearOf(dot) is { } year
+                ? $"<circle cx=\"{x}\" cy=\"{y}\" r=\"4.5\" fill=\"{fill}\" data-year=\"{year}\"/>"
+                : (Html)$"<circle cx=\"{x}\" cy=\"{y}\" r=\"4.5\" fill=\"none\"/>";
+        }
     }
 
     private Html Bar(ImmutableArray<int> supporters, Area inside)

@@ -181,7 +181,7 @@ internal sealed class AliasFinder(BodyRegister register, List<Statement> stateme
 
     // "The College has 120 electors", and somebody chooses a number of them.
     private bool CountsItsSeatsAs(NamedBody people, NamedBody group) =>
-        !people.Head.Is(WordClass.Somebody)
+        !people.Head.Is(WordClass.Somebody & ~WordClass.Outsider)
         && statements.Exists(one =>
             one is { Act: Act.Has or Act.Consist, Subjects: [var whole], Objects: [{ Share.Seats: > 1 } seats] }
             && whole.Body == group

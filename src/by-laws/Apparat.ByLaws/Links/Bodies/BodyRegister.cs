@@ -88,6 +88,7 @@ internal sealed class BodyRegister
             mention.Body = meant ?? _byKey.GetValueOrDefault(name.Key);
             mention.Body?.Names.Add(name);
             mention.Body ??= _byKey[name.Key] = new(name, sentence);
+            mention.Body.HasSeats |= mention.IsSeats || mention.Size is not null;
         }
 
         _mentions.Add(mention);

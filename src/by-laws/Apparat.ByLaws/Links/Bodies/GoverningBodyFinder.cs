@@ -27,6 +27,7 @@ internal sealed class GoverningBodyFinder(BodyRegister register, List<Statement>
             .ThenByDescending(RankOf)
             .ThenByDescending(body => body.IsChosen || RankOf(body) == Rank.Main)
             .ThenBy(ChoosesItsLike)
+            .ThenBy(body => body.IsPerson)
             .FirstOrDefault();
         return governing.Find(body => RankOf(body) > Rank.None) ?? governing.Find(Outranks) ?? likeliest;
 

@@ -21,6 +21,22 @@ internal sealed class NamedBody(BodyName name, int sentence)
         && !Head.Is(WordClass.Body | WordClass.Organisation | WordClass.Meeting)
         && (Head.Is(WordClass.Office) || (IsChosen && Head.Is(WordClass.Outsider)) || IsCalledHeOrShe || IsProperName);
 
+    /// <summary>The same, or its title is that of a person. A noun that no list has is one if it acts, and nobody counts its seats.</summary>
+    public bool IsPerson =>
+        IsOnePerson
+        || (
+            !IsMany
+            && !IsElectorate
+            && (
+                Head.Is(WordClass.Title)
+                || (Head == "executive" && !HasSeats && HasOutsideName)
+                || (Acts && !HasSeats && !Head.Is(WordClass.Somebody | WordClass.Organisation | WordClass.Meeting))
+            )
+        );
+
+    /// <summary>Whether some sentence counts its seats, or speaks of its members.</summary>
+    public bool HasSeats { get; set; }
+
     /// <summary>Whether it takes no article, as the name of a person or a firm does.</summary>
     public bool IsProperName =>
         Names.TrueForAll(one =>

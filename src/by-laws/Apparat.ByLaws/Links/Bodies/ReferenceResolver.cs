@@ -36,7 +36,7 @@ internal sealed class ReferenceResolver(NamedBody board, NamedBody members)
         if (statement.Act is Act.Remove or Act.Replace)
             _removal = statement;
         Remember([.. statement.Mentions]);
-        if (ListsSeats(statement) && statement.Subjects is [{ Body: { IsElectorate: false } whole }] && HasSeats(whole))
+        if (ListsSeats(statement) && statement.Subjects is [{ Body: { IsElectorate: false, IsOnePerson: false } whole }] && HasSeats(whole))
             _counted = whole;
     }
 
@@ -146,8 +146,14 @@ internal sealed class ReferenceResolver(NamedBody board, NamedBody members)
         var followsPerson = statement.Sentence.Statements.Exists(other =>
             other.Condition is not null && other.Subjects.Exists(who => who.Pronoun is "he" or "she")
         );
-        if (statement.Act == Act.Choose && followsPerson)
+        if (statement.Act == Act.Choose && (followsPerson || (actor is { IsPerson: false } && successor.Has("his", "her"))))
             return _recent.Find(body => body != actor && Fits("he", body));
+        var leaving = statement
+            .Sentence.Statements.Where(other => other.Condition is not null)
+            .SelectMany(other => other.Subjects)
+            .Bodies();
+        if (statement.Act == Act.Choose && leaving.FirstOrDefault(body => body.IsPerson && body != actor) is { } person)
+            return person;
         if (actor is { IsElectorate: false } && !statement.IsPassive && successor.Has("its", "their", "his", "her"))
             return actor;
         return _recent.Find(body => !body.IsElectorate && (body != actor || body == board) && body.IsSomebody) ?? board;

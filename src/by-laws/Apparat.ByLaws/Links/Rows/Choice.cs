@@ -53,7 +53,14 @@ internal sealed record Choice(Statement Statement, Mention Agent, Mention Patien
         : "choose";
 
     /// <summary>Whether it only fills a seat that fell empty before its time.</summary>
-    public bool IsRefill => FollowsRemoval || (IsStopgap && !Sentence.Has(Sign.TermEnd) && !IsOfFirstPeriod);
+    public bool IsRefill => FollowsRemoval || (IsStopgap && !Sentence.Has(Sign.TermEnd) && !IsOfFirstPeriod && !FollowsLife);
+
+    /// <summary>Whether an office is filled when its holder dies, and not only if they do.</summary>
+    public bool FollowsLife =>
+        Of.IsPerson
+        && !Sentence.Words.Has("if", "resign", "resignation", "vacancy")
+        && Sentence.Words.Has("when", "on", "upon", "after")
+        && Sentence.Words.Has("die", "death");
 
     public bool IsOfFirstPeriod
     {

@@ -92,7 +92,7 @@ internal sealed class LinkRows(ResolvedText text, RowNames names)
             return statement.Subjects;
         var (sentence, chosen) = (statement.Sentence, statement.Patients);
         var followsChosen = sentence.Words.Has("life") && sentence.PlaceOf(Sign.ForLife) > chosen.FirstOrDefault()?.Start;
-        return followsChosen && !chosen.Bodies().Contains(text.Board) ? chosen : statement.Agents;
+        return followsChosen && (!chosen.Bodies().Contains(text.Board) || chosen.Exists(who => who.IsPlural)) ? chosen : statement.Agents;
     }
 
     // Nobody is said to choose it. That ends the chain only if its name or its place shows that it is no organ of the organisation.

@@ -17,24 +17,39 @@ internal sealed class ReplacementReader(ResolvedText text, RowNames names)
             from actor in statement.Actors
             where !body.IsElectorate && actor != body
             select new Removal(statement, actor, body);
-        return removals.DistinctBy(one => (one.By, one.From, one.Statement.Act)).Where(IsOverSeatsOfOthers).SelectMany(RowsOf);
+        return removals.DistinctBy(one => (one.By, one.From, one.Statement.Act)).SelectMany(RowsOf);
     }
 
     private static bool MayRefill(LinkSentence sentence) =>
         sentence.Has(Sign.Refilling, isDenied: false) && !sentence.Words.Has("election", "by-election");
 
-    // Those who fill some seats mostly remove only from those. The learned reader knows whether the members can remove their board.
-    private bool IsOverSeatsOfOthers(Removal removal)
+    // The learned reader knows whether the members can remove their board.
+    private IEnumerable<Row> RowsOf(Removal removal) =>
+        removal.By.IsElectorate && removal.From == text.Board ? []
+        : IsOverAllSeats(removal) ? PowersOf(removal)
+        : removal.By.IsPerson ? WithScope(removal)
+        : [];
+
+    // Those who fill some seats mostly remove only from those.
+    private bool IsOverAllSeats(Removal removal)
     {
-        if (removal.By.IsElectorate && removal.From == text.Board)
-            return false;
         var ordinary = _choices[removal.From].Where(choice => !choice.IsRefill).ToList();
         var saysAll = removal.Statement.Patients.Exists(who => who.Has("any", "all") && who.Pronoun is null);
         var fillsAll = ordinary.TrueForAll(choice => choice.By == removal.By && choice.Patient.Share is null);
         return !ordinary.Exists(choice => choice.By == removal.By) || saysAll || fillsAll;
     }
 
-    private IEnumerable<Row> RowsOf(Removal removal)
+    private IEnumerable<Row> WithScope(Removal removal) =>
+        PowersOf(removal)
+            .Where(row => row is not UnreadRow)
+            .SelectMany(
+                IEnumerable<Row> (row) =>
+                    row is FreeRow free && free.Body == names.IdOf(removal.By)
+                        ? [row, new ScopeRow(free.Body, free.Way, [free.Body]) { Sources = row.Sources, Certainty = Certainty.Sure }]
+                        : [row]
+            );
+
+    private IEnumerable<Row> PowersOf(Removal removal)
     {
         var (statement, by, body) = removal;
         var rows = names.AtWill(by, RuleIds.Remove, body, isSure: text.IsAtWill(statement) == Likelihood.Yes, statement.Sentence);

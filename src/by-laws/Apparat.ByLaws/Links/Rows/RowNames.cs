@@ -66,6 +66,7 @@ internal sealed class RowNames
         {
             Role = RoleOf(body),
             IsProperName = body.IsProperName,
+            IsPerson = body.IsPerson,
             Sources = [Cite(body)],
             Certainty = Certainty.Sure,
         };

@@ -59,13 +59,13 @@ internal sealed class SeatRowReader(ResolvedText text, RowNames names, SizeReade
     private bool IsAll(SeatGroup only, NamedBody body, List<Choice> choices)
     {
         if (choices[0] is { IsPart: true, Statement: var list })
-            return list.Objects is [_];
+            return list.Objects is [_] && !(choices[0].By.IsOnePerson && list.Sentence.Mentions.Any(one => one.Share is { Seats: > 1 }));
         if (choices.Exists(choice => choice.Patient is { Pronoun: not null } all && all.Has("all")))
             return true;
         var leavesOthers = choices.Exists(choice => choice.Patient.IsPartOf || choice.Statement.IsOptional || IsForOneClass(choice));
         if (!only.IsCounted)
             return only.Amount == SeatCountQualifier.Rest || (!leavesOthers && choices.TrueForAll(choice => choice.Patient.Share is null));
-        var seats = only.Seats * (choices.Exists(IsYearly) ? MostYears : 1);
+        var seats = only.Seats * choices.Max(RoundsOf);
         return sizes.Of(body) is var (size, _) ? seats >= size.Seats : body != text.Board || (seats >= FewestOfBoard && !leavesOthers);
     }
 
@@ -85,6 +85,21 @@ internal sealed class SeatRowReader(ResolvedText text, RowNames names, SizeReade
         || choice.Sentence.Words.Has("annually", "annual")
         || (choice.Sentence.Words.Has("year") && !choice.Sentence.Words.Has("old", "age"));
 
+    // "Appoints two trustees each year, for four years."
+    private int RoundsOf(Choice choice)
+    {
+        var tokens = ParsedText.Of(choice.Sentence.Text).Tokens;
+        var saysEachYear =
+            choice.Sentence.Words.Has("annually")
+            || tokens
+                .Zip(tokens.Skip(1))
+                .Any(two =>
+                    two is ({ Symbol: "each" }, { Symbol: "year" }) or ({ Symbol: not "for" }, { Symbol: "year", Article.Symbol: "a" })
+                );
+        var years = saysEachYear && tokens.Find(Token.Length) is { Unit: NumberTokenReader.Year } term ? term.Value : 1;
+        return Math.Max(years, IsYearly(choice) ? MostYears : 1);
+    }
+
     private bool IsYearly(Choice choice) =>
         choice.Statement.Verb == "elect" && (SaysYearly(choice) || (choice.By.IsElectorate && text.Has(Sign.Turns)));
 
@@ -102,8 +117,23 @@ internal sealed class SeatRowReader(ResolvedText text, RowNames names, SizeReade
             Source = names.Cite(main.Sentence),
             Consent = ConsentTo(main) is { } body ? names.ChooserOf(body) : null,
             Verb = main.Verb,
+            PerBranch = DelegatesOfEach(main),
         };
     }
+
+    // "Each secretary names ten delegates", so a share of the secretaries gives that share of the delegates.
+    private static BranchSeats? DelegatesOfEach(Choice choice) =>
+        choice is { IsByEachOfMany: true, By.IsElectorate: false }
+        && choice.Statement.Objects.Concat(choice.Statement.Subjects).Except([choice.Agent]).ToList() is [var sent, ..]
+        && (
+            sent.Share is { Amount: SeatCountQualifier.Exactly } share ? share.Seats
+            : sent.Has("a", "an") ? 1
+            : 0
+        )
+            is > 0
+                and var seats
+            ? new(seats, choice.By.Head)
+            : null;
 
     private Headcount ShareOf(Choice choice)
     {

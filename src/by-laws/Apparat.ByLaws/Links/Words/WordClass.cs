@@ -68,6 +68,9 @@ internal enum WordClass : long
     /// <summary>It is seldom used of anything but power or membership.</summary>
     Governance = 1L << 35,
 
+    /// <summary>An outsider who is one person.</summary>
+    Title = 1L << 36,
+
     Body = Board | Group | Assembly,
     Somebody = Body | Office | Sitter | Delegate | People | Member | Outsider,
 }

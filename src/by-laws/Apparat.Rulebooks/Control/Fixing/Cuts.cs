@@ -26,7 +26,8 @@ internal static class Cuts
                 Clause = act.Clause,
             };
 
-    private static Safeguard Of(Link link)
+    /// <summary>The change that takes one link away.</summary>
+    public static Safeguard Of(Link link)
     {
         Safeguard cut = link.Kind switch
         {

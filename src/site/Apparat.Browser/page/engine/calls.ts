@@ -366,6 +366,7 @@ export interface CheckView {
   settings: SettingsView;
   control?: ControlView;
   interview: InterviewView;
+  sketch?: SketchView;
 }
 
 export interface SavedAnswersFileView {
@@ -717,6 +718,8 @@ export interface ChainView {
   ring?: string;
   ringFile?: string;
   sections: Record<string, Excerpt[]>;
+  mended?: MendedChain;
+  canBePlayed: boolean;
 }
 
 export interface SeatingView {
@@ -779,6 +782,10 @@ export interface ControlView {
 export interface InterviewView {
   review: ControlQuestion[];
   control: ControlQuestion[];
+}
+
+export interface SketchView {
+  example: string;
 }
 
 export interface RuleMenu {
@@ -1076,6 +1083,8 @@ export interface ChainAnswer {
   toCheck: ControlQuestion[];
   isWarning: boolean;
   notes: string[];
+  years?: YearCount;
+  opensWithYears: boolean;
   fix: string;
   basis: string;
   question?: ControlQuestion;
@@ -1092,6 +1101,13 @@ export interface Excerpt {
   quote: string;
   heading: string;
   place: string;
+}
+
+export interface MendedChain {
+  change: string;
+  headline: string;
+  ring?: string;
+  fix?: FindingView;
 }
 
 export interface SeatShare {
@@ -1344,6 +1360,25 @@ export interface ChainLink {
   words: string;
 }
 
+export interface YearCount {
+  holder?: string;
+  needed: number;
+  tiers: YearTier[];
+  headline: string;
+  body: string;
+  seats: number;
+  own: number[];
+  aloneFrom?: number;
+  isExample: boolean;
+  notes: string[];
+  key: string;
+  basis: string;
+  assumed: string[];
+  caution: string;
+  figures: YearFigure[];
+  text: string;
+}
+
 export interface SeatCount {
   body: string;
   held: number;
@@ -1486,6 +1521,27 @@ export interface AnswerForm {
 }
 
 export type LinkKind = "Chooses" | "Nominates" | "Vets" | "Replaces" | "Admits";
+
+export interface YearTier {
+  body: string;
+  seats: number;
+  own: number[];
+  isSizeAssumed: boolean;
+  seatsPerDot: number;
+  dots: number;
+  filledDots: number[];
+}
+
+export interface YearFigure {
+  body: string;
+  title: string;
+  value: string;
+  text: string;
+  confirm: string;
+  isAssumed: boolean;
+  isTerm: boolean;
+  chooser?: string;
+}
 
 export type CountVerdict = "Open" | "Quorate" | "NoQuorum" | "Carried" | "Lost" | "Tied" | "Elected" | "NobodyElected";
 

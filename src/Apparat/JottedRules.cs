@@ -1,0 +1,44 @@
+using System.Text;
+using Apparat.ByLaws.Links;
+using Apparat.ByLaws.Words;
+using Apparat.Documents;
+
+namespace Apparat;
+
+/// <summary>Rules that somebody gives in place of the name of a file: a sentence in quotes, or "chair -> board -> chair".</summary>
+internal static class JottedRules
+{
+    public const string Example = "write who chooses whom, as in \"the chair appoints the board\" or \"chair -> board -> chair\"";
+
+    private const int FewestWords = 3;
+    private const int LongestEnding = 5;
+
+    /// <summary>A name with an ending such as ".docx" is that of a file, even if there is none. A question is no rule.</summary>
+    public static bool Are(string words) =>
+        !EndsLikeFile(words)
+        && !Path.Exists(words)
+        && (ArrowNotation.HasArrow(words) || (MayBeSentence(words) && !Asks(words) && SayWhoChooses(words)));
+
+    public static bool MayBeSentence(string words) => words.Count(' ') >= FewestWords - 1 && !EndsLikeFile(words);
+
+    public static DocumentSource AsDocument(string words) => new("Your rules.txt", Encoding.UTF8.GetBytes(words));
+
+    private static bool EndsLikeFile(string words) =>
+        words.LastIndexOf('.') is >= 0 and var stop
+        && words[(stop + 1)..] is { Length: > 0 and <= LongestEnding } ending
+        && ending.All(char.IsAsciiLetterOrDigit);
+
+    private static bool Asks(string words) =>
+        words.EndsWith('?') || words.Split(' ')[0].ToUpperInvariant() is "WHY" or "HOW" or "WHAT" or "WHO" or "WHEN" or "DID" or "WAS";
+
+    // "The leader appointed the delegates" is a claim about the past.
+    private static bool SayWhoChooses(string words) =>
+        words
+            .Split(". ")
+            .Take(20)
+            .SelectMany(sentence => new LinkSentence(0, sentence[..Math.Min(sentence.Length, 600)]).Statements)
+            .Any(statement =>
+                statement is { IsPower: true, Agents: [_, ..], Patients: [_, ..] }
+                && (statement.IsPassive || statement.Sentence.Words.Has(statement.Verb!))
+            );
+}
