@@ -9,7 +9,7 @@ await visit(onStick(), async (page, { press, drop, findings, download, inspect }
     ["cut.pdf", "%PDF-1.7\n1 0 obj", /^cut\.pdf /],
     ["deep.html", `${"<div>".repeat(3000)}The end.`, /^deep\.html /],
     ["club.answers.yaml", "answers:", /together with the document/],
-    ["soup.txt", "Peel the onions and fry them in the butter. Add the stock and let it boil.", /by-laws/],
+    ["soup.md", "Peel the onions and fry them in the butter. Add the stock and let it boil.", /by-laws/],
   ]) {
     await drop(name, content);
     assert.match(await page.getByRole("alert").textContent(), message);

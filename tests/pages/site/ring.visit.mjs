@@ -37,8 +37,8 @@ await visit(await onWebHost(), async (page, { follow, press, settled, download, 
   await inspect("ring");
   assert.ok((await printedPages("ring")) <= 2);
 
-  // The first stop after the heading is an arrow. Escape leads back to it.
-  await page.keyboard.press("Tab");
+  // The first stop after the text is an arrow. Escape leads back to it.
+  await page.locator(".sketch-text button").last().press("Tab");
   await page.keyboard.press("Enter");
   assert.match(await page.locator(".chain form blockquote").textContent(), /The chair appoints the board/);
   await inspect("ring-arrow");

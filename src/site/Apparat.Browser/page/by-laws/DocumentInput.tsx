@@ -1,6 +1,8 @@
 import { useRef } from "preact/hooks";
 import { useDraft } from "../shell/draft";
 import { useDrop } from "../shell/files";
+import { Starters } from "../sketch/Starters";
+import { pastedName } from "../sketch/texts";
 
 export const twoSentences = "For example: The chair appoints the board. The board elects the chair.";
 
@@ -10,6 +12,8 @@ interface Props {
   pasting?: { label: string; action: string };
   /** Stands in the empty field. */
   sample?: string;
+  /** Whether it offers rules to start from. */
+  hasStarters?: boolean;
   onFiles(files: File[]): void;
 }
 
@@ -19,6 +23,7 @@ export function DocumentInput({
   hint = "Word, OpenDocument, PDF, web page or text. Other languages than English need a chatbot. Several files are read as one set of rules.",
   pasting = { label: "Or paste the text", action: "Check this text" },
   sample,
+  hasStarters,
   onFiles,
 }: Props) {
   const picker = useRef<HTMLInputElement>(null);
@@ -27,7 +32,7 @@ export function DocumentInput({
 
   function pasted() {
     forget();
-    onFiles([new File([text], "Pasted text")]);
+    onFiles([new File([text], pastedName)]);
   }
 
   function picked(input: HTMLInputElement) {
@@ -62,6 +67,7 @@ export function DocumentInput({
         <button class={text.trim() && "primary"} disabled={!text.trim()} onClick={pasted}>
           {pasting.action}
         </button>
+        {hasStarters && <Starters onText={(starter) => onFiles([new File([starter], pastedName)])} />}
       </div>
     </div>
   );

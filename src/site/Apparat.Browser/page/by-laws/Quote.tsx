@@ -11,7 +11,7 @@ export function Quote({ id, citation, shown }: { id: string; citation: string; s
   return (
     <blockquote>
       {sentences.has(id) ? (
-        <button class="link" title="Show it in the document" onClick={() => show(id)}>
+        <button type="button" class="link" title="Show it in the document" onClick={() => show(id)}>
           {citation}
         </button>
       ) : (

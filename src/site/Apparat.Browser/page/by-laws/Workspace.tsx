@@ -1,6 +1,8 @@
+import type { ComponentChildren } from "preact";
 import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import { Opening, Outcome } from "../chain/Opening";
 import type { AnswersChange, ClauseView, MotionView, QuotedClause } from "../engine/calls";
+import type { Version } from "../engine/engine";
 import { amendAddress, type Address } from "../shell/address";
 import { useDrop } from "../shell/files";
 import { KeptSince } from "../shell/KeptSince";
@@ -51,7 +53,8 @@ export function Workspace({ opened, session, at, isBusy }: Props) {
   const heading = useRef<HTMLHeadingElement>(null);
   const left = useRef<HTMLElement | undefined>(undefined);
   const sentences = useMemo(() => quotable(view.clauses), [view]);
-  const [shown, fixed] = [at.show, at.fix].map((key) => view.findings.find((f) => f.key === key));
+  const findings = view.findings.concat(view.chain.mended?.fix ?? []);
+  const [shown, fixed] = [at.show, at.fix].map((key) => findings.find((f) => f.key === key));
   const [canUndo, canRedo] = [undo.length > 0, redo.length > 0];
   const isJustChanged = !!before && dismissed !== opened && !isBusy && !session.question;
 
@@ -82,6 +85,11 @@ export function Workspace({ opened, session, at, isBusy }: Props) {
     return settle(change);
   }
 
+  function replaceSketch(next: Version) {
+    setPlace("opening");
+    void session.replace(next);
+  }
+
   function askModelInOpening() {
     setPlace("opening");
     setDialog("model");
@@ -108,6 +116,7 @@ export function Workspace({ opened, session, at, isBusy }: Props) {
   }
 
   function tryMotion(motion: MotionView) {
+    if (fixed === view.chain.mended?.fix) setPlace("opening");
     close();
     session.choose(({ motions }) => ({ motions: [...motions, motion] }));
   }
@@ -122,6 +131,7 @@ export function Workspace({ opened, session, at, isBusy }: Props) {
             isJustChanged && isInOpening && <Outcome before={before.chain} after={view.chain} onUndo={canUndo ? session.undo : undefined} />
           }
           onModel={askModelInOpening}
+          onText={replaceSketch}
         >
           {view.alerts.map((alert) => (
             <p key={alert} class="notice problem">
@@ -149,51 +159,53 @@ export function Workspace({ opened, session, at, isBusy }: Props) {
             <button onClick={() => setDialog("download")}>Download</button>
           </div>
         </div>
-        <div class="panes" onClick={() => setDismissed(opened)} onFocusIn={enterPane}>
-          <div class="pane-head">
-            <div class="pane-switch">
-              <button aria-pressed={!showsRules} onClick={() => turnTo()}>
-                Weak points{view.points.length > 0 && ` (${view.points.length})`}
-              </button>
-              <button aria-pressed={showsRules} onClick={() => turnTo("rules")}>
-                Rules on one page
-              </button>
+        <FoldedIf isSketch={!!view.sketch} isWanted={!!(at.part ?? at.sentence ?? version.choices.motions[0])}>
+          <div class="panes" onClick={() => setDismissed(opened)} onFocusIn={enterPane}>
+            <div class="pane-head">
+              <div class="pane-switch">
+                <button aria-pressed={!showsRules} onClick={() => turnTo()}>
+                  Weak points{view.points.length > 0 && ` (${view.points.length})`}
+                </button>
+                <button aria-pressed={showsRules} onClick={() => turnTo("rules")}>
+                  Rules on one page
+                </button>
+              </div>
+              <Ask version={version} />
             </div>
-            <Ask version={version} />
+            <div class="review">
+              <Findings
+                view={view}
+                settle={settle}
+                inMargin={isWide && !showsRules ? [...margin.values()].flatMap(({ points }) => points) : []}
+                onPoint={(key) => setWanted({ key })}
+                onModel={() => setDialog("model")}
+                onQuestions={() => setTurn({ first: "control" })}
+              >
+                <TriedMotions version={version} onStop={() => session.choose(() => ({ motions: [] }))} />
+              </Findings>
+              <Questions interview={view.interview} settle={settle} turn={turn} onTurn={setTurn} />
+              <Settings settings={view.settings} choices={version.choices} choose={session.choose} isBusy={isBusy} />
+            </div>
+            {showsRules ? (
+              <Sheet view={view} settle={settle}>
+                <button class="link" onClick={() => print()}>
+                  Print the rules and the review
+                </button>
+                <button class="link" onClick={() => setDialog("answers")}>
+                  Bring in answers
+                </button>
+              </Sheet>
+            ) : (
+              <DocumentPane
+                {...{ opened, margin, settle, wanted }}
+                hasPoints={isWide}
+                choose={session.choose}
+                selected={at.sentence}
+                onBack={left.current && (() => amendAddress({ sentence: undefined }))}
+              />
+            )}
           </div>
-          <div class="review">
-            <Findings
-              view={view}
-              settle={settle}
-              inMargin={isWide && !showsRules ? [...margin.values()].flatMap(({ points }) => points) : []}
-              onPoint={(key) => setWanted({ key })}
-              onModel={() => setDialog("model")}
-              onQuestions={() => setTurn({ first: "control" })}
-            >
-              <TriedMotions version={version} onStop={() => session.choose(() => ({ motions: [] }))} />
-            </Findings>
-            <Questions interview={view.interview} settle={settle} turn={turn} onTurn={setTurn} />
-            <Settings settings={view.settings} choices={version.choices} choose={session.choose} isBusy={isBusy} />
-          </div>
-          {showsRules ? (
-            <Sheet view={view} settle={settle}>
-              <button class="link" onClick={() => print()}>
-                Print the rules and the review
-              </button>
-              <button class="link" onClick={() => setDialog("answers")}>
-                Bring in answers
-              </button>
-            </Sheet>
-          ) : (
-            <DocumentPane
-              {...{ opened, margin, settle, wanted }}
-              hasPoints={isWide}
-              choose={session.choose}
-              selected={at.sentence}
-              onBack={left.current && (() => amendAddress({ sentence: undefined }))}
-            />
-          )}
-        </div>
+        </FoldedIf>
       </OpenText.Provider>
       <div class={place === "review" ? "floating" : "floating left"} role="status">
         {isJustChanged && !isInOpening && (
@@ -216,6 +228,20 @@ export function Workspace({ opened, session, at, isBusy }: Props) {
       {dialog === "model" && <ModelReading version={version} choose={session.choose} onClose={close} />}
       {dialog === "compare" && <Compare version={version} onAdopt={session.replace} onClose={close} />}
     </div>
+  );
+}
+
+/** A sketch is about its ring, so its review is one step away. */
+const FoldedIf = ({ isSketch, isWanted, children }: { isSketch: boolean; isWanted: boolean; children: ComponentChildren }) =>
+  isSketch ? <Fold isWanted={isWanted}>{children}</Fold> : <>{children}</>;
+
+function Fold({ isWanted, children }: { isWanted: boolean; children: ComponentChildren }) {
+  const [isOpen, setOpen] = useState(false);
+  return (
+    <details class="folded-review" open={isOpen || isWanted} onToggle={(event) => setOpen(event.currentTarget.open)}>
+      <summary>The review: weak points, and the rules on one page</summary>
+      {children}
+    </details>
   );
 }
 

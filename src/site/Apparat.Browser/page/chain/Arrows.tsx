@@ -4,7 +4,10 @@ import type { Settle } from "../by-laws/Check";
 import { excerpts } from "../by-laws/Quote";
 import type { ChainLink, ChainView } from "../engine/calls";
 import { Markup } from "../shell/Markup";
+import { FigureBadges, figuresAt } from "./figures";
 import { ArrowForm, GoverningBodyForm } from "./forms";
+import { Mended } from "./Mended";
+import { useClock, YearControls, Years } from "./Years";
 
 /** What is being changed, and the button that began it. */
 interface Edit {
@@ -19,9 +22,11 @@ interface Props {
   children: ComponentChildren;
 }
 
-/** The ring and the sentence behind each arrow. An arrow is chosen in either, and then changed or deleted. */
-export function Arrows({ chain: { answer, ring }, settle, children }: Props) {
-  const { links, bodies } = answer;
+/** The ring, its years and the sentence behind each arrow. An arrow is chosen in either, and then changed or deleted. */
+export function Arrows({ chain: { answer, ring, mended }, settle, children }: Props) {
+  const { links, bodies, years } = answer;
+  const clock = useClock(years);
+  const [isBroken, setBroken] = useState(false);
   const checked = answer.toCheck.flatMap(({ clauses }) => clauses.map(({ id }) => id));
   const [edit, setEdit] = useState<Edit>();
   const [picture, adding] = [useRef<HTMLDivElement>(null), useRef<HTMLButtonElement>(null)];
@@ -48,16 +53,38 @@ export function Arrows({ chain: { answer, ring }, settle, children }: Props) {
       arrow.ariaExpanded = `${Number(arrow.dataset.arrow) === chosen}`;
   }, [ring, chosen]);
 
+  useLayoutEffect(() => {
+    for (const dot of picture.current!.querySelectorAll<SVGElement>("[data-year]"))
+      dot.classList.toggle("later", clock.year < clock.last && Number(dot.dataset.year) > clock.year);
+  }, [ring, mended, isBroken, clock.year, clock.last]);
+
   const form = { bodies, onSave: (rows: string[]) => settle({ rows }), onClose: close };
   return (
     <>
-      <div ref={picture} onClick={chooseInRing} onKeyDown={(event) => ["Enter", " "].includes(event.key) && chooseInRing(event)}>
+      <div
+        ref={picture}
+        class="rings"
+        onClick={chooseInRing}
+        onKeyDown={(event) => ["Enter", " "].includes(event.key) && chooseInRing(event)}
+      >
         {ring && <Markup html={ring} />}
+        {mended && isBroken && <Mended mended={mended} />}
       </div>
-      {chosen >= 0 && <ArrowForm key={chosen} link={links[chosen]} {...form} />}
+      <div class="under-ring">
+        {years && <YearControls years={years} clock={clock} />}
+        {mended && (
+          <button class="on-screen" aria-pressed={isBroken} onClick={() => setBroken(!isBroken)}>
+            Break it
+          </button>
+        )}
+      </div>
+      {chosen >= 0 && <ArrowForm key={chosen} link={links[chosen]} figures={figuresAt(links[chosen]!, answer)} {...form} />}
+      {years && <Years years={years} year={clock.year} hasHeadline={!answer.headline.endsWith(years.headline)} />}
       <ul class="chain-links">
         {links.map((link) => (
-          <Sentence link={link} isQuoted={!link.clauses.every(({ id }) => checked.includes(id))} onChange={begin(link)} />
+          <Sentence link={link} isQuoted={!link.clauses.every(({ id }) => checked.includes(id))} onChange={begin(link)}>
+            <FigureBadges figures={figuresAt(link, answer)} holder={link.to === years?.holder ? undefined : years?.holder} />
+          </Sentence>
         ))}
       </ul>
       {children}
@@ -79,14 +106,17 @@ const Sentence = ({
   link: { from, does, to, clauses, mark },
   isQuoted,
   onChange,
+  children,
 }: {
   link: ChainLink;
   isQuoted: boolean;
   onChange(event: Event): void;
+  children: ComponentChildren;
 }) => (
   <li>
     <span>
       <b>{from}</b> {does} <b>{to}</b> {mark && <span class="badge">{mark}</span>}
+      {children}
     </span>
     <button class="link on-screen" aria-label={`Change: ${from} ${does} ${to}`} onClick={onChange}>
       Change

@@ -5,8 +5,10 @@ import { QuestionCard } from "../by-laws/Questions";
 import type { Opened } from "../by-laws/session";
 import { nameAfter } from "../by-laws/sources";
 import type { AnswersChange, ChainView } from "../engine/calls";
+import type { Version } from "../engine/engine";
 import { linkTo } from "../shell/address";
 import { download } from "../shell/files";
+import { SketchText } from "../sketch/SketchText";
 import { Arrows } from "./Arrows";
 import { Clauses } from "./Clauses";
 
@@ -17,14 +19,16 @@ interface Props {
   /** What the last change did, if it was made here. */
   outcome: ComponentChildren;
   onModel(): void;
+  /** Takes the new text of a sketch. */
+  onText(version: Version): void;
   /** Warnings about the document. */
   children: ComponentChildren;
 }
 
 /** Where the chain of choosers ends: the verdict, its ring and sentences, the one open question, and what to do next. */
-export function Opening({ opened: { id, view, version }, heading, settle, outcome, onModel, children }: Props) {
-  const { answer, ringFile } = view.chain;
-  const { headline, notes, fix, basis, toCheck, asked, links } = answer;
+export function Opening({ opened: { id, view, version }, heading, settle, outcome, onModel, onText, children }: Props) {
+  const { answer, ringFile, canBePlayed } = view.chain;
+  const { headline, notes, fix, basis, toCheck, asked, years } = answer;
   const question = asked[toCheck.length];
   const [opening, hasAnswered] = [useRef<HTMLDivElement>(null), useRef(false)];
 
@@ -39,52 +43,60 @@ export function Opening({ opened: { id, view, version }, heading, settle, outcom
     hasAnswered.current = false;
   }, [answer]);
 
-  const hasUnplayedLink = links.some(({ kind }) => kind === "Vets" || kind === "Admits");
   return (
-    <div class="chain" ref={opening}>
+    <div class={view.sketch ? "chain sketch" : "chain"} ref={opening}>
       <h1 ref={heading} tabIndex={-1}>
         {headline}
       </h1>
-      <Arrows chain={view.chain} settle={settle}>
-        {notes.map((note) => (
-          <p key={note}>{note}</p>
-        ))}
-        {fix && <p class="fix">{fix}</p>}
-        {basis && <p class="hint">{basis}</p>}
-      </Arrows>
-      <div role="status" class="on-screen">
-        {outcome}
-      </div>
-      {toCheck.length > 0 && <Clauses chain={view.chain} settle={settleClause} />}
-      {question && (
-        <section class="open-link on-screen" aria-label="The open question">
-          <QuestionCard key={question.text} question={question} settle={settle} heading={<h2>{question.text}</h2>} />
-        </section>
-      )}
-      {children}
-      <div class="actions further">
-        <button class="link" onClick={onModel}>
-          {view.isReadByModel ? "Let a chatbot read it again" : "Get a second reading from a chatbot"}
-        </button>
-        {ringFile && (
-          <button class="link" onClick={() => download(nameAfter(version.source, "-ring.svg"), ringFile)}>
-            Save the picture
-          </button>
+      {view.sketch && <SketchText sketch={view.sketch} version={version} onChange={onText} />}
+      <div>
+        <Arrows chain={view.chain} settle={settle}>
+          {notes
+            .filter((note) => note !== years?.headline)
+            .map((note) => (
+              <p key={note}>{note}</p>
+            ))}
+          {fix && <p class="fix">{fix}</p>}
+          {basis && <p class="hint">{basis}</p>}
+        </Arrows>
+        <div role="status" class="on-screen">
+          {outcome}
+        </div>
+        {toCheck.length > 0 && !view.sketch?.example && <Clauses chain={view.chain} settle={settleClause} />}
+        {question && (
+          <section class="open-link on-screen" aria-label="The open question">
+            <QuestionCard key={question.text} question={question} settle={settle} heading={<h2>{question.text}</h2>} />
+          </section>
         )}
-        <a href={linkTo({ page: "play", document: id })}>Play the game on these rules</a>
-        {hasUnplayedLink && <span class="hint">The game leaves out powers to bar candidates, and to pick or expel voters.</span>}
+        {children}
+        <div class="actions further">
+          <button class="link" onClick={onModel}>
+            {view.isReadByModel ? "Let a chatbot read it again" : "Get a second reading from a chatbot"}
+          </button>
+          {ringFile && (
+            <button class="link" onClick={() => download(nameAfter(version.source, "-ring.svg"), ringFile)}>
+              Save the picture
+            </button>
+          )}
+          {canBePlayed && <a href={linkTo({ page: "play", document: id })}>Play the game on these rules</a>}
+        </div>
       </div>
     </div>
   );
 }
 
 /** The verdict after a change, close to where it was made. */
-export const Outcome = ({ before, after, onUndo }: { before: ChainView; after: ChainView; onUndo?(): void }) => (
-  <p class="notice">
-    <span>
-      <b>{before.answer.headline === after.answer.headline ? "As before:" : "Now:"}</b> {after.answer.headline}
-      {before.ring === after.ring && " The picture has only the arrows that decide who sits on the governing body."}
-    </span>
-    {onUndo && <button onClick={onUndo}>Undo</button>}
-  </p>
-);
+export function Outcome({ before, after, onUndo }: { before: ChainView; after: ChainView; onUndo?(): void }) {
+  const [old, now] = [before.answer, after.answer];
+  const news = old.headline !== now.headline ? now.headline : old.years?.headline !== now.years?.headline && now.years?.headline;
+  const isUnseen = before.ring === after.ring && old.years?.basis === now.years?.basis;
+  return (
+    <p class="notice">
+      <span>
+        <b>{news ? "Now:" : "As before:"}</b> {news || now.headline}
+        {isUnseen && " The picture has only the arrows that decide who sits on the governing body."}
+      </span>
+      {onUndo && <button onClick={onUndo}>Undo</button>}
+    </p>
+  );
+}

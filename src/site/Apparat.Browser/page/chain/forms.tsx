@@ -2,7 +2,8 @@
 import type { ComponentChildren } from "preact";
 import { useId, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { excerpts } from "../by-laws/Quote";
-import type { ChainLink, LinkKind } from "../engine/calls";
+import type { ChainLink, LinkKind, YearFigure } from "../engine/calls";
+import { answersOf, FigureFields, type Typed } from "./figures";
 
 const deeds: Record<LinkKind, string> = {
   Chooses: "elects or appoints",
@@ -19,8 +20,9 @@ interface Props {
   onClose(): void;
 }
 
-/** Who does what to whom. Without a link, it adds one. */
-export function ArrowForm({ link, bodies, onSave, onClose }: Props & { link?: ChainLink }) {
+/** Who does what to whom, and for how long. Without a link, it adds one. */
+export function ArrowForm({ link, figures = [], bodies, onSave, onClose }: Props & { link?: ChainLink; figures?: YearFigure[] }) {
+  const [typed, setTyped] = useState<Typed>({});
   const [from, setFrom] = useState(link?.from ?? "");
   const [kind, setKind] = useState(link?.kind ?? "Chooses");
   const [to, setTo] = useState(link?.to ?? "");
@@ -30,11 +32,13 @@ export function ArrowForm({ link, bodies, onSave, onClose }: Props & { link?: Ch
     const count = kind === "Chooses" && seats ? ` ${Number(seats)}` : "";
     const words = `${from.trim()} > ${kind.toLowerCase()}${count} > ${to.trim()}`;
     if (!link) return onSave([`link=${words}`]);
-    if (words === link.words) return onClose();
+    const changed = answersOf(figures, typed);
+    const isSameArrow = from === link.from && kind === link.kind && to === link.to && seats === `${link.seats ?? ""}`;
+    if (isSameArrow) return changed.length > 0 ? onSave(changed) : onClose();
     const onlySeatsDiffer = from === link.from && kind === link.kind && to === link.to;
     // Another chooser overrules the clause, so the new arrow does not cite it.
     const added = link.clauses[0] && from === link.from ? `link=${words}@${link.clauses[0].id}` : `link=${words}`;
-    onSave(onlySeatsDiffer ? [added] : [`unlink=${link.words}`, added]);
+    onSave([...changed, ...(onlySeatsDiffer ? [] : [`unlink=${link.words}`]), added]);
   }
 
   return (
@@ -63,6 +67,7 @@ export function ArrowForm({ link, bodies, onSave, onClose }: Props & { link?: Ch
           </label>
         )}
       </div>
+      <FigureFields figures={figures} typed={typed} onInput={setTyped} />
     </Form>
   );
 }

@@ -12,6 +12,7 @@ export const Start = ({ onFiles }: { onFiles(files: File[]): void }) => (
       invitation="Drop your by-laws or constitution here"
       hint="Word, PDF, web page or text. Or a list of your board, a file of votes, or a saved copy."
       sample={twoSentences}
+      hasStarters
       onFiles={onFiles}
     />
     <p class="hint">

@@ -1,5 +1,6 @@
 import { useRef, useState } from "preact/hooks";
-import { hasByLaws, organisations } from "../organisation/organisation";
+import { historyOf, keptReview } from "../by-laws/history";
+import { organisations } from "../organisation/organisation";
 import type { LobbyView } from "../engine/calls";
 import { amendAddress, linkTo, type Address } from "../shell/address";
 import { Face } from "./Face";
@@ -105,8 +106,13 @@ const Folded = ({ title, items }: { title: string; items: string[] }) =>
     </details>
   );
 
+function canBePlayed(id: string) {
+  const version = historyOf(id)?.version;
+  return version && keptReview(version)?.view.chain.canBePlayed;
+}
+
 export function OtherGames({ at: { page, players }, onFiles }: { at: Address; onFiles(): void }) {
-  const [shipped, saved] = [useAnswer("", shelf).value ?? [], organisations().filter(({ id }) => hasByLaws(id))];
+  const [shipped, saved] = [useAnswer("", shelf).value ?? [], organisations().filter(({ id }) => canBePlayed(id))];
   const [problem, setProblem] = useState("");
   const picker = useRef<HTMLInputElement>(null);
   const games = [...shipped, ...saved.map(({ id, title }) => ({ document: id, title }))];
@@ -121,7 +127,8 @@ export function OtherGames({ at: { page, players }, onFiles }: { at: Address; on
         ))}
       </ul>
       <p class="hint">
-        To play your own by-laws, <a href={linkTo({ page: "organisation" })}>check them first</a>. If you have written a scenario,{" "}
+        Your own by-laws are listed once you have <a href={linkTo({ page: "organisation" })}>checked them</a>, if the game can play them. If
+        you have written a scenario,{" "}
         <button class="link" onClick={() => picker.current!.click()}>
           choose its files
         </button>

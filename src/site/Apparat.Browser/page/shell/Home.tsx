@@ -1,3 +1,4 @@
+import { useLayoutEffect } from "preact/hooks";
 import { DocumentInput, twoSentences } from "../by-laws/DocumentInput";
 import { examples } from "../by-laws/sources";
 import { prepared } from "../engine/engine";
@@ -6,7 +7,8 @@ import { SaveCopy } from "../organisation/Keeping";
 import { ownOrganisations } from "../organisation/organisation";
 import { useStore } from "../organisation/store";
 import { Tasks } from "../organisation/Tasks";
-import { linkTo } from "./address";
+import { openSketch } from "../sketch/open";
+import { linkTo, useAddress } from "./address";
 import { Markup } from "./Markup";
 import { Footer, type Door } from "./Site";
 import { FloatingStatus, useTask } from "./task";
@@ -17,6 +19,11 @@ function Home() {
   useStore();
   const task = useTask();
   const [last] = ownOrganisations();
+  const { sketch } = useAddress();
+  useLayoutEffect(() => {
+    if (sketch !== undefined) void task.run("Opening the link", (watch) => openSketch(sketch, watch));
+  }, [sketch]);
+
   return (
     <>
       <main class="home">
@@ -41,6 +48,7 @@ function Home() {
           hint="Word, PDF, web page or text. Nothing is uploaded."
           pasting={{ label: "Or paste them. Two sentences are enough.", action: "Look for a circle" }}
           sample={twoSentences}
+          hasStarters
           onFiles={(files) => takeFiles(task, files, last?.id)}
         />
         <FloatingStatus task={task} />

@@ -20,6 +20,8 @@ export interface Address {
   form?: string;
   /** The file of a meeting. */
   meeting?: string;
+  /** A few rules with their corrections: see sketch/link.ts. */
+  sketch?: string;
   // A game: see play/link.ts.
   scenario?: string;
   players?: string;
