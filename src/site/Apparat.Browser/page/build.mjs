@@ -15,7 +15,7 @@ const scriptBytes = 400_000;
 const laterParts = {
   pdf: /^UglyToad\.|^System\.Security\./,
   formats:
-    /^AngleSharp|^ExcelDataReader|^System\.(Collections\.NonGeneric|Data|Net|Linq\.Expressions|Private\.Xml|Text\.Encoding\.CodePages)\./,
+    /^AngleSharp|^ExcelDataReader|^System\.(Collections\.(NonGeneric|Specialized)|ComponentModel\.(Primitives|TypeConverter)|Data|Net|Linq\.Expressions|Private\.Xml|Text\.Encoding\.CodePages)\./,
   history: /^scenarios\/|^Apparat\.(Analysis|FactChecking|Game|Recounting|Simulation)\.|^System\.(Console|Threading\.Tasks\.Parallel)\./,
 };
 
@@ -52,7 +52,7 @@ async function engineFiles() {
 // and every web host serves them without being set up.
 function asScripts(part, files) {
   // From level 10 on, libdeflate searches for the best matches. That makes assemblies about 3% smaller than zlib can.
-  const packed = Buffer.from(gzip(byColumns(Buffer.concat(files.map(([, bytes]) => bytes))), 10));
+  const packed = Buffer.from(gzip(byColumns(Buffer.concat(files.map(([, bytes]) => bytes))), 12));
   const version = hash([packed]);
   return Array.from({ length: Math.ceil(packed.length / scriptBytes) }, (_, i) => [
     `apparat-engine-${part}-${version}-${i}.js`,
