@@ -11,7 +11,7 @@ await visit(onStick(), async (page, { drop, findings, inspect }) => {
   );
 
   assert.deepEqual(await findings(), []);
-  const alerts = (await page.locator(".chain > .notice").allTextContents()).join(" ");
+  const alerts = (await page.locator(".chain .notice.problem").allTextContents()).join(" ");
   assert.equal(await page.locator("h1").textContent(), "Who chooses the Board?");
   assert.match(await page.locator(".findings .summary").textContent(), /too few rules here/);
   assert.match(alerts, /"meetings", which was not read.*only asks about gaps/);

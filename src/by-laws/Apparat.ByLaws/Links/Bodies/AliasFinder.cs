@@ -192,7 +192,10 @@ internal sealed class AliasFinder(BodyRegister register, List<Statement> stateme
     private NamedBody? BodyOf(NamedBody people, List<NamedBody> groups)
     {
         var areApart = people.IsLesser || (people.Name.Modifiers is not [] && people.Acts);
-        var stated = areApart ? null : groups.Find(group => IsNamedAfter(people, group) || CountsItsSeatsAs(people, group));
+        // "A committee of three directors" is drawn from the board, and does not make all directors its own.
+        var areOfBoard = people.Head is "director" or "trustee" && groups.Exists(group => group.Head == "board");
+        var own = areOfBoard ? groups.FindAll(group => group.Head != "committee") : groups;
+        var stated = areApart ? null : own.Find(group => IsNamedAfter(people, group) || CountsItsSeatsAs(people, group));
         if (stated is not null || !people.Head.Is(WordClass.Delegate | WordClass.Sitter))
             return stated;
 
