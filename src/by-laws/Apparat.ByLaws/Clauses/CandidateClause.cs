@@ -55,10 +55,6 @@ internal sealed class CandidateClause
             )
         );
 
-    /// <summary>Whether somebody in it chooses, or is chosen, under a pronoun.</summary>
-    public bool PointsBack =>
-        Statements.Exists(one => one.Act == Act.Choose && one.Agents.Concat(one.Patients).Any(who => who.Pronoun is not null));
-
     private List<Statement> Statements => _plain?.Statements ?? [];
 
     public Features Describe() =>

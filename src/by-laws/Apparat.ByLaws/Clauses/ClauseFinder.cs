@@ -32,8 +32,7 @@ internal static class ClauseFinder
                 Clause: clause,
                 Passes: clause.Chance >= sentence.LeastChance,
                 Holders: sentence.Holders.ToArray(),
-                Chosen: sentence.Chosen.ToArray(),
-                sentence.PointsBack
+                Chosen: sentence.Chosen.ToArray()
             )
         ).ToList();
         var choosing = all.Where(one => !one.Passes)
@@ -42,10 +41,6 @@ internal static class ClauseFinder
         var (found, followed) = (all.FindAll(one => one.Passes), new HashSet<string>());
         for (var at = 0; at < found.Count; at++)
             found.AddRange(found[at].Holders.Where(followed.Add).SelectMany(noun => choosing[noun]));
-
-        // "He appoints them" cannot be the first that is read.
-        if (found.Count > 0 && found.MinBy(one => one.Clause.Index) is { PointsBack: true, Clause.Index: > 0 and var first })
-            found.Add(all[first - 1]);
         return [.. found.Select(one => one.Clause).Distinct().OrderBy(clause => clause.Index)];
     }
 }
