@@ -48,7 +48,7 @@ await visit(await onWebHost(), async (page, { follow, press, settled, download, 
   await page.keyboard.press("Space");
   await fillIn("Members");
   await verdict("the members elect the Board");
-  assert.match(await page.locator(".chain [role=status]").textContent(), /^Now: .*the members elect the Board/);
+  assert.match(await page.locator(".chain .on-screen[role=status]").textContent(), /^Now: .*the members elect the Board/);
   assert.equal(await focused.textContent(), "Add an arrow");
   await inspect("ring-members");
   await page.keyboard.press("Control+z");
