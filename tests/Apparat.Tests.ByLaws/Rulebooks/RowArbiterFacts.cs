@@ -2,6 +2,7 @@ using Apparat.ByLaws.Questions;
 using Apparat.Importing;
 using Apparat.Reviewing.Page;
 using Apparat.Reviewing.Readers;
+using ReaderProposal = Apparat.Reviewing.Readers.Proposal;
 
 namespace Apparat.Tests;
 
@@ -12,10 +13,10 @@ public sealed class RowArbiterFacts
     private static readonly PassageIndex Passages = new(Document);
 
     [Theory]
-    [InlineData(Proposal.Even, "9")]
-    [InlineData(Proposal.Framed, "9")]
-    [InlineData(Proposal.Outright, "11")]
-    [InlineData(Proposal.Plain, "11")]
+    [InlineData(ReaderProposal.Even, "9")]
+    [InlineData(ReaderProposal.Framed, "9")]
+    [InlineData(ReaderProposal.Outright, "11")]
+    [InlineData(ReaderProposal.Plain, "11")]
     public void A_sure_answer_gives_way_only_to_what_a_sentence_says_outright(double chance, string winner)
     {
         var fact = Arbiter(new Witness(RuleQuestion.BoardSize, "11", chance))[RuleQuestion.BoardSize];
@@ -27,7 +28,11 @@ public sealed class RowArbiterFacts
     [Fact]
     public void The_order_of_the_readers_changes_no_answer()
     {
-        Witness[] readers = [new(RuleQuestion.BoardSize, "11", Proposal.Outright), new(RuleQuestion.BoardSize, "13", Proposal.Named)];
+        Witness[] readers =
+        [
+            new(RuleQuestion.BoardSize, "11", ReaderProposal.Outright),
+            new(RuleQuestion.BoardSize, "13", ReaderProposal.Named),
+        ];
 
         Assert.Equal("13", Arbiter(readers)[RuleQuestion.BoardSize].Answer.Value.Text);
         Assert.Equal("13", Arbiter(readers[1], readers[0])[RuleQuestion.BoardSize].Answer.Value.Text);
@@ -36,7 +41,7 @@ public sealed class RowArbiterFacts
     [Fact]
     public void A_proposal_that_any_reader_rules_out_cannot_win()
     {
-        var fact = Arbiter(new Witness(RuleQuestion.BoardSize, "11", Proposal.Plain), new Objector())[RuleQuestion.BoardSize];
+        var fact = Arbiter(new Witness(RuleQuestion.BoardSize, "11", ReaderProposal.Plain), new Objector())[RuleQuestion.BoardSize];
 
         Assert.Equal((true, Trust.Guess), (fact.Answer.Value.IsSilent, fact.Trust));
     }
@@ -44,7 +49,7 @@ public sealed class RowArbiterFacts
     [Fact]
     public void The_faintest_proposal_keeps_a_silence_from_being_sure()
     {
-        var doubted = Arbiter(new Witness(RuleQuestion.ExpelledBy, "board", Proposal.Even))[RuleQuestion.ExpelledBy];
+        var doubted = Arbiter(new Witness(RuleQuestion.ExpelledBy, "board", ReaderProposal.Even))[RuleQuestion.ExpelledBy];
 
         Assert.Equal(Trust.Sure, Arbiter()[RuleQuestion.ExpelledBy].Trust);
         Assert.Equal((true, Trust.Guess, "1"), (doubted.Answer.Value.IsSilent, doubted.Trust, doubted.Passages[0].Id));
@@ -55,14 +60,14 @@ public sealed class RowArbiterFacts
 
     private sealed class Witness(RuleQuestion question, string answer, double chance) : IWitness
     {
-        public IEnumerable<Proposal> Propose(Proposal likeliest, RowArbiter arbiter) =>
+        public IEnumerable<ReaderProposal> Propose(ReaderProposal likeliest, RowArbiter arbiter) =>
             likeliest.Question == question ? [new(question, new(AnswerParser.Of(question, answer), [Passages[0]]), chance)] : [];
     }
 
     private sealed class Objector : IWitness
     {
-        public IEnumerable<Proposal> Propose(Proposal likeliest, RowArbiter arbiter) => [];
+        public IEnumerable<ReaderProposal> Propose(ReaderProposal likeliest, RowArbiter arbiter) => [];
 
-        public bool RulesOut(Proposal proposal) => proposal.Sentence is not null;
+        public bool RulesOut(ReaderProposal proposal) => proposal.Sentence is not null;
     }
 }

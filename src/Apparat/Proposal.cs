@@ -1,0 +1,66 @@
+using System.Diagnostics.CodeAnalysis;
+using Apparat.Documents;
+using Apparat.English;
+using Apparat.Importing;
+
+namespace Apparat;
+
+/// <summary>How a change to the rules was written down.</summary>
+[Experimental(ExperimentalApi.Id)]
+public enum ProposalForm
+{
+    /// <summary>The rules as they would read.</summary>
+    WholeText,
+
+    /// <summary>The rules, or some of their sections, with tracked changes or crossed-out words.</summary>
+    Redline,
+
+    /// <summary>Instructions that strike, insert or replace words and sections.</summary>
+    Resolution,
+}
+
+/// <summary>A part of a proposal that Apparat could not work into the current rules.</summary>
+/// <param name="Text">Its own words.</param>
+/// <param name="Problem">Why it cannot be placed, and what to write instead.</param>
+[Experimental(ExperimentalApi.Id)]
+public sealed record UnplacedInstruction(string Text, string Problem);
+
+/// <summary>The rules before and after a proposed change, each as a whole document.</summary>
+/// <param name="Current">The rules as they are.</param>
+/// <param name="Proposed">The rules as they would be, without what is <paramref name="Unplaced"/>.</param>
+/// <param name="Form">How the change was written down.</param>
+/// <param name="Unplaced">What could not be placed exactly. While there is any, the proposal may change more than is shown.</param>
+[Experimental(ExperimentalApi.Id)]
+public sealed record Proposal(
+    ImportedDocument Current,
+    ImportedDocument Proposed,
+    ProposalForm Form,
+    ImmutableArray<UnplacedInstruction> Unplaced
+)
+{
+    /// <summary>Reads the current rules and a proposal. A redline holds both versions, so with one <paramref name="current"/> may be empty.</summary>
+    /// <exception cref="DocumentException">A file cannot be read, or the proposal does not give both versions.</exception>
+    public static Proposal Read(
+        IReadOnlyList<DocumentSource> current,
+        IReadOnlyList<DocumentSource> proposed,
+        IDocumentPrograms? programs = null,
+        IProgress<double>? progress = null,
+        CancellationToken cancel = default
+    )
+    {
+        ArgumentNullException.ThrowIfNull(current);
+        ArgumentNullException.ThrowIfNull(proposed);
+        ArgumentOutOfRangeException.ThrowIfZero(proposed.Count);
+        if (current.Count == 0)
+            throw new DocumentException(
+                DocumentProblem.NoByLaws,
+                $"{proposed[0].FileName} has no tracked changes, so it holds only one version: name the current rules too."
+            );
+        return new(
+            Import.ReadAll(current, programs, progress, cancel),
+            Import.ReadAll(proposed, programs, progress, cancel),
+            ProposalForm.WholeText,
+            []
+        );
+    }
+}
