@@ -57,6 +57,13 @@ internal static class CommandCatalogue
                 "Show who chooses whom, and how control could change",
                 IsCommon: true
             ),
+            new(
+                "By-laws",
+                "compare",
+                () => new CompareCommand(terminal).Make(),
+                "Show what a proposal would change, or simulate a change",
+                IsCommon: true
+            ),
             new("By-laws", "import", () => new ImportCommand(terminal).Make(), "Draft a scenario from your by-laws"),
             new("By-laws", "read", () => new ReadCommand(terminal).Make(), "Show how Apparat understood each clause"),
             new("By-laws", "amend", () => new AmendCommand(terminal).Make(), "Suggest the smallest changes that fix a weak point"),
@@ -69,7 +76,6 @@ internal static class CommandCatalogue
             new("Simulate", "run", () => new RunCommand(terminal).Make(), "Simulate many runs and count the outcomes"),
             new("Simulate", "tell", () => new TellCommand(terminal).Make(), "Tell the story of one run"),
             new("Simulate", "what-if", () => new WhatIfCommand(terminal).Make(), "Pick one change from a menu, and see who wins"),
-            new("Simulate", "compare", () => new CompareCommand(terminal).Make(), "Show what a change to the rules or people would do"),
             new("Simulate", "play", () => PlayCommand.Make(terminal), "Play the game as a contender, round by round", IsCommon: true),
             new("Ask why", "substitute", () => new SubstituteCommand(terminal).Make(), "Put other people in the office: office or person?"),
             new("Ask why", "decided", () => new DecidedCommand(terminal).Make(), "Show when the outcome was decided"),

@@ -45,6 +45,13 @@ public static partial class ScenarioSearch
     internal static bool IsProse(string file) =>
         IsDocument(file) && !(file.EndsWith(".txt", StringComparison.OrdinalIgnoreCase) && HasLine(file, Section()));
 
+    /// <summary>A file such as charter.adoc, whose name is that of no scenario and of no usual document. It is read as plain text.</summary>
+    internal static bool IsUnusualText(string file) =>
+        File.Exists(file)
+        && !Documents.DocumentReader.IsDocument(file)
+        && Path.GetExtension(file).ToUpperInvariant() is not (".YAML" or ".YML" or ".JSON")
+        && !HasTitle(file);
+
     private static bool HasTitle(string file) => HasLine(file, Title());
 
     private static bool HasLine(string file, Regex line) =>

@@ -74,8 +74,7 @@ internal sealed class RulesCommand
         {
             if (Array.Find<Option>([confirm, reply, html], option => parse.GetResult(option) is { Implicit: false }) is { } other)
                 throw new UsageException($"{other.Name} applies to the page of one version. Use it without a comparison.");
-            comparison.Run(parse, files, parse.GetValue(json), cancel);
-            return ExitCode.Done;
+            return comparison.Run(parse, files, parse.GetValue(json), cancel);
         }
         if (model.OpenOrRequest(files, options.Read(parse), parse, cancel) is not { } opened)
             return ExitCode.Done;

@@ -14,8 +14,6 @@ namespace Apparat.Cli;
 internal sealed class StudyOptions(Terminal terminal, int standard, string what)
 {
     private readonly Option<bool> _fresh = SharedOptions.Fresh();
-    private readonly Option<string?> _html = SharedOptions.Text("--html", "FILE", "Also save the answer as a web page.");
-    private readonly Option<bool> _force = SharedOptions.Flag("--force", "Replace an existing page.");
     private readonly Option<int> _threads = SharedOptions.Threads();
     private readonly Option<string[]> _set = SharedOptions.Set();
     private readonly Option<string[]> _with = SharedOptions.With();
@@ -23,6 +21,10 @@ internal sealed class StudyOptions(Terminal terminal, int standard, string what)
     private readonly Option<string?> _progress = SharedOptions.Progress();
 
     public Option<bool> Json { get; } = SharedOptions.Json();
+
+    public Option<string?> Html { get; } = SharedOptions.Text("--html", "FILE", "Also save the answer as a web page.");
+
+    public Option<bool> Force { get; } = SharedOptions.Flag("--force", "Replace an existing page.");
 
     public Argument<string> Scenario { get; } = SharedOptions.Scenario();
 
@@ -36,7 +38,7 @@ internal sealed class StudyOptions(Terminal terminal, int standard, string what)
     public void AddTo(Command command)
     {
         command.Arguments.Add(Scenario);
-        command.AddOptions(_account, _with, _set, Runs, Seed, _threads, _fresh, _html, _force, _progress, Json);
+        command.AddOptions(_account, _with, _set, Runs, Seed, _threads, _fresh, Html, Force, _progress, Json);
     }
 
     /// <summary>The scenario as read, or the model of the account asked for, and what that account switches.</summary>
@@ -59,7 +61,7 @@ internal sealed class StudyOptions(Terminal terminal, int standard, string what)
     public bool IsAsFiled(ParseResult parse) =>
         parse.GetValue(Scenario) != ScenarioFile.StandardInput && Array.TrueForAll(Changes, o => parse.GetResult(o) is null);
 
-    public bool Forces(ParseResult parse) => parse.GetValue(_force);
+    public bool Forces(ParseResult parse) => parse.GetValue(Force);
 
     /// <summary>The scenario, or another that is named, changed as asked for.</summary>
     public Scenario Load(ParseResult parse, string? name = null)
@@ -79,8 +81,8 @@ internal sealed class StudyOptions(Terminal terminal, int standard, string what)
     /// <summary>Simulates what a question needs; refuses before anything is simulated a page that may not be written.</summary>
     public async Task<T> Ask<T>(ParseResult parse, Func<IEnsembleRunner, IProgress<EnsembleProgress>, Task<T>> ask)
     {
-        if (parse.GetValue(_html) is { } page)
-            terminal.Files.EnsureWritable(page, parse.GetValue(_force));
+        if (parse.GetValue(Html) is { } page)
+            terminal.Files.EnsureWritable(page, parse.GetValue(Force));
         var runner = StudyOptions.Storing(terminal, Cluster.Runner(parse.GetValue(_threads)), parse.GetValue(_fresh));
         using var teller = RunProgressDisplay.Of(terminal, parse.GetValue(_progress));
         try
@@ -113,10 +115,7 @@ internal sealed class StudyOptions(Terminal terminal, int standard, string what)
         else
             terminal.Show(shown);
         var files = new OutputFiles(terminal, isComplete);
-        if (
-            parse.GetValue(_html) is { } file
-            && files.Write(file, () => HtmlRenderer.Render(report), parse.GetValue(_force)) is { } written
-        )
+        if (parse.GetValue(Html) is { } file && files.Write(file, () => HtmlRenderer.Render(report), parse.GetValue(Force)) is { } written)
             terminal.Say($"Written: {written}");
         if (isComplete)
             return files.End(ExitCode.Done);

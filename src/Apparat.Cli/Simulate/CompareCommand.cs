@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.Text.Json.Nodes;
 using Apparat.Analysis;
 using Apparat.Answering;
+using Apparat.Cli.Importing;
 using Apparat.Cli.Playing;
 using Apparat.Model;
 using Apparat.Model.Scenarios;
@@ -11,7 +12,7 @@ using Apparat.WhatIfs;
 
 namespace Apparat.Cli;
 
-/// <summary><c>apparat compare</c>: what a change would have done to an outcome, with the same random draws.</summary>
+/// <summary><c>apparat compare</c>: what a proposal changes in by-laws, or what a change to a scenario does to an outcome.</summary>
 internal sealed class CompareCommand(Terminal terminal)
 {
     public Command Make()
@@ -39,13 +40,17 @@ internal sealed class CompareCommand(Terminal terminal)
         );
         var command = new Command(
             "compare",
-            "Show what a change to the rules or people would do: simulates the scenario with and without it, using the same random draws."
+            "Show what a proposal would change in your by-laws. For a scenario, simulate it with and without a change, using the same random draws."
         );
         command.AddOptions(strike, on, both, attacks, assert);
         study.AddTo(command);
+        var proposal = new ProposalArguments(terminal, study);
+        proposal.AddTo(command);
         command.SetAction(
             async (parse, cancel) =>
             {
+                if (proposal.AreGiven(parse))
+                    return proposal.Run(parse, cancel);
                 var (scenario, edits) = study.Read(parse);
                 var struck = (parse.GetValue(strike) ?? []).Select(s => $"strike {s}");
                 var asked = ScenarioFile.Changes(study.With(parse)).Select(words => WhatIf.AsQuestionUnlessExact(scenario, words)).ToList();

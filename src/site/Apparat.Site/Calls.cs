@@ -1,7 +1,7 @@
 using System.Text.Json.Serialization;
+using Apparat.Documents;
 using Apparat.Game;
 using Apparat.Importing;
-using Apparat.Reviewing.Comparing;
 using Apparat.Showing;
 using Apparat.Site.Explaining;
 
@@ -88,15 +88,6 @@ internal sealed record AskCall(
 internal sealed record RemedyMotionsCall(SentDocument Document, VisitorImportChoices Choices, DateOnly Today, string Finding)
     : DocumentCall(Document, Choices, Today);
 
-/// <summary>Say what has changed since another version, which the page has just had checked.</summary>
-internal sealed record ChangesCall(
-    SentDocument Document,
-    VisitorImportChoices Choices,
-    DateOnly Today,
-    string EarlierId,
-    VisitorImportChoices EarlierChoices
-) : DocumentCall(Document, Choices, Today);
-
 /// <summary>Write a file as the command line does. Motions that are only being tried are left out.</summary>
 internal sealed record DownloadCall(SentDocument Document, VisitorImportChoices Choices, DateOnly Today, DownloadKind Kind)
     : DocumentCall(Document, Choices, Today);
@@ -116,7 +107,10 @@ internal enum DownloadKind
 
 /// <summary>A document under an id of the page's choosing. The page sends its bytes only when the engine asks for them.</summary>
 /// <remarks>Other files of the same set of rules come with the bytes.</remarks>
-internal sealed record SentDocument(string Id, string Name, byte[]? Bytes = null, SentDocument[]? Others = null);
+internal sealed record SentDocument(string Id, string Name, byte[]? Bytes = null, SentDocument[]? Others = null)
+{
+    public DocumentSource[] Files() => [.. (Others ?? []).Prepend(this).Select(file => new DocumentSource(file.Name, file.Bytes ?? []))];
+}
 
 /// <summary>What the visitor has decided: see <see cref="ImportChoices"/>. The motions count as passed, in order.</summary>
 /// <remarks>The answers are the text of their file.</remarks>
@@ -142,7 +136,7 @@ internal record DocumentCallReply
 
     public MotionsView? Motions { get; init; }
 
-    public VersionChanges? Changes { get; init; }
+    public ComparisonView? Changes { get; init; }
 
     public string? Download { get; init; }
 

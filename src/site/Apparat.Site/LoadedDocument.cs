@@ -44,9 +44,6 @@ internal sealed class LoadedDocument(ImportedDocument document)
         return _played.Find(key) ?? _played.Add(key, new(Amended(Open(call, cancel).Draft.Scenario, call.Choices.Motions)));
     }
 
-    public DocumentCallReply ChangesSince(LoadedDocument earlier, ChangesCall call, CancellationToken cancel) =>
-        new() { Changes = Open(call, cancel).CompareWith(earlier.Open(call with { Choices = call.EarlierChoices }, cancel), cancel) };
-
     public ByLawDocument Open(DocumentCall call, CancellationToken cancel)
     {
         var key = KeyOf(call.Choices with { Motions = [] }, call.Today);

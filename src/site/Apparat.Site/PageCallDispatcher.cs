@@ -47,9 +47,7 @@ internal sealed class PageCallDispatcher(IDocumentPrograms? programs = null)
     {
         var reply = JsonSerializer.Deserialize(request, DocumentJson.Default.DocumentCall)! switch
         {
-            ChangesCall call => _documents.Find(call.EarlierId) is { } earlier
-                ? Read(call.Document, progress, cancel)?.ChangesSince(earlier, call, cancel)
-                : throw new RefusedCallException("Other documents were opened in the meantime. Please choose the file again."),
+            ChangesCall call => new() { Changes = call.Answer(programs, new DirectProgress(progress), cancel) },
             ReadCall call => Read(call.Document, progress, cancel) is null ? null : new(),
             var call => Read(call.Document, progress, cancel)?.Answer(call, cancel),
         };
@@ -88,10 +86,7 @@ internal sealed class PageCallDispatcher(IDocumentPrograms? programs = null)
     private LoadedDocument? Read(SentDocument sent, Action<double> progress, CancellationToken cancel) =>
         sent.Bytes is null
             ? _documents.Find(sent.Id)
-            : _documents.Add(sent.Id, new(Import.ReadSentences(FilesOf(sent), programs, new DirectProgress(progress), cancel)));
-
-    private static DocumentSource[] FilesOf(SentDocument sent) =>
-        [.. (sent.Others ?? []).Prepend(sent).Select(file => new DocumentSource(file.Name, file.Bytes ?? []))];
+            : _documents.Add(sent.Id, new(Import.ReadSentences(sent.Files(), programs, new DirectProgress(progress), cancel)));
 
     private static string InWords(Exception failure) =>
         failure switch

@@ -89,11 +89,14 @@ internal sealed class DocumentLoader(Terminal terminal)
         string pasted,
         Func<DocumentSource[], IProgress<double>, CancellationToken, T> read,
         CancellationToken cancel
-    )
+    ) => Watched(Sources(files, pasted), read, cancel);
+
+    /// <summary>The bytes of some files. Each is named by its path from the folder of the first.</summary>
+    public static DocumentSource[] Sources(string[] files, string pasted = Pasted)
     {
         var contents = Array.ConvertAll(files, Bytes);
         var home = Path.GetDirectoryName(Path.GetFullPath(files[0]))!;
-        DocumentSource[] sources =
+        return
         [
             .. files.Zip(
                 contents,
@@ -104,7 +107,6 @@ internal sealed class DocumentLoader(Terminal terminal)
                     )
             ),
         ];
-        return Watched(sources, read, cancel);
     }
 
     private static ImportedDocument AsSentences(DocumentSource[] sources, IProgress<double> progress, CancellationToken cancel) =>

@@ -1,7 +1,5 @@
 using System.CommandLine;
 using Apparat.Documents;
-using Apparat.Importing;
-using Apparat.Reviewing.Comparing;
 
 namespace Apparat.Cli.Importing;
 
@@ -11,7 +9,7 @@ internal sealed class RuleComparisonOptions(Terminal terminal, OrganisationFactO
     private readonly Option<string[]> against = SharedOptions.Texts(
         "--against",
         "OLD",
-        "Say who gains or loses which power compared with this older version, and list each changed sentence."
+        "Show what the document would change in this older version, as compare does."
     );
     private readonly Option<string?> since = SharedOptions.Text(
         "--changed-since",
@@ -32,68 +30,52 @@ internal sealed class RuleComparisonOptions(Terminal terminal, OrganisationFactO
             var (withFile, withCommit) => withFile || withCommit,
         };
 
-    public void Run(ParseResult parse, string[] files, bool json, CancellationToken cancel)
+    public int Run(ParseResult parse, string[] files, bool json, CancellationToken cancel)
     {
-        if (json && parse.GetValue(markdown))
-            throw new UsageException("Only one format can be printed. Use either --json or --markdown.");
-        var reference = parse.GetValue(since);
-        List<ComparedRules> all = reference is null ? [WithFiles(parse, files, cancel)] : [.. WithCommit(parse, files, reference, cancel)];
-        if (json)
-            terminal.Write(RuleChangesOutput.Json(all));
-        else if (all.Count == 0)
-            terminal.Say($"No by-laws have changed since {reference}.");
-        else if (parse.GetValue(markdown))
-            terminal.Data(string.Concat(all.Select(RuleChangesOutput.Markdown)));
-        else
-            terminal.Prose(string.Join('\n', all.Select(rules => RuleChangesOutput.Text(terminal, rules))));
-    }
-
-    private ComparedRules WithFiles(ParseResult parse, string[] files, CancellationToken cancel)
-    {
-        var older = parse.GetValue(against)!;
+        var (reference, older) = (parse.GetValue(since), parse.GetValue(against) ?? []);
         if (older.Length > 1 && !options.AreTogether(parse))
             throw new UsageException("Name one older version, or add --together if these files are one set of rules.");
-        var changes = Compare(parse, new DocumentLoader(terminal).Read(older, cancel), older[0], files, cancel);
-        return new(NameOf(files), NameOf(older), changes);
+        var comparison = new RuleComparison(terminal, options.Read(parse), cancel);
+        List<ComparedRules> all = reference is null ? [comparison.OfFiles(older, files)] : [.. Since(reference, files, comparison, cancel)];
+        if (all is [] && !json)
+            terminal.Say($"No by-laws have changed since {reference}.");
+        return comparison.Print(all, json, parse.GetValue(markdown));
     }
 
-    private IEnumerable<ComparedRules> WithCommit(ParseResult parse, string[] files, string reference, CancellationToken cancel)
+    private IEnumerable<ComparedRules> Since(string reference, string[] files, RuleComparison comparison, CancellationToken cancel)
     {
         if (Array.Find(files, name => !Path.Exists(name)) is { } missing)
             throw new UsageException($"There is no file \"{missing}\".");
-        var changed = new GitChangedFiles(reference);
+        var (changed, finder) = (new GitChangedFiles(reference), new ByLawFileFinder(terminal, _ => false, cancel));
         var sets =
-            files is [var folder] && Directory.Exists(folder)
-                ? new ByLawFileFinder(terminal, _ => false, cancel).Below(folder).Select(file => new[] { ScenarioFile.FromHere(file) })
-            : files is [var scenario] && !ScenarioSearch.IsDocument(scenario) ? []
+            files is [var folder] && Directory.Exists(folder) ? finder.Below(folder).Select(file => new[] { ScenarioFile.FromHere(file) })
+            : files is [var one] && !ScenarioSearch.IsDocument(one) && !ScenarioSearch.IsUnusualText(one) ? []
             : [files];
         foreach (var set in sets.Where(set => set.Any(changed.Touch)))
+            yield return Compare(set);
+        foreach (var (file, why) in finder.PassedOver.Where(passed => changed.Touch(passed.Key)))
+            yield return new(ScenarioFile.FromHere(file), null, $"It has changed, and was not read. It {why}");
+
+        ComparedRules Compare(string[] set)
         {
-            var earlier = set.Select(file => (Name: Path.GetFileName(file), Bytes: changed.Earlier(file)))
-                .Where(file => file.Bytes is not null)
-                .Select(file => new DocumentSource(file.Name, file.Bytes!))
-                .ToArray();
-            VersionChanges? changes = null;
+            DocumentSource[] earlier =
+            [
+                .. from file in set
+                let bytes = changed.Earlier(file)
+                where bytes is not null
+                select new DocumentSource(Path.GetFileName(file), bytes),
+            ];
             try
             {
-                if (earlier.Length > 0)
-                    changes = Compare(parse, new DocumentLoader(terminal).Read(earlier, cancel), ScenarioFile.StandardInput, set, cancel);
+                return earlier is []
+                    ? new(RuleComparison.NameOf(set), null, $"There is no file of this name in {reference}. Read the whole document.")
+                    : comparison.OfCommit(earlier, reference, set);
             }
             // A file in a folder may only be called like by-laws.
             catch (DocumentException e) when (set != files)
             {
-                terminal.Say($"Not compared: {e.Message}");
+                return new(RuleComparison.NameOf(set), null, $"It has changed, and was not compared. {e.Message}");
             }
-            yield return new(NameOf(set), reference, changes);
         }
     }
-
-    private VersionChanges Compare(ParseResult parse, ImportedDocument old, string oldFile, string[] files, CancellationToken cancel)
-    {
-        return Open(new DocumentLoader(terminal).Read(files, cancel), files[0]).CompareWith(Open(old, oldFile), cancel);
-
-        ByLawDocument Open(ImportedDocument version, string file) => ByLawDocument.Open(version, file, null, options.Read(parse), cancel);
-    }
-
-    private static string NameOf(string[] files) => string.Join(" with ", files.Select(Lint.PathOf));
 }

@@ -116,8 +116,8 @@ internal sealed class CommandGuesser(
     {
         if (command.Arguments.Count == 0)
             return typed.Subjects is [] ? [] : [new([command.Name]) { IsOnlyAdvice = true }];
-        if (command.Name == "compare" && typed.Subjects is [var older, var newer] && typed.Subjects.All(ScenarioSearch.IsProse))
-            return [new(["rules", newer, "--against", older])];
+        if (command.Name == "compare" && typed.Subjects.Any(ScenarioSearch.IsProse))
+            return [];
         if (typed.Subjects is [var list] && HasNoUseForMembers(command, list) && FileCommandGuesser.IsListOfMembers(list, cancel))
             return [new([InputKind.Members.Command, list])];
         if (command.Name == "claims")

@@ -36,16 +36,21 @@ internal sealed record ComparedPhrase(PhraseKind Kind, int Start, string Text, s
 
     public int End => Start + Text.Length;
 
-    /// <summary>How large a number, share or period is, where that is clear. A period is counted in days.</summary>
-    public double? Size { get; init; }
+    /// <summary>Its words without the spaces and styles of marks, which change with the format of a file.</summary>
+    public string Spelling { get; } = string.Concat(Text.Where(sign => !char.IsWhiteSpace(sign)).Select(Plain));
+
+    private static char Plain(char sign) =>
+        sign switch
+        {
+            '“' or '”' or '‘' or '’' or '\'' or '`' => '"',
+            '‐' or '‑' or '–' or '—' => '-',
+            _ => sign,
+        };
 }
 
 /// <summary>Cuts sentences into phrases, with the names that the documents have for their bodies and offices.</summary>
 internal sealed class PhraseReader(params ImportedDocument[] documents)
 {
-    // "More than half" is a little larger than "half".
-    private const double JustOver = 0.001;
-
     private static readonly HashSet<string> Entitlements = WordScanner.Set("power right authority");
     private static readonly string[] CommonActors = ["member", "director", "officer", "president", "chair", "secretary", "treasurer"];
 
@@ -75,13 +80,15 @@ internal sealed class PhraseReader(params ImportedDocument[] documents)
             var length = places.Skip(at).TakeWhile(place => place.End.Value <= token?.End).Count();
             var found = Figure(token, rest, length) ?? Force(rest) ?? Actor(rest) ?? Single(rest[0]);
             var place = places[at].Start..places[at + found.Length - 1].End;
-            phrases.Add(new(found.Kind, place.Start.Value, text[place], found.Meaning) { Size = found.Size });
+            phrases.Add(new(found.Kind, place.Start.Value, text[place], found.Meaning));
             at += found.Length;
         }
         return [.. phrases];
     }
 
-    private static PhraseMatch Single(string word) => new(char.IsPunctuation(word[0]) ? PhraseKind.Mark : PhraseKind.Word, 1, word);
+    // Unicode counts these three as punctuation, but they stand for words.
+    private static PhraseMatch Single(string word) =>
+        new(char.IsPunctuation(word[0]) && word is not ("%" or "&" or "§") ? PhraseKind.Mark : PhraseKind.Word, 1, word);
 
     private PhraseMatch? Actor(ReadOnlySpan<string> words)
     {
@@ -129,7 +136,7 @@ internal sealed class PhraseReader(params ImportedDocument[] documents)
                 token.Value * (token.Unit == NumberTokenReader.Month ? NumberTokenReader.Year / 12.0 : token.Unit)
             ),
             { Symbol: Token.Number } when words[length..] is ["hour" or "hours", ..] => Period(length + 1, token.Value / 24.0),
-            { Symbol: Token.Number } => new(PhraseKind.Number, length, $"{token.Value}", token.Value),
+            { Symbol: Token.Number } => new(PhraseKind.Number, length, $"{token.Value}"),
             { Symbol: "all" } => Share(length, new(1, 1)),
             { Count.Amount: var share } => Share(length + (words[length..] is ["majority", ..] ? 1 : 0), share),
             // The number of a clause, a sum of money, or words and figures that disagree.
@@ -138,16 +145,10 @@ internal sealed class PhraseReader(params ImportedDocument[] documents)
         };
 
     private static PhraseMatch Period(int length, double days) =>
-        new(PhraseKind.Period, length, FormattableString.Invariant($"{days:F3} days"), days);
+        new(PhraseKind.Period, length, FormattableString.Invariant($"{days:F3} days"));
 
-    private static PhraseMatch Share(int length, Quantity share) =>
-        new(
-            PhraseKind.Share,
-            length,
-            new RequiredCount(share).InWords,
-            ((double)share.Number / share.OutOf) + (share.MoreThan ? JustOver : 0)
-        );
+    private static PhraseMatch Share(int length, Quantity share) => new(PhraseKind.Share, length, new RequiredCount(share).InWords);
 
     /// <summary>A phrase at the start of some words. Its length counts words and marks.</summary>
-    private sealed record PhraseMatch(PhraseKind Kind, int Length, string Meaning, double? Size = null);
+    private sealed record PhraseMatch(PhraseKind Kind, int Length, string Meaning);
 }

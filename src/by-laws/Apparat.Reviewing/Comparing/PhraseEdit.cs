@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace Apparat.Reviewing.Comparing;
 
 /// <summary>The phrases that give way to others at one place of a sentence. One side may be empty.</summary>
@@ -8,9 +6,12 @@ internal sealed record PhraseEdit(ArraySegment<ComparedPhrase> Struck, ArraySegm
     // Longer sentences than this table allows are one edit between their common start and end.
     private const int MostCells = 1_000_000;
 
-    public bool IsPunctuation => Struck.Concat(Inserted).All(phrase => phrase.Kind == PhraseKind.Mark);
+    public IEnumerable<ComparedPhrase> Both => Struck.Concat(Inserted);
 
-    /// <summary>The gaps in the longest common subsequence of two sentences. Gaps with only a word between them are one.</summary>
+    /// <summary>The phrases before it in the old sentence, the nearest first.</summary>
+    public IEnumerable<ComparedPhrase> Preceding => Enumerable.Range(1, Struck.Offset).Select(back => Struck.Array![Struck.Offset - back]);
+
+    /// <summary>The gaps in the longest common subsequence of two sentences.</summary>
     public static List<PhraseEdit> Between(ComparedPhrase[] before, ComparedPhrase[] after)
     {
         var edits = new List<PhraseEdit>();
@@ -18,37 +19,37 @@ internal sealed record PhraseEdit(ArraySegment<ComparedPhrase> Struck, ArraySegm
         foreach (var (nextI, nextJ) in Common(before, after).Append((before.Length, after.Length)))
         {
             if (nextI > i || nextJ > j)
-            {
-                if (edits is [.., var last] && last.Struck.Offset + last.Struck.Count == i - 1 && before[i - 1].Kind <= PhraseKind.Mark)
-                {
-                    (i, j) = (last.Struck.Offset, last.Inserted.Offset);
-                    edits.RemoveAt(edits.Count - 1);
-                }
                 edits.Add(new(new(before, i, nextI - i), new(after, j, nextJ - j)));
-            }
             (i, j) = (nextI + 1, nextJ + 1);
         }
         return edits;
     }
 
-    /// <summary>A sentence in its changed and unchanged parts.</summary>
-    public static ImmutableArray<MarkedWords> Marked(string text, IEnumerable<ArraySegment<ComparedPhrase>> changed)
+    /// <summary>Edits with only a word or a mark between them as one, which is easier to read.</summary>
+    public static List<PhraseEdit> Joined(List<PhraseEdit> edits)
     {
-        var (parts, at) = (new List<MarkedWords>(), 0);
-        foreach (var phrases in changed.Where(phrases => phrases.Count > 0))
+        var joined = new List<PhraseEdit>();
+        foreach (var edit in edits)
         {
-            parts.AddRange(new(text[at..phrases[0].Start], false), new(text[phrases[0].Start..phrases[^1].End], true));
-            at = phrases[^1].End;
+            if (joined is [.., var last] && End(last.Struck) == edit.Struck.Offset - 1 && edit.Preceding.First().Kind <= PhraseKind.Mark)
+                joined[^1] = new(Span(last.Struck, edit.Struck), Span(last.Inserted, edit.Inserted));
+            else
+                joined.Add(edit);
         }
-        return [.. parts.Append(new(text[at..], false)).Where(part => part.Text.Length > 0)];
+        return joined;
+
+        static int End(ArraySegment<ComparedPhrase> part) => part.Offset + part.Count;
+
+        static ArraySegment<ComparedPhrase> Span(ArraySegment<ComparedPhrase> first, ArraySegment<ComparedPhrase> last) =>
+            new(first.Array!, first.Offset, End(last) - first.Offset);
     }
 
     private static IEnumerable<(int, int)> Common(ComparedPhrase[] before, ComparedPhrase[] after)
     {
         var (start, end, shorter) = (0, 0, Math.Min(before.Length, after.Length));
-        for (; start < shorter && before[start].Meaning == after[start].Meaning; start++)
+        for (; start < shorter && before[start].Spelling == after[start].Spelling; start++)
             yield return (start, start);
-        while (start + end < shorter && before[^(end + 1)].Meaning == after[^(end + 1)].Meaning)
+        while (start + end < shorter && before[^(end + 1)].Spelling == after[^(end + 1)].Spelling)
             end++;
         var (old, now) = (before[start..^end], after[start..^end]);
         if ((long)old.Length * now.Length <= MostCells)
@@ -57,10 +58,10 @@ internal sealed record PhraseEdit(ArraySegment<ComparedPhrase> Struck, ArraySegm
             for (var i = old.Length - 1; i >= 0; i--)
             for (var j = now.Length - 1; j >= 0; j--)
                 longest[i, j] =
-                    old[i].Meaning == now[j].Meaning ? longest[i + 1, j + 1] + 1 : Math.Max(longest[i + 1, j], longest[i, j + 1]);
+                    old[i].Spelling == now[j].Spelling ? longest[i + 1, j + 1] + 1 : Math.Max(longest[i + 1, j], longest[i, j + 1]);
             for (int i = 0, j = 0; i < old.Length && j < now.Length; )
             {
-                if (old[i].Meaning == now[j].Meaning)
+                if (old[i].Spelling == now[j].Spelling)
                     yield return (start + i++, start + j++);
                 else if (longest[i + 1, j] >= longest[i, j + 1])
                     i++;

@@ -2,7 +2,6 @@ using Apparat.ByLaws.Figures;
 using Apparat.English;
 using Apparat.Importing;
 using Apparat.Model;
-using Apparat.Reviewing.Asking;
 using Apparat.Reviewing.Page;
 
 namespace Apparat.Reviewing.Comparing;
@@ -18,23 +17,28 @@ internal sealed class PowerChanges(RoleNames names)
 
     private string Chair => Organ.WithArticle(names.Chair);
 
-    /// <summary>The answers that differ, each with its changed sentences. One that differs without any is the reader's noise.</summary>
-    public static IEnumerable<(PowerChange Change, List<RevisedSentence> Causes)> Between(
+    /// <summary>The answers that differ, are sure or given in both versions, and rest on changed sentences. Each comes with those.</summary>
+    public static IEnumerable<(PowerChange Change, List<Revision> Causes)> Between(
         RulesPage before,
         RulesPage after,
-        List<RevisedSentence> revisions
+        List<Revision> revisions
     )
     {
         var own = new PowerChanges(after.Names);
+        var material = revisions.FindAll(revision => revision.ChangesWords);
         foreach (var (old, now) in before.Facts.Zip(after.Facts))
         {
             var (was, @is) = (own._wording.Say(old.Question, old.Answer), own._wording.Say(now.Question, now.Answer));
-            var causes = revisions.FindAll(r => r.IsMaterial && (RestsOn(old, r.Before) || RestsOn(now, r.After)));
-            if (was == @is || causes.TrueForAll(cause => IsSwitch(cause, old, now)) || IsCounted(old) || IsCounted(now))
+            if (was == @is || !AreSure(old, now))
                 continue;
-            if (IsFormula(old, revisions.Select(r => r.Before)) || IsFormula(now, revisions.Select(r => r.After)))
+            var (gone, come) = (material.FindAll(r => RestsOn(old, r.Before)), material.FindAll(r => RestsOn(now, r.After)));
+            // A rule whose own sentence has stayed still holds, wherever the reader looks now.
+            if ((gone is [] && !old.Answer.Value.IsSilent) || (come is [] && !now.Answer.Value.IsSilent))
                 continue;
-            if (IsGuess(old, r => r.Before, causes, revisions) || IsGuess(now, r => r.After, causes, revisions))
+            List<Revision> causes = [.. come.Union(gone)];
+            if (causes.TrueForAll(cause => IsSwitch(cause, old, now)))
+                continue;
+            if (IsFormula(old, revisions.SelectMany(r => r.Before)) || IsFormula(now, revisions.SelectMany(r => r.After)))
                 continue;
             yield return (
                 new(
@@ -42,56 +46,38 @@ internal sealed class PowerChanges(RoleNames names)
                     string.Join(' ', own.Effects(now.Question, old.Answer, now.Answer).Select(effect => $"{Writing.Capital(effect)}.")),
                     new PageWording(before.Names).Say(old.Question, old.Answer),
                     @is,
-                    Writing.List(causes.Select(cause => cause.Citation).Distinct()),
-                    old.Certainty != Certainty.PleaseCheck && now.Certainty != Certainty.PleaseCheck
+                    Writing.List(causes.Select(cause => cause.Place.Citation).Distinct()),
+                    IsSure: true
                 ),
                 causes
             );
         }
     }
 
+    // It can be sure that a power comes or goes while its majority is a guess.
+    private static bool AreSure(PageFact old, PageFact now) =>
+        (old.Certainty != Certainty.PleaseCheck && now.Certainty != Certainty.PleaseCheck)
+        || (
+            (old.Trust, now.Trust) is (Trust.Sure, Trust.Sure)
+            && old.Question.Kind is AnswerKind.Who or AnswerKind.Vote
+            && AnswerParser.Gist(old.Question, old.Answer.Value) != AnswerParser.Gist(now.Question, now.Answer.Value)
+        );
+
     // Both versions have both sentences, and the reader has only turned from one to the other.
-    private static bool IsSwitch(RevisedSentence cause, PageFact old, PageFact now) =>
-        cause is { Before: not null, After: not null }
+    private static bool IsSwitch(Revision cause, PageFact old, PageFact now) =>
+        cause.Kind == RevisionKind.Reworded
         && !old.Answer.Value.IsSilent
         && !now.Answer.Value.IsSilent
         && RestsOn(old, cause.Before) != RestsOn(now, cause.After);
 
-    // An unsure answer shows no change if its own clause has stayed. An unsure silence shows none if its version alone has a sentence under
-    // a like heading: that may be the rule which the reader missed.
-    private static bool IsGuess(
-        PageFact fact,
-        Func<RevisedSentence, ImportedSentence?> own,
-        List<RevisedSentence> causes,
-        List<RevisedSentence> all
-    )
-    {
-        if (fact.Certainty != Certainty.PleaseCheck)
-            return false;
-        if (!fact.Answer.Value.IsSilent)
-            return !causes.Exists(cause => RestsOn(fact, own(cause)));
-        var subjects = causes.SelectMany(cause => WordsOf(cause.After ?? cause.Before)).ToHashSet();
-        return all.Exists(other => (other.Before is null || other.After is null) && subjects.Overlaps(WordsOf(own(other))));
-
-        static IEnumerable<string> WordsOf(ImportedSentence? sentence) =>
-            ParsedText.Of(sentence?.Heading ?? "").Stems.Where(PassageSearch.IsTelling);
-    }
-
     // The page has no form for a formula, and takes a figure from it or none.
-    private static bool IsFormula(PageFact fact, IEnumerable<ImportedSentence?> sentences) =>
+    private static bool IsFormula(PageFact fact, IEnumerable<ImportedSentence> sentences) =>
         fact is { Question.Kind: AnswerKind.Amount, IsGiven: false }
-        && sentences.Any(sentence => sentence is not null && RequiredCountReader.IsFormula(sentence.Tokens));
-
-    // Seats that the reader added up from a list are too often wrong to be compared.
-    private static bool IsCounted(PageFact fact) =>
-        fact is { Question.Kind: AnswerKind.Seats, Certainty: Certainty.PleaseCheck, Answer.Passages: [var passage, ..] }
-        && !fact
-            .Answer.Value.Text.Split('-', StringSplitOptions.RemoveEmptyEntries)
-            .All(seats => passage.Tokens.Any(token => token.Symbol == Token.Number && token.Value == AnswerParser.Whole(seats)));
+        && sentences.Any(sentence => RequiredCountReader.IsFormula(sentence.Tokens));
 
     // A passage is quoted with its lead-in or its items, and a change of those is a change of it.
-    private static bool RestsOn(PageFact fact, ImportedSentence? sentence) =>
-        sentence is not null && fact.Answer.Passages.Any(p => p.Id == sentence.Id || p.Quote.Split(" … ").Contains(sentence.Text));
+    private static bool RestsOn(PageFact fact, IEnumerable<ImportedSentence> sentences) =>
+        sentences.Any(sentence => fact.Answer.Passages.Any(p => p.Id == sentence.Id || p.Quote.Split(" … ").Contains(sentence.Text)));
 
     private IEnumerable<string> Effects(RuleQuestion question, PageAnswer old, PageAnswer now)
     {

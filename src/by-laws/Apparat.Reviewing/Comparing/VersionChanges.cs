@@ -6,8 +6,8 @@ using Apparat.Rulebooks.Control;
 namespace Apparat.Reviewing.Comparing;
 
 /// <summary>What an amendment changes: in the answers of the page of rules, and in each sentence.</summary>
-/// <param name="Powers">The answers that changed together with their clauses.</param>
-/// <param name="Passages">Every changed sentence, those on power first.</param>
+/// <param name="Powers">The sure or given answers that changed together with their clauses.</param>
+/// <param name="Passages">Every changed, added, removed or moved sentence, by topic. The minor edits come last.</param>
 /// <param name="Notices">The parts of either version that could not be read, and so were not compared.</param>
 public sealed record VersionChanges(
     ImmutableArray<PowerChange> Powers,
@@ -15,6 +15,15 @@ public sealed record VersionChanges(
     ImmutableArray<string> Notices
 )
 {
+    /// <summary>What it does to a circle of control, in a sentence or two; empty if Apparat finds no circle that it touches.</summary>
+    public string Circle { get; init; } = "";
+
+    /// <summary>Whether the new version has a circle, or likely has one, that the old version lacks.</summary>
+    public bool CreatesCircle { get; init; }
+
+    /// <summary>What its adoption needs under the old version, step by step and with the clauses; empty if nothing has changed.</summary>
+    public ImmutableArray<string> Adoption { get; init; } = [];
+
     /// <summary>The routes to control that open, close or change.</summary>
     public ImmutableArray<RouteChange> Routes { get; init; } = [];
 
@@ -50,17 +59,20 @@ public sealed record VersionChanges(
 
     internal static VersionChanges Between(ScenarioDraft before, ScenarioDraft after, CancellationToken cancel)
     {
-        var revisions = RevisedSentence.Between(before.Source, after.Source, cancel);
+        var revisions = Revision.Between(before.Source, after.Source, cancel);
         var powers = PowerChanges.Between(before.Page, after.Page, revisions).ToList();
-        var explained = powers.SelectMany(power => power.Causes).ToHashSet();
-        var passages = revisions
-            .Select(revision => revision.ToPassage(explained.Contains(revision)))
-            .Concat(RevisedSentence.OfHeadings(before.Source, after.Source));
+        var circle = CircleChange.Between(before, after, revisions, cancel);
+        var passages = PassageOrder.ByTopic(revisions, [.. powers.SelectMany(power => power.Causes)]);
         return new(
             [.. powers.Select(power => power.Change)],
-            [.. passages.OrderBy(passage => passage.Bearing)],
+            passages,
             [.. before.Source.Document.Unread.Concat(after.Source.Document.Unread).Select(part => part.Notice)]
-        );
+        )
+        {
+            Circle = circle?.Text ?? "",
+            CreatesCircle = circle?.IsNew ?? false,
+            Adoption = passages.IsEmpty ? [] : AdoptionNeeds.Under(before, cancel),
+        };
     }
 }
 
@@ -70,13 +82,13 @@ public sealed record VersionChanges(
 /// <param name="Before">The old answer, as a sentence.</param>
 /// <param name="After">The new answer, as a sentence.</param>
 /// <param name="Citation">The changed clauses that it rests on.</param>
-/// <param name="IsSure">Whether both answers are sure or confirmed.</param>
+/// <param name="IsSure">Always true, since a guess shows no change.</param>
 public sealed record PowerChange(string Id, string Text, string Before, string After, string Citation, bool IsSure);
 
-/// <summary>A sentence or heading that was added, removed or reworded.</summary>
+/// <summary>A sentence or heading that was added, removed, reworded or moved.</summary>
 /// <param name="Citation">Its clause, with the heading.</param>
 /// <param name="Bearing">What it has to do with power.</param>
-/// <param name="Statements">What changed, in words.</param>
+/// <param name="Statements">Which of these happened to it, as a sentence.</param>
 /// <param name="Before">Its old words; empty if it was added.</param>
 /// <param name="After">Its new words; empty if it was removed.</param>
 public sealed record PassageChange(
@@ -87,14 +99,20 @@ public sealed record PassageChange(
     ImmutableArray<MarkedWords> After
 )
 {
-    /// <summary>The heading under which it is listed.</summary>
-    public string Group =>
-        Bearing switch
-        {
-            Bearing.OnThePage => "The passages behind these changes",
-            Bearing.OnPower => "Passages that may bear on power: read them, since Apparat compared only their words",
-            _ => "Other passages",
-        };
+    /// <summary>The heading under which it is listed: its topic, "Other changes" or "Minor edits".</summary>
+    public string Group { get; internal init; } = ChangeTopic.Other.Title;
+
+    /// <summary>Whether only its spelling, punctuation, cross-references or place among the clauses differ. That can still matter.</summary>
+    public bool IsMinor => Group == ChangeTopic.Minor.Title;
+
+    /// <summary>Both versions in one.</summary>
+    internal Redline Redline { get; init; } = new([]);
+
+    /// <summary>The unchanged sentence that opens its list; mostly empty.</summary>
+    internal string LeadIn { get; init; } = "";
+
+    /// <summary>What its words do not show, such as "moved from clause 7"; mostly empty.</summary>
+    internal string Remark { get; init; } = "";
 }
 
 /// <summary>A part of a sentence, and whether the other version lacks it.</summary>

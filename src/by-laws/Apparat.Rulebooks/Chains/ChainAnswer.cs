@@ -54,6 +54,9 @@ public sealed record ChainAnswer(ChainEnd Ends, string Headline, ImmutableArray<
     /// <summary>Where it ends if Apparat's guesses are right. Once <see cref="Ends"/> is known, it is the same.</summary>
     public ChainEnd Likely { get; init; } = Ends;
 
+    /// <summary>"the Board chooses its own successors"; empty unless it likely ends in a circle.</summary>
+    internal string CircleInWords { get; init; } = "";
+
     /// <summary>The clauses that decide it, by question.</summary>
     public ImmutableArray<ControlQuestion> ToCheck { get; init; } = [];
 

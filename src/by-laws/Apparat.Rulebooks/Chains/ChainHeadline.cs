@@ -15,14 +15,16 @@ internal sealed class ChainHeadline(Chain chain)
     public string Say() =>
         chain.Ends switch
         {
-            ChainEnd.Circle => OfCircle(),
+            ChainEnd.Circle when chain.MainLine is [{ Kind: LinkKind.Chooses, To: BodyIds.Board }] => OfCircle(),
+            ChainEnd.Circle => $"there is a circle: {OfCircle()}",
             ChainEnd.Appointer => OfLine() + (chain.IsWarning ? $", and {_words.Verb(Top, "serve")} for life" : ""),
             ChainEnd.Members => OfLine(),
             ChainEnd.Shared => OfShares(),
             _ => $"it is not clear who has the last word on {Board}",
         };
 
-    private string OfCircle()
+    /// <summary>Who closes the circle, and how.</summary>
+    public string OfCircle()
     {
         var own = _words.IsPlural(Top) || chain.Book.IsOnePerson(Top) ? "their own" : "its own";
         return chain.MainLine switch
@@ -30,16 +32,15 @@ internal sealed class ChainHeadline(Chain chain)
             [{ Kind: LinkKind.Chooses, To: BodyIds.Board } link] =>
                 $"{_words.Does(Top, "choose")} {(_words.ShareOf(link) is null ? "" : "most of ")}{own} successors",
             [{ Kind: LinkKind.Chooses }] =>
-                $"there is a circle: {_words.Does(Top, "choose")} {own} {(chain.Book.IsOnePerson(Top) ? "successor" : "successors")}, and {_words.Verb(Top, "decide")} who sits on {Board}",
+                $"{_words.Does(Top, "choose")} {own} {(chain.Book.IsOnePerson(Top) ? "successor" : "successors")}, and {_words.Verb(Top, "decide")} who sits on {Board}",
             [{ To: BodyIds.Members, Group.Verb: SeatGroup.VerbOfSitters } only, { Kind: LinkKind.Chooses }]
-                when _words.ShareOf(only) is null =>
-                $"there is a circle: those who sit on {_words.The(Top)} are also the members who choose them",
-            [_] => $"there is a circle: {_words.Does(Top, "decide")} who may stand in {own} election",
+                when _words.ShareOf(only) is null => $"those who sit on {_words.The(Top)} are also the members who choose them",
+            [_] => $"{_words.Does(Top, "decide")} who may stand in {own} election",
             [.., { Kind: LinkKind.Nominates or LinkKind.Vets }] =>
-                $"there is a circle: {_words.Does(Top, "choose")} the people who decide who may stand against {_words.The(Top)}",
+                $"{_words.Does(Top, "choose")} the people who decide who may stand against {_words.The(Top)}",
             [{ Kind: LinkKind.Nominates or LinkKind.Vets } gate, ..] =>
-                $"there is a circle: {_words.Does(Top, "decide")} who may stand for {_words.The(gate.To)}, and {_words.Verb(Top, "owe")} {own} place to {_words.The(gate.To)}",
-            _ => $"there is a circle: {_words.Does(Top, "choose")} the people who choose {_words.The(Top)}",
+                $"{_words.Does(Top, "decide")} who may stand for {_words.The(gate.To)}, and {_words.Verb(Top, "owe")} {own} place to {_words.The(gate.To)}",
+            _ => $"{_words.Does(Top, "choose")} the people who choose {_words.The(Top)}",
         };
     }
 

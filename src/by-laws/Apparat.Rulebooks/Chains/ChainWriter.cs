@@ -33,6 +33,7 @@ internal sealed class ChainWriter(Chain chain, IChainDocument? document = null, 
         var answer = new ChainAnswer(chain.Ends, Headline(question), [.. links])
         {
             Likely = _shown.Ends,
+            CircleInWords = _shown.Ends == ChainEnd.Circle ? new ChainHeadline(_shown).OfCircle() : "",
             ToCheck = toCheck,
             IsWarning = chain.IsWarning,
             LacksFirstLink =

@@ -29,7 +29,8 @@ public static class ReviewPage
     internal static string Render(RulesSheet sheet) =>
         Whole($"Review: {sheet.Title}", $"<header><h1>{E(sheet.Title)}</h1></header>\n{Sheet(sheet)}");
 
-    private static string Whole(string title, string body) =>
+    /// <summary>A page in the style of a review, with the styles of one more file.</summary>
+    internal static string Whole(string title, string body, string styles = "ring.css") =>
         $"""
             <!DOCTYPE html>
             <html lang="en">
@@ -40,7 +41,7 @@ public static class ReviewPage
             <meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'"/>
             <title>{E(title)}</title>
             <style>
-            {EmbeddedResourceReader.Text("ring.css")}{EmbeddedResourceReader.Text("review.css")}</style>
+            {EmbeddedResourceReader.Text(styles)}{EmbeddedResourceReader.Text("review.css")}</style>
             </head>
             <body>
             <main>

@@ -1,5 +1,6 @@
 import { render } from "preact";
 import { byLaws } from "./by-laws/ByLaws";
+import { compare } from "./by-laws/Compare";
 import { hasBeenAsked, isNative } from "./engine/engine";
 import { startEngine } from "./engine/in-browser";
 import { shareAddress } from "./engine/native";
@@ -16,7 +17,7 @@ import { home } from "./shell/Home";
 import { doorAt, Site, type Door } from "./shell/Site";
 import { votes } from "./votes/Votes";
 
-const doors = { home, organisation: [overview, byLaws, meeting, seats, votes], stalin: [explain, play] };
+const doors = { home, organisation: [overview, byLaws, meeting, seats, votes, compare], stalin: [explain, play] };
 const openDoor = () => doorAt(doors, address());
 
 void start();

@@ -1,37 +1,50 @@
 import { useState } from "preact/hooks";
-import type { PassageChange, PowerChange, MarkedWords, VersionChanges } from "../engine/calls";
-import { ask, type Version } from "../engine/engine";
+import type { ComparisonView } from "../engine/calls";
+import { ask, askChanges, type Version } from "../engine/engine";
 import { Dialog } from "../shell/Dialog";
-import { TaskStatus, useTask } from "../shell/task";
+import { Footer, type Door } from "../shell/Site";
+import { TaskStatus, useTask, type Task } from "../shell/task";
+import { ComparisonPage } from "./ComparisonPage";
 import { Difference, type Review } from "./Difference";
 import { DocumentInput } from "./DocumentInput";
-import { fileNames, versionOf } from "./sources";
+import { fileNames, noChoices, versionOf } from "./sources";
 
-const changesAtOnce = 200;
+export const compare: Door = { id: "compare", title: "What would a proposal change?", Page: ComparePage };
 
-interface Comparison {
-  other: Version;
-  before: Review;
-  after: Review;
-  changes: VersionChanges;
+function ComparePage() {
+  const task = useTask();
+  const [first, setFirst] = useState<Version>();
+  const take = (files: File[]) => task.run("Opening", async (watch) => setFirst(await versionOf(files, noChoices, watch)));
+  return (
+    <>
+      <main class="compare">
+        <h1>{compare.title}</h1>
+        {first ? (
+          <>
+            <Versions first={first} task={task} />
+            <button onClick={() => setFirst(undefined)}>Start again</button>
+          </>
+        ) : (
+          <>
+            <p class="lead">See each change once, whether it creates a circle, and what its adoption needs. Nothing is uploaded.</p>
+            <DocumentInput
+              invitation="Drop the current rules here"
+              hint="Word, PDF, web page or text. One Word file with tracked changes is enough."
+              pasting={{ label: "Or paste the current rules", action: "Next" }}
+              onFiles={take}
+            />
+          </>
+        )}
+        <TaskStatus task={task} />
+      </main>
+      <Footer />
+    </>
+  );
 }
 
 /** Compares the open document with another version of it, under the same choices and without tried motions. */
 export function Compare({ version, onAdopt, onClose }: { version: Version; onAdopt(other: Version): void; onClose(): void }) {
   const task = useTask();
-  const [result, setResult] = useState<Comparison>();
-  const [listed, setListed] = useState(changesAtOnce);
-
-  const compare = (files: File[]) =>
-    task.run("Comparing", async (watch) => {
-      const choices = { ...version.choices, motions: [] };
-      const other = await versionOf(files, choices, watch);
-      const { file } = await ask("answers", other, { change: { forComparison: true } }, watch);
-      const after = await ask("check", { ...other, choices: { ...other.choices, answers: file } }, {}, watch);
-      const before = await ask("check", { ...version, choices }, {}, watch);
-      const changes = await ask("changes", other, { earlierId: version.source.id, earlierChoices: choices }, watch);
-      setResult({ other, before, after, changes });
-    });
 
   function adopt(other: Version) {
     onClose();
@@ -39,86 +52,80 @@ export function Compare({ version, onAdopt, onClose }: { version: Version; onAdo
   }
 
   return (
-    <Dialog title="Compare two versions" isWide onClose={onClose}>
-      {result ? (
-        <>
-          <p>
-            From <b>{fileNames(version.source)}</b> to <b>{fileNames(result.other.source)}</b>. Your choices apply to both, and your answers
-            hold where their clauses are unchanged.
-          </p>
-          <p>{[result.changes.summary, result.changes.onRoutes, ...result.changes.notices].join(" ")}</p>
-          {result.changes.routes.length > 0 && <h3 class="label">Routes to control</h3>}
-          {result.changes.routes.map(({ text, before, after }) => (
-            <p>
-              <b>{text}</b>
-              <br />
-              Was: {before}
-              <br />
-              Now: {after}
-            </p>
-          ))}
-          {result.changes.powers.length > 0 && <h3 class="label">Who gains or loses</h3>}
-          {result.changes.powers.map((power) => (
-            <Power {...power} />
-          ))}
-          <h3 class="label">Findings</h3>
-          <Difference before={result.before} after={result.after} />
-          {result.changes.passages.slice(0, listed).map((passage, index, all) => (
-            <>
-              {passage.group !== all[index - 1]?.group && <h3 class="label">{passage.group}</h3>}
-              <Change {...passage} />
-            </>
-          ))}
-          <div class="actions">
-            {result.changes.passages.length > listed && <button onClick={() => setListed(listed + changesAtOnce)}>Show more</button>}
-            <button class="primary" onClick={() => adopt(result.other)}>
-              Carry on with this version
-            </button>
-          </div>
-        </>
-      ) : (
-        <>
-          <p>See who gains or loses which power compared with {fileNames(version.source)}, and which sentences and findings change.</p>
-          <DocumentInput invitation="Drop the other version here" onFiles={compare} />
-        </>
-      )}
+    <Dialog title={compare.title} isWide onClose={onClose}>
+      <Versions first={{ ...version, choices: { ...version.choices, motions: [] } }} task={task} onAdopt={adopt} />
       <TaskStatus task={task} />
     </Dialog>
   );
 }
 
-function Power({ text, before, after, citation, isSure }: PowerChange) {
-  return (
-    <p class="power-change">
-      <b>{text}</b> ({citation}) {!isSure && <span class="badge Question">please check</span>}
-      <br />
-      Was: {before}
-      <br />
-      Now: {after}
-    </p>
-  );
+interface VersionsProps {
+  first: Version;
+  task: Task;
+  /** Opens the proposed rules in place of the current ones. */
+  onAdopt?: (proposed: Version) => void;
 }
 
-const marked = (words: MarkedWords[]) => words.map(({ text, isChanged }) => (isChanged ? <b>{text}</b> : text));
+interface Comparison {
+  view: ComparisonView;
+  /** Only for a whole text that can take the place of the open document. */
+  reviews?: { proposed: Version; before: Review; after: Review };
+}
 
-function Change({ citation, statements, before, after }: PassageChange) {
+/** Asks which version the first document is, takes the other, and shows the page. */
+function Versions({ first, task, onAdopt }: VersionsProps) {
+  const [isCurrent, setCurrent] = useState(true);
+  const [result, setResult] = useState<Comparison>();
+
+  const showMarked = () => task.run("Comparing", async (watch) => setResult({ view: await askChanges(undefined, first, watch) }));
+
+  const take = (files: File[]) =>
+    task.run("Comparing", async (watch) => {
+      const other = await versionOf(files, first.choices, watch);
+      const view = await (isCurrent ? askChanges(first, other, watch) : askChanges(other, first, watch));
+      if (!onAdopt || !isCurrent || !view.isWholeText) return setResult({ view });
+      const { file } = await ask("answers", other, { change: { forComparison: true } }, watch);
+      const after = await ask("check", { ...other, choices: { ...other.choices, answers: file } }, {}, watch);
+      setResult({ view, reviews: { proposed: other, before: await ask("check", first, {}, watch), after } });
+    });
+
+  if (result) {
+    const { view, reviews } = result;
+    return (
+      <>
+        <ComparisonPage view={view}>
+          {reviews && <button onClick={() => onAdopt?.(reviews.proposed)}>Carry on with this version</button>}
+        </ComparisonPage>
+        {reviews && (
+          <details>
+            <summary>How the review would change</summary>
+            <Difference before={reviews.before} after={reviews.after} />
+          </details>
+        )}
+      </>
+    );
+  }
+
+  const other = isCurrent ? "the proposal" : "the current rules";
   return (
     <>
-      <p>
-        <b>{citation}:</b> {statements.join(" ")}
-      </p>
-      <div class="change">
-        {before.length > 0 && (
-          <del>
-            <span class="number">was</span> {marked(before)}
-          </del>
-        )}
-        {after.length > 0 && (
-          <ins>
-            <span class="number">now</span> {marked(after)}
-          </ins>
-        )}
-      </div>
+      <fieldset class="which-version">
+        <legend>Which version is {fileNames(first.source)}?</legend>
+        <label>
+          <input type="radio" name="version" checked={isCurrent} onChange={() => setCurrent(true)} /> Current
+        </label>
+        <label>
+          <input type="radio" name="version" checked={!isCurrent} onChange={() => setCurrent(false)} /> Proposed
+        </label>
+        <button onClick={showMarked}>Both: it has tracked changes</button>
+      </fieldset>
+      <DocumentInput
+        key={other}
+        invitation={`Drop ${other} here`}
+        hint={isCurrent ? "The whole new text, a redline, or a resolution that strikes and inserts words." : undefined}
+        pasting={{ label: `Or paste ${other}`, action: "Compare" }}
+        onFiles={take}
+      />
     </>
   );
 }

@@ -52,7 +52,7 @@ export interface Reply {
   ask?: AskView;
   meeting?: MeetingReply;
   motions?: MotionsView;
-  changes?: VersionChanges;
+  changes?: ComparisonView;
   download?: string;
   problem?: string;
   needsBytes?: boolean;
@@ -161,8 +161,8 @@ export interface RemedyMotionsCall {
 }
 
 export interface ChangesCall {
-  earlierId: string;
-  earlierChoices: VisitorImportChoices;
+  currentChoices: VisitorImportChoices;
+  current?: SentDocument;
   document: SentDocument;
   choices: VisitorImportChoices;
   today: string;
@@ -400,13 +400,10 @@ export interface MotionsView {
   whyNone: string;
 }
 
-export interface VersionChanges {
-  powers: PowerChange[];
-  passages: PassageChange[];
-  notices: string[];
-  routes: RouteChange[];
-  onRoutes: string;
-  summary: string;
+export interface ComparisonView {
+  html: string;
+  page: string;
+  isWholeText: boolean;
 }
 
 export interface HomeRing {
@@ -856,31 +853,6 @@ export interface MotionView {
   routes?: string;
 }
 
-export interface PowerChange {
-  id: string;
-  text: string;
-  before: string;
-  after: string;
-  citation: string;
-  isSure: boolean;
-}
-
-export interface PassageChange {
-  citation: string;
-  bearing: Bearing;
-  statements: string[];
-  before: MarkedWords[];
-  after: MarkedWords[];
-  group: string;
-}
-
-export interface RouteChange {
-  by: ControlGroup;
-  text: string;
-  before: string;
-  after: string;
-}
-
 export interface GivenAnswer {
   id: string;
   answer: string;
@@ -1267,15 +1239,6 @@ export interface AmendedClause {
   after: string;
 }
 
-export type Bearing = "OnThePage" | "OnPower" | "Other";
-
-export interface MarkedWords {
-  text: string;
-  isChanged: boolean;
-}
-
-export type ControlGroup = "Directors" | "Office" | "Members" | "Newcomers";
-
 export type Counted = "Members" | "Eligible" | "Seats" | "Vacant" | "Present" | "Remote" | "Proxies" | "Absent" | "For" | "Against" | "Abstaining" | "Cast" | "Signed" | "Guests" | "ProxiesFor" | "ProxiesAgainst";
 
 export interface AimView {
@@ -1402,6 +1365,8 @@ export interface ControlRoute {
   steps: ControlStep[];
   isFurther: boolean;
 }
+
+export type ControlGroup = "Directors" | "Office" | "Members" | "Newcomers";
 
 export interface ControlStep {
   text: string;

@@ -50,6 +50,14 @@ export const askDraft = <N extends Name>(call: N, version: Version, from: string
 export const askSeatsWithRules = (version: Version, list: Details<"seats">, watch: Watch) =>
   inTurn("seats", () => sendWith(version, { call: "seatsWithRules", today: today(), list }, watch));
 
+/** The same for a proposal, which is read together with the current rules. Without those, it must hold both versions. */
+export const askChanges = (current: Version | undefined, proposed: Version, watch: Watch) =>
+  inTurn("changes", async () => {
+    const earlier = { current: current && (await withBytes(current.source)), currentChoices: (current ?? proposed).choices };
+    const document = await withBytes(proposed.source);
+    return send({ call: "changes", today: today(), document, choices: proposed.choices, ...earlier }, watch);
+  });
+
 /** The same for a call that needs no document. */
 export async function askShipped<N extends Name>(call: N, details: Details<N>, watch: Watch) {
   const request = { call, ...details };

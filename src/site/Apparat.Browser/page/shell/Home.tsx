@@ -78,7 +78,8 @@ const Doors = () => (
         Could it happen to us?
       </a>
       <p class="hint">
-        <a href={linkTo({ document: examples[0]!.id })}>See an example</a>, <a href={linkTo({ page: "seats" })}>count seats</a> or{" "}
+        <a href={linkTo({ document: examples[0]!.id })}>See an example</a>,{" "}
+        <a href={linkTo({ page: "compare" })}>check a proposed change</a>, <a href={linkTo({ page: "seats" })}>count seats</a> or{" "}
         <a href={linkTo({ page: "meeting" })}>hold a meeting</a>.
       </p>
     </section>

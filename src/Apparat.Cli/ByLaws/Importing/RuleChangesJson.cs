@@ -1,0 +1,74 @@
+using System.Text.Json.Nodes;
+using Apparat.Linting.Reviews;
+using Apparat.Reviewing.Comparing;
+using Apparat.Rulebooks.Control;
+
+namespace Apparat.Cli.Importing;
+
+/// <summary>What a comparison of by-laws prints with <c>--json</c>.</summary>
+internal static class RuleChangesJson
+{
+    public static JsonObject Of(IEnumerable<ComparedRules> all) =>
+        new() { ["schema"] = "apparat/rule-changes/1", ["documents"] = Terminal.List(all, Json) };
+
+    private static JsonObject Json(ComparedRules compared)
+    {
+        var changes = compared.Page?.Changes ?? new([], [], [compared.WhyNot]);
+        return new()
+        {
+            ["document"] = compared.Document,
+            ["against"] = compared.Page?.Current,
+            ["notices"] = Terminal.List(changes.Notices, notice => notice),
+            ["unplaced"] = Terminal.List(
+                compared.Page?.Unplaced ?? [],
+                one => new JsonObject { ["text"] = one.Text, ["problem"] = one.Problem }
+            ),
+            ["circle"] = changes.Circle,
+            ["creates_circle"] = changes.CreatesCircle,
+            ["adoption"] = Terminal.List(changes.Adoption, step => step),
+            ["routes"] = Terminal.List(changes.Routes, Json),
+            ["on_routes"] = changes.OnRoutes,
+            ["powers"] = Terminal.List(changes.Powers, Json),
+            ["passages"] = Terminal.List(changes.Passages, Json),
+        };
+    }
+
+    private static JsonObject Json(RouteChange route) =>
+        new()
+        {
+            ["by"] = ControlJson.IdOf(route.By),
+            ["text"] = route.Text,
+            ["before"] = route.Before,
+            ["after"] = route.After,
+        };
+
+    private static JsonObject Json(PowerChange power) =>
+        new()
+        {
+            ["id"] = power.Id,
+            ["text"] = power.Text,
+            ["before"] = power.Before,
+            ["after"] = power.After,
+            ["citation"] = power.Citation,
+            ["sure"] = power.IsSure,
+        };
+
+    private static JsonObject Json(PassageChange passage) =>
+        new()
+        {
+            ["citation"] = passage.Citation,
+            ["bearing"] = passage.Bearing switch
+            {
+                Bearing.OnThePage => "page",
+                Bearing.OnPower => "power",
+                _ => "other",
+            },
+            ["topic"] = passage.Group,
+            ["minor"] = passage.IsMinor,
+            ["statements"] = Terminal.List(passage.Statements, statement => statement),
+            ["before"] = Plain(passage.Before),
+            ["after"] = Plain(passage.After),
+        };
+
+    private static string? Plain(ImmutableArray<MarkedWords> words) => words.IsEmpty ? null : string.Concat(words.Select(w => w.Text));
+}

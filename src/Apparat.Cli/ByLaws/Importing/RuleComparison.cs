@@ -1,0 +1,70 @@
+using Apparat.Documents;
+using Apparat.Showing;
+
+namespace Apparat.Cli.Importing;
+
+/// <summary>Compares a proposal with the current rules and prints the page, for <c>compare</c> and for <c>rules</c>.</summary>
+internal sealed class RuleComparison(Terminal terminal, ByLawOptions options, CancellationToken cancel)
+{
+    private const int Width = 112;
+
+    private readonly DocumentLoader _loader = new(terminal);
+
+    /// <param name="current">Empty if the proposal holds both versions.</param>
+    /// <param name="proposed">The whole text, a redline or a resolution.</param>
+    public ComparedRules OfFiles(string[] current, string[] proposed) =>
+        Of(
+            current is [] ? [] : DocumentLoader.Sources(current),
+            current is [] ? null : current[0],
+            NameOf(current is [] ? proposed : current),
+            proposed
+        );
+
+    /// <summary>The same against a version that has no file, and so no answers of its own.</summary>
+    public ComparedRules OfCommit(DocumentSource[] current, string reference, string[] proposed) => Of(current, null, reference, proposed);
+
+    public static string NameOf(string[] files) => string.Join(" with ", files.Select(Lint.PathOf));
+
+    /// <returns>The exit code, which asks for an answer if an instruction could not be placed.</returns>
+    public int Print(List<ComparedRules> all, bool json, bool markdown)
+    {
+        if (json && markdown)
+            throw new UsageException("Only one format can be printed. Use either --json or --markdown.");
+        if (json)
+            terminal.Write(RuleChangesJson.Of(all));
+        else if (markdown)
+            terminal.Data(string.Concat(all.Select(Markdown)));
+        else
+            terminal.Prose(Terminal.Clean(string.Join('\n', all.Select(Text))));
+        if (!all.Exists(rules => rules.Page is { Unplaced: [_, ..] }))
+            return ExitCode.Done;
+        terminal.Say(
+            "Where do these instructions belong? Reword them in the proposal, or work them into a copy of the rules and compare that."
+        );
+        return ExitCode.BadInput;
+    }
+
+    private ComparedRules Of(DocumentSource[] current, string? currentFile, string against, string[] proposed)
+    {
+        var sources = DocumentLoader.Sources(proposed);
+        var proposal = _loader.Watched(
+            [.. current, .. sources],
+            (_, progress, stop) => Proposal.Read(current, sources, new Converting.ExternalConverters(), progress, stop),
+            cancel
+        );
+        var before = ByLawDocument.Open(proposal.Current, currentFile ?? ScenarioFile.StandardInput, null, options, cancel);
+        var changes = ByLawDocument.Open(proposal.Proposed, proposed[0], null, options, cancel).CompareWith(before, cancel);
+        return new(NameOf(proposed), new(against, NameOf(proposed), changes) { Unplaced = proposal.Unplaced });
+    }
+
+    private string Text(ComparedRules rules) =>
+        rules.Page is { } page ? ComparisonText.Of(page, terminal.Fit(Width)) : $"{rules.Document}: {rules.WhyNot}\n";
+
+    private static string Markdown(ComparedRules rules) =>
+        rules.Page is { } page
+            ? ComparisonMarkup.Markdown(page)
+            : $"## {Linting.MarkdownFindings.Cell(rules.Document)}\n\n{Linting.MarkdownFindings.Cell(rules.WhyNot)}\n\n";
+}
+
+/// <summary>A set of rules that has changed. It has no page if it could not be compared, and then says why.</summary>
+internal sealed record ComparedRules(string Document, ComparisonPage? Page, string WhyNot = "");

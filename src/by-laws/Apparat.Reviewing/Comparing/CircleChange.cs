@@ -1,0 +1,55 @@
+using Apparat.English;
+using Apparat.Importing;
+using Apparat.Rulebooks.Chains;
+
+namespace Apparat.Reviewing.Comparing;
+
+/// <summary>What a proposal does to a circle of control. It is stated only if both chains are known, and otherwise asked.</summary>
+/// <param name="Text">A sentence or two, with the clauses.</param>
+/// <param name="IsNew">Whether the circle is new, or likely so.</param>
+internal sealed record CircleChange(string Text, bool IsNew = false)
+{
+    /// <summary>Null unless a circle comes or goes with an arrow whose sentence has changed. Any other difference is the reader's own.</summary>
+    public static CircleChange? Between(ScenarioDraft before, ScenarioDraft after, List<Revision> revisions, CancellationToken cancel)
+    {
+        var changes = revisions.FindAll(revision => !revision.IsMinor);
+        if (changes is [])
+            return null;
+        var (old, now) = (DocumentChain.WithoutFix(before, cancel), DocumentChain.WithoutFix(after, cancel));
+        var (lost, gained) = (ArrowsOnlyIn(old, now), ArrowsOnlyIn(now, old));
+        var causes = changes.FindAll(one => Gives(one.After, gained)).Union(changes.FindAll(one => Gives(one.Before, lost))).ToList();
+        if (causes is [])
+            return null;
+        var clauses = $"[{Writing.List(causes.Select(one => one.Place.Citation).Distinct())}]";
+        var isKnown = old.Ends != ChainEnd.Unknown && now.Ends != ChainEnd.Unknown;
+        return (old.Likely == ChainEnd.Circle, now.Likely == ChainEnd.Circle, isKnown) switch
+        {
+            (false, true, true) => new($"This proposal creates a circle: {now.CircleInWords}. {clauses}", IsNew: true),
+            (false, true, false) => new(
+                $"Check whether this proposal creates a circle. As Apparat reads the new rules, {now.CircleInWords}. {clauses}",
+                IsNew: true
+            ),
+            (true, false, true) => new($"This proposal breaks a circle. Today {old.CircleInWords}. {clauses}"),
+            (true, false, false) => new(
+                $"Check whether this proposal breaks a circle. As Apparat reads the current rules, {old.CircleInWords}. {clauses}"
+            ),
+            (true, true, _) => new(
+                $"A circle {(isKnown ? "remains" : "seems to remain")} after this proposal: {now.CircleInWords}. {clauses}"
+            ),
+            _ => null,
+        };
+    }
+
+    private static List<ChainLink> ArrowsOnlyIn(ChainAnswer one, ChainAnswer other) =>
+        [.. MainLine(one).Where(link => !link.IsAssumed).ExceptBy(MainLine(other).Select(link => link.Words), link => link.Words)];
+
+    private static IEnumerable<ChainLink> MainLine(ChainAnswer chain) => chain.Links.Where(link => link.IsOnMainLine);
+
+    // An arrow quotes a list item with its lead-in, and a lead-in with its items.
+    private static bool Gives(IEnumerable<ImportedSentence> sentences, List<ChainLink> arrows) =>
+        sentences.Any(sentence =>
+            arrows
+                .SelectMany(arrow => arrow.Clauses)
+                .Any(clause => clause.Id == sentence.Id || clause.Quote.Split(" … ").Contains(sentence.Text))
+        );
+}

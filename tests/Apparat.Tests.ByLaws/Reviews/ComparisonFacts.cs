@@ -1,0 +1,263 @@
+using System.Diagnostics;
+using Apparat.Cli;
+using Apparat.Reviewing.Comparing;
+using Apparat.Showing;
+using static Apparat.Tests.Rowers;
+
+namespace Apparat.Tests;
+
+/// <summary>Two versions of by-laws are compared: any circle, what adoption needs, who gains, and each change.</summary>
+public sealed class ComparisonFacts : AtTheConsole
+{
+    private const string BoardExpels = "The Board may expel a member by majority vote.";
+    private const string MembersExpel = "The members may expel a member by majority vote.";
+
+    [Theory]
+    [InlineData(BoardExpels, MembersExpel, "The Members gain the power to expel a member. The Board loses the power to expel a member.")]
+    [InlineData("The boats are blue.", BoardExpels, "The Board gains the power to expel a member.")]
+    [InlineData(
+        "These by-laws may be amended by a majority of the members voting.",
+        "These by-laws may be amended by two-thirds of the members voting.",
+        "It becomes harder for the Members to adopt a change to these rules."
+    )]
+    [InlineData(
+        "Twenty percent of the members constitute a quorum.",
+        "Ten percent of the members constitute a quorum.",
+        "The quorum of the Members falls."
+    )]
+    public void A_changed_answer_says_who_gains_or_loses(string before, string after, string said) =>
+        Assert.Equal(said, Assert.Single(Between(before, after).Powers).Text);
+
+    [Theory]
+    [InlineData("Minutes are sent within ten (10) days.", "Minutes are sent within 3 weeks.", "[-ten (10) days-]{+3 weeks+}")]
+    [InlineData("Minutes are sent within 10 days.", "Minutes are sent within 10 working days.", "{+10 working days+}")]
+    [InlineData("A loan needs a two-thirds vote.", "A loan needs a 60% vote.", "[-two-thirds-]{+60%+}")]
+    [InlineData("A loan needs a simple majority.", "A loan needs an absolute majority.", "absolute")]
+    [InlineData("The Treasurer may spend $1.50 alone.", "The Treasurer may spend $150 alone.", "[-1.50-]{+150+}")]
+    [InlineData("Loans < 500 need no vote.", "Loans > 500 need no vote.", "[-<-]{+>+}")]
+    [InlineData("The Treasurer signs all contracts.", "The Vice-President signs all contracts.", "[-Treasurer-]{+Vice-President+}")]
+    [InlineData("The Board may publish its minutes.", "The Board shall publish its minutes.", "[-may-]{+shall+}")]
+    [InlineData("Guests are allowed to speak.", "Guests are not allowed to speak.", "are {+not+} allowed")]
+    [InlineData("Fees are set under Article 4.", "Fees are set under Article 5.", "[-4-]{+5+}")]
+    [InlineData("The employer pays the fee.", "The employee pays the fee.", "[-employer-]{+employee+}")]
+    [InlineData("Coxes are eligible for prizes.", "Coxes are ineligible for prizes.", "[-eligible-]{+ineligible+}")]
+    [InlineData("Only Class A rowers race.", "Only Class rowers race.", "[-A-]")]
+    [InlineData("5 members may borrow a boat.", "10 members may borrow a boat.", "[-5-]{+10+}")]
+    [InlineData("Boats are blue.", "Boats are blue. The Treasurer may sell a boat.", "{+The Treasurer may sell a boat.+}")]
+    [InlineData("Boats are blue. The President does not row.", "Boats are blue.", "[-The President does not row.-]")]
+    public void A_change_of_substance_is_shown_as_a_redline(string before, string after, string shown)
+    {
+        var changes = Between(before, after);
+
+        Assert.False(Assert.Single(changes.Passages).IsMinor);
+        Assert.Contains(shown, PageOf(changes), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("Minutes are sent within ten (10) days.", "Minutes are sent within 10 days.")]
+    [InlineData("The Secretary keeps the minutes, the roll and the seal.", "The Secretary keeps the minutes, the roll, and the seal.")]
+    [InlineData("The board will read the by-laws.", "The Board shall read the Bylaws.")]
+    [InlineData("Guests recieve a badge.", "Guests receive a badge.")]
+    [InlineData("Guests wear the the badge.", "Guests wear the badge.")]
+    public void A_minor_edit_comes_last_and_is_never_called_harmless(string before, string after)
+    {
+        var changes = Between($"{before} Boats are blue.", $"{after} Boats are red.");
+
+        Assert.Equal([false, true], changes.Passages.Select(passage => passage.IsMinor));
+        Assert.Equal(Bearing.Other, changes.Passages[1].Bearing);
+        Assert.Contains("<details><summary>Minor edits (1)", ComparisonMarkup.Html(new("a", "b", changes)), StringComparison.Ordinal);
+        Assert.DoesNotContain("harmless", PageOf(changes), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(6, true)]
+    [InlineData(4, false)]
+    public void A_reference_is_minor_only_if_it_follows_its_clause(int cited, bool isMinor)
+    {
+        var changes = Of(
+            Text("Boats are blue.", "Oars are painted as in section 5."),
+            Text("Coxes are light.", "Boats are blue.", $"Oars are painted as in section {cited}.")
+        );
+
+        Assert.Equal(isMinor, Assert.Single(changes.Passages, passage => passage.Citation == "Clause 7").IsMinor);
+    }
+
+    [Fact]
+    public void A_new_circle_comes_first_and_then_what_adoption_needs_today()
+    {
+        const string Amending = "These by-laws may be amended by {0} of the members present, after {1} days' written notice.";
+        var current = Text(Amending.Replace("{0}", "two thirds").Replace("{1}", "thirty"));
+        var proposed = Text(Amending.Replace("{0}", "a majority").Replace("{1}", "five"))
+            .Replace("The members shall elect the directors", "The Chair shall appoint the directors");
+
+        var changes = Of(current, proposed);
+
+        Assert.True(changes.CreatesCircle);
+        Assert.StartsWith(
+            "This proposal creates a circle: the Chair chooses the people who choose the Chair. [clause 3]",
+            PageOf(changes),
+            StringComparison.Ordinal
+        );
+        Assert.Matches("(?s)at least 30 days.*two thirds of those present", string.Join('\n', changes.Adoption));
+        Assert.StartsWith("This proposal breaks a circle.", Of(proposed, current).Circle, StringComparison.Ordinal);
+        Assert.Equal("", Of(proposed, $"{proposed}6. Boats are blue.\n").Circle);
+    }
+
+    [Fact]
+    public void A_nomination_for_an_honour_shifts_no_power() =>
+        Assert.Empty(
+            Between(
+                "To be eligible for election as a Life Rower, a member must be nominated by a Life Rower.",
+                "To be eligible for election as a Life Rower, a member must be nominated by a member of the Club."
+            ).Powers
+        );
+
+    [Fact]
+    public void Items_that_change_places_are_shown_with_their_list()
+    {
+        const string LeadIn = "If the Chair resigns, the office passes to the first of these who is willing:";
+
+        var changes = Between(
+            $"{LeadIn}\n   (a) the Treasurer;\n   (b) the oldest cox;\n   (c) a guest.",
+            $"{LeadIn}\n   (a) the oldest cox;\n   (b) the Treasurer;\n   (c) a guest."
+        );
+
+        Assert.False(Assert.Single(changes.Passages).IsMinor);
+        Assert.Matches(@"If the Chair resigns.*\(moved from clause 5\([ab]\)\)", PageOf(changes));
+    }
+
+    [Fact]
+    public void A_changed_heading_is_shown_above_unchanged_sentences() =>
+        Assert.Contains(
+            "(heading) [-Coxes-]{+Directors+}",
+            PageOf(Of($"{Text()}\n## Coxes\n\nThey may be removed.\n", $"{Text()}\n## Directors\n\nThey may be removed.\n")),
+            StringComparison.Ordinal
+        );
+
+    [Fact]
+    public void A_sentence_that_becomes_a_list_is_no_change_of_substance() =>
+        Assert.All(
+            Between(
+                "The Secretary shall keep: (a) the minutes; (b) the roll; and (c) the seal.",
+                "The Secretary shall keep:\n   (a) the minutes;\n   (b) the roll; and\n   (c) the seal."
+            ).Passages,
+            passage => Assert.True(passage.IsMinor)
+        );
+
+    [Theory]
+    [InlineData("The members may vote to remove a director.", "Removal and expulsion")]
+    [InlineData("The Board may strike any nominee from the list.", "Who may stand")]
+    [InlineData("The annual meeting is optional.", "Meetings and votes")]
+    [InlineData("Boats are washed on Sundays.", "Other changes")]
+    public void A_change_stands_under_its_topic(string added, string topic) =>
+        Assert.Equal(topic, Assert.Single(Between("Oars are long.", $"Oars are long. {added}").Passages).Group);
+
+    [Fact]
+    public void A_passage_on_power_that_was_not_understood_is_shown_before_the_rest()
+    {
+        var changes = Of(Text("Boats are blue.", "The President has the last word."), Text("Boats are red.", "The President has the first word."));
+
+        Assert.Empty(changes.Powers);
+        Assert.Equal([Bearing.OnPower, Bearing.Other], changes.Passages.Select(passage => passage.Bearing));
+    }
+
+    [Fact]
+    public void An_answer_that_differs_without_its_clause_is_no_change()
+    {
+        var (before, after) = (Draft(Read(Text(BoardExpels, "Boats are blue."))), Draft(Read(Text(BoardExpels, "Boats are red."))));
+        var misread = after.Page["expelled_by"] with { Answer = new(Apparat.ByLaws.Questions.CanonicalAnswer.Silent, []) };
+
+        Assert.Empty(VersionChanges.Between(before, after with { Page = after.Page.With(misread) }, CancellationToken.None).Powers);
+    }
+
+    [Fact]
+    public void A_figure_from_a_formula_is_not_compared()
+    {
+        var changes = Between(
+            "At every general meeting of the club the quorum is ten members or a fifth.",
+            "At every general meeting of the club the quorum is the square root of all members, rounded up."
+        );
+
+        Assert.Empty(changes.Powers);
+        Assert.Equal("Meetings and votes", Assert.Single(changes.Passages).Group);
+    }
+
+    [Fact]
+    public async Task Compare_takes_the_current_rules_first_and_saves_a_page_in_which_text_stays_text()
+    {
+        var (current, proposed) = (Write("old.txt", Text(BoardExpels)), Write("new.txt", Text(MembersExpel, "Boats are <script>blue.")));
+
+        var said = await Run("compare", current, proposed, "--html", Path("page.html"));
+
+        Assert.Equal(ExitCode.Done, said.Code);
+        Assert.Contains("The [-Board-]{+members+} may expel", said.Out, StringComparison.Ordinal);
+        Assert.Equal(said.Out, (await Run("rules", proposed, "--against", current)).Out);
+        Assert.Contains("<del>Board</del><ins>members</ins>", File.ReadAllText(Path("page.html")), StringComparison.Ordinal);
+        Assert.DoesNotContain("<script", File.ReadAllText(Path("page.html")), StringComparison.Ordinal);
+        Assert.Equal(ExitCode.WrongUse, (await Run("compare", current, proposed, "--runs", "5")).Code);
+        Assert.Equal(ExitCode.BadInput, (await Run("compare", current)).Code);
+    }
+
+    [Fact]
+    public async Task A_changed_file_in_an_unusual_format_is_compared_or_named()
+    {
+        var file = Write("bylaws.adoc", Text(BoardExpels));
+        Commit();
+        Write("bylaws.adoc", Text(MembersExpel));
+
+        Assert.Contains("{+members+}", (await Run("rules", file, "--changed-since", "HEAD")).Out, StringComparison.Ordinal);
+        Assert.Contains(
+            "It has changed, and was not read",
+            (await Run("rules", Path(""), "--changed-since", "HEAD")).Out,
+            StringComparison.Ordinal
+        );
+    }
+
+    [Fact]
+    public async Task The_command_compares_with_a_file_or_a_commit_and_keeps_text_as_text()
+    {
+        var (old, file) = (Write("old.txt", Text(BoardExpels)), Write("BYLAWS.txt", Text(BoardExpels)));
+        Commit();
+        Assert.Equal("", (await Run("rules", Path(""), "--changed-since", "HEAD", "--markdown")).Out);
+        Write("BYLAWS.txt", Text(MembersExpel, "Boats | oars are <b>blue."));
+
+        var said = await Run("rules", file, "--against", old, "--json");
+        var summary = await Run("rules", Path(""), "--changed-since", "HEAD", "--markdown");
+
+        Assert.Equal("expelled_by", (string?)said.Json["documents"]![0]!["powers"]![0]!["id"]);
+        Assert.Contains("The Board loses the power to expel a member.", summary.Out, StringComparison.Ordinal);
+        Assert.Contains("<del>Board</del>", summary.Out, StringComparison.Ordinal);
+        Assert.DoesNotContain("<b>", summary.Out, StringComparison.Ordinal);
+        Assert.Equal(ExitCode.WrongUse, (await Run("rules", file, "--against", old, "--confirm", "expelled_by")).Code);
+        Assert.Equal(ExitCode.WrongUse, (await Run("rules", file, "--changed-since", "no-such-branch")).Code);
+    }
+
+    [Theory]
+    [InlineData("expel", "read")]
+    [InlineData("CAP003", "amend", "--finding", "CAP003", "--most", "1", "--members", "40")]
+    [InlineData("Board", "reach", "--anyone", "--body", "Board")]
+    public async Task Other_commands_take_a_document_as_lint_does(string said, string command, params string[] options) =>
+        Assert.Contains(said, (await Run([command, Write("club.md", Text(BoardExpels)), .. options])).Out, StringComparison.Ordinal);
+
+    private static VersionChanges Between(string before, string after) => Of(Text(before), Text(after));
+
+    private static VersionChanges Of(string current, string proposed) =>
+        VersionChanges.Between(Draft(Read(current)), Draft(Read(proposed)), CancellationToken.None);
+
+    private static string PageOf(VersionChanges changes) => ComparisonText.Of(new("old", "new", changes), width: 1000);
+
+    private void Commit()
+    {
+        Git("init", "-q");
+        Git("add", ".");
+        Git("-c", "user.name=A", "-c", "user.email=a@example.org", "commit", "-qm", "Adopt");
+    }
+
+    private void Git(params string[] arguments)
+    {
+        OtherPrograms.Require("git");
+        using var git = Process.Start("git", ["-C", Path(""), .. arguments]);
+        git.WaitForExit();
+        Assert.Equal(0, git.ExitCode);
+    }
+}
