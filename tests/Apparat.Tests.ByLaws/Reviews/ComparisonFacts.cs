@@ -199,6 +199,19 @@ public sealed class ComparisonFacts : AtTheConsole
     }
 
     [Fact]
+    public async Task An_amendment_that_renumbers_an_accepted_finding_does_not_reopen_it()
+    {
+        const string BoardAmends = "The Board may amend these by-laws by a majority vote.";
+        var (file, baseline) = (Write("rules.md", Text(BoardExpels, BoardAmends)), Path("baseline.json"));
+        Assert.Equal(ExitCode.Findings, (await Run("lint", file, "--fail-on", "note", "--write-baseline", baseline)).Code);
+        Write("baseline.json", File.ReadAllText(baseline).Replace("\"reason\": \"\"", "\"reason\": \"known\"").Replace("\"owner\": \"\"", "\"owner\": \"Ann\""));
+
+        Write("rules.md", Text("Boats are blue.", BoardExpels, BoardAmends));
+
+        Assert.Equal(ExitCode.Done, (await Run("lint", file, "--fail-on", "note", "--baseline", baseline)).Code);
+    }
+
+    [Fact]
     public async Task A_changed_file_in_an_unusual_format_is_compared_or_named()
     {
         var file = Write("bylaws.adoc", Text(BoardExpels));

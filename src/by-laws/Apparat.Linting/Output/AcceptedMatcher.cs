@@ -5,7 +5,7 @@ namespace Apparat.Linting;
 
 /// <summary>
 /// Finds the entry of a baseline for each finding. In a document, a later release may cite other clauses for the same finding,
-/// which changes its fingerprint.
+/// and an amendment may renumber them. Both change its fingerprint.
 /// </summary>
 internal sealed class AcceptedMatcher(LintedCharter charter)
 {
@@ -13,8 +13,14 @@ internal sealed class AcceptedMatcher(LintedCharter charter)
 
     private readonly string? _document = charter.Source is { Sheet: not null } source ? Hash(source.Sentences.Select(s => s.Text)) : null;
 
+    private Dictionary<string, string> Sentences => field ??= charter.Source!.Sentences.ToDictionary(s => s.Id, s => s.Text);
+
     /// <summary>The same for as long as its rule, its bodies and the document are; null in a scenario.</summary>
     public string? SubjectOf(Finding finding) => _document is null ? null : Hash([_document, finding.FingerprintWith([])]);
+
+    /// <summary>The same for as long as its rule, its bodies and the words of its clauses are; null in a scenario.</summary>
+    public string? WordingOf(Finding finding) =>
+        _document is null ? null : finding.FingerprintWith(finding.ClauseIds.Select(id => Sentences.GetValueOrDefault(id, id)));
 
     /// <summary>The entries by today's fingerprints. No entry accepts two findings.</summary>
     public ImmutableDictionary<string, Accepted> Match(ImmutableDictionary<string, Accepted> entries)
@@ -41,7 +47,7 @@ internal sealed class AcceptedMatcher(LintedCharter charter)
     private bool IsFor(Accepted entry, Finding finding)
     {
         if (entry.Subject.Length > 0)
-            return entry.Subject == SubjectOf(finding);
+            return entry.Subject == SubjectOf(finding) || entry.Wording == WordingOf(finding);
         var others = charter.Scenario!.Charter.Clauses.Select(string[] (clause) => [clause.Id.Text]).Prepend([]);
         return SubsetsOf([.. finding.ClauseIds.Distinct().Take(MostCompared)])
             .SelectMany(_ => others, (kept, other) => kept.Concat(other).Concat(finding.ClauseIds.Distinct().Skip(MostCompared)))

@@ -51,14 +51,15 @@ public sealed record Baseline(ImmutableArray<Accepted> Entries)
                     from c in charters
                     let matcher = new AcceptedMatcher(c)
                     from f in c.Result.Findings
-                    select (c, f, subject: matcher.SubjectOf(f))
+                    select (c, f, matcher)
                 ).DistinctBy(x => (x.c.Name, x.f.Fingerprint)),
                 x =>
                     (JsonNode)
                         new JsonObject
                         {
                             ["fingerprint"] = x.f.Fingerprint,
-                            ["subject"] = x.subject,
+                            ["subject"] = x.matcher.SubjectOf(x.f),
+                            ["wording"] = x.matcher.WordingOf(x.f),
                             ["charter"] = x.c.Name,
                             ["rule"] = x.f.Rule.Id,
                             ["finding"] = x.f.Message,
@@ -88,6 +89,7 @@ public sealed record Baseline(ImmutableArray<Accepted> Entries)
         {
             Charter = Text("charter"),
             Subject = Text("subject"),
+            Wording = Text("wording"),
         };
 
         string Text(string key) => (node as JsonObject)?[key]?.ToString() ?? "";

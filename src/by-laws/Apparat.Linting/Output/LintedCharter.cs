@@ -144,4 +144,7 @@ public sealed record Accepted(string Fingerprint, string Rule, string Reason, st
 
     /// <summary>A hash of its rule, its bodies and its whole document; empty for a scenario, and in baselines up to 0.6.0.</summary>
     internal string Subject { get; init; } = "";
+
+    /// <summary>A hash of its rule, its bodies and the words of its clauses; empty for a scenario, and in baselines up to 0.7.0.</summary>
+    internal string Wording { get; init; } = "";
 }
