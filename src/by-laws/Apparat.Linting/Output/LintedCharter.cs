@@ -118,7 +118,8 @@ public sealed record LintedCharter(string File, string Name, LintResult Result)
     public string Cost =>
         Result.Cost.Size is not { } size
             ? "nobody inside chooses who sits where"
-            : $"to control every body, a group must first get {LoopFindingBuilder.Seats(Result.Cost)} ({string.Join("; or ", Result.Cost.Sets.Take(3).Select(Named))})";
+            : $"to control every body, a group must first get {LoopFindingBuilder.Seats(Result.Cost)} ({string.Join("; or ", Result.Cost.Sets.Take(3).Select(Named))})"
+                + (Result.Cost.AtLeast < size ? ", although the search for fewer was cut short" : "");
 
     private static string Named(ImmutableArray<(SeatClass Class, int Seats)> set) =>
         string.Join(

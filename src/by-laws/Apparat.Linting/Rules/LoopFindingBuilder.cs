@@ -76,7 +76,7 @@ internal static class LoopFindingBuilder
 
     public static string Seats(CaptureSets cost) =>
         cost.Size is not { } size ? "none"
-        : cost.IsExact ? Writing.Count(size, "seat")
+        : cost.IsExact || cost.AtLeast == size ? Writing.Count(size, "seat")
         : $"{cost.AtLeast} to {size} seats";
 
     private static string Range(LoopGainRange gain) =>
@@ -98,11 +98,13 @@ internal static class LoopFindingBuilder
         if (circles.Length > 1)
         {
             var shown = circles.OrderBy(c => c.Length).Take(Shown).Select(c => string.Join(" then ", c.Steps.Select(s => s.Provision)));
-            yield return $"{Number(circles.Length)} selection loops run through these clauses: {string.Join("; ", shown)}{(circles.Length > Shown ? "; and others" : "")}.";
+            yield return $"{(circles.Length < MostCircles ? "" : "At least ")}{Number(circles.Length)} selection loops run through these clauses: {string.Join("; ", shown)}{(circles.Length > Shown ? "; and others" : "")}.";
         }
+        if (cost.AtLeast < cost.Size)
+            yield return $"Apparat cut the search for the fewest seats short. It found that {Writing.Count(cost.Size.Value, "seat")} are enough, but fewer may do.";
         yield return cure?.Effect ?? "Removing any six clauses would still leave a selection loop.";
-        // Where hundreds choose one another, no single provision is worth telling, and to find it takes longest.
-        if (names.Count * charter.Gains.WorkOf(hub) > MostWork)
+        // Where hundreds choose one another, or only some of the circles are known, no single provision is worth telling.
+        if (circles.Length == MostCircles || names.Count * charter.Gains.WorkOf(hub) > MostWork)
             names = [];
         // The strongest single strike, where it does not cut all.
         if (cure is not { Strike.Length: 1 })
@@ -153,7 +155,7 @@ internal static class LoopFindingBuilder
     }
 
     private static bool MakesEasier(LintContext charter, IReadOnlySet<int> nodes, CaptureSets cost, ImmutableArray<string> cut) =>
-        charter.CostOf(nodes, cut.ToHashSet()).Size < cost.Size;
+        charter.CostOf(nodes, cut.ToHashSet()).Size < cost.AtLeast;
 
     private static string Change(
         LintContext charter,
@@ -167,6 +169,7 @@ internal static class LoopFindingBuilder
         var then = charter.CostOf(nodes, struck);
         var costs =
             then.Size is not { } size ? "and nobody inside can take control any more"
+            : !cost.IsExact ? $"and control takes {Seats(then)}"
             : size == cost.Size ? $"but other clauses still give control with {Seats(then)}"
             : $"and control takes {Seats(then)} instead of {cost.Size}";
         return Invariant($"loop strength falls from {gain:0.00} to {after:0.00}, {costs}");

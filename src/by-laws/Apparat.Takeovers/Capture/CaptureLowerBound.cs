@@ -104,8 +104,11 @@ internal sealed class CaptureLowerBound
     /// <summary>The hurdles that matter on the way to the target, the target's own first.</summary>
     public IReadOnlyList<Hurdle> Hurdles => _hurdles;
 
-    /// <summary>How much has been looked at since the start, in hurdles and grants.</summary>
+    /// <summary>How much has been looked at since the start, in hurdles, grants and classes of seats.</summary>
     public long Work { get; private set; }
+
+    /// <summary>After so much work, a bound is no longer improved. It is then lower than it could be.</summary>
+    public long MostWork { get; init; } = long.MaxValue;
 
     /// <summary>
     /// The fewest seats still needed, never too high; <see cref="Never"/> if no number of seats is enough. <paramref name="first"/>
@@ -128,7 +131,7 @@ internal sealed class CaptureLowerBound
             var goal = _target.Where(j => !_met[j]).Select(j => _cost[j]).DefaultIfEmpty(0).Max();
             if (double.IsPositiveInfinity(goal))
                 return Never;
-            if (goal <= Nothing)
+            if (goal <= Nothing || (round > 0 && Work > MostWork))
                 return (int)Math.Ceiling(total - 1e-6);
             Near(made);
             if (round == 0)
@@ -301,6 +304,7 @@ internal sealed class CaptureLowerBound
         var need = _missing[j];
         var paid = 0.0;
         var reach = _contributors[j];
+        Work += reach.Length;
         Span<(double Each, int Place)> order =
             reach.Length <= 64 ? stackalloc (double, int)[reach.Length] : new (double, int)[reach.Length];
         var open = 0;

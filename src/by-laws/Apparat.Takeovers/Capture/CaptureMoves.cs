@@ -15,13 +15,15 @@ internal sealed class CaptureMoves
     private readonly Dictionary<int, bool> _plain = [];
     private readonly HashSet<int> _single = [];
     private readonly ILookup<int, int> _singles;
-    private int _looked;
+    private readonly Func<bool> _mustStop;
 
-    // Seats of many classes can be put together in more ways than anybody could go through.
-    private const int MostLooked = 2_000_000;
-
-    public CaptureMoves(CaptureGame game, Closure closure, IReadOnlyList<Hurdle> hurdles)
+    /// <param name="game">The charter as a captor sees it.</param>
+    /// <param name="closure">Counts the seats in it.</param>
+    /// <param name="hurdles">Those that matter.</param>
+    /// <param name="mustStop">Ends a list of ways early: seats of many classes can be put together in more ways than anybody could go through.</param>
+    public CaptureMoves(CaptureGame game, Closure closure, IReadOnlyList<Hurdle> hurdles, Func<bool> mustStop)
     {
+        _mustStop = mustStop;
         _game = game;
         _closure = closure;
         var delegated = game.Delegations.Select(d => d.Class).ToHashSet();
@@ -59,8 +61,8 @@ internal sealed class CaptureMoves
 
     private IReadOnlyList<Hurdle> Hurdles { get; }
 
-    /// <summary>True if there were more ways than could be gone through, so that the cheapest may be missing.</summary>
-    public bool IsCut => _looked > MostLooked;
+    /// <summary>How many classes of seats have been looked at since the start.</summary>
+    public long Work { get; private set; }
 
     /// <summary>One way to meet a hurdle: the first seats there are; null if there are not enough.</summary>
     public int[]? One(Hurdle hurdle, int[] held)
@@ -116,7 +118,7 @@ internal sealed class CaptureMoves
 
     private IEnumerable<int[]> Choose(Hurdle hurdle, int[] chosen, (int Class, int Room)[] filler, int i, int[] buy, int[] held)
     {
-        if (++_looked > MostLooked)
+        if (_mustStop())
             yield break;
         var gap = hurdle.Quota - Strength(hurdle.Bloc, buy, held);
         if (gap <= 0)
@@ -165,7 +167,11 @@ internal sealed class CaptureMoves
         return true;
     }
 
-    private int Strength(int bloc, int[] buy, int[] held) => _closure.Strength(bloc, buy, held);
+    private int Strength(int bloc, int[] buy, int[] held)
+    {
+        Work += _game.Blocs[bloc].Classes.Length + _game.Delegations.Length;
+        return _closure.Strength(bloc, buy, held);
+    }
 
     private IEnumerable<int> Leaders(int bloc, HashSet<int> seen) =>
         !seen.Add(bloc)

@@ -26,7 +26,7 @@ public static class MinimalCaptureSet
     private const int MostSets = 64;
     private const int MostVisits = 20_000;
 
-    /// <summary>So much is looked at, in hurdles and grants, before a search is given up: about a second.</summary>
+    /// <summary>So much is looked at, in hurdles, grants and classes of seats, before a search is given up: about a second.</summary>
     internal const long MostWork = 20_000_000;
 
     /// <summary>Finds it.</summary>
@@ -54,8 +54,8 @@ public static class MinimalCaptureSet
         var parts = new List<CaptureSets>();
         foreach (var part in CaptureGameSplitter.Of(game, target))
         {
-            var search = new Search(part.Game, part.Target, cancel);
-            parts.Add(search.Run(mostStates, mostWork - work));
+            var search = new Search(part.Game, part.Target, mostWork - work, cancel);
+            parts.Add(search.Run(mostStates));
             work += search.Work;
         }
         return new CaptureSets(
@@ -116,7 +116,7 @@ public static class MinimalCaptureSet
         public List<(State From, int[] Buy)> Ways { get; } = [];
     }
 
-    private sealed class Search(CaptureGame game, IReadOnlyList<Hurdle> target, CancellationToken cancel)
+    private sealed class Search(CaptureGame game, IReadOnlyList<Hurdle> target, long mostWork, CancellationToken cancel)
     {
         private readonly Closure _closure = new(game);
         private readonly Dictionary<int[], State> _seen = new(new IntArrayComparer());
@@ -124,13 +124,17 @@ public static class MinimalCaptureSet
         private readonly List<State> _goals = [];
         private readonly List<int> _first = [];
         private readonly bool[] _partly = PartlyHanded(game);
-        private readonly CaptureLowerBound _bound = new(game, target, cancel);
+        private readonly CaptureLowerBound _bound = new(game, target, cancel) { MostWork = mostWork };
+        private long _closing;
 
-        public long Work => _bound.Work;
+        public long Work => _bound.Work + Moves.Work + _closing;
 
-        public CaptureSets Run(int mostStates, long mostWork)
+        private CaptureMoves Moves => field ??= new(game, _closure, _bound.Hurdles, () => IsSpent);
+
+        private bool IsSpent => Work > mostWork;
+
+        public CaptureSets Run(int mostStates)
         {
-            var moves = new CaptureMoves(game, _closure, _bound.Hurdles);
             Enter(new int[game.Classes.Length], 0, null, null);
             var best = int.MaxValue;
             var atLeast = 0;
@@ -149,25 +153,32 @@ public static class MinimalCaptureSet
                     _goals.Add(state);
                     continue;
                 }
-                if (_seen.Count > mostStates || _bound.Work > mostWork || moves.IsCut)
-                    return GivenUp(state, atLeast, moves);
-                _bound.Of(state.Held, state.Made, _first);
-                var open = _first.ToList();
-                foreach (var j in open.SelectMany(j => moves.Besides(_bound.Hurdles[j]).Append(j)).Distinct().ToList())
-                {
-                    if (_closure.Meets(state.Held, _bound.Hurdles[j]))
-                        continue;
-                    foreach (var buy in moves.To(_bound.Hurdles[j], state.Held).TakeWhile(_ => _bound.Work <= mostWork))
-                        Enter([.. state.Bought.Zip(buy, (a, b) => a + b)], state.Cost + buy.Sum(), state, buy);
-                }
+                if (_seen.Count <= mostStates && !IsSpent)
+                    Open(state);
+                // Some ways on from this state may be missing now, so the queue proves nothing any more. A size that was found stays exact.
+                if (_seen.Count > mostStates || IsSpent)
+                    return _goals is [] ? GivenUp(state, atLeast) : new(best, Sets(), IsExact: true, best, _seen.Count);
             }
             return best == int.MaxValue
                 ? new CaptureSets(null, [], IsExact: true, CaptureLowerBound.Never, _seen.Count)
                 : new CaptureSets(best, Sets(), IsExact: true, best, _seen.Count);
         }
 
+        private void Open(State state)
+        {
+            _bound.Of(state.Held, state.Made, _first, firstOnly: true);
+            foreach (var j in _first.SelectMany(j => Moves.Besides(_bound.Hurdles[j]).Append(j)).Distinct().ToList())
+            {
+                if (_closure.Meets(state.Held, _bound.Hurdles[j]))
+                    continue;
+                foreach (var buy in Moves.To(_bound.Hurdles[j], state.Held).TakeWhile(_ => !IsSpent))
+                    Enter([.. state.Bought.Zip(buy, (a, b) => a + b)], state.Cost + buy.Sum(), state, buy);
+            }
+        }
+
         private void Enter(int[] bought, int cost, State? from, int[]? buy)
         {
+            _closing += game.Classes.Length + game.Grants.Length;
             var held = new int[bought.Length];
             _closure.Of(bought, held, null);
             var key = new int[2 * bought.Length];
@@ -194,7 +205,7 @@ public static class MinimalCaptureSet
         }
 
         // Goes on by one way to meet a hurdle after the other until the target is had: an upper bound.
-        private CaptureSets GivenUp(State state, int atLeast, CaptureMoves moves)
+        private CaptureSets GivenUp(State state, int atLeast)
         {
             var (bought, cost) = (state.Bought, state.Cost);
             while (true)
@@ -204,7 +215,7 @@ public static class MinimalCaptureSet
                 if (target.All(h => _closure.Meets(held, h)))
                     break;
                 _bound.Of(held, [.. _closure.Made], _first, firstOnly: true);
-                var buy = _first.Select(j => moves.One(_bound.Hurdles[j], held)).OfType<int[]>().MinBy(b => b.Sum())!;
+                var buy = _first.Select(j => Moves.One(_bound.Hurdles[j], held)).OfType<int[]>().MinBy(b => b.Sum())!;
                 bought = [.. bought.Zip(buy, (a, b) => a + b)];
                 cost += buy.Sum();
             }
