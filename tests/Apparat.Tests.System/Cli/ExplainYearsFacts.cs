@@ -49,6 +49,20 @@ public sealed class ExplainYearsFacts : AtTheConsole
             Assert.Contains("apparat explain ", (await Run(command, rules)).Error, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task A_draft_without_people_points_to_its_document()
+    {
+        await Run("import", Path("rules.txt"), "--out", Path("draft"));
+
+        var said = await Run("play", Path("draft"));
+
+        Assert.Contains(
+            "apparat explain on the document from which this draft was imported",
+            said.Error.ReplaceLineEndings(" "),
+            StringComparison.Ordinal
+        );
+    }
+
     [Theory]
     [InlineData("the chair appoints the board.txt", "There is no file")]
     [InlineData("leek and potato soup", "\"chair -> board -> chair\"")]
