@@ -13,6 +13,13 @@ internal static class JottedRules
     private const int FewestWords = 3;
     private const int LongestEnding = 5;
 
+    // Every argument of a command is tried, so only the start of a long one is parsed.
+    private const int MostSentences = 20;
+    private const int MostLetters = 600;
+
+    // "When the Pope dies, …" is a rule, and "when did he die" is none.
+    private static readonly TokenPattern Question = LinkLexicon.Pattern("question", "^ ( why|how|what|who|do|be | when do|be )");
+
     /// <summary>A name with an ending such as ".docx" is that of a file, even if there is none. A question is no rule.</summary>
     public static bool Are(string words) =>
         !EndsLikeFile(words)
@@ -28,15 +35,16 @@ internal static class JottedRules
         && words[(stop + 1)..] is { Length: > 0 and <= LongestEnding } ending
         && ending.All(char.IsAsciiLetterOrDigit);
 
-    private static bool Asks(string words) =>
-        words.EndsWith('?') || words.Split(' ')[0].ToUpperInvariant() is "WHY" or "HOW" or "WHAT" or "WHO" or "WHEN" or "DID" or "WAS";
+    private static bool Asks(string words) => words.EndsWith('?') || Question.IsIn(Parsed(words).Words);
+
+    private static LinkSentence Parsed(string sentence) => new(0, sentence[..Math.Min(sentence.Length, MostLetters)]);
 
     // "The leader appointed the delegates" is a claim about the past.
     private static bool SayWhoChooses(string words) =>
         words
             .Split(". ")
-            .Take(20)
-            .SelectMany(sentence => new LinkSentence(0, sentence[..Math.Min(sentence.Length, 600)]).Statements)
+            .Take(MostSentences)
+            .SelectMany(sentence => Parsed(sentence).Statements)
             .Any(statement =>
                 statement is { IsPower: true, Agents: [_, ..], Patients: [_, ..] }
                 && (statement.IsPassive || statement.Sentence.Words.Has(statement.Verb!))

@@ -24,6 +24,8 @@ public sealed class SketchFacts
     [InlineData("The chair appoints the board.", true)]
     [InlineData("the chair appoints the board.txt", false)]
     [InlineData("rules of the club", false)]
+    [InlineData("When the Pope dies, the cardinals elect a new Pope.", true)]
+    [InlineData("when does the board elect the chair", false)]
     [InlineData("Who elects the chair?", false)]
     [InlineData("Stalin appointed the delegates", false)]
     public void Words_are_rules_only_if_they_cannot_be_a_file_or_a_question(string words, bool areRules) =>
