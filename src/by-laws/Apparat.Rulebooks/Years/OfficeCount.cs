@@ -22,7 +22,7 @@ internal sealed class OfficeCount
         VotesToCarry = Vote?.Fewest() ?? Deciders.Body.Majority;
 
         var all = Replay.OwnIn(body);
-        var served = all[..Math.Min(all.Count, (Limit ?? all.Count) + 1)];
+        var served = all[..Math.Min(all.Count, ((MostMonths / NoticeLength.MonthsInAYear) ?? all.Count) + 1)];
         (Own, Ceiling) = ([.. served[..(served.IndexOf(served[^1]) + 1)]], all[^1]);
     }
 
@@ -64,18 +64,26 @@ internal sealed class OfficeCount
     /// <summary>Whether any seat but their own comes to be theirs.</summary>
     public bool WinsSeats => Ceiling > (Replay.SitsIn(Deciders.Id) ? 1 : 0);
 
+    /// <summary>The holder's term; null if it is not known. It is never assumed.</summary>
     public TermRow? Term => _book.Find<TermRow>(Holder);
-
-    /// <summary>The holder's term in whole years; null if it is not known. It is never assumed.</summary>
-    public int? TermYears => Term?.Months is { } months ? Rotation.RoundUp(months, NoticeLength.MonthsInAYear) : null;
 
     public TermLimitRow? TermLimit => _book.Find<TermLimitRow>(Holder) is { IsLimited: true } limit ? limit : null;
 
-    /// <summary>The years after which the holder must leave; null if they need not, or if that is not known.</summary>
-    public int? Limit =>
-        (TermLimit?.Months ?? (long?)TermLimit?.Terms * Term?.Months) is { } months
-            ? (int)Math.Clamp(months / NoticeLength.MonthsInAYear, 1, int.MaxValue - 1)
-            : null;
+    /// <summary>The months after which the holder must leave; null if they need not, or if that is not known.</summary>
+    public int? MostMonths =>
+        (TermLimit?.Months ?? (long?)TermLimit?.Terms * Term?.Months) is { } months ? (int)Math.Min(months, int.MaxValue) : null;
+
+    /// <summary>Whether the holder can no longer stand at the first election in which their people are enough.</summary>
+    public bool IsForSuccessor =>
+        Term is { IsForLife: true }
+        || TermLimit is { Terms: 1 }
+        || (
+            Term?.Months is > 0 and { } term
+            && (long)Rotation.RoundUp(Math.Max(1, (AloneFrom ?? 0) * NoticeLength.MonthsInAYear), term) * term >= MostMonths
+        );
+
+    /// <summary>Whether the rules keep the holder from any seat on the governing body.</summary>
+    public bool MayNotSit => _book.Find<OwnSeatRow>(Holder) is { Seat: HolderSeat.None };
 
     /// <summary>The votes that stop a decision which takes so many.</summary>
     public int Blocking(int carrying) => Math.Max(1, Seats - carrying + 1);

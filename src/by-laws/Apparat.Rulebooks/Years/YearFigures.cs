@@ -22,36 +22,41 @@ internal sealed class YearFigures(Tiers tiers, SeatReplay replay, OfficeCount? o
 
     /// <summary>Whether the years turn on a figure that Apparat only guesses, or on a size that it assumes.</summary>
     public bool IsInDoubt =>
-        Awaited.Any(block =>
-            block.Schedule.Rows.Any(IsGuess) || (HasUnfitRounds(block) && !block.Schedule.Rows.Any(row => row.IsConfirmed))
-        )
-        || new Row?[]
-        {
-            office?.Vote?.Rows.Majority is { } majority && !IsPlainMajority ? majority : null,
-            office?.TermLimit,
-            office?.TermLimit is null ? null : office.Term,
-            replay.OwnSeat,
-        }.Any(IsGuess)
+        Awaited.Any(HasGuessedPace)
+        || RowsOnOffice.Any(IsGuess)
         || replay.Entered.Exists(TurnsOnSize)
-        || replay.Blocks.Any(block =>
-            block.Won > 0 && (IsVague(block) || IsWonByGuess(block) || block.Schedule.Rows.Any(row => !row.Unweighed.IsEmpty))
-        );
+        || replay.Blocks.Any(block => block.Won > 0 && (IsVague(block) || IsWonByGuess(block) || HasUnreadWords(block)))
+        || TurnsOnMonths;
 
     /// <summary>The figures that were read, body by body.</summary>
     public string Basis =>
-        All.Where(figure => !figure.IsAssumed && figure.Text.Length > 0)
-            .GroupBy(figure => figure.Body)
-            .Select(own => $"{own.Key}: {string.Join(", ", own.Select(InBasis))}{Citations.Of(own.SelectMany(one => one.Sources))}.")
-            .ToList()
-            is [_, ..] bodies
-            ? string.Join(' ', bodies)
-            : "";
+        string.Join(
+            ' ',
+            All.Where(figure => !figure.IsAssumed && figure.Text.Length > 0)
+                .GroupBy(figure => figure.Body)
+                .Select(own => $"{own.Key}: {string.Join(", ", own.Select(InBasis))}{Citations.Of(own.SelectMany(one => one.Sources))}.")
+        );
 
     public IEnumerable<string> Assumed => All.Select(figure => figure.Assumption).OfType<string>().Concat(OnOpenSeats()).Distinct();
 
     private IEnumerable<SeatBlock> Awaited => replay.Blocks.Where(block => block.WaitsForTerms);
 
     private bool IsPlainMajority => office!.VotesToCarry == office.Deciders.Body.Majority;
+
+    // The holder's own term matters only where terms are limited.
+    private Row?[] RowsOnOffice =>
+        [
+            office?.Vote?.Rows.Majority is { } majority && !IsPlainMajority ? majority : null,
+            office?.TermLimit,
+            office?.TermLimit is null ? null : office.Term,
+            replay.OwnSeat,
+        ];
+
+    // Seats are counted at the end of each year. Where both their terms and the holder's time end within one, either may come first.
+    private bool TurnsOnMonths =>
+        office is { IsCutShort: true, MostMonths: { } most }
+        && !IsWholeYears(most)
+        && Awaited.Any(block => !IsWholeYears(block.Schedule.Months ?? 0));
 
     public ImmutableArray<YearTier> TiersFor(int years, Func<Tier, IEnumerable<int>> ownIn) =>
         [
@@ -65,6 +70,10 @@ internal sealed class YearFigures(Tiers tiers, SeatReplay replay, OfficeCount? o
 
     // It is not enough that the rule is there: its very figure must be sure.
     private static bool IsGuess(Row? row) => row is { Trust: not Trust.Sure } or { Certainty: Certainty.PleaseCheck };
+
+    private static bool IsWholeYears(int months) => months % NoticeLength.MonthsInAYear == 0;
+
+    private static bool HasUnreadWords(SeatBlock block) => block.Schedule.Rows.Any(row => !row.Unweighed.IsEmpty);
 
     private static bool IsVague(SeatBlock block) =>
         block.Class.Group.Amount is SeatCountQualifier.Most or SeatCountQualifier.Few or SeatCountQualifier.Some;
@@ -82,6 +91,9 @@ internal sealed class YearFigures(Tiers tiers, SeatReplay replay, OfficeCount? o
             || tiers.Book.Find<RetirementRow>(tier.Id) is { Yearly.IsShare: false }
             || office?.Vote?.Tests.Any(test => !test.Amount.IsShare) == true
         );
+
+    private bool HasGuessedPace(SeatBlock block) =>
+        block.Schedule.Rows.Any(IsGuess) || (HasUnfitRounds(block) && !block.Schedule.Rows.Any(row => row.IsConfirmed));
 
     // "Nine directors serve three years, and two retire each year."
     private bool HasUnfitRounds(SeatBlock block) =>
@@ -187,7 +199,7 @@ internal sealed class YearFigures(Tiers tiers, SeatReplay replay, OfficeCount? o
 
         var limit = office.TermLimit is { Terms: not null } or { Months: not null } ? FactWording.Of(office.TermLimit) : "";
         var most = Figure(id, new(id, "limit"), "Limit on terms", limit, limit is "" ? "" : $"at most {limit}", office.TermLimit);
-        yield return office is { TermLimit: not null, Limit: null }
+        yield return office is { TermLimit: not null, MostMonths: null }
             ? most with
             {
                 Assumption = $"{Capital(id)} stays in office long enough. The rules limit the terms, but give no length.",

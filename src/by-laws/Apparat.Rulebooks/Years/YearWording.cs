@@ -53,12 +53,6 @@ internal sealed class YearWording(OfficeCount count, YearFigures figures, bool i
             ? $"people who owe their {(Gate is null ? "seats" : "place on the ballot")} to {NewHolder}"
             : $"people whom {NewHolder} {Chose}";
 
-    /// <summary>Whether the holder can no longer stand once their people are enough.</summary>
-    private bool IsForSuccessor =>
-        count.Term is { IsForLife: true }
-        || count.TermLimit is { Terms: 1 }
-        || (count.TermYears is { } term && Rotation.RoundUp(Math.Max(1, count.AloneFrom ?? 1), term) * term >= count.Limit);
-
     /// <summary>The other decisions that the holder's people can stop, although they have no majority.</summary>
     private List<string> Blocked => field ??= count.Most >= count.Deciders.Body.Majority ? [] : [.. BlockedDecisions()];
 
@@ -86,6 +80,9 @@ internal sealed class YearWording(OfficeCount count, YearFigures figures, bool i
         year == 0 ? "on the first day" : $"{(hasTiers ? "in about" : "within")} {InYears(year)}";
 
     private static string InYears(int years) => years == 1 ? "a year" : $"{NumberWords.Of(years)} years";
+
+    private static string InMonths(int months) =>
+        months % NoticeLength.MonthsInAYear == 0 ? InYears(months / NoticeLength.MonthsInAYear) : Writing.Count(months, "month");
 
     private string InBody(string number) => _words.Counted(number, count.Deciders.Id);
 
@@ -124,8 +121,8 @@ internal sealed class YearWording(OfficeCount count, YearFigures figures, bool i
         {
             Stake.Nothing => "hold a majority",
             Stake.Removal => $"block the removal of {Holder}",
-            _ when IsForSuccessor => $"choose the next {_words.Name(count.Holder)}",
-            _ when count.TermYears is null => $"decide who is {_words.Name(count.Holder)}",
+            _ when count.IsForSuccessor => $"choose the next {_words.Name(count.Holder)}",
+            _ when count.Term?.Months is null => $"decide who is {_words.Name(count.Holder)}",
             _ => $"re-elect {Holder}",
         };
 
@@ -133,7 +130,7 @@ internal sealed class YearWording(OfficeCount count, YearFigures figures, bool i
     {
         if (count.IsCutShort)
             return HasYear
-                ? $"{Holder} must leave after {InYears(count.Limit!.Value)}, with {InBody($"{count.Most:N0} of the {count.Seats:N0}")}, unless some resign. It takes {count.Needed:N0}."
+                ? $"{Holder} must leave after {InMonths(count.MostMonths!.Value)}, with {InBody($"{count.Most:N0} of the {count.Seats:N0}")}, unless some resign. It takes {count.Needed:N0}."
                 : $"{Holder} may have to leave before having enough seats {_words.Among(count.Deciders.Id)}. {WhyNoYear} It takes {OfSeats}.";
         var size = count.Deciders.IsSizeAssumed ? $"if there are {Writing.Count(count.Seats, "seat")}, " : "";
         var has = Sits || HasTiers || Gate is not null ? "can count on" : _words.Verb(count.Holder, "choose");
@@ -174,21 +171,22 @@ internal sealed class YearWording(OfficeCount count, YearFigures figures, bool i
             yield return _book.SeatsOf(count.Holder) is null && _book.Find<OutsideRow>(count.Holder) is not { IsOutside: true }
                 ? $"Apparat found no rule on who chooses {Holder}."
                 : $"Apparat found no rule by which they choose {Holder}.";
-        else if (count.AloneFrom is > 0 and var year && HasYear && !IsForSuccessor)
+        else if (count.AloneFrom is > 0 and var year && HasYear && !count.IsForSuccessor)
             yield return Before(year);
         else if (count.AloneFrom is null && !count.IsCutShort)
             yield return $"{holder} needs {Some(lacking, others)}. {(count.Stake == Stake.Removal ? "A removal" : "A rival")} needs {(count.VotesToCarry > others ? $"at least {NumberWords.Of(count.VotesToCarry - others)} of the {_words.Name(count.Holder)}'s people" : Some(count.VotesToCarry, others))}.";
-        if (
-            lacking == 1
-            && !count.IsCutShort
-            && count.Stake != Stake.Nothing
-            && count.Replay.OwnSeat is not { Seat: HolderSeat.Elected }
-            && count.Deciders.Id == BodyIds.Board
-        )
+        if (lacking == 1 && CouldAddOwnVote)
             yield return $"If {Holder} holds one of the other seats, nobody else is needed.";
-        if (count is { Stake: Stake.Election, AloneFrom: not null } && !IsForSuccessor)
-            yield return $"If others chose {Body} freely, {Holder} would have to win over {NumberWords.Of(count.Needed - (Sits ? 1 : 0))} people every time.";
+        if (
+            count is { Stake: Stake.Election, AloneFrom: not null, IsForSuccessor: false }
+            && count.Needed - (Sits ? 1 : 0) is > 0 and var allies
+        )
+            yield return $"If others chose {Body} freely, {Holder} would have to win over {NumberWords.Of(allies)} {(allies == 1 ? "person" : "people")} every time.";
     }
+
+    private bool CouldAddOwnVote =>
+        count is { IsCutShort: false, Stake: not Stake.Nothing, MayNotSit: false, Deciders.Id: BodyIds.Board }
+        && count.Replay.OwnSeat is not { Seat: HolderSeat.Elected };
 
     // An election is not the only way to lose an office, and a holder for life faces none.
     private IEnumerable<string> OnRemoval()

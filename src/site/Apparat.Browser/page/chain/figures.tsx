@@ -42,7 +42,7 @@ export const FigureFields = ({ figures, typed, onInput }: { figures: YearFigure[
           maxLength={60}
           spellcheck={false}
           autocomplete="off"
-          placeholder={figure.value ? `${figure.value} (assumed)` : "not stated"}
+          placeholder={figure.value ? `${figure.value}${figure.isAssumed ? " (assumed)" : ""}` : "not stated"}
           value={typed[figure.confirm] ?? stated(figure)}
           onInput={(event) => onInput({ ...typed, [figure.confirm]: event.currentTarget.value })}
         />
