@@ -46,7 +46,12 @@ internal static class LinkReader
         {
             cancel.ThrowIfCancellationRequested();
             if (TextOf(sentences, index) is not [.., '?'] and var text)
-                read.Add(new(index, text) { Place = read.Count, Heading = sentences[index].Headings.LastOrDefault("") });
+            {
+                var before = index > 0 ? Shortened(sentences[index - 1].Text, MostLettersBefore) : "";
+                read.Add(
+                    new(index, OfficersMeant.In(text, before)) { Place = read.Count, Heading = sentences[index].Headings.LastOrDefault("") }
+                );
+            }
         }
         return new(read, board);
     }

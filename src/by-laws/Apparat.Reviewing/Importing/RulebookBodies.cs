@@ -139,7 +139,7 @@ internal sealed class RulebookBodies(Rulebook book, RoleNames names, ImmutableDi
         var rows = book
             .Rows.Where(row =>
                 row is SizeRow or TermRow
-                && (body == board || !row.IsDraft || (row.Certainty == Certainty.Sure && (row is SizeRow || body.Kind == BodyKind.Office)))
+                && (body == board || !row.IsDraft || row.Certainty == Certainty.Sure)
                 && NameOf(row.Key.Body) == body.Name
             )
             .ToList();
