@@ -37,6 +37,51 @@ internal static class WordLists
                 + "solely exclusive exceptional certain recommendation proposal consent approval"
         );
 
+    /// <summary>Nouns by which a body's size is counted, whoever sits there.</summary>
+    public static HashSet<string> Seats { get; } = WordScanner.Set("member people person");
+
+    /// <summary>Nouns for those who belong to a body, besides the classes of <c>link-words.txt</c>.</summary>
+    public static HashSet<string> People { get; } = WordScanner.Set("individual alternate substitute");
+
+    /// <summary>Words for people who belong to a body, but fill none of its seats.</summary>
+    public static HashSet<string> WithoutVote { get; } = WordScanner.Set("alternate substitute nonvoting");
+
+    /// <summary>Words that add somebody to a list of members, or multiply it.</summary>
+    public static HashSet<string> Additions { get; } =
+        WordScanner.Set("exofficio plus together addition additional well each per : <number>");
+
+    /// <summary>Words after which such a list names people who do not belong to it: "appointed by the Chair".</summary>
+    public static HashSet<string> BeforeOthers { get; } = WordScanner.Set("by with to");
+
+    /// <summary>Words on filling or holding seats.</summary>
+    public static HashSet<string> Tenure { get; } =
+        WordScanner.Set(
+            "term serve serving sit seat office retire retiring expire staggered rotate rotation renewed replaced "
+                + "reelected reelection election elected appointed chosen"
+        );
+
+    /// <summary>Words that say that seats come up.</summary>
+    public static HashSet<string> Turnover { get; } =
+        WordScanner.Set("up retire retiring expire expiring rotate replaced renewed vacant open opening step leave leaving off");
+
+    /// <summary>Verbs after which "each year" is about seats, although they do not say so themselves.</summary>
+    public static HashSet<string> Holding { get; } = WordScanner.Set("come end serve sit stand change vote hold");
+
+    /// <summary>Words of a count of votes.</summary>
+    public static HashSet<string> Voting { get; } = WordScanner.Set("vote majority");
+
+    /// <summary>Words that bring in the votes for a decision.</summary>
+    public static HashSet<string> Needing { get; } = WordScanner.Set("need needed take require required win winner");
+
+    /// <summary>Words that show that some votes neither fill nor empty an office.</summary>
+    public static HashSet<string> OtherVotes { get; } = WordScanner.Set("quorum amend amended amendment");
+
+    /// <summary>Words on how often somebody may hold an office.</summary>
+    public static HashSet<string> Repeating { get; } = WordScanner.Set("again limit");
+
+    /// <summary>Words that make a term everybody's, and not that of the last one named.</summary>
+    public static HashSet<string> Everybody { get; } = WordScanner.Set("each all");
+
     /// <summary>The phrases that patterns name in capitals.</summary>
     public static Dictionary<string, string> Phrases { get; } =
         new()
@@ -70,6 +115,9 @@ internal static class WordLists
                 "[COUNT] {other|another|additional|more|eligible|suitable|qualified|natural} "
                 + "( person|people|individual|anyone|someone|candidate | <body> )",
             ["SPAN"] = "[calendar|fiscal|financial|academic|business|school] year|month|quarter|week|semester",
+            ["YEARLY"] =
+                "year|season|spring|summer|autumn|fall|winter"
+                + "|january|february|march|april|may|june|july|august|september|october|november|december",
             ["RHYTHM"] =
                 "[atleast] ( on monthly|quarterly|weekly|yearly|annual basis | on first|second|third|fourth|last|1st|2nd|3rd|4th "
                 + "monday|tuesday|wednesday|thursday|friday|saturday|sunday of month "

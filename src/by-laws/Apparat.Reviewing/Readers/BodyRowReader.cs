@@ -61,22 +61,16 @@ internal sealed class BodyRowReader(ImportedDocument document, BodyScopes scopes
                 .Where(one => one.Item.Tokens.Has(Token.Number))
         )
         {
-            if (
-                CompositionReader.In(
-                    sentence.Tokens,
-                    scopes.Register.MentionsIn(sentence.Tokens, scopes.ImpliedAt(index)),
-                    scopes.ImpliedAt(index)
-                ) is
-                { } size
-            )
+            var implied = scopes.ImpliedAt(index);
+            if (SizeReader.OfFurther(sentence.Tokens, scopes.Register.MentionsIn(sentence.Tokens, implied), implied) is { } size)
                 yield return Cited(size, index);
         }
         // "The twenty senators" gives a size in passing.
         var sizes = new SizeReader(scopes.Register.Text);
         foreach (var body in scopes.Register.Text.Bodies)
         {
-            if (scopes.Register[body] is { IsCommittee: false } further && sizes.Of(body) is var (size, sentence))
-                yield return Cited(new SizeRow(further.Id, size.Least, size.Seats), sentence.Index);
+            if (scopes.Register[body] is { IsCommittee: false } further && sizes.Of(body) is { } size)
+                yield return Cited(size.ToRow(further.Id), size.Sentence.Index);
         }
     }
 

@@ -40,8 +40,8 @@ internal sealed class LinkRows(ResolvedText text, RowNames names)
                 rows.Add(Sure(new ElectorateRow(id, IsElectorate: true), names.Cite(body)));
             else if (body != text.Board && !seated.Contains(id) && IsOutside(body, seated[BodyIds.Board].FirstOrDefault()))
                 rows.Add(Sure(new OutsideRow(id, IsOutside: true), names.Cite(body)));
-            if (sizes.Of(body) is var (size, sentence))
-                rows.Add(Sure(new SizeRow(id, size.Least, size.Seats), names.Cite(sentence)));
+            if (sizes.Of(body) is { } size)
+                rows.Add(Sure(size.ToRow(id), names.Cite(size.Sentence)));
             else if (body == text.Board && body.IsOnePerson)
                 rows.Add(Sure(new SizeRow(id, 1, 1), names.Cite(body)));
         }

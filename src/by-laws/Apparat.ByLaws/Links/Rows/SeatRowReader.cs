@@ -66,7 +66,9 @@ internal sealed class SeatRowReader(ResolvedText text, RowNames names, SizeReade
         if (!only.IsCounted)
             return only.Amount == SeatCountQualifier.Rest || (!leavesOthers && choices.TrueForAll(choice => choice.Patient.Share is null));
         var seats = only.Seats * choices.Max(RoundsOf);
-        return sizes.Of(body) is var (size, _) ? seats >= size.Seats : body != text.Board || (seats >= FewestOfBoard && !leavesOthers);
+        return sizes.Of(body) is { } size
+            ? seats >= size.Most - size.Officers
+            : body != text.Board || (seats >= FewestOfBoard && !leavesOthers);
     }
 
     // "The community directors", where other directors are not spoken of. "The club directors" are all of them.

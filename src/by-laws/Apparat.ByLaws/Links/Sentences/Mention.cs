@@ -83,6 +83,9 @@ internal sealed class Mention
 
     public bool IsDefinite => _words[0].Symbol is "the" or "its";
 
+    /// <summary>Whether it means those who are left, as "the other four" does.</summary>
+    public bool IsRest => _words.Exists(word => word.Is(WordClass.Rest));
+
     public bool IsPlural => _words.Exists(word => word.IsPlural);
 
     public bool IsDenied => _words[0].Is(WordClass.Nobody);

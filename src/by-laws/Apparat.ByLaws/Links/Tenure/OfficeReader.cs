@@ -16,10 +16,6 @@ internal sealed class OfficeReader(
     HashSet<Token> used
 )
 {
-    private static readonly HashSet<string> Electing = English.WordScanner.Set(
-        "elect elected election electing reelect reelected reelecting reelection choose chosen pick picked appoint appointed win winner select selected"
-    );
-
     private static readonly TokenPattern Votes = new(
         "office/votes",
         "It takes five votes to remove the founder.",
@@ -42,7 +38,7 @@ internal sealed class OfficeReader(
     private static readonly TokenPattern Seat = new(
         "office/own-seat",
         "The Board elects one of its members as Chair.",
-        "( from [among] | among | <number> of ) ( their [own] member|number|rank | themselves|them ) | <number> of their own"
+        "( from [among] | among | <number> of ) ( their [own] member|number | themselves|them ) | <number> of their own"
     );
 
     private static readonly TokenPattern Sitting = new(
@@ -51,23 +47,29 @@ internal sealed class OfficeReader(
         "exofficio | sit|vote [and vote] on|in|with|as | have|hold [<number>|their] [own] seat|vote | be [themselves|herself|himself] [voting] ( member|director|trustee | <number> of )"
     );
 
+    private static readonly TokenPattern VotingOut = new(
+        "office/voting-out",
+        "The Board can vote her out.",
+        "vote ... out=out !( of <number> )"
+    );
+
     private readonly Token[] _tokens = ParsedText.Of(sentence.Text).Tokens;
 
     /// <summary>The rows, as yet without their sentence.</summary>
     public IEnumerable<Row> Rows() => [.. Removal(), .. Election(), .. OwnSeat()];
 
-    /// <summary>Whether it says that somebody can be removed.</summary>
-    public static bool IsRemoval(Token word) =>
-        LinkLexicon.VerbOf(word.Symbol)?.Act == Act.Remove || word.Symbol is "removal" or "removable" or "dismissal";
+    // "Re-elected" is one word here, and "a seat" is no verb.
+    private static bool IsChoosing(Token word) =>
+        !word.Is(WordClass.Seat)
+        && (word.Does(Act.Choose) || (word.Symbol is ['r', 'e', .. var again] && LinkLexicon.VerbOf(again)?.Act == Act.Choose));
 
-    private Token? WordOfRemoval =>
-        _tokens
-            .Where(
-                (word, at) =>
-                    IsRemoval(word)
-                    || (word.Symbol == "out" && _tokens.Has("vote") && (_tokens.At(at + 1), _tokens.At(at + 2)) != ("of", Token.Number))
-            )
-            .FirstOrDefault();
+    private Token? WordOfRemoval => Array.Find(_tokens, word => word.Does(Act.Remove)) ?? VotingOut.Find(_tokens)?["out"][0];
+
+    /// <summary>The "needs" of "she needs five votes", unless the sentence is about another decision than an election.</summary>
+    private Token? WordOfNeed =>
+        WordOfRemoval is null && !_tokens.Has(WordLists.OtherVotes)
+            ? Array.Find(_tokens, word => WordLists.Needing.Contains(word.Symbol))
+            : null;
 
     private IEnumerable<NamedBody> Named => owners.NamedBetween(sentence, 0, int.MaxValue);
 
@@ -111,13 +113,7 @@ internal sealed class OfficeReader(
         var isOnOthers = choice is null && text.Choices.Exists(one => one.Sentence == sentence);
         if (isOnOthers || (choice?.Of ?? PersonMeant) is not { } whom || (choice?.By ?? ElectorsOf(whom)) is not { IsElectorate: false } by)
             yield break;
-        var cue =
-            Array.FindLast(_tokens, word => Electing.Contains(word.Symbol) && word.Start <= (choice?.Statement.End ?? int.MaxValue))
-            ?? (
-                WordOfRemoval is not null || _tokens.Has("quorum", "amend", "amended", "amendment")
-                    ? null
-                    : _tokens.Find("need", "take", "require", "needed", "required")
-            );
+        var cue = Array.FindLast(_tokens, word => IsChoosing(word) && word.Start <= (choice?.Statement.End ?? int.MaxValue)) ?? WordOfNeed;
         var start = text.Choices.Count(one => one.Sentence == sentence) > 1 ? choice!.Statement.Start : 0;
         if (cue is not null && (idOf(by), idOf(whom)) is ({ } body, { } office) && VotesFor(cue, start) is { } votes)
             yield return Majority(new(body, RuleIds.On(RuleIds.Elect, office)), votes, $"Elect {Model.Organ.WithArticle(whom.Shown)}");
@@ -126,7 +122,7 @@ internal sealed class OfficeReader(
     // A figure belongs to the decision in its own part of the sentence.
     private Token? VotesFor(Token cue, int start = 0)
     {
-        var isShared = WordOfRemoval is not null && _tokens.Has(Electing);
+        var isShared = WordOfRemoval is not null && Array.Exists(_tokens, IsChoosing);
         return Votes
             .All(_tokens)
             .Select(match => match["votes"][0])
@@ -153,40 +149,41 @@ internal sealed class OfficeReader(
 
     private IEnumerable<Row> OwnSeat()
     {
-        var listed = sentence
+        var listed = ListedOnBoard.ToList();
+        foreach (var person in listed.Append(ElectedByBoard ?? FirstSubject).OfType<NamedBody>().Distinct())
+        {
+            if (person != text.Board && SeatOf(person, listed.Contains(person)) is { } seat && idOf(person) is { } office)
+                yield return new OwnSeatRow(office, seat);
+        }
+    }
+
+    private HolderSeat? SeatOf(NamedBody person, bool isListed) =>
+        !isListed && NamesAnotherBody ? null
+        : NoSeat.IsIn(_tokens) ? HolderSeat.None
+        : isListed ? HolderSeat.Any
+        : ElectedSeat.IsIn(_tokens) ? HolderSeat.Elected
+        : AppointsAllOthers(person) || (person == ElectedByBoard ? Seat : Sitting).IsIn(_tokens) ? HolderSeat.Any
+        : null;
+
+    // "The Board consists of the Chair and six others", "has nine directors, including the Chair".
+    private IEnumerable<NamedBody> ListedOnBoard =>
+        sentence
             .Statements.Where(one =>
                 one is { Act: Act.Consist or Act.Has or Act.Is, IsDenied: false } && one.Subjects.Bodies().Contains(text.Board)
             )
             .SelectMany(one => one.Objects.Concat(one.After("including")))
             .Bodies()
-            .Where(body => body.IsPerson)
-            .ToList();
-        var elected = text.Choices.Find(one => one.Sentence == sentence && one.Of.IsPerson && one.By == text.Board)?.Of;
-        var subject = sentence
-            .Statements.Select(one => one.Subjects.Bodies().FirstOrDefault(body => body.IsPerson))
-            .FirstOrDefault(body => body is not null);
-        var appointer = text
-            .Choices.Find(one =>
-                one.Sentence == sentence
-                && one.Of == text.Board
-                && one.By.IsPerson
-                && one.Patient.Has("other", "remaining")
-                && one.Patient.IsDefinite
-                && text.Choices.TrueForAll(other => other.Of != one.Of || other.By == one.By)
-            )
-            ?.By;
-        var isOnBoard = Named.All(body => body.IsPerson || body == text.Board);
+            .Where(body => body.IsPerson);
 
-        foreach (var person in listed.Append(elected ?? subject).OfType<NamedBody>().Distinct().Where(person => person != text.Board))
-        {
-            HolderSeat? seat =
-                !isOnBoard && !listed.Contains(person) ? null
-                : NoSeat.IsIn(_tokens) ? HolderSeat.None
-                : ElectedSeat.IsIn(_tokens) && !listed.Contains(person) ? HolderSeat.Elected
-                : listed.Contains(person) || person == appointer || (person == elected ? Seat : Sitting).IsIn(_tokens) ? HolderSeat.Any
-                : null;
-            if (seat is not null && idOf(person) is { } office)
-                yield return new OwnSeatRow(office, seat.Value);
-        }
-    }
+    private NamedBody? ElectedByBoard => text.Choices.Find(one => one.Sentence == sentence && one.Of.IsPerson && one.By == text.Board)?.Of;
+
+    private NamedBody? FirstSubject => sentence.Statements.SelectMany(one => one.Subjects).Bodies().FirstOrDefault(body => body.IsPerson);
+
+    private bool NamesAnotherBody => Named.Any(body => !body.IsPerson && body != text.Board);
+
+    // Somebody who appoints "the other directors", and shares that with nobody, is a director too.
+    private bool AppointsAllOthers(NamedBody person) =>
+        text.Choices.FindAll(choice => choice.Of == text.Board) is var choices
+        && choices.TrueForAll(choice => choice.By == person)
+        && choices.Exists(choice => choice.Sentence == sentence && choice.Patient is { IsRest: true, IsDefinite: true });
 }

@@ -21,9 +21,6 @@ internal enum TenureKind
 
     /// <summary>The same in months.</summary>
     MostMonths,
-
-    /// <summary>The body has so many seats, as in "Board: 9 seats".</summary>
-    Seats,
 }
 
 /// <summary>One thing that a sentence says of the time for which the seats of a body are held.</summary>

@@ -17,32 +17,29 @@ internal sealed class TenureFinder(
 {
     private const string Terms = "[consecutive] [full] [<length>] term";
 
-    private const string Seasons =
-        "year|season|spring|summer|autumn|fall|winter|january|february|march|april|may|june|july|august|september|october|november|december";
-
     private static readonly TokenPattern MostTerms = new(
         "tenure/limit",
         "No senator may serve more than two consecutive terms.",
         $"( atmost | more than | limited to | limit of|is|be | only | after | serve|serving ) terms=<number>|single {Terms} "
-            + $"| terms=<number> {Terms} limit|maximum|max|only | for terms=single {Terms}"
+            + $"| terms=<number> {Terms} limit|maximum|only | for terms=single {Terms}"
     );
 
     private static readonly TokenPattern NoSecondTerm = new(
         "tenure/one-term",
         "The Moderator cannot be re-elected.",
-        "not [be] reelected|renewed|renewable !more|until|for | non renewable | no reelection | not stand|run|serve again | not .. second term"
+        "not [be] reelected|renewed|renewable !more|until|for | non|no renewable|reelection | not stand|run|serve again | not .. second term"
     );
 
     private static readonly TokenPattern FurtherTerms = new(
         "tenure/further-terms",
         "The term is renewable once.",
-        "reelected|renewed|renewable [only] once|twice"
+        "reelected|renewed|renewable [only] ( once=once | twice )"
     );
 
     private static readonly TokenPattern MostYears = new(
         "tenure/longest-service",
         "Nobody may be Chair for more than six years.",
-        "( atmost | more|longer than | limited to | retire|leave [office] after ) length=<length> | length=<length> ( at most | in total|all | limit|maximum )"
+        "( atmost | more|longer than | limited to ) length=<length> | length=<length> ( at most | in total|all | limit|maximum )"
     );
 
     private static readonly TokenPattern Term = new(
@@ -52,16 +49,12 @@ internal sealed class TenureFinder(
             + "| serve|serving|sit|office [each] length=<length> | length=<length> ( each &( ,|and | $ ) | at time ) | <open> length=<length>"
     );
 
-    private static readonly TokenPattern Life = new(
-        "tenure/life",
-        "The cardinals serve for life.",
-        "for life | life|lifetime term|tenure|appointment | until they die"
-    );
+    private static readonly TokenPattern Life = new("tenure/life", "The cardinals serve for life.", "for life");
 
     private static readonly TokenPattern Interval = new(
         "tenure/interval",
         "One third of the senators retire each year.",
-        $"each length=<length> | two=( biennially | each other|second year ) | annually|yearly | each|once {Seasons} | <number>|<share> [seat|member|director|trustee|term|expire|retire] year"
+        "each length=<length> | two=( biennially | each other|second year ) | annually|yearly | each|once YEARLY | <number>|<share> [seat|member|director|trustee|term|expire|retire] year"
     );
 
     private static readonly TokenPattern Occasion = new(
@@ -73,7 +66,7 @@ internal sealed class TenureFinder(
     private static readonly TokenPattern Staggered = new(
         "tenure/staggered",
         "The directors serve staggered terms.",
-        "staggered|overlapping|rotating | in|by rotation"
+        "staggered | in|by rotation"
     );
 
     private static readonly TokenPattern Together = new(
@@ -82,19 +75,7 @@ internal sealed class TenureFinder(
         "not|no staggered|staggering | end|expire|retire|replaced|appointed|elected|renewed|up [all] ( together | at same time | at once )"
     );
 
-    private static readonly TokenPattern Seats = new(
-        "tenure/seats",
-        "Board: 9 seats, 3-year terms.",
-        ":|<open>|whose seats=<number> &( seat|member|people|,|<close> )"
-    );
-
-    private static readonly HashSet<string> OnSeats = English.WordScanner.Set(
-        "term serve serving sit seat office retire retiring expire staggered rotate rotation renewed replaced reelected reelection election elected appointed chosen"
-    );
-
-    private static readonly HashSet<string> Turnover = English.WordScanner.Set(
-        "up retire retiring expire expiring rotate rotating replaced renewed vacant open opening step stepping leave leaving off"
-    );
+    private static readonly TokenPattern ForAll = new("tenure/for-all", "all for one year", "all|both");
 
     private readonly Token[] _tokens = ParsedText.Of(sentence.Text).Tokens;
 
@@ -103,7 +84,7 @@ internal sealed class TenureFinder(
 
     /// <summary>Whether it speaks of filling or holding seats at all.</summary>
     public bool IsOnSeats =>
-        _tokens.Has(OnSeats)
+        _tokens.Has(WordLists.Tenure)
         || ComesUp(_tokens)
         || sentence.Statements.Exists(one => one.Act == Act.Choose)
         || (
@@ -115,15 +96,13 @@ internal sealed class TenureFinder(
 
     /// <summary>A quick test for a sentence that the chain of choosers has no use for.</summary>
     public static bool MayBear(Token[] tokens) =>
-        tokens.Has(OnSeats)
+        tokens.Has(WordLists.Tenure)
         || ComesUp(tokens)
-        || Array.Exists(
-            tokens,
-            word =>
-                IsInYears(word)
-                || OfficeReader.IsRemoval(word)
-                || word.Symbol is Token.Share or "majority" or "vote" or "member" or "again" or "limit"
-        );
+        || tokens.Has(WordLists.Voting)
+        || tokens.Has(WordLists.Repeating)
+        || tokens.Has(WordLists.Seats)
+        || MayGiveOwnSeat(tokens)
+        || Array.Exists(tokens, word => IsInYears(word) || word.Does(Act.Remove) || word.Symbol == Token.Share);
 
     public static bool IsInYears(Token word) => word is { Symbol: Token.Length, Unit: NumberTokenReader.Year };
 
@@ -135,13 +114,12 @@ internal sealed class TenureFinder(
             [
                 .. All(MostTerms, "terms", match => (TenureKind.MostTerms, match.Number("terms") ?? 1)),
                 .. All(NoSecondTerm, "", _ => (TenureKind.MostTerms, 1)),
-                .. All(FurtherTerms, "", match => (TenureKind.MostTerms, match.Words[^1].Symbol == "once" ? 2 : 3)),
+                .. All(FurtherTerms, "", match => (TenureKind.MostTerms, match.Has("once") ? 2 : 3)),
                 .. All(MostYears, "length", match => IsLongestTerm(match) ? null : (TenureKind.MostMonths, MonthsIn(match))),
                 .. All(Life, "", _ => (TenureKind.Life, 0)),
                 .. All(Term, "length", match => IsOnThePast ? null : (TenureKind.Term, MonthsIn(match))),
                 .. All(Together, "", _ => (TenureKind.Together, 0)),
                 .. All(Staggered, "", _ => (TenureKind.Staggered, 0)),
-                .. All(Seats, "seats", match => (TenureKind.Seats, match.Number("seats"))),
                 .. Interval.All(_tokens).Where(IsOfChoosing).SelectMany(Rounds),
                 .. All(Occasion, "", match => IsOfChoosing(match) ? (TenureKind.Occasion, NoticeLength.MonthsInAYear) : null),
             ];
@@ -162,11 +140,15 @@ internal sealed class TenureFinder(
         return guesses;
     }
 
+    // "The Chair may not be a director."
+    private static bool MayGiveOwnSeat(Token[] tokens) =>
+        tokens is [var holder, .., var seat] && holder.Is(WordClass.Office) && seat.Is(WordClass.Sitter);
+
     // "Three go each year" has no word that says so.
     private static bool ComesUp(Token[] tokens) =>
         Array.FindIndex(tokens, word => word.Symbol is Token.Number or Token.Share) is >= 0 and var number
         && Interval.All(tokens).FirstOrDefault() is { } interval
-        && (number == 0 || interval.Start == 0 || tokens.Has(Turnover));
+        && (number == 0 || interval.Start == 0 || tokens.Has(WordLists.Turnover));
 
     private static int? MonthsIn(PatternMatch match) =>
         match["length"] switch
@@ -177,11 +159,13 @@ internal sealed class TenureFinder(
             _ => (match.Has("two") ? 2 : 1) * NoticeLength.MonthsInAYear,
         };
 
-    // "A director must have been a member for five years."
+    // "A director must have been a member for five years", but not "have staggered terms of five years".
     private bool IsOnThePast =>
         sentence
             .Words.Zip(sentence.Words.Skip(1))
-            .Any(two => two is ({ Symbol: "have" }, { Symbol: "be" or "belonged" or "served" or "lived" }));
+            .Any(two => two is ({ Symbol: "have" }, { Symbol: "be" or [.., 'e', 'd'] }) && !WordLists.Tenure.Contains(two.Second.Symbol));
+
+    private bool SpeaksOfOneTerm => _tokens.Find("term") is { IsPlural: false } && !_tokens.Has(WordLists.Everybody);
 
     private bool IsLongestTerm(PatternMatch match) => _tokens[Math.Max(0, match.Start - 2)..match.Start].Has("term");
 
@@ -200,9 +184,7 @@ internal sealed class TenureFinder(
 
     private List<TenureFigure> FiguresAt(Token word, TenureKind kind, int value)
     {
-        var mayBePerson =
-            kind is TenureKind.MostTerms or TenureKind.MostMonths
-            || (_tokens.Find("term") is { IsPlural: false } && !_tokens.Has("each", "all"));
+        var mayBePerson = kind is TenureKind.MostTerms or TenureKind.MostMonths || SpeaksOfOneTerm;
         var figures = ownersOf(word, mayBePerson)
             .Select(body => new TenureFigure(kind, value, body, sentence) { Chooser = ChooserAt(word) })
             .ToList();
@@ -215,7 +197,7 @@ internal sealed class TenureFinder(
     private string? ChooserAt(Token word) =>
         text.Choices.Find(one => one.Statement == FigureOwners.StatementAt(sentence, word)) is { } choice
         && text.Choices.Exists(other => other.Of == choice.Of && other.By != choice.By)
-        && !_tokens.Where(one => one.Start > choice.Statement.Start && one.Start < word.Start).ToArray().Has("all", "both")
+        && !ForAll.All(_tokens).Any(all => all.Words[0].Start > choice.Statement.Start && all.Words[0].Start < word.Start)
             ? idOf(choice.By)
             : null;
 
@@ -223,11 +205,10 @@ internal sealed class TenureFinder(
     private bool IsOfChoosing(PatternMatch match) =>
         FigureOwners.StatementAt(sentence, match.Words[0]) switch
         {
-            _ when PhraseAround(match).Has(Turnover) => true,
+            _ when PhraseAround(match).Has(WordLists.Turnover) => true,
             null or { Act: Act.Choose or Act.Nominate or Act.Replace or Act.Is or Act.Has or Act.Consist } => true,
             { Verb: "meet" } meeting => meeting.Subjects.Bodies().Any(body => body.Head.Is(WordClass.Assembly) && body != text.Board),
-            { Verb: var verb } => Turnover.Contains(verb!)
-                || verb is "come" or "end" or "serve" or "sit" or "stand" or "change" or "vote" or "hold",
+            { Verb: var verb } => WordLists.Turnover.Contains(verb!) || WordLists.Holding.Contains(verb!),
         };
 
     private IEnumerable<TenureFigure> Rounds(PatternMatch match)
@@ -236,7 +217,7 @@ internal sealed class TenureFinder(
         if (Used.Contains(word) || MonthsIn(match) is not { } months)
             return [];
         var phrase = PhraseAround(match);
-        var turn = phrase.Has("vote", "majority")
+        var turn = phrase.Has(WordLists.Voting)
             ? null
             : Array.Find(phrase, one => AmountOf(one) is not null && (!Used.Contains(one) || one.Symbol != Token.Share));
         var figures = FiguresAt(word, TenureKind.Interval, months);
@@ -245,7 +226,7 @@ internal sealed class TenureFinder(
 
         Used.Add(turn);
         var hasChooser = text.Choices.Exists(one => one.Statement == FigureOwners.StatementAt(sentence, word));
-        var isChosen = hasChooser && phrase.Any(one => LinkLexicon.VerbOf(one.Symbol)?.Act == Act.Choose);
+        var isChosen = hasChooser && phrase.Any(one => one.Does(Act.Choose));
         return figures.Select(figure => figure with { Turn = AmountOf(turn), IsTurnChosen = isChosen });
     }
 

@@ -59,7 +59,7 @@ internal sealed class TenureRows
         foreach (var own in Figures.GroupBy(figure => figure.Body))
         {
             var body = Bodies.FirstOrDefault(one => idOf(one) == own.Key);
-            _readers[own.Key] = new(own.Key, [.. own], body?.IsPerson == true, body is null ? null : StatedSize(body)?.Most, cite);
+            _readers[own.Key] = new(own.Key, [.. own], body?.IsPerson == true, body is null ? null : _sizes.Of(body)?.Most, cite);
         }
     }
 
@@ -109,50 +109,25 @@ internal sealed class TenureRows
 
     private IEnumerable<Row> Sizes()
     {
-        foreach (
-            var body in Bodies.Where(body => (body.IsChosen || body == _text.Board) && body is { IsPerson: false, IsElectorate: false })
-        )
+        var holders = _onOffices.OfType<OwnSeatRow>().DistinctBy(row => row.Body).Count();
+        foreach (var body in Bodies.Where(HasSeats))
         {
-            if ((StatedSize(body) ?? CountedSize(body)) is { } size)
-                yield return size;
+            if (
+                _idOf(body) is { } id
+                && (_sizes.Of(body) ?? _sizes.OfChosen(body, sentence => RoundsIn(sentence, id), holders)) is { } size
+            )
+                yield return Sure(size.ToRow(id), size.Sentence);
         }
 
-        if (_sizes.OfMembers is var (members, sentence))
-            yield return Sure(new SizeRow(BodyIds.Members, members, members), sentence);
+        if (_sizes.OfMembers is { } members)
+            yield return Sure(members.ToRow(BodyIds.Members), members.Sentence);
     }
 
-    private SizeRow? StatedSize(NamedBody body) =>
-        _idOf(body) is not { } id ? null
-        : (_sizes.OfList(body) ?? _sizes.Of(body) ?? _sizes.OfSitters(body) ?? _sizes.OfStated(body)) is var (size, sentence)
-            ? (SizeRow)Sure(new SizeRow(id, size.Least, size.Seats), sentence)
-        : Figures.Find(figure => figure.Kind == TenureKind.Seats && figure.Body == id) is { } jotted
-            ? (SizeRow)Sure(new SizeRow(id, jotted.Value, jotted.Value), jotted.Sentence)
-        : null;
+    private bool HasSeats(NamedBody body) => (body.IsChosen || body == _text.Board) && body is { IsPerson: false, IsElectorate: false };
 
-    // "The Chair appoints nine directors", and nobody else appoints any. "Three directors each year for three years" are nine too.
-    private Row? CountedSize(NamedBody body)
-    {
-        var choices = _text.Choices.FindAll(choice => choice.Of == body && !choice.IsRefill);
-        if (
-            _idOf(body) is not { } id
-            || choices.DistinctBy(choice => choice.By).Count() != 1
-            || choices.Exists(choice => choice.IsByEachOfMany || choice.Statement.IsOptional)
-        )
-            return null;
-        var counts =
-            from sentence in _text.Sentences
-            from mention in sentence.Mentions
-            where mention is { Share: { Amount: SeatCountQualifier.Exactly, Seats: > 1 }, IsPartOf: false } && mention.Body == body
-            where choices.Exists(choice => choice.Patient == mention) || (mention.IsDefinite && !mention.Has("other", "remaining"))
-            select (Mention: mention, Sentence: sentence);
-        if (counts.FirstOrDefault() is not ({ } counted, var source) || counted.Has("additional", "further", "more", "new"))
-            return null;
-
-        var (seats, reader) = (counted.Share!.Seats, _readers.GetValueOrDefault(id));
-        if (reader?.Turn is { IsTurnChosen: true } turn && turn.Sentence == source)
-            seats *= Figures.Find(figure => figure.Kind == TenureKind.Term && figure.Body == id)!.Value / turn.Value;
-        else if (counted.Has("other", "remaining"))
-            seats += _onOffices.OfType<OwnSeatRow>().DistinctBy(row => row.Body).Count();
-        return Sure(new SizeRow(id, seats, seats), source);
-    }
+    // Three for "appoints two directors each year for three years"; null if the sentence gives no such round.
+    private int? RoundsIn(LinkSentence sentence, string body) =>
+        _readers.GetValueOrDefault(body)?.Turn is { IsTurnChosen: true } turn && turn.Sentence == sentence
+            ? Figures.Find(figure => figure.Kind == TenureKind.Term && figure.Body == body)!.Value / turn.Value
+            : null;
 }

@@ -23,8 +23,8 @@ internal sealed record UnusedWords(LinkSentence Sentence, HashSet<Token> Used, L
 
     private bool IsOnOffice =>
         Sentence.Mentions.Any(one => one.Body is { IsPerson: true } || one.Pronoun is "he" or "she" or "him" or "her")
-        && Tokens.Has("vote", "majority", "win", "need", "again", "limit")
-        && !Tokens.Has("amend", "amended", "amendment", "quorum");
+        && (Tokens.Has(WordLists.Voting) || Tokens.Has(WordLists.Repeating) || Tokens.Has("win", "need"))
+        && !Tokens.Has(WordLists.OtherVotes);
 
     private static IEnumerable<int?> NumbersIn(Row row) =>
         row switch

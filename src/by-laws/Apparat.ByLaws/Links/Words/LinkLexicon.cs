@@ -41,6 +41,9 @@ internal static class LinkLexicon
     /// <summary>The verb of which a word is any form, even the noun.</summary>
     public static LinkVerb? VerbOf(string symbol) => Verbs.GetValueOrDefault(symbol);
 
+    /// <summary>Whether a word is any form of a verb that does something.</summary>
+    public static bool Does(this Token word, Act act) => VerbOf(word.Symbol)?.Act == act;
+
     /// <summary>A quick test that spares most sentences of whole by-laws.</summary>
     public static bool MayBearOnLinks(string text) => text.AsSpan().ContainsAny(Cues);
 
