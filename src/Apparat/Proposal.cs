@@ -1,5 +1,6 @@
 using System.Diagnostics.CodeAnalysis;
 using Apparat.Documents;
+using Apparat.Documents.Proposals;
 using Apparat.English;
 using Apparat.Importing;
 
@@ -9,7 +10,7 @@ namespace Apparat;
 [Experimental(ExperimentalApi.Id)]
 public enum ProposalForm
 {
-    /// <summary>The rules as they would read.</summary>
+    /// <summary>The rules, or some of their sections, as they would read.</summary>
     WholeText,
 
     /// <summary>The rules, or some of their sections, with tracked changes or crossed-out words.</summary>
@@ -51,16 +52,14 @@ public sealed record Proposal(
         ArgumentNullException.ThrowIfNull(current);
         ArgumentNullException.ThrowIfNull(proposed);
         ArgumentOutOfRangeException.ThrowIfZero(proposed.Count);
-        if (current.Count == 0)
-            throw new DocumentException(
-                DocumentProblem.NoByLaws,
-                $"{proposed[0].FileName} has no tracked changes, so it holds only one version: name the current rules too."
-            );
+        var versions = new ProposalReader(programs, progress, cancel).Read(current, proposed);
         return new(
-            Import.ReadAll(current, programs, progress, cancel),
-            Import.ReadAll(proposed, programs, progress, cancel),
-            ProposalForm.WholeText,
-            []
+            Import.ReadRules(ImportedDocument.Of(versions.Current), cancel),
+            Import.ReadRules(ImportedDocument.Of(versions.Proposed), cancel),
+            versions.IsResolution ? ProposalForm.Resolution
+                : versions.IsRedline ? ProposalForm.Redline
+                : ProposalForm.WholeText,
+            [.. versions.Unplaced.Select(one => new UnplacedInstruction(one.Text, one.Problem))]
         );
     }
 }

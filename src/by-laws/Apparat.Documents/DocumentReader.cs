@@ -68,18 +68,13 @@ public static partial class DocumentReader
         ArgumentNullException.ThrowIfNull(files);
         ArgumentOutOfRangeException.ThrowIfZero(files.Count);
         var parts = new List<Document>();
-        foreach (var (fileName, bytes) in files)
+        foreach (var file in files)
         {
-            var extraction = new ExtractedLineCollector(fileName, cancel)
-            {
-                Programs = programs,
-                Report = share => progress?.Report((parts.Count + share) / files.Count),
-            };
-            ReadLines(bytes, fileName, extraction);
+            var extraction = ReadLines(file, ChangeView.Accepted, programs, share => progress?.Report((parts.Count + share) / files.Count), cancel);
             var foreign = EnglishDetector.FindProblem(extraction);
             if (foreign is not null && !inAnyLanguage)
                 throw foreign;
-            parts.Add(DocumentAssembler.Of(fileName, extraction) with { LanguageProblem = foreign?.Message });
+            parts.Add(DocumentAssembler.Of(DocumentOutline.Of(extraction)) with { LanguageProblem = foreign?.Message });
             if (parts.Sum(part => part.Sentences.Count()) > MostSentences)
                 throw extraction.TooLong();
         }
@@ -94,12 +89,7 @@ public static partial class DocumentReader
         CancellationToken cancel
     )
     {
-        var extraction = new ExtractedLineCollector(file.FileName, cancel)
-        {
-            Programs = programs,
-            Report = share => progress?.Report(share),
-        };
-        ReadLines(file.Bytes, file.FileName, extraction);
+        var extraction = ReadLines(file, ChangeView.Accepted, programs, share => progress?.Report(share), cancel);
         EnglishDetector.RefuseOthers(extraction);
         // In a time line, a year stands apart even where the line before it is full.
         var lines = FootnoteMarkRemover
@@ -111,10 +101,13 @@ public static partial class DocumentReader
     [GeneratedRegex("^([0-9]{1,2}[.)]? )?(1[0-9]|20)[0-9]{2}:?$", RegexOptions.ExplicitCapture, Timeout.Infinite)]
     private static partial Regex LoneYear { get; }
 
-    private static void ReadLines(byte[] bytes, string fileName, ExtractedLineCollector extraction)
+    /// <summary>The lines of one version of a file.</summary>
+    internal static ExtractedLineCollector ReadLines(DocumentSource file, ChangeView view, IDocumentPrograms? programs, Action<double> report, CancellationToken cancel)
     {
+        var (fileName, bytes) = file;
         ArgumentNullException.ThrowIfNull(bytes);
         ArgumentNullException.ThrowIfNull(fileName);
+        var extraction = new ExtractedLineCollector(fileName, cancel) { Programs = programs, Report = report, View = view };
         try
         {
             Extract(bytes, EndingOf(fileName), extraction);
@@ -132,10 +125,12 @@ public static partial class DocumentReader
                 DocumentProblem.Empty,
                 "has its text in parts that Apparat cannot read: make a new PDF of the whole document"
             );
-        if (extraction.Lines.Count == 0)
+        // A redline may be new from its first word to its last.
+        if (extraction.Lines.Count == 0 && view == ChangeView.Accepted)
             throw extraction.HasPictures
                 ? extraction.Refusal(DocumentProblem.Scan, "has pictures and no text: save it as a PDF, which Apparat can read as a scan")
                 : extraction.Refusal(DocumentProblem.Empty, "has no text: choose another file");
+        return extraction;
     }
 
     /// <summary>Reads pasted text, which may be plain, Markdown or HTML.</summary>
@@ -201,7 +196,7 @@ public static partial class DocumentReader
         if (OtherText.IsMatch(text))
             throw OtherFormat(into);
         if (ending is ".md" or ".markdown" or ".mdx")
-            MarkdownFormat.Read(TrackedChangeAccepter.Accept(text, into), into);
+            MarkdownFormat.Read(TypedChangeResolver.Resolve(text, into), into);
         else if (text.StartsWith(@"{\rtf", StringComparison.Ordinal))
             RtfFormat.Read(Encoding.UTF8.GetBytes(text), into);
         else if (ending is ".tex" || (ending is not ".rst" && text.Contains("\n\\begin{document}")))
@@ -214,7 +209,7 @@ public static partial class DocumentReader
             || text.AsSpan().Count("</p>") > 2
         )
             HtmlFormat.Read(text, into);
-        else if (TrackedChangeAccepter.Accept(text, into) is var accepted && MarkdownFormat.IsUsedIn(accepted))
+        else if (TypedChangeResolver.Resolve(text, into) is var accepted && MarkdownFormat.IsUsedIn(accepted))
             MarkdownFormat.Read(accepted, into);
         else
             PlainTextFormat.Read(accepted, into);

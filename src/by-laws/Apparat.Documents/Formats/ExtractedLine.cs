@@ -38,6 +38,9 @@ internal sealed record ExtractedLine(string Text, DocumentPlace Place, LineBreak
     /// <summary>Whether Apparat counted its number. A style sheet or a class of documents may print another.</summary>
     public bool IsCounted { get; init; }
 
+    /// <summary>Whether the figure at its start is known to be its number, even if it does not count on from the one before.</summary>
+    public bool IsNumbered { get; init; }
+
     public bool IsNote { get; init; }
 
     /// <summary>Whether it is a whole sentence that only lacks its full stop.</summary>

@@ -28,6 +28,11 @@ internal sealed class ExtractedLineCollector(string fileName, CancellationToken 
     /// <summary>Takes the share of the file that has been read.</summary>
     public required Action<double> Report { get; init; }
 
+    public ChangeView View { get; init; }
+
+    /// <summary>The marks that have turned up so far.</summary>
+    public ChangeMarks Marks { get; private set; }
+
     public bool HasPictures { get; private set; }
 
     public bool HasUnknownMarkup { get; set; }
@@ -86,8 +91,37 @@ internal sealed class ExtractedLineCollector(string fileName, CancellationToken 
             $"Some text is shown only on a condition that Apparat cannot follow: {Folded(condition)}. It was read as shown. If it is not, use the PDF."
         );
 
-    public void TellOfChanges() =>
-        Tell("The document has tracked changes or crossed-out words. Apparat reads it as if all changes were accepted.");
+    public void TellOfChanges(ChangeMarks kind = ChangeMarks.Struck)
+    {
+        Marks |= kind;
+        if (View == ChangeView.Accepted)
+            Tell("The document has tracked changes or crossed-out words. Apparat reads it as if all changes were accepted.");
+    }
+
+    /// <summary>Takes note of how some words are marked.</summary>
+    public void Observe(TextAppearance look)
+    {
+        if (look.HasFlag(TextAppearance.Struck))
+            TellOfChanges();
+        else if (look.HasFlag(TextAppearance.Inserted))
+            Marks |= ChangeMarks.Inserted;
+        else if (look.HasFlag(TextAppearance.Underlined))
+            Marks |= ChangeMarks.Underlined;
+    }
+
+    /// <summary>Whether words with this look belong only to the other version.</summary>
+    public bool Drops(TextAppearance look) =>
+        View switch
+        {
+            ChangeView.Accepted => look.HasFlag(TextAppearance.Struck),
+            ChangeView.Rejected => look.HasFlag(TextAppearance.Inserted),
+            _ => look.HasFlag(TextAppearance.Underlined) && !look.HasFlag(TextAppearance.Struck),
+        };
+
+    public bool Prints(TextAppearance look) => !look.HasFlag(TextAppearance.Hidden) && !Drops(look);
+
+    /// <summary>Whether a sign follows its word without a space, even where a space stood before dropped words.</summary>
+    public static bool Clings(char sign) => sign is '.' or ',' or ';' or ':' or ')';
 
     /// <summary>Takes note of a picture in a word processor's file. A large one may be a scanned page.</summary>
     public void AddPicture(double? widthInInches, double? heightInInches)
@@ -143,7 +177,18 @@ internal sealed class ExtractedLineCollector(string fileName, CancellationToken 
         if (!text.Contains(Stroke))
             return text;
         TellOfChanges();
-        return string.Concat(text.Where((sign, i) => sign != Stroke && text.AsSpan(i + 1) is not [Stroke, ..]));
+        if (View != ChangeView.Accepted)
+            return text.Replace($"{Stroke}", "");
+        var kept = new System.Text.StringBuilder();
+        for (var i = 0; i < text.Length; i++)
+        {
+            if (text[i] == Stroke || text.AsSpan(i + 1) is [Stroke, ..])
+                continue;
+            while (i > 0 && text[i - 1] == Stroke && Clings(text[i]) && kept is [.., ' '])
+                kept.Length--;
+            kept.Append(text[i]);
+        }
+        return kept.ToString();
     }
 
     private static string Typed(System.Text.Rune sign) =>

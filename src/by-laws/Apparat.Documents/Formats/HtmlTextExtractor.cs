@@ -106,10 +106,9 @@ internal sealed partial class HtmlTextExtractor(
             return (node as IText)?.Data ?? "";
         var text = element.LocalName is "br" ? "\n" : string.Concat(element.ChildNodes.Select(Preformatted));
         var look = styles.LookOf(element, TextAppearance.Plain);
-        if ((look & TextAppearance.Unprinted) == TextAppearance.Plain)
+        into.Observe(look);
+        if (into.Prints(look))
             return look.HasFlag(TextAppearance.Raised) ? FootnoteMarkRemover.Raised(text) : text;
-        if (look.HasFlag(TextAppearance.Struck))
-            into.TellOfChanges();
         return new('\n', text.AsSpan().Count('\n'));
     }
 
@@ -150,8 +149,9 @@ internal sealed partial class HtmlTextExtractor(
             case "a" when writer.HeadingLevel > 0 && element.TextContent.Trim() is "¶" or "#" or "🔗":
             case not null when notes.TakeMark(element) || element.GetAttribute("role") is "navigation" || tabs.Contains(element):
                 break;
-            case not null when look.HasFlag(TextAppearance.Struck):
-                into.TellOfChanges();
+            case not null when into.Drops(look):
+                into.Observe(look);
+                writer.Drop();
                 break;
             case not null when look.HasFlag(TextAppearance.Hidden):
                 if (ExtractedLineCollector.Folded(element.TextContent) is var words && SoundsLikeARule.IsMatch(words))

@@ -15,6 +15,7 @@ internal sealed class LineWriter(ExtractedLineCollector into)
     private readonly List<(int At, string What)> ornaments = [];
     private readonly TableRowInterpreter table = new(into);
     private bool boldEnded;
+    private bool followsDropped;
     private LineBreakKind gap = LineBreakKind.Paragraph;
     private string label = "";
     private int labelIndent;
@@ -52,11 +53,10 @@ internal sealed class LineWriter(ExtractedLineCollector into)
             throw into.TooLong();
         if (words.Length == 0 || look.HasFlag(TextAppearance.Hidden))
             return;
-        if (look.HasFlag(TextAppearance.Struck))
-        {
-            if (!string.IsNullOrWhiteSpace(words))
-                into.TellOfChanges();
-        }
+        if (!string.IsNullOrWhiteSpace(words))
+            into.Observe(look);
+        if (into.Drops(look))
+            Drop();
         else if (look.HasFlag(TextAppearance.Raised))
             raised.Append(words);
         else
@@ -66,10 +66,13 @@ internal sealed class LineWriter(ExtractedLineCollector into)
         }
     }
 
+    /// <summary>Takes note that words of the other version stand here.</summary>
+    public void Drop() => followsDropped = true;
+
     /// <summary>Writes what a formula or a field prints, apart from a number before it. Without words, it is named as not read.</summary>
     public void Insert(string what, string? words, TextAppearance look)
     {
-        if ((look & TextAppearance.Unprinted) != TextAppearance.Plain)
+        if (!into.Prints(look))
             return;
         EndRaised();
         Write(
@@ -82,7 +85,7 @@ internal sealed class LineWriter(ExtractedLineCollector into)
     /// <summary>Takes note of a picture or the like. It is named as not read if it turns out to stand inside a sentence.</summary>
     public void Ornament(string what, TextAppearance look)
     {
-        if ((look & TextAppearance.Unprinted) == TextAppearance.Plain && !(ornaments is [.., var last] && last.At == text.Length))
+        if (into.Prints(look) && !(ornaments is [.., var last] && last.At == text.Length))
             ornaments.Add((text.Length, what));
     }
 
@@ -139,6 +142,9 @@ internal sealed class LineWriter(ExtractedLineCollector into)
                 return;
             startLine = LineNumber;
         }
+        while (followsDropped && !isBlank && ExtractedLineCollector.Clings(words[0]) && text is [_, .., ' '])
+            text.Length--;
+        followsDropped = false;
         text.Append(words);
         if (!boldEnded && (isBold || isBlank))
             bold.Append(words);

@@ -25,7 +25,7 @@ internal sealed partial class MarkdownFormat(
     private static partial Regex PandocAnchor { get; }
 
     [GeneratedRegex(
-        @"\A# |^#{2,3} |^<!--|~~\w[^~]{0,2000}~~|</(s|del|strike)>|^([-*0-9.]{1,5} )?(\*\*[\w(§][^*\n]{0,200}\*\*|__[A-Z0-9(§][^_\n]{0,200}__(?!_))",
+        @"\A# |^#{2,3} |^<!--|~~\w[^~]{0,2000}~~|</(s|del|strike|ins)>|^([-*0-9.]{1,5} )?(\*\*[\w(§][^*\n]{0,200}\*\*|__[A-Z0-9(§][^_\n]{0,200}__(?!_))",
         RegexOptions.Multiline | RegexOptions.ExplicitCapture,
         Timeout.Infinite
     )]
@@ -136,7 +136,7 @@ internal sealed partial class MarkdownFormat(
         {
             // Some writers type "1." on every item; others skip the number of a repealed clause.
             number = Math.Max(number + 1, item.Order);
-            if ((tags.Look & TextAppearance.Unprinted) == TextAppearance.Plain)
+            if (into.Prints(tags.Look))
                 writer.Label(
                     list.IsOrdered ? ClauseNumerals.Write(number, NumeralStyle.Decimal) + list.OrderedDelimiter : ExtractedLine.Bullet
                 );

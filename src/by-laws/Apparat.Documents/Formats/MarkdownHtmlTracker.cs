@@ -15,7 +15,7 @@ internal sealed partial class MarkdownHtmlTracker(string text, HtmlStyles styles
     public TextAppearance Look => open is [.., var last] ? last.Look : TextAppearance.Plain;
 
     [GeneratedRegex(
-        @"</?(?<name>del|s|strike|sup|span|font|div|section|p|em|i|b|strong|u|mark|small)(\s[^<>]{0,1000})?>",
+        @"</?(?<name>del|ins|s|strike|sup|span|font|div|section|p|em|i|b|strong|u|mark|small)(\s[^<>]{0,1000})?>",
         RegexOptions.IgnoreCase | RegexOptions.ExplicitCapture,
         Timeout.Infinite
     )]

@@ -3,7 +3,7 @@ using Apparat.Documents.Structure;
 
 namespace Apparat.Documents.Formats;
 
-/// <summary>An OpenDocument text as it prints with all tracked changes accepted, without headers, footers and comments.</summary>
+/// <summary>An OpenDocument text as it prints with all tracked changes accepted or all rejected, without headers, footers and comments.</summary>
 internal sealed class OdtFormat(ExtractedLineCollector into, OdtStyles styles, Func<string, OfficeXmlElement> load)
 {
     private const int LettersPerInch = 13;
@@ -22,8 +22,14 @@ internal sealed class OdtFormat(ExtractedLineCollector into, OdtStyles styles, F
     private readonly Dictionary<string, OdtListNumbering> listsById = [];
     private readonly Dictionary<string, OdtListNumbering> listsByStyle = [];
     private readonly Queue<OfficeXmlElement> frames = [];
-    private readonly HashSet<string?> deletions = [];
-    private readonly HashSet<string?> openDeletions = [];
+    private readonly Dictionary<string, OfficeXmlElement> changes = [];
+    private readonly HashSet<string?> openDropped = [];
+
+    // The next number of the list that is being written.
+    private Func<string>? nextLabel;
+
+    // A rejected insertion takes with it the ends of paragraphs that it holds.
+    private bool JoinsParagraphs => openDropped.Count > 0 && into.View != ChangeView.Accepted;
 
     public static void Read(ZipArchive zip, ExtractedLineCollector into)
     {
@@ -51,7 +57,7 @@ internal sealed class OdtFormat(ExtractedLineCollector into, OdtStyles styles, F
                 break;
             case "h" when block.Attribute("is-list-header") is not "true" && styles.ListNameOf(block) is null or "Outline":
                 var start = block.Number("start-value") ?? (block.Attribute("restart-numbering") is "true" ? 1 : null);
-                WriteParagraph(block, outline.Next(block.Number("outline-level") - 1 ?? 0, start), listIndent: null);
+                WriteParagraph(block, JoinsParagraphs ? "" : outline.Next(block.Number("outline-level") - 1 ?? 0, start), listIndent: null);
                 break;
             case "p" or "h":
                 WriteParagraph(block, "", listIndent: null);
@@ -70,16 +76,18 @@ internal sealed class OdtFormat(ExtractedLineCollector into, OdtStyles styles, F
                 writer.Row(block.All("table-cell"), WriteBlocks);
                 break;
             case "tracked-changes" when block["changed-region"] is not null:
-                into.TellOfChanges();
-                deletions.UnionWith(
-                    block.Children.Where(change => change["deletion"] is not null).Select(change => change.Attribute("id"))
-                );
+                into.TellOfChanges(ChangeMarks.Tracked);
+                foreach (var (id, change) in block.Index("changed-region", "id"))
+                    changes[id] = change;
                 break;
-            case "change-start" when deletions.Contains(block.Attribute("change-id")):
-                openDeletions.Add(block.Attribute("change-id"));
+            case "change-start" when (ChangeAt(block)?[into.View == ChangeView.Accepted ? "deletion" : "insertion"]) is not null:
+                openDropped.Add(block.Attribute("change-id"));
                 break;
             case "change-end":
-                openDeletions.Remove(block.Attribute("change-id"));
+                openDropped.Remove(block.Attribute("change-id"));
+                break;
+            case "change" when into.View != ChangeView.Accepted && changes.Remove(block.Attribute("change-id") ?? "", out var made):
+                WriteDeleted(made["deletion"]);
                 break;
             case "frame" when block["image"] is not null:
                 into.AddPicture(OdtStyles.Inches(block.Attribute("width")), OdtStyles.Inches(block.Attribute("height")));
@@ -91,6 +99,30 @@ internal sealed class OdtFormat(ExtractedLineCollector into, OdtStyles styles, F
             default:
                 WriteBlocks(block);
                 break;
+        }
+    }
+
+    private OfficeXmlElement? ChangeAt(OfficeXmlElement mark) => changes.GetValueOrDefault(mark.Attribute("change-id") ?? "");
+
+    private static IEnumerable<OfficeXmlElement> ParagraphsIn(OfficeXmlElement? element) =>
+        element?.Name switch
+        {
+            null or "change-info" => [],
+            "p" or "h" => [element],
+            _ => element.Children.SelectMany(ParagraphsIn),
+        };
+
+    // Deleted text is kept apart from its place. Its first paragraph goes on from the words before it, and its last runs into those after.
+    private void WriteDeleted(OfficeXmlElement? deletion)
+    {
+        foreach (var (index, paragraph) in ParagraphsIn(deletion).Index())
+        {
+            if (index > 0)
+            {
+                writer.End();
+                writer.Label(nextLabel?.Invoke() ?? "");
+            }
+            WriteWords(paragraph, TextAppearance.Plain);
         }
     }
 
@@ -143,7 +175,11 @@ internal sealed class OdtFormat(ExtractedLineCollector into, OdtStyles styles, F
                 if (block.Name is "list")
                     WriteList(block, list, depth + 1);
                 else
-                    WriteParagraph(block, isNumbered ? list.Next(depth, item.Number("start-value")) : "", list.Margins(depth));
+                {
+                    nextLabel = () => list.Next(depth, null);
+                    WriteParagraph(block, isNumbered && !JoinsParagraphs ? list.Next(depth, item.Number("start-value")) : "", list.Margins(depth));
+                    nextLabel = null;
+                }
                 isNumbered = false;
             }
         }
@@ -162,7 +198,8 @@ internal sealed class OdtFormat(ExtractedLineCollector into, OdtStyles styles, F
             : 0;
         writer.Label(label);
         WriteWords(paragraph, TextAppearance.Plain);
-        writer.End();
+        if (!JoinsParagraphs)
+            writer.End();
         var beside = frames.ToList();
         frames.Clear();
         beside.ForEach(WriteBlock);
@@ -173,7 +210,7 @@ internal sealed class OdtFormat(ExtractedLineCollector into, OdtStyles styles, F
         var own = styles.LookOf(parent, outer);
         foreach (var part in parent.Children)
         {
-            var look = openDeletions.Count > 0 ? TextAppearance.Struck : own;
+            var look = openDropped.Count > 0 ? TextAppearance.Hidden : own;
             switch (part.Name)
             {
                 case "":
@@ -195,7 +232,7 @@ internal sealed class OdtFormat(ExtractedLineCollector into, OdtStyles styles, F
                     var isObject = (part["object"] ?? part["object-ole"]) is not null;
                     if (isObject || part.Attribute("anchor-type") is "as-char")
                         writer.Ornament(isObject ? "embedded object" : "picture", look);
-                    if ((look & TextAppearance.Unprinted) == TextAppearance.Plain)
+                    if (into.Prints(look))
                         frames.Enqueue(part);
                     break;
                 case "hidden-text":
@@ -211,7 +248,7 @@ internal sealed class OdtFormat(ExtractedLineCollector into, OdtStyles styles, F
                 case "bookmark" or "bookmark-start":
                     writer.Anchor ??= part.Attribute("name");
                     break;
-                case "change-start" or "change-end":
+                case "change" or "change-start" or "change-end":
                     WriteBlock(part);
                     break;
                 case not ("annotation" or "number" or "note-ref" or "hidden-paragraph" or "script" or "ruby-text" or "title" or "desc"):

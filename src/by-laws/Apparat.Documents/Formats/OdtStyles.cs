@@ -46,6 +46,7 @@ internal sealed class OdtStyles(OfficeXmlElement content, OfficeXmlElement commo
         return outer
             .With(TextAppearance.Bold, Is("font-weight", weight => weight is "bold" or [>= '6' and <= '9', '0', '0']))
             .With(TextAppearance.Struck, Is("text-line-through-style", line => line is not "none"))
+            .With(TextAppearance.Underlined, element.Name is "a" ? false : Is("text-underline-style", line => line is not "none"))
             .With(
                 TextAppearance.Raised,
                 Is("text-position", height => height is ['s', 'u', 'p', ..] or [>= '2' and <= '9', >= '0' and <= '9', ..])

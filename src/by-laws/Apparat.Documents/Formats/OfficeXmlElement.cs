@@ -73,7 +73,7 @@ internal sealed class OfficeXmlElement(string name)
                 into.CountUnpacked(Overhead);
                 (open.Peek().children ??= []).Add(new("") { Text = xml.Value });
             }
-            else if (open.Peek() is { Name: "t" or "instrText" } text)
+            else if (open.Peek() is { Name: "t" or "delText" or "instrText" } text)
             {
                 into.CountUnpacked(text.Text.Length);
                 text.Text += xml.Value;

@@ -49,7 +49,7 @@ internal static class PdfFormat
             foreach (var page in pdf.GetPages())
             {
                 into.CountUnpacked(page.Letters.Count);
-                pages.Add(PdfLayout.Lines(PdfPageGlyphs.Of(page, PdfAnnotations.Of(pdf, page), scale: 1), page.Number, into));
+                pages.Add(PdfLayout.Lines(PdfPageGlyphs.Of(page, PdfAnnotations.Of(pdf, page), scale: 1, into), page.Number, into));
                 scans.Inspect(page, pages[^1]);
                 into.Report((double)(page.Number - scans.Count) / pdf.NumberOfPages);
             }

@@ -40,8 +40,8 @@ internal static class PdfLayout
                 && !own.Exists(line => Structure.ProseHeuristics.HasVerb(line.Text))
             )
                 continue;
-            if (sheet.HasChanges)
-                into.TellOfChanges();
+            foreach (var look in sheet.Looks)
+                into.Observe(look);
             lines.AddRange(own);
         }
         return lines;

@@ -10,6 +10,9 @@ internal sealed record Glyph(string Text, double Left, double Right, double Y, d
 
     public bool IsCrossedBy(PdfRectangle box) =>
         box.Top > Y + (0.18 * Size) && box.Bottom < Y + (0.42 * Size) && 2 * box.Left < Left + Right && 2 * box.Right > Left + Right;
+
+    public bool IsUnderlinedBy(PdfRectangle rule) =>
+        rule.Top < Y + (0.05 * Size) && rule.Bottom > Y - (0.3 * Size) && 2 * rule.Left < Left + Right && 2 * rule.Right > Left + Right;
 }
 
 /// <summary>The letters of a page that run in one direction, turned so that their lines are level.</summary>
@@ -56,9 +59,10 @@ internal sealed class PdfPageGlyphs
 
     public bool IsRecognised { get; }
 
-    public bool HasChanges { get; private set; }
+    /// <summary>The ways in which its letters are marked.</summary>
+    public HashSet<TextAppearance> Looks { get; } = [];
 
-    public static IEnumerable<PdfPageGlyphs> Of(Page page, PdfAnnotations markings, double scale)
+    public static IEnumerable<PdfPageGlyphs> Of(Page page, PdfAnnotations markings, double scale, ExtractedLineCollector into)
     {
         var last = 0;
         var directions = page.Letters.Where(letter => !IsDirectionMark(letter)).ToLookup(letter => last = Direction(letter) ?? last);
@@ -66,7 +70,7 @@ internal sealed class PdfPageGlyphs
         foreach (var degrees in directions.Select(same => same.Key).Prepend(main).Distinct())
         {
             var sheet = new PdfPageGlyphs(page, [.. directions[degrees]], degrees, scale) { IsMain = degrees == main };
-            sheet.Strike(page, markings);
+            sheet.Strike(page, markings, into);
             if (sheet.IsMain)
                 markings.Filled.ForEach(filled => sheet.Fill(sheet.Upright(filled.Corners), filled.Text));
             yield return sheet;
@@ -137,7 +141,7 @@ internal sealed class PdfPageGlyphs
         return evened;
     }
 
-    private void Strike(Page page, PdfAnnotations markings)
+    private void Strike(Page page, PdfAnnotations markings, ExtractedLineCollector into)
     {
         var shapes = page
             .Paths.Select(path => path.GetBoundingRectangle())
@@ -151,13 +155,34 @@ internal sealed class PdfPageGlyphs
             .Concat(markings.Struck.Take(MostShapes).Select(Upright))
             .ToList();
         rules.RemoveAll(JoinsFraction);
+        var underlines = rules.FindAll(IsUnderline);
         for (var i = 0; i < Glyphs.Count && rules.Count > 0; i++)
         {
-            if (!rules.Exists(Glyphs[i].IsCrossedBy))
-                continue;
-            HasChanges |= !Glyphs[i].IsSpace;
-            Glyphs[i] = Glyphs[i] with { Text = "" };
+            var look =
+                rules.Exists(Glyphs[i].IsCrossedBy) ? TextAppearance.Struck
+                : underlines.Exists(Glyphs[i].IsUnderlinedBy) ? TextAppearance.Underlined
+                : TextAppearance.Plain;
+            if (!Glyphs[i].IsSpace)
+                Looks.Add(look);
+            if (into.Drops(look))
+                Glyphs[i] = Glyphs[i] with { Text = "" };
+            else if (Glyphs[i].Text is [var sign] && ExtractedLineCollector.Clings(sign))
+                CloseGapBefore(i);
         }
+    }
+
+    // The border of a table runs on beyond the words above it.
+    private bool IsUnderline(PdfRectangle rule) =>
+        Glyphs.FindAll(glyph => glyph.IsUnderlinedBy(rule)) is [var first, ..] above
+        && above.Min(glyph => glyph.Left) - rule.Left < first.Size / 2
+        && rule.Right - above.Max(glyph => glyph.Right) < first.Size / 2;
+
+    private void CloseGapBefore(int sign)
+    {
+        if (sign == 0 || Glyphs[sign - 1].Text.Length > 0)
+            return;
+        for (var i = sign - 1; i > 0 && Glyphs[i].Y == Glyphs[i - 1].Y && (Glyphs[i].IsSpace || Glyphs[i].Text.Length == 0); i--)
+            Glyphs[i] = Glyphs[i] with { Text = "", Left = Math.Min(Glyphs[i].Left, Glyphs[i - 1].Right) };
     }
 
     /// <summary>If a rule is the bar between two numbers, puts the fraction in their place, on the line of the words around it.</summary>

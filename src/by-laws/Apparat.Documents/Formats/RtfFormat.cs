@@ -2,7 +2,7 @@ using Apparat.Documents.Structure;
 
 namespace Apparat.Documents.Formats;
 
-/// <summary>Rich Text as it prints with all tracked changes accepted.</summary>
+/// <summary>Rich Text as it prints with all tracked changes accepted or all rejected.</summary>
 internal sealed class RtfFormat(RtfTokenizer input, ExtractedLineCollector into)
 {
     private const int TwipsPerLetter = 110;
@@ -40,10 +40,9 @@ internal sealed class RtfFormat(RtfTokenizer input, ExtractedLineCollector into)
     // The instruction of the open field, until its result turns up.
     private string instruction = "";
 
-    private TextAppearance Look =>
-        group.IsDeleted ? TextAppearance.Struck
-        : contentsStyles.Contains(group.Style) && group.Text is null ? TextAppearance.Hidden
-        : group.Look;
+    private bool IsDropped => into.View == ChangeView.Accepted ? group.IsDeleted : group.IsInserted;
+
+    private TextAppearance Look => IsDropped || (contentsStyles.Contains(group.Style) && group.Text is null) ? TextAppearance.Hidden : group.Look;
 
     public static void Read(byte[] bytes, ExtractedLineCollector into) => new RtfFormat(new(bytes, into), into).Read();
 
@@ -112,8 +111,9 @@ internal sealed class RtfFormat(RtfTokenizer input, ExtractedLineCollector into)
             case "cell" or "row" when group.Text is null:
                 EndCell(endsRow: word is "row");
                 break;
-            case "revised":
-                into.TellOfChanges();
+            case "revised" or "deleted" when number != 0:
+                into.TellOfChanges(ChangeMarks.Tracked);
+                group = group.With(word, number);
                 break;
             case "outlinelevel" when group.Destination is "stylesheet" && number is >= 0 and < 9:
                 styleLevels[group.Style] = number.Value + 2;
@@ -140,7 +140,7 @@ internal sealed class RtfFormat(RtfTokenizer input, ExtractedLineCollector into)
             writer.Write(text, Look);
             instruction = text.Length > 0 ? "" : instruction;
         }
-        else if (group.Destination is not "pict" && (Look & TextAppearance.Unprinted) == TextAppearance.Plain)
+        else if (group.Destination is not "pict" && into.Prints(Look))
             group.Text.Append(group.Text.Length < ExtractedLineCollector.MostLetters ? text : throw into.TooLong());
     }
 
@@ -156,7 +156,7 @@ internal sealed class RtfFormat(RtfTokenizer input, ExtractedLineCollector into)
 
     private void End(LineBreakKind gap)
     {
-        if (group.Text is not null || group.IsDeleted)
+        if (group.Text is not null || IsDropped)
         {
             group.Text?.Append('\n');
             return;

@@ -14,6 +14,7 @@ internal record struct RtfGroup
 
     public TextAppearance Look { get; init; }
     public bool IsDeleted { get; init; }
+    public bool IsInserted { get; init; }
 
     /// <summary>Null for the document's default font.</summary>
     public int? Font { get; init; }
@@ -34,7 +35,7 @@ internal record struct RtfGroup
         {
             "field" => this with { IsField = true },
             "uc" => this with { Substitutes = Math.Max(0, number ?? 1) },
-            "plain" => this with { Look = TextAppearance.Plain, IsDeleted = false, Font = null },
+            "plain" => this with { Look = TextAppearance.Plain, IsDeleted = false, IsInserted = false, Font = null },
             "f" => this with { Font = number },
             "b" => this with { Look = Look.With(TextAppearance.Bold, number != 0) },
             "strike" or "striked" => this with { Look = Look.With(TextAppearance.Struck, number != 0) },
@@ -43,6 +44,9 @@ internal record struct RtfGroup
             "up" => this with { Look = Look.With(TextAppearance.Raised, number is null or >= 6) },
             "sub" or "nosupersub" => this with { Look = Look & ~TextAppearance.Raised },
             "deleted" => this with { IsDeleted = number != 0 },
+            "revised" => this with { IsInserted = number != 0 },
+            "ul" or "uldb" => this with { Look = Look.With(TextAppearance.Underlined, number != 0 && !IsField) },
+            "ulnone" => this with { Look = Look & ~TextAppearance.Underlined },
             "pard" => this with { Style = 0, OutlineLevel = null, List = 0, ListLevel = 0, Left = 0, FirstLine = 0 },
             "ls" => this with { List = number ?? 0 },
             "ilvl" => this with { ListLevel = number ?? 0 },

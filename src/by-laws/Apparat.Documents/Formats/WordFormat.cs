@@ -3,7 +3,7 @@ using System.Text;
 
 namespace Apparat.Documents.Formats;
 
-/// <summary>A .docx file as it prints with all tracked changes accepted, without headers, footers and comments.</summary>
+/// <summary>A .docx file as it prints with all tracked changes accepted or all rejected, without headers, footers and comments.</summary>
 internal sealed class WordFormat(ExtractedLineCollector into, Dictionary<string, OfficeXmlElement> styles, WordNumbering numbering)
 {
     private const int TwipsPerLetter = 110;
@@ -53,6 +53,18 @@ internal sealed class WordFormat(ExtractedLineCollector into, Dictionary<string,
 
     private List<OfficeXmlElement> Lineage(string? styleId) => WordStyles.Lineage(styleId, styles, style => style["basedOn"]?.Value);
 
+    // Whether it is a tracked change whose content belongs only to the other version.
+    private bool IsDropped(OfficeXmlElement element)
+    {
+        if (element.Name is not ("ins" or "del" or "moveFrom" or "moveTo"))
+            return false;
+        into.TellOfChanges(ChangeMarks.Tracked);
+        return (element.Name is "del" or "moveFrom") == (into.View == ChangeView.Accepted);
+    }
+
+    private OfficeXmlElement? PropertiesOf(OfficeXmlElement paragraph) =>
+        (into.View == ChangeView.Accepted ? null : paragraph["pPr"]?["pPrChange"]?["pPr"]) ?? paragraph["pPr"];
+
     private void WriteBlocks(OfficeXmlElement parent)
     {
         // The words of a paragraph whose end was deleted become the start of the next.
@@ -62,17 +74,15 @@ internal sealed class WordFormat(ExtractedLineCollector into, Dictionary<string,
             into.Cancel.ThrowIfCancellationRequested();
             switch (block.Name)
             {
-                case "p" when (block["pPr"]?["rPr"]) is { } end && (end["del"] ?? end["moveFrom"]) is not null:
-                    into.TellOfChanges();
+                case "p" when (block["pPr"]?["rPr"]) is { } end && end.Children.Any(IsDropped):
                     joined.Add(block);
                     break;
                 case "p":
-                    WriteParagraph(block["pPr"], [.. joined, block]);
+                    WriteParagraph(PropertiesOf(block), [.. joined, block]);
                     joined.Clear();
                     break;
-                case "del" or "moveFrom":
-                case "tr" when (block["trPr"]?["del"]) is not null:
-                    into.TellOfChanges();
+                case not null when IsDropped(block):
+                case "tr" when block["trPr"]?.Children.Any(IsDropped) == true:
                     break;
                 case "tr":
                     writer.Row(block.Children, WriteBlocks);
@@ -124,10 +134,10 @@ internal sealed class WordFormat(ExtractedLineCollector into, Dictionary<string,
     {
         foreach (var part in parent.Children)
         {
-            if (part.Name is "ins" or "del" or "moveFrom" or "moveTo")
-                into.TellOfChanges();
+            if (IsDropped(part))
+                continue;
             if (part.Name is "r")
-                WriteRun(part, paragraphStyles);
+                WriteRun(part, paragraphStyles, isLink: parent.Name is "hyperlink");
             else if (part.Name is "txbxContent")
                 textBoxes.Enqueue(part);
             else if (part.Name is "fldSimple" && !HasText(part))
@@ -138,12 +148,12 @@ internal sealed class WordFormat(ExtractedLineCollector into, Dictionary<string,
                 into.AddPicture(size.Number("cx") / UnitsPerInch, size.Number("cy") / UnitsPerInch);
             else if (part.Name is "bookmarkStart")
                 writer.Anchor ??= part.Attribute("name");
-            else if (part.Name is not ("pPr" or "del" or "moveFrom" or "Fallback"))
+            else if (part.Name is not ("pPr" or "Fallback"))
                 WriteRuns(part, paragraphStyles);
         }
     }
 
-    private void WriteRun(OfficeXmlElement run, List<OfficeXmlElement> paragraphStyles)
+    private void WriteRun(OfficeXmlElement run, List<OfficeXmlElement> paragraphStyles, bool isLink)
     {
         List<OfficeXmlElement?> properties =
         [
@@ -151,11 +161,14 @@ internal sealed class WordFormat(ExtractedLineCollector into, Dictionary<string,
             .. Lineage(run["rPr"]?["rStyle"]?.Value).Concat(paragraphStyles).Select(style => style["rPr"]),
         ];
         var look = WordStyles.LookOfRun(name => First(properties, name) is { } set ? set.Value ?? "" : null);
+        // A style underlines links and headings. People who mark new words do it by hand.
+        if (run["rPr"]?["u"] is { Value: not "none" } && !isLink)
+            look |= TextAppearance.Underlined;
         foreach (var part in run.Children)
         {
             switch (part.Name)
             {
-                case "t":
+                case "t" or "delText":
                     writer.Write(part.Text, look);
                     // A field that has its result needs no more.
                     if (part.Text.Length > 0)
@@ -181,7 +194,7 @@ internal sealed class WordFormat(ExtractedLineCollector into, Dictionary<string,
                     fields.Write(instruction.Replace("FORMDROPDOWN", "").ToString(), outlineLevel, writer, look);
                     instruction.Clear();
                     break;
-                case not null when (look & TextAppearance.Unprinted) != TextAppearance.Plain:
+                case not null when !into.Prints(look):
                     break;
                 case "tab" or "ptab":
                     writer.Write("\t");

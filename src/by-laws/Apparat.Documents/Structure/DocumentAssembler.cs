@@ -2,7 +2,7 @@ using Apparat.Documents.Formats;
 
 namespace Apparat.Documents.Structure;
 
-/// <summary>Makes the finished document from the lines of any format.</summary>
+/// <summary>Makes the finished document from its outline.</summary>
 internal static class DocumentAssembler
 {
     private const int TitleWithin = 8;
@@ -11,20 +11,9 @@ internal static class DocumentAssembler
         "bylaws by-laws bye-laws byelaws constitution statutes rules charter articles governance"
     );
 
-    public static Document Of(string fileName, ExtractedLineCollector extraction)
+    public static Document Of(DocumentOutline outline)
     {
-        OcrNumeralRepairer.Mend(extraction.Lines, extraction.RecognisedPages);
-        HeadingAndNumberSwapper.Mend(extraction.Lines);
-        var lines = TableOfContentsRemover.Without(FootnoteMarkRemover.Without(LineNumberRemover.Without(extraction.Lines)));
-        var paragraphs = ParagraphJoiner.Of(TypedRuleMarker.Mark(lines)).Take(DocumentReader.MostSentences + 1).ToList();
-        if (paragraphs.Count > DocumentReader.MostSentences)
-            throw extraction.TooLong();
-        var outline = new OutlineBuilder(DivisionHierarchy.In(paragraphs));
-        foreach (var (index, paragraph) in paragraphs.Index())
-        {
-            extraction.Cancel.ThrowIfCancellationRequested();
-            outline.Add(paragraph, paragraphs.Skip(index + 1));
-        }
+        var (extraction, fileName) = (outline.Source, outline.Source.FileName);
         var citations = new CitationAssigner(outline.Sections);
         var divisions = DivisionsOf(outline.Sections);
         var lastSentences = new Dictionary<PlacedText, DocumentSentence>();
@@ -81,10 +70,9 @@ internal static class DocumentAssembler
                 }
             );
         }
-        TellOfAsides(clauses, extraction);
         return new(fileName, Title(outline) ?? ExtractedLineCollector.Folded(Path.GetFileNameWithoutExtension(fileName)), clauses)
         {
-            Notices = extraction.Notices,
+            Notices = [.. extraction.Notices, .. NoticesOfAsides(clauses)],
             Unread = extraction.Unread,
             HasUnknownMarkup = extraction.HasUnknownMarkup,
             Divisions = [.. divisions.Values],
@@ -118,19 +106,13 @@ internal static class DocumentAssembler
         section.Path.Select(divisions.GetValueOrDefault).FirstOrDefault(division => division is not null);
 
     // Words alone decide this, so the user gets the chance to disagree.
-    private static void TellOfAsides(List<DocumentClause> clauses, ExtractedLineCollector extraction)
-    {
-        foreach (
-            var alike in clauses
-                .Where(c => c.Aside is not (null or NonRuleTextMarker.Note) && ProseHeuristics.HasVerb(c.Text))
-                .GroupBy(c => c.Aside)
-        )
-            extraction.Tell(
-                $"Text that the document marks as {alike.Key} was set aside: {ProseHeuristics.Beginnings([.. alike.Select(c => c.Text)])}."
-            );
-    }
+    private static IEnumerable<string> NoticesOfAsides(List<DocumentClause> clauses) =>
+        clauses
+            .Where(c => c.Aside is not (null or NonRuleTextMarker.Note) && ProseHeuristics.HasVerb(c.Text))
+            .GroupBy(c => c.Aside)
+            .Select(alike => $"Text that the document marks as {alike.Key} was set aside: {ProseHeuristics.Beginnings([.. alike.Select(c => c.Text)])}.");
 
-    private static string? Title(OutlineBuilder outline)
+    public static string? Title(DocumentOutline outline)
     {
         var front = outline
             .Entries.Where(e => !(e.IsHeading && e.Section.IsRunIn))

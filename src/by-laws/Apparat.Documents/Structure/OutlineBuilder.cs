@@ -98,6 +98,7 @@ internal sealed partial class OutlineBuilder(Dictionary<string, double> ranks)
         )
         {
             var isGlued = passage.Text.AsSpan(0, label.Length) is [.., not ' '];
+            var offset = passage.Offset;
             passage = passage.From(label.Length);
             // "4(b)" repeats the number of "4(a)".
             if (
@@ -106,7 +107,8 @@ internal sealed partial class OutlineBuilder(Dictionary<string, double> ranks)
                 && current.Path.Any(s => (s.Label?.Word, s.Label?.Numeral) == (label.Word, label.Numeral))
             )
                 continue;
-            if (!label.IsBullet || NumberingLabel.Read(passage.Text) is null)
+            if (label.IsBullet && NumberingLabel.Read(passage.Text) is not null)
+                continue;
                 Open(
                     ParentSectionFinder.Numbered(
                         current,
@@ -120,6 +122,7 @@ internal sealed partial class OutlineBuilder(Dictionary<string, double> ranks)
                         i == 0 ? level : 0
                     )
                 );
+            current.LabelOffset = offset;
         }
         return passage;
     }
@@ -161,7 +164,7 @@ internal sealed partial class OutlineBuilder(Dictionary<string, double> ranks)
             && passage.Text[label.Numeral.Length..] is [':', ..]
             && !ProseHeuristics.IsStatement(words)
             && !ProseHeuristics.IsTopic(words);
-        if (level == 0 && (isListed || isNote || (value != lastBareNumber + 1 && !isInserted && !isHeading)))
+        if (level == 0 && !passage.Format.IsNumbered && (isListed || isNote || (value != lastBareNumber + 1 && !isInserted && !isHeading)))
             return null;
         lastBareNumbers[series] = value;
         return label;

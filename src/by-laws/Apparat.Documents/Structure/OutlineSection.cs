@@ -23,6 +23,9 @@ internal sealed class OutlineSection(OutlineSection? parent, int indent)
     /// <summary>Whether it has no number and its heading is the start of a paragraph.</summary>
     public bool IsRunIn { get; init; }
 
+    /// <summary>The <see cref="PlacedText.Offset"/> of its label; null if none is printed.</summary>
+    public int? LabelOffset { get; set; }
+
     public string? Anchor { get; set; }
 
     public PlacedText? Heading { get; set; }

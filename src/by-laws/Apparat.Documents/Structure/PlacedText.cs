@@ -7,6 +7,9 @@ internal sealed class PlacedText(string text, List<ExtractedLine> lines, List<in
 {
     public string Text => text;
 
+    /// <summary>Where it begins in the lines that were joined.</summary>
+    public int Offset => offset;
+
     /// <summary>The first line of the whole paragraph, which has its indent and type.</summary>
     public ExtractedLine Format => lines[0];
 
@@ -17,6 +20,12 @@ internal sealed class PlacedText(string text, List<ExtractedLine> lines, List<in
         offset == 0 && string.Join(' ', lines.Select(line => line.Margin).Where(words => words.Length > 0)) is { Length: > 0 } topic
             ? new(topic, lines, lineStarts)
             : null;
+
+    /// <summary>A paragraph of one line.</summary>
+    public static PlacedText Of(ExtractedLine line) => new(line.Text, [line], [0]);
+
+    /// <summary>Other words in the same place.</summary>
+    public PlacedText Reworded(string words, ExtractedLine format) => new(words, [format, .. lines.Skip(1)], lineStarts, offset);
 
     public PlacedText From(int start) => Part(start, text.Length);
 

@@ -97,8 +97,13 @@ internal sealed partial class HtmlStyles(CancellationToken cancel)
     public TextAppearance LookOf(IElement element, TextAppearance outer, bool isBox)
     {
         var look = outer | UsualLookOf(element.LocalName);
-        if (Strikes(Value(element, Decoration)))
+        var decoration = Value(element, Decoration);
+        if (Strikes(decoration))
             look |= TextAppearance.Struck;
+        if (element.LocalName is "ins")
+            look |= TextAppearance.Inserted;
+        if (Underlines(element, decoration))
+            look |= TextAppearance.Underlined;
         if (IsHidden(element, isBox))
             look |= TextAppearance.Hidden;
         if (Value(element, Alignment) is "super")
@@ -133,6 +138,13 @@ internal sealed partial class HtmlStyles(CancellationToken cancel)
         selector.Length < 200 && !selector.AsSpan().ContainsAny("(:@~+") && selector.Split().Length <= MostSelectorParts;
 
     private static bool Strikes(string? decoration) => decoration?.Contains("line-through", StringComparison.OrdinalIgnoreCase) == true;
+
+    // A link is underlined only to show that it is one.
+    private static bool Underlines(IElement element, string? decoration) =>
+        (element.LocalName is "u" || decoration?.Contains("underline", StringComparison.OrdinalIgnoreCase) == true)
+        && element.LocalName is not "a"
+        && element.ParentElement?.LocalName is not "a"
+        && element.FirstElementChild?.LocalName is not "a";
 
     private static string? ValueIn(string? declarations, string property) =>
         declarations

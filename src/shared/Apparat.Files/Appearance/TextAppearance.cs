@@ -9,6 +9,10 @@ internal enum TextAppearance
     Struck = 2,
     Raised = 4,
     Hidden = 8,
+    Underlined = 16,
+
+    /// <summary>Marked as an insertion, as by HTML's "ins".</summary>
+    Inserted = 32,
     Unprinted = Struck | Hidden,
 }
 

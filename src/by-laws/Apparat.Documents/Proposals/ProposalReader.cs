@@ -1,0 +1,142 @@
+using Apparat.Documents.Formats;
+using Apparat.Documents.Structure;
+
+namespace Apparat.Documents.Proposals;
+
+/// <summary>The rules before and after a proposal, and the parts of it that could not be placed.</summary>
+internal sealed record RuleVersions(Document Current, Document Proposed, IReadOnlyList<(string Text, string Problem)> Unplaced)
+{
+    public bool IsRedline { get; init; }
+
+    public bool IsResolution { get; init; }
+}
+
+/// <summary>Finds out which form a proposal has, and makes two whole documents of it.</summary>
+internal sealed class ProposalReader(IDocumentPrograms? programs, IProgress<double>? progress, CancellationToken cancel)
+{
+    private readonly List<(string Text, string Problem)> unplaced = [];
+    private readonly List<string> notices = [];
+    private double shareOfAFile;
+    private int filesRead;
+
+    /// <exception cref="DocumentException">A file cannot be read, or the proposal does not give both versions.</exception>
+    public RuleVersions Read(IReadOnlyList<DocumentSource> currentFiles, IReadOnlyList<DocumentSource> proposedFiles)
+    {
+        shareOfAFile = 1.0 / (proposedFiles.Count + (currentFiles.Count > 0 ? currentFiles.Count : proposedFiles.Count));
+        var current = currentFiles.Select(file => InEnglish(Outline(file, ChangeView.Accepted))).ToList();
+        var currentLines = current.SelectMany(outline => outline.Source.Lines).Select(line => line.Text).ToHashSet();
+        var files = proposedFiles.Select(file => new ProposalFile(file, Outline(file, ChangeView.Accepted), cancel)).ToList();
+        files.ForEach(file => UnreadForms.Refuse(file.Outline.Source, currentLines));
+        if (current is [])
+            return ReadAlone(files);
+
+        var extent = new ProposalExtent(current);
+        var resolutions = files.FindAll(file => extent.IsResolution(file.Resolution, file.Outline) && !file.ReplacesAll);
+        var texts = files.Except(resolutions).ToList();
+        var known = current.SelectMany(outline => outline.Paragraphs).Select(paragraph => paragraph.Text).ToHashSet();
+        texts.ForEach(file => file.DropCover(known));
+        texts.ForEach(file => InEnglish(file.Outline));
+        var proposed = texts is [] ? current : WithTexts(current, texts);
+        if (resolutions is not [])
+            proposed = WithResolutions(proposed, resolutions);
+        var document = Joined(proposed);
+        // What is said of reading the proposal would be lost where its text is worked into the current rules.
+        var workedIn = files.Select(file => file.Outline.Source).Except(proposed.Select(outline => outline.Source)).ToList();
+        return new(
+            Joined(current),
+            document with
+            {
+                Notices = [.. notices.Union(workedIn.SelectMany(file => file.Notices)).Union(document.Notices)],
+                Unread = [.. document.Unread, .. workedIn.SelectMany(file => file.Unread)],
+            },
+            unplaced
+        )
+        {
+            IsResolution = resolutions is not [] || texts.Exists(file => file.ReplacesAll),
+            IsRedline = texts.Exists(file => file.IsRedline),
+        };
+    }
+
+    private static DocumentOutline InEnglish(DocumentOutline outline) => EnglishDetector.FindProblem(outline.Source) is { } foreign ? throw foreign : outline;
+
+    private static Document Joined(IReadOnlyList<DocumentOutline> outlines)
+    {
+        var document = DocumentJoiner.Of([.. outlines.Select(DocumentAssembler.Of)]);
+        return document.Sentences.Count() > DocumentReader.MostSentences ? throw outlines[^1].Source.TooLong() : document;
+    }
+
+    private static string NameOf(ProposalFile file) => ExtractedLineCollector.Folded(file.Source.FileName);
+
+    private DocumentOutline Outline(DocumentSource file, ChangeView view)
+    {
+        var before = filesRead++;
+        return DocumentOutline.Of(DocumentReader.ReadLines(file, view, programs, share => progress?.Report(Math.Min(1, (before + share) * shareOfAFile)), cancel));
+    }
+
+    private RuleVersions ReadAlone(List<ProposalFile> files)
+    {
+        if (files.Find(file => new ProposalExtent([]).IsResolution(file.Resolution, file.Outline)) is { } resolution)
+            throw Redline.Refusal(resolution.Outline.Source, "is a resolution, which holds only the changes");
+        if (!files.Exists(file => file.IsRedline))
+            throw Redline.Refusal(files[0].Outline.Source, "has no tracked changes or crossed-out words, so it holds only one version");
+        DocumentOutline OldVersionOf(ProposalFile file)
+        {
+            var old = Outline(file.Source, Redline.ViewOfOld(file.Outline.Source));
+            if (old.Paragraphs is [])
+                throw Redline.Refusal(old.Source, "is marked as new from its first word to its last");
+            if (old.Source.View == ChangeView.RejectedWithUnderlined)
+                Redline.CheckUnderlining(old, file.Outline);
+            return old;
+        }
+        var proposed = files.ConvertAll(file => InEnglish(file.Outline));
+        return new(Joined(files.ConvertAll(file => file.IsRedline ? OldVersionOf(file) : file.Outline)), Joined(proposed), []) { IsRedline = true };
+    }
+
+    private List<DocumentOutline> WithResolutions(List<DocumentOutline> current, List<ProposalFile> resolutions)
+    {
+        var edited = current.ConvertAll(outline => new EditedRules(outline));
+        foreach (var resolution in resolutions.Select(file => file.Resolution))
+        {
+            unplaced.AddRange(ResolutionPlacer.Place(resolution, edited));
+            if (resolution.Provisos is not [])
+                notices.Add($"The resolution also says this, which changes no wording and is not compared: \"{string.Join(' ', resolution.Provisos)}\"");
+        }
+        return edited.ConvertAll(rules => rules.Result());
+    }
+
+    private List<DocumentOutline> WithTexts(List<DocumentOutline> current, List<ProposalFile> texts)
+    {
+        // One of a constitution and its by-laws may be amended alone.
+        var extent = new ProposalExtent(current);
+        if (current.Count > texts.Count && texts.ConvertAll(file => extent.FileOf(file.Outline)) is var places && !places.Contains(null))
+            return [.. current.SelectMany((outline, at) => texts.Where((_, i) => places[i] == at).ToList() is [_, ..] own ? WithTexts([outline], own) : [outline])];
+
+        var whole = texts.ConvertAll(file => file.Outline);
+        if (texts.Exists(file => file.ReplacesAll && ProposalExtent.CountsFromOne(file.Outline)))
+            return whole;
+        var rejected = texts.ConvertAll(file => file.IsRedline ? Outline(file.Source, ChangeView.Rejected) : file.Outline);
+        var isRedline = texts.Exists(file => file.IsRedline);
+        if (isRedline ? extent.LacksAQuarter(rejected) : extent.IsExcerpt(whole))
+            return WithExcerpts(current, texts, rejected);
+        if (isRedline && extent.LeftOutOf(rejected).Select(entry => entry.Passage.Text).ToList() is [_, ..] missing)
+            unplaced.Add((string.Join(' ', missing), "The redline leaves this out without crossing it out, and Apparat shows it as repealed. If it is to stay, put it into the redline."));
+        if (extent.IsShort(whole) && !isRedline)
+            notices.Add($"{NameOf(texts[0])} is less than half as long as the current rules. Apparat took it for whole new rules.");
+        return whole;
+    }
+
+    private List<DocumentOutline> WithExcerpts(List<DocumentOutline> current, List<ProposalFile> texts, List<DocumentOutline> rejected)
+    {
+        if (current is not [var only])
+            throw texts[0].Outline.Source.Refusal(DocumentProblem.NoByLaws, "holds only some sections, and it is not clear of which file: name only that file of the current rules");
+        var rules = new EditedRules(only);
+        foreach (var (file, old) in texts.Zip(rejected))
+        {
+            unplaced.AddRange(new ExcerptPlacer(rules, new(file.Outline), file.IsRedline ? new(old) : null).Place());
+            notices.Add($"{NameOf(file)} holds only some sections. Apparat worked them into the current rules, and took all others as unchanged.");
+            if (!file.IsRedline && file.Outline.Sections.Exists(SectionFinder.IsNumbered) && ProposalExtent.CountsFromOne(file.Outline))
+                unplaced.Add((file.Outline.Paragraphs[0].Text, "This begins at the first section but is far shorter than the current rules, so Apparat kept the sections that it lacks. If it is to replace them all, begin it with: The rules are amended to read as follows."));
+        }
+        return [rules.Result()];
+    }
+}

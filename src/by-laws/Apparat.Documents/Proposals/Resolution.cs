@@ -1,0 +1,159 @@
+using Apparat.Documents.Structure;
+
+namespace Apparat.Documents.Proposals;
+
+/// <summary>A proposal read as a resolution: its instructions, and the text around them.</summary>
+internal sealed class Resolution
+{
+    private readonly ResolutionText text;
+    private ClauseCitation? context;
+    private string? instrument;
+    private Surrounding surrounding;
+    private bool hasBegun;
+
+    public Resolution(IReadOnlyList<string> paragraphs, CancellationToken cancel)
+    {
+        text = new(paragraphs);
+        for (var at = 0; at < text.Text.Length; )
+        {
+            cancel.ThrowIfCancellationRequested();
+            at = ReadSentence(at);
+        }
+    }
+
+    private enum Surrounding
+    {
+        None,
+        Reasons,
+        Closing,
+    }
+
+    /// <summary>The sentences that are instructions, or may be.</summary>
+    public List<AmendingSentence> Sentences { get; } = [];
+
+    /// <summary>How many of them are worded as only an instruction is.</summary>
+    public int PlainInstructions { get; private set; }
+
+    /// <summary>The sentences that are neither such instructions nor reasons. Whole by-laws have little else.</summary>
+    public List<string> OtherSentences { get; } = [];
+
+    /// <summary>What it decides without changing any wording, such as its transition.</summary>
+    public List<string> Provisos { get; } = [];
+
+    /// <summary>Whether a sentence of its own has the later sections renumbered.</summary>
+    public bool Renumbers { get; private set; }
+
+    /// <summary>Where it says "The by-laws are amended as follows:", the number of paragraphs up to there.</summary>
+    public int? CoverLength { get; private set; }
+
+    /// <summary>The paragraphs after "The by-laws are amended to read:", if that is its first instruction.</summary>
+    public string[]? RestatedText { get; private set; }
+
+    private int ReadSentence(int at)
+    {
+        var sentence = text.SentenceAt(at);
+        if (AmendingWords.GivesReasons(sentence))
+        {
+            surrounding = Surrounding.Reasons;
+            return text.Next(at);
+        }
+        var isPlain = text.InstructsAt(at);
+        var scanner = new InstructionScanner(text, AfterOwnNumber(at, sentence));
+        var mayBeOne = isPlain || AmendingWords.MayInstruct(sentence) || AmendingWords.Enacts(sentence) || (hasBegun && surrounding == Surrounding.None);
+        if (mayBeOne && scanner.Scan() && scanner.At > at && Take(scanner.Phrases, at, scanner.At, isPlain))
+            return scanner.At;
+        if (!isPlain)
+            return ReadOther(at, sentence);
+        (surrounding, hasBegun) = (Surrounding.None, true);
+        PlainInstructions++;
+        return Ask(at);
+    }
+
+    // "Section 1." may be the resolution's own number, or the clause that it amends.
+    private static int AfterOwnNumber(int at, string sentence)
+    {
+        if (NumberingLabel.Read(sentence) is not { } label)
+            return at;
+        var rest = sentence[label.Length..].Split('"', '“', ':')[0];
+        var namesOther = ClauseCitation.In(rest) is { Steps: [{ IsBracketed: false }, ..] } || rest.Contains(" amended", StringComparison.OrdinalIgnoreCase);
+        var mayBeOwn = label.Word is "" || (label.Word is "section" && sentence.AsSpan(0, label.Length).TrimEnd() is [.., '.']);
+        return label is { Word: "", Parts: 1 } || (mayBeOwn && namesOther) ? at + label.Length : at;
+    }
+
+    private bool Take(List<InstructionPhrase> phrases, int start, int end, bool isPlain)
+    {
+        bool Has(PhraseKind kind) => phrases.Exists(phrase => phrase.Kind == kind);
+        var named = phrases.Find(phrase => phrase.Kind == PhraseKind.Instrument)?.Text;
+        var outer = named is null ? context : null;
+        if (!phrases.Exists(phrase => phrase.IsVerb))
+        {
+            if (Has(PhraseKind.Words) || Has(PhraseKind.Part) || InstructionParser.Cited(phrases, outer) is not { Count: <= 1 } cited || !Introduces(phrases, end))
+                return false;
+            (context, instrument, surrounding) = (Has(PhraseKind.Clauses) ? cited[0] : outer, named ?? instrument, Surrounding.None);
+            Renumbers |= Has(PhraseKind.Renumber);
+            hasBegun |= Has(PhraseKind.Amend);
+            if (Has(PhraseKind.Amend) && named is not null && context is null)
+                CoverLength ??= text.Text.AsSpan(0, end).Count('\n');
+            return true;
+        }
+        var instructions = InstructionParser.Parse(phrases, outer);
+        var replacesAllUnnamed = named is null && instructions.Exists(one => one is { Clauses: [], Old: null, Side: InsertionSide.Instead });
+        if (instructions is [] || replacesAllUnnamed)
+            return false;
+        if (instructions is [{ Clauses: [], Old: null, Side: InsertionSide.Instead, New: { } all }] && PlainInstructions == 0)
+            (RestatedText, CoverLength) = (all.Split('\n'), text.Text.AsSpan(0, start).Count('\n') + 1);
+        Sentences.Add(new(Words(start, end), instructions) { Instrument = named ?? instrument, Renumbers = Has(PhraseKind.Renumber) });
+        PlainInstructions += isPlain ? 1 : 0;
+        (surrounding, hasBegun) = (Surrounding.None, true);
+        // An instruction on another part ends the list that a heading began.
+        if (context is not null && instructions[0].Clauses is [var own, ..] && !own.Steps.Take(context.Steps.Count).SequenceEqual(context.Steps))
+            context = null;
+        return true;
+    }
+
+    // "Section 3 is amended as follows:" says nothing unless instructions follow.
+    private bool Introduces(List<InstructionPhrase> phrases, int end)
+    {
+        var amendsClause = phrases.Exists(phrase => phrase.Kind == PhraseKind.Amend) && phrases.Exists(phrase => phrase.Kind == PhraseKind.Clauses);
+        return !amendsClause || (end < text.Text.Length && text.InstructsAt(end));
+    }
+
+    private int ReadOther(int at, string sentence)
+    {
+        var enacts = AmendingWords.Enacts(sentence);
+        var isStatement = ProseHeuristics.EndsPhrase(sentence) && !ProseHeuristics.IsHeading(NumberingLabel.After(sentence), isBold: false) || ProseHeuristics.HasVerb(sentence);
+        if (AmendingWords.Closes(sentence))
+            surrounding = Surrounding.Closing;
+        else if (enacts)
+            surrounding = Surrounding.None;
+        else if (!isStatement && text.BeginsParagraph(at) && !AmendingWords.MayInstruct(NumberingLabel.After(sentence).Split(' ')[0]))
+        {
+            context = ClauseCitation.In(sentence)?.Within(context);
+            return text.Next(at);
+        }
+        if (surrounding == Surrounding.Reasons)
+            return text.Next(at);
+        OtherSentences.Add(sentence);
+        var isProviso = surrounding == Surrounding.Closing || (AmendingWords.IsTransition(sentence) && !AmendingWords.MayInstruct(sentence));
+        if (isProviso && ProseHeuristics.HasVerb(sentence) || isProviso && AmendingWords.IsTransition(sentence))
+            Provisos.Add(sentence);
+        var isTitle = !isStatement && !hasBegun;
+        if (!isProviso && !isTitle && (enacts || AmendingWords.MayInstruct(sentence) || (hasBegun && isStatement)))
+            Sentences.Add(new(Words(at, text.Next(at)), []));
+        return text.Next(at);
+    }
+
+    // An instruction that is not understood is shown with the text that it brings in.
+    private int Ask(int at)
+    {
+        var end = text.Next(at);
+        if (end < text.Text.Length && (!text.BeginsParagraph(end) || ProseHeuristics.OpensList(Words(at, end))))
+            end = text.EndOfUnquoted(end, alsoEnds: null);
+        Sentences.Add(new(Words(at, end), []));
+        // What follows may belong to the clause that it named.
+        context = ProseHeuristics.OpensList(Words(at, end)) ? ClauseCitation.In(text.SentenceAt(at)) : context;
+        return end;
+    }
+
+    private string Words(int start, int end) => text.Text[start..end].Replace('\n', ' ').Trim();
+}

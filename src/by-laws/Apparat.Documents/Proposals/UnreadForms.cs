@@ -1,0 +1,35 @@
+using System.Text.RegularExpressions;
+using Apparat.Documents.Formats;
+
+namespace Apparat.Documents.Proposals;
+
+/// <summary>Refuses the forms of a proposal that hold old and new text side by side. Read as rules, they would give changes that nobody proposed.</summary>
+internal static class UnreadForms
+{
+    private const string Instead = "give the whole new text, a file with tracked changes, or a resolution that strikes and inserts";
+    private const string Wording = "( (wording|text|language|version|bye?-?laws?|constitution|rules?|section|clause|article|provision|amendments?|changes?|revision))?";
+    private const string Old = $"(current(ly)?|existing|present|old|original|before){Wording}( reads?)?";
+    private const string New = $"(proposed|new|amended|revised|after)( new)?{Wording}";
+    private const string Column = @"(\w+( \w+)?\W{1,3})?";
+    private const int LongestHeader = 100;
+
+    private static readonly Regex Hunk = AmendingWords.Pattern(@"^(@@ -[0-9]+(,[0-9]+)? \+[0-9]+(,[0-9]+)? @@|diff --git |[0-9]+(,[0-9]+)?c[0-9]+(,[0-9]+)?$|\*\*\* [0-9]+,[0-9]+ \*\*\*\*)");
+    private static readonly Regex BothTitles = AmendingWords.Pattern($@"^\W*{Column}({Old}\W+{New}|{New}\W+{Old})(\W+\w+){{0,3}}\W*$");
+    private static readonly Regex OldTitle = AmendingWords.Pattern($@"^\W*({Column}(?<=: ))?{Old}(:|$)");
+    private static readonly Regex NewTitle = AmendingWords.Pattern($@"^\W*{New}(:|$)");
+
+    /// <exception cref="DocumentException">The file is a patch or such a table.</exception>
+    public static void Refuse(ExtractedLineCollector file, HashSet<string> currentLines)
+    {
+        var lines = file.Lines.ConvertAll(line => line.Text);
+        if (lines.Exists(Hunk.IsMatch))
+            throw file.Refusal(DocumentProblem.OtherFormat, $"is a patch (a diff), which Apparat does not read as a proposal: {Instead}");
+        // By-laws may have such a table of fees far from their start.
+        var opening = lines.Take(Math.Max(lines.Count / 3, 12)).Where(line => !currentLines.Contains(line)).ToList();
+        var hasTitles =
+            opening.Exists(line => line.Length <= LongestHeader && BothTitles.IsMatch(line))
+            || (opening.Exists(OldTitle.IsMatch) && (lines.Exists(NewTitle.IsMatch) || file.Lines.Exists(line => NewTitle.IsMatch(line.Margin))));
+        if (hasTitles)
+            throw file.Refusal(DocumentProblem.OtherFormat, $"is a table or list of current and proposed wording, which Apparat does not read as a proposal: {Instead}");
+    }
+}
