@@ -70,7 +70,13 @@ public static partial class DocumentReader
         var parts = new List<Document>();
         foreach (var file in files)
         {
-            var extraction = ReadLines(file, ChangeView.Accepted, programs, share => progress?.Report((parts.Count + share) / files.Count), cancel);
+            var extraction = ReadLines(
+                file,
+                ChangeView.Accepted,
+                programs,
+                share => progress?.Report((parts.Count + share) / files.Count),
+                cancel
+            );
             var foreign = EnglishDetector.FindProblem(extraction);
             if (foreign is not null && !inAnyLanguage)
                 throw foreign;
@@ -102,12 +108,23 @@ public static partial class DocumentReader
     private static partial Regex LoneYear { get; }
 
     /// <summary>The lines of one version of a file.</summary>
-    internal static ExtractedLineCollector ReadLines(DocumentSource file, ChangeView view, IDocumentPrograms? programs, Action<double> report, CancellationToken cancel)
+    internal static ExtractedLineCollector ReadLines(
+        DocumentSource file,
+        ChangeView view,
+        IDocumentPrograms? programs,
+        Action<double> report,
+        CancellationToken cancel
+    )
     {
         var (fileName, bytes) = file;
         ArgumentNullException.ThrowIfNull(bytes);
         ArgumentNullException.ThrowIfNull(fileName);
-        var extraction = new ExtractedLineCollector(fileName, cancel) { Programs = programs, Report = report, View = view };
+        var extraction = new ExtractedLineCollector(fileName, cancel)
+        {
+            Programs = programs,
+            Report = report,
+            View = view,
+        };
         try
         {
             Extract(bytes, EndingOf(fileName), extraction);

@@ -87,7 +87,9 @@ internal static class ProposalSamples
     public static List<string> Cited(Document document) =>
         [
             .. document.Clauses.SelectMany(clause =>
-                clause.Sentences.Select(sentence => $"{sentence.Id} [{string.Join(" > ", clause.Headings)}] {sentence.LeadIn?.Id} {sentence.Text}")
+                clause.Sentences.Select(sentence =>
+                    $"{sentence.Id} [{string.Join(" > ", clause.Headings)}] {sentence.LeadIn?.Id} {sentence.Text}"
+                )
             ),
         ];
 
@@ -98,7 +100,10 @@ internal static class ProposalSamples
     {
         static List<string> Clauses(Document document) => [.. document.Clauses.Select(clause => $"{clause.Number} {clause.Text}")];
         var (before, after) = (Clauses(versions.Current), Clauses(versions.Proposed));
-        return string.Join(" | ", before.Except(after).Select(clause => "-" + clause.Split(' ')[0]).Concat(after.Except(before).Select(clause => "+" + clause)));
+        return string.Join(
+            " | ",
+            before.Except(after).Select(clause => "-" + clause.Split(' ')[0]).Concat(after.Except(before).Select(clause => "+" + clause))
+        );
     }
 
     public static DocumentSource Zipped(string name, params (string Path, string Xml)[] parts)

@@ -17,9 +17,12 @@ public sealed class RedlineFacts
         .Replace("elected by the members.", "[elected by the members] {appointed by the Chair}.")
         .Replace("one year", "[one year] {three years}");
 
-    private static readonly string Amended = Choir.Replace("elected by the members.", "appointed by the Chair.").Replace("one year", "three years");
+    private static readonly string Amended = Choir
+        .Replace("elected by the members.", "appointed by the Chair.")
+        .Replace("one year", "three years");
 
-    public static TheoryData<string> FullyMarked => ["tracked.docx", "struck.docx", "del.html", "styled.html", "ins.md", "critic.md", "revised.rtf", "tracked.odt", "drawn.pdf"];
+    public static TheoryData<string> FullyMarked =>
+        ["tracked.docx", "struck.docx", "del.html", "styled.html", "ins.md", "critic.md", "revised.rtf", "tracked.odt", "drawn.pdf"];
 
     [Theory]
     [MemberData(nameof(FullyMarked))]
@@ -59,7 +62,9 @@ public sealed class RedlineFacts
     public void Underlined_headings_are_not_taken_for_new_words() =>
         Assert.Contains(
             "underlines headings as well as new words",
-            Assert.Throws<DocumentException>(() => Versions(null, Written(Marked.Replace("1. Any", "1. {Members.} Any"), "struck.docx"))).Message,
+            Assert
+                .Throws<DocumentException>(() => Versions(null, Written(Marked.Replace("1. Any", "1. {Members.} Any"), "struck.docx")))
+                .Message,
             StringComparison.Ordinal
         );
 
@@ -70,12 +75,27 @@ public sealed class RedlineFacts
             $"<w:p><w:pPr><w:numPr><w:numId w:val='1'/></w:numPr>{(change is null ? "" : $"<w:rPr><w:{change}/></w:rPr>")}</w:pPr>"
             + (change is null ? Run(text) : $"<w:{change}>{Run(text)}</w:{change}>")
             + "</w:p>";
-        var (admits, elect, expels, presides) = ("The Board admits members.", "The members elect the Board.", "The Board expels members.", "The Chair presides.");
-        var body = Paragraph(presides, "moveTo") + Paragraph(admits) + Paragraph(elect, "del") + Paragraph(presides, "moveFrom") + Paragraph(expels, "ins");
-        var numbering = "<w:abstractNum w:abstractNumId='0'><w:lvl w:ilvl='0'><w:start w:val='1'/><w:lvlText w:val='%1.'/></w:lvl></w:abstractNum><w:num w:numId='1'><w:abstractNumId w:val='0'/></w:num>";
+        var (admits, elect, expels, presides) = (
+            "The Board admits members.",
+            "The members elect the Board.",
+            "The Board expels members.",
+            "The Chair presides."
+        );
+        var body =
+            Paragraph(presides, "moveTo")
+            + Paragraph(admits)
+            + Paragraph(elect, "del")
+            + Paragraph(presides, "moveFrom")
+            + Paragraph(expels, "ins");
+        var numbering =
+            "<w:abstractNum w:abstractNumId='0'><w:lvl w:ilvl='0'><w:start w:val='1'/><w:lvlText w:val='%1.'/></w:lvl></w:abstractNum><w:num w:numId='1'><w:abstractNumId w:val='0'/></w:num>";
         var versions = Versions(
             null,
-            Zipped("moves.docx", ("word/document.xml", $"<w:document {Word}><w:body>{body}</w:body></w:document>"), ("word/numbering.xml", $"<w:numbering {Word}>{numbering}</w:numbering>"))
+            Zipped(
+                "moves.docx",
+                ("word/document.xml", $"<w:document {Word}><w:body>{body}</w:body></w:document>"),
+                ("word/numbering.xml", $"<w:numbering {Word}>{numbering}</w:numbering>")
+            )
         );
         Assert.Equal(Cited($"1. {admits}\n\n2. {elect}\n\n3. {presides}"), Cited(versions.Current));
         Assert.Equal(Cited($"1. {presides}\n\n2. {admits}\n\n3. {expels}"), Cited(versions.Proposed));
@@ -85,7 +105,10 @@ public sealed class RedlineFacts
     [InlineData("~~6. Twenty-five members form a quorum.~~\n\n8. The Chair presides.", "-6 | +8 The Chair presides.")]
     [InlineData("6\\. ~~Twenty-five members form a quorum.~~", "-6")]
     [InlineData("Each director serves for ~~one year~~ life.", "-4 | +4 Each director serves for life.")]
-    [InlineData("Proposed changes\n\n4. Each director serves for life.\n\n8. The Chair presides.", "-4 | +4 Each director serves for life. | +8 The Chair presides.")]
+    [InlineData(
+        "Proposed changes\n\n4. Each director serves for life.\n\n8. The Chair presides.",
+        "-4 | +4 Each director serves for life. | +8 The Chair presides."
+    )]
     public void An_excerpt_is_worked_in(string excerpt, string changes)
     {
         var versions = Versions(Choir, excerpt);
@@ -94,7 +117,10 @@ public sealed class RedlineFacts
     }
 
     [Theory]
-    [InlineData("ARTICLE II - COMMITTEE\n\nSection 1. Election. The Chair names the Committee.", "-II.1 | +II.1 The Chair names the Committee.")]
+    [InlineData(
+        "ARTICLE II - COMMITTEE\n\nSection 1. Election. The Chair names the Committee.",
+        "-II.1 | +II.1 The Chair names the Committee."
+    )]
     [InlineData("Section 2. Dues. The ~~members set~~ Chair sets the dues.", "-I.2 | +I.2 The Chair sets the dues.")]
     [InlineData("Section 3. Meetings. The Committee meets ~~monthly~~ yearly.", "-II.3 | +II.3 The Committee meets yearly.")]
     public void An_excerpt_finds_its_article(string excerpt, string changes)
@@ -124,20 +150,38 @@ public sealed class RedlineFacts
     }
 
     [Theory]
-    [InlineData("| Current | Proposed |\n| --- | --- |\n| 4. Each director serves for one year. | 4. Each director serves for life. |", "a.md", "is a table")]
+    [InlineData(
+        "| Current | Proposed |\n| --- | --- |\n| 4. Each director serves for one year. | 4. Each director serves for life. |",
+        "a.md",
+        "is a table"
+    )]
     [InlineData("<table><tr><th>Rule<th>Existing wording<th>New wording<tr><td>4<td>One year.<td>Life.</table>", "a.html", "is a table")]
-    [InlineData("Section 4\n\nCurrent text: Each director serves for one year.\n\nProposed text: Each director serves for life.", "a.txt", "is a table or list")]
-    [InlineData("--- a\n+++ b\n@@ -9 +9 @@\n-4. Each director serves for one year.\n+4. Each director serves for life.", "a.diff", "is a patch")]
+    [InlineData(
+        "Section 4\n\nCurrent text: Each director serves for one year.\n\nProposed text: Each director serves for life.",
+        "a.txt",
+        "is a table or list"
+    )]
+    [InlineData(
+        "--- a\n+++ b\n@@ -9 +9 @@\n-4. Each director serves for one year.\n+4. Each director serves for life.",
+        "a.diff",
+        "is a patch"
+    )]
     public void A_table_or_a_patch_is_refused_by_name(string text, string name, string form)
     {
         var refusal = Assert.Throws<DocumentException>(() => Versions(Choir, File(text, name))).Message;
         Assert.StartsWith($"{name} {form}", refusal, StringComparison.Ordinal);
-        Assert.EndsWith("give the whole new text, a file with tracked changes, or a resolution that strikes and inserts.", refusal, StringComparison.Ordinal);
+        Assert.EndsWith(
+            "give the whole new text, a file with tracked changes, or a resolution that strikes and inserts.",
+            refusal,
+            StringComparison.Ordinal
+        );
     }
 
-    private static string Run(string text, string look = "", string element = "t") => $"<w:r><w:rPr>{look}</w:rPr><w:{element} xml:space='preserve'>{text}</w:{element}></w:r>";
+    private static string Run(string text, string look = "", string element = "t") =>
+        $"<w:r><w:rPr>{look}</w:rPr><w:{element} xml:space='preserve'>{text}</w:{element}></w:r>";
 
-    private static string[] Stretches(string paragraph) => Regex.Split(paragraph, @"(\[.*?\]|\{.*?\})", RegexOptions.None, TimeSpan.FromSeconds(10));
+    private static string[] Stretches(string paragraph) =>
+        Regex.Split(paragraph, @"(\[.*?\]|\{.*?\})", RegexOptions.None, TimeSpan.FromSeconds(10));
 
     private static DocumentSource Written(string marked, string form)
     {
@@ -146,15 +190,30 @@ public sealed class RedlineFacts
         string Text(string around, string old, string fresh, Func<string, string>? plain = null) =>
             string.Concat(
                 paragraphs.Select(paragraph =>
-                    around.Replace("@", string.Concat(Stretches(paragraph).Select(words => words switch
-                    {
-                        ['[', .. var struck, _] => old.Replace("@", struck),
-                        ['{', .. var added, _] => fresh.Replace("@", added),
-                        _ => plain?.Invoke(words) ?? words,
-                    })))
+                    around.Replace(
+                        "@",
+                        string.Concat(
+                            Stretches(paragraph)
+                                .Select(words =>
+                                    words switch
+                                    {
+                                        ['[', .. var struck, _] => old.Replace("@", struck),
+                                        ['{', .. var added, _] => fresh.Replace("@", added),
+                                        _ => plain?.Invoke(words) ?? words,
+                                    }
+                                )
+                        )
+                    )
                 )
             );
-        DocumentSource Docx(string old, string fresh) => Zipped(form, ("word/document.xml", $"<w:document {Word}><w:body>{Text("<w:p>@</w:p>", old, fresh, words => Run(words))}</w:body></w:document>"));
+        DocumentSource Docx(string old, string fresh) =>
+            Zipped(
+                form,
+                (
+                    "word/document.xml",
+                    $"<w:document {Word}><w:body>{Text("<w:p>@</w:p>", old, fresh, words => Run(words))}</w:body></w:document>"
+                )
+            );
         return form switch
         {
             "tracked.docx" => Docx($"<w:del>{Run("@", element: "delText")}</w:del>", $"<w:ins>{Run("@")}</w:ins>"),
@@ -164,7 +223,15 @@ public sealed class RedlineFacts
             "ins.md" => File(Text("@\n\n", "~~@~~", "<ins>@</ins>"), form),
             "critic.md" => File(Text("@\n\n", "{--@--}", "{++@++}"), form),
             "tildes.md" => File(Text("@\n\n", "~~@~~", "@"), form),
-            "strokes.txt" => File(string.Concat(Stretches(marked).Select(words => words is ['[', .. var old, _] ? string.Concat(old.Select(sign => $"{sign}\u0336")) : words.Trim('{', '}'))), form),
+            "strokes.txt" => File(
+                string.Concat(
+                    Stretches(marked)
+                        .Select(words =>
+                            words is ['[', .. var old, _] ? string.Concat(old.Select(sign => $"{sign}\u0336")) : words.Trim('{', '}')
+                        )
+                ),
+                form
+            ),
             "revised.rtf" => File($@"{{\rtf1 {Text(@"@\par ", @"{\deleted @}", @"{\revised @}")}}}", form),
             "tracked.odt" => OpenDocument(paragraphs),
             _ => Pdf(paragraphs),
@@ -179,11 +246,21 @@ public sealed class RedlineFacts
             if (words is not ['[' or '{', .. var inner, _])
                 return words;
             var id = regions.Length;
-            regions.Append($"<changed-region id='{id}'>{(words[0] == '[' ? $"<deletion><p>{inner}</p></deletion>" : "<insertion/>")}</changed-region>");
-            return words[0] == '[' ? $"<change change-id='{id}'/>" : $"<change-start change-id='{id}'/>{inner}<change-end change-id='{id}'/>";
+            regions.Append(
+                $"<changed-region id='{id}'>{(words[0] == '[' ? $"<deletion><p>{inner}</p></deletion>" : "<insertion/>")}</changed-region>"
+            );
+            return words[0] == '['
+                ? $"<change change-id='{id}'/>"
+                : $"<change-start change-id='{id}'/>{inner}<change-end change-id='{id}'/>";
         }
         var body = string.Concat(paragraphs.Select(paragraph => $"<p>{string.Concat(Stretches(paragraph).Select(Tracked))}</p>"));
-        return Zipped("tracked.odt", ("content.xml", $"<document-content><body><text><tracked-changes>{regions}</tracked-changes>{body}</text></body></document-content>"));
+        return Zipped(
+            "tracked.odt",
+            (
+                "content.xml",
+                $"<document-content><body><text><tracked-changes>{regions}</tracked-changes>{body}</text></body></document-content>"
+            )
+        );
     }
 
     private static DocumentSource Pdf(string[] paragraphs)

@@ -24,11 +24,17 @@ public sealed class ResolutionFacts
     [InlineData("Strike \"one year\" and insert \"three years\".")]
     [InlineData("Section 4. Strike \"one year\" and insert \"three years\".")]
     [InlineData("Section 1. Section 4 of the bylaws is hereby amended by striking \"one year\" and inserting \"three years\".")]
-    [InlineData("Section 4 is amended as follows:\n\n(a) by striking \"one\" and inserting \"three\"; and\n\n(b) by striking \"year\" and inserting \"years\".")]
+    [InlineData(
+        "Section 4 is amended as follows:\n\n(a) by striking \"one\" and inserting \"three\"; and\n\n(b) by striking \"year\" and inserting \"years\"."
+    )]
     [InlineData("Amendment to Section 4\n\nDelete:\n\none year\n\nand insert:\n\nthree years")]
     [InlineData("1. Term of office. In section 4 (Term), strike \"one year\" and insert \"three years\".")]
-    [InlineData("In section 4, strike \"one year\" and insert \"three years\", so that it reads: \"Each director serves for three years.\"")]
-    [InlineData("Whereas one year is short; now, therefore, be it resolved that section 4 be amended by striking \"one year\" and inserting \"three years\".")]
+    [InlineData(
+        "In section 4, strike \"one year\" and insert \"three years\", so that it reads: \"Each director serves for three years.\""
+    )]
+    [InlineData(
+        "Whereas one year is short; now, therefore, be it resolved that section 4 be amended by striking \"one year\" and inserting \"three years\"."
+    )]
     public void Words_are_replaced(string resolution) => AssertChanges(Choir, resolution, ThreeYears);
 
     [Theory]
@@ -36,7 +42,9 @@ public sealed class ResolutionFacts
     [InlineData("Section 3 is amended to read as follows:\n\n\"3. The Chair appoints the directors.\"")]
     [InlineData("Amend Section 3 to read as follows.\n\nSection 3. The Chair appoints the directors.")]
     [InlineData("Section 3 is deleted in its entirety and replaced with the following: “The Chair appoints the directors.”")]
-    [InlineData("Section 3 of the Bylaws is hereby amended and restated in its entirety to read as follows: The Chair appoints the directors.")]
+    [InlineData(
+        "Section 3 of the Bylaws is hereby amended and restated in its entirety to read as follows: The Chair appoints the directors."
+    )]
     [InlineData("Delete clause 3 and substitute:\n\n3. The Chair appoints the directors.\n\nRationale: Elections are a burden. Few vote.")]
     [InlineData("Replace rule 3 with: 'The Chair appoints the directors.'")]
     [InlineData("Section 3 shall read: The Chair appoints the directors.\n\nAda Moss, Secretary\n\n4 March 2027")]
@@ -51,34 +59,80 @@ public sealed class ResolutionFacts
     [InlineData("In section 1, insert \"adult\" after \"Any\".", "-1 | +1 Any adult singer who pays the dues is a member.")]
     [InlineData("In section 1, before \"singer\" insert \"adult\".", "-1 | +1 Any adult singer who pays the dues is a member.")]
     [InlineData("In section 1, strike \"who pays the dues\".", "-1 | +1 Any singer is a member.")]
-    [InlineData("In section 4, add at the end: \"Nobody serves twice.\"", "-4 | +4 Each director serves for one year. Nobody serves twice.")]
-    [InlineData("Section 4 is amended by adding \"or until replaced\" at the end.", "-4 | +4 Each director serves for one year or until replaced.")]
+    [InlineData(
+        "In section 4, add at the end: \"Nobody serves twice.\"",
+        "-4 | +4 Each director serves for one year. Nobody serves twice."
+    )]
+    [InlineData(
+        "Section 4 is amended by adding \"or until replaced\" at the end.",
+        "-4 | +4 Each director serves for one year or until replaced."
+    )]
     [InlineData("Strike the last sentence of section 2.", "-2 | +2 The Board has five directors.")]
-    [InlineData("The first sentence of section 2 is amended to read: \"The Board has six directors.\"", "-2 | +2 The Board has six directors. The Board elects the Chair.")]
-    [InlineData("In section 5, strike \"members\" each place it appears and insert \"altos\".", "-5 | +5 The altos may remove a director, and the altos may fill the seat.")]
-    [InlineData("In section 5, strike \"members\" after \"and the\" and insert \"altos\".", "-5 | +5 The members may remove a director, and the altos may fill the seat.")]
+    [InlineData(
+        "The first sentence of section 2 is amended to read: \"The Board has six directors.\"",
+        "-2 | +2 The Board has six directors. The Board elects the Chair."
+    )]
+    [InlineData(
+        "In section 5, strike \"members\" each place it appears and insert \"altos\".",
+        "-5 | +5 The altos may remove a director, and the altos may fill the seat."
+    )]
+    [InlineData(
+        "In section 5, strike \"members\" after \"and the\" and insert \"altos\".",
+        "-5 | +5 The members may remove a director, and the altos may fill the seat."
+    )]
     [InlineData("Add a new section 8: The Chair hires the conductor.", "+8 The Chair hires the conductor.")]
-    [InlineData("The bylaws are amended by adding a new Section 8 to read as follows:\n\nSection 8. The Chair hires the conductor.", "+8 The Chair hires the conductor.")]
+    [InlineData(
+        "The bylaws are amended by adding a new Section 8 to read as follows:\n\nSection 8. The Chair hires the conductor.",
+        "+8 The Chair hires the conductor."
+    )]
     [InlineData("After section 3, insert: \"3A. The Chair hires the conductor.\"", "+3A The Chair hires the conductor.")]
     [InlineData("After section 3, insert: \"The Chair hires the conductor.\"", "+3 The Chair hires the conductor.")]
-    [InlineData("Repeal section 6 and renumber the following sections accordingly.", "-6 | -7 | +6 These bylaws may be amended by a two-thirds vote of the members.")]
-    [InlineData("After section 6, insert a new section: \"The Chair presides.\"\n\nThe remaining sections are renumbered accordingly.", "-7 | +7 The Chair presides. | +8 These bylaws may be amended by a two-thirds vote of the members.")]
-    [InlineData("Section 3 is amended to read:\n\n\"The altos elect two directors.\n\n\"The \"Board\" elects the rest.\"", "-3 | +3 The altos elect two directors. | +3 The \"Board\" elects the rest.")]
-    [InlineData("Section 3 is amended to read:\n\nThe altos elect two directors.\n\nThe Board elects the rest.\n\nSection 5 is repealed.", "-3 | -5 | +3 The altos elect two directors. | +3 The Board elects the rest.")]
+    [InlineData(
+        "Repeal section 6 and renumber the following sections accordingly.",
+        "-6 | -7 | +6 These bylaws may be amended by a two-thirds vote of the members."
+    )]
+    [InlineData(
+        "After section 6, insert a new section: \"The Chair presides.\"\n\nThe remaining sections are renumbered accordingly.",
+        "-7 | +7 The Chair presides. | +8 These bylaws may be amended by a two-thirds vote of the members."
+    )]
+    [InlineData(
+        "Section 3 is amended to read:\n\n\"The altos elect two directors.\n\n\"The \"Board\" elects the rest.\"",
+        "-3 | +3 The altos elect two directors. | +3 The \"Board\" elects the rest."
+    )]
+    [InlineData(
+        "Section 3 is amended to read:\n\nThe altos elect two directors.\n\nThe Board elects the rest.\n\nSection 5 is repealed.",
+        "-3 | -5 | +3 The altos elect two directors. | +3 The Board elects the rest."
+    )]
     [InlineData("Section 5 is repealed. Section 6 is repealed.", "-5 | -6")]
-    [InlineData("Section 7 is amended to read: These bylaws shall be amended by a vote of the Board. Section 6 may not be repealed.", "-7 | +7 These bylaws shall be amended by a vote of the Board. Section 6 may not be repealed.")]
+    [InlineData(
+        "Section 7 is amended to read: These bylaws shall be amended by a vote of the Board. Section 6 may not be repealed.",
+        "-7 | +7 These bylaws shall be amended by a vote of the Board. Section 6 may not be repealed."
+    )]
     public void Instructions_change_what_they_name(string resolution, string changes) => AssertChanges(Choir, resolution, changes);
 
     [Theory]
     [InlineData("In Article II, Section 2(b), strike \"$500\" and insert \"$900\".", "-II.2(b) | +II.2(b) spend up to $900; and")]
-    [InlineData("In paragraph (b) of section 2 of article 2, strike \"500\" and insert \"900\".", "-II.2(b) | +II.2(b) spend up to $900; and")]
+    [InlineData(
+        "In paragraph (b) of section 2 of article 2, strike \"500\" and insert \"900\".",
+        "-II.2(b) | +II.2(b) spend up to $900; and"
+    )]
     [InlineData("Article II (Committee), Section 2 is amended by deleting subsection (c).", "-II.2(c)")]
     [InlineData("Article II - Committee, Section 2(c) is amended to read: \"(c) hire staff.\"", "-II.2(c) | +II.2(c) hire staff.")]
-    [InlineData("Article I is amended as follows:\n\n1. Section 2 is repealed.\n\n2. In Section 1, strike \"Committee\" and insert \"Chair\".", "-I.1 | -I.2 | +I.1 The Chair admits members.")]
+    [InlineData(
+        "Article I is amended as follows:\n\n1. Section 2 is repealed.\n\n2. In Section 1, strike \"Committee\" and insert \"Chair\".",
+        "-I.1 | -I.2 | +I.1 The Chair admits members."
+    )]
     [InlineData("Section 3 is amended to read: The Committee meets yearly.", "-II.3 | -II.3 | +II.3 The Committee meets yearly.")]
     [InlineData("Article II, Section 2 is amended by adding at the end: \"(d) sell seed.\"", "+II.2(d) sell seed.")]
-    [InlineData("Article I is amended by adding a new Section 3: \"Guests. A member may bring guests.\"", "+I.3 A member may bring guests.")]
-    [InlineData("Add a new Article IV:\n\nARTICLE IV - SEEDS\n\nSection 1. Store. The Committee keeps the seeds.", "+IV.1 The Committee keeps the seeds.")]
+    [InlineData(
+        "Article I is amended by adding a new Section 3: \"Guests. A member may bring guests.\"",
+        "+I.3 A member may bring guests."
+    )]
+    [InlineData(
+        "Add a new Article IV:\n\nARTICLE IV - SEEDS\n\nSection 1. Store. The Committee keeps the seeds.",
+        "+IV.1 The Committee keeps the seeds."
+    )]
+    [InlineData("Section 2 (Dues) is repealed.", "-I.2")]
     [InlineData("Article III is repealed.", "-III.1")]
     public void Articles_and_items_are_found(string resolution, string changes) => AssertChanges(Garden, resolution, changes);
 
@@ -87,14 +141,26 @@ public sealed class ResolutionFacts
     [InlineData("Insert new clause 2.2: The Captain hires the coach.", "+2.2 The Captain hires the coach.")]
     [InlineData("Add rule 4: Coaches. The Captain hires the coach.", "+4 The Captain hires the coach.")]
     [InlineData("Delete 1.2.", "-1.2")]
-    [InlineData("Delete rule 2 and renumber accordingly.", "-2.1 | -3.1 | -3.2 | +2.1 The members elect the Committee. | +2.2 The Committee elects the Captain.")]
+    [InlineData(
+        "Delete rule 2 and renumber accordingly.",
+        "-2.1 | -3.1 | -3.2 | +2.1 The members elect the Committee. | +2.2 The Committee elects the Captain."
+    )]
     public void Dotted_numbers_are_found(string resolution, string changes) => AssertChanges(Rowing, resolution, changes);
 
     [Fact]
     public void A_restated_section_keeps_its_heading_unless_it_gets_another() =>
         Assert.Equal(
-            Cited(Garden.Replace("The members set the dues", "The Chair sets the dues").Replace("Vote. The members may amend", "Changes. The Chair may amend")),
-            Cited(Versions(Garden, "Article I, Section 2 is amended to read: The Chair sets the dues.\n\nArticle III, Section 1 is amended to read:\n\nSection 1. Changes. The Chair may amend this constitution.").Proposed)
+            Cited(
+                Garden
+                    .Replace("The members set the dues", "The Chair sets the dues")
+                    .Replace("Vote. The members may amend", "Changes. The Chair may amend")
+            ),
+            Cited(
+                Versions(
+                    Garden,
+                    "Article I, Section 2 is amended to read: The Chair sets the dues.\n\nArticle III, Section 1 is amended to read:\n\nSection 1. Changes. The Chair may amend this constitution."
+                ).Proposed
+            )
         );
 
     [Theory]
@@ -122,6 +188,14 @@ public sealed class ResolutionFacts
         Assert.Equal(resolution, unplaced.Text);
         Assert.StartsWith(problem, unplaced.Problem, StringComparison.Ordinal);
     }
+
+    [Fact]
+    public void The_items_after_a_repealed_one_keep_their_citations() =>
+        AssertChanges(
+            "1. The Board may:\n\n1. admit members;\n\n2. hire staff.\n\n2. The members elect the Board.",
+            "Clause 1.1 is repealed.",
+            "-1.1"
+        );
 
     [Fact]
     public void An_ambiguous_citation_names_what_it_can_mean() =>
@@ -167,7 +241,11 @@ public sealed class ResolutionFacts
         );
         Assert.Equal(ThreeYears, Changes(versions));
         Assert.Equal("RESOLVED FURTHER, that the Chair shall have two votes.", Assert.Single(versions.Unplaced).Text);
-        Assert.Contains("The directors now in office finish their terms.", Assert.Single(versions.Proposed.Notices), StringComparison.Ordinal);
+        Assert.Contains(
+            "The directors now in office finish their terms.",
+            Assert.Single(versions.Proposed.Notices),
+            StringComparison.Ordinal
+        );
     }
 
     [Theory]
@@ -195,7 +273,10 @@ public sealed class ResolutionFacts
             [File(Choir.Replace("Bylaws", "Constitution"), "constitution.txt"), File(Choir, "bylaws.txt")],
             [File("Section 4 of the Constitution is repealed.\n\nSection 5 of the Bylaws is repealed.\n\nSection 6 is repealed.")]
         );
-        Assert.Equal(["Constitution 4", "Bylaws 5"], versions.Current.Clauses.Select(c => c.Number).Except(versions.Proposed.Clauses.Select(c => c.Number)));
+        Assert.Equal(
+            ["Constitution 4", "Bylaws 5"],
+            versions.Current.Clauses.Select(c => c.Number).Except(versions.Proposed.Clauses.Select(c => c.Number))
+        );
         Assert.Equal("Section 6 is repealed.", Assert.Single(versions.Unplaced).Text);
     }
 

@@ -51,7 +51,11 @@ public sealed class ResolutionLaws
         public string Text() =>
             string.Join(
                 "\n\n",
-                sections.GroupBy(section => section.Part).SelectMany(part => part.SelectMany(Printed).Prepend(Title(part.Key))).Where(line => line.Length > 0).Prepend("Bylaws of the Kite Club")
+                sections
+                    .GroupBy(section => section.Part)
+                    .SelectMany(part => part.SelectMany(Printed).Prepend(Title(part.Key)))
+                    .Where(line => line.Length > 0)
+                    .Prepend("Bylaws of the Kite Club")
             );
 
         /// <summary>Changes some sections, and gives the resolution that says so.</summary>
@@ -63,7 +67,11 @@ public sealed class ResolutionLaws
             var text = string.Join(
                 "\n\n",
                 [
-                    .. Pick<string[]>([], ["Resolved, that the bylaws be amended as follows:"], ["Motion", "Whereas the Board has reviewed the bylaws;"]),
+                    .. Pick<string[]>(
+                        [],
+                        ["Resolved, that the bylaws be amended as follows:"],
+                        ["Motion", "Whereas the Board has reviewed the bylaws;"]
+                    ),
                     .. instructions,
                     .. Pick<string[]>([], ["This amendment takes effect at once."], ["Ada Moss, Secretary"]),
                 ]
@@ -79,14 +87,24 @@ public sealed class ResolutionLaws
             {
                 case 0:
                     section.Paragraphs[0] = section.Paragraphs[0].Replace(old + " ", fresh + " ");
-                    return Pick($"In {cited}, strike <{old}> and insert <{fresh}>.", $"{cited} is amended by deleting <{old}> and substituting <{fresh}.>", $"Replace <{old}> with <{fresh}> in {cited}.");
+                    return Pick(
+                        $"In {cited}, strike <{old}> and insert <{fresh}>.",
+                        $"{cited} is amended by deleting <{old}> and substituting <{fresh}.>",
+                        $"Replace <{old}> with <{fresh}> in {cited}."
+                    );
                 case 1:
                     section.Paragraphs[0] = section.Paragraphs[0].Replace(old + " ", $"{old} or {fresh} ");
-                    return Pick($"In {cited}, insert <or {fresh}> after <{old}>.", $"Amend {cited} by inserting after <{old}> the words <or {fresh}>.");
+                    return Pick(
+                        $"In {cited}, insert <or {fresh}> after <{old}>.",
+                        $"Amend {cited} by inserting after <{old}> the words <or {fresh}>."
+                    );
                 case 2:
                     var sentence = Sentence();
                     section.Paragraphs[^1] += " " + sentence;
-                    return Pick($"In {cited}, add at the end: <{sentence}>", $"{cited} is amended by adding the following sentence: {sentence}");
+                    return Pick(
+                        $"In {cited}, add at the end: <{sentence}>",
+                        $"{cited} is amended by adding the following sentence: {sentence}"
+                    );
                 case 3:
                     sections.Remove(section);
                     return Pick($"{cited} is repealed.", $"Delete {cited}.");
@@ -95,13 +113,18 @@ public sealed class ResolutionLaws
                     sections.Insert(sections.IndexOf(section) + 1, added);
                     return Pick($"After {cited}, insert:", $"Add a new {Citation(added)}:") + Brought(Printed(added));
                 default:
-                    var restated = sections[sections.IndexOf(section)] = Draw(section.Part, section.Number) with { Heading = section.Heading };
-                    return Pick($"{cited} is amended to read:", $"Replace {cited} with the following:") + Brought(Pick(Printed(restated), restated.Paragraphs));
+                    var restated = sections[sections.IndexOf(section)] = Draw(section.Part, section.Number) with
+                    {
+                        Heading = section.Heading,
+                    };
+                    return Pick($"{cited} is amended to read:", $"Replace {cited} with the following:")
+                        + Brought(Pick(Printed(restated), restated.Paragraphs));
             }
         }
 
         private string Brought(List<string> paragraphs) =>
-            Pick(" ", "\n\n") + Pick(string.Join("\n\n", paragraphs), $"<{string.Join("\n\n", paragraphs)}>", $"<{string.Join("\n\n<", paragraphs)}>");
+            Pick(" ", "\n\n")
+            + Pick(string.Join("\n\n", paragraphs), $"<{string.Join("\n\n", paragraphs)}>", $"<{string.Join("\n\n<", paragraphs)}>");
 
         private T Pick<T>(params T[] choices) => choices[random.Next(choices.Length)];
 
@@ -128,7 +151,10 @@ public sealed class ResolutionLaws
         private string Citation(Section section) =>
             layout switch
             {
-                Layout.Articles => Pick($"Article {Romans[section.Part - 1]}, Section {section.Number}", $"Section {section.Number} of Article {section.Part}"),
+                Layout.Articles => Pick(
+                    $"Article {Romans[section.Part - 1]}, Section {section.Number}",
+                    $"Section {section.Number} of Article {section.Part}"
+                ),
                 Layout.Dotted => $"{Pick("Clause", "Rule", "Section")} {section.Part}.{section.Number}",
                 _ => $"{Pick("Section", "By-law", "Rule")} {section.Number}",
             };

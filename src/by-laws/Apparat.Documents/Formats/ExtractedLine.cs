@@ -41,6 +41,9 @@ internal sealed record ExtractedLine(string Text, DocumentPlace Place, LineBreak
     /// <summary>Whether the figure at its start is known to be its number, even if it does not count on from the one before.</summary>
     public bool IsNumbered { get; init; }
 
+    /// <summary>Whether it only holds the place of a repealed clause, so that the numbers after it mean what they did.</summary>
+    public bool IsRepealed { get; init; }
+
     public bool IsNote { get; init; }
 
     /// <summary>Whether it is a whole sentence that only lacks its full stop.</summary>

@@ -177,7 +177,11 @@ internal sealed class OdtFormat(ExtractedLineCollector into, OdtStyles styles, F
                 else
                 {
                     nextLabel = () => list.Next(depth, null);
-                    WriteParagraph(block, isNumbered && !JoinsParagraphs ? list.Next(depth, item.Number("start-value")) : "", list.Margins(depth));
+                    WriteParagraph(
+                        block,
+                        isNumbered && !JoinsParagraphs ? list.Next(depth, item.Number("start-value")) : "",
+                        list.Margins(depth)
+                    );
                     nextLabel = null;
                 }
                 isNumbered = false;

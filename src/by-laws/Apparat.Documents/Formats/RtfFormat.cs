@@ -42,7 +42,8 @@ internal sealed class RtfFormat(RtfTokenizer input, ExtractedLineCollector into)
 
     private bool IsDropped => into.View == ChangeView.Accepted ? group.IsDeleted : group.IsInserted;
 
-    private TextAppearance Look => IsDropped || (contentsStyles.Contains(group.Style) && group.Text is null) ? TextAppearance.Hidden : group.Look;
+    private TextAppearance Look =>
+        IsDropped || (contentsStyles.Contains(group.Style) && group.Text is null) ? TextAppearance.Hidden : group.Look;
 
     public static void Read(byte[] bytes, ExtractedLineCollector into) => new RtfFormat(new(bytes, into), into).Read();
 

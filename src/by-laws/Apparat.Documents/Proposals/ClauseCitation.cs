@@ -26,28 +26,41 @@ internal sealed record ClauseCitation(IReadOnlyList<CitationStep> Steps)
     public const string Start = $@"({Word}s? ?({Numeral}|{Bracket})|{Bare})";
 
     private const string Word =
-        @"(\b(sub-? ?)?(?<word>article|section|clause|rule|bye?-?law|paragraph|item|part|chapter|regulation|statute|standing order|schedule|appendix)|\b(?<word>art|sec|para)\b\.?|§?(?<word>§))";
-    private const string Single = @"([0-9]{1,4}[A-Za-z]?|(?-i:[IVXL]{1,7}|[A-Z]|[b-z]|[ivx]{2,4}|a(?=[ ,.:]))|one|two|three|four|five|six|seven|eight|nine|ten|eleven|twelve)\b";
+        @"(\b(sub-? ?)?(?<word>article|section|clause|rule|bye?-?law|paragraph|item|part|chapter|regulation|statute|standing order|title|division|schedule|appendix|annex|exhibit)|\b(?<word>art|sec|para)\b\.?|§?(?<word>§))";
+    private const string Single =
+        @"([0-9]{1,4}[A-Za-z]?|(?-i:[IVXL]{1,7}|[A-Z]|[b-z]|[ivx]{2,4}|a(?=[ ,.:]))|one|two|three|four|five|six|seven|eight|nine|ten|eleven|twelve)\b";
     private const string Numeral = $@"((?<![a-z])|(?=[0-9]))(?<numeral>{Single}(\.{Single}|-([0-9]{{1,3}}|(?-i:[A-Z]))\b)*)";
     private const string Bracket = @"\((?<bracket>[0-9]{1,3}[a-z]?|[a-z]{1,2}|[ivx]{3,5})\)";
     private const string Bare = @"(?<![\w$.])(?<numeral>[0-9]{1,3}((\.[0-9]{1,3})+\b|(?=\(\w{1,4}\))))";
 
     // "Article IV (Officers), Section 2" and "Article IV – Officers, Section 2".
-    private const string Heading =
-        @"( \((?-i:\p{Lu})[^()\n]{3,60}\)|,? \(?(en)?titled [""“][^""”\n]{1,60}[""”]\)?|, [""“][^""”\n]{1,60}[""”],?(?= (is|be|section|of the)\b)"
+    private const string WithHeading =
+        @"( \((?<heading>(?-i:\p{Lu})[^()\n]{3,60})\)|,? \(?((en)?titled|under) [""“](?<heading>[^""”\n]{1,60})[""”]\)?|, [""“][^""”\n]{1,60}[""”],?(?= (is|be|section|of the)\b)"
         + @"|(,|:|\.| ?[-–—])? (?!(strike|delete|insert|add|replace|amend|repeal|change|remove|omit|substitute|is|be|of|in|the|section|article|clause|rule|paragraph)\b)(?-i:\p{Lu})\w+( ((?-i:\p{Lu})\w+|of|and|the)){0,5}?(?=[,:]|\.? (section|is|be|by|to read|of the)\b))?";
 
-    private static readonly Regex Group = AmendingWords.Pattern($@"\G({Word}(?<plural>s)? ?({Numeral}|{Bracket})|{Bare})( ?{Bracket})*{Heading}");
+    private static readonly Regex Group = AmendingWords.Pattern(
+        $@"\G({Word}(?<plural>s)? ?({Numeral}|{Bracket})|{Bare})( ?{Bracket})*{WithHeading}"
+    );
     private static readonly Regex Further = AmendingWords.Pattern($@"\G((?<range> (through|to) | ?– ?)|,? and |, )({Numeral}|{Bracket})");
-    private static readonly Regex Joint = AmendingWords.Pattern(@"\G(,? (?<outward>of|in) |(?<stop>\.) |[,:]? | ?[-–—] ?)");
+    private static readonly Regex Joint = AmendingWords.Pattern(@"\G(,? (?<outward>of|in) |(?<stop>\.) |,? | ?[-–—] ?)");
     private static readonly Regex Anywhere = AmendingWords.Pattern(Start);
+
+    /// <summary>The heading that it gives with its number, if any.</summary>
+    public string Heading { get; init; } = "";
 
     /// <summary>For a range of sections, the last of them.</summary>
     public CitationStep? Through { get; init; }
 
     /// <summary>The citation of a numbered section.</summary>
     public static ClauseCitation Of(OutlineSection section) =>
-        new([.. section.Path.Select(outer => outer.Label).OfType<NumberingLabel>().Where(label => !label.IsBullet).Select(CitationStep.Of).Reverse()]);
+        new([
+            .. section
+                .Path.Select(outer => outer.Label)
+                .OfType<NumberingLabel>()
+                .Where(label => !label.IsBullet)
+                .Select(CitationStep.Of)
+                .Reverse(),
+        ]);
 
     /// <summary>The first citation in some words, if there is any.</summary>
     public static ClauseCitation? In(string text) =>
@@ -60,7 +73,10 @@ internal sealed record ClauseCitation(IReadOnlyList<CitationStep> Steps)
         while (cited.Count > 0 && Joint.Match(text, at) is { Success: true } joint)
         {
             var after = at + joint.Length;
-            if (ReadGroup(text, ref after) is not [var first, ..] next || cited[0].Steps.Any(step => step.Word == first.Steps[0].Word && step.Word.Length > 0 && !step.IsBracketed))
+            if (
+                ReadGroup(text, ref after) is not [var first, ..] next
+                || cited[0].Steps.Any(step => step.Word == first.Steps[0].Word && step.Word.Length > 0 && !step.IsBracketed)
+            )
                 break;
             var isOuter = joint.Groups["outward"].Success || first.Steps[0].Word is "article" && cited[0].Steps[0].Word is "section";
             var endsSentence = joint.Groups["stop"].Success && cited[0].Steps[^1].Rank >= DivisionHierarchy.Usual("section");
@@ -84,17 +100,24 @@ internal sealed record ClauseCitation(IReadOnlyList<CitationStep> Steps)
             ? this
             : this with
             {
-                Steps = [.. outer.Steps.TakeWhile(step => step.Rank < Steps[0].Rank || (Steps[0].IsBracketed && IsOtherList(step))), .. Steps],
+                Steps =
+                [
+                    .. outer.Steps.TakeWhile(step => step.Rank < Steps[0].Rank || (Steps[0].IsBracketed && IsOtherList(step))),
+                    .. Steps,
+                ],
             };
 
     public override string ToString() =>
         string.Concat(
-            Steps.Select((step, at) =>
-                step.IsBracketed ? $"({step.Numeral})"
-                : step.Word.Length > 0 ? $"{(at > 0 ? ", " : "")}{Writing.Capital(step.Word)} {step.Numeral}"
-                : at == 0 || step.IsDotted ? $"{(at > 0 ? ", " : "")}clause {step.Numeral}"
-                : $".{step.Numeral}"
-            )
+            Steps
+                .Where((step, at) => step.Word.Length > 0 || !Steps.Skip(at + 1).Any(inner => inner.IsDotted))
+                .Select(
+                    (step, at) =>
+                        step.IsBracketed ? $"({step.Numeral})"
+                        : step.Word.Length > 0 ? $"{(at > 0 ? ", " : "")}{Writing.Capital(step.Word)} {step.Numeral}"
+                        : at == 0 || step.IsDotted ? $"{(at > 0 ? ", " : "")}clause {step.Numeral}"
+                        : $".{step.Numeral}"
+                )
         );
 
     private static List<ClauseCitation> ReadGroup(string text, ref int at)
@@ -109,7 +132,7 @@ internal sealed record ClauseCitation(IReadOnlyList<CitationStep> Steps)
             "para" => "paragraph",
             var other => other,
         };
-        List<ClauseCitation> cited = [new([.. StepsOf(group, word)])];
+        List<ClauseCitation> cited = [new([.. StepsOf(group, word)]) { Heading = group.Groups["heading"].Value }];
         while (group.Groups["plural"].Success && Further.Match(text, at) is { Success: true } further)
         {
             at += further.Length;
@@ -132,8 +155,8 @@ internal sealed record ClauseCitation(IReadOnlyList<CitationStep> Steps)
             .Concat(match.Groups["bracket"].Captures.Select(numeral => new CitationStep("", numeral.Value, IsBracketed: true)));
     }
 
-    private bool IsOtherList(CitationStep step) =>
-        StyleOf(step) != StyleOf(Steps[0]);
+    private bool IsOtherList(CitationStep step) => StyleOf(step) != StyleOf(Steps[0]);
 
-    private static NumeralStyle StyleOf(CitationStep step) => ClauseNumerals.Read(step.Numeral).OrderBy(meaning => meaning.Value).FirstOrDefault().Style;
+    private static NumeralStyle StyleOf(CitationStep step) =>
+        ClauseNumerals.Read(step.Numeral).OrderBy(meaning => meaning.Value).FirstOrDefault().Style;
 }

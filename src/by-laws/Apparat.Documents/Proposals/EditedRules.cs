@@ -45,7 +45,10 @@ internal sealed class EditedRules
         var pieces = Pieces[start..end].FindAll(piece => piece.Section.Parent is not null);
         // Where a format marks no headings, the one over the next sections or over a certificate hangs under the section before it.
         var body = pieces.FindIndex(piece => piece.Role == PieceRole.Body);
-        var next = pieces.FindIndex(body + 1, piece => piece is { Role: PieceRole.Heading, Section: { Label: null, IsRunIn: false, HeadingLevel: 0 } });
+        var next = pieces.FindIndex(
+            body + 1,
+            piece => piece is { Role: PieceRole.Heading, Section: { Label: null, IsRunIn: false, HeadingLevel: 0 } }
+        );
         var hasOwnText = body >= 0 && pieces[body].Section == section;
         return hasOwnText && next > 0 ? pieces[..next] : pieces;
     }
@@ -90,13 +93,19 @@ internal sealed class EditedRules
     public List<RulePiece> Parse(IEnumerable<string> paragraphs, string bold = "") =>
         RulePiece.In(
             new(
-                [.. paragraphs.Select((text, at) => PlacedText.Of(new(text, default, LineBreakKind.Paragraph) { Bold = bold, IsNumbered = at == 0 }))],
+                [
+                    .. paragraphs.Select(
+                        (text, at) => PlacedText.Of(new(text, default, LineBreakKind.Paragraph) { Bold = bold, IsNumbered = at == 0 })
+                    ),
+                ],
                 Outline.Source
             )
         );
 
     public DocumentOutline Result() =>
-        Pieces.Exists(piece => piece.IsChanged) ? new([.. Pieces.GroupBy(piece => piece.Paragraph).SelectMany(Paragraphs)], Outline.Source) : Outline;
+        Pieces.Exists(piece => piece.IsChanged)
+            ? new([.. Pieces.GroupBy(piece => piece.Paragraph).SelectMany(Paragraphs)], Outline.Source)
+            : Outline;
 
     private void Remember(RulePiece piece)
     {
@@ -113,6 +122,8 @@ internal sealed class EditedRules
             IsNumbered = pieces.First().Role == PieceRole.Label,
             Bold = paragraph.Format.Bold.Length > 0 ? string.Join(' ', newHeadings.Prepend(paragraph.Format.Bold)) : "",
         };
+        if (pieces.All(piece => piece is { LeavesGap: true, Text: "" }))
+            yield return paragraph.Reworded(paragraph.Text, format with { IsRepealed = true });
         var (words, last) = ("", pieces.Last());
         foreach (var piece in pieces)
         {

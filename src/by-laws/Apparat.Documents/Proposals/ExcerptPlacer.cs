@@ -34,16 +34,34 @@ internal sealed class ExcerptPlacer(EditedRules rules, EditedRules proposed, Edi
         return unplaced;
     }
 
-    // A numbered section, or one under a heading of its own.
-    private static bool IsPart(OutlineSection section) => SectionFinder.IsNumbered(section) || section is { Label: null, Heading: not null, IsRunIn: false };
+    /// <summary>An excerpt of rules that are numbered as in "12 Quorum". Such a number counts on from nothing there, and is one all the same.</summary>
+    public static EditedRules Numbered(DocumentOutline excerpt, DocumentOutline whole) =>
+        new(
+            whole.Sections.Exists(section => section.Label is { IsBare: true })
+                ? new(
+                    excerpt.Paragraphs.ConvertAll(paragraph =>
+                        paragraph.Reworded(paragraph.Text, paragraph.Format with { IsNumbered = true })
+                    ),
+                    excerpt.Source
+                )
+                : excerpt
+        );
 
-    private static string Key(OutlineSection section) => SectionFinder.IsNumbered(section) ? $"{ClauseCitation.Of(section)}" : PassageWords.Key(section.Heading!.Text);
+    // A numbered section, or one under a heading of its own.
+    private static bool IsPart(OutlineSection section) =>
+        SectionFinder.IsNumbered(section) || section is { Label: null, Heading: not null, IsRunIn: false };
+
+    private static string Key(OutlineSection section) =>
+        SectionFinder.IsNumbered(section) ? $"{ClauseCitation.Of(section)}" : PassageWords.Key(section.Heading!.Text);
 
     private static ILookup<OutlineSection?, RulePiece> ByOwner(EditedRules text) =>
         text.Pieces.Where(piece => piece.Role != PieceRole.Note).ToLookup(piece => piece.Section.Path.FirstOrDefault(IsPart));
 
     private static IEnumerable<RulePiece> Bodies(IEnumerable<RulePiece> pieces) =>
-        pieces.Where(piece => (piece.Role == PieceRole.Body || (piece.Role == PieceRole.Heading && !IsPart(piece.Section))) && piece.Original.Any(char.IsLetterOrDigit));
+        pieces.Where(piece =>
+            (piece.Role == PieceRole.Body || (piece.Role == PieceRole.Heading && !IsPart(piece.Section)))
+            && piece.Original.Any(char.IsLetterOrDigit)
+        );
 
     private static bool IsSame(RulePiece one, RulePiece other) => one.Original.Trim() == other.Original.Trim();
 
@@ -78,9 +96,16 @@ internal sealed class ExcerptPlacer(EditedRules rules, EditedRules proposed, Edi
         var first = current[target].First();
         var heading = current[target].FirstOrDefault(piece => piece.Role == PieceRole.Heading && piece.Section == target);
         var newHeading = fresh[section].FirstOrDefault(piece => piece.Role == PieceRole.Heading && piece.Section == section);
-        // Out of its list, a short item looks like a heading.
-        if (newHeading is not null && heading is null && shown is [] && own is not [] && !proposed.Finder.ChildrenOf(section).Any())
-            shown = [newHeading];
+        // Out of its list, the first words of an item may look like a heading.
+        if (newHeading is not null && heading is null && own is not [])
+        {
+            var inLine = shown.TakeWhile(piece => piece.Paragraph == newHeading.Paragraph).ToList();
+            shown =
+            [
+                new(newHeading.Paragraph, section, PieceRole.Body, RulePiece.Paragraphs([newHeading, .. inLine])[0]),
+                .. shown.Skip(inLine.Count),
+            ];
+        }
         else if (newHeading is not null)
             sections.SetHeading(first, heading, newHeading.Text);
         if (shown is [] && was is [])
@@ -88,7 +113,12 @@ internal sealed class ExcerptPlacer(EditedRules rules, EditedRules proposed, Edi
         Merge(rejected is null ? own : Covered(own, was, shown), shown, heading ?? first, target);
         var lastShown = proposed.Finder.ChildrenOf(section).LastOrDefault()?.Count.Value ?? 0;
         if (rejected is null && rules.Finder.ChildrenOf(target).FirstOrDefault(item => item.Count.Value > lastShown) is { } omitted)
-            unplaced.Add((string.Join(' ', RulePiece.Paragraphs(fresh[section])), $"The proposal gives this section without {ClauseCitation.Of(omitted)}, which Apparat has kept. If it is to go, write that the section is amended to read, and give all of it."));
+            unplaced.Add(
+                (
+                    string.Join(' ', RulePiece.Paragraphs(fresh[section])),
+                    $"The proposal gives this section without {ClauseCitation.Of(omitted)}, which Apparat has kept. If it is to go, write that the section is amended to read, and give all of it."
+                )
+            );
     }
 
     private void Strike(OutlineSection struck)
@@ -103,18 +133,27 @@ internal sealed class ExcerptPlacer(EditedRules rules, EditedRules proposed, Edi
         List<RulePiece> own = [.. Bodies(current[target])];
         var covered = Covered(own, was, []);
         foreach (var piece in covered.Count == own.Count ? current[target] : covered)
+        {
             rules.Set(piece, "");
+            piece.LeavesGap = covered.Count == own.Count && !rules.Finder.ChildrenOf(target).Any();
+        }
     }
 
     private List<OutlineSection> Candidates(OutlineSection section) =>
         SectionFinder.IsNumbered(section)
             ? rules.Finder.Find(ClauseCitation.Of(section))
-            : rules.Outline.Sections.FindAll(other => IsPart(other) && other.Heading is { } heading && PassageWords.Key(heading.Text) == Key(section));
+            : rules.Outline.Sections.FindAll(other =>
+                IsPart(other) && other.Heading is { } heading && PassageWords.Key(heading.Text) == Key(section)
+            );
 
     // Each article may have a Section 2. The old words of a redline tell which is meant.
     private OutlineSection Choose(OutlineSection section, List<OutlineSection> found, List<RulePiece> was) =>
         found is [var only] ? only
-        : found.FindAll(other => Bodies(current[other]).Any(piece => was.Exists(shown => PassageWords.Covers(shown.Original, piece.Original)))) is [var fitting] ? fitting
+        : found.FindAll(other =>
+            Bodies(current[other]).Any(piece => was.Exists(shown => PassageWords.Covers(shown.Original, piece.Original)))
+        )
+            is [var fitting]
+            ? fitting
         : placer.FindOne(ClauseCitation.Of(section));
 
     // The paragraphs of the current section that a redline shows.
@@ -125,7 +164,9 @@ internal sealed class ExcerptPlacer(EditedRules rules, EditedRules proposed, Edi
         var areOnlyAdded = covered.Count == own.Count && strange.TrueForAll(piece => shown.Exists(other => IsSame(piece, other)));
         return strange is [] || areOnlyAdded
             ? covered
-            : throw new UnplacedException("The old words of this redline differ from those of the current section. Mark the changes in a copy of the whole current section.");
+            : throw new UnplacedException(
+                "The old words of this redline differ from those of the current section. Mark the changes in a copy of the whole current section."
+            );
     }
 
     // Paragraphs without a number can be placed only by their old words.
@@ -151,9 +192,14 @@ internal sealed class ExcerptPlacer(EditedRules rules, EditedRules proposed, Edi
         {
             while (waiting.TryPeek(out var next) && !IsSame(next, piece) && waiting.Any(later => IsSame(later, piece)))
                 Remove(waiting.Dequeue());
-            var isKeptForLater = waiting.TryPeek(out var first) && !IsSame(first, piece) && shown.Skip(index + 1).Any(later => IsSame(later, first));
+            var isKeptForLater =
+                waiting.TryPeek(out var first) && !IsSame(first, piece) && shown.Skip(index + 1).Any(later => IsSame(later, first));
             if (first is null || isKeptForLater)
-                sections.Append(place, section, [piece.Section.Label is { IsBullet: true } ? $"{Formats.ExtractedLine.Bullet} {piece.Text.Trim()}" : piece.Text.Trim()]);
+                sections.Append(
+                    place,
+                    section,
+                    [piece.Section.Label is { IsBullet: true } ? $"{Formats.ExtractedLine.Bullet} {piece.Text.Trim()}" : piece.Text.Trim()]
+                );
             else
                 rules.Set(place = waiting.Dequeue(), piece.Text);
         }
@@ -163,7 +209,11 @@ internal sealed class ExcerptPlacer(EditedRules rules, EditedRules proposed, Edi
 
     private void Remove(RulePiece piece)
     {
-        foreach (var gone in piece.Section.Label is { IsBullet: true } ? rules.PiecesOf(piece.Section).Where(other => other.Paragraph == piece.Paragraph) : [piece])
+        foreach (
+            var gone in piece.Section.Label is { IsBullet: true }
+                ? rules.PiecesOf(piece.Section).Where(other => other.Paragraph == piece.Paragraph)
+                : [piece]
+        )
             rules.Set(gone, "");
     }
 }

@@ -20,7 +20,13 @@ internal static class InstructionParser
             else if (isFirst || namesClause)
                 instructions.Add(next);
             else
-                instructions.Add(next with { Clauses = instructions[^1].Clauses, Part = next.Part ?? opening.Find(phrase => phrase.Part is not null)?.Part });
+                instructions.Add(
+                    next with
+                    {
+                        Clauses = instructions[^1].Clauses,
+                        Part = next.Part ?? opening.Find(phrase => phrase.Part is not null)?.Part,
+                    }
+                );
         }
         return instructions.TrueForAll(IsComplete) ? instructions : [];
     }
@@ -29,7 +35,12 @@ internal static class InstructionParser
     public static IReadOnlyList<ClauseCitation>? Cited(IEnumerable<InstructionPhrase> phrases, ClauseCitation? context)
     {
         IReadOnlyList<ClauseCitation> cited = [];
-        foreach (var next in phrases.Where(phrase => phrase.Kind == PhraseKind.Clauses).Select(phrase => phrase.Clauses).OrderBy(clauses => clauses[0].Steps[0].Rank))
+        foreach (
+            var next in phrases
+                .Where(phrase => phrase.Kind == PhraseKind.Clauses)
+                .Select(phrase => phrase.Clauses)
+                .OrderBy(clauses => clauses[0].Steps[0].Rank)
+        )
         {
             if (cited.Count > 1)
                 return null;
@@ -58,12 +69,18 @@ internal static class InstructionParser
         foreach (var phrase in phrases)
         {
             var verb = step.Find(earlier => earlier.IsVerb);
-            var onlyBringsText = phrase.Kind == PhraseKind.Read && verb is { Kind: not PhraseKind.Strike } && !step.Exists(earlier => earlier.Kind == PhraseKind.Words);
+            var onlyBringsText =
+                phrase.Kind == PhraseKind.Read
+                && verb is { Kind: not PhraseKind.Strike }
+                && !step.Exists(earlier => earlier.Kind == PhraseKind.Words);
             if (onlyBringsText)
                 continue;
             if (phrase.IsVerb && verb is not null)
             {
-                var cut = step.FindLastIndex(earlier => earlier.Kind == PhraseKind.And) is var joint && joint > step.IndexOf(verb) ? joint : step.Count;
+                var cut =
+                    step.FindLastIndex(earlier => earlier.Kind == PhraseKind.And) is var joint && joint > step.IndexOf(verb)
+                        ? joint
+                        : step.Count;
                 yield return step[..cut];
                 step = step[cut..];
             }
@@ -80,7 +97,8 @@ internal static class InstructionParser
         var own = second.NewNumber is { } number ? [number] : second.Clauses;
         var isElsewhere = namesClause && first.Clauses.Count > 0 && $"{own[0]}" != $"{first.Clauses[0]}";
         var restatesClause = first.Old is not null && step.Exists(phrase => phrase.Kind == PhraseKind.Read);
-        var isOnlyText = second is { Old: null, New: not null, Part: null, Side: InsertionSide.Instead or InsertionSide.Unsaid or InsertionSide.Added };
+        var isOnlyText =
+            second is { Old: null, New: not null, Part: null, Side: InsertionSide.Instead or InsertionSide.Unsaid or InsertionSide.Added };
         return first.New is null && isOnlyText && !isElsewhere && !restatesClause
             ? first with
             {
@@ -95,7 +113,9 @@ internal static class InstructionParser
     {
         bool Has(PhraseKind kind) => step.Exists(phrase => phrase.Kind == kind);
         PhraseKind? RoleOf(InstructionPhrase phrase) =>
-            step.Take(step.FindIndex(other => ReferenceEquals(other, phrase))).LastOrDefault(before => before.Kind != PhraseKind.Following)?.Kind;
+            step.Take(step.FindIndex(other => ReferenceEquals(other, phrase)))
+                .LastOrDefault(before => before.Kind != PhraseKind.Following)
+                ?.Kind;
 
         var verb = step.Find(phrase => phrase.IsVerb)!.Kind;
         var inserts = verb is PhraseKind.Insert or PhraseKind.Add;
@@ -104,16 +124,29 @@ internal static class InstructionParser
         var beside = cited.Find(phrase => RoleOf(phrase) is PhraseKind.After or PhraseKind.Before);
         var around = cited.FindAll(phrase => !ReferenceEquals(phrase, named));
         var anchors = step.FindAll(phrase => phrase.Kind == PhraseKind.Words && RoleOf(phrase) is PhraseKind.After or PhraseKind.Before);
-        var quoted = step.FindAll(phrase => phrase.Kind == PhraseKind.Words && RoleOf(phrase) is not (PhraseKind.After or PhraseKind.Before));
+        var quoted = step.FindAll(phrase =>
+            phrase.Kind == PhraseKind.Words && RoleOf(phrase) is not (PhraseKind.After or PhraseKind.Before)
+        );
         var sides = step.Select(phrase => SideOf(phrase.Kind)).OfType<InsertionSide>().ToList();
         var parts = step.FindAll(phrase => phrase.Kind == PhraseKind.Part);
         if (Cited(around, context) is not { } clauses || sides.Count > 1 || parts.Count > 1 || named is { Clauses.Count: > 1 })
             return null;
-        var hasLooseSide = sides is [InsertionSide.After or InsertionSide.Before] && anchors is [] && (!inserts || (beside is null && parts is []));
-        if (hasLooseSide || OldAndNew(verb, quoted.ConvertAll(phrase => (phrase.Text, RoleOf(phrase)))) is not var (old, fresh) || (!inserts && old is null && sides is not []))
+        var hasLooseSide =
+            sides is [InsertionSide.After or InsertionSide.Before] && anchors is [] && (!inserts || (beside is null && parts is []));
+        if (
+            hasLooseSide
+            || OldAndNew(verb, quoted.ConvertAll(phrase => (phrase.Text, RoleOf(phrase)))) is not var (old, fresh)
+            || (!inserts && old is null && sides is not [])
+        )
             return null;
         // 'In section 3, substitute "forty"' does not say for what.
-        var lacksOld = verb is PhraseKind.Replace or PhraseKind.Substitute && old is null && step[0].Kind != PhraseKind.And && cited.Count > 0 && !Has(PhraseKind.For) && !step.SkipWhile(phrase => !phrase.IsVerb).Any(phrase => phrase.Kind == PhraseKind.With);
+        var lacksOld =
+            verb is PhraseKind.Replace or PhraseKind.Substitute
+            && old is null
+            && step[0].Kind != PhraseKind.And
+            && cited.Count > 0
+            && !Has(PhraseKind.For)
+            && !step.SkipWhile(phrase => !phrase.IsVerb).Any(phrase => phrase.Kind == PhraseKind.With);
         if (lacksOld)
             return null;
         return new()

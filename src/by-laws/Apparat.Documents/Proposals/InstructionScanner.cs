@@ -59,14 +59,26 @@ internal sealed class InstructionScanner(ResolutionText resolution, int start)
     private static readonly (PhraseKind Kind, Regex Words)[] Known =
     [
         Phrase(PhraseKind.Filler, $"{AmendingWords.Enacting}|if adopted|as amended|(and )?restated(?! as)|in (its|their) entirety|in full"),
-        Phrase(PhraseKind.Filler, "in (lieu|place) (thereof|of (it|them))|in (its|their) (place|stead)|(appearing )?there(of|for|to|in)|(where )?(it|they) appears?"),
-        Phrase(PhraseKind.Renumber, $"(re-?(number|letter)(ing)?( {Later})?|(with )?{Later} ((is|are|shall|to|be|being) )*re-?(number|letter)ed)( accordingly| as (needed|necessary))?"),
-        Phrase(PhraseKind.Everywhere, @"(in )?(each|every|both|all) (places?|times?|instances?|occurrences?)( of| (where |that )?(it|they|(that|the|such) \w+) (appears?|occurs?))?|wherever (it|they) (appears?|occurs?)|throughout"),
+        Phrase(
+            PhraseKind.Filler,
+            "in (lieu|place) (thereof|of (it|them))|in (its|their) (place|stead)|(appearing )?there(of|for|to|in)|(where )?(it|they) appears?"
+        ),
+        Phrase(
+            PhraseKind.Renumber,
+            $"(re-?(number|letter)(ing)?( {Later})?|(with )?{Later} ((is|are|shall|to|be|being) )*re-?(number|letter)ed)( accordingly| as (needed|necessary))?"
+        ),
+        Phrase(
+            PhraseKind.Everywhere,
+            @"(in )?(each|every|both|all) (places?|times?|instances?|occurrences?)( of| (where |that )?(it|they|(that|the|such) \w+) (appears?|occurs?))?|wherever (it|they) (appears?|occurs?)|throughout"
+        ),
         Phrase(PhraseKind.AtEnd, "(at|to) the end"),
         Phrase(PhraseKind.AtStart, "at the (beginning|start)"),
         Phrase(PhraseKind.Part, AmendingWords.Part),
         Phrase(PhraseKind.Read, @"(so that (it|the \w+) )?((so as )?to |shall |will |would )?(now )?read(s|ing)?|restated(?= as)"),
-        Phrase(PhraseKind.Strike, "(strik(e|ing)|struck|stricken)( out)?|delet(e|ing|ed|ion)|omit(ting|ted)?|remov(e|ing|ed)|repeal(ing|ed)?|rescind(ing|ed)?"),
+        Phrase(
+            PhraseKind.Strike,
+            "(strik(e|ing)|struck|stricken)( out)?|delet(e|ing|ed|ion)|omit(ting|ted)?|remov(e|ing|ed)|repeal(ing|ed)?|rescind(ing|ed)?"
+        ),
         Phrase(PhraseKind.Insert, "insert(ing|ed|ion)?"),
         Phrase(PhraseKind.Add, "add(ing|ed|ition)?|append(ing|ed)?"),
         Phrase(PhraseKind.Replace, "replac(e|ing|ed)|chang(e|ing|ed)"),
@@ -82,10 +94,15 @@ internal sealed class InstructionScanner(ResolutionText resolution, int start)
         Phrase(PhraseKind.NewParagraph, "(sub-?)?paragraphs?"),
         Phrase(PhraseKind.And, "and|then|;"),
         Phrase(PhraseKind.Instrument, AmendingWords.Instrument),
-        Phrase(PhraseKind.Filler, "the|a|that|of|in|from|under|is|are|be|shall|hereby|further|it|them|instead|immediately|existing|current|words?|phrase|text|wording|language|figures?|number|sentences?|[,–—-]"),
+        Phrase(
+            PhraseKind.Filler,
+            "the|a|that|of|in|from|under|is|are|be|shall|hereby|further|it|them|instead|immediately|existing|current|words?|phrase|text|wording|language|figures?|number|sentences?|[,–—-]"
+        ),
     ];
 
-    private static readonly Regex SecondHalf = AmendingWords.Pattern(@"\G((and,? (by )?)?((insert|substitut|replac)\w*( (it|them|with|by|the|following|words|instead|in its place))*|with):|(and,? (by )?(insert|substitut|replac)\w*|(replace )?with) )");
+    private static readonly Regex SecondHalf = AmendingWords.Pattern(
+        @"\G((and,? (by )?)?((insert|substitut|replac)\w*( (it|them|with|by|the|following|words|instead|in its place))*|with):|(and,? (by )?(insert|substitut|replac)\w*|(replace )?with) )"
+    );
     private static readonly Regex AfterPreposition = AmendingWords.Pattern(@"\G(?<=\b(in|of|from|under) )");
     private static readonly Regex AfterQuotation = AmendingWords.Pattern(@"\G([.,;]|$|\n| (and|after|before|in|at|to|for)\b|(?<=\..) )");
 
@@ -98,7 +115,8 @@ internal sealed class InstructionScanner(ResolutionText resolution, int start)
 
     private PhraseKind? LastVerb => Phrases.FindLast(phrase => phrase.IsVerb)?.Kind;
 
-    private bool IsFirstHalf => LastVerb is PhraseKind.Strike || (LastVerb is PhraseKind.Replace && !SinceVerb.Any(phrase => phrase.Kind == PhraseKind.With));
+    private bool IsFirstHalf =>
+        LastVerb is PhraseKind.Strike || (LastVerb is PhraseKind.Replace && !SinceVerb.Any(phrase => phrase.Kind == PhraseKind.With));
 
     private IEnumerable<InstructionPhrase> SinceVerb => Phrases.Skip(Phrases.FindLastIndex(phrase => phrase.IsVerb));
 
@@ -137,18 +155,22 @@ internal sealed class InstructionScanner(ResolutionText resolution, int start)
         }
     }
 
-    private static (PhraseKind, Regex) Phrase(PhraseKind kind, string words) => (kind, AmendingWords.Pattern($@"\G({words})((?<!\w)|(?!\w))"));
+    private static (PhraseKind, Regex) Phrase(PhraseKind kind, string words) =>
+        (kind, AmendingWords.Pattern($@"\G({words})((?<!\w)|(?!\w))"));
 
     private bool BringsTextWithoutVerb() =>
         LastVerb is null
         && Phrases.Exists(phrase => phrase.Kind == PhraseKind.Amend)
         && Phrases.Exists(phrase => phrase.Kind == PhraseKind.Clauses)
-        && StartOfText() is var next && next < text.Length
-        && !resolution.InstructsAt(next) && !resolution.InstructsAt(Math.Min(resolution.Next(next), resolution.EndOfParagraph(next)));
+        && StartOfText() is var next
+        && next < text.Length
+        && !resolution.InstructsAt(next)
+        && !resolution.InstructsAt(Math.Min(resolution.Next(next), resolution.EndOfParagraph(next)));
 
     private int StartOfText() => text.AsSpan(At).IndexOfAnyExcept(":. \n—") is >= 0 and var skipped ? At + skipped : text.Length;
 
-    private bool EndsInQuotation() => Phrases is [.., { Kind: PhraseKind.Words, Text: [.., '.'] }] && (char.IsUpper(text[At]) || char.IsAsciiDigit(text[At]));
+    private bool EndsInQuotation() =>
+        Phrases is [.., { Kind: PhraseKind.Words, Text: [.., '.'] }] && (char.IsUpper(text[At]) || char.IsAsciiDigit(text[At]));
 
     // "Section 4. Add …" and "Strike … ¶ and insert …" are one instruction each.
     private bool GoesOn()
@@ -171,7 +193,10 @@ internal sealed class InstructionScanner(ResolutionText resolution, int start)
         foreach (var (kind, words) in Known)
         {
             if (words.Match(text, At) is { Length: > 0 } match)
-                return Take(new(kind, match.Groups["kind"].Value) { Part = kind == PhraseKind.Part ? PartOf(match) : null }, At + match.Length);
+                return Take(
+                    new(kind, match.Groups["kind"].Value) { Part = kind == PhraseKind.Part ? PartOf(match) : null },
+                    At + match.Length
+                );
         }
         return false;
     }
@@ -211,5 +236,7 @@ internal sealed class InstructionScanner(ResolutionText resolution, int start)
     }
 
     private (string Words, int End)? WholeParagraphQuoted(int at) =>
-        Quotation.OpensAt(text, at) && Quotation.Read(text, at) is { } quoted && resolution.EndOfParagraph(quoted.End) - quoted.End <= 1 ? quoted : null;
+        Quotation.OpensAt(text, at) && Quotation.Read(text, at) is { } quoted && resolution.EndOfParagraph(quoted.End) - quoted.End <= 1
+            ? quoted
+            : null;
 }

@@ -36,7 +36,9 @@ internal static class PassageWords
     }
 
     public static int CountSentences(string paragraph) =>
-        NumberingLabel.After(paragraph.Trim()) is var words && ProseHeuristics.EndsPhrase(words) ? 1 + ProseHeuristics.SentenceStarts(words).Count() : 0;
+        NumberingLabel.After(paragraph.Trim()) is var words && ProseHeuristics.EndsPhrase(words)
+            ? 1 + ProseHeuristics.SentenceStarts(words).Count()
+            : 0;
 
     /// <exception cref="UnplacedException">A new text leaves out words.</exception>
     public static void RefuseEllipsis(IEnumerable<string> paragraphs)
@@ -47,5 +49,8 @@ internal static class PassageWords
 
     /// <summary>Whether a paragraph only presents or signs a proposal.</summary>
     public static bool IsCover(string text) =>
-        AmendingWords.GivesReasons(text) || AmendingWords.Closes(text) || ProseHeuristics.OpensList(text.Trim()) || !(ProseHeuristics.EndsPhrase(text.Trim()) || ProseHeuristics.HasVerb(text));
+        AmendingWords.GivesReasons(text)
+        || AmendingWords.Closes(text)
+        || ProseHeuristics.OpensList(text.Trim())
+        || !(ProseHeuristics.EndsPhrase(text.Trim()) || ProseHeuristics.HasVerb(text));
 }

@@ -31,7 +31,8 @@ internal sealed class ProposalExtent(IReadOnlyList<DocumentOutline> current)
     public bool LacksAQuarter(IReadOnlyList<DocumentOutline> proposal) => 4 * proposal.Sum(LengthOf) < 3 * length;
 
     /// <summary>Whether its numbers run from the first without a gap, as those of whole rules do.</summary>
-    public static bool CountsFromOne(DocumentOutline outline) => Outermost(outline).Select((section, at) => section.Count.Value <= at + 1).All(follows => follows);
+    public static bool CountsFromOne(DocumentOutline outline) =>
+        Outermost(outline).Select((section, at) => section.Count.Value <= at + 1).All(follows => follows);
 
     /// <summary>The numbered sections with text that are neither in a redline nor crossed out in it.</summary>
     public IEnumerable<OutlinePassage> LeftOutOf(IReadOnlyList<DocumentOutline> rejected)
@@ -41,7 +42,11 @@ internal sealed class ProposalExtent(IReadOnlyList<DocumentOutline> current)
         return current
             .SelectMany(outline => outline.Entries)
             .Where(entry => entry is { IsHeading: false, Aside: null } && !numbers.Contains($"{ClauseCitation.Of(entry.Section)}"))
-            .Where(entry => !entry.Passage.SplitAt(ProseHeuristics.SentenceStarts(entry.Passage.Text)).Any(sentence => texts.Contains(PassageWords.Key(sentence.Text))));
+            .Where(entry =>
+                !entry
+                    .Passage.SplitAt(ProseHeuristics.SentenceStarts(entry.Passage.Text))
+                    .Any(sentence => texts.Contains(PassageWords.Key(sentence.Text)))
+            );
     }
 
     /// <summary>The one file of several that a proposal is about; null if it shares sentences with several, or with none.</summary>
@@ -58,7 +63,9 @@ internal sealed class ProposalExtent(IReadOnlyList<DocumentOutline> current)
         outline.Sections.Where(section => SectionFinder.IsNumbered(section) && !section.Parent!.Path.Any(SectionFinder.IsNumbered));
 
     private static int? FirstNumber(DocumentOutline outline) =>
-        Outermost(outline).FirstOrDefault()?.Label is { } label ? ClauseNumerals.Read(ClauseNumerals.Split(label.Numeral)[0]).Min(meaning => meaning.Value) : null;
+        Outermost(outline).FirstOrDefault()?.Label is { } label
+            ? ClauseNumerals.Read(ClauseNumerals.Split(label.Numeral)[0]).Min(meaning => meaning.Value)
+            : null;
 
     private bool BeginsLater(DocumentOutline proposal) => FirstNumber(proposal) > FirstNumber(current[0]);
 
@@ -69,6 +76,10 @@ internal sealed class ProposalExtent(IReadOnlyList<DocumentOutline> current)
         var parts = Outermost(proposal[0]).Count();
         return own.Count >= FewestSentencesOfWholeRules
             && 2 * own.Count(sentences.Contains) < own.Count
-            && (parts == 0 ? DocumentAssembler.Title(proposal[0]) is not null : parts >= FewestPartsOfWholeRules && CountsFromOne(proposal[0]));
+            && (
+                parts == 0
+                    ? DocumentAssembler.Title(proposal[0]) is not null
+                    : parts >= FewestPartsOfWholeRules && CountsFromOne(proposal[0])
+            );
     }
 }

@@ -25,12 +25,19 @@ internal sealed class ProposalFile(DocumentSource source, DocumentOutline outlin
     public void DropCover(HashSet<string> currentParagraphs)
     {
         var paragraphs = Outline.Paragraphs;
-        if (Resolution.CoverLength is not ({ } length and > 0 and <= LongestCover) || currentParagraphs.Contains(paragraphs[length - 1].Text))
+        if (
+            Resolution.CoverLength is not ({ } length and > 0 and <= LongestCover)
+            || currentParagraphs.Contains(paragraphs[length - 1].Text)
+        )
             return;
         var rest = paragraphs[length..];
         // Text in quotation marks, or on the line of the cover, has no layout of its own to keep.
         if (ReplacesAll && Resolution.RestatedText is { } text && text[0] != rest.FirstOrDefault()?.Text)
-            rest = [.. text.Where(words => words.Length > 0).Select(words => PlacedText.Of(new(words, paragraphs[length - 1].Place, LineBreakKind.Paragraph)))];
+            rest =
+            [
+                .. text.Where(words => words.Length > 0)
+                    .Select(words => PlacedText.Of(new(words, paragraphs[length - 1].Place, LineBreakKind.Paragraph))),
+            ];
         if (rest is not [])
             Outline = new(rest, Outline.Source);
     }

@@ -57,7 +57,8 @@ internal sealed class ProposalReader(IDocumentPrograms? programs, IProgress<doub
         };
     }
 
-    private static DocumentOutline InEnglish(DocumentOutline outline) => EnglishDetector.FindProblem(outline.Source) is { } foreign ? throw foreign : outline;
+    private static DocumentOutline InEnglish(DocumentOutline outline) =>
+        EnglishDetector.FindProblem(outline.Source) is { } foreign ? throw foreign : outline;
 
     private static Document Joined(IReadOnlyList<DocumentOutline> outlines)
     {
@@ -70,7 +71,9 @@ internal sealed class ProposalReader(IDocumentPrograms? programs, IProgress<doub
     private DocumentOutline Outline(DocumentSource file, ChangeView view)
     {
         var before = filesRead++;
-        return DocumentOutline.Of(DocumentReader.ReadLines(file, view, programs, share => progress?.Report(Math.Min(1, (before + share) * shareOfAFile)), cancel));
+        return DocumentOutline.Of(
+            DocumentReader.ReadLines(file, view, programs, share => progress?.Report(Math.Min(1, (before + share) * shareOfAFile)), cancel)
+        );
     }
 
     private RuleVersions ReadAlone(List<ProposalFile> files)
@@ -89,7 +92,10 @@ internal sealed class ProposalReader(IDocumentPrograms? programs, IProgress<doub
             return old;
         }
         var proposed = files.ConvertAll(file => InEnglish(file.Outline));
-        return new(Joined(files.ConvertAll(file => file.IsRedline ? OldVersionOf(file) : file.Outline)), Joined(proposed), []) { IsRedline = true };
+        return new(Joined(files.ConvertAll(file => file.IsRedline ? OldVersionOf(file) : file.Outline)), Joined(proposed), [])
+        {
+            IsRedline = true,
+        };
     }
 
     private List<DocumentOutline> WithResolutions(List<DocumentOutline> current, List<ProposalFile> resolutions)
@@ -99,7 +105,9 @@ internal sealed class ProposalReader(IDocumentPrograms? programs, IProgress<doub
         {
             unplaced.AddRange(ResolutionPlacer.Place(resolution, edited));
             if (resolution.Provisos is not [])
-                notices.Add($"The resolution also says this, which changes no wording and is not compared: \"{string.Join(' ', resolution.Provisos)}\"");
+                notices.Add(
+                    $"The resolution also says this, which changes no wording and is not compared: \"{string.Join(' ', resolution.Provisos)}\""
+                );
         }
         return edited.ConvertAll(rules => rules.Result());
     }
@@ -109,7 +117,12 @@ internal sealed class ProposalReader(IDocumentPrograms? programs, IProgress<doub
         // One of a constitution and its by-laws may be amended alone.
         var extent = new ProposalExtent(current);
         if (current.Count > texts.Count && texts.ConvertAll(file => extent.FileOf(file.Outline)) is var places && !places.Contains(null))
-            return [.. current.SelectMany((outline, at) => texts.Where((_, i) => places[i] == at).ToList() is [_, ..] own ? WithTexts([outline], own) : [outline])];
+            return
+            [
+                .. current.SelectMany(
+                    (outline, at) => texts.Where((_, i) => places[i] == at).ToList() is [_, ..] own ? WithTexts([outline], own) : [outline]
+                ),
+            ];
 
         var whole = texts.ConvertAll(file => file.Outline);
         if (texts.Exists(file => file.ReplacesAll && ProposalExtent.CountsFromOne(file.Outline)))
@@ -119,7 +132,12 @@ internal sealed class ProposalReader(IDocumentPrograms? programs, IProgress<doub
         if (isRedline ? extent.LacksAQuarter(rejected) : extent.IsExcerpt(whole))
             return WithExcerpts(current, texts, rejected);
         if (isRedline && extent.LeftOutOf(rejected).Select(entry => entry.Passage.Text).ToList() is [_, ..] missing)
-            unplaced.Add((string.Join(' ', missing), "The redline leaves this out without crossing it out, and Apparat shows it as repealed. If it is to stay, put it into the redline."));
+            unplaced.Add(
+                (
+                    string.Join(' ', missing),
+                    "The redline leaves this out without crossing it out, and Apparat shows it as repealed. If it is to stay, put it into the redline."
+                )
+            );
         if (extent.IsShort(whole) && !isRedline)
             notices.Add($"{NameOf(texts[0])} is less than half as long as the current rules. Apparat took it for whole new rules.");
         return whole;
@@ -128,14 +146,31 @@ internal sealed class ProposalReader(IDocumentPrograms? programs, IProgress<doub
     private List<DocumentOutline> WithExcerpts(List<DocumentOutline> current, List<ProposalFile> texts, List<DocumentOutline> rejected)
     {
         if (current is not [var only])
-            throw texts[0].Outline.Source.Refusal(DocumentProblem.NoByLaws, "holds only some sections, and it is not clear of which file: name only that file of the current rules");
+            throw texts[0]
+                .Outline.Source.Refusal(
+                    DocumentProblem.NoByLaws,
+                    "holds only some sections, and it is not clear of which file: name only that file of the current rules"
+                );
         var rules = new EditedRules(only);
         foreach (var (file, old) in texts.Zip(rejected))
         {
-            unplaced.AddRange(new ExcerptPlacer(rules, new(file.Outline), file.IsRedline ? new(old) : null).Place());
-            notices.Add($"{NameOf(file)} holds only some sections. Apparat worked them into the current rules, and took all others as unchanged.");
+            unplaced.AddRange(
+                new ExcerptPlacer(
+                    rules,
+                    ExcerptPlacer.Numbered(file.Outline, only),
+                    file.IsRedline ? ExcerptPlacer.Numbered(old, only) : null
+                ).Place()
+            );
+            notices.Add(
+                $"{NameOf(file)} holds only some sections. Apparat worked them into the current rules, and took all others as unchanged."
+            );
             if (!file.IsRedline && file.Outline.Sections.Exists(SectionFinder.IsNumbered) && ProposalExtent.CountsFromOne(file.Outline))
-                unplaced.Add((file.Outline.Paragraphs[0].Text, "This begins at the first section but is far shorter than the current rules, so Apparat kept the sections that it lacks. If it is to replace them all, begin it with: The rules are amended to read as follows."));
+                unplaced.Add(
+                    (
+                        file.Outline.Paragraphs[0].Text,
+                        "This begins at the first section but is far shorter than the current rules, so Apparat kept the sections that it lacks. If it is to replace them all, begin it with: The rules are amended to read as follows."
+                    )
+                );
         }
         return [rules.Result()];
     }

@@ -43,7 +43,10 @@ internal static class Quotation
     private static bool Continues(string paragraph, string marks)
     {
         var next = paragraph.AsSpan(1).IndexOfAny(marks) + 1;
-        return next == 0 || Step(paragraph, next, marks) >= 0 || paragraph.AsSpan(next + 1) is not [' ', >= 'a' and <= 'z', ..] || paragraph[next - 1] == '.';
+        return next == 0
+            || Step(paragraph, next, marks) >= 0
+            || paragraph.AsSpan(next + 1) is not [' ', >= 'a' and <= 'z', ..]
+            || paragraph[next - 1] == '.';
     }
 
     // 1 where a mark opens, -1 where it closes, and 0 for an apostrophe.

@@ -29,13 +29,20 @@ internal static class Redline
     {
         var headings = old.Entries.Where(entry => entry.IsHeading).Select(entry => PassageWords.Key(entry.Passage.Text)).ToHashSet();
         var bare = old.Entries.Where(entry => !entry.IsHeading).Select(entry => PassageWords.Key(entry.Passage.Text)).ToHashSet();
-        var lost = proposed.Entries.Zip(proposed.Entries.Skip(1)).Count(pair =>
-            pair.First.IsHeading && !headings.Contains(PassageWords.Key(pair.First.Passage.Text)) && bare.Contains(PassageWords.Key(pair.Second.Passage.Text))
-        );
+        var lost = proposed
+            .Entries.Zip(proposed.Entries.Skip(1))
+            .Count(pair =>
+                pair.First.IsHeading
+                && !headings.Contains(PassageWords.Key(pair.First.Passage.Text))
+                && bare.Contains(PassageWords.Key(pair.Second.Passage.Text))
+            );
         if (lost > 0 && headings.Count < proposed.Entries.Count(entry => entry.IsHeading))
             throw Refusal(proposed.Source, "underlines headings as well as new words, so Apparat cannot tell its old text");
-        old.Source.Tell($"Apparat took the underlined words for the new ones. If other words are underlined too, or some new ones are not, {NameCurrent}.");
+        old.Source.Tell(
+            $"Apparat took the underlined words for the new ones. If other words are underlined too, or some new ones are not, {NameCurrent}."
+        );
     }
 
-    public static DocumentException Refusal(ExtractedLineCollector file, string why) => file.Refusal(DocumentProblem.NoByLaws, $"{why}: {NameCurrent}");
+    public static DocumentException Refusal(ExtractedLineCollector file, string why) =>
+        file.Refusal(DocumentProblem.NoByLaws, $"{why}: {NameCurrent}");
 }

@@ -59,7 +59,11 @@ internal sealed class Resolution
         }
         var isPlain = text.InstructsAt(at);
         var scanner = new InstructionScanner(text, AfterOwnNumber(at, sentence));
-        var mayBeOne = isPlain || AmendingWords.MayInstruct(sentence) || AmendingWords.Enacts(sentence) || (hasBegun && surrounding == Surrounding.None);
+        var mayBeOne =
+            isPlain
+            || AmendingWords.MayInstruct(sentence)
+            || AmendingWords.Enacts(sentence)
+            || (hasBegun && surrounding == Surrounding.None);
         if (mayBeOne && scanner.Scan() && scanner.At > at && Take(scanner.Phrases, at, scanner.At, isPlain))
             return scanner.At;
         if (!isPlain)
@@ -75,7 +79,9 @@ internal sealed class Resolution
         if (NumberingLabel.Read(sentence) is not { } label)
             return at;
         var rest = sentence[label.Length..].Split('"', '“', ':')[0];
-        var namesOther = ClauseCitation.In(rest) is { Steps: [{ IsBracketed: false }, ..] } || rest.Contains(" amended", StringComparison.OrdinalIgnoreCase);
+        var namesOther =
+            ClauseCitation.In(rest) is { Steps: [{ IsBracketed: false }, ..] }
+            || rest.Contains(" amended", StringComparison.OrdinalIgnoreCase);
         var mayBeOwn = label.Word is "" || (label.Word is "section" && sentence.AsSpan(0, label.Length).TrimEnd() is [.., '.']);
         return label is { Word: "", Parts: 1 } || (mayBeOwn && namesOther) ? at + label.Length : at;
     }
@@ -87,7 +93,12 @@ internal sealed class Resolution
         var outer = named is null ? context : null;
         if (!phrases.Exists(phrase => phrase.IsVerb))
         {
-            if (Has(PhraseKind.Words) || Has(PhraseKind.Part) || InstructionParser.Cited(phrases, outer) is not { Count: <= 1 } cited || !Introduces(phrases, end))
+            if (
+                Has(PhraseKind.Words)
+                || Has(PhraseKind.Part)
+                || InstructionParser.Cited(phrases, outer) is not { Count: <= 1 } cited
+                || !Introduces(phrases, end)
+            )
                 return false;
             (context, instrument, surrounding) = (Has(PhraseKind.Clauses) ? cited[0] : outer, named ?? instrument, Surrounding.None);
             Renumbers |= Has(PhraseKind.Renumber);
@@ -97,7 +108,8 @@ internal sealed class Resolution
             return true;
         }
         var instructions = InstructionParser.Parse(phrases, outer);
-        var replacesAllUnnamed = named is null && instructions.Exists(one => one is { Clauses: [], Old: null, Side: InsertionSide.Instead });
+        var replacesAllUnnamed =
+            named is null && instructions.Exists(one => one is { Clauses: [], Old: null, Side: InsertionSide.Instead });
         if (instructions is [] || replacesAllUnnamed)
             return false;
         if (instructions is [{ Clauses: [], Old: null, Side: InsertionSide.Instead, New: { } all }] && PlainInstructions == 0)
@@ -106,7 +118,11 @@ internal sealed class Resolution
         PlainInstructions += isPlain ? 1 : 0;
         (surrounding, hasBegun) = (Surrounding.None, true);
         // An instruction on another part ends the list that a heading began.
-        if (context is not null && instructions[0].Clauses is [var own, ..] && !own.Steps.Take(context.Steps.Count).SequenceEqual(context.Steps))
+        if (
+            context is not null
+            && instructions[0].Clauses is [var own, ..]
+            && !own.Steps.Take(context.Steps.Count).SequenceEqual(context.Steps)
+        )
             context = null;
         return true;
     }
@@ -114,14 +130,17 @@ internal sealed class Resolution
     // "Section 3 is amended as follows:" says nothing unless instructions follow.
     private bool Introduces(List<InstructionPhrase> phrases, int end)
     {
-        var amendsClause = phrases.Exists(phrase => phrase.Kind == PhraseKind.Amend) && phrases.Exists(phrase => phrase.Kind == PhraseKind.Clauses);
+        var amendsClause =
+            phrases.Exists(phrase => phrase.Kind == PhraseKind.Amend) && phrases.Exists(phrase => phrase.Kind == PhraseKind.Clauses);
         return !amendsClause || (end < text.Text.Length && text.InstructsAt(end));
     }
 
     private int ReadOther(int at, string sentence)
     {
         var enacts = AmendingWords.Enacts(sentence);
-        var isStatement = ProseHeuristics.EndsPhrase(sentence) && !ProseHeuristics.IsHeading(NumberingLabel.After(sentence), isBold: false) || ProseHeuristics.HasVerb(sentence);
+        var isStatement =
+            ProseHeuristics.EndsPhrase(sentence) && !ProseHeuristics.IsHeading(NumberingLabel.After(sentence), isBold: false)
+            || ProseHeuristics.HasVerb(sentence);
         if (AmendingWords.Closes(sentence))
             surrounding = Surrounding.Closing;
         else if (enacts)
@@ -134,7 +153,8 @@ internal sealed class Resolution
         if (surrounding == Surrounding.Reasons)
             return text.Next(at);
         OtherSentences.Add(sentence);
-        var isProviso = surrounding == Surrounding.Closing || (AmendingWords.IsTransition(sentence) && !AmendingWords.MayInstruct(sentence));
+        var isProviso =
+            surrounding == Surrounding.Closing || (AmendingWords.IsTransition(sentence) && !AmendingWords.MayInstruct(sentence));
         if (isProviso && ProseHeuristics.HasVerb(sentence) || isProviso && AmendingWords.IsTransition(sentence))
             Provisos.Add(sentence);
         var isTitle = !isStatement && !hasBegun;

@@ -50,11 +50,17 @@ internal static class ResolutionPlacer
         bool MayBeIt(EditedRules file) =>
             !Kinds.Contains(kind)
             || !Kinds.Any(other => NameOf(file).Contains(other, StringComparison.Ordinal))
-            || file.Pieces.Exists(piece => piece.Role == PieceRole.Heading && Plain(piece.Original).Contains(kind, StringComparison.Ordinal));
+            || file.Pieces.Exists(piece =>
+                piece.Role == PieceRole.Heading && Plain(piece.Original).Contains(kind, StringComparison.Ordinal)
+            );
         return called is [] ? [.. files.Where(MayBeIt)] : called;
     }
 
-    private static string NameOf(EditedRules file) => Plain($"{Path.GetFileName(file.Outline.Source.FileName)} {DocumentAssembler.Title(file.Outline)} {file.Outline.Paragraphs.FirstOrDefault(first => !ProseHeuristics.EndsSentence(first.Text))?.Text}");
+    private static string NameOf(EditedRules file) =>
+        Plain(
+            $"{Path.GetFileName(file.Outline.Source.FileName)} {DocumentAssembler.Title(file.Outline)} {file.Outline.Paragraphs.FirstOrDefault(first => !ProseHeuristics.EndsSentence(first.Text))?.Text}"
+        );
 
-    private static string Plain(string name) => string.Concat(name.Where(char.IsLetter)).ToLowerInvariant().Replace("byelaws", "bylaws", StringComparison.Ordinal);
+    private static string Plain(string name) =>
+        string.Concat(name.Where(char.IsLetter)).ToLowerInvariant().Replace("byelaws", "bylaws", StringComparison.Ordinal);
 }

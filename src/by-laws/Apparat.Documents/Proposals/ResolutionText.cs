@@ -8,8 +8,12 @@ internal sealed class ResolutionText
 {
     private const int LongestOpening = 600;
 
-    private static readonly Regex Therefore = AmendingWords.Pattern(@"(?<=[;,] )(?<!(now|therefore), )(and )?(now,? )?(therefore,? )?be it (\w+ )?resolved");
-    private static readonly Regex NextItem = AmendingWords.Pattern(@"^((proposed|special) )?(amendment|motion|proposal|resolution) (no\. ?|#)?\w{1,3}\b[^.]*$");
+    private static readonly Regex Therefore = AmendingWords.Pattern(
+        @"(?<=[;,] )(?<!(now|therefore), )(and )?(now,? )?(therefore,? )?be it (\w+ )?resolved"
+    );
+    private static readonly Regex NextItem = AmendingWords.Pattern(
+        @"^((proposed|special) )?(amendment|motion|proposal|resolution) (no\. ?|#)?\w{1,3}\b[^.]*$"
+    );
 
     private readonly List<int> starts = [];
 
@@ -19,7 +23,10 @@ internal sealed class ResolutionText
         foreach (var paragraph in paragraphs)
         {
             var label = NumberingLabel.Read(paragraph)?.Length ?? 0;
-            var inner = ProseHeuristics.SentenceStarts(paragraph).Where(at => at > label).Union(Therefore.Matches(paragraph).Select(match => match.Index));
+            var inner = ProseHeuristics
+                .SentenceStarts(paragraph)
+                .Where(at => at > label)
+                .Union(Therefore.Matches(paragraph).Select(match => match.Index));
             starts.AddRange(inner.Order().Prepend(0).Select(at => offset + at));
             offset += paragraph.Length + 1;
         }
@@ -33,7 +40,10 @@ internal sealed class ResolutionText
     public int EndOfParagraph(int at) => Text.IndexOf('\n', at) is >= 0 and var end ? end : Text.Length;
 
     /// <summary>Where the next sentence begins, or the text ends.</summary>
-    public int Next(int at) => (starts.BinarySearch(at + 1) is var found && found < 0 ? ~found : found) is var next && next < starts.Count ? starts[next] : Text.Length;
+    public int Next(int at) =>
+        (starts.BinarySearch(at + 1) is var found && found < 0 ? ~found : found) is var next && next < starts.Count
+            ? starts[next]
+            : Text.Length;
 
     /// <summary>The rest of the sentence, as far as is needed to tell what kind it is.</summary>
     public string SentenceAt(int at) => Text[at..Math.Min(Next(at), at + LongestOpening)].TrimEnd();
@@ -45,7 +55,11 @@ internal sealed class ResolutionText
     public int EndOfUnquoted(int start, Regex? alsoEnds)
     {
         var end = start;
-        while (end < Text.Length && !InstructsAt(end) && (end == start || !(LeavesRules(SentenceAt(end)) || alsoEnds?.IsMatch(Text, end) == true)))
+        while (
+            end < Text.Length
+            && !InstructsAt(end)
+            && (end == start || !(LeavesRules(SentenceAt(end)) || alsoEnds?.IsMatch(Text, end) == true))
+        )
             end = Next(end);
         // A signature, or the heading of what comes next.
         while (end > start && LastOfSeveral(start, end) is { } last && IsNoRule(last, end))
@@ -54,20 +68,27 @@ internal sealed class ResolutionText
     }
 
     private static bool LeavesRules(string sentence) =>
-        AmendingWords.Enacts(sentence) || AmendingWords.GivesReasons(sentence) || AmendingWords.Closes(sentence) || NextItem.IsMatch(sentence);
+        AmendingWords.Enacts(sentence)
+        || AmendingWords.GivesReasons(sentence)
+        || AmendingWords.Closes(sentence)
+        || NextItem.IsMatch(sentence);
 
-    private int? LastOfSeveral(int start, int end) => Text.LastIndexOf('\n', Math.Max(0, end - 2)) + 1 is var last && last > start ? last : null;
+    private int? LastOfSeveral(int start, int end) =>
+        Text.LastIndexOf('\n', Math.Max(0, end - 2)) + 1 is var last && last > start ? last : null;
 
     private bool IsNoRule(int start, int end)
     {
         var paragraph = Text[start..end].TrimEnd();
         var words = NumberingLabel.After(paragraph);
         var isCaption = !BeginsParagraph(end) && end < Text.Length && ProseHeuristics.IsHeading(words, isBold: false);
-        var isItem = NumberingLabel.Read(paragraph) is { Word: "" } label && (label.Mark != '.' || char.IsLower(label.Numeral[0]) || !EndsSentenceBefore(start));
+        var isItem =
+            NumberingLabel.Read(paragraph) is { Word: "" } label
+            && (label.Mark != '.' || char.IsLower(label.Numeral[0]) || !EndsSentenceBefore(start));
         return isCaption || (!isItem && !ProseHeuristics.EndsPhrase(words) && !ProseHeuristics.HasVerb(words) && EndsSentenceBefore(start));
     }
 
     // Lines without a full stop are signatures and headings only if the last line that has a sign ends a sentence, and opens no list.
     private bool EndsSentenceBefore(int at) =>
-        Text[Math.Max(0, at - LongestOpening)..at].Split('\n').LastOrDefault(ProseHeuristics.EndsPhrase) is { } line && ProseHeuristics.EndsSentence(line);
+        Text[Math.Max(0, at - LongestOpening)..at].Split('\n').LastOrDefault(ProseHeuristics.EndsPhrase) is { } line
+        && ProseHeuristics.EndsSentence(line);
 }

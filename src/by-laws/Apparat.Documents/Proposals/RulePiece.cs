@@ -25,6 +25,9 @@ internal sealed class RulePiece(int paragraph, OutlineSection section, PieceRole
     /// <summary>The new paragraphs that follow it.</summary>
     public ImmutableList<PlacedText> Added { get; set; } = [];
 
+    /// <summary>Whether its section is repealed and leaves a gap in the numbers.</summary>
+    public bool LeavesGap { get; set; }
+
     public string Original { get; } = original;
 
     public bool IsChanged => !string.Equals(Text, Original, StringComparison.Ordinal) || !Added.IsEmpty;
@@ -48,7 +51,14 @@ internal sealed class RulePiece(int paragraph, OutlineSection section, PieceRole
             if (cuts is [])
                 cuts.Add((0, new(parent: null, 0), PieceRole.Note));
             foreach (var (i, cut) in cuts.Index())
-                pieces.Add(new(index, cut.Section, cut.Role, paragraph.Text[(i == 0 ? 0 : cut.At)..(i + 1 < cuts.Count ? cuts[i + 1].At : paragraph.Text.Length)]));
+                pieces.Add(
+                    new(
+                        index,
+                        cut.Section,
+                        cut.Role,
+                        paragraph.Text[(i == 0 ? 0 : cut.At)..(i + 1 < cuts.Count ? cuts[i + 1].At : paragraph.Text.Length)]
+                    )
+                );
         }
         return pieces;
     }

@@ -20,14 +20,27 @@ internal sealed class SectionFinder(List<OutlineSection> sections)
     /// <summary>Whether two numerals say the same, as "4" and "IV" do.</summary>
     public static bool IsSame(string one, string other) =>
         one.Equals(other, StringComparison.OrdinalIgnoreCase)
-        || (ClauseNumerals.InsertionIn(one).TrimStart('-').Equals(ClauseNumerals.InsertionIn(other).TrimStart('-'), StringComparison.OrdinalIgnoreCase) && CountsOf(one).Intersect(CountsOf(other)).Any());
+        || (
+            ClauseNumerals
+                .InsertionIn(one)
+                .TrimStart('-')
+                .Equals(ClauseNumerals.InsertionIn(other).TrimStart('-'), StringComparison.OrdinalIgnoreCase)
+            && CountsOf(one).Intersect(CountsOf(other)).Any()
+        );
 
     /// <summary>The numbered sections right inside one, or the outermost ones.</summary>
     public IEnumerable<OutlineSection> ChildrenOf(OutlineSection? parent) => byParent[parent];
 
     /// <summary>The sections of its list, itself among them.</summary>
     public List<OutlineSection> ListOf(OutlineSection section) =>
-        [.. byParent[NumberedParentOf(section)].Where(other => IsOfList(other.Label!, section) && other.Label!.Outer == section.Label!.Outer && (other.Parent == section.Parent || !Restarts(section)))];
+        [
+            .. byParent[NumberedParentOf(section)]
+                .Where(other =>
+                    IsOfList(other.Label!, section)
+                    && other.Label!.Outer == section.Label!.Outer
+                    && (other.Parent == section.Parent || !Restarts(section))
+                ),
+        ];
 
     /// <summary>The sections that fit best. Several mean that the citation is ambiguous.</summary>
     public List<OutlineSection> Find(ClauseCitation citation)
@@ -56,7 +69,10 @@ internal sealed class SectionFinder(List<OutlineSection> sections)
         };
 
     private static IEnumerable<int> CountsOf(string numeral) =>
-        ClauseNumerals.Read(numeral).Where(meaning => meaning.Style is NumeralStyle.Decimal or NumeralStyle.UpperRoman or NumeralStyle.Word).Select(meaning => meaning.Value);
+        ClauseNumerals
+            .Read(numeral)
+            .Where(meaning => meaning.Style is NumeralStyle.Decimal or NumeralStyle.UpperRoman or NumeralStyle.Word)
+            .Select(meaning => meaning.Value);
 
     // One step for each numeral. "4.2" after "Article IV" adds only the 2.
     private static List<CitationStep> Numerals(IEnumerable<CitationStep> steps)
@@ -68,28 +84,50 @@ internal sealed class SectionFinder(List<OutlineSection> sections)
             var repeated = Enumerable
                 .Range(0, Math.Min(parts.Length, numerals.Count + 1))
                 .Last(count => numerals.TakeLast(count).Zip(parts).All(pair => IsSame(pair.First.Numeral, pair.Second)));
-            numerals.AddRange(parts.Skip(repeated).Select(part => step with { Numeral = part, Word = parts.Length > 1 ? "" : Usual(step.Word) }));
+            numerals.AddRange(
+                parts.Skip(repeated).Select(part => step with { Numeral = part, Word = parts.Length > 1 ? "" : Usual(step.Word) })
+            );
         }
         return numerals;
     }
 
     // Whether numbers start again under each heading.
-    private bool Restarts(OutlineSection section) => byParent[NumberedParentOf(section)].Count(other => other.Count.Value == 1 && IsOfList(other.Label!, section)) > 1;
+    private bool Restarts(OutlineSection section) =>
+        byParent[NumberedParentOf(section)].Count(other => other.Count.Value == 1 && IsOfList(other.Label!, section)) > 1;
 
     // Null if the section cannot be meant. Otherwise the lower, the better it fits.
-    private (bool InOtherWords, bool WithoutWord, bool InAttachment, bool InOtherNumerals, bool IsInner)? Doubt(List<CitationStep> cited, OutlineSection section)
+    private (bool InOtherWords, bool WithoutWord, bool InAttachment, bool InOtherNumerals, bool IsInner)? Doubt(
+        List<CitationStep> cited,
+        OutlineSection section
+    )
     {
         var path = Numerals(ClauseCitation.Of(section).Steps);
         var skipped = path.Count - cited.Count;
         if (skipped < 0 || cited.Count < Numerals([CitationStep.Of(section.Label!)]).Count)
             return null;
         var pairs = cited.Zip(path.Skip(skipped), (said, printed) => (Said: said, Printed: printed)).ToList();
-        bool Differs((CitationStep Said, CitationStep Printed) pair) => pair.Said.Word.Length > 0 && pair.Printed.Word.Length > 0 && pair.Said.Word != pair.Printed.Word;
+        bool Differs((CitationStep Said, CitationStep Printed) pair) =>
+            pair.Said.Word.Length > 0 && pair.Printed.Word.Length > 0 && pair.Said.Word != pair.Printed.Word;
         var (first, head) = pairs[0];
         // "Section 3" is not the third item of clause 2, or of Section 2.
-        var isMereItem = skipped > 0 && head.Word.Length == 0 && !first.IsBracketed && !section.Label!.Outer.Any() && (head.IsBracketed || path[skipped - 1].Rank >= Math.Min(first.Rank, DivisionHierarchy.Usual("section")));
-        var isInsideDotted = skipped > 0 && !section.Path.Any(outer => IsNumbered(outer) && Numerals(ClauseCitation.Of(outer).Steps).Count - Numerals([CitationStep.Of(outer.Label!)]).Count == skipped);
-        if (isMereItem || isInsideDotted || pairs.Exists(pair => !IsSame(pair.Said.Numeral, pair.Printed.Numeral)) || (Differs(pairs[0]) && words.Contains(first.Word)))
+        var isMereItem =
+            skipped > 0
+            && head.Word.Length == 0
+            && !first.IsBracketed
+            && !section.Label!.Outer.Any()
+            && (head.IsBracketed || path[skipped - 1].Rank >= Math.Min(first.Rank, DivisionHierarchy.Usual("section")));
+        var isInsideDotted =
+            skipped > 0
+            && !section.Path.Any(outer =>
+                IsNumbered(outer)
+                && Numerals(ClauseCitation.Of(outer).Steps).Count - Numerals([CitationStep.Of(outer.Label!)]).Count == skipped
+            );
+        if (
+            isMereItem
+            || isInsideDotted
+            || pairs.Exists(pair => !IsSame(pair.Said.Numeral, pair.Printed.Numeral))
+            || (Differs(pairs[0]) && words.Contains(first.Word))
+        )
             return null;
         return (
             pairs.Exists(Differs),

@@ -7,13 +7,16 @@ namespace Apparat.Documents.Proposals;
 internal static class UnreadForms
 {
     private const string Instead = "give the whole new text, a file with tracked changes, or a resolution that strikes and inserts";
-    private const string Wording = "( (wording|text|language|version|bye?-?laws?|constitution|rules?|section|clause|article|provision|amendments?|changes?|revision))?";
+    private const string Wording =
+        "( (wording|text|language|version|bye?-?laws?|constitution|rules?|section|clause|article|provision|amendments?|changes?|revision))?";
     private const string Old = $"(current(ly)?|existing|present|old|original|before){Wording}( reads?)?";
     private const string New = $"(proposed|new|amended|revised|after)( new)?{Wording}";
     private const string Column = @"(\w+( \w+)?\W{1,3})?";
     private const int LongestHeader = 100;
 
-    private static readonly Regex Hunk = AmendingWords.Pattern(@"^(@@ -[0-9]+(,[0-9]+)? \+[0-9]+(,[0-9]+)? @@|diff --git |[0-9]+(,[0-9]+)?c[0-9]+(,[0-9]+)?$|\*\*\* [0-9]+,[0-9]+ \*\*\*\*)");
+    private static readonly Regex Hunk = AmendingWords.Pattern(
+        @"^(@@ -[0-9]+(,[0-9]+)? \+[0-9]+(,[0-9]+)? @@|diff --git |[0-9]+(,[0-9]+)?c[0-9]+(,[0-9]+)?$|\*\*\* [0-9]+,[0-9]+ \*\*\*\*)"
+    );
     private static readonly Regex BothTitles = AmendingWords.Pattern($@"^\W*{Column}({Old}\W+{New}|{New}\W+{Old})(\W+\w+){{0,3}}\W*$");
     private static readonly Regex OldTitle = AmendingWords.Pattern($@"^\W*({Column}(?<=: ))?{Old}(:|$)");
     private static readonly Regex NewTitle = AmendingWords.Pattern($@"^\W*{New}(:|$)");
@@ -28,8 +31,14 @@ internal static class UnreadForms
         var opening = lines.Take(Math.Max(lines.Count / 3, 12)).Where(line => !currentLines.Contains(line)).ToList();
         var hasTitles =
             opening.Exists(line => line.Length <= LongestHeader && BothTitles.IsMatch(line))
-            || (opening.Exists(OldTitle.IsMatch) && (lines.Exists(NewTitle.IsMatch) || file.Lines.Exists(line => NewTitle.IsMatch(line.Margin))));
+            || (
+                opening.Exists(OldTitle.IsMatch)
+                && (lines.Exists(NewTitle.IsMatch) || file.Lines.Exists(line => NewTitle.IsMatch(line.Margin)))
+            );
         if (hasTitles)
-            throw file.Refusal(DocumentProblem.OtherFormat, $"is a table or list of current and proposed wording, which Apparat does not read as a proposal: {Instead}");
+            throw file.Refusal(
+                DocumentProblem.OtherFormat,
+                $"is a table or list of current and proposed wording, which Apparat does not read as a proposal: {Instead}"
+            );
     }
 }

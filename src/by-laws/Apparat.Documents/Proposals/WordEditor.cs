@@ -27,26 +27,40 @@ internal sealed class WordEditor(EditedRules rules)
     {
         var paragraphs = pieces.FindAll(piece => piece is { Role: PieceRole.Body, Text.Length: > 0 });
         if (pieces.Exists(piece => piece.IsChanged))
-            throw new UnplacedException($"An earlier instruction changes {clause} too, so it is not clear how to count in it. Quote the words that are meant.");
+            throw new UnplacedException(
+                $"An earlier instruction changes {clause} too, so it is not clear how to count in it. Quote the words that are meant."
+            );
         if (paragraphs.DistinctBy(piece => piece.Section).Skip(1).Any())
-            throw new UnplacedException($"There is a list in {clause}, so it is not clear how to count in it. Cite the item, or quote the words that are meant.");
+            throw new UnplacedException(
+                $"There is a list in {clause}, so it is not clear how to count in it. Cite the item, or quote the words that are meant."
+            );
         var all = paragraphs.SelectMany(piece => part.IsSentence ? SentencesOf(piece) : [PieceSpan.Of(piece)]).ToList();
         return all.ElementAtOrDefault(part.Place)
-            ?? throw new UnplacedException($"There are not that many {(part.IsSentence ? "sentences" : "paragraphs")} in {clause}. Quote the words that are meant.");
+            ?? throw new UnplacedException(
+                $"There are not that many {(part.IsSentence ? "sentences" : "paragraphs")} in {clause}. Quote the words that are meant."
+            );
     }
 
     /// <summary>Follows an instruction that quotes words of the rules.</summary>
     public void Change(List<PieceSpan> scope, Instruction instruction, string clause)
     {
         if (instruction.New?.Contains('\n', StringComparison.Ordinal) == true)
-            throw new UnplacedException("Several paragraphs cannot go inside a sentence. Write that the section is amended to read, and give all of it.");
+            throw new UnplacedException(
+                "Several paragraphs cannot go inside a sentence. Write that the section is amended to read, and give all of it."
+            );
         var sought = instruction.Old ?? instruction.Anchor!;
         // American usage puts the instruction's own comma or full stop inside the quotation marks.
         var found = Find(scope, sought, instruction) is [_, ..] exact ? exact : Find(scope, sought.TrimEnd('.', ',', ';'), instruction);
         if (found is [])
-            throw new UnplacedException($"The words \"{sought.Replace('\n', ' ')}\" do not stand {Where(instruction, clause)}. Quote them as the current rules have them, and check the number.");
+            throw new UnplacedException(
+                $"The words \"{sought.Replace('\n', ' ')}\" do not stand {Where(instruction, clause)}. Quote them as the current rules have them, and check the number."
+            );
         if (found.Count > 1 && !instruction.IsEverywhere)
-            throw new UnplacedException(Invariant($"The words \"{sought}\" stand {found.Count} times {Where(instruction, clause)}. Quote more words, or add \"each place it appears\"."));
+            throw new UnplacedException(
+                Invariant(
+                    $"The words \"{sought}\" stand {found.Count} times {Where(instruction, clause)}. Quote more words, or add \"each place it appears\"."
+                )
+            );
         foreach (var span in Enumerable.Reverse(found))
         {
             var place =
@@ -61,23 +75,36 @@ internal sealed class WordEditor(EditedRules rules)
     public void Put(PieceSpan span, string words)
     {
         var (before, after) = (span.Before.TrimEnd(), span.After.TrimStart());
-        var isInsideSentence = !ProseHeuristics.EndsSentence(span.Words) && after.Length > 0 && (span.Words.Length > 0 || !(before.Length == 0 || ProseHeuristics.EndsSentence(before)) || !char.IsUpper(after[0]));
+        var isInsideSentence =
+            !ProseHeuristics.EndsSentence(span.Words)
+            && after.Length > 0
+            && (span.Words.Length > 0 || !(before.Length == 0 || ProseHeuristics.EndsSentence(before)) || !char.IsUpper(after[0]));
         if (words is [_, .., var sign] && IsOwnSignOfInstruction(sign, words, span, isInsideSentence))
             words = words[..^1];
         // The instruction's own full stop may have been struck with the last words of the sentence.
-        if (span.Words is [.., '.'] && words is not [.., '.' or ';' or ':' or ','] && !ProseHeuristics.EndsPhrase(words) && (words.Length > 0 || !(before.Length == 0 || ProseHeuristics.EndsSentence(before))) && after is not [>= 'a' and <= 'z', ..])
+        if (
+            span.Words is [.., '.']
+            && words is not [.., '.' or ';' or ':' or ',']
+            && !ProseHeuristics.EndsPhrase(words)
+            && (words.Length > 0 || !(before.Length == 0 || ProseHeuristics.EndsSentence(before)))
+            && after is not [>= 'a' and <= 'z', ..]
+        )
             words += ".";
         rules.Set(span.Piece, Joined(Joined(before, words), after));
     }
 
     public static string Joined(string before, string after) =>
-        before is [] or [.., '(' or '$' or '“'] || after is [] or ['.' or ',' or ';' or ':' or ')' or '%' or '”' or '\'' or '’', ..] ? before + after : $"{before} {after}";
+        before is [] or [.., '(' or '$' or '“'] || after is [] or ['.' or ',' or ';' or ':' or ')' or '%' or '”' or '\'' or '’', ..]
+            ? before + after
+            : $"{before} {after}";
 
     private static bool IsOwnSignOfInstruction(char sign, string words, PieceSpan span, bool isInsideSentence) =>
         sign switch
         {
             _ when span.Words.EndsWith(sign) => false,
-            '.' or ',' or ';' when span.After is ['.' or ',' or ';' or ':', ..] => sign != '.' || span.After[0] == '.' || !IsAbbreviation(words),
+            '.' or ',' or ';' when span.After is ['.' or ',' or ';' or ':', ..] => sign != '.'
+                || span.After[0] == '.'
+                || !IsAbbreviation(words),
             '.' => isInsideSentence && !IsAbbreviation(words) && span.After is not [' ', >= 'A' and <= 'Z', ..],
             _ => false,
         };
@@ -85,7 +112,11 @@ internal sealed class WordEditor(EditedRules rules)
     private static bool IsAbbreviation(string words) => ProseHeuristics.LastWord(words) is [.., '.', >= 'A', '.'];
 
     private static string Where(Instruction instruction, string clause) =>
-        (instruction is { Old: not null, Anchor: { } anchor } ? $"{(instruction.Side == InsertionSide.After ? "after" : "before")} \"{anchor}\" " : "") + $"in {clause}";
+        (
+            instruction is { Old: not null, Anchor: { } anchor }
+                ? $"{(instruction.Side == InsertionSide.After ? "after" : "before")} \"{anchor}\" "
+                : ""
+        ) + $"in {clause}";
 
     private static IEnumerable<PieceSpan> SentencesOf(RulePiece piece)
     {
@@ -109,7 +140,14 @@ internal sealed class WordEditor(EditedRules rules)
         List<PieceSpan> Matches(RegexOptions options)
         {
             var regex = new Regex(pattern, options | RegexOptions.CultureInvariant, Timeout.InfiniteTimeSpan);
-            return [.. scope.SelectMany(span => regex.Matches(span.Words).Select(match => span with { Start = span.Start + match.Index, End = span.Start + match.Index + match.Length }))];
+            return
+            [
+                .. scope.SelectMany(span =>
+                    regex
+                        .Matches(span.Words)
+                        .Select(match => span with { Start = span.Start + match.Index, End = span.Start + match.Index + match.Length })
+                ),
+            ];
         }
         return Matches(RegexOptions.None) is [_, ..] found ? found : Matches(RegexOptions.IgnoreCase);
     }

@@ -110,7 +110,9 @@ internal static class DocumentAssembler
         clauses
             .Where(c => c.Aside is not (null or NonRuleTextMarker.Note) && ProseHeuristics.HasVerb(c.Text))
             .GroupBy(c => c.Aside)
-            .Select(alike => $"Text that the document marks as {alike.Key} was set aside: {ProseHeuristics.Beginnings([.. alike.Select(c => c.Text)])}.");
+            .Select(alike =>
+                $"Text that the document marks as {alike.Key} was set aside: {ProseHeuristics.Beginnings([.. alike.Select(c => c.Text)])}."
+            );
 
     public static string? Title(DocumentOutline outline)
     {

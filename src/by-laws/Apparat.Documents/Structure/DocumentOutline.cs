@@ -19,6 +19,11 @@ internal sealed class DocumentOutline
         {
             source.Cancel.ThrowIfCancellationRequested();
             builder.Add(paragraph, paragraphs.Skip(index + 1));
+            if (paragraph.Format.IsRepealed)
+            {
+                Sections.RemoveRange(counts[^1].Sections, Sections.Count - counts[^1].Sections);
+                Entries.RemoveRange(counts[^1].Entries, Entries.Count - counts[^1].Entries);
+            }
             counts.Add((Sections.Count, Entries.Count));
         }
     }

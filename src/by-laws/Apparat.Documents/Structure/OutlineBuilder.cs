@@ -109,19 +109,19 @@ internal sealed partial class OutlineBuilder(Dictionary<string, double> ranks)
                 continue;
             if (label.IsBullet && NumberingLabel.Read(passage.Text) is not null)
                 continue;
-                Open(
-                    ParentSectionFinder.Numbered(
-                        current,
-                        label with
-                        {
-                            Rank = ranks.GetValueOrDefault(label.Word, label.Rank),
-                            Meanings = OpensRomanList(label, passage) ? [(ClauseNumerals.StyleOf(label.Numeral), 1)] : label.Meanings,
-                            IsCounted = i == 0 && passage.Format.IsCounted,
-                        },
-                        passage.Format.Indent + (current.HasContent ? 0 : i * Formats.ExtractedLine.IndentStep),
-                        i == 0 ? level : 0
-                    )
-                );
+            Open(
+                ParentSectionFinder.Numbered(
+                    current,
+                    label with
+                    {
+                        Rank = ranks.GetValueOrDefault(label.Word, label.Rank),
+                        Meanings = OpensRomanList(label, passage) ? [(ClauseNumerals.StyleOf(label.Numeral), 1)] : label.Meanings,
+                        IsCounted = i == 0 && passage.Format.IsCounted,
+                    },
+                    passage.Format.Indent + (current.HasContent ? 0 : i * Formats.ExtractedLine.IndentStep),
+                    i == 0 ? level : 0
+                )
+            );
             current.LabelOffset = offset;
         }
         return passage;

@@ -157,8 +157,9 @@ internal static class ParagraphJoiner
         List<int> starts = [0];
         foreach (var (before, line) in lines.Zip(lines.Skip(1)))
         {
+            // Crossed-out words may leave only their full stop or comma on a line.
             if (!LineEndHyphenResolver.EndsInHyphen(before.Text))
-                text.Append(' ');
+                text.Append(line.Text is ['.' or ',' or ';'] or ['.' or ',' or ';', ' ', not '.', ..] ? "" : " ");
             else if (!hyphenation.KeepsHyphen(before.Text, line.Text))
                 text.Length--;
             starts.Add(text.Length);
