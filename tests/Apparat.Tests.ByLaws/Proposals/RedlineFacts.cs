@@ -132,6 +132,7 @@ public sealed class RedlineFacts
 
     [Theory]
     [InlineData("The Chair appoints the directors.", "Apparat cannot tell where in the current rules this belongs.")]
+    [InlineData("Resolved, that the bylaws be amended as follows:", "Apparat finds neither an instruction nor a changed section")]
     [InlineData("2. The Board has six directors. ...", "Dots stand for words that are left out")]
     [InlineData("4. Each trustee holds office for ~~two years~~ life.", "The old words of this redline differ")]
     [InlineData("1. Any singer who pays the dues is a member.", "This begins at the first section")]

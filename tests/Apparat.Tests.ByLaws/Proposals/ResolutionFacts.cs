@@ -54,6 +54,15 @@ public sealed class ResolutionFacts
 
     [Theory]
     [InlineData("Section 5 is repealed.", "-5")]
+    [InlineData(
+        "In section 2, strike \"The\" before \"Board has\" and insert \"Our.\"",
+        "-2 | +2 Our Board has five directors. The Board elects the Chair."
+    )]
+    [InlineData(
+        "In section 5, strike \"a director,\" and insert \"the Chair.\"",
+        "-5 | +5 The members may remove the Chair, and the members may fill the seat."
+    )]
+    [InlineData("In section 4, strike \"for one year.\"", "-4 | +4 Each director serves.")]
     [InlineData("Delete sections 4 and 6.", "-4 | -6")]
     [InlineData("Sections 3 through 5 are repealed.", "-3 | -4 | -5")]
     [InlineData("In section 1, insert \"adult\" after \"Any\".", "-1 | +1 Any adult singer who pays the dues is a member.")]
@@ -210,6 +219,19 @@ public sealed class ResolutionFacts
     {
         var versions = Versions(Choir, "Section 3 is amended to read: The Chair appoints the directors.\n\nSection 3 is repealed.");
         Assert.Equal((Appointed, "Section 3 is repealed."), (Changes(versions), Assert.Single(versions.Unplaced).Text));
+    }
+
+    [Theory]
+    [InlineData("Section 5 is repealed.\n\n@", "Lower the quorum to ten members")]
+    [InlineData("Whereas the choir has grown;\n\n@\n\n2. Section 5 is repealed.", "1. The Chair gets two votes.")]
+    [InlineData(
+        "@\n\nSection 5 is repealed.",
+        "Section 4 currently reads: \"Each director serves for one year.\" It is amended to read: \"None.\""
+    )]
+    public void What_may_be_a_further_change_is_asked_about(string resolution, string other)
+    {
+        var versions = Versions(Choir, resolution.Replace("@", other));
+        Assert.Equal(("-5", other), (Changes(versions), Assert.Single(versions.Unplaced).Text));
     }
 
     [Fact]

@@ -22,7 +22,12 @@ internal static class AmendingWords
         + @"|((proposed|special) )?(motion|amendment|proposal|resolution)( (no\. ?|#)?\w{1,3})?(:|\.| [-–—]| (?=to |that ))";
 
     private const string Opening = $@"^(\(?\w{{1,4}}[.)] |[•*-] )?(({Enacting}) ?)*(that,? |to |and |then )?";
-    private const string Cited = $@"(({Part}|(a |the following )?new) (of |in )?)?{ClauseCitation.Start}";
+    private const string Cited = $@"(({Part}|the (heading|title)|(a |the following )?new) (of |in )?)?{ClauseCitation.Start}";
+
+    // Further numbers, headings and the name of the rules. Any other word shows that the number is only the label of a rule.
+    private const string RestOfCitation =
+        @"(?>[\s,.:()§–—-]|(?-i:[\p{Lu}0-9])[\w'’]*|[""“][^""”]{1,60}[""”]|(of|the|and|in|at|end|beginning|to|through|this|these|our|as amended|\w+['’]s|(en)?titled|under|[a-z]|[ivx]+|(first|second|third|last)|sentence"
+        + @"|(sub-?)?(section|clause|rule|paragraph|article|item)s?|bye?-?laws?|constitution|statutes|charter|association)\b){0,80}?";
     private const string Quote = @"[""“„«‘']";
     private const string Verb =
         "(strik(e|ing)|delet(e|ing)|omit(ting)?|remov(e|ing)|repeal(ing)?|rescind(ing)?|insert(ing)?|add(ing)?|append(ing)?|replac(e|ing)"
@@ -39,7 +44,8 @@ internal static class AmendingWords
         $@"( out)?:? ?({Quote}|{Cited}|{Part}|(the|all) (words?|phrase|text|figure|following|references|occurrences)\b|(a )?(new )?(sentence|paragraph|section|clause|rule|article)( at| to| after| before|:)|(at|to) the (end|beginning)|(after|before|in|from|to) ({Quote}|{Cited}|the word)|(?<=:)$)";
 
     private static readonly Regex Instruction = Pattern(
-        $@"{Opening}((in |at the \w+ of |after |before |from |under |if adopted, )?{Cited}[^""“]{{0,200}}?(\b(after|before|for) (the words? )?{Quote}.{{1,200}} {Verb}{Object}|{IsDone}|\b(shall|will|would|to)( now)? read\b|[,:.–—-] ?(by )?{Verb}\b|(?<=[0-9)]) {Verb}{Object})"
+        $@"{Opening}((in |at the \w+ of |after |before |from |under |if adopted, )?{Cited}{RestOfCitation}(\b(after|before|for) (the words? )?{Quote}.{{1,200}} {Verb}{Object}|(shall |will )?{IsDone}|\b(shall|will|would|to)( now)? read\b|\b(currently|now) reads\b|\b(by )?{Verb}{Object}|(?<=[,:–—-] )(strike|delete|omit|repeal)\.?$)"
+            + $@"|in {Cited}{RestOfCitation}\b(by )?{Verb}\b"
             + $@"|(in {Instrument},? |(after|before|for) (the words? )?{Quote}.{{1,200}}|at the end,? )?(by )?{Verb}{Object}"
             + $@"|amend {Instrument},? (as follows|by \w+ing|to read|{Cited})"
             + $@"|{Instrument}[^""“]{{0,80}}?{IsDone}(,| and restated| in (its|their) entirety)* ?(as follows|to read|by \w+ing|by the (addition|deletion|insertion)|to (add|insert|delete|strike)|with the following|:)"
@@ -85,6 +91,8 @@ internal static class AmendingWords
 
     /// <summary>Whether it speaks of the resolution itself, as its date, its signatures and the start of its transition do.</summary>
     public static bool Closes(string sentence) => Closing.IsMatch(sentence);
+
+    public static bool Commands(string sentence) => sentence.Split(' ').Any(word => word is "shall" or "must");
 
     public static bool IsTransition(string sentence) => Transition.IsMatch(sentence);
 }

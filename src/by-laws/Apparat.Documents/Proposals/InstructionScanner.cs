@@ -69,7 +69,7 @@ internal sealed class InstructionScanner(ResolutionText resolution, int start)
         ),
         Phrase(
             PhraseKind.Everywhere,
-            @"(in )?(each|every|both|all) (places?|times?|instances?|occurrences?)( of| (where |that )?(it|they|(that|the|such) \w+) (appears?|occurs?))?|wherever (it|they) (appears?|occurs?)|throughout"
+            @"(in )?(each|every|both|all) (places?|times?|instances?|occurrences?)( of| (where |that )?(it|they|(that|the|such) \w+) (appears?|occurs?))?|wherever (it|they) (appears?|occurs?)|throughout|all references to"
         ),
         Phrase(PhraseKind.AtEnd, "(at|to) the end"),
         Phrase(PhraseKind.AtStart, "at the (beginning|start)"),

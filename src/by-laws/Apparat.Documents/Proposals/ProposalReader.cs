@@ -172,6 +172,14 @@ internal sealed class ProposalReader(IDocumentPrograms? programs, IProgress<doub
                     )
                 );
         }
-        return [rules.Result()];
+        var result = rules.Result();
+        if (result == only && unplaced is [])
+            unplaced.Add(
+                (
+                    texts[0].Outline.Paragraphs.FirstOrDefault()?.Text ?? "",
+                    "Apparat finds neither an instruction nor a changed section in the proposal. Give the new text of a section with its number."
+                )
+            );
+        return [result];
     }
 }

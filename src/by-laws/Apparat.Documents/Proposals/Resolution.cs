@@ -14,6 +14,8 @@ internal sealed class Resolution
     public Resolution(IReadOnlyList<string> paragraphs, CancellationToken cancel)
     {
         text = new(paragraphs);
+        if (!text.HasInstruction)
+            return;
         for (var at = 0; at < text.Text.Length; )
         {
             cancel.ThrowIfCancellationRequested();
@@ -24,6 +26,9 @@ internal sealed class Resolution
     private enum Surrounding
     {
         None,
+
+        /// <summary>A paragraph that begins with "Whereas".</summary>
+        Recital,
         Reasons,
         Closing,
     }
@@ -54,10 +59,14 @@ internal sealed class Resolution
         var sentence = text.SentenceAt(at);
         if (AmendingWords.GivesReasons(sentence))
         {
-            surrounding = Surrounding.Reasons;
+            surrounding = sentence.Contains("whereas", StringComparison.OrdinalIgnoreCase) ? Surrounding.Recital : Surrounding.Reasons;
             return text.Next(at);
         }
+        if (surrounding == Surrounding.Recital && text.BeginsParagraph(at))
+            surrounding = Surrounding.None;
         var isPlain = text.InstructsAt(at);
+        if (!isPlain && AmendingWords.Closes(sentence))
+            return ReadOther(at, sentence);
         var scanner = new InstructionScanner(text, AfterOwnNumber(at, sentence));
         var mayBeOne =
             isPlain
@@ -137,30 +146,44 @@ internal sealed class Resolution
 
     private int ReadOther(int at, string sentence)
     {
-        var enacts = AmendingWords.Enacts(sentence);
-        var isStatement =
-            ProseHeuristics.EndsPhrase(sentence) && !ProseHeuristics.IsHeading(NumberingLabel.After(sentence), isBold: false)
-            || ProseHeuristics.HasVerb(sentence);
-        if (AmendingWords.Closes(sentence))
+        var (words, next, enacts) = (NumberingLabel.After(sentence), text.Next(at), AmendingWords.Enacts(sentence));
+        var isNumbered = words.Length < sentence.Length;
+        var closes = AmendingWords.Closes(sentence);
+        if (closes)
             surrounding = Surrounding.Closing;
-        else if (enacts)
+        else if (enacts || (surrounding == Surrounding.Reasons && isNumbered && AmendingWords.MayInstruct(sentence)))
             surrounding = Surrounding.None;
-        else if (!isStatement && text.BeginsParagraph(at) && !AmendingWords.MayInstruct(NumberingLabel.After(sentence).Split(' ')[0]))
+        else if (IsHeading(at, words))
         {
             context = ClauseCitation.In(sentence)?.Within(context);
-            return text.Next(at);
+            return next;
         }
-        if (surrounding == Surrounding.Reasons)
-            return text.Next(at);
+        if (surrounding is Surrounding.Reasons or Surrounding.Recital)
+            return next;
         OtherSentences.Add(sentence);
-        var isProviso =
-            surrounding == Surrounding.Closing || (AmendingWords.IsTransition(sentence) && !AmendingWords.MayInstruct(sentence));
-        if (isProviso && ProseHeuristics.HasVerb(sentence) || isProviso && AmendingWords.IsTransition(sentence))
-            Provisos.Add(sentence);
-        var isTitle = !isStatement && !hasBegun;
-        if (!isProviso && !isTitle && (enacts || AmendingWords.MayInstruct(sentence) || (hasBegun && isStatement)))
-            Sentences.Add(new(Words(at, text.Next(at)), []));
-        return text.Next(at);
+        var isTransition = AmendingWords.IsTransition(sentence);
+        if (surrounding == Surrounding.Closing || (isTransition && !AmendingWords.MayInstruct(sentence)))
+        {
+            var isSignature = !ProseHeuristics.HasVerb(sentence) && !isTransition && (closes || !ProseHeuristics.EndsSentence(sentence));
+            if (!isSignature)
+                Provisos.Add(sentence);
+        }
+        else if (hasBegun || enacts || isNumbered || AmendingWords.MayInstruct(sentence) || AmendingWords.Commands(sentence))
+            Sentences.Add(new(Words(at, next), []));
+        return next;
+    }
+
+    // A title, a caption or a name. "Lower the limit to $100" is one only where an instruction follows it.
+    private bool IsHeading(int at, string words)
+    {
+        const int MostWordsOfAName = 4;
+        var (all, next) = (words.Split(' '), text.Next(at));
+        var isStatement =
+            ProseHeuristics.HasVerb(words) || (ProseHeuristics.EndsPhrase(words) && !ProseHeuristics.IsHeading(words, isBold: false));
+        if (isStatement || !text.BeginsParagraph(at) || AmendingWords.MayInstruct(all[0]))
+            return false;
+        var isInCapitals = all.All(word => word is not [>= 'a' and <= 'z', _, _, _, ..]);
+        return !hasBegun || isInCapitals || all.Length <= MostWordsOfAName || text.InstructsAt(next);
     }
 
     // An instruction that is not understood is shown with the text that it brings in.

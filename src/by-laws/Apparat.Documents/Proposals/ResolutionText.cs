@@ -35,6 +35,8 @@ internal sealed class ResolutionText
 
     public string Text { get; }
 
+    public bool HasInstruction => starts.Exists(InstructsAt);
+
     public bool BeginsParagraph(int at) => at == 0 || Text[at - 1] == '\n';
 
     public int EndOfParagraph(int at) => Text.IndexOf('\n', at) is >= 0 and var end ? end : Text.Length;

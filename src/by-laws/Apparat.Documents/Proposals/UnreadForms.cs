@@ -13,6 +13,7 @@ internal static class UnreadForms
     private const string New = $"(proposed|new|amended|revised|after)( new)?{Wording}";
     private const string Column = @"(\w+( \w+)?\W{1,3})?";
     private const int LongestHeader = 100;
+    private const int LinesOfAnOpening = 60;
 
     private static readonly Regex Hunk = AmendingWords.Pattern(
         @"^(@@ -[0-9]+(,[0-9]+)? \+[0-9]+(,[0-9]+)? @@|diff --git |[0-9]+(,[0-9]+)?c[0-9]+(,[0-9]+)?$|\*\*\* [0-9]+,[0-9]+ \*\*\*\*)"
@@ -28,11 +29,11 @@ internal static class UnreadForms
         if (lines.Exists(Hunk.IsMatch))
             throw file.Refusal(DocumentProblem.OtherFormat, $"is a patch (a diff), which Apparat does not read as a proposal: {Instead}");
         // By-laws may have such a table of fees far from their start.
-        var opening = lines.Take(Math.Max(lines.Count / 3, 12)).Where(line => !currentLines.Contains(line)).ToList();
+        var opening = lines.Take(LinesOfAnOpening).Where(line => !currentLines.Contains(line)).ToList();
         var hasTitles =
             opening.Exists(line => line.Length <= LongestHeader && BothTitles.IsMatch(line))
             || (
-                opening.Exists(OldTitle.IsMatch)
+                (opening.Exists(OldTitle.IsMatch) || lines.Count(line => !currentLines.Contains(line) && OldTitle.IsMatch(line)) > 2)
                 && (lines.Exists(NewTitle.IsMatch) || file.Lines.Exists(line => NewTitle.IsMatch(line.Margin)))
             );
         if (hasTitles)

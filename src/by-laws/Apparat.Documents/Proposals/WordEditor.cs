@@ -8,6 +8,8 @@ internal sealed record PieceSpan(RulePiece Piece, int Start, int End)
 {
     public static PieceSpan Of(RulePiece piece) => new(piece, 0, piece.Text.TrimEnd().Length);
 
+    public bool BeginsSentence => Start == 0 || ProseHeuristics.EndsSentence(Before.TrimEnd());
+
     public string Before => Piece.Text[..Start];
 
     public string Words => Piece.Text[Start..End];
@@ -74,40 +76,31 @@ internal sealed class WordEditor(EditedRules rules)
     /// <summary>Puts words in the place of others, with the spaces and the signs that the sentence then needs.</summary>
     public void Put(PieceSpan span, string words)
     {
-        var (before, after) = (span.Before.TrimEnd(), span.After.TrimStart());
-        var isInsideSentence =
-            !ProseHeuristics.EndsSentence(span.Words)
-            && after.Length > 0
-            && (span.Words.Length > 0 || !(before.Length == 0 || ProseHeuristics.EndsSentence(before)) || !char.IsUpper(after[0]));
-        if (words is [_, .., var sign] && IsOwnSignOfInstruction(sign, words, span, isInsideSentence))
-            words = words[..^1];
-        // The instruction's own full stop may have been struck with the last words of the sentence.
-        if (
-            span.Words is [.., '.']
-            && words is not [.., '.' or ';' or ':' or ',']
-            && !ProseHeuristics.EndsPhrase(words)
-            && (words.Length > 0 || !(before.Length == 0 || ProseHeuristics.EndsSentence(before)))
-            && after is not [>= 'a' and <= 'z', ..]
-        )
+        if (EndsInSignOfInstruction(words, span))
+            words = words[..^1] + (span.Words is [.., ',' or ';'] ? span.Words[^1..] : "");
+        // The sentence keeps its full stop, unless all of it is struck.
+        var losesFullStop = span.Words is [.., '.'] && !ProseHeuristics.EndsPhrase(words) && words is not [.., ','];
+        if (losesFullStop && (words.Length > 0 || !span.BeginsSentence) && span.After is not [' ', >= 'a' and <= 'z', ..])
             words += ".";
-        rules.Set(span.Piece, Joined(Joined(before, words), after));
+        var keepsSpaces = span.Words.Length > 0 && words.Length > 0 && !Clings(words);
+        rules.Set(span.Piece, keepsSpaces ? span.Before + words + span.After : Joined(Joined(span.Before, words), span.After));
     }
 
-    public static string Joined(string before, string after) =>
-        before is [] or [.., '(' or '$' or '“'] || after is [] or ['.' or ',' or ';' or ':' or ')' or '%' or '”' or '\'' or '’', ..]
-            ? before + after
-            : $"{before} {after}";
+    private static bool Clings(string words) => words is ['.' or ',' or ';' or ':' or ')' or '%' or '”' or '\'' or '’', ..];
 
-    private static bool IsOwnSignOfInstruction(char sign, string words, PieceSpan span, bool isInsideSentence) =>
-        sign switch
-        {
-            _ when span.Words.EndsWith(sign) => false,
-            '.' or ',' or ';' when span.After is ['.' or ',' or ';' or ':', ..] => sign != '.'
-                || span.After[0] == '.'
-                || !IsAbbreviation(words),
-            '.' => isInsideSentence && !IsAbbreviation(words) && span.After is not [' ', >= 'A' and <= 'Z', ..],
-            _ => false,
-        };
+    private static string Joined(string before, string after) =>
+        before.TrimEnd() + (before is [] or [.., '(' or '$' or '“'] || after is [] || Clings(after) ? "" : " ") + after.TrimStart();
+
+    // In 'insert "two years."' the full stop may only end the instruction.
+    private static bool EndsInSignOfInstruction(string words, PieceSpan span)
+    {
+        if (words is not [_, .., ('.' or ',' or ';') and var sign] || span.Words.EndsWith(sign))
+            return false;
+        if (span.After is ['.' or ',' or ';' or ':', ..])
+            return span.After[0] == sign || !IsAbbreviation(words);
+        var isBetweenSentences = span.Words.Length == 0 ? span.BeginsSentence : ProseHeuristics.EndsSentence(span.Words);
+        return sign == '.' && span.After.Length > 0 && !isBetweenSentences && !IsAbbreviation(words);
+    }
 
     private static bool IsAbbreviation(string words) => ProseHeuristics.LastWord(words) is [.., '.', >= 'A', '.'];
 
