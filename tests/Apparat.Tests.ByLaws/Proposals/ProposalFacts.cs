@@ -1,4 +1,5 @@
 using Apparat.Documents;
+using Apparat.Importing;
 using static Apparat.Tests.ProposalSamples;
 
 namespace Apparat.Tests;
@@ -20,7 +21,7 @@ public sealed class ProposalFacts
     [MemberData(nameof(Forms))]
     public void Every_form_is_read_as_the_text_that_it_makes(string text, ProposalForm form)
     {
-        static IEnumerable<string> Readings(Importing.ImportedDocument document) =>
+        static IEnumerable<string> Readings(ImportedDocument document) =>
             document.Sentences.Select(s => $"{s.Key} {s.Id} {s.Reading.Status}");
         var proposal = Proposal.Read([File(Choir)], [File(text, "proposal.txt")]);
         Assert.Equal(form, proposal.Form);
