@@ -28,6 +28,8 @@ internal sealed class FrameRemainder(Rulebook book, ScenarioToPage roles, Usable
     private bool IsConsentGiven =>
         book.Rows.Any(row => row is ConsentRow { Way: RuleIds.Amend } || (row.IsGiven && row.Id == RuleIds.ConsentTo(RuleIds.Amend)));
 
+    private bool AreSeatsSettled => book.Find<SeatRow>(BodyIds.Board) is { IsDraft: false } or { Overridden.IsEmpty: false };
+
     /// <summary>The written rules for which no frame stands in.</summary>
     public IEnumerable<WrittenRule> Unframed =>
         written.Except(
@@ -188,7 +190,7 @@ internal sealed class FrameRemainder(Rulebook book, ScenarioToPage roles, Usable
         var usual = Echoed.Select(HeadOf).FirstOrDefault(head => head?.Question == claim.Question);
         return rule switch
         {
-            _ when claim.IsOfTail || (claim.Question == BoardChosenBy && book.Find<SeatRow>(BodyIds.Board) is { IsDraft: false }) => false,
+            _ when claim.IsOfTail || (claim.Question == BoardChosenBy && AreSeatsSettled) => false,
             Coopts => true,
             // Where nobody expels, an appeal lies against something else, such as a refusal to admit.
             HearsAppeals => !book.Powers(RuleIds.Expel).Any(),

@@ -13,7 +13,7 @@ internal sealed class OpeningPoints(ReviewContext rules, ChainAnswer chain)
 
     public List<Point> AddTo(List<Point> points)
     {
-        var all = points.FindAll(point => !IsDisproved(point));
+        var all = points.FindAll(point => !IsDisproved(point) && !IsOverridden(point));
         if (chain.IsWarning)
             all = WithWarning(all, OfChain(), RetellsChain);
         else if (chain.OpensWithYears)
@@ -60,6 +60,11 @@ internal sealed class OpeningPoints(ReviewContext rules, ChainAnswer chain)
             ? point.Rule == "CAP009"
             : rules.TestedFix.For(point.Rule, point.Clauses) is not null
                 && point.Clauses.Take(1).Any(clause => SentencesOf(route).Contains(clause.Id));
+
+    private bool IsOverridden(Point point) =>
+        IsOnChoosing(point)
+        && point.Clauses is [var main, ..]
+        && rules.Source.Book?.Rows.OfType<SeatRow>().SelectMany(seats => seats.Overridden).Any(old => old.Id == main.Id) == true;
 
     // A chain that is open, or that ends at the members, may have missed the sentence of the point.
     private bool IsDisproved(Point point)

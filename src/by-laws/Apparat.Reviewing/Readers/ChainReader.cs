@@ -83,7 +83,7 @@ internal sealed class ChainReader : IWitness
             _ when learned.Value.IsSilent => true,
             { Role: var main } when !seats.IsSure => !learned.Value.Names(main) && chanceOfLearned < seats.Chance,
             // "The members" must not clear a board that may choose itself.
-            { Id: var main } => main != BodyIds.Members || seats.Groups.Any(IsOfAppointer),
+            { Id: var main } => main != BodyIds.Members || !seats.Overridden.IsEmpty || seats.Groups.Any(IsOfAppointer),
         };
         if (knowsBetter)
             return learned.Against(named, Proposal.Named, seats.Certainty == Certainty.Sure);

@@ -81,6 +81,10 @@ internal sealed record SeatRow(string Body, ImmutableArray<SeatGroup> Groups) : 
     [JsonIgnore]
     public Excerpt? Overruled { get; init; }
 
+    /// <summary>The sentences on these seats that its own sets aside, since that holds "despite anything else". Mostly none.</summary>
+    [JsonIgnore]
+    public ImmutableArray<Excerpt> Overridden { get; init; } = [];
+
     /// <summary>The seats of all groups, if each has an exact number.</summary>
     public int? Sum => Groups.All(group => group.Amount == SeatCountQualifier.Exactly) ? Groups.Sum(group => group.Seats) : null;
 

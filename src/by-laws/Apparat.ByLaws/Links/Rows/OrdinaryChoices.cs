@@ -35,6 +35,10 @@ internal sealed class OrdinaryChoices
         return [.. all.Where(choice => choice.IsOfFirstPeriod).Union(beside)];
     }
 
+    /// <summary>Those for the seats of a body that another sentence has set aside.</summary>
+    public IEnumerable<Choice> Overruled(NamedBody body) =>
+        _overruling.Contains(body) ? _text.Choices.Where(choice => choice.Of == body && IsOverruled(choice)) : [];
+
     public List<Choice> Of(NamedBody body)
     {
         if (body == _text.Members)

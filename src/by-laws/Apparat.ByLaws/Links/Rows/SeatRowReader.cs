@@ -47,6 +47,7 @@ internal sealed class SeatRowReader(ResolvedText text, RowNames names, SizeReade
                     ? Certainty.PleaseCheck
                     : Certainty.Sure,
             IsDraft = true,
+            Overridden = [.. _choices.Overruled(body).Select(choice => names.Cite(choice.Sentence))],
         };
     }
 
