@@ -6,8 +6,11 @@ using Apparat.Analysis;
 using Apparat.Cli.Importing;
 using Apparat.English;
 using Apparat.Linting;
+using Apparat.Linting.Reviews;
 using Apparat.Model;
 using Apparat.Reporting;
+using Apparat.Rulebooks.Chains;
+using Apparat.Showing;
 
 namespace Apparat.Cli;
 
@@ -18,6 +21,8 @@ internal sealed class AmendCommand(Terminal terminal)
 
     // Nobody compares more at a prompt; --pick counts on through those of --json.
     private const int Told = 8;
+
+    private static readonly string[] OnCircles = ["CAP001", "CAP002"];
 
     public Command Make()
     {
@@ -46,7 +51,7 @@ internal sealed class AmendCommand(Terminal terminal)
         );
         var command = new Command(
             "amend",
-            "Suggest the smallest changes to the rules that fix a weak point found by lint: who loses which power, what else changes, and who can block the amendment."
+            "Suggest the smallest changes to the rules that fix a weak point found by lint: who loses which power, what else changes, and who can block the amendment. For by-laws with a circle, draft its cure in their own words."
         )
         {
             finding,
@@ -67,8 +72,14 @@ internal sealed class AmendCommand(Terminal terminal)
                     throw new UsageException($"There is no lint rule called {id}. For all rules: apparat help");
                 if (parse.GetValue(output) is { } wanted)
                     terminal.Files.EnsureWritable(wanted, parse.GetValue(force));
-                var scenario = file.Load(parse, cancel);
+                var (scenario, byLaws) = file.Open(parse, cancel);
                 var goal = new AmendGoal(parse.GetValue(below), parse.GetValue(cost));
+                // These options ask for the search through changes of the scenario, whose results they name or save.
+                var wantsSearch = parse.GetValue(json) || new Option[] { below, cost, most, pick, output }.Any(one => parse.GetResult(one) is { Implicit: false });
+                if (!wantsSearch && (id is null || OnCircles.Contains(id, StringComparer.OrdinalIgnoreCase)) && byLaws is not null && ProposedCure.For(byLaws, cancel) is { } cure)
+                    return Task.FromResult(PrintDraft(cure, file.Document(parse)!, cancel));
+                if (!wantsSearch && byLaws?.Chain(cancel) is { Ends: ChainEnd.Unknown, Likely: ChainEnd.Circle })
+                    terminal.Say($"These rules likely have a circle. Apparat drafts its cure once you have checked the clauses: apparat control {file.Document(parse)}");
                 AmendReport report;
                 using (var teller = new PercentProgressDisplay(terminal))
                     report = Amend.Report(scenario, id, goal, parse.GetValue(most), progress: teller, cancel: cancel);
@@ -91,6 +102,20 @@ internal sealed class AmendCommand(Terminal terminal)
             }
         );
         return command;
+    }
+
+    private int PrintDraft(ProposedCure cure, string document, CancellationToken cancel)
+    {
+        var draft = cure.Draft(CureChoices.None, cancel);
+        var text = new StringBuilder();
+        Writing.Wrap(text, draft.Cure is null ? $"{draft.Against}. {draft.Question}" : $"A draft against this: {draft.Against}.", Width, "", "  ");
+        if (draft.Cure is not null)
+            text.Append(CureText.Of(draft, Width, "")).Append('\n').Append(ComparisonText.Of(cure.Compare(CureChoices.None, cancel), Width));
+        terminal.Prose(Terminal.Clean(text.ToString()));
+        if (draft.Cure is not null)
+            terminal.Say($"To save it for Word, with the motions on other weak points: apparat lint {document} --motions");
+        terminal.Say("To finish it on a worksheet, or to choose another cure, open the document on the site and press \"Break it\": apparat open");
+        return draft.Cure is null ? ExitCode.Findings : ExitCode.Done;
     }
 
     private void Write(Scenario scenario, ImmutableArray<AmendAnswer> answers, int pick, string file, bool force)

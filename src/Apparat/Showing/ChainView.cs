@@ -1,5 +1,4 @@
 using Apparat.Linting.Reviews;
-using Apparat.Model;
 using Apparat.Reporting.Reviews;
 using Apparat.Reviewing;
 using Apparat.Reviewing.Asking;
@@ -14,6 +13,9 @@ internal sealed record ChainView(ChainAnswer Answer, string? Ring, string? RingF
 {
     /// <summary>Null if there is nothing to break, or no change that does it.</summary>
     public MendedChain? Mended { get; init; }
+
+    /// <summary>Whether there is a circle or a hold to draft a cure for.</summary>
+    public bool HasWorksheet => Answer.IsWarning || !Answer.Cuts.IsEmpty;
 
     /// <summary>Whether the game plays this very ring, with a player in its office.</summary>
     public bool CanBePlayed { get; init; }
@@ -33,15 +35,11 @@ internal sealed record ChainView(ChainAnswer Answer, string? Ring, string? RingF
 /// <param name="Change">That change, as a sentence.</param>
 /// <param name="Headline">Where the chain then ends.</param>
 /// <param name="Ring">Its ring. The dots are those of the same holder as before.</param>
-/// <param name="Fix">What to ask a motion for; null if the change is not among the tested fixes of the review.</param>
-internal sealed record MendedChain(string Change, string Headline, string? Ring, FindingView? Fix)
+internal sealed record MendedChain(string Change, string Headline, string? Ring)
 {
-    /// <summary>Stands for the key of a finding where a motion is wanted against the chain itself.</summary>
-    public const string Key = "chain";
-
     public static MendedChain? Of(ChainAnswer chain, ReviewSource source, CancellationToken cancel)
     {
-        var changes = chain.Changes.IsEmpty && chain is { OpensWithYears: true, Years.Cut: { } cut } ? [cut] : chain.Changes;
+        var changes = chain.Cuts;
         if (changes.IsEmpty || source.Chain([.. changes.Select(change => change.Safeguard)], cancel) is not { } after)
             return null;
 
@@ -72,23 +70,7 @@ internal sealed record MendedChain(string Change, string Headline, string? Ring,
             after.OpensWithYears ? $"{after.Headline} {after.Notes[0]}"
                 : !winsNone || chain.Years?.Holder is not { } holder ? after.Headline
                 : $"{after.Headline} The office of {holder} then decides none of the seats that were counted.",
-            ChainRing.Of(drawn with { Links = [.. after.Links, .. kept] })?.Figure.ToString(),
-            chain.Changes.IsEmpty
-                ? null
-                : new(Key, Severity.Error, "", chain.Headline, [], [], [new("What would stop it", chain.Fix)], CanFix: true)
-        );
-    }
-
-    /// <summary>The motions that make its changes, whether a weak point carries them or not.</summary>
-    public static MotionsView MotionsFor(Scenario scenario, ReviewSource source, ByLawReview review, CancellationToken cancel)
-    {
-        var points = Review
-            .WithMotions(scenario, source, review with { WeakPoints = [] }, cancel)
-            .WarningsOfOpening.Take(review.Chain?.Changes.Length ?? 0)
-            .ToList();
-        return new(
-            [.. points.Where(point => point.Motion is not null).Select(point => MotionView.Of(point.Motion!, review, point))],
-            points.FirstOrDefault()?.WhyNoMotion ?? ""
+            ChainRing.Of(drawn with { Links = [.. after.Links, .. kept] })?.Figure.ToString()
         );
     }
 }

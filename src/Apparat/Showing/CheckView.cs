@@ -174,7 +174,11 @@ internal sealed record FindingView(
 internal sealed record FindingDetailView(string Label, string Text);
 
 /// <summary>The motions against a finding, or why there is none.</summary>
-internal sealed record MotionsView(MotionView[] Drafted, string WhyNone);
+internal sealed record MotionsView(MotionView[] Drafted, string WhyNone)
+{
+    /// <summary>Whether the cure of the circle answers the finding, so that the page should open its worksheet.</summary>
+    public bool IsCured { get; init; }
+}
 
 /// <summary>A <see cref="DraftMotion"/>. The page sends it back among its choices to try it.</summary>
 internal sealed record MotionView(string Wording, string[] Changes, string Needs, string Blockers, string Text)

@@ -25,6 +25,7 @@ namespace Apparat.Site;
 [JsonDerivedType(typeof(MeetingCall), "meeting")]
 [JsonDerivedType(typeof(AttendanceCall), "attendance")]
 [JsonDerivedType(typeof(RemedyMotionsCall), "motions")]
+[JsonDerivedType(typeof(WorksheetCall), "worksheet")]
 [JsonDerivedType(typeof(ChangesCall), "changes")]
 [JsonDerivedType(typeof(DownloadCall), "download")]
 [JsonDerivedType(typeof(ExplanationCall), "explanation")]
@@ -46,6 +47,7 @@ internal abstract record Call;
 [JsonDerivedType(typeof(AskCall), "ask")]
 [JsonDerivedType(typeof(MeetingCall), "meeting")]
 [JsonDerivedType(typeof(RemedyMotionsCall), "motions")]
+[JsonDerivedType(typeof(WorksheetCall), "worksheet")]
 [JsonDerivedType(typeof(ChangesCall), "changes")]
 [JsonDerivedType(typeof(DownloadCall), "download")]
 internal abstract record DocumentCall(SentDocument Document, VisitorImportChoices Choices, DateOnly Today) : Call;
@@ -133,6 +135,8 @@ internal record DocumentCallReply
     public AskView? Ask { get; init; }
 
     public MeetingReply? Meeting { get; init; }
+
+    public WorksheetView? Worksheet { get; init; }
 
     public MotionsView? Motions { get; init; }
 

@@ -17,6 +17,7 @@ internal sealed class LoadedDocument(ImportedDocument document)
     private readonly RecentResultCache<ByLawDocument> _versions = new(3);
     private readonly RecentResultCache<ByLawReview> _reviews = new(3);
 
+    private readonly RecentResultCache<ProposedCure> _cures = new(1);
     private readonly RecentResultCache<LoadedScenario> _played = new(1);
     private readonly ConcurrentDictionary<string, ReadingView> _readings = new();
     private ImportedDocument? _withRules;
@@ -31,6 +32,8 @@ internal sealed class LoadedDocument(ImportedDocument document)
             };
         if (call is MeetingCall meeting)
             return new() { Meeting = meeting.Answer(byLaws, cancel) };
+        if (call is WorksheetCall worksheet)
+            return new() { Worksheet = worksheet.Answer(CureOf(call, byLaws, cancel), cancel) };
         if (call is DownloadCall download)
             return new() { Download = Write(download.Kind, byLaws, cancel) };
 
@@ -51,6 +54,16 @@ internal sealed class LoadedDocument(ImportedDocument document)
             ?? _versions.Add(key, ByLawDocument.Of(ReadFor(call, cancel), ChoicesOf(call), call.Choices.Answers ?? "", cancel));
     }
 
+    private ProposedCure CureOf(DocumentCall call, ByLawDocument byLaws, CancellationToken cancel)
+    {
+        var key = KeyOf(call.Choices with { Motions = [] }, call.Today);
+        return _cures.Find(key)
+            ?? _cures.Add(
+                key,
+                ProposedCure.For(byLaws, cancel) ?? throw new RefusedCallException("Apparat finds no circle in these rules, so there is no cure to draft.")
+            );
+    }
+
     // A sketch in which no rule is found opens an empty ring.
     private ImportedDocument ReadFor(DocumentCall call, CancellationToken cancel) =>
         ByLawDocument.NeedsBuiltInReader(document, call.Choices.Answers ?? "")
@@ -67,19 +80,13 @@ internal sealed class LoadedDocument(ImportedDocument document)
         if (call is EditSavedAnswersCall answers)
             return new() { Answers = answers.Change.ToFile(byLaws, TheReview, cancel) };
         var review = TheReview();
-        if (call is RemedyMotionsCall { Finding: MendedChain.Key })
-            return new() { Motions = MendedChain.MotionsFor(scenario, source, review, cancel) };
         if (call is RemedyMotionsCall wanted)
         {
             var only = review with { WeakPoints = [.. review.WeakPoints.Where(point => point.Key == wanted.Finding)] };
-            MotionView[] motions =
-            [
-                .. from point in only.WeakPoints
-                from motion in Review.Motions(scenario, source, point, cancel)
-                select MotionView.Of(motion, review, point),
-            ];
+            var drafted = only.WeakPoints.SelectMany(point => Review.Motions(scenario, source, point, cancel), (point, motion) => (point, motion)).ToList();
+            MotionView[] motions = [.. drafted.Select(one => MotionView.Of(one.motion, review, one.point))];
             var refused = motions is [] ? Review.WithMotions(scenario, source, only, cancel).WeakPoints.FirstOrDefault() : null;
-            return new() { Motions = new(motions, refused?.WhyNoMotion ?? "") };
+            return new() { Motions = new(motions, refused?.WhyNoMotion ?? "") { IsCured = drafted.Exists(one => one.motion.Draft is not null) } };
         }
         var writer = new SentenceWriter(Words.Lexicon, draft.Scenario);
         var clauses = ClauseView.AllOf(draft, rule => _readings.GetOrAdd(rule, static (text, w) => new(text, w.InEnglish(text)), writer));

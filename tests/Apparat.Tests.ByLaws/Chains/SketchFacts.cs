@@ -54,7 +54,7 @@ public sealed class SketchFacts
 
         Assert.DoesNotContain("circle", mended.Headline, StringComparison.Ordinal);
         Assert.Contains(">Chair<", mended.Ring, StringComparison.Ordinal);
-        Assert.NotEmpty(MendedChain.MotionsFor(byLaws.Draft.Scenario, byLaws.Draft.ReviewSource, byLaws.Review(cancel), cancel).Drafted);
+        Assert.NotNull(ProposedCure.For(byLaws, cancel)!.Draft(Linting.Reviews.CureChoices.None, cancel).Cure);
     }
 
     [Theory]

@@ -29,19 +29,22 @@ internal sealed class ScenarioOrByLawsArgument(Terminal terminal)
     public string? Document(ParseResult parse) =>
         parse.GetValue(names) is [var name, ..] && ScenarioSearch.IsDocument(name) ? ImportSummary.Typed(name) : null;
 
-    public Scenario Load(ParseResult parse, CancellationToken cancel)
+    public Scenario Load(ParseResult parse, CancellationToken cancel) => Open(parse, cancel).Scenario;
+
+    /// <summary>The scenario, with the by-laws that it was drafted from if there are any.</summary>
+    public (Scenario Scenario, ByLawDocument? ByLaws) Open(ParseResult parse, CancellationToken cancel)
     {
         var files = parse.GetValue(names)!;
         if (files is [var name] && !ScenarioSearch.IsDocument(name))
         {
             options.RefuseAny(parse);
-            return ScenarioFile.Load(name);
+            return (ScenarioFile.Load(name), null);
         }
         if (files.Length > 1 && !options.AreTogether(parse))
             throw new UsageException("Name one scenario or document. To read several documents as one set of rules, add --together.");
-        var draft = new DocumentLoader(terminal).Open(files, options.Read(parse), cancel).Draft;
-        terminal.SayAll(draft.Notices);
+        var byLaws = new DocumentLoader(terminal).Open(files, options.Read(parse), cancel);
+        terminal.SayAll(byLaws.Notices);
         terminal.Say($"This rests on how Apparat read the document. To check that: apparat rules {ImportSummary.Typed(files[0])}");
-        return draft.Scenario;
+        return (byLaws.Draft.Scenario, byLaws);
     }
 }

@@ -256,9 +256,12 @@ public sealed record DraftMotion(
     /// <summary>The clauses that it changes; empty if the document is not at hand.</summary>
     internal ImmutableArray<AmendedClause> Clauses { get; init; } = [];
 
+    /// <summary>The draft against a circle whose resolution it is; null for any other motion.</summary>
+    internal CureDraft? Draft { get; init; }
+
     /// <summary>The clauses to show in place of the wording, where it strikes out words. A motion that only adds words is clear as it is.</summary>
     internal ImmutableArray<AmendedClause> Redline =>
-        Clauses.Any(clause => clause.Words.Any(words => words.Fate == WordChangeKind.Struck)) ? Clauses : [];
+        Draft is null && Clauses.Any(clause => clause.Words.Any(words => words.Fate == WordChangeKind.Struck)) ? Clauses : [];
 
     /// <summary>The words that introduce the <see cref="Redline"/>.</summary>
     internal string Preamble =>
@@ -311,7 +314,10 @@ public sealed record DraftMotion(
 /// <summary>The order in which motions are put.</summary>
 internal enum MotionOrder
 {
-    /// <summary>It enacts the tested fix.</summary>
+    /// <summary>It is the draft against a circle.</summary>
+    Cure = -2,
+
+    /// <summary>It closes a route that the opening warns of.</summary>
     First = -1,
 
     Any,

@@ -58,6 +58,9 @@ public sealed record ReviewSource(ImmutableArray<CitedSentence> Sentences)
     /// <summary>Works out who chooses whom after some changes; null if only the scenario is at hand.</summary>
     internal Func<ImmutableArray<Safeguard>, CancellationToken, ChainAnswer?> Chain { get; init; } = (_, _) => null;
 
+    /// <summary>Drafts the amendment against a chain; null if that needs none, or if only the scenario is at hand.</summary>
+    internal Func<ChainAnswer, CancellationToken, CureDraft?> Cure { get; init; } = (_, _) => null;
+
     /// <summary>Whether a person has confirmed any rule.</summary>
     internal bool HasSavedAnswers { get; init; }
 

@@ -55,8 +55,12 @@ public static class ReviewText
         var points = review.WithMotions;
         foreach (var (index, point) in points.Index())
         {
-            TextFindings.Wrap(text.Append('\n'), $"Motion {index + 1}, against: {point.Title}", "", Indent);
-            TextFindings.Wrap(text, point.Motion!.Wording, Indent, Indent);
+            var kind = point.Motion!.Draft is null ? "" : "a draft ";
+            TextFindings.Wrap(text.Append('\n'), $"Motion {index + 1}, {kind}against: {point.Title}", "", Indent);
+            if (point.Motion.Draft is { } draft)
+                text.Append(CureText.Of(draft, TextFindings.Width, Indent));
+            else
+                TextFindings.Wrap(text, point.Motion.Wording, Indent, Indent);
             if (point.Motion.Routes.Length > 0)
                 TextFindings.Wrap(text, point.Motion.Routes, Indent, Indent);
         }

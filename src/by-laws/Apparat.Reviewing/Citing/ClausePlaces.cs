@@ -63,28 +63,36 @@ internal sealed partial class ClausePlaces
     public static ImmutableDictionary<string, ClausePlace> Of(ImportedDocument document)
     {
         var places = ImmutableDictionary.CreateBuilder<string, ClausePlace>();
-        var earlier = new HashSet<NumberedDivision>();
-        foreach (var (instrument, sentences) in InstrumentSplitter.In(document))
+        foreach (var (instrument, sentences, own) in ByInstrument(document))
         {
-            var own = new ClausePlaces(sentences, [.. earlier], document.Document.Title);
             ImportedSentence? previous = null;
             foreach (var sentence in sentences)
             {
-                // A main clause stands by itself, even where a line of the cover seems to lead in to all of them.
-                var isMain = sentence.Clause.Division is { Parent: null, Heading: [_, ..] };
-                var leadIn =
-                    previous is not null && !isMain && sentence.Sentence.LeadIn is { } opening
-                        ? places.GetValueOrDefault(opening.Id)
-                        : null;
+                var leadIn = previous is not null && LeadInOf(sentence) is { } opening ? places.GetValueOrDefault(opening.Id) : null;
                 var isFirst = previous is null || !ReferenceEquals(previous.Clause, sentence.Clause);
                 var clause = leadIn?.Clause ?? (isFirst ? sentence.Id : places[previous!.Id].Clause);
                 places[sentence.Id] = own.Of(sentence, instrument, clause, leadIn is null ? "" : LabelOf(sentence, previous!));
-                earlier.UnionWith(sentence.Clause.Division?.Path ?? []);
                 previous = sentence;
             }
         }
         return places.ToImmutable();
     }
+
+    public static IEnumerable<(GoverningDocument Instrument, List<ImportedSentence> Sentences, ClausePlaces Places)> ByInstrument(
+        ImportedDocument document
+    )
+    {
+        var earlier = new HashSet<NumberedDivision>();
+        foreach (var (instrument, sentences) in InstrumentSplitter.In(document))
+        {
+            yield return (instrument, sentences, new(sentences, [.. earlier], document.Document.Title));
+            earlier.UnionWith(sentences.SelectMany(sentence => sentence.Clause.Division?.Path ?? []));
+        }
+    }
+
+    /// <summary>A main clause stands by itself, even where a line of the cover seems to lead in to all of them.</summary>
+    public static DocumentSentence? LeadInOf(ImportedSentence sentence) =>
+        sentence.Clause.Division is { Parent: null, Heading: [_, ..] } ? null : sentence.Sentence.LeadIn;
 
     private ClausePlace Of(ImportedSentence sentence, GoverningDocument instrument, string clause, string label)
     {
@@ -110,15 +118,15 @@ internal sealed partial class ClausePlaces
         : own is { Word: "", Mark: '.', IsDotted: false } ? $"{own.Label}."
         : own.Label;
 
-    // The innermost part whose whole number the document prints. Within it, a motion finds its place by words.
-    private NumberedDivision? Own(NumberedDivision? division) =>
+    /// <summary>The innermost part whose whole number the document prints. Within it, a motion finds its place by words.</summary>
+    public NumberedDivision? Own(NumberedDivision? division) =>
         Rehung(division)
             ?.Path.FirstOrDefault(part =>
                 part.Path.TakeWhile(outer => outer is not { IsDotted: true, IsPrinted: true }).All(outer => outer.IsPrinted)
             );
 
-    // The outline may hang the by-laws under the last article of the constitution, or a part "VI" under the list item before it.
-    private NumberedDivision? Rehung(NumberedDivision? division)
+    /// <summary>The outline may hang the by-laws under the last article of the constitution, or a part "VI" under the list item before it.</summary>
+    public NumberedDivision? Rehung(NumberedDivision? division)
     {
         if (division is null || _earlier.Contains(division))
             return null;
@@ -128,8 +136,8 @@ internal sealed partial class ClausePlaces
         return _rehung[division] = division.Within(isPart ? null : Rehung(division.Parent));
     }
 
-    // "Section 1" alone will not do if there are several. A heading or its first words then tell it from the others.
-    private string Cite(ImportedSentence sentence, NumberedDivision? division)
+    /// <summary>"Section 1" alone will not do if there are several. A heading or its first words then tell it from the others.</summary>
+    public string Cite(ImportedSentence sentence, NumberedDivision? division)
     {
         if (division is null)
             return ProofreadDocument.Cite(sentence, division) + Under(sentence);

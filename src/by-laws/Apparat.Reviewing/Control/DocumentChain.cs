@@ -53,7 +53,7 @@ internal static class DocumentChain
 
     private static bool HasUnread(ScenarioDraft draft, CancellationToken cancel) => new ChainDocument(draft, cancel).HasUnread;
 
-    private static Organisation RulesOf(ScenarioDraft draft, CancellationToken cancel) =>
+    public static Organisation RulesOf(ScenarioDraft draft, CancellationToken cancel) =>
         new(draft.Page.Rulebook, new() { Seats = DocumentControl.SizesOf(draft) }, cancel);
 
     private static ChainAnswer Write(ScenarioDraft draft, CancellationToken cancel) => Write(draft, RulesOf(draft, cancel));

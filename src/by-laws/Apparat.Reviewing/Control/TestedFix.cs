@@ -1,5 +1,5 @@
-using Apparat.English;
 using Apparat.Linting.Reviews;
+using Apparat.Rulebooks.Chains;
 using Apparat.Rulebooks.Control;
 
 namespace Apparat.Reviewing;
@@ -25,18 +25,20 @@ internal sealed class TestedFix(ReviewContext rules)
     }
 
     /// <summary>The headline of the chain as the title of a point, without a capital or a full stop.</summary>
-    public string TitleOfChain()
+    public static string TitleOf(ChainAnswer chain)
     {
-        var claim = rules.Chain!.Headline.Replace("There is a circle: ", "", StringComparison.Ordinal).TrimEnd('.');
+        var claim = chain.Headline.Replace("There is a circle: ", "", StringComparison.Ordinal).TrimEnd('.');
         return claim.StartsWith("The ", StringComparison.Ordinal) ? $"t{claim[1..]}" : claim;
     }
 
     public bool IsOnChain(QuotedClause clause) =>
         rules.Chain is { } chain && chain.Links.SelectMany(link => link.Clauses).Any(cited => cited.Id == clause.Id);
 
-    /// <summary>What a change is for, without a full stop.</summary>
-    public string WarningOf(TestedChange change) =>
-        (OfChain.Contains(change) ? Writing.Capital(TitleOfChain()) : rules.Control!.Fixes.OfRoutes[0].Before).TrimEnd('.');
+    /// <summary>Whether a change is against the chain, and so is made by a cure.</summary>
+    public bool IsOfChain(TestedChange? change) => change is not null && OfChain.Contains(change);
+
+    /// <summary>What the changes against the routes are for, without a full stop.</summary>
+    public string WarningOfRoutes => rules.Control!.Fixes.OfRoutes[0].Before.TrimEnd('.');
 
     private static bool Answers(Safeguard safeguard, string rule, QuotedClause clause)
     {

@@ -5,6 +5,7 @@ using Apparat.Linting.Reviews;
 using Apparat.Model;
 using Apparat.Reviewing;
 using Apparat.Reviewing.Citing;
+using Apparat.Reviewing.Cures;
 using Apparat.Reviewing.Meetings;
 using Apparat.Reviewing.Motions;
 using Apparat.Reviewing.Page;
@@ -97,6 +98,7 @@ public sealed record ScenarioDraft(
             IsAdopterPlain = () => Page.Reply is not null || SoleAdopterChecker.IsPlain(Page),
             StepsToAmend = cancel => AmendingSteps.Of(this, cancel),
             Chain = (tried, cancel) => DocumentChain.Of(this, tried, control, cancel),
+            Cure = (chain, cancel) => Worksheet.For(this, chain, cancel)?.Draft(CureChoices.None, cancel),
             HasSavedAnswers = Page
                 .Rulebook.Rows.Concat(Page.Rulebook.Meetings.SelectMany(meeting => meeting.Rows))
                 .Any(row => row.IsConfirmed),

@@ -5,6 +5,7 @@ using Apparat.Language;
 using Apparat.Linting;
 using Apparat.Linting.Reviews;
 using Apparat.Model;
+using Apparat.Reviewing.Cures;
 using Apparat.Reviewing.Points;
 using Apparat.Rulebooks.Control;
 using Apparat.Vocabulary;
@@ -27,20 +28,29 @@ internal sealed class MotionDrafter(ReviewContext rules)
     private ImmutableArray<AdoptionStep> Steps =>
         field.IsDefault ? field = rules.Source.StepsToAmend?.Invoke(rules.Charter.Cancel) ?? [] : field;
 
+    private CureDraft? Cure => field ??= rules.Chain is { } chain ? rules.Source.Cure(chain, rules.Charter.Cancel) : null;
+
     public ByLawReview AddTo(ByLawReview review)
     {
-        // Several points may have one fix, which is moved once.
-        var carriers = review.WeakPoints.Where(point => ChangeFor(point) is not null).DistinctBy(ChangeFor).ToList();
+        // Several points may have one fix, which is moved once. One cure makes all changes against the chain.
+        var cured = review.WeakPoints.FirstOrDefault(IsCured);
+        var carriers = review.WeakPoints.Where(point => ChangeFor(point) is not null && !IsCured(point)).DistinctBy(ChangeFor).ToList();
         var points = review
             .WeakPoints.Select(
                 (point, index) =>
-                    (ChangeFor(point) is null ? index < RemedySearch.MostFindings : carriers.Contains(point)) ? WithMotion(point) : point
+                    point == cured || (ChangeFor(point) is null ? index < RemedySearch.MostFindings : carriers.Contains(point))
+                        ? WithMotion(point, besideCure: true)
+                        : point
             )
             .ToList();
         var unmoved = rules.Source.Places.IsEmpty
             ? []
-            : rules.TestedFix.Changes.FindAll(change => !carriers.Exists(point => ChangeFor(point) == change));
-        ImmutableArray<WeakPoint> warnings = [.. unmoved.Select(AsPoint)];
+            : rules.TestedFix.Changes.FindAll(change => !rules.TestedFix.IsOfChain(change) && !carriers.Exists(point => ChangeFor(point) == change));
+        ImmutableArray<WeakPoint> warnings =
+        [
+            .. cured is null && Cure is { } cure ? [WithCure(CureMotion.PointFor(cure), [])] : Array.Empty<WeakPoint>(),
+            .. unmoved.Select(AsPoint),
+        ];
         var title = NoticeTitle.Of(
             review.Title,
             [.. _amended.Distinct()],
@@ -58,7 +68,7 @@ internal sealed class MotionDrafter(ReviewContext rules)
     public IEnumerable<DraftMotion> Against(WeakPoint point)
     {
         if (!rules.Source.Places.IsEmpty)
-            return WithMotion(point).Motion is { } motion ? [motion] : [];
+            return WithMotion(point, besideCure: false).Motion is { } motion ? [motion] : [];
         if (Told(point) is not { } told)
             return [];
         if (
@@ -82,64 +92,65 @@ internal sealed class MotionDrafter(ReviewContext rules)
     private TestedChange? ChangeFor(WeakPoint point) =>
         rules.Source.Places.IsEmpty ? null : rules.TestedFix.For(point.Findings[0].Rule.Id, point.Clauses);
 
-    private WeakPoint WithMotion(WeakPoint point)
+    private bool IsCured(WeakPoint point) => rules.TestedFix.IsOfChain(ChangeFor(point)) && Cure is not null;
+
+    private WeakPoint WithMotion(WeakPoint point, bool besideCure)
     {
         if (rules.Source.Places.IsEmpty)
             return point with { Motion = Against(point).FirstOrDefault() };
         var (told, change) = (Told(point), ChangeFor(point));
-        var (motion, obstacle) = told is null ? (null, "") : InTheDocument(told, isTested: change is not null);
-        // The usual wording of a point fits the old words best, so it stays where it makes the tested change.
-        if (change is not null && !Enacts(motion, change.Safeguard))
-            (motion, obstacle) = Enact(change);
-        return point with { Motion = motion, WhyNoMotion = obstacle };
+        if (IsCured(point))
+            return WithCure(point, told is null ? [] : AsCured(told));
+        var (motion, obstacle) = told is null ? (null, "") : InTheDocument(told, isTested: change is not null, besideCure);
+        return point with { Motion = motion, WhyNoMotion = motion is null && obstacle is "" && change is not null ? ToDraft(change) : obstacle };
     }
 
-    private static bool Enacts(DraftMotion? motion, Safeguard tested) =>
-        Safeguard.Parse(motion?.Safeguard) is { } own && (own.Kind, own.Body) == (tested.Kind, tested.Body);
-
-    private WeakPoint AsPoint(TestedChange change)
+    private WeakPoint WithCure(WeakPoint point, ImmutableArray<string> changes)
     {
-        var (motion, obstacle) = Enact(change);
-        return new()
+        if (CureMotion.Of(Cure!, rules.Chain!, Steps) is not { } motion)
+            return point with { WhyNoMotion = Cure!.Question };
+        _amended.Add(Cure!.Instrument);
+        return point with { Motion = motion with { Changes = changes, Routes = MotionRoutes.Say(rules, Safeguard.Parse(motion.Safeguard)) } };
+    }
+
+    // The change of the scenario, where the usual fix of a point makes the same cut as the cure.
+    private ImmutableArray<string> AsCured(Point told) =>
+        new UsualFixes(rules, told).Find() is { } fix
+        && MotionRoutes.SafeguardOf(rules, fix) is { } usual
+        && rules.Chain!.Changes is [{ Safeguard: var cut }, ..]
+        && (usual.Kind, usual.Body) == (cut.Kind, cut.Body)
+        && Changes(told, fix) is var changes
+        && changes.All(change => _reader.Read(change) is not null)
+            ? changes
+            : [];
+
+    private static string ToDraft(TestedChange change) => $"Apparat has no wording that fits. The change to draft is: {change.Sentence}";
+
+    private WeakPoint AsPoint(TestedChange change) =>
+        new()
         {
             Key = change.Safeguard.Name,
             Severity = Severity.Warning,
-            Title = rules.TestedFix.WarningOf(change),
-            Steps = [new($"{rules.TestedFix.WarningOf(change)}.", null, null)],
+            Title = rules.TestedFix.WarningOfRoutes,
+            Steps = [new($"{rules.TestedFix.WarningOfRoutes}.", null, null)],
             Advice = change.Sentence,
             Findings = [],
-            Motion = motion,
-            WhyNoMotion = obstacle,
+            WhyNoMotion = ToDraft(change),
         };
-    }
 
-    private (DraftMotion? Motion, string Obstacle) Enact(TestedChange change)
-    {
-        var enactor = new FixEnactor(change, Text, Names);
-        var edits = enactor.Draft();
-        if (MotionObstacles.To(edits, Text, rules.Source) is { } obstacle)
-            return (null, $"{obstacle} The rule to draft is: “{enactor.Words}”");
-        _amended.Add(edits.Instrument);
-        var motion = new DraftMotion(edits.Motion(), [], CanPass: null, string.Join(' ', AdoptionStep.Numbered(Steps)), "", "")
-        {
-            Clauses = edits.Clauses(),
-            Safeguard = change.Safeguard.Name,
-            Routes = MotionRoutes.Say(rules, change.Safeguard),
-            Turn = MotionOrder.First,
-        };
-        return (
-            Steps.IsEmpty ? new ScenarioAmendingSteps(rules).AddTo(motion, [], rules.Board ?? default) : motion with { Steps = Steps },
-            ""
-        );
-    }
+    // A resolution replaces whole sections, and would undo any other motion on them.
+    private bool IsRewritten(CitedSentence sentence) =>
+        Cure is { } cure && cure.Sections.Any(section => section.IsChanged && section.Sentences.Any(one => one.Id == sentence.Id));
 
-    private (DraftMotion? Motion, string Obstacle) InTheDocument(Point told, bool isTested)
+    private (DraftMotion? Motion, string Obstacle) InTheDocument(Point told, bool isTested, bool besideCure)
     {
         if (new UsualFixes(rules, told).Find() is not { } fix)
             return (null, "Apparat has no wording for this fix.");
         var redrafter = new Redrafter(rules, Text, Names, told, fix);
         if (redrafter.Draft() is not { } edits)
             return (null, redrafter.Obstacle);
+        if (besideCure && edits.Reworded.FirstOrDefault(IsRewritten) is { } rewritten)
+            return (null, $"Motion 1 rewrites {Text.Refer(rewritten)}. Review the rules again when that is settled.");
         var changes = Changes(told, redrafter.Fix);
         if (changes.Any(c => _reader.Read(c) is null))
             return (null, "Apparat could not check what the usual fix would do to these rules.");

@@ -16,6 +16,9 @@ internal sealed class MotionEdits(AmendableDocument text)
     /// <summary>The sentences that change, or that get new words beside them.</summary>
     public IEnumerable<CitedSentence> Touched => InOrder().Select(s => s.Sentence).Concat(_addition is null ? [] : [_addition.Beside]);
 
+    /// <summary>Those of them whose own clause changes.</summary>
+    public IEnumerable<CitedSentence> Reworded => InOrder().Select(s => s.Sentence).Concat(_addition is (var end, _, null) ? [end] : []);
+
     /// <summary>The name of the rules that change.</summary>
     public string Instrument => text.PlaceOf(Touched.First()).Instrument.Name;
 
@@ -64,17 +67,13 @@ internal sealed class MotionEdits(AmendableDocument text)
         return motion.EndsWith(".”", StringComparison.Ordinal) ? motion : $"{motion}.";
     }
 
-    public ImmutableArray<AmendedClause> Clauses()
-    {
-        var touched = InOrder().Select(s => s.Sentence).Concat(_addition is (var end, _, null) ? [end] : []);
-        return
+    public ImmutableArray<AmendedClause> Clauses() =>
         [
-            .. touched.Select(text.ClauseOf).DistinctBy(clause => clause[0].Id).Select(Amended),
+            .. Reworded.Select(text.ClauseOf).DistinctBy(clause => clause[0].Id).Select(Amended),
             .. _addition is (_, var words, not null)
                 ? [new AmendedClause("New clause", [new(words, WordChangeKind.Inserted)])]
                 : Array.Empty<AmendedClause>(),
         ];
-    }
 
     private IEnumerable<Strike> InOrder() => _strikes.OrderBy(s => text.Sentences.IndexOf(s.Sentence)).ThenBy(s => s.Start);
 

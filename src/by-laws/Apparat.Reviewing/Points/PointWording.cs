@@ -48,7 +48,7 @@ internal sealed class PointWording(ReviewContext rules, Point point)
             "why" => RulePage.Of(point.Finding.Rule).Why,
             "how to fix" => RulePage.Of(point.Finding.Rule).Section("How to fix"),
             "no clause" => NoClause,
-            "chain" => rules.TestedFix.TitleOfChain(),
+            "chain" => TestedFix.TitleOf(rules.Chain!),
             "route" => rules.Brief!.Answer.Headline.TrimEnd('.'),
             _ => throw new ArgumentOutOfRangeException(nameof(placeholder), placeholder, "A point has no such name."),
         };

@@ -78,6 +78,9 @@ public sealed record ChainAnswer(ChainEnd Ends, string Headline, ImmutableArray<
     /// <summary>The same as changes of rows.</summary>
     internal ImmutableArray<TestedChange> Changes { get; init; } = [];
 
+    /// <summary>Those changes, or else the one that ends the hold of an office with which the answer opens.</summary>
+    internal ImmutableArray<TestedChange> Cuts => Changes.IsEmpty && OpensWithYears && Years?.Cut is { } cut ? [cut] : Changes;
+
     /// <summary>Who read or gave the links, as a sentence; empty if there are none.</summary>
     public string Basis { get; init; } = "";
 

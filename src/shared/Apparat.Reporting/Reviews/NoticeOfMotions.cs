@@ -27,8 +27,11 @@ internal static class NoticeOfMotions
 
     private static void AddMotion(WordFile file, int number, WeakPoint point)
     {
-        file.Add(Style.Heading1, $"Motion {number}");
-        file.Add(Style.Motion, point.Motion!.Redline is [] ? point.Motion.Wording : point.Motion.Preamble);
+        file.Add(Style.Heading1, point.Motion!.Draft is null ? $"Motion {number}" : $"Motion {number} (draft)");
+        if (point.Motion.Draft is { } draft)
+            AddResolution(file, draft);
+        else
+            file.Add(Style.Motion, point.Motion.Redline is [] ? point.Motion.Wording : point.Motion.Preamble);
         foreach (var clause in point.Motion.Redline)
         {
             file.Add(Style.Heading2, clause.Citation);
@@ -37,6 +40,29 @@ internal static class NoticeOfMotions
         file.Add(Style.Heading2, "Reason");
         file.Add(Style.Reason, $"{point.Title}. This is about the rules as they stand, and accuses nobody.");
         file.Add(Style.Blank, $"Proposed by: {Blank}   Seconded by: {Blank}");
+    }
+
+    private static void AddResolution(WordFile file, CureDraft draft)
+    {
+        foreach (var paragraph in draft.Resolution.Split('\n'))
+            file.Add(Style.Resolution, paragraph);
+        file.Add(Style.Heading2, "The same as tracked changes");
+        foreach (var section in draft.Sections.Where(section => section.IsChanged))
+        {
+            file.Add(Style.Heading2, section.Place);
+            file.AddTracked(Style.Normal, section.Words);
+        }
+    }
+
+    private static void AddRemarks(WordFile file, CureDraft draft)
+    {
+        file.Add(Style.Normal, string.Join(' ', draft.Opening));
+        foreach (var note in draft.Notes)
+        {
+            file.Add(Style.Heading2, note.Title);
+            foreach (var remark in note.Remarks)
+                file.Add(Style.Step, remark.Text);
+        }
     }
 
     private static void AddNotes(WordFile file, ByLawReview review, List<WeakPoint> points)
@@ -51,7 +77,9 @@ internal static class NoticeOfMotions
         foreach (var (index, point) in points.Index())
         {
             file.Add(Style.Heading2, $"Why motion {index + 1}");
-            file.Add(Style.Normal, string.Join(' ', [point.Story, .. point.Caveats, point.Motion!.SideEffects]));
+            file.Add(Style.Normal, string.Join(' ', [point.Story, .. point.Caveats, point.Motion!.Draft is null ? point.Motion.SideEffects : ""]));
+            if (point.Motion.Draft is { } draft)
+                AddRemarks(file, draft);
         }
         if (review.WeakPoints.Except(points).ToList() is [_, ..] others)
         {

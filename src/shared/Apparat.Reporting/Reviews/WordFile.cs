@@ -5,7 +5,7 @@ using Apparat.Reporting.Renderers;
 
 namespace Apparat.Reporting.Reviews;
 
-/// <summary>Writes paragraphs as a .docx file (ECMA-376). The same content gives the same parts, with no date or author.</summary>
+/// <summary>Writes paragraphs as a .docx file (ECMA-376). The same content gives the same parts, with no date.</summary>
 internal sealed class WordFile
 {
     private const string Declaration = """<?xml version="1.0" encoding="UTF-8" standalone="yes"?>""";
@@ -19,6 +19,7 @@ internal sealed class WordFile
         """<w:sectPr><w:pgSz w:w="11906" w:h="16838"/><w:pgMar w:top="1440" w:right="1440" w:bottom="1440" w:left="1440" w:header="708" w:footer="708" w:gutter="0"/></w:sectPr>""";
 
     private readonly StringBuilder _body = new();
+    private int _changes;
 
     /// <summary>The styles of paragraphs, by their ids in word-styles.xml.</summary>
     public enum Style
@@ -29,6 +30,7 @@ internal sealed class WordFile
         Heading1,
         Heading2,
         Motion,
+        Resolution,
         Reason,
         Blank,
         Step,
@@ -36,9 +38,30 @@ internal sealed class WordFile
         NewPage,
     }
 
-    public void Add(Style style, string text) => _body.Append(Paragraph(style, [new(text, WordChangeKind.Kept)]));
+    public void Add(Style style, string text) => _body.Append(Paragraph(style, Runs(text)));
 
-    public void Add(Style style, IEnumerable<AmendedWords> words) => _body.Append(Paragraph(style, words));
+    public void Add(Style style, IEnumerable<AmendedWords> words) => _body.Append(Paragraph(style, string.Concat(words.Select(Marked))));
+
+    /// <summary>Adds a text with its changes tracked. A line break ends a paragraph, and is struck or inserted with the words around it.</summary>
+    public void AddTracked(Style style, IEnumerable<AmendedWords> text)
+    {
+        var runs = new StringBuilder();
+        foreach (var words in text)
+        foreach (var (index, line) in words.Text.Split('\n').Index())
+        {
+            if (index > 0)
+                EndParagraph(words.Fate);
+            if (line.Length > 0)
+                runs.Append(words.Fate == WordChangeKind.Kept ? Runs(line) : Tracked(words.Fate, Runs(line, isStruck: words.Fate == WordChangeKind.Struck)));
+        }
+        EndParagraph(WordChangeKind.Kept);
+
+        void EndParagraph(WordChangeKind fate)
+        {
+            _body.Append(Paragraph(style, runs.ToString(), fate == WordChangeKind.Kept ? "" : $"<w:rPr>{Tracked(fate, "")}</w:rPr>"));
+            runs.Clear();
+        }
+    }
 
     public byte[] ToBytes()
     {
@@ -77,17 +100,34 @@ internal sealed class WordFile
     private static string Relationship(string type, string target) =>
         $"""<Relationships xmlns="http://schemas.openxmlformats.org/package/2006/relationships"><Relationship Id="rId1" Type="{Relation}/{type}" Target="{target}"/></Relationships>""";
 
-    private static string Paragraph(Style style, IEnumerable<AmendedWords> words) =>
-        $"""<w:p><w:pPr><w:pStyle w:val="{style}"/></w:pPr>{string.Concat(words.Select(Run))}</w:p>""";
+    private static string Paragraph(Style style, string runs, string mark = "") =>
+        $"""<w:p><w:pPr><w:pStyle w:val="{style}"/>{mark}</w:pPr>{runs}</w:p>""";
 
-    private static string Run(AmendedWords words)
+    private string Tracked(WordChangeKind fate, string runs)
     {
-        var look = words.Fate switch
-        {
-            WordChangeKind.Struck => "<w:rPr><w:strike/></w:rPr>",
-            WordChangeKind.Inserted => """<w:rPr><w:b/><w:u w:val="single"/></w:rPr>""",
-            _ => "",
-        };
-        return $"""<w:r>{look}<w:t xml:space="preserve">{HtmlFragments.Escape(words.Text)}</w:t></w:r>""";
+        var tag = fate == WordChangeKind.Struck ? "w:del" : "w:ins";
+        return FormattableString.Invariant($"""<{tag} w:id="{++_changes}" w:author="Apparat">{runs}</{tag}>""");
     }
+
+    private static string Marked(AmendedWords words) =>
+        Run(
+            words.Text,
+            words.Fate switch
+            {
+                WordChangeKind.Struck => "<w:strike/>",
+                WordChangeKind.Inserted => """<w:b/><w:u w:val="single"/>""",
+                _ => "",
+            }
+        );
+
+    // Every second part is a blank, which nobody must overlook.
+    private static string Runs(string text, bool isStruck = false) =>
+        string.Concat(
+            from part in CureDraft.Blank.Split(text).Index()
+            where part.Item.Length > 0
+            select Run(part.Item, part.Index % 2 == 1 ? """<w:highlight w:val="yellow"/>""" : "", isStruck ? "w:delText" : "w:t")
+        );
+
+    private static string Run(string text, string look, string tag = "w:t") =>
+        $"""<w:r>{(look is "" ? "" : $"<w:rPr>{look}</w:rPr>")}<{tag} xml:space="preserve">{HtmlFragments.Escape(text)}</{tag}></w:r>""";
 }

@@ -76,6 +76,14 @@
       <w:ind w:left="400" w:right="400" />
     </w:pPr>
   </w:style>
+  <w:style w:type="paragraph" w:customStyle="1" w:styleId="Resolution">
+    <w:name w:val="Resolution" />
+    <w:basedOn w:val="Normal" />
+    <w:qFormat />
+    <w:pPr>
+      <w:ind w:left="400" w:right="400" />
+    </w:pPr>
+  </w:style>
   <w:style w:type="paragraph" w:customStyle="1" w:styleId="Reason">
     <w:name w:val="Reason" />
     <w:basedOn w:val="Normal" />

@@ -1,8 +1,10 @@
 import { h } from "preact";
 import { useEffect, useState } from "preact/hooks";
+import { worksheetKey } from "../cure/work";
 import type { AmendedClause, FindingView, MotionView } from "../engine/calls";
 import { ask, type Version } from "../engine/engine";
 import { AddToAgenda } from "../meeting/AddToAgenda";
+import { amendAddress } from "../shell/address";
 import { Dialog } from "../shell/Dialog";
 import { download } from "../shell/files";
 import { TaskStatus, useTask } from "../shell/task";
@@ -35,7 +37,8 @@ export function Motions({ finding, opened, onTry, onClose }: Props) {
 
   useEffect(() => {
     task.run("Drafting the motion", async (watch) => {
-      const { drafted, whyNone } = await ask("motions", version, { finding: finding.key }, watch);
+      const { drafted, whyNone, isCured } = await ask("motions", version, { finding: finding.key }, watch);
+      if (isCured) return amendAddress({ fix: worksheetKey });
       setMotions(drafted);
       setWhyNone(whyNone);
       if (drafted[0]) show(drafted[0]);

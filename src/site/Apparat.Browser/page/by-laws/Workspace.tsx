@@ -1,6 +1,8 @@
 import type { ComponentChildren } from "preact";
 import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import { Opening, Outcome } from "../chain/Opening";
+import { worksheetKey } from "../cure/work";
+import { Worksheet } from "../cure/Worksheet";
 import type { AnswersChange, ClauseView, MotionView, QuotedClause } from "../engine/calls";
 import type { Version } from "../engine/engine";
 import { amendAddress, type Address } from "../shell/address";
@@ -53,8 +55,8 @@ export function Workspace({ opened, session, at, isBusy }: Props) {
   const heading = useRef<HTMLHeadingElement>(null);
   const left = useRef<HTMLElement | undefined>(undefined);
   const sentences = useMemo(() => quotable(view.clauses), [view]);
-  const findings = view.findings.concat(view.chain.mended?.fix ?? []);
-  const [shown, fixed] = [at.show, at.fix].map((key) => findings.find((f) => f.key === key));
+  const [shown, fixed] = [at.show, at.fix].map((key) => view.findings.find((f) => f.key === key));
+  const isCuring = at.fix === worksheetKey && view.chain.hasWorksheet;
   const [canUndo, canRedo] = [undo.length > 0, redo.length > 0];
   const isJustChanged = !!before && dismissed !== opened && !isBusy && !session.question;
 
@@ -116,7 +118,7 @@ export function Workspace({ opened, session, at, isBusy }: Props) {
   }
 
   function tryMotion(motion: MotionView) {
-    if (fixed === view.chain.mended?.fix) setPlace("opening");
+    if (isCuring) setPlace("opening");
     close();
     session.choose(({ motions }) => ({ motions: [...motions, motion] }));
   }
@@ -223,6 +225,7 @@ export function Workspace({ opened, session, at, isBusy }: Props) {
       <RuleChoices session={session} />
       {shown && <Story key={shown.key} finding={shown} onClose={close} />}
       {fixed && <Motions key={`fix ${fixed.key}`} finding={fixed} opened={opened} onTry={tryMotion} onClose={close} />}
+      {isCuring && <Worksheet opened={opened} onTry={tryMotion} onClose={close} />}
       {dialog === "download" && <Downloads version={version} onClose={close} />}
       {dialog === "answers" && <BringAnswers version={version} choose={session.choose} onClose={close} />}
       {dialog === "model" && <ModelReading version={version} choose={session.choose} onClose={close} />}

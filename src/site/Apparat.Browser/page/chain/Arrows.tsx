@@ -2,7 +2,9 @@ import type { ComponentChildren } from "preact";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { Settle } from "../by-laws/Check";
 import { excerpts } from "../by-laws/Quote";
+import { worksheetKey } from "../cure/work";
 import type { ChainLink, ChainView } from "../engine/calls";
+import { amendAddress } from "../shell/address";
 import { Markup } from "../shell/Markup";
 import { FigureBadges, figuresAt } from "./figures";
 import { ArrowForm, GoverningBodyForm } from "./forms";
@@ -17,13 +19,15 @@ interface Edit {
 
 interface Props {
   chain: ChainView;
+  /** A sketch has no sections to amend, so "Break it" shows its mended ring. */
+  isSketch: boolean;
   settle: Settle;
   /** What follows the sentences. */
   children: ComponentChildren;
 }
 
 /** The ring, its years and the sentence behind each arrow. An arrow is chosen in either, and then changed or deleted. */
-export function Arrows({ chain: { answer, ring, mended }, settle, children }: Props) {
+export function Arrows({ chain: { answer, ring, mended, hasWorksheet }, isSketch, settle, children }: Props) {
   const { links, bodies, years } = answer;
   const clock = useClock(years);
   const [isBroken, setBroken] = useState(false);
@@ -72,7 +76,12 @@ export function Arrows({ chain: { answer, ring, mended }, settle, children }: Pr
       </div>
       <div class="under-ring">
         {years && <YearControls years={years} clock={clock} />}
-        {mended && (
+        {!isSketch && hasWorksheet && (
+          <button class="on-screen" onClick={() => amendAddress({ fix: worksheetKey })}>
+            Break it
+          </button>
+        )}
+        {isSketch && mended && (
           <button class="on-screen" aria-pressed={isBroken} onClick={() => setBroken(!isBroken)}>
             Break it
           </button>

@@ -50,7 +50,7 @@ export function Opening({ opened: { id, view, version }, heading, settle, outcom
       </h1>
       {view.sketch && <SketchText sketch={view.sketch} version={version} onChange={onText} />}
       <div>
-        <Arrows chain={view.chain} settle={settle}>
+        <Arrows chain={view.chain} isSketch={!!view.sketch} settle={settle}>
           {notes
             .filter((note) => note !== years?.headline)
             .map((note) => (

@@ -19,6 +19,7 @@ export type Call =
   | ({ call: "meeting" } & MeetingCall)
   | ({ call: "attendance" } & AttendanceCall)
   | ({ call: "motions" } & RemedyMotionsCall)
+  | ({ call: "worksheet" } & WorksheetCall)
   | ({ call: "changes" } & ChangesCall)
   | ({ call: "download" } & DownloadCall)
   | ({ call: "explanation" } & ExplanationCall)
@@ -51,6 +52,7 @@ export interface Reply {
   answers?: SavedAnswersFileView;
   ask?: AskView;
   meeting?: MeetingReply;
+  worksheet?: WorksheetView;
   motions?: MotionsView;
   changes?: ComparisonView;
   download?: string;
@@ -155,6 +157,14 @@ export interface AttendanceCall {
 
 export interface RemedyMotionsCall {
   finding: string;
+  document: SentDocument;
+  choices: VisitorImportChoices;
+  today: string;
+}
+
+export interface WorksheetCall {
+  work: CureChoices;
+  isFinished: boolean;
   document: SentDocument;
   choices: VisitorImportChoices;
   today: string;
@@ -395,9 +405,17 @@ export interface MeetingReply {
   bodyId?: string;
 }
 
+export interface WorksheetView {
+  draft: CureDraft;
+  sections: SectionName[];
+  warning: string;
+  finished?: FinishedDraft;
+}
+
 export interface MotionsView {
   drafted: MotionView[];
   whyNone: string;
+  isCured: boolean;
 }
 
 export interface ComparisonView {
@@ -473,6 +491,14 @@ export interface TableAnswerView {
   option: string;
   value: string;
   label: string;
+}
+
+export interface CureChoices {
+  cure: string;
+  slots: Record<string, string>;
+  strikes: Record<string, boolean>;
+  texts: Record<string, string>;
+  added: string[];
 }
 
 export type DownloadKind = "Report" | "Scenario" | "Sarif" | "Request" | "Motions";
@@ -716,6 +742,7 @@ export interface ChainView {
   ringFile?: string;
   sections: Record<string, Excerpt[]>;
   mended?: MendedChain;
+  hasWorksheet: boolean;
   canBePlayed: boolean;
 }
 
@@ -837,6 +864,32 @@ export interface AgendaView {
   unconfirmed: RuleView[];
   changedRules: string[];
   headcountQuestion?: string;
+}
+
+export interface CureDraft {
+  against: string;
+  offers: CureOffer[];
+  cure?: CureOffer;
+  question: string;
+  instrument: string;
+  modelClause: string;
+  slots: CureSlot[];
+  sections: DraftSection[];
+  transition: string;
+  resolution: string;
+  notes: DraftNote[];
+  blanks: string[];
+}
+
+export interface SectionName {
+  key: string;
+  place: string;
+}
+
+export interface FinishedDraft {
+  comparison: ComparisonView;
+  motion: MotionView;
+  word: string;
 }
 
 export interface MotionView {
@@ -1079,7 +1132,6 @@ export interface MendedChain {
   change: string;
   headline: string;
   ring?: string;
-  fix?: FindingView;
 }
 
 export interface SeatShare {
@@ -1230,6 +1282,33 @@ export interface RuleView {
   status: string;
   figures: string[];
   others: Excerpt[];
+}
+
+export interface CureOffer {
+  id: string;
+  title: string;
+  when: string;
+  fits: boolean;
+}
+
+export interface CureSlot {
+  name: string;
+  label: string;
+  value: string;
+}
+
+export interface DraftSection {
+  key: string;
+  place: string;
+  sentences: SectionSentence[];
+  text: string;
+  words: AmendedWords[];
+  isChanged: boolean;
+}
+
+export interface DraftNote {
+  title: string;
+  remarks: DraftRemark[];
 }
 
 export interface AmendedClause {
@@ -1454,9 +1533,22 @@ export interface ItemVoteView {
 
 export type PaperStyle = "Title" | "Subtitle" | "Heading" | "Text" | "Wording" | "Apart";
 
+export interface SectionSentence {
+  id: string;
+  text: string;
+  isProposed: boolean;
+  isStruck: boolean;
+  matter: string;
+}
+
 export interface AmendedWords {
   text: string;
   fate: WordChangeKind;
+}
+
+export interface DraftRemark {
+  text: string;
+  section?: string;
 }
 
 export interface PromptOption {

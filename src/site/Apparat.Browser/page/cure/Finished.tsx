@@ -1,0 +1,45 @@
+import { ComparisonPage } from "../by-laws/ComparisonPage";
+import { CopyButton } from "../by-laws/CopyButton";
+import type { Opened } from "../by-laws/session";
+import { nameAfter } from "../by-laws/sources";
+import type { CureDraft, FinishedDraft, MotionView } from "../engine/calls";
+import { AddToAgenda } from "../meeting/AddToAgenda";
+import { download } from "../shell/files";
+import type { Task } from "../shell/task";
+
+interface Props {
+  draft: CureDraft;
+  finished: FinishedDraft;
+  opened: Opened;
+  task: Task;
+  onTry(motion: MotionView): void;
+}
+
+/** The resolution, the ways to take it away, and what it would change. */
+export function Finished({ draft, finished: { comparison, motion, word }, opened, task, onTry }: Props) {
+  const save = () =>
+    download(
+      nameAfter(opened.version.source, "-draft.docx"),
+      Uint8Array.from(atob(word), (letter) => letter.charCodeAt(0)),
+    );
+  return (
+    <section aria-label="The finished draft">
+      <h3 tabIndex={-1} ref={(heading) => void (document.activeElement === document.body && heading?.focus())}>
+        The resolution
+      </h3>
+      <blockquote class="motion resolution">{draft.resolution}</blockquote>
+      {draft.blanks.length > 0 && <p class="notice">Fill these in before the notice goes out: {draft.blanks.join(", ")}</p>}
+      <div class="actions">
+        <button class="primary" onClick={save}>
+          Save the Word draft
+        </button>
+        <CopyButton key={draft.resolution} text={draft.resolution} label="Copy the resolution" />
+        <AddToAgenda key={draft.resolution} opened={opened} motion={motion} task={task} />
+        {motion.safeguard && <button onClick={() => onTry(motion)}>Try it on my rules</button>}
+      </div>
+      <p class="hint">The Word draft has the resolution with its transition, the tracked changes, and what it does not cure.</p>
+      <h3>What it would change</h3>
+      <ComparisonPage view={comparison} />
+    </section>
+  );
+}

@@ -1,0 +1,79 @@
+using Apparat.Cli;
+using static Apparat.Tests.CureSamples;
+
+namespace Apparat.Tests;
+
+/// <summary>The draft against a circle in <c>amend</c> and in <c>lint</c>.</summary>
+public sealed class CureCommandFacts : AtTheConsole
+{
+    private const string Sketch =
+        "Our CEO picks the people on the nominating committee. The nominating committee decides who gets on the board. The board hires and fires the CEO.";
+
+    [Fact]
+    public async Task The_motion_replaces_the_old_rule()
+    {
+        var said = Words(await Run("lint", Write("rules.txt", Heron), "--motions", Path("motions.docx")));
+
+        Assert.Matches("Motion 1, a draft against.* Clause 2 is amended to read: “The members elect the Board by secret ballot", said);
+        Assert.DoesNotContain("Despite anything", said);
+        Assert.Contains("by [fill in: date].", TrackedDraftFacts.Settled(File.ReadAllBytes(Path("motions.docx")), accept: true));
+    }
+
+    [Fact]
+    public async Task No_other_motion_changes_a_section_that_the_draft_rewrites()
+    {
+        var said = Words(await Run("lint", Write("rules.md", Kiln), "--motions", Path("motions.docx")));
+
+        Assert.Contains("Motion 1 rewrites Article IV.", said);
+        Assert.DoesNotContain("in Article IV", said);
+    }
+
+    [Fact]
+    public async Task Amend_offers_the_cure_in_the_words_of_the_document()
+    {
+        var said = await Run("amend", Write("rules.txt", Sketch));
+
+        Assert.Equal(ExitCode.Done, said.Code);
+        Assert.Contains("Who should choose the Board?", Words(said));
+        Assert.Contains("[-The nominating committee decides", Words(said));
+        Assert.DoesNotMatch("strike Text|nobody can remove them|loop strength", Words(said));
+    }
+
+    [Fact]
+    public async Task Amend_asks_where_no_cure_fits()
+    {
+        var said = await Run("amend", Write("rules.txt", "The Founder appoints the Board. The Founder serves for life."));
+
+        Assert.Equal(ExitCode.Findings, said.Code);
+        Assert.Contains("Who should choose the Board? Apparat found no members", Words(said));
+    }
+
+    [Fact]
+    public async Task Amend_still_saves_and_lists_changes_of_the_scenario()
+    {
+        var rules = Write("rules.txt", Heron);
+
+        await Run("amend", rules, "--finding", "CAP001", "--pick", "1", "--out", Path("cure.txt"));
+
+        var first = (await Run("amend", rules, "--finding", "CAP001", "--json")).Json["findings"]![0]!["amendments"]![0]!["changes"]![0];
+        Assert.Contains((string)first!, File.ReadAllLines(Path("cure.txt")));
+    }
+
+    [Fact]
+    public async Task An_overridden_rule_gives_no_finding()
+    {
+        var rules = Heron.Replace(
+            "outgoing Board.",
+            "outgoing Board. Despite anything else in these rules, the Board shall be elected by the members, and not chosen by the Board.",
+            StringComparison.Ordinal
+        );
+
+        var said = Words(await Run("lint", Write("rules.txt", rules), "--all"));
+
+        Assert.Contains("the members elect the Board", said);
+        Assert.DoesNotMatch("own successors|CAP001|may let those in office", said);
+        Assert.Contains("filled by the Members", Words(await Run("rules", Path("rules.txt"))), StringComparison.OrdinalIgnoreCase);
+    }
+
+    private static string Words(Said said) => string.Join(' ', said.Out.Split([' ', '\n'], StringSplitOptions.RemoveEmptyEntries));
+}
