@@ -61,7 +61,7 @@ internal static class CommandCatalogue
                 "By-laws",
                 "compare",
                 () => new CompareCommand(terminal).Make(),
-                "Show what a proposal would change, or simulate a change",
+                "Show what a proposal would change in by-laws or a scenario",
                 IsCommon: true
             ),
             new("By-laws", "import", () => new ImportCommand(terminal).Make(), "Draft a scenario from your by-laws"),

@@ -38,9 +38,11 @@ public static class Import
         SentenceChange.Between([.. before], [.. after.Select(s => s.Version)]);
 
     /// <summary>Runs the built-in reader.</summary>
-    /// <exception cref="DocumentException">It finds no rule.</exception>
+    /// <exception cref="DocumentException">The document is not in English, or it finds no rule.</exception>
     internal static ImportedDocument ReadRules(ImportedDocument sentences, CancellationToken cancel)
     {
+        if (sentences.Document.LanguageProblem is { } foreign)
+            throw new DocumentException(DocumentProblem.OtherLanguage, foreign);
         var imported = sentences.WithBuiltInReading(cancel);
         if (!imported.HasRules(cancel))
             throw imported.Document.Unread is [_, ..] unread

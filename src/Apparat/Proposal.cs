@@ -49,13 +49,30 @@ public sealed record Proposal(
         CancellationToken cancel = default
     )
     {
+        var proposal = ReadSentences(current, proposed, programs, progress, cancel);
+        return proposal with
+        {
+            Current = Import.ReadRules(proposal.Current, cancel),
+            Proposed = Import.ReadRules(proposal.Proposed, cancel),
+        };
+    }
+
+    /// <summary>The same in any language and without the built-in reader, since a language model may have given the rules.</summary>
+    internal static Proposal ReadSentences(
+        IReadOnlyList<DocumentSource> current,
+        IReadOnlyList<DocumentSource> proposed,
+        IDocumentPrograms? programs,
+        IProgress<double>? progress,
+        CancellationToken cancel
+    )
+    {
         ArgumentNullException.ThrowIfNull(current);
         ArgumentNullException.ThrowIfNull(proposed);
         ArgumentOutOfRangeException.ThrowIfZero(proposed.Count);
         var versions = new ProposalReader(programs, progress, cancel).Read(current, proposed);
         return new(
-            Import.ReadRules(ImportedDocument.Of(versions.Current), cancel),
-            Import.ReadRules(ImportedDocument.Of(versions.Proposed), cancel),
+            ImportedDocument.Of(versions.Current),
+            ImportedDocument.Of(versions.Proposed),
             versions.IsResolution ? ProposalForm.Resolution
                 : versions.IsRedline ? ProposalForm.Redline
                 : ProposalForm.WholeText,

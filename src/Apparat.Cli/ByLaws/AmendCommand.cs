@@ -75,11 +75,20 @@ internal sealed class AmendCommand(Terminal terminal)
                 var (scenario, byLaws) = file.Open(parse, cancel);
                 var goal = new AmendGoal(parse.GetValue(below), parse.GetValue(cost));
                 // These options ask for the search through changes of the scenario, whose results they name or save.
-                var wantsSearch = parse.GetValue(json) || new Option[] { below, cost, most, pick, output }.Any(one => parse.GetResult(one) is { Implicit: false });
-                if (!wantsSearch && (id is null || OnCircles.Contains(id, StringComparer.OrdinalIgnoreCase)) && byLaws is not null && ProposedCure.For(byLaws, cancel) is { } cure)
+                var wantsSearch =
+                    parse.GetValue(json)
+                    || new Option[] { below, cost, most, pick, output }.Any(one => parse.GetResult(one) is { Implicit: false });
+                if (
+                    !wantsSearch
+                    && (id is null || OnCircles.Contains(id, StringComparer.OrdinalIgnoreCase))
+                    && byLaws is not null
+                    && ProposedCure.For(byLaws, cancel) is { } cure
+                )
                     return Task.FromResult(PrintDraft(cure, file.Document(parse)!, cancel));
                 if (!wantsSearch && byLaws?.Chain(cancel) is { Ends: ChainEnd.Unknown, Likely: ChainEnd.Circle })
-                    terminal.Say($"These rules likely have a circle. Apparat drafts its cure once you have checked the clauses: apparat control {file.Document(parse)}");
+                    terminal.Say(
+                        $"These rules likely have a circle. Apparat drafts its cure once you have checked the clauses: apparat control {file.Document(parse)}"
+                    );
                 AmendReport report;
                 using (var teller = new PercentProgressDisplay(terminal))
                     report = Amend.Report(scenario, id, goal, parse.GetValue(most), progress: teller, cancel: cancel);
@@ -108,13 +117,23 @@ internal sealed class AmendCommand(Terminal terminal)
     {
         var draft = cure.Draft(CureChoices.None, cancel);
         var text = new StringBuilder();
-        Writing.Wrap(text, draft.Cure is null ? $"{draft.Against}. {draft.Question}" : $"A draft against this: {draft.Against}.", Width, "", "  ");
+        Writing.Wrap(
+            text,
+            draft.Cure is null ? $"{draft.Against}. {draft.Question}" : $"A draft against this: {draft.Against}.",
+            Width,
+            "",
+            "  "
+        );
         if (draft.Cure is not null)
-            text.Append(CureText.Of(draft, Width, "")).Append('\n').Append(ComparisonText.Of(cure.Compare(CureChoices.None, cancel), Width));
+            text.Append(CureText.Of(draft, Width, ""))
+                .Append('\n')
+                .Append(ComparisonText.Of(cure.Compare(CureChoices.None, cancel), Width));
         terminal.Prose(Terminal.Clean(text.ToString()));
         if (draft.Cure is not null)
             terminal.Say($"To save it for Word, with the motions on other weak points: apparat lint {document} --motions");
-        terminal.Say("To finish it on a worksheet, or to choose another cure, open the document on the site and press \"Break it\": apparat open");
+        terminal.Say(
+            "To finish it on a worksheet, or to choose another cure, open the document on the site and press \"Break it\": apparat open"
+        );
         return draft.Cure is null ? ExitCode.Findings : ExitCode.Done;
     }
 

@@ -28,7 +28,7 @@ internal sealed class HelpWithExamples(Terminal terminal, HelpAction usual, IRea
         return ExitCode.Done;
     }
 
-    private static string Opening(Command program) => $"{program.Description} Try these first:\n\n{UsageExamples.Of(program.Name)}\n";
+    private static string Opening(Command program) => $"{program.Description} Try these first:\n{UsageExamples.Of(program.Name)}\n";
 
     private string Short(Command program) =>
         Opening(program)

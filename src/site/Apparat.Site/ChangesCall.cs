@@ -15,7 +15,7 @@ internal sealed record ChangesCall(
 {
     public ComparisonView Answer(IDocumentPrograms? programs, IProgress<double> progress, CancellationToken cancel)
     {
-        var proposal = Proposal.Read(Current?.Files() ?? [], Document.Files(), programs, progress, cancel);
+        var proposal = Proposal.ReadSentences(Current?.Files() ?? [], Document.Files(), programs, progress, cancel);
         var changes = Open(proposal.Proposed, Choices).CompareWith(Open(proposal.Current, CurrentChoices), cancel);
         var page = new ComparisonPage(NameOf(Current ?? Document), NameOf(Document), changes) { Unplaced = proposal.Unplaced };
         return new(ComparisonMarkup.Html(page), ComparisonMarkup.Page(page), proposal.Form == ProposalForm.WholeText);

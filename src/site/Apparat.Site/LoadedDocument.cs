@@ -60,7 +60,8 @@ internal sealed class LoadedDocument(ImportedDocument document)
         return _cures.Find(key)
             ?? _cures.Add(
                 key,
-                ProposedCure.For(byLaws, cancel) ?? throw new RefusedCallException("Apparat finds no circle in these rules, so there is no cure to draft.")
+                ProposedCure.For(byLaws, cancel)
+                    ?? throw new RefusedCallException("Apparat finds no circle in these rules, so there is no cure to draft.")
             );
     }
 
@@ -83,10 +84,15 @@ internal sealed class LoadedDocument(ImportedDocument document)
         if (call is RemedyMotionsCall wanted)
         {
             var only = review with { WeakPoints = [.. review.WeakPoints.Where(point => point.Key == wanted.Finding)] };
-            var drafted = only.WeakPoints.SelectMany(point => Review.Motions(scenario, source, point, cancel), (point, motion) => (point, motion)).ToList();
+            var drafted = only
+                .WeakPoints.SelectMany(point => Review.Motions(scenario, source, point, cancel), (point, motion) => (point, motion))
+                .ToList();
             MotionView[] motions = [.. drafted.Select(one => MotionView.Of(one.motion, review, one.point))];
             var refused = motions is [] ? Review.WithMotions(scenario, source, only, cancel).WeakPoints.FirstOrDefault() : null;
-            return new() { Motions = new(motions, refused?.WhyNoMotion ?? "") { IsCured = drafted.Exists(one => one.motion.Draft is not null) } };
+            return new()
+            {
+                Motions = new(motions, refused?.WhyNoMotion ?? "") { IsCured = drafted.Exists(one => one.motion.Draft is not null) },
+            };
         }
         var writer = new SentenceWriter(Words.Lexicon, draft.Scenario);
         var clauses = ClauseView.AllOf(draft, rule => _readings.GetOrAdd(rule, static (text, w) => new(text, w.InEnglish(text)), writer));

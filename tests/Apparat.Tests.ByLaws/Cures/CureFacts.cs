@@ -67,7 +67,10 @@ public sealed class CureFacts
 
     [Fact]
     public void A_figure_about_something_else_fills_no_slot() =>
-        Assert.DoesNotContain("six years", DraftOf($"{Heron}\n\n6. Personal records shall be destroyed six years after they were last needed.").Resolution);
+        Assert.DoesNotContain(
+            "six years",
+            DraftOf($"{Heron}\n\n6. Personal records shall be destroyed six years after they were last needed.").Resolution
+        );
 
     [Fact]
     public void The_remarks_name_references_losses_and_the_adopter()
@@ -75,7 +78,9 @@ public sealed class CureFacts
         var draft = DraftOf(Kiln);
 
         Assert.Equal(
-            ["Article III, Section 2 refers to Article II, Section 2: “The Chair shall announce each election under Article II, Section 2.”"],
+            [
+                "Article III, Section 2 refers to Article II, Section 2: “The Chair shall announce each election under Article II, Section 2.”",
+            ],
             draft.Remarks("Clauses that refer")
         );
         Assert.Contains("Article II, Section 2 loses “two-thirds” and “Founders Circle”.", draft.Remarks("Figures and names"));
@@ -103,11 +108,18 @@ public sealed class CureFacts
     {
         var draft = DraftOf(Kiln);
         var (removal, amending) = (draft.At("Article II, Section 3").Sentences[0], draft.At("Article IV"));
-        var choices = CureChoices.None with { Strikes = new() { [removal.Id] = false }, Texts = new() { [amending.Key] = amending.Sentences[0].Text } };
+        var choices = CureChoices.None with
+        {
+            Strikes = new() { [removal.Id] = false },
+            Texts = new() { [amending.Key] = amending.Sentences[0].Text },
+        };
 
         var left = DraftOf(Kiln, choices).Remarks(CureDraft.NotCured);
 
-        Assert.Contains($"Article II, Section 3 stays, and may be a way back through removal from office without cause: “{removal.Text}”", left);
+        Assert.Contains(
+            $"Article II, Section 3 stays, and may be a way back through removal from office without cause: “{removal.Text}”",
+            left
+        );
         Assert.StartsWith("The Board can repeal all this", left[^1]);
     }
 
@@ -125,8 +137,16 @@ public sealed class CureFacts
     }
 
     [Theory]
-    [InlineData("three", "The City appoints three trustees. The Friends of the Park appoint three trustees. The Board appoints the remaining one.", "")]
-    [InlineData("1", "The City appoints 1 trustee. The Friends of the Park appoint 1 trustee. The Board appoints the remaining five.", "only 2 of 7")]
+    [InlineData(
+        "three",
+        "The City appoints three trustees. The Friends of the Park appoint three trustees. The Board appoints the remaining one.",
+        ""
+    )]
+    [InlineData(
+        "1",
+        "The City appoints 1 trustee. The Friends of the Park appoint 1 trustee. The Board appoints the remaining five.",
+        "only 2 of 7"
+    )]
     [InlineData("4", "The City appoints 4 trustees.", "do not add up")]
     public void Outside_appointers_must_fill_most_seats(string each, string clause, string problem)
     {
@@ -140,14 +160,20 @@ public sealed class CureFacts
     public void A_slot_fills_its_blank_in_an_edited_section_and_is_no_wording_itself()
     {
         var key = DraftOf(Kiln).At("Article II, Section 1").Key;
-        var choices = With(("seats", "{board}\n$1")) with { Texts = new() { [key] = " It has  [fill in: number of seats] seats.\r\n\r\n" } };
+        var choices = With(("seats", "{board}\n$1")) with
+        {
+            Texts = new() { [key] = " It has  [fill in: number of seats] seats.\r\n\r\n" },
+        };
 
         Assert.Equal("It has {board} $1 seats.", DraftOf(Kiln, choices).At("Article II, Section 1").Text);
     }
 
     [Fact]
     public void An_unknown_cure_is_refused_with_the_known_ones() =>
-        Assert.Contains("members-elect", Assert.Throws<ByLawException>(() => DraftOf(Kiln, CureChoices.None with { Cure = "lots" })).Message);
+        Assert.Contains(
+            "members-elect",
+            Assert.Throws<ByLawException>(() => DraftOf(Kiln, CureChoices.None with { Cure = "lots" })).Message
+        );
 
     [Theory]
     [InlineData(Heron)]
@@ -162,7 +188,9 @@ public sealed class CureFacts
 
         Assert.Equal(ChainEnd.Members, amended.Chain(Cancel).Ends);
         Assert.All(
-            TypedRules.Open(rules, file: rules == Kiln ? "rules.md" : "rules.txt").Draft.Source.Sentences.Where(old => !touched.Contains(old.Id)),
+            TypedRules
+                .Open(rules, file: rules == Kiln ? "rules.md" : "rules.txt")
+                .Draft.Source.Sentences.Where(old => !touched.Contains(old.Id)),
             old => Assert.Contains(amended.Draft.Source.Sentences, now => (now.Id, now.Text) == (old.Id, old.Text))
         );
         Assert.Contains("breaks", cure.Compare(choices, Cancel).Changes.Circle);

@@ -95,14 +95,14 @@ internal static class CureSamples
 
     public static CureDraft DraftOf(string text, CureChoices? choices = null) => CureOf(text).Draft(choices ?? CureChoices.None, Cancel);
 
-    public static CureChoices With(params (string Slot, string Value)[] slots) =>
-        CureChoices.None with
-        {
-            Slots = slots.ToDictionary(),
-        };
+    public static CureChoices With(params (string Slot, string Value)[] slots) => CureChoices.None with { Slots = slots.ToDictionary() };
 
     public static string[] Remarks(this CureDraft draft, string title) =>
-        [.. draft.Notes.Where(note => note.Title.StartsWith(title, StringComparison.Ordinal)).SelectMany(note => note.Remarks, (_, one) => one.Text)];
+        [
+            .. draft
+                .Notes.Where(note => note.Title.StartsWith(title, StringComparison.Ordinal))
+                .SelectMany(note => note.Remarks, (_, one) => one.Text),
+        ];
 
     public static DraftSection At(this CureDraft draft, string place) =>
         draft.Sections.Single(section => section.Place.StartsWith(place, StringComparison.Ordinal));

@@ -84,7 +84,8 @@ public sealed class TrackedDraftFacts : AtTheConsole
             Assert.Contains(expected, File.ReadAllText(Path($"{deed}.txt")));
         }
 
-        Task Office(string task) => OtherPrograms.Run(new("soffice", [$"-env:UserInstallation={new Uri(Path("profile")).AbsoluteUri}", "--headless", task]));
+        Task Office(string task) =>
+            OtherPrograms.Run(new("soffice", [$"-env:UserInstallation={new Uri(Path("profile")).AbsoluteUri}", "--headless", task]));
     }
 
     /// <summary>The text of a Word file, a paragraph on each line. A paragraph whose mark goes joins the next.</summary>

@@ -185,7 +185,10 @@ public sealed class LintFacts : AtTheConsole
         await Run("lint", file, "--write-baseline", baseline);
         var entries = JsonNode.Parse(await File.ReadAllTextAsync(baseline))!;
         foreach (var entry in entries["accepted"]!.AsArray())
-            (entry!["fingerprint"], entry["reason"], entry["owner"]) = ($"old {entry["fingerprint"]}", "Later", "Ada");
+        {
+            (entry!["fingerprint"], entry["wording"]) = ($"old {entry["fingerprint"]}", $"old {entry["wording"]}");
+            (entry["reason"], entry["owner"]) = ("Later", "Ada");
+        }
         await File.WriteAllTextAsync(baseline, entries.ToJsonString());
         await File.AppendAllTextAsync(file, added);
 

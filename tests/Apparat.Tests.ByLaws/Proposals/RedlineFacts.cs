@@ -182,7 +182,7 @@ public sealed class RedlineFacts
         $"<w:r><w:rPr>{look}</w:rPr><w:{element} xml:space='preserve'>{text}</w:{element}></w:r>";
 
     private static string[] Stretches(string paragraph) =>
-        Regex.Split(paragraph, @"(\[.*?\]|\{.*?\})", RegexOptions.None, TimeSpan.FromSeconds(10));
+        Regex.Split(paragraph, @"(?<marked>\[.*?\]|\{.*?\})", RegexOptions.ExplicitCapture, TimeSpan.FromSeconds(10));
 
     private static DocumentSource Written(string marked, string form)
     {

@@ -155,7 +155,10 @@ public sealed class ComparisonFacts : AtTheConsole
     [Fact]
     public void A_passage_on_power_that_was_not_understood_is_shown_before_the_rest()
     {
-        var changes = Of(Text("Boats are blue.", "The President has the last word."), Text("Boats are red.", "The President has the first word."));
+        var changes = Of(
+            Text("Boats are blue.", "The President has the last word."),
+            Text("Boats are red.", "The President has the first word.")
+        );
 
         Assert.Empty(changes.Powers);
         Assert.Equal([Bearing.OnPower, Bearing.Other], changes.Passages.Select(passage => passage.Bearing));
@@ -204,7 +207,10 @@ public sealed class ComparisonFacts : AtTheConsole
         const string BoardAmends = "The Board may amend these by-laws by a majority vote.";
         var (file, baseline) = (Write("rules.md", Text(BoardExpels, BoardAmends)), Path("baseline.json"));
         Assert.Equal(ExitCode.Findings, (await Run("lint", file, "--fail-on", "note", "--write-baseline", baseline)).Code);
-        Write("baseline.json", File.ReadAllText(baseline).Replace("\"reason\": \"\"", "\"reason\": \"known\"").Replace("\"owner\": \"\"", "\"owner\": \"Ann\""));
+        Write(
+            "baseline.json",
+            File.ReadAllText(baseline).Replace("\"reason\": \"\"", "\"reason\": \"known\"").Replace("\"owner\": \"\"", "\"owner\": \"Ann\"")
+        );
 
         Write("rules.md", Text("Boats are blue.", BoardExpels, BoardAmends));
 

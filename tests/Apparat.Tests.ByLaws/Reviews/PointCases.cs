@@ -164,7 +164,7 @@ public sealed partial class PointCases
             }
         }
         if ($"{point.Motion?.Wording}{point.WhyNoMotion}" is [_, ..] motion)
-            yield return $"  Motion: {motion}";
+            yield return $"  Motion: {motion.Replace('\n', ' ')}";
         else if (
             rules.Points.Find(one => one.Key == point.Key && one.IsWeakPoint) is { } own
             && new UsualFixes(rules, own).Find() is { } fix

@@ -143,11 +143,7 @@ public sealed class WithheldMotionFacts
             "nominated_by=board=The Board shall nominate"
         );
 
-        Assert.Contains(
-            "any one of the members may also nominate",
-            Point(review, "BAL001:Board").Motion!.Wording,
-            StringComparison.Ordinal
-        );
+        Assert.Contains("Any one of the members may nominate", Point(review, "BAL001:Board").Motion!.Wording, StringComparison.Ordinal);
     }
 
     [Theory]

@@ -125,11 +125,16 @@ public sealed class AmendmentLaws
     }
 
     [Fact]
-    public void A_kept_rule_does_not_hide_its_change_from_a_comparison() =>
+    public void A_kept_rule_does_not_hide_its_change_from_a_comparison()
+    {
+        var raised = Open(Text.Replace("by two thirds of the votes", "by three quarters of the votes"));
+
+        Assert.Contains(Assert.Single(raised.CompareWith(Confirmed).Passages).After, words => words.IsChanged && words.Text.Contains("quarters"));
         Assert.Contains(
-            Open(Text.Replace("by two thirds of the votes", "by three quarters of the votes")).CompareWith(Confirmed).Powers,
+            raised.Confirm("amend=three quarters of the votes cast@8").CompareWith(Confirmed).Powers,
             power => power.Id == "members_amend"
         );
+    }
 
     private static CountView CountOf(ByLawDocument byLaws) => byLaws.Count(MeetingKind.Annual, "amend", 30, 29, 1);
 

@@ -1,4 +1,5 @@
 using Apparat.Documents;
+using Apparat.Importing;
 using Apparat.Showing;
 
 namespace Apparat.Cli.Importing;
@@ -49,13 +50,16 @@ internal sealed class RuleComparison(Terminal terminal, ByLawOptions options, Ca
         var sources = DocumentLoader.Sources(proposed);
         var proposal = _loader.Watched(
             [.. current, .. sources],
-            (_, progress, stop) => Proposal.Read(current, sources, new Converting.ExternalConverters(), progress, stop),
+            (_, progress, stop) => Proposal.ReadSentences(current, sources, new Converting.ExternalConverters(), progress, stop),
             cancel
         );
-        var before = ByLawDocument.Open(proposal.Current, currentFile ?? ScenarioFile.StandardInput, null, options, cancel);
-        var changes = ByLawDocument.Open(proposal.Proposed, proposed[0], null, options, cancel).CompareWith(before, cancel);
+        var before = Open(proposal.Current, currentFile ?? ScenarioFile.StandardInput);
+        var changes = Open(proposal.Proposed, proposed[0]).CompareWith(before, cancel);
         return new(NameOf(proposed), new(against, NameOf(proposed), changes) { Unplaced = proposal.Unplaced });
     }
+
+    private ByLawDocument Open(ImportedDocument version, string file) =>
+        ByLawDocument.Open(ByLawDocument.HasSavedReply(file) ? version : Import.ReadRules(version, cancel), file, null, options, cancel);
 
     private string Text(ComparedRules rules) =>
         rules.Page is { } page ? ComparisonText.Of(page, terminal.Fit(Width)) : $"{rules.Document}: {rules.WhyNot}\n";

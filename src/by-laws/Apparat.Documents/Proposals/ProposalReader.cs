@@ -23,7 +23,7 @@ internal sealed class ProposalReader(IDocumentPrograms? programs, IProgress<doub
     public RuleVersions Read(IReadOnlyList<DocumentSource> currentFiles, IReadOnlyList<DocumentSource> proposedFiles)
     {
         shareOfAFile = 1.0 / (proposedFiles.Count + (currentFiles.Count > 0 ? currentFiles.Count : proposedFiles.Count));
-        var current = currentFiles.Select(file => InEnglish(Outline(file, ChangeView.Accepted))).ToList();
+        var current = currentFiles.Select(file => Outline(file, ChangeView.Accepted)).ToList();
         var currentLines = current.SelectMany(outline => outline.Source.Lines).Select(line => line.Text).ToHashSet();
         var files = proposedFiles.Select(file => new ProposalFile(file, Outline(file, ChangeView.Accepted), cancel)).ToList();
         files.ForEach(file => UnreadForms.Refuse(file.Outline.Source, currentLines));
@@ -35,7 +35,6 @@ internal sealed class ProposalReader(IDocumentPrograms? programs, IProgress<doub
         var texts = files.Except(resolutions).ToList();
         var known = current.SelectMany(outline => outline.Paragraphs).Select(paragraph => paragraph.Text).ToHashSet();
         texts.ForEach(file => file.DropCover(known));
-        texts.ForEach(file => InEnglish(file.Outline));
         var proposed = texts is [] ? current : WithTexts(current, texts);
         if (resolutions is not [])
             proposed = WithResolutions(proposed, resolutions);
@@ -57,12 +56,16 @@ internal sealed class ProposalReader(IDocumentPrograms? programs, IProgress<doub
         };
     }
 
-    private static DocumentOutline InEnglish(DocumentOutline outline) =>
-        EnglishDetector.FindProblem(outline.Source) is { } foreign ? throw foreign : outline;
-
     private static Document Joined(IReadOnlyList<DocumentOutline> outlines)
     {
-        var document = DocumentJoiner.Of([.. outlines.Select(DocumentAssembler.Of)]);
+        var document = DocumentJoiner.Of([
+            .. outlines.Select(one =>
+                DocumentAssembler.Of(one) with
+                {
+                    LanguageProblem = EnglishDetector.FindProblem(one.Source)?.Message,
+                }
+            ),
+        ]);
         return document.Sentences.Count() > DocumentReader.MostSentences ? throw outlines[^1].Source.TooLong() : document;
     }
 
@@ -91,7 +94,7 @@ internal sealed class ProposalReader(IDocumentPrograms? programs, IProgress<doub
                 Redline.CheckUnderlining(old, file.Outline);
             return old;
         }
-        var proposed = files.ConvertAll(file => InEnglish(file.Outline));
+        var proposed = files.ConvertAll(file => file.Outline);
         return new(Joined(files.ConvertAll(file => file.IsRedline ? OldVersionOf(file) : file.Outline)), Joined(proposed), [])
         {
             IsRedline = true,

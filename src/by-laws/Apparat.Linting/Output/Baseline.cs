@@ -47,12 +47,9 @@ public sealed record Baseline(ImmutableArray<Accepted> Entries)
         {
             ["schema"] = Schema,
             ["accepted"] = JsonFindings.Array(
-                (
-                    from c in charters
-                    let matcher = new AcceptedMatcher(c)
-                    from f in c.Result.Findings
-                    select (c, f, matcher)
-                ).DistinctBy(x => (x.c.Name, x.f.Fingerprint)),
+                (from c in charters let matcher = new AcceptedMatcher(c) from f in c.Result.Findings select (c, f, matcher)).DistinctBy(x =>
+                    (x.c.Name, x.f.Fingerprint)
+                ),
                 x =>
                     (JsonNode)
                         new JsonObject

@@ -44,7 +44,12 @@ internal sealed partial record CureDraft(string Against, ImmutableArray<CureOffe
 
     /// <summary>What to read before the resolution.</summary>
     internal IEnumerable<string> Opening =>
-        new[] { Warning, Question, Blanks.IsEmpty ? "" : $"It has {English.Writing.Count(Blanks.Length, "blank")}, marked [fill in: …]." }.Where(text => text.Length > 0);
+        new[]
+        {
+            Warning,
+            Question,
+            Blanks.IsEmpty ? "" : $"It has {English.Writing.Count(Blanks.Length, "blank")}, marked [fill in: …].",
+        }.Where(text => text.Length > 0);
 
     [GeneratedRegex(@"(?<blank>\[fill in: [^\[\]]*\])", RegexOptions.ExplicitCapture, Timeout.Infinite)]
     internal static partial Regex Blank { get; }

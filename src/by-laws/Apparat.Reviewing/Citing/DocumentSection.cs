@@ -38,18 +38,27 @@ internal sealed record DocumentSection(GoverningDocument Instrument, string Cita
         [
             .. ClausePlaces
                 .ByInstrument(document)
-                .SelectMany(one => new Finder(one.Instrument, one.Places, document.Document.Title, WordForBareNumbers(one.Sentences)).In(one.Sentences)),
+                .SelectMany(one =>
+                    new Finder(one.Instrument, one.Places, document.Document.Title, WordForBareNumbers(one.Sentences)).In(one.Sentences)
+                ),
         ];
 
     // Rules that print only "4.2" may call it "Section 4.2" when they refer to it.
     private static string WordForBareNumbers(List<ImportedSentence> sentences)
     {
-        var bare = sentences.SelectMany(one => one.Clause.Division?.Path ?? []).Where(part => part.Word is "").Select(part => part.Numeral).ToHashSet();
+        var bare = sentences
+            .SelectMany(one => one.Clause.Division?.Path ?? [])
+            .Where(part => part.Word is "")
+            .Select(part => part.Numeral)
+            .ToHashSet();
         var printed = sentences.SelectMany(one => one.Clause.Division?.Path ?? []).Select(part => part.Word).ToHashSet();
         var words =
             from sentence in sentences
             from cited in CitedNumber.In(sentence.Text, "")
-            where cited.Target != ReferencedDocument.AnotherDocument && !printed.Contains(cited.Word) && bare.Contains(string.Join('.', cited.Numerals))
+            where
+                cited.Target != ReferencedDocument.AnotherDocument
+                && !printed.Contains(cited.Word)
+                && bare.Contains(string.Join('.', cited.Numerals))
             select cited.Word;
         return words.CountBy(word => word).OrderByDescending(uses => uses.Value).FirstOrDefault().Key ?? Clause;
     }
@@ -85,7 +94,8 @@ internal sealed record DocumentSection(GoverningDocument Instrument, string Cita
         // A bare "4." counts as a section, but a bare "(a)" is only an item under its heading.
         private NumberedDivision? PartOf(ImportedSentence sentence) =>
             places.Own(sentence.Clause.Division)?.Path.ToList() is { } path
-                ? path.Find(ProofreadDocument.IsCitable) ?? (path[^1] is { Mark: '.', Numeral: [not (>= 'a' and <= 'z'), ..] } ? path[^1] : null)
+                ? path.Find(ProofreadDocument.IsCitable)
+                    ?? (path[^1] is { Mark: '.', Numeral: [not (>= 'a' and <= 'z'), ..] } ? path[^1] : null)
                 : null;
 
         private DocumentSection Of(List<ImportedSentence> paragraphs, ImportedSentence? next)
@@ -106,7 +116,9 @@ internal sealed record DocumentSection(GoverningDocument Instrument, string Cita
         }
 
         private string Cite(ImportedSentence first, NumberedDivision? part) =>
-            places.Cite(first, part) is var citation && citation.StartsWith(Clause, StringComparison.Ordinal) ? word + citation[Clause.Length..] : citation;
+            places.Cite(first, part) is var citation && citation.StartsWith(Clause, StringComparison.Ordinal)
+                ? word + citation[Clause.Length..]
+                : citation;
 
         private static bool IsUnderHeading(ImportedSentence next, ImportedSentence first) =>
             next.Clause.Headings.Take(first.Clause.Headings.Count).SequenceEqual(first.Clause.Headings);
@@ -131,6 +143,7 @@ internal sealed record DocumentSection(GoverningDocument Instrument, string Cita
             }
         }
 
-        private static string Printed(NumberedDivision part) => part is { Mark: '.', IsDotted: false } ? $"{part.Label}. " : $"{part.Label} ";
+        private static string Printed(NumberedDivision part) =>
+            part is { Mark: '.', IsDotted: false } ? $"{part.Label}. " : $"{part.Label} ";
     }
 }

@@ -15,7 +15,9 @@ internal sealed class AmendedDocument(Document document)
         var gone = changed.Where(one => !one.IsNew).SelectMany(one => one.Section.Lines).Select(line => IdOf(line.Clause)).ToHashSet();
         var written = changed.ToLookup(one => IdOf(one.Section.Lines[^1].Clause), ClausesOf);
         var clauses = document
-            .Clauses.SelectMany(clause => written[IdOf(clause)].SelectMany(own => own).Prepend(clause).Skip(gone.Contains(IdOf(clause)) ? 1 : 0))
+            .Clauses.SelectMany(clause =>
+                written[IdOf(clause)].SelectMany(own => own).Prepend(clause).Skip(gone.Contains(IdOf(clause)) ? 1 : 0)
+            )
             .ToList();
         var present = clauses.SelectMany(clause => clause.Sentences).Select(sentence => sentence.Id).ToHashSet();
         return document with { Clauses = clauses.ConvertAll(clause => WithoutLostLeadIn(clause, present)), Divisions = _divisions };
@@ -38,15 +40,21 @@ internal sealed class AmendedDocument(Document document)
         var unused = section.IsNew ? [] : section.Section.Sentences.ToList();
         foreach (var line in section.Text.Split('\n', StringSplitOptions.RemoveEmptyEntries))
         {
-            var labelled = lines.FindIndex(one => one.Label.Length > 0 && line.Length > one.Label.Length && line.StartsWith(one.Label, StringComparison.Ordinal));
+            var labelled = lines.FindIndex(one =>
+                one.Label.Length > 0 && line.Length > one.Label.Length && line.StartsWith(one.Label, StringComparison.Ordinal)
+            );
             var (label, old) = labelled < 0 ? plain : lines[labelled];
             lines.RemoveRange(0, labelled + 1);
             var text = line[label.Length..];
             // A reworded sentence may still open its list.
-            var leadIn = labelled >= 0 && old.Sentences[0].LeadIn is { } opening
-                ? clauses.Select(clause => clause.Sentences[^1]).LastOrDefault(one => one.Id == opening.Id || one.Text.EndsWith(':')) ?? opening
-                : null;
-            var sentences = SectionRedline.SentencesIn(text).Select((place, at) => Sentence(text[place], old, unused) with { LeadIn = at == 0 ? leadIn : null });
+            var leadIn =
+                labelled >= 0 && old.Sentences[0].LeadIn is { } opening
+                    ? clauses.Select(clause => clause.Sentences[^1]).LastOrDefault(one => one.Id == opening.Id || one.Text.EndsWith(':'))
+                        ?? opening
+                    : null;
+            var sentences = SectionRedline
+                .SentencesIn(text)
+                .Select((place, at) => Sentence(text[place], old, unused) with { LeadIn = at == 0 ? leadIn : null });
             clauses.Add(old with { Text = text, Sentences = [.. sentences] });
         }
         return clauses;
@@ -60,7 +68,11 @@ internal sealed class AmendedDocument(Document document)
     private SectionLine NewLine(DocumentSection after)
     {
         var first = after.Lines[0].Clause;
-        var clause = first with { Headings = [.. first.Headings.TakeWhile(heading => heading != after.Heading)], Sentences = [first.Sentences[0] with { LeadIn = null }] };
+        var clause = first with
+        {
+            Headings = [.. first.Headings.TakeWhile(heading => heading != after.Heading)],
+            Sentences = [first.Sentences[0] with { LeadIn = null }],
+        };
         if (first.Division?.Path.FirstOrDefault(one => one.Label == after.Part?.Label) is not { } part)
             return new("", clause with { Headings = first.Headings });
         var added = new NumberedDivision

@@ -10,7 +10,7 @@ namespace Apparat.Reviewing.Cures;
 /// <param name="target">The rulebook.</param>
 /// <param name="body">The id of the body that is cured.</param>
 /// <param name="text">All sentences of the document.</param>
-internal sealed class CureNames(CureTarget target, string body, string text)
+internal sealed partial class CureNames(CureTarget target, string body, string text)
 {
     private static readonly string[] Seats = ["director", "trustee", "governor", "councillor", "councilor", "elder"];
 
@@ -27,6 +27,10 @@ internal sealed class CureNames(CureTarget target, string body, string text)
     public string Director => field ??= FindDirector();
 
     public string Nominator => target.Nominator is { } gate ? NameOf(gate) : "";
+
+    // One member can nominate from the floor, as the usual rules of order allow. A cure must not ask for more.
+    [GeneratedRegex(@"from the floor|rules of order", ProofreadDocument.Words, Timeout.Infinite)]
+    private static partial Regex OpenFloor { get; }
 
     private string Members
     {
@@ -52,6 +56,7 @@ internal sealed class CureNames(CureTarget target, string body, string text)
             "nominator" => Nominator,
             "members" => Members,
             "director" => Director,
+            "few" => OpenFloor.IsMatch(text) ? "one of the" : "two",
             "seats" => Size is { } size ? NumberWords.Of(size) : "",
             "term" => target.TermOf(body) is { Months: { } months } ? Length(months) : "",
             _ => "",
@@ -77,8 +82,7 @@ internal sealed class CureNames(CureTarget target, string body, string text)
         var member = $"{Body.Split(" of ")[0]} member";
         var areOfficers = OnChoosing.Any(source => source.Quote.Contains("officers", StringComparison.OrdinalIgnoreCase));
         string[] words = IsBoard ? [member, .. Seats] : [member];
-        return words.Select(Spelling).Where(word => word.Length > 0).MaxBy(Uses)
-            ?? (IsBoard && areOfficers ? Spelling("officer") : member);
+        return words.Select(Spelling).Where(word => word.Length > 0).MaxBy(Uses) ?? (IsBoard && areOfficers ? Spelling("officer") : member);
     }
 
     private string NameOf(string id) => Spelling(_wording.Name(id)) is [_, ..] own ? own : _wording.Name(id);

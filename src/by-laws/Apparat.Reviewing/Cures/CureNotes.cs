@@ -32,7 +32,8 @@ internal sealed class CureNotes(Rewrite rewrite, CureTarget target, IEnumerable<
     private string? SeatProblem =>
         Cure != Cure.OutsideAppointers || (rewrite.Slots.Number("seats"), rewrite.Slots.Number("n")) is not ({ } seats, { } each) ? null
         : 2L * each + (rewrite.Slots.Number("rest") ?? 0) != seats ? $"The seats do not add up to {seats}. Change one of the numbers."
-        : 4L * each <= seats ? $"The outside bodies would fill only {2 * each} of {seats} seats, so the circle would remain. Give them more."
+        : 4L * each <= seats
+            ? $"The outside bodies would fill only {2 * each} of {seats} seats, so the circle would remain. Give them more."
         : null;
 
     private static IEnumerable<DraftRemark> Plain(IEnumerable<string> texts) => texts.Select(text => new DraftRemark(text));
@@ -54,19 +55,27 @@ internal sealed class CureNotes(Rewrite rewrite, CureTarget target, IEnumerable<
 
     private IEnumerable<DraftRemark> References() =>
         from sentence in _staying
-        let meant = _changed.FindAll(one => !one.IsNew && one.Section != sentence.Section && SectionReferences.Refers(sentence, one.Section))
+        let meant = _changed.FindAll(one =>
+            !one.IsNew && one.Section != sentence.Section && SectionReferences.Refers(sentence, one.Section)
+        )
         where meant.Count > 0
         select Quote(sentence, $"refers to {Writing.List(meant.Select(one => rewrite.Refer(one.Section)))}");
 
     // A name is lost if no old sentence has it any more, since then nothing may set up that body.
     private IEnumerable<string> Lost()
     {
-        var kept = string.Join('\n', _staying.Select(sentence => sentence.Text).Append(rewrite.Slots["board"]).Append(rewrite.Slots["members"]));
+        var kept = string.Join(
+            '\n',
+            _staying.Select(sentence => sentence.Text).Append(rewrite.Slots["board"]).Append(rewrite.Slots["members"])
+        );
         var struck = rewrite.Plan.Sentences.Where(one => !rewrite.Stays(one)).ToLookup(one => one.Section.Key);
         foreach (var section in _changed.Where(one => !one.IsNew))
         {
             var words = string.Join('\n', struck[section.Key].Select(sentence => sentence.Text));
-            var names = LostWords.Names(words, $"{kept}\n{string.Join('\n', struck[section.Key].Select(one => CurePlan.RemainderOf(one.Sentence)))}");
+            var names = LostWords.Names(
+                words,
+                $"{kept}\n{string.Join('\n', struck[section.Key].Select(one => CurePlan.RemainderOf(one.Sentence)))}"
+            );
             if (LostWords.Figures(words, section.Text).Concat(names).ToList() is [_, ..] lost)
                 yield return $"{Writing.Capital(rewrite.Refer(section.Section))} loses {Writing.List(lost.Select(one => $"“{one}”"))}.";
         }
@@ -96,7 +105,8 @@ internal sealed class CureNotes(Rewrite rewrite, CureTarget target, IEnumerable<
             .Concat(Filled(Cure.Consents));
     }
 
-    private IEnumerable<string> Remaining() => otherChanges.Select(change => $"To end the circle, a further change is needed: {change.Safeguard.InWords(change.Rules)}.");
+    private IEnumerable<string> Remaining() =>
+        otherChanges.Select(change => $"To end the circle, a further change is needed: {change.Safeguard.InWords(change.Rules)}.");
 
     private IEnumerable<DraftRemark> WaysBack() =>
         from sentence in _staying

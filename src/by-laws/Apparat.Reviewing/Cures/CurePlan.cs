@@ -75,7 +75,11 @@ internal sealed partial class CurePlan
         Sentences
             .Where(one => one.Matters.Overlaps([Matter.Choosing, Matter.Candidates]) && !one.Matters.Contains(Matter.Nomination))
             .SelectMany(one => WinningVote.Matches(one.Text))
-            .Select(vote => vote.Groups["share"].Success ? vote.Value.ToLowerInvariant() : vote.Groups["half"].Success ? "a majority" : "at least one")
+            .Select(vote =>
+                vote.Groups["share"].Success ? vote.Value.ToLowerInvariant()
+                : vote.Groups["half"].Success ? "a majority"
+                : "at least one"
+            )
             .Distinct()
             .ToList()
             is [var only]

@@ -27,7 +27,10 @@ internal sealed partial class CureTarget(Organisation rules, Safeguard? cut)
             _ when SitsForLife => Members is null ? [] : [Cure.ElectedAppointer, Cure.MembersElect],
             _ when Members is null => ElectsItself && !HasTermLimit ? [Cure.OutsideAppointers, Cure.TermLimits] : [Cure.OutsideAppointers],
             { Kind: SafeguardKind.Appeal } or { Body: BodyIds.Members } => [Cure.SecureMembership],
-            { Kind: SafeguardKind.OpenNominations or SafeguardKind.VetOnlyForCause } when AreMembersElecting(cut.Body) => [Cure.OpenNominations],
+            { Kind: SafeguardKind.OpenNominations or SafeguardKind.VetOnlyForCause } when AreMembersElecting(cut.Body) =>
+            [
+                Cure.OpenNominations,
+            ],
             _ => Book.IsPerson(cut.Body) ? [Cure.ElectedAppointer] : [Cure.MembersElect],
         };
 
@@ -58,7 +61,8 @@ internal sealed partial class CureTarget(Organisation rules, Safeguard? cut)
 
     /// <summary>Null unless its length is given, or is sure and stands in a sentence on holding office.</summary>
     public TermRow? TermOf(string body) =>
-        Book.Find<TermRow>(body) is { IsSure: true, Months: > 0 } term && (term.IsGiven || term.Sources.Any(source => OnOffice.IsMatch(source.Quote)))
+        Book.Find<TermRow>(body) is { IsSure: true, Months: > 0 } term
+        && (term.IsGiven || term.Sources.Any(source => OnOffice.IsMatch(source.Quote)))
             ? term
             : null;
 

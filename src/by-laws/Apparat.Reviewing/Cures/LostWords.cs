@@ -16,7 +16,8 @@ internal static partial class LostWords
     [GeneratedRegex(@"(?<=[\p{Ll},] |\b(The|An?) )\p{Lu}\p{L}+( (of )?\p{Lu}\p{L}+)*", RegexOptions.ExplicitCapture, Timeout.Infinite)]
     private static partial Regex Name { get; }
 
-    public static IEnumerable<string> Figures(string struck, string after) => Lacking(Figure, struck, after).Except(["one"], StringComparer.OrdinalIgnoreCase);
+    public static IEnumerable<string> Figures(string struck, string after) =>
+        Lacking(Figure, struck, after).Except(["one"], StringComparer.OrdinalIgnoreCase);
 
     public static IEnumerable<string> Names(string struck, string after) => Lacking(Name, struck, after);
 

@@ -56,13 +56,16 @@ internal sealed class Rewrite
 
     public List<RewrittenSection> Sections { get; } = [];
 
-    public string Transition => _choices.Texts.TryGetValue(CureChoices.Transition, out var own) ? Tidy(own) : Slots.Fill(Plan.Cure.Transition);
+    public string Transition =>
+        _choices.Texts.TryGetValue(CureChoices.Transition, out var own) ? Tidy(own) : Slots.Fill(Plan.Cure.Transition);
 
     public bool IsStruck(string id) => _choices.Strikes.GetValueOrDefault(id, Plan.Proposes(id));
 
     /// <summary>Whether a sentence stands in the amended document as it does today.</summary>
     public bool Stays(PlannedSentence sentence) =>
-        _choices.Texts.TryGetValue(sentence.Section.Key, out var own) ? own.Contains(sentence.Text, StringComparison.Ordinal) : !IsStruck(sentence.Id);
+        _choices.Texts.TryGetValue(sentence.Section.Key, out var own)
+            ? own.Contains(sentence.Text, StringComparison.Ordinal)
+            : !IsStruck(sentence.Id);
 
     /// <summary>How another section, or a resolution, would name one.</summary>
     public string Refer(DocumentSection section) =>
@@ -85,11 +88,23 @@ internal sealed class Rewrite
             .Concat(Plan.Cure.Parts.Except(Parts).Select(part => Settling(part.Unless)).OfType<DocumentSection>())
             .Select(section => section.Key)
             .ToHashSet();
-        var inOrder = Plan.Sentences.Select(sentence => sentence.Section).DistinctBy(one => one.Key).Where(one => sections.Contains(one.Key)).ToList();
+        var inOrder = Plan
+            .Sentences.Select(sentence => sentence.Section)
+            .DistinctBy(one => one.Key)
+            .Where(one => sections.Contains(one.Key))
+            .ToList();
         if (inOrder.Exists(section => section.IsCitedByWords))
             return Slots.Fill(Plan.Cure.Protects);
-        var added = NewSection().Length > 0 && Plan.Main.Section is { Part: { } part, Citation: var main } && main.EndsWith(part.Numeral, StringComparison.Ordinal) ? $"{main}A" : "";
-        var citations = inOrder.SelectMany(section => new[] { Refer(section), section == Plan.Main.Section ? added : "" }).Where(one => one.Length > 0).ToList();
+        var added =
+            NewSection().Length > 0
+            && Plan.Main.Section is { Part: { } part, Citation: var main }
+            && main.EndsWith(part.Numeral, StringComparison.Ordinal)
+                ? $"{main}A"
+                : "";
+        var citations = inOrder
+            .SelectMany(section => new[] { Refer(section), section == Plan.Main.Section ? added : "" })
+            .Where(one => one.Length > 0)
+            .ToList();
         return string.Join(citations.Exists(one => one.Contains(',', StringComparison.Ordinal)) ? "; " : ", ", citations);
     }
 
@@ -111,7 +126,11 @@ internal sealed class Rewrite
     private string Write(DocumentSection section)
     {
         var lines = section.Lines.ConvertAll(line =>
-            Words(line.Clause.Sentences.SelectMany(one => new[] { IsStruck(one.Id) ? CurePlan.RemainderOf(one) : one.Text, Say(_placed[new(section, one.Id)]) }))
+            Words(
+                line.Clause.Sentences.SelectMany(one =>
+                    new[] { IsStruck(one.Id) ? CurePlan.RemainderOf(one) : one.Text, Say(_placed[new(section, one.Id)]) }
+                )
+            )
                 is [_, ..] words
                 ? line.Label + words
                 : ""
@@ -123,7 +142,11 @@ internal sealed class Rewrite
 
     // Where outsiders fill every seat, none is left for the board.
     private string Say(IEnumerable<CurePart> parts) =>
-        Words(parts.Where(part => !(part.Words.Contains("{rest}", StringComparison.Ordinal) && Slots.Number("rest") == 0)).Select(part => Slots.Fill(part.Words)));
+        Words(
+            parts
+                .Where(part => !(part.Words.Contains("{rest}", StringComparison.Ordinal) && Slots.Number("rest") == 0))
+                .Select(part => Slots.Fill(part.Words))
+        );
 
     private static string Words(IEnumerable<string> parts) => string.Join(' ', parts.Where(part => part.Length > 0));
 

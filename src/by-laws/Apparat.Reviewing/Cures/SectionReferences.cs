@@ -27,7 +27,10 @@ internal static class SectionReferences
     private static bool Means(CitedNumber cited, NumberedDivision part, NumberedDivision? from)
     {
         var whole = part.IsDotted ? part.Numeral.Split('.') : [.. part.Path.Reverse().Select(outer => outer.Numeral)];
-        if (cited is { Target: ReferencedDocument.AnotherDocument, Numerals.Length: 1 } && !part.Path.Any(outer => outer.Word == cited.Word))
+        if (
+            cited is { Target: ReferencedDocument.AnotherDocument, Numerals.Length: 1 }
+            && !part.Path.Any(outer => outer.Word == cited.Word)
+        )
             return false;
         var isSibling = cited.Word == part.Word && !part.IsDotted && from?.Parent == part.Parent;
         var namesOuter = part.Path.Last().Word is "" || part.IsDotted || cited.Word == part.Path.Last().Word || cited.Numerals.Length > 1;
@@ -37,5 +40,9 @@ internal static class SectionReferences
     }
 
     private static bool AreSame(string one, string other) =>
-        ClauseNumerals.Read(one).Select(meaning => meaning.Value).Intersect(ClauseNumerals.Read(other).Select(meaning => meaning.Value)).Any();
+        ClauseNumerals
+            .Read(one)
+            .Select(meaning => meaning.Value)
+            .Intersect(ClauseNumerals.Read(other).Select(meaning => meaning.Value))
+            .Any();
 }

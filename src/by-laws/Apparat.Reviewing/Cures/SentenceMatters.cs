@@ -17,7 +17,11 @@ internal sealed partial class SentenceMatters
 
     private static readonly ILookup<string, Regex> Patterns = WordingFile
         .Read("matters")
-        .ToLookup(line => line.Key.Replace("-", "", StringComparison.Ordinal), line => Pattern(line.Value), StringComparer.OrdinalIgnoreCase);
+        .ToLookup(
+            line => line.Key.Replace("-", "", StringComparison.Ordinal),
+            line => Pattern(line.Value),
+            StringComparer.OrdinalIgnoreCase
+        );
 
     private readonly (Regex Words, string Sign)[] _signs;
     private readonly Dictionary<string, string> _inSigns = [];
@@ -28,18 +32,34 @@ internal sealed partial class SentenceMatters
     public SentenceMatters(CureTarget target, string body, CureNames names, Cure cure, Document document)
     {
         _signs = [.. SignsFor(names).Select(one => (Pattern($@"\b({one.Words})\b"), one.Sign))];
-        _cited = CitedBy(target, body).SelectMany(one => one.Sources, (one, source) => (source.Id, one.Matter)).ToLookup(one => one.Id, one => one.Matter);
+        _cited = CitedBy(target, body)
+            .SelectMany(one => one.Sources, (one, source) => (source.Id, one.Matter))
+            .ToLookup(one => one.Id, one => one.Matter);
         _items = document.Sentences.ToLookup(sentence => sentence.LeadIn?.Id);
-        _wanted = [.. cure.Strikes.Union(cure.Reads).Union(cure.WaysBack).Union(cure.Parts.SelectMany(part => new[] { part.At, part.Unless ?? part.At }))];
+        _wanted =
+        [
+            .. cure
+                .Strikes.Union(cure.Reads)
+                .Union(cure.WaysBack)
+                .Union(cure.Parts.SelectMany(part => new[] { part.At, part.Unless ?? part.At })),
+        ];
     }
 
-    [GeneratedRegex(@"\b(by|of) (\S+ ){0,6}(members|membership)\b(?!.*\b(by|of) (\S+ ){0,3}(BODY|SEAT))|^(the )?(\w+ )?members may", RegexOptions.ExplicitCapture, Timeout.Infinite)]
+    [GeneratedRegex(
+        @"\b(by|of) (\S+ ){0,6}(members|membership)\b(?!.*\b(by|of) (\S+ ){0,3}(BODY|SEAT))|^(the )?(\w+ )?members may",
+        RegexOptions.ExplicitCapture,
+        Timeout.Infinite
+    )]
     private static partial Regex ByMembers { get; }
 
     [GeneratedRegex(@"\b(appoint|elect|be) (a|the) GATE\.$", RegexOptions.ExplicitCapture, Timeout.Infinite)]
     private static partial Regex GateIsSetUp { get; }
 
-    [GeneratedRegex(@"\b((may|shall) not|no committee\b.{0,80}|except( with respect to| for)?( the following)?):$", ProofreadDocument.Words, Timeout.Infinite)]
+    [GeneratedRegex(
+        @"\b((may|shall) not|no committee\b.{0,80}|except( with respect to| for)?( the following)?):$",
+        ProofreadDocument.Words,
+        Timeout.Infinite
+    )]
     private static partial Regex Ban { get; }
 
     /// <summary>Whether the rulebook cites a sentence for a matter.</summary>
@@ -74,7 +94,8 @@ internal sealed partial class SentenceMatters
 
     private static bool Has(string patterns, string words) => Patterns[patterns].Any(pattern => pattern.IsMatch(words));
 
-    private static Regex Pattern(string pattern) => new(pattern, RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture, Timeout.InfiniteTimeSpan);
+    private static Regex Pattern(string pattern) =>
+        new(pattern, RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture, Timeout.InfiniteTimeSpan);
 
     private static IEnumerable<(Matter Matter, IEnumerable<Excerpt> Sources)> CitedBy(CureTarget target, string body)
     {
@@ -111,7 +132,10 @@ internal sealed partial class SentenceMatters
         if (isPeople && name != "directors" && name != "trustees")
             yield return (seats, "SEAT");
         yield return ("(executive|managing) directors?", "OFFICER");
-        yield return ("advisory (board|council)s?|board of advis[eo]rs", head.Contains("advisory", StringComparison.Ordinal) ? "BODY" : "COMMITTEE");
+        yield return (
+            "advisory (board|council)s?|board of advis[eo]rs",
+            head.Contains("advisory", StringComparison.Ordinal) ? "BODY" : "COMMITTEE"
+        );
         if (!isPeople)
             yield return ($"({Regex.Escape(name)}|{Regex.Escape(head)}|(?<=the ){Regex.Escape(head.Split(' ')[^1])}){OfPeople}", "BODY");
         if (names.IsBoard)
@@ -119,7 +143,10 @@ internal sealed partial class SentenceMatters
         yield return ("nominati(ng|ons?) committee|committee on nominations", "GATE");
         if (names.Nominator is [_, ..] gate)
             yield return (Regex.Escape(gate.ToLowerInvariant()), "GATE");
-        yield return ($"members? of (the|its) BODY|BODY (members?|seats?|directors?)|{seats}{(names.IsBoard ? "|directors?" : "")}", "SEAT");
+        yield return (
+            $"members? of (the|its) BODY|BODY (members?|seats?|directors?)|{seats}{(names.IsBoard ? "|directors?" : "")}",
+            "SEAT"
+        );
         yield return ("(BODY )?(officers?|(vice[- ]?)?(president|chair(man|person)?)s?|secretary|treasurer)( of the BODY)?", "OFFICER");
         yield return ("(sub-?)?committees?", "COMMITTEE");
         yield return (@"\d+|one|two|three|four|five|six|seven|eight|nine|ten|eleven|twelve|\w+teen|twenty|thirty", "N");

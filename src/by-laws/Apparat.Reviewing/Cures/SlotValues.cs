@@ -23,7 +23,8 @@ internal sealed partial class SlotValues(Func<string, string> known, IReadOnlyDi
             : _values[name] = given.TryGetValue(name, out var typed) ? typed.ReplaceLineEndings(" ").Trim() : Known(name);
 
     /// <summary>The wording with its verbs as for one person, and its slots by their names.</summary>
-    public static string AsModel(string words) => Slot.Replace(words, slot => slot.Groups["plural"].Success ? slot.Groups["name"].Value : slot.Value);
+    public static string AsModel(string words) =>
+        Slot.Replace(words, slot => slot.Groups["plural"].Success ? slot.Groups["name"].Value : slot.Value);
 
     /// <summary>The slots of some wordings, names first.</summary>
     public IEnumerable<CureSlot> In(IEnumerable<string> wordings)
@@ -71,7 +72,8 @@ internal sealed partial class SlotValues(Func<string, string> known, IReadOnlyDi
             blank => Labels.Find(label => CureDraft.BlankFor(label.Value) == blank.Value).Key is { } name ? Shown(name) : blank.Value
         );
 
-    private string Shown(string name) => this[name] is [_, ..] value ? value : CureDraft.BlankFor(Labels.Find(label => label.Key == name).Value);
+    private string Shown(string name) =>
+        this[name] is [_, ..] value ? value : CureDraft.BlankFor(Labels.Find(label => label.Key == name).Value);
 
     private string Known(string name) =>
         name switch

@@ -48,29 +48,39 @@ internal sealed class Worksheet
             return empty with { Question = WhoShouldChoose };
 
         var (cure, changed) = (rewrite.Plan.Cure, rewrite.Sections.FindAll(section => section.IsChanged));
-        var obstacle = changed is [] ? null : MotionObstacles.InText([.. Text.Sentences.IntersectBy(changed.Select(one => one.Section.Key), one => one.Id)], Text);
+        var obstacle = changed is []
+            ? null
+            : MotionObstacles.InText([.. Text.Sentences.IntersectBy(changed.Select(one => one.Section.Key), one => one.Id)], Text);
         var lacksAppointers = cure == Cure.OutsideAppointers && (rewrite.Slots["A"] is "" || rewrite.Slots["B"] is "");
         return empty with
         {
             Cure = empty.Offers.First(offer => offer.Id == cure.Id),
             Question = lacksAppointers ? $"Who should choose {Board}? This draft needs two independent bodies that are willing to." : "",
             Instrument = rewrite.Plan.Main.Section.Instrument.Name,
-            ModelClause = SlotValues.AsModel(string.Join(' ', cure.Parts.Where(part => part.At != Matter.New || rewrite.Parts.Contains(part)).Select(part => part.Words))),
+            ModelClause = SlotValues.AsModel(
+                string.Join(' ', cure.Parts.Where(part => part.At != Matter.New || rewrite.Parts.Contains(part)).Select(part => part.Words))
+            ),
             Slots = [.. rewrite.Slots.In(rewrite.Parts.Select(part => part.Words).Append(cure.Transition))],
             Sections = [.. rewrite.Sections.Select(section => Shown(section, rewrite))],
             Transition = rewrite.Transition,
             Resolution = Resolution(changed, rewrite),
-            Notes = [.. new CureNotes(rewrite, _target, _chain.Changes.Skip(1).Where(change => !Covers(cure, change.Safeguard))).All(obstacle)],
+            Notes =
+            [
+                .. new CureNotes(rewrite, _target, _chain.Changes.Skip(1).Where(change => !Covers(cure, change.Safeguard))).All(obstacle),
+            ],
         };
     }
 
     /// <summary>The whole document as it would read, and as the built-in reader takes it.</summary>
     public ImportedDocument Amended(CureChoices choices, CancellationToken cancel) =>
-        ImportedDocument.Of(new AmendedDocument(_document.Source.Document).With(Rewritten(choices, cancel)?.Sections ?? [])).WithBuiltInReading(cancel);
+        ImportedDocument
+            .Of(new AmendedDocument(_document.Source.Document).With(Rewritten(choices, cancel)?.Sections ?? []))
+            .WithBuiltInReading(cancel);
 
     /// <summary>"Section 3 (Elections)".</summary>
     public static string PlaceOf(DocumentSection section) =>
-        Writing.Capital(section.Citation) + (section.Citation.Contains(section.Heading, StringComparison.Ordinal) ? "" : $" ({section.Heading})");
+        Writing.Capital(section.Citation)
+        + (section.Citation.Contains(section.Heading, StringComparison.Ordinal) ? "" : $" ({section.Heading})");
 
     private bool IsEnglish => _document.Source.Document.LanguageProblem is null;
 
@@ -96,10 +106,12 @@ internal sealed class Worksheet
 
     private Rewrite? Rewritten(CureChoices choices, CancellationToken cancel)
     {
-        var cure =
-            choices.Cure is "" ? _target.Fitting.FirstOrDefault(_ => IsEnglish)
+        var cure = choices.Cure is ""
+            ? _target.Fitting.FirstOrDefault(_ => IsEnglish)
             : Array.Find(Cure.All, one => one.Id == choices.Cure)
-                ?? throw new ByLawException($"There is no cure \"{choices.Cure}\". Choose {Writing.List(Cure.All.Select(one => one.Id), "or")}.");
+                ?? throw new ByLawException(
+                    $"There is no cure \"{choices.Cure}\". Choose {Writing.List(Cure.All.Select(one => one.Id), "or")}."
+                );
         if (cure is null)
             return null;
         if (!_plans.TryGetValue(cure, out var plan))

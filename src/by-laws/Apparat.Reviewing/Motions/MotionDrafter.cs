@@ -45,7 +45,9 @@ internal sealed class MotionDrafter(ReviewContext rules)
             .ToList();
         var unmoved = rules.Source.Places.IsEmpty
             ? []
-            : rules.TestedFix.Changes.FindAll(change => !rules.TestedFix.IsOfChain(change) && !carriers.Exists(point => ChangeFor(point) == change));
+            : rules.TestedFix.Changes.FindAll(change =>
+                !rules.TestedFix.IsOfChain(change) && !carriers.Exists(point => ChangeFor(point) == change)
+            );
         ImmutableArray<WeakPoint> warnings =
         [
             .. cured is null && Cure is { } cure ? [WithCure(CureMotion.PointFor(cure), [])] : Array.Empty<WeakPoint>(),
@@ -102,15 +104,24 @@ internal sealed class MotionDrafter(ReviewContext rules)
         if (IsCured(point))
             return WithCure(point, told is null ? [] : AsCured(told));
         var (motion, obstacle) = told is null ? (null, "") : InTheDocument(told, isTested: change is not null, besideCure);
-        return point with { Motion = motion, WhyNoMotion = motion is null && obstacle is "" && change is not null ? ToDraft(change) : obstacle };
+        // The usual wording of a point fits the old words best, so it stays where it makes the tested change.
+        if (change is not null && !Enacts(motion, change.Safeguard))
+            (motion, obstacle) = Enact(change, besideCure);
+        return point with { Motion = motion, WhyNoMotion = obstacle };
     }
+
+    private static bool Enacts(DraftMotion? motion, Safeguard tested) =>
+        Safeguard.Parse(motion?.Safeguard) is { } own && (own.Kind, own.Body) == (tested.Kind, tested.Body);
 
     private WeakPoint WithCure(WeakPoint point, ImmutableArray<string> changes)
     {
         if (CureMotion.Of(Cure!, rules.Chain!, Steps) is not { } motion)
             return point with { WhyNoMotion = Cure!.Question };
         _amended.Add(Cure!.Instrument);
-        return point with { Motion = motion with { Changes = changes, Routes = MotionRoutes.Say(rules, Safeguard.Parse(motion.Safeguard)) } };
+        return point with
+        {
+            Motion = motion with { Changes = changes, Routes = MotionRoutes.Say(rules, Safeguard.Parse(motion.Safeguard)) },
+        };
     }
 
     // The change of the scenario, where the usual fix of a point makes the same cut as the cure.
@@ -124,10 +135,10 @@ internal sealed class MotionDrafter(ReviewContext rules)
             ? changes
             : [];
 
-    private static string ToDraft(TestedChange change) => $"Apparat has no wording that fits. The change to draft is: {change.Sentence}";
-
-    private WeakPoint AsPoint(TestedChange change) =>
-        new()
+    private WeakPoint AsPoint(TestedChange change)
+    {
+        var (motion, obstacle) = Enact(change, besideCure: true);
+        return new()
         {
             Key = change.Safeguard.Name,
             Severity = Severity.Warning,
@@ -135,8 +146,41 @@ internal sealed class MotionDrafter(ReviewContext rules)
             Steps = [new($"{rules.TestedFix.WarningOfRoutes}.", null, null)],
             Advice = change.Sentence,
             Findings = [],
-            WhyNoMotion = ToDraft(change),
+            Motion = motion,
+            WhyNoMotion = obstacle,
         };
+    }
+
+    private (DraftMotion? Motion, string Obstacle) Enact(TestedChange change, bool besideCure)
+    {
+        if (AddedCondition.For(change) is not { } condition)
+            return (null, $"Apparat has no wording that fits. The change to draft is: {change.Sentence}");
+        var (words, edits) = (Names.Say(condition), new MotionEdits(Text));
+        // A saved answer may cite no clause. Then the condition becomes a new one.
+        if (Text.Sentences.Find(one => one.Id == change.Safeguard.Clause?.Id) is { } sentence)
+            edits.Append(sentence, words);
+        else
+            edits.AddLast(Text.Amendable.LastOrDefault() ?? Text.Sentences[^1], words);
+        if (((besideCure ? ClashWithCure(edits) : null) ?? MotionObstacles.To(edits, Text, rules.Source)) is { } obstacle)
+            return (null, $"{obstacle} The rule to draft is: “{words}”");
+        _amended.Add(edits.Instrument);
+        var motion = new DraftMotion(edits.Motion(), [], CanPass: null, string.Join(' ', AdoptionStep.Numbered(Steps)), "", "")
+        {
+            Clauses = edits.Clauses(),
+            Safeguard = change.Safeguard.Name,
+            Routes = MotionRoutes.Say(rules, change.Safeguard),
+            Turn = MotionOrder.First,
+        };
+        return (
+            Steps.IsEmpty ? new ScenarioAmendingSteps(rules).AddTo(motion, [], rules.Board ?? default) : motion with { Steps = Steps },
+            ""
+        );
+    }
+
+    private string? ClashWithCure(MotionEdits edits) =>
+        edits.Reworded.FirstOrDefault(IsRewritten) is { } rewritten
+            ? $"Motion 1 rewrites {Text.Refer(rewritten)}. Review the rules again when that is settled."
+            : null;
 
     // A resolution replaces whole sections, and would undo any other motion on them.
     private bool IsRewritten(CitedSentence sentence) =>
@@ -149,8 +193,8 @@ internal sealed class MotionDrafter(ReviewContext rules)
         var redrafter = new Redrafter(rules, Text, Names, told, fix);
         if (redrafter.Draft() is not { } edits)
             return (null, redrafter.Obstacle);
-        if (besideCure && edits.Reworded.FirstOrDefault(IsRewritten) is { } rewritten)
-            return (null, $"Motion 1 rewrites {Text.Refer(rewritten)}. Review the rules again when that is settled.");
+        if (besideCure && ClashWithCure(edits) is { } clash)
+            return (null, clash);
         var changes = Changes(told, redrafter.Fix);
         if (changes.Any(c => _reader.Read(c) is null))
             return (null, "Apparat could not check what the usual fix would do to these rules.");

@@ -7,7 +7,11 @@ internal static class MotionObstacles
     /// <summary>Why some changes cannot safely be moved as they are, as a sentence; null if they can.</summary>
     public static string? To(MotionEdits edits, AmendableDocument text, ReviewSource source) =>
         InText([.. edits.Touched], text)
-        ?? (source.IsAdopterPlain() ? null : "More than one body has a say in amendments, and Apparat cannot tell which of them adopts a motion.");
+        ?? (
+            source.IsAdopterPlain()
+                ? null
+                : "More than one body has a say in amendments, and Apparat cannot tell which of them adopts a motion."
+        );
 
     /// <summary>The same as far as the place of the changed sentences goes.</summary>
     public static string? InText(List<CitedSentence> touched, AmendableDocument text)

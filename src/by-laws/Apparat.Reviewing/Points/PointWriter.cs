@@ -69,7 +69,8 @@ internal sealed class PointWriter(ReviewContext rules, Point point)
             Caveats = [.. Caveats().Append(point.Finding.Caveat).OfType<string>().Distinct()],
             Findings = Findings,
 
-            LacksWording = new UsualFixes(rules, point).Find() is null && !rules.TestedFix.IsOfChain(rules.TestedFix.For(point.Rule, point.Clauses)),
+            LacksWording =
+                new UsualFixes(rules, point).Find() is null && !rules.TestedFix.IsOfChain(rules.TestedFix.For(point.Rule, point.Clauses)),
         };
 
     public OpenQuestion AsQuestion()

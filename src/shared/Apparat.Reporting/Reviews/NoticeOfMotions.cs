@@ -77,7 +77,10 @@ internal static class NoticeOfMotions
         foreach (var (index, point) in points.Index())
         {
             file.Add(Style.Heading2, $"Why motion {index + 1}");
-            file.Add(Style.Normal, string.Join(' ', [point.Story, .. point.Caveats, point.Motion!.Draft is null ? point.Motion.SideEffects : ""]));
+            file.Add(
+                Style.Normal,
+                string.Join(' ', [point.Story, .. point.Caveats, point.Motion!.Draft is null ? point.Motion.SideEffects : ""])
+            );
             if (point.Motion.Draft is { } draft)
                 AddRemarks(file, draft);
         }

@@ -52,7 +52,11 @@ internal sealed class WordFile
             if (index > 0)
                 EndParagraph(words.Fate);
             if (line.Length > 0)
-                runs.Append(words.Fate == WordChangeKind.Kept ? Runs(line) : Tracked(words.Fate, Runs(line, isStruck: words.Fate == WordChangeKind.Struck)));
+                runs.Append(
+                    words.Fate == WordChangeKind.Kept
+                        ? Runs(line)
+                        : Tracked(words.Fate, Runs(line, isStruck: words.Fate == WordChangeKind.Struck))
+                );
         }
         EndParagraph(WordChangeKind.Kept);
 
