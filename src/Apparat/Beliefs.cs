@@ -58,7 +58,7 @@ public sealed class Beliefs
             Of(Recount.Of(scenario, ScenarioFile.Load(scenario), cancel))
             ?? throw new VoteChoiceException(
                 "This scenario has no vote to replay. It needs a question, recorded seats, and a folder \"recount\" with a vote that the office-holder won. "
-                    + "See docs/guides/beliefs.md."
+                    + "See docs/reference/votes.md."
             );
         if (order.Support is not null && beliefs.Supports is [null])
             throw new VoteChoiceException("This scenario has no branches whose members could support anybody. Leave --support out.");
