@@ -10,6 +10,9 @@ internal sealed record Received(string Path, string? Authorization, string Body)
 /// <summary>An HTTP response. Each header is a whole line, such as "Retry-After: 3".</summary>
 internal sealed record Response(int Status, string Body, params string[] Headers)
 {
+    /// <summary>The connection is closed without a word.</summary>
+    public static readonly Response Dropped = new(0, "");
+
     /// <summary>Whether it promises more bytes than it sends.</summary>
     public bool IsUnfinished { get; init; }
 
@@ -56,6 +59,8 @@ internal sealed class LoopbackServer : IDisposable
             await Task.Delay(Timeout.Infinite, _stop.Token);
             return;
         }
+        if (response == Response.Dropped)
+            return;
         var length = Encoding.UTF8.GetByteCount(response.Body) + (response.IsUnfinished ? 1 : 0);
         string[] head = [$"HTTP/1.1 {response.Status} Status", $"Content-Length: {length}", "Connection: close", .. response.Headers];
         await stream.WriteAsync(Encoding.UTF8.GetBytes($"{string.Join("\r\n", head)}\r\n\r\n{response.Body}"), _stop.Token);

@@ -27,7 +27,7 @@ internal sealed record Provider(
             "gemini",
             new("https://generativelanguage.googleapis.com/v1beta/openai/"),
             null,
-            ["GEMINI_API_KEY", "GOOGLE_API_KEY"],
+            ["GOOGLE_API_KEY", "GEMINI_API_KEY"],
             OpenAiStyle
         ),
         new("anthropic", new("https://api.anthropic.com/v1/"), null, ["ANTHROPIC_API_KEY"], OpenAiStyle),

@@ -123,6 +123,25 @@ public sealed class ModelServerFacts
         Assert.Equal([TimeSpan.FromSeconds(seconds)], _clock.Pauses);
     }
 
+    [Theory]
+    [InlineData(400, "true", 3)]
+    [InlineData(503, "false", 1)]
+    public async Task The_server_may_say_whether_to_retry(int status, string should, int attempts)
+    {
+        using var model = new StandInModel(StandInReply.Error(status, "No.", $"x-should-retry: {should}"));
+
+        await Assert.ThrowsAsync<LanguageModelException>(() => Ask(model));
+        Assert.Equal(attempts, model.Requests.Count);
+    }
+
+    [Fact]
+    public async Task A_dropped_connection_is_tried_again()
+    {
+        using var model = new StandInModel(StandInReply.Exactly(Response.Dropped), "quorum: 5");
+
+        Assert.Equal("quorum: 5", await Ask(model));
+    }
+
     [Fact]
     public async Task Nobody_waits_more_than_two_minutes_for_a_retry()
     {

@@ -35,7 +35,7 @@ internal sealed class ModelServerConnection(ProviderEndpoint endpoint, TimeProvi
     /// <summary>The text at a path, or null if the server has nothing to show there.</summary>
     public async Task<string?> Look(string path, CancellationToken cancel)
     {
-        using var response = await SendOnce(path, body: null, cancel);
+        using var response = await Reach(path, body: null, cancel);
         return response.IsSuccessStatusCode ? await Text(response, cancel) : null;
     }
 
@@ -74,7 +74,7 @@ internal sealed class ModelServerConnection(ProviderEndpoint endpoint, TimeProvi
     {
         for (var attempt = 1; ; )
         {
-            var response = await SendOnce(path, body, cancel);
+            var response = await Reach(path, body, cancel);
             if (response.IsSuccessStatusCode)
                 return response;
             using (response)
@@ -94,24 +94,33 @@ internal sealed class ModelServerConnection(ProviderEndpoint endpoint, TimeProvi
         }
     }
 
-    private async Task<HttpResponseMessage> SendOnce(string path, JsonObject? body, CancellationToken cancel)
+    // Any status counts as an answer.
+    private async Task<HttpResponseMessage> Reach(string path, JsonObject? body, CancellationToken cancel)
     {
-        using var request = new HttpRequestMessage(body is null ? HttpMethod.Get : HttpMethod.Post, path + endpoint.Address.Query);
-        if (body is not null)
-            request.Content = new StringContent(body.ToJsonString(), Encoding.UTF8, "application/json");
-        try
+        for (var attempt = 1; ; attempt++)
         {
-            return await _http.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, cancel);
+            using var request = new HttpRequestMessage(body is null ? HttpMethod.Get : HttpMethod.Post, path + endpoint.Address.Query);
+            if (body is not null)
+                request.Content = new StringContent(body.ToJsonString(), Encoding.UTF8, "application/json");
+            try
+            {
+                return await _http.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, cancel);
+            }
+            catch (Exception e) when (e is HttpRequestException or OperationCanceledException && !cancel.IsCancellationRequested)
+            {
+                await Task.Delay(RetryPolicy.PauseAfter(e, attempt) ?? throw NoServer(e), clock, cancel);
+            }
         }
-        catch (Exception e) when (e is HttpRequestException or OperationCanceledException && !cancel.IsCancellationRequested)
-        {
-            var advice = endpoint.Address.IsLoopback ? "Start it, and try again." : "Check the address and your connection.";
-            throw new LanguageModelException(
-                ModelFailure.NoServer,
-                $"The server at {endpoint.Address.Authority} does not answer. {advice}",
-                e.GetBaseException().Message
-            );
-        }
+    }
+
+    private LanguageModelException NoServer(Exception cause)
+    {
+        var advice = endpoint.Address.IsLoopback ? "Start it, and try again." : "Check the address and your connection.";
+        return new(
+            ModelFailure.NoServer,
+            $"The server at {endpoint.Address.Authority} does not answer. {advice}",
+            cause.GetBaseException().Message
+        );
     }
 
     // A request can do without these two. The options mean nothing without the stream.

@@ -11,14 +11,23 @@ internal static class RetryPolicy
     /// <summary>The pause before the next attempt, or null if there is to be none. The first attempt has the number 1.</summary>
     public static TimeSpan? PauseAfter(HttpResponseMessage response, ServerError error, int attempt, DateTimeOffset now)
     {
-        var mayPass = (int)response.StatusCode is 408 or 409 or 429 or >= 500;
-        if (!mayPass || attempt == MostAttempts)
+        var mayPass = IsAdvised(response) ?? (int)response.StatusCode is 408 or 409 or 429 or >= 500;
+        if (!mayPass || UsualPause(attempt) is not { } usual)
             return null;
-        var pause = AskedFor(response, now) ?? error.RetryDelay ?? TimeSpan.FromSeconds(1 << attempt);
+        var pause = AskedFor(response, now) ?? error.RetryDelay ?? usual;
         if (pause > LongestPause)
             return null;
         return pause < TimeSpan.Zero ? TimeSpan.Zero : pause;
     }
+
+    /// <summary>The same where no answer came. A server that is not there at all will not be there in a moment.</summary>
+    public static TimeSpan? PauseAfter(Exception failure, int attempt) =>
+        failure is HttpRequestException { InnerException: IOException } ? UsualPause(attempt) : null;
+
+    private static TimeSpan? UsualPause(int attempt) => attempt < MostAttempts ? TimeSpan.FromSeconds(1 << attempt) : null;
+
+    private static bool? IsAdvised(HttpResponseMessage response) =>
+        response.Headers.TryGetValues("x-should-retry", out var values) && bool.TryParse(values.First(), out var should) ? should : null;
 
     private static TimeSpan? AskedFor(HttpResponseMessage response, DateTimeOffset now) =>
         response.Headers.TryGetValues("retry-after-ms", out var values)
