@@ -98,9 +98,8 @@ public static class WholeFile
         {
             try
             {
-                // A process that is still writing has it open.
-                using (new FileStream(left, FileMode.Open, FileAccess.ReadWrite, FileShare.None))
-                    File.Delete(left);
+                // A process that is still writing has it open. Windows deletes a file that is held only through its own handle.
+                File.OpenHandle(left, FileMode.Open, FileAccess.ReadWrite, FileShare.None, FileOptions.DeleteOnClose).Dispose();
             }
             catch (Exception e) when (e is IOException or UnauthorizedAccessException)
             {

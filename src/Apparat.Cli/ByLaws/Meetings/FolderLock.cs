@@ -10,6 +10,8 @@ internal static class FolderLock
 {
     public const string Name = ".apparat-meetings.lock";
 
+    private const int MostDenials = 100;
+
     private static readonly TimeSpan LongestWait = TimeSpan.FromSeconds(60);
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(15);
 
@@ -17,7 +19,7 @@ internal static class FolderLock
     /// <exception cref="UsageException">Another command keeps it too long.</exception>
     public static IDisposable? Take(string folder, CancellationToken cancel)
     {
-        var start = Stopwatch.GetTimestamp();
+        var (start, denials) = (Stopwatch.GetTimestamp(), 0);
         while (Stopwatch.GetElapsedTime(start) < LongestWait)
         {
             try
@@ -31,8 +33,9 @@ internal static class FolderLock
                     FileOptions.DeleteOnClose
                 );
             }
-            catch (Exception e) when (IsHeld(e))
+            catch (Exception e) when (IsHeld(e) || (MayBeClosing(e) && denials < MostDenials))
             {
+                denials = IsHeld(e) ? 0 : denials + 1;
                 cancel.WaitHandle.WaitOne(Pause);
                 cancel.ThrowIfCancellationRequested();
             }
@@ -45,6 +48,9 @@ internal static class FolderLock
             $"Another command is still saving a meeting in {folder}. Nothing was changed. Try again when it has ended."
         );
     }
+
+    // Windows denies access to a file that is being deleted (dotnet/runtime 61395). Only a folder that is write-protected goes on denying it.
+    private static bool MayBeClosing(Exception e) => e is UnauthorizedAccessException && OperatingSystem.IsWindows();
 
     // EWOULDBLOCK on Linux and on macOS, and a sharing violation on Windows.
     private static bool IsHeld(Exception e) => e is IOException { HResult: 11 or 35 or unchecked((int)0x80070020) };
