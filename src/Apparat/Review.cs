@@ -65,7 +65,9 @@ public static class Review
 
         bool IsWanted(Finding finding)
         {
-            var isHidden = charter.Accepted.ContainsKey(finding.Fingerprint) || charter.RulesOff.Contains(finding.Rule.Id);
+            var isHidden =
+                charter.Accepted.GetValueOrDefault(finding.Fingerprint) is { IsOfLaterRelease: false }
+                || charter.RulesOff.Contains(finding.Rule.Id);
             if (isHidden)
                 hidden.Add(finding.Fingerprint);
             return !isHidden;

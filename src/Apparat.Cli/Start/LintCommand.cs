@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.CommandLine;
 using System.Globalization;
 using Apparat.Cli.Importing;
@@ -146,11 +145,12 @@ internal sealed class LintCommand(Terminal terminal)
                     documents.RefuseAny(parse);
                 var wantsPage = parse.GetResult(html) is { Implicit: false };
                 var wantsMotions = parse.GetResult(motions) is { Implicit: false };
+                var accepted = parse.GetValue(baseline) is { } path ? new BaselineFile(terminal, path, today) : null;
                 var linter = new LintTargetRunner(terminal, settings, today, cancel)
                 {
                     Options = documents.Read(parse),
                     Changes = ScenarioFile.Changes(parse.GetValue(with) ?? []),
-                    Accepted = Accepting(parse.GetValue(baseline), today),
+                    Baseline = accepted?.Baseline,
                     Changed = changed,
                     HasModel = model.Options.Model(parse) is not null,
                     ReadByModel = byLaws => model.Read(byLaws, parse, cancel),
@@ -198,8 +198,15 @@ internal sealed class LintCommand(Terminal terminal)
                 // A file that could not be read would seem to have nothing to accept.
                 if (unread.Count == 0 && parse.GetValue(write) is { } file)
                     terminal.Say(
-                        $"Saved {charters.Sum(c => c.Result.Findings.Length)} findings in {terminal.Files.Write(file, Baseline.Write(charters), parse.GetValue(force))}. Now fill in the reason and the owner of each."
+                        $"Saved {charters.Sum(c => c.Result.Findings.Length)} findings in {terminal.Files.Write(file, Baseline.Write(charters, accepted?.Baseline), parse.GetValue(force))}. "
+                            + (
+                                accepted is null
+                                    ? "Now fill in the reason and the owner of each."
+                                    : "Check the reason and the owner of each new one."
+                            )
                     );
+                else
+                    accepted?.TellOfUpgrade(charters, threshold);
                 var holds = Asserted(parse.GetValue(asserts) ?? [], charters);
                 var found =
                     charters.SelectMany(c => c.Open).Any(f => f.Severity >= threshold)
@@ -331,19 +338,6 @@ internal sealed class LintCommand(Terminal terminal)
                 return Task.CompletedTask;
             }
         );
-    }
-
-    // What is accepted, by the title of the charter.
-    private Func<string, ImmutableDictionary<string, Accepted>> Accepting(string? file, DateOnly today)
-    {
-        if (file is null)
-            return _ => ImmutableDictionary<string, Accepted>.Empty;
-        var entries = Baseline.Read(file, File.ReadAllText(file));
-        foreach (var gone in entries.Entries.Where(e => e.Expires < today))
-            terminal.Say(
-                $"apparat: {file}: {gone.Owner} accepted {gone.Rule} until {gone.Expires:yyyy-MM-dd}. That date has passed, so it counts again."
-            );
-        return charter => entries.On(today, charter);
     }
 
     private bool Asserted(string[] texts, List<LintedCharter> charters)

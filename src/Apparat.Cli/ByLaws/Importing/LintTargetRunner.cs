@@ -17,8 +17,7 @@ internal sealed class LintTargetRunner(Terminal terminal, LintSettingsResolver s
 
     public required ImmutableArray<string> Changes { get; init; }
 
-    /// <summary>The accepted findings, by the title of the charter.</summary>
-    public required Func<string, ImmutableDictionary<string, Accepted>> Accepted { get; init; }
+    public Baseline? Baseline { get; init; }
 
     /// <summary>Null to check a set even if none of its files has changed.</summary>
     public GitChangedFiles? Changed { get; init; }
@@ -60,7 +59,7 @@ internal sealed class LintTargetRunner(Terminal terminal, LintSettingsResolver s
             charter = settings.Apply(
                 charter with
                 {
-                    Accepted = new AcceptedMatcher(charter).Match(Accepted(charter.Name)),
+                    Accepted = Baseline?.For(charter, today) ?? charter.Accepted,
                     DraftFile = draft,
                 },
                 rules

@@ -13,6 +13,10 @@ internal sealed class AcceptedMatcher(LintedCharter charter)
 
     private readonly string? _document = charter.Source is { Sheet: not null } source ? Hash(source.Sentences.Select(s => s.Text)) : null;
 
+    /// <summary>A hash of the document's letters and digits, however a release cuts them into sentences; null in a scenario.</summary>
+    public string? Text =>
+        _document is null ? null : Hash([string.Concat(charter.Source!.Sentences.SelectMany(s => s.Text).Where(char.IsLetterOrDigit))]);
+
     private Dictionary<string, string> Sentences => field ??= charter.Source!.Sentences.ToDictionary(s => s.Id, s => s.Text);
 
     /// <summary>The same for as long as its rule, its bodies and the document are; null in a scenario.</summary>

@@ -18,6 +18,16 @@ public sealed record Baseline(ImmutableArray<Accepted> Entries)
     /// <summary>Its schema.</summary>
     public const string Schema = "apparat/baseline/1";
 
+    private const string NoOwner = "nobody yet";
+
+    private static readonly Version ThisRelease = new(typeof(Baseline).Assembly.GetName().Version!.ToString(3));
+
+    /// <summary>The release that wrote it; null up to 0.7.0.</summary>
+    internal Version? Release { get; private init; }
+
+    /// <summary>By the hash of each document, the rules and bodies of all that this release found in it, accepted or not.</summary>
+    private ILookup<string, string[]> Documents { get; init; } = Array.Empty<string[]>().ToLookup(_ => "");
+
     /// <summary>Reads a baseline.</summary>
     /// <exception cref="BaselineException">It is no baseline, or an entry lacks its fingerprint, reason or owner.</exception>
     public static Baseline Read(string file, string text)
@@ -33,7 +43,13 @@ public sealed record Baseline(ImmutableArray<Accepted> Entries)
                 throw new BaselineException(
                     $"{file} is not a baseline file: expected {{\"schema\": \"{Schema}\", \"accepted\": [...]}}. Make one: apparat lint FILE --write-baseline {file}"
                 );
-            return new Baseline([.. accepted.Select((node, i) => Entry(file, i + 1, node))]);
+            return new Baseline([.. accepted.Select((node, i) => Entry(file, i + 1, node))])
+            {
+                Release = Version.TryParse(root["release"]?.ToString(), out var release) ? release : null,
+                Documents = (root["documents"] as JsonArray ?? [])
+                    .OfType<JsonObject>()
+                    .ToLookup(one => $"{one["text"]}", one => (one["findings"] as JsonArray ?? []).Select(found => $"{found}").ToArray()),
+            };
         }
         catch (JsonException e)
         {
@@ -42,32 +58,53 @@ public sealed record Baseline(ImmutableArray<Accepted> Entries)
     }
 
     /// <summary>A baseline of everything found, for its owners to fill in why and who: it is refused until they have.</summary>
-    public static string Write(IEnumerable<LintedCharter> charters) =>
-        new JsonObject
-        {
-            ["schema"] = Schema,
-            ["accepted"] = JsonFindings.Array(
-                (from c in charters let matcher = new AcceptedMatcher(c) from f in c.Result.Findings select (c, f, matcher)).DistinctBy(x =>
-                    (x.c.Name, x.f.Fingerprint)
+    public static string Write(IEnumerable<LintedCharter> charters) => Write([.. charters], before: null);
+
+    /// <summary>The same in place of another. If that names no release, what it lacks counts as new with this release, and needs no reason.</summary>
+    internal static string Write(IReadOnlyList<LintedCharter> charters, Baseline? before)
+    {
+        var matchers = charters.Select(charter => (Charter: charter, Matcher: new AcceptedMatcher(charter))).ToList();
+        var findings =
+            from one in matchers
+            let ever = before is { Release: null } ? one.Matcher.Match(before.On(DateOnly.MinValue, one.Charter.Name)) : null
+            from finding in one.Charter.Result.Findings
+            let upgraded = ever?.ContainsKey(finding.Fingerprint) == false ? SinceUpgrade(finding) : null
+            select (one.Charter.Name, finding, one.Matcher, By: one.Charter.Accepted.GetValueOrDefault(finding.Fingerprint) ?? upgraded);
+        return new JsonObject
+            {
+                ["schema"] = Schema,
+                ["release"] = $"{ThisRelease}",
+                ["accepted"] = JsonFindings.Array(
+                    findings.DistinctBy(one => (one.Name, one.finding.Fingerprint)),
+                    one => ToJson(one.Name, one.finding, one.Matcher, one.By)
                 ),
-                x =>
-                    (JsonNode)
-                        new JsonObject
-                        {
-                            ["fingerprint"] = x.f.Fingerprint,
-                            ["subject"] = x.matcher.SubjectOf(x.f),
-                            ["wording"] = x.matcher.WordingOf(x.f),
-                            ["charter"] = x.c.Name,
-                            ["rule"] = x.f.Rule.Id,
-                            ["finding"] = x.f.Message,
-                            ["reason"] = x.c.Accepted.GetValueOrDefault(x.f.Fingerprint)?.Reason ?? "",
-                            ["owner"] = x.c.Accepted.GetValueOrDefault(x.f.Fingerprint)?.Owner ?? "",
-                            ["expires"] = x
-                                .c.Accepted.GetValueOrDefault(x.f.Fingerprint)
-                                ?.Expires?.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture),
-                        }
-            ),
-        }.ToJsonString(JsonFindings.Written) + "\n";
+                ["documents"] = JsonFindings.Array(
+                    matchers.Where(one => one.Matcher.Text is not null),
+                    one =>
+                        (JsonNode)
+                            new JsonObject
+                            {
+                                ["charter"] = one.Charter.Name,
+                                ["text"] = one.Matcher.Text,
+                                ["findings"] = JsonFindings.Array(
+                                    one.Charter.Result.Findings.Select(KindOf).Distinct(),
+                                    kind => (JsonNode)kind
+                                ),
+                            }
+                ),
+            }.ToJsonString(JsonFindings.Written) + "\n";
+    }
+
+    /// <summary>What it accepts on a day, with what only a later release finds in a document that is unchanged.</summary>
+    internal ImmutableDictionary<string, Accepted> For(LintedCharter charter, DateOnly day)
+    {
+        var matcher = new AcceptedMatcher(charter);
+        var accepted = matcher.Match(On(day, charter.Name));
+        if (!(Release < ThisRelease) || Documents[matcher.Text ?? ""].FirstOrDefault() is not { } known)
+            return accepted;
+        var later = charter.Result.Findings.Where(one => !known.Contains(KindOf(one)) && !accepted.ContainsKey(one.Fingerprint));
+        return accepted.SetItems(later.Select(one => KeyValuePair.Create(one.Fingerprint, SinceUpgrade(one))));
+    }
 
     /// <summary>Entries in force on a day for the charter of a title: two charters may have the same clause and the same finding.</summary>
     public ImmutableDictionary<string, Accepted> On(DateOnly day, string charter) =>
@@ -75,6 +112,28 @@ public sealed record Baseline(ImmutableArray<Accepted> Entries)
             .Where(e => (e.Expires is null || e.Expires >= day) && (e.Charter.Length == 0 || e.Charter == charter))
             .DistinctBy(e => e.Fingerprint)
             .ToImmutableDictionary(e => e.Fingerprint);
+
+    private static string KindOf(Finding finding) => finding.FingerprintWith([]);
+
+    private static Accepted SinceUpgrade(Finding finding) =>
+        new(finding.Fingerprint, finding.Rule.Id, $"New with Apparat {ThisRelease}, and not yet reviewed.", NoOwner, null)
+        {
+            IsOfLaterRelease = true,
+        };
+
+    private static JsonNode ToJson(string charter, Finding finding, AcceptedMatcher matcher, Accepted? by) =>
+        new JsonObject
+        {
+            ["fingerprint"] = finding.Fingerprint,
+            ["subject"] = matcher.SubjectOf(finding),
+            ["wording"] = matcher.WordingOf(finding),
+            ["charter"] = charter,
+            ["rule"] = finding.Rule.Id,
+            ["finding"] = finding.Message,
+            ["reason"] = by?.Reason ?? "",
+            ["owner"] = by?.Owner ?? "",
+            ["expires"] = by?.Expires?.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture),
+        };
 
     private static Accepted Entry(string file, int number, JsonNode? node)
     {

@@ -148,4 +148,7 @@ public sealed record Accepted(string Fingerprint, string Rule, string Reason, st
 
     /// <summary>A hash of its rule, its bodies and the words of its clauses; empty for a scenario, and in baselines up to 0.7.0.</summary>
     internal string Wording { get; init; } = "";
+
+    /// <summary>Whether nobody has accepted it, and it fails no check only because the release of the baseline did not find it.</summary>
+    internal bool IsOfLaterRelease { get; init; }
 }
