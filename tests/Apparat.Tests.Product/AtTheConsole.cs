@@ -152,4 +152,8 @@ public abstract class AtTheConsole : IDisposable
 
         public override string ToString() => string.Concat(_all);
     }
+
+    /// <summary>What a command prints, in one line.</summary>
+    internal async Task<string> Say(params string[] line) =>
+        string.Join(' ', (await Run(line)).Out.Split([' ', '\n'], StringSplitOptions.RemoveEmptyEntries));
 }

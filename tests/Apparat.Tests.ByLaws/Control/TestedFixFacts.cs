@@ -126,7 +126,4 @@ public sealed class TestedFixFacts : AtTheConsole
         Write("league.answers.yaml", unread.WithReply(KiteClub.ReplyTo(unread.Request, rulebook), cancel: Cancel).Answers);
         return Write("league.md", Text);
     }
-
-    private async Task<string> Say(params string[] line) =>
-        string.Join(' ', (await Run(line)).Out.Split([' ', '\n'], StringSplitOptions.RemoveEmptyEntries));
 }

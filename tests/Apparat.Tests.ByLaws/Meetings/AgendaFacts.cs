@@ -399,7 +399,7 @@ public sealed class AgendaFacts : AtTheConsole
     [InlineData("deadlines --on 2027-04-20", "29 March 2027")]
     [InlineData("summarise", "apparat meeting")]
     [InlineData("meeting --present 30 --candidate Ada:17", "Put = before the votes")]
-    [InlineData("meeting --present 30 --add Amend-rules --vote 1=17-13", "As an ordinary motion it may have been carried")]
+    [InlineData("meeting --present 30 --add Adopt-new-rules --vote 1=17-13", "As an ordinary motion it may have been carried")]
     [InlineData("meeting --add Dig", "(clause 3). [not confirmed]")]
     [InlineData("meeting --record --on 2027-04-20", "[not confirmed]")]
     public async Task A_short_command_gets_its_answer(string line, string expected)

@@ -86,7 +86,11 @@ public sealed class DeclarationFacts
     [InlineData("Old Business", "", "1. Old Business\n\n")]
     [InlineData(Election, "Ada (12 votes), Bo (7 votes), Ada declared elected", "Bo 7. Ada Lee was elected.")]
     [InlineData(Election, "Bo", "Bo was elected.")]
-    [InlineData("Elect a Treasurer: Ada", "agreed to leave the post vacant", "Treasurer\nAgreed to leave the post vacant.")]
+    [InlineData(
+        "Elect a Treasurer: Ada",
+        "agreed to leave the post vacant",
+        "Treasurer\nThe only candidate was Ada. Agreed to leave the post vacant."
+    )]
     [InlineData("Elect a Chair", "Ada stood down, Bo elected", "Chair\nAda stood down. Bo was elected.")]
     [InlineData("Elect 2 trustees: Ada, Bo", "carried 18-1", "Ada and Bo were elected, with 18 for and 1 against.")]
     [InlineData(Motion, "motion tabled", "mower\nThe motion was tabled.")]
@@ -169,7 +173,7 @@ public sealed class DeclarationFacts
     [InlineData(
         Election,
         "8-8|6-6|postponed",
-        "First ballot. The votes were: Ada Lee 8 and Bo 8.\nSecond ballot. The votes were: Ada Lee 6 and Bo 6.\nThe election was postponed."
+        "First ballot. The votes were: Ada Lee 8 and Bo 8.\nSecond ballot. The votes were: Ada Lee 6 and Bo 6.\nThe candidates were Ada Lee and Bo. The election was postponed."
     )]
     [InlineData(Election, "8-8, then 7-5", "Bo 8.\nSecond ballot. The votes were: Ada Lee 7 and Bo 5. Ada Lee was elected.")]
     [InlineData("Elect a Chair: Al, Bo, Cy", "9 9 3|Bo 12, Al 9", "Cy 3.\nSecond ballot. The votes were: Bo 12 and Al 9. Bo was elected.")]
@@ -194,9 +198,13 @@ public sealed class DeclarationFacts
         Assert.Contains(expected, Unmarked(Hold(item, results)));
 
     [Theory]
-    [InlineData(Motion, "17-13", "[Not settled: the kind of motion. As a change of the rules it may have been lost.]")]
+    [InlineData(
+        "That the wording of the rules be tidied",
+        "17-13",
+        "[Not settled: the kind of motion. As a change of the rules it may have been lost.]"
+    )]
     [InlineData("That a working group review the by-laws and propose changes", "17-13", "was carried")]
-    [InlineData("Amend rule 2", "17-13", "[Not settled: the kind of motion. As an ordinary motion it may have been carried.]")]
+    [InlineData("Adopt a new rule on dogs", "17-13", "[Not settled: the kind of motion. As an ordinary motion it may have been carried.]")]
     public void A_guessed_kind_that_turns_the_result_marks_it_until_it_is_declared_or_answered(string item, string result, string expected)
     {
         Assert.Contains(expected, MinutesWriter.Write(Hold(item, result)).Text);

@@ -93,7 +93,7 @@ internal sealed class AgendaInterview(Terminal terminal, MeetingByLaws byLaws, K
     private void SaveNotice()
     {
         AskIfEmpty("day", "time", "place", "secretary");
-        byLaws.Settle(Meeting.Form, Meeting.RulesOfTheDay, writesDates: true);
+        byLaws.Settle(Meeting.Form, Meeting.RulesOfTheDay, datesFor: Meeting);
         Save(MeetingPaper.Notice, "-notice.docx");
     }
 
@@ -119,6 +119,8 @@ internal sealed class AgendaInterview(Terminal terminal, MeetingByLaws byLaws, K
             )
                 AnswerObjection(item, vote, stands);
         }
+        if (MarkTally.Of(kept.Clerk.RulesOf(Meeting), Meeting).Text is { } tally)
+            terminal.Say(tally);
         Save(MeetingPaper.Minutes, "-minutes.docx");
     }
 
@@ -226,8 +228,9 @@ internal sealed class AgendaInterview(Terminal terminal, MeetingByLaws byLaws, K
     {
         if (check.Vote.Recorded is not { } recorded)
             return [$"Not recorded. {check.Obstacle}"];
-        string?[] ofDeclared = [$"Recorded: {recorded.Result}", recorded.Objection is { } text ? $"Objection: {text}" : null, check.Remark];
-        return recorded.Proposed is null ? ofDeclared.OfType<string>() : [check.Count!.Text, .. check.Count.Notes];
+        string?[] ofDeclared = [$"Recorded: {recorded.Result}", recorded.Objection is { } text ? $"Objection: {text}" : null];
+        string?[] result = recorded.Proposed is null ? ofDeclared : [check.Count!.Text, .. check.Count.Notes];
+        return result.Append(check.Mark?.Text).OfType<string>();
     }
 
     private void AskIfEmpty(params string[] keys) => Ask([.. keys.Except(MeetingFields.Meeting.Of(Meeting).Keys)]);

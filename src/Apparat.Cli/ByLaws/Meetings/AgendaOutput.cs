@@ -1,3 +1,4 @@
+using System.Text.Json;
 using System.Text.Json.Nodes;
 using Apparat.Agendas;
 using Apparat.Cli.Importing;
@@ -15,21 +16,25 @@ internal sealed class AgendaOutput
     private readonly MeetingClerk _clerk;
     private readonly MeetingRecord _meeting;
     private readonly MeetingView _view;
+    private readonly DeadlineView[] _deadlines;
     private readonly string? _problem;
 
-    // For each vote of each item; null where its record says all.
+    // For each vote of each item; null where nothing is to be decided.
     private readonly VoteCheck?[][] _checks;
+    private readonly MarkTally _marks;
 
     public AgendaOutput(MeetingClerk clerk, MeetingRecord meeting)
     {
         (_clerk, _meeting, _problem) = (clerk, meeting, meeting.Form.Tally.FindContradiction());
-        _view = clerk.RulesOf(meeting).WorkOut(_problem is null ? meeting.Form : meeting.Form with { Tally = new() });
+        var (rules, form) = (clerk.RulesOf(meeting), _problem is null ? meeting.Form : meeting.Form with { Tally = new() });
+        (_view, _deadlines) = (rules.WorkOut(form), AgendaDeadlines.Only(rules, meeting).WorkOut(form).Deadlines);
         _checks =
         [
             .. meeting.Items.Select(item =>
-                item.Votes.Select((vote, at) => IsSettled(item, vote) ? null : clerk.Check(meeting, item, at + 1)).ToArray()
+                item.Votes.Select((vote, at) => item.NeedsNoResult && !vote.HasResult ? null : clerk.Check(meeting, item, at + 1)).ToArray()
             ),
         ];
+        _marks = MarkTally.Of(_checks.SelectMany(checks => checks, (_, check) => check?.Mark));
     }
 
     public IEnumerable<string> Agenda(bool withOptions)
@@ -45,6 +50,12 @@ internal sealed class AgendaOutput
             foreach (var line in Enumerable.Range(1, _meeting[number].Votes.Count).SelectMany(vote => Lines(number, vote, withOptions)))
                 yield return Indent + line;
         }
+        if (_marks.Text is not { } tally)
+            yield break;
+        yield return $"\n{tally}";
+        if (withOptions)
+            yield return $"To count one by another rule, add --change \"N=decision KIND\", with {Writing.List(_view.Decisions.Select(one => one.Rule.Id), "or")}. "
+                + "To correct a rule, add --confirm \"KIND=RULE\".";
     }
 
     public IEnumerable<string> NextSteps(string file, MeetingPaper[] saved)
@@ -86,26 +97,19 @@ internal sealed class AgendaOutput
                 ["text"] = one.Text,
             }
         );
+        json["checked"] = new JsonObject
+        {
+            [NameOf(MarkKind.Holds)] = _marks.Holds,
+            [NameOf(MarkKind.Fails)] = _marks.Fails,
+            [NameOf(MarkKind.NotChecked)] = _marks.NotChecked,
+        };
         json["head_count_question"] = HeadcountChange.Question(_meeting);
         json["changed_rules"] = rules.ChangedSince is [] ? null : string.Join('\n', rules.ChangedSince);
         json["minutes"] = MinutesWriter.Write(_meeting).Text;
         return json;
     }
 
-    private static bool IsSettled(AgendaItem item, ItemVote vote)
-    {
-        if (vote.Recorded is not { } recorded)
-            return item.NeedsNoResult && !vote.HasResult;
-        var mayGetRemark =
-            vote.IsDeclared
-            && (
-                vote.HasFigures
-                || (item.IsElection && recorded.Elected is [])
-                || vote.Words.Sense == DeclaredSense.Unknown
-                || vote.Declared?.Any(char.IsAsciiDigit) == true
-            );
-        return recorded is { IsProvisional: false, Marks: "", Objection: null } && !mayGetRemark;
-    }
+    private static string NameOf(MarkKind kind) => JsonNamingPolicy.SnakeCaseLower.ConvertName($"{kind}");
 
     // Until an election is recorded, what it needs says that.
     private static string PlacesOf(AgendaItem item) =>
@@ -121,24 +125,27 @@ internal sealed class AgendaOutput
             ["rule"] = item.Vote.Recorded?.Rule,
             ["marks"] = item.Vote.Recorded is null ? null : VoteWording.Join([.. item.Votes.Select(vote => vote.Recorded?.AllMarks)]),
             ["question"] = checks.Select(ObstacleOf).FirstOrDefault(why => why is not null),
-            ["votes"] = Terminal.List(item.Votes.Zip(checks).Where(one => one.First.HasResult), one => Json(one.First, one.Second)),
+            ["votes"] = Terminal.List(item.Votes.Zip(checks).Where(one => one.First.HasResult), one => Json(one.First, one.Second!)),
         };
 
-    private static JsonObject Json(ItemVote vote, VoteCheck? check) =>
+    private static JsonObject Json(ItemVote vote, VoteCheck check) =>
         new()
         {
             ["amendment"] = vote.IsAmendment ? vote.Amendment ?? "" : null,
             ["declared"] = vote.IsDeclared ? VoteWording.Declaration(vote) : null,
             ["result"] = vote.Recorded?.Result,
             ["objection"] = vote.Recorded?.Objection,
-            ["remark"] = check?.Remark,
+            ["remark"] = check.Remark,
+            ["mark"] = check.Mark is { } mark ? NameOf(mark.Kind) : null,
+            ["why_not_checked"] = check.Mark is { Reason: [_, ..] reason } ? reason : null,
+            ["counted_by"] = check.Mark?.Rule,
         };
 
     private static string? ObstacleOf(VoteCheck? check) => check is { Vote: { HasResult: true, Recorded: null } } ? check.Obstacle : null;
 
     private IEnumerable<string> Deadlines() =>
-        _view
-            .Deadlines.Where(one => one.Text.Length > 0)
+        _deadlines
+            .Where(one => one.Text.Length > 0)
             .Select(one => $"  {one.Rule.Title}: {one.Text}{VoteCheck.MarkOf(one.Rule)}")
             .Concat(_view.OnDays.Select(note => $"  {note}"));
 
@@ -146,13 +153,15 @@ internal sealed class AgendaOutput
     {
         var (item, check) = (_meeting[number], _checks[number - 1][at - 1]);
         var vote = item[at];
+        var mark = vote.Recorded is null ? null : check?.Mark;
         var address = item.Earlier.IsEmpty ? $"{number}" : $"{number}.{at}";
         var label = item.Earlier.IsEmpty ? "" : $"{address} {VoteWording.Label(item, at) ?? "Result"}:";
         string?[] lines =
         [
             VoteWording.Join(label, vote.Recorded?.Result ?? check?.Needs, vote.Recorded?.AllMarks),
+            mark?.Text,
             vote.Recorded?.Objection is { } objection ? $"{(vote.Stands ? "It stands in spite of this" : "Objection")}: {objection}" : null,
-            check?.Remark,
+            mark?.Rule,
             ObstacleOf(check) is { } why ? $"Not recorded. {why}" : null,
         ];
         var options =
@@ -167,16 +176,14 @@ internal sealed class AgendaOutput
             yield return $"Correct it with {Typed("…")}. If that is what the chair declared, add {Typed("stands")}.";
         if (vote.Recorded is { IsOutdated: true })
             yield return "To count it again by today's rules, add --recount. To keep its result, add what the chair declared.";
-        if (vote is { IsDeclared: false, Recorded.Marks: "" } || vote.Stands)
+        if (check.Mark is not { Kind: MarkKind.NotChecked } mark)
             yield break;
-        foreach (var rival in check.RivalDecisions)
-            yield return vote.IsDeclared && !isObjectedTo
-                ? $"{VoteCheck.AsKind(rival)} it takes {rival.Words}. If it is one, add {Typed($"decision {rival.Id}")}."
-                : $"Add {Typed($"decision {check.Decision}")} or {Typed($"decision {rival.Id}")}{(vote.IsDeclared ? " to say which kind it is" : ", or what the chair declared")}.";
-        if (check.Count is null && !check.LacksPlaces)
+        if (check.RivalDecisions is [_, ..] rivals)
+            yield return $"Add {Writing.List(rivals.Select(rule => rule.Id).Prepend(check.Decision).Select(id => Typed($"decision {id}")), "or")}.";
+        if (check.View.Count is null && !check.LacksPlaces)
             yield break;
-        foreach (var open in check.Count?.Exceptions.Where(one => one.Applies is null) ?? [])
-            yield return $"{(check.Count!.Verdict == CountVerdict.Open && !vote.IsDeclared ? "" : $"{open.Question} ")}Add {Typed($"{open.Id}=yes")} or {Typed($"{open.Id}=no")}.";
+        foreach (var open in check.View.Count?.Exceptions.Where(one => one.Applies is null) ?? [])
+            yield return $"{(mark.Reason.Contains(open.Question, StringComparison.Ordinal) ? "" : $"{open.Question} ")}Add {Typed($"{open.Id}=yes")} or {Typed($"{open.Id}=no")}.";
         if (check.LacksPlaces)
             yield return $"Add {Typed("places N")}.";
         else if (!check.IsCountedElsewhere && MeetingOutput.HowToSettle(check.View) is { } settle)
@@ -195,10 +202,10 @@ internal sealed class AgendaOutput
     {
         if (_view.Change is { } change)
             return ["", change.Notice, .. change.InBrief(), $"If the saved rules still hold, add --confirm {DocumentChange.Id}."];
-        var ofNotice = _view.Deadlines.Where(one => one.SafeDay is not null).Select(one => one.Rule).Append(_view.Quorum);
+        var ofNotice = _deadlines.Where(one => one.SafeDay is not null).Select(one => one.Rule).Append(_view.Quorum);
         var ofVotes = _checks
             .SelectMany(checks => checks)
-            .SelectMany(check => check is { Vote: { HasResult: true, IsWithoutVote: false } } ? check.Unconfirmed : []);
+            .SelectMany(check => check?.Mark is { Kind: MarkKind.NotChecked } ? check.Unconfirmed : []);
         var inUse = _meeting is { Attendance.IsKnown: false, Day: not null } ? ofNotice : ofVotes;
         var rules = inUse.Where(rule => !rule.IsConfirmed).DistinctBy(rule => rule.Id).ToList();
         var confirmations = rules.Select(rule => rule.Readings is [] ? $"--confirm \"{rule.Id}=RULE\"" : $"--confirm {rule.Id}");

@@ -39,19 +39,25 @@ internal sealed class MeetingByLaws(Terminal terminal, string[] files, MeetingKi
     }
 
     /// <summary>Asks about the rules and exceptions that a form uses, if somebody is there. Gives the form with their answers.</summary>
-    public MeetingForm Settle(MeetingForm form, RulesOfTheDay kept, bool writesDates = false)
+    /// <param name="form">What is worked out.</param>
+    /// <param name="kept">The rules of its day.</param>
+    /// <param name="datesFor">The meeting whose notice or calendar is written, if any.</param>
+    public MeetingForm Settle(MeetingForm form, RulesOfTheDay kept, MeetingRecord? datesFor = null)
     {
-        ConfirmRules(form, kept, writesDates);
+        ConfirmRules(form, kept, datesFor);
         return Keyboard.CanAsk ? AskForExceptions(form, kept.Over(Rules)) : form;
     }
 
     /// <summary>The same without the exceptions, whose answers belong to one vote.</summary>
-    public void ConfirmRules(MeetingForm form, RulesOfTheDay kept, bool writesDates = false)
+    public void ConfirmRules(MeetingForm form, RulesOfTheDay kept, MeetingRecord? datesFor = null)
     {
         if (Keyboard.CanAsk && (Rules.Change is not null || OpenIn(Rules).Questions.Any()))
             Document = Interview.Run(Document, byLaws => OpenIn(Prepare(byLaws)));
 
-        OpenQuestions OpenIn(PreparedMeeting today) => new([.. RulesInUse.Ask(kept.Over(today), form, writesDates, Interview.Skipped)]);
+        OpenQuestions OpenIn(PreparedMeeting today) =>
+            new([
+                .. RulesInUse.Ask(AgendaDeadlines.Only(kept.Over(today), datesFor ?? new()), form, datesFor is not null, Interview.Skipped),
+            ]);
     }
 
     public void Save()

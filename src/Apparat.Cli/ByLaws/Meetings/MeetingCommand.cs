@@ -198,7 +198,7 @@ internal sealed class MeetingCommand(Terminal terminal)
     private void AskAndRecord(ParseResult parse, MeetingByLaws byLaws, KeptMeeting kept)
     {
         if (papers.WriteDates(parse))
-            byLaws.Settle(kept.Record.Form, kept.Record.RulesOfTheDay, writesDates: true);
+            byLaws.Settle(kept.Record.Form, kept.Record.RulesOfTheDay, datesFor: kept.Record);
         AgendaInterview.RecordAll(byLaws, kept);
     }
 
@@ -221,7 +221,7 @@ internal sealed class MeetingCommand(Terminal terminal)
             byLaws.Save();
             return ExitCode.BadInput;
         }
-        form = byLaws.Settle(form, RulesOfTheDay.None, papers.WriteDates(parse));
+        form = byLaws.Settle(form, RulesOfTheDay.None, papers.WriteDates(parse) ? record : null);
         form = byLaws.Rules.WithSavedSize(form);
         var meeting = byLaws.Rules.WorkOut(form);
         if (parse.GetValue(json))
@@ -243,7 +243,7 @@ internal sealed class MeetingCommand(Terminal terminal)
         var decisions = Array.ConvertAll(prepared.WorkOut(new(form.Kind, new(), [])).Decisions, decision => decision.Rule);
         if (keyboard.CanAsk)
             return keyboard.Choose(Question, decisions, rule => rule.Title)?.Id;
-        terminal.SayAll([Question, .. decisions.Select(rule => Terminal.Clean($"  --decision {rule.Id, -10} {rule.Title}"))]);
+        terminal.SayAll([Question, .. decisions.Select(rule => $"  --decision {rule.Id, -10} {rule.Title}")]);
         return null;
     }
 }

@@ -227,7 +227,7 @@ internal sealed class MeetingOptions
         // Only a question ends with the code for questions.
         catch (TableException refusal) when (refusal.Answers is [])
         {
-            throw new UsageException(Terminal.Clean(refusal.Message));
+            throw new UsageException(refusal.Message);
         }
     }
 }

@@ -227,7 +227,7 @@ internal sealed class MeetingOutput(Terminal terminal)
     private void Quote(IEnumerable<Excerpt> clauses)
     {
         foreach (var clause in clauses)
-            Writing.Wrap(_text, Terminal.Clean($"{clause.Place}: “{clause.Quote}”"), terminal.Fit(Width), "    > ", "    > ");
+            Writing.Wrap(_text, $"{clause.Place}: “{clause.Quote}”", terminal.Fit(Width), "    > ", "    > ");
     }
 
     private void Result(CountView? count)
@@ -244,6 +244,6 @@ internal sealed class MeetingOutput(Terminal terminal)
     private void Line(string words, int indent)
     {
         if (words.Length > 0)
-            Writing.Wrap(_text, Terminal.Clean(words.ReplaceLineEndings(" ")), terminal.Fit(Width), new(' ', indent), new(' ', indent));
+            Writing.Wrap(_text, words.ReplaceLineEndings(" "), terminal.Fit(Width), new(' ', indent), new(' ', indent));
     }
 }

@@ -36,11 +36,10 @@ internal sealed class VoteInterview(MeetingByLaws byLaws, KeptMeeting kept, int 
 
     private void Set(Dictionary<string, string> fields) => kept.Apply(new MeetingEdit(MeetingAction.Change, number, fields, Vote: vote));
 
-    // A declared result does not depend on its kind, so that is asked only where Apparat objects.
     private void AskForKind()
     {
         var check = Check;
-        if (check.RivalDecisions is [] || (check.Vote.IsDeclared && check.Objection is null))
+        if (check.RivalDecisions is [])
             return;
         const string Question = "Which kind of motion is it? That decides what it needed.";
         if (Keyboard.Choose(Question, [check.View.Chosen!.Rule, .. check.RivalDecisions], rule => rule.Title) is { } chosen)
@@ -50,8 +49,6 @@ internal sealed class VoteInterview(MeetingByLaws byLaws, KeptMeeting kept, int 
     private void AskForRules()
     {
         var check = Check;
-        if (check.Vote.IsDeclared && !check.Vote.HasAllFigures && check.Objection is null)
-            return;
         var answers = byLaws.Settle(check.Form, kept.Record.RulesOfTheDay).Exceptions ?? [];
         if (answers.Length > check.Vote.Exceptions.Length)
             Set(MeetingFields.Counted.Of(new() { Exceptions = answers }));

@@ -36,6 +36,8 @@ internal sealed record AgendaItem
     /// <summary>Whether its last vote fills one place, as far as its words and fields tell.</summary>
     public bool IsForOnePlace => Vote.Places is { } places ? places == 1 : !ItemReader.IsPlural(Title);
 
+    public MotionSubject Subject => new(Title, Wording);
+
     public string Heading => IsElection ? $"Election of {Title}" : Title;
 
     public bool IsFinished => Vote.Recorded is not null || NeedsNoResult;

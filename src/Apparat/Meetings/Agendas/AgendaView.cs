@@ -11,6 +11,7 @@ namespace Apparat.Agendas;
 /// <param name="Items">The agenda.</param>
 /// <param name="Minutes">With every result that is complete.</param>
 /// <param name="Gaps">What those lack.</param>
+/// <param name="Checked">How many decisions hold, fail or are not checked.</param>
 /// <param name="Objections">Those that are open.</param>
 /// <param name="Unconfirmed">The rules that could turn one of their results.</param>
 /// <param name="ChangedRules">See <see cref="PreparedMeeting.ChangedSince"/>.</param>
@@ -24,6 +25,7 @@ internal sealed record AgendaView(
     AgendaItemView[] Items,
     PaperLine[] Minutes,
     string? Gaps,
+    string? Checked,
     ObjectionView[] Objections,
     RuleView[] Unconfirmed,
     string[] ChangedRules,
@@ -41,11 +43,12 @@ internal sealed record AgendaView(
             clerk.Write(meeting),
             MeetingFile.StemOf(meeting),
             MeetingFields.Meeting.Of(meeting),
-            rules.WorkOut(problem is null ? meeting.Form : meeting.Form with { Tally = new() }),
+            AgendaDeadlines.Only(rules, meeting).WorkOut(problem is null ? meeting.Form : meeting.Form with { Tally = new() }),
             problem is null ? null : $"These numbers do not fit: {problem}.",
             items,
             [.. MinutesWriter.Write(complete).Lines],
             MinutesWriter.Gaps(complete),
+            MarkTally.Of(items.SelectMany(item => item.Votes, (_, vote) => vote.Mark)).Text,
             [.. complete.OpenObjections.Select(one => new ObjectionView(one.Item, one.Vote, one.Text))],
             [.. items.SelectMany(item => item.Votes).SelectMany(vote => vote.Unconfirmed).DistinctBy(rule => rule.Id)],
             rules.ChangedSince,
@@ -75,7 +78,8 @@ internal sealed record ItemVoteView(
     string Marks,
     bool IsOutdated,
     string? Objection,
-    string? Remark,
+    CheckMark? Mark,
+    string? OwnRoom,
     string Decision,
     string Needs,
     CountView? Count,
@@ -102,7 +106,8 @@ internal sealed record ItemVoteView(
             vote.Recorded?.AllMarks ?? "",
             vote.Recorded is { IsOutdated: true },
             vote.Recorded is { } recorded ? recorded.Objection : check.Objection,
-            check.Remark ?? (hasOwnRoom ? $"Present for this vote: {room}." : null),
+            check.Mark,
+            hasOwnRoom ? $"Present for this vote: {room}." : null,
             check.Decision,
             check.Needs,
             check.Count,

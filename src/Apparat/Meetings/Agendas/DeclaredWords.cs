@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using Apparat.English;
 
 namespace Apparat.Agendas;
 
@@ -100,7 +101,7 @@ internal sealed class DeclaredWords
     public DeclaredSense Sense { get; }
 
     /// <summary>Whether it elects those who stand and says nothing else of them, as "unopposed" and "re-elected for a year" do.</summary>
-    public bool ElectsAll => Sense == DeclaredSense.Carried && (Elects || _words.Except(BesideElecting).All(IsOfElecting));
+    public bool ElectsAll => Sense == DeclaredSense.Carried && (Elects || WithoutNumberOfAll.Except(BesideElecting).All(IsOfElecting));
 
     /// <summary>Whether it says that nobody voted the other way.</summary>
     public bool IsUnanimous => Says(SignsOfUnanimity) && !_words.Intersect(["not", "almost", "nearly", "near"]).Any();
@@ -134,6 +135,9 @@ internal sealed class DeclaredWords
 
     /// <summary>Whether it only says how, as "by acclamation" does.</summary>
     public bool IsManner => _words is ["by" or "on" or "without" or "unopposed" or "unanimously" or "en" or "nem", ..];
+
+    // "All three were elected."
+    private string[] WithoutNumberOfAll => _words is ["all", var next, .. var rest] && NumberWords.Value(next) is not null ? rest : _words;
 
     public static DeclaredWords Of(string text, bool namesWinners = false) => new(text, namesWinners);
 

@@ -6,19 +6,13 @@ namespace Apparat.Agendas;
 /// <summary>Reads a line of an agenda: "That the accounts be approved", or "Elect 2 trustees: Ada, Bo, Cy".</summary>
 internal static class ItemReader
 {
-    private const string Rules =
-        @"\b(rules?|bye?[- ]?laws?|constitution\w*|articles?|clauses?|sections?(?= ([0-9]|[ivx]+\b|[a-z]\b))|statutes?|charter)\b";
-    private const string Changing =
-        @"\b(amend|chang|alter|replac|repeal|delet|insert|add(ed|ing)?\b|strik|struck|revis|adopt|remov|updat|substitut|read\b|new\b)";
-    private const string SetByRules = @"\b(quorum|terms? of office|term limits?|notice period|period of notice)\b";
-    private const string Reviewing =
-        @"^(?!.*\b(review|consider|study|examine|draft|propose)\b[^:]*\b(and|to|possible) (propose|recommend|report|suggest|changes))";
+    public const string Offices = @"\b(office|board|committee|council|director|trustee|chair|president|secretary|treasurer)";
+
     private const string Proposing = @"\b(approv|adopt|accept|receiv|resol|amend|ratif|(vote|motion)\b)|: that\b";
     private const string Report =
         @"^((.* )?(reports?|updates?|remarks|address|presentations?|discussions?)|(reports?|updates?|presentation|discussion) (of|from|on|about) .*"
         + @"|welcome.*|thanks.*|apologies.*|recognitions?|questions|open floor|((any )?other|old|new|general|unfinished) business"
         + @"|a\.?o\.?b\.?|matters arising.*|correspondence|announcements|call to order|(date of (the )?)?next meeting)[.?]?$";
-    private const string Offices = @"\b(office|board|committee|council|director|trustee|chair|president|secretary|treasurer)";
 
     private static readonly string[] Numbers =
     [
@@ -34,17 +28,6 @@ internal static class ItemReader
         "ten",
         "eleven",
         "twelve",
-    ];
-
-    // A motion is of the first kind for which it has all the signs.
-    private static readonly (string Decision, string[] Signs)[] Kinds =
-    [
-        (RuleIds.Amend, [@"^((constitutional|bye?[- ]?laws?) )?amendment( (no\.? ?|#|\()?([0-9]+|[ivx]+|[a-z])\)?)?:"]),
-        (RuleIds.Amend, [Rules, Changing, Reviewing]),
-        (RuleIds.Amend, [SetByRules, @"\b(reduc|rais|lower|increas|chang|extend|shorten|abolish|set\b)"]),
-        (RuleIds.Dissolve, [@"\b(dissol|w(i|ou)nd(ing)?[- ]up)", @"^(?!.*(committee|working group))"]),
-        (RuleIds.Expel, [@"\b(expel|expuls)"]),
-        (RuleIds.Remove, [@"\b(remov|dismiss|recall|impeach|no confidence)", Offices]),
     ];
 
     public static AgendaItem Read(string line)
@@ -74,21 +57,14 @@ internal static class ItemReader
     /// <summary>The decision that the words of an item point to. It is shown with the item, where a person can choose another.</summary>
     public static string DecisionOf(AgendaItem item, ResolvedMeetingRules rules)
     {
-        // "Remove the Treasurer under rule 6" changes no rule.
-        var words = Regex.Replace(
-            $"{item.Title} {item.Wording}",
-            $@"\b(under|pursuant to|accordance with|per|required by) (the )?{Rules}",
-            "",
-            RegexOptions.IgnoreCase | RegexOptions.ExplicitCapture,
-            Regex.InfiniteMatchTimeout
-        );
-        var id = item.IsElection ? RuleIds.Elect : KindOf(words);
-        var isOfChair = Match(words, @"(?<!vice[- ])\b(chair|president)").Success && rules.Find($"{id}-chair") is { HasFigure: true };
-        return isOfChair ? $"{id}-chair" : id ?? RuleIds.Ordinary;
+        var subject = item.Subject;
+        var id = item.IsElection ? RuleIds.Elect : subject.Decision;
+        return subject.IsOfChair && rules.Find($"{id}-chair") is { HasFigure: true } ? $"{id}-chair" : id ?? RuleIds.Ordinary;
     }
 
     /// <summary>Whether the words of an item put something to a vote, as "That the accounts be approved" and "Adopt the budget" do.</summary>
-    public static bool ReadsAsMotion(string words) => BeginsAsMotion(words) || Match(words, Proposing).Success || KindOf(words) is not null;
+    public static bool ReadsAsMotion(string words) =>
+        BeginsAsMotion(words) || Match(words, Proposing).Success || new MotionSubject(words).Decision is not null;
 
     public static bool BeginsAsMotion(string words) => Match(words, @"^(that|motion)\b").Success;
 
@@ -115,8 +91,6 @@ internal static class ItemReader
             RegexOptions.IgnoreCase | RegexOptions.ExplicitCapture | RegexOptions.Singleline,
             Regex.InfiniteMatchTimeout
         );
-
-    private static string? KindOf(string words) => Array.Find(Kinds, kind => kind.Signs.All(sign => Match(words, sign).Success)).Decision;
 
     // What stands in brackets, or after a colon, a comma or a dash, only says who reports or on what.
     private static bool IsReport(string words) =>

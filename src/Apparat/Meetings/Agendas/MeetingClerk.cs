@@ -94,12 +94,14 @@ internal sealed class MeetingClerk(Func<MeetingRecord, PreparedMeeting> rulesTod
             { IsFinished: true }
                 when meeting.Votes.Any(vote => vote.Recorded is { AllMarks: not "" } || (vote.Recorded is null && vote.HasResult)) =>
                 "the minutes have open questions",
-            { IsFinished: true } => "the minutes are ready",
+            { IsFinished: true } => MarkTally.Of(rules, meeting).NotChecked is > 0 and var open
+                ? $"{Writing.Count(open, "decision")} not checked"
+                : "the minutes are ready",
             _ when meeting.Votes.Any(vote => vote.Recorded is not null) => Invariant(
                 $"{meeting.Items.Count(item => item.IsFinished)} of {meeting.Items.Count} items recorded"
             ),
-            { NoticeSent: null, Attendance.IsKnown: false } when NoticeDeadline.Of(meeting, view, rules.Rules)?.SafeDay is { } last =>
-                $"send notice by {Said(last)}",
+            { NoticeSent: null, Attendance.IsKnown: false }
+                when AgendaDeadlines.OfNotice(meeting, view, rules.Rules)?.SafeDay is { } last => $"send notice by {Said(last)}",
             _ => $"{Writing.Count(meeting.Items.Count, "item")} on the agenda",
         };
         return $"{(meeting.Day is { } day ? Said(day) : view.Name)}: {state}";

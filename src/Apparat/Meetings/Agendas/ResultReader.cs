@@ -15,8 +15,8 @@ internal sealed class ResultReader
           Or figures:  25-2-3 (for, against, abstaining) | 14-14, casting vote for
                        Ada 16, Bo 14, none of these 1 | Ada 15, Bo 15, Ada by lot
           More votes:  amendment to leave out the bar: 5-12, then 15-2 | 8-8, then 7-5
-          After a comma: moved by Ada | seconded by Bo | present 31 | postal 4 (in the totals) | decision amend | places 2
-                       ballots 30 | blank 1 | candidates Ada and Bo | counted by ranked ballot
+          After a comma: moved by Ada | seconded by Bo | present 31 (with any guests) | postal 4 (in the totals)
+                       decision amend | places 2 | ballots 30 | blank 1 | candidates Ada and Bo | counted by ranked ballot
           At the end:  note: any text | result: any text, which is kept word for word
         """;
 

@@ -8,7 +8,7 @@ namespace Apparat.Agendas;
 /// <summary>One vote, counted by the rules of its meeting. With figures alone it proposes a result, and otherwise it may object.</summary>
 internal sealed class VoteCheck
 {
-    private const string HowManyPlaces = "How many places were to be filled?";
+    public const string HowManyPlaces = "How many places were to be filled?";
 
     private readonly PreparedMeeting _rules;
     private readonly AgendaItem _item;
@@ -51,7 +51,7 @@ internal sealed class VoteCheck
     /// <summary>Why its numbers cannot be counted; null if they can.</summary>
     public string? Mistake { get; }
 
-    public RuleRow Majority => _rules.Rules.FindDecision(View.Chosen!.Rule.Id)!.Majority;
+    public RuleRow Majority => Rules.Majority;
 
     public bool IsElection => _item.IsElection && !Vote.IsAmendment;
 
@@ -69,11 +69,7 @@ internal sealed class VoteCheck
     public bool LacksPlaces =>
         IsElection
         && Vote is { Places: null, Elected: [], HasAllTotals: true, People.Length: > 1 }
-        && (
-            ItemReader.IsPlural(_item.Title)
-            || _item.Earlier.Exists(one => one.Places > 1)
-            || Vote.Candidates.Sum(one => one.Votes) > Voters
-        );
+        && (ItemReader.IsPlural(_item.Title) || _item.Earlier.Exists(one => one.Places > 1) || HasMoreVotesThanVoters);
 
     /// <summary>Whom or what a casting vote or a lot could choose; empty unless the vote is tied.</summary>
     public string[] Level =>
@@ -111,7 +107,7 @@ internal sealed class VoteCheck
         View.Count switch
         {
             _ when Vote.IsDeclared => null,
-            _ when LacksPlaces => Mistake is null ? HowManyPlaces : $"{HowManyPlaces} There are more votes than voters.",
+            _ when LacksPlaces => HasMoreVotesThanVoters ? $"{HowManyPlaces} There are more votes than voters." : HowManyPlaces,
             null => Mistake ?? "Enter the result first.",
             _ when _isEarlierBallot => null,
             _ when !IsRoomKnown => "Give the number present.",
@@ -121,24 +117,27 @@ internal sealed class VoteCheck
             _ => null,
         };
 
-    /// <summary>What a declaration leaves unchecked or unsaid, if anything.</summary>
+    /// <summary>Null if nothing was decided.</summary>
+    public CheckMark? Mark => field ??= new VoteMarker(this, _item).Mark;
+
+    /// <summary>Why a declaration cannot be compared with its figures, if so.</summary>
     public string? Remark =>
-        Vote is { Declared: { } words, Words.Sense: DeclaredSense.Unknown } && _item.Kind != ItemKind.Report
-            ? $"Apparat does not know what “{words}” means, and has not checked it. {Count?.Text}".TrimEnd()
-        : Vote.IsDeclared && Count is { Verdict: CountVerdict.Open } open && Objection is null && !IsCountedElsewhere
-            ? $"Not checked. {open.Text}"
-        : IsElection && Vote is { Words.Sense: DeclaredSense.Carried, Winners: [], HasAllTotals: false }
-            ? "This does not say who was elected."
-        : Vote.Declared is { } text && !Vote.AreFiguresInWords && ResultReader.LooksLikeFigures(text)
-            ? "Apparat has not read the numbers in these words as votes. To have them checked, give them apart, as in “lost, 5 for, 12 against”."
-        : null;
+        new VoteMarker(this, _item).OnWords
+        ?? (Vote.IsDeclared && Count?.Verdict == CountVerdict.Open && Mark?.Kind == MarkKind.NotChecked ? Mark.Text : null);
+
+    /// <summary>What it needs besides the votes, and nobody can count.</summary>
+    public IEnumerable<RowCondition> Untested => Rules.Untested.Where(condition => condition.Kind != ConditionKind.PossibleConsent);
+
+    public bool NeedsCertainPeople => Rules.Quorum.NeedsCertainPeople;
+
+    public bool IsRoomKnown => Headcount.Of(_room).IsKnown;
 
     public string? Objection => Vote.IsDeclared && !Vote.IsWithoutVote ? new Objector(this, _item).Objection : null;
 
-    /// <summary>The other kinds of motion that would turn the count, if its kind was guessed from its words.</summary>
+    /// <summary>The other kinds of motion that would turn the count, if its kind was guessed and its words leave them possible.</summary>
     public RuleView[] RivalDecisions =>
         field ??=
-            Vote is { Decision: null, IsAmendment: false } && !_item.IsElection && !_isEarlierBallot && Count is not null && MayKindMatter
+            Vote is { Decision: null, IsAmendment: false } && !_item.IsElection && !_isEarlierBallot && View.Count is not null
                 ? [.. View.Decisions.Select(other => other.Rule).Where(IsRival)]
                 : [];
 
@@ -154,10 +153,9 @@ internal sealed class VoteCheck
             || ItemReader.IsRanked(Vote.CountedBy)
         );
 
-    // A declared result stands whatever its kind. So that is asked only where Apparat objects, or a third of the votes were against.
-    private bool MayKindMatter => !Vote.IsDeclared || 2 * Vote.Against >= Vote.For || Objection is not null;
+    private ResolvedDecision Rules => _rules.Rules.FindDecision(View.Chosen!.Rule.Id)!;
 
-    private bool IsRoomKnown => Headcount.Of(_room).IsKnown;
+    private bool HasMoreVotesThanVoters => Vote.Candidates.Sum(one => one.Votes) > Voters;
 
     // The most votes that one side can have.
     private decimal? Voters => IsRoomKnown ? _room.WithPostal(Vote.Postal ?? 0).Range(MeetingNumber.Present, heads: false).Most : null;
@@ -303,17 +301,15 @@ internal sealed class VoteCheck
 
     private bool IsRival(RuleView rule)
     {
-        var isLikely =
-            Decision == RuleIds.Ordinary
-                ? rule.Id == RuleIds.Amend || !RuleIds.KnownDecisions.Any(known => rule.Id.StartsWith(known, StringComparison.Ordinal))
-                : rule.Id == RuleIds.Ordinary;
-        if (!isLikely || rule.Id == Decision || rule.Readings is [])
+        var isOneOrdinary = (Decision == RuleIds.Ordinary) != (rule.Id == RuleIds.Ordinary);
+        if (!isOneOrdinary || !_item.Subject.MayFallUnder(rule))
             return false;
-        var other = _rules.Count(Form with { Decision = rule.Id });
-        // One reading of the other rule that sinks it is enough.
-        var maySink = other.Verdict is CountVerdict.Lost or CountVerdict.NoQuorum || other.Ambiguous?.Id == rule.Id;
-        return Count!.Verdict == CountVerdict.Carried
-            ? maySink
-            : Count.Verdict is CountVerdict.Lost or CountVerdict.NoQuorum && other.Verdict == CountVerdict.Carried;
+        var other = _rules.Count(Form with { Decision = rule.Id }).Verdict;
+        return View.Count!.Verdict switch
+        {
+            CountVerdict.Carried => other != CountVerdict.Carried,
+            CountVerdict.Lost or CountVerdict.NoQuorum => other == CountVerdict.Carried,
+            _ => false,
+        };
     }
 }

@@ -13,7 +13,7 @@ internal static class MeetingNoticeWriter
     {
         var meeting = rules.WorkOut(form);
         var (day, name) = (form.Day!.Value, record.Title ?? meeting.Name.ToLowerInvariant());
-        var notice = NoticeDeadline.Of(record, meeting, rules.Rules);
+        var notice = AgendaDeadlines.OfNotice(record, meeting, rules.Rules);
         var due = Array.FindAll(
             meeting.Deadlines,
             deadline => deadline.SafeDay is not null && ForMembers.Contains(deadline.Rule.Id.Split('-')[0])

@@ -28,7 +28,9 @@ internal sealed class MeetingPaperWriter(PreparedMeeting rules, MeetingRecord me
                 ChairSheet.Write(rules.WorkOut(form), form, [.. meeting.Items.Select(item => item.Heading)])
             ),
             _ when form.Day is null => throw new ByLawException($"The {paper.ToString().ToLowerInvariant()} needs the day of the meeting."),
-            MeetingPaper.Calendar => Encoding.UTF8.GetBytes(CalendarFile.Write(rules.WorkOut(form), form, utcNow)),
-            _ => MeetingNoticeWriter.Write(rules, form, meeting).For(file),
+            MeetingPaper.Calendar => Encoding.UTF8.GetBytes(
+                CalendarFile.Write(AgendaDeadlines.Only(rules, meeting).WorkOut(form), form, utcNow)
+            ),
+            _ => MeetingNoticeWriter.Write(AgendaDeadlines.Only(rules, meeting), form, meeting).For(file),
         };
 }

@@ -28,10 +28,11 @@ internal sealed class VoteWording(AgendaItem item, ItemVote vote)
 
     private bool HasTotals => Array.Exists(vote.Candidates, one => one.Votes is not null);
 
-    private string OnLosers =>
-        !HasTotals && vote.Winners is not [] && vote.People.Except(vote.Winners).Any()
-            ? $"The candidates were {Writing.List(vote.People)}."
-            : "";
+    // Totals and winners give the names already.
+    private string OnCandidates =>
+        HasTotals || !vote.People.Except(vote.Winners).Any() ? ""
+        : vote.People is [var only] ? $"The only candidate was {only}."
+        : $"The candidates were {Writing.List(vote.People)}.";
 
     private string TheVotes =>
         HasTotals ? _figures.OnCandidates
@@ -125,7 +126,7 @@ internal sealed class VoteWording(AgendaItem item, ItemVote vote)
         var isDecided = !IsElection && _words.Sense is DeclaredSense.Carried or DeclaredSense.Lost or DeclaredSense.Tied;
         var said = DeclaredSentence.Of(vote.Declared ?? Declaration(vote), SubjectOf(isDecided));
         if (!isDecided)
-            return IsElection ? Join(OnLosers, TheVotes, AsSentence(said)) : Join(AsSentence(said), TheVotes);
+            return IsElection ? Join(OnCandidates, TheVotes, AsSentence(said)) : Join(AsSentence(said), TheVotes);
         var rest = (HasCastingVote && !_words.NamesCastingVote ? " on a casting vote" : "") + WithVotes;
         return AsSentence(rest.Length > 0 ? said.TrimEnd('.') + rest : said);
     }
@@ -157,7 +158,7 @@ internal sealed class VoteWording(AgendaItem item, ItemVote vote)
             : "elected";
         var means = vote.FiguresIn(new(default, new(), [])).BrokenTie is { } tie ? $"The tie was decided {tie.Means}." : "";
         return Join(
-                HasTotals ? _figures.OnCandidates : OnLosers,
+                HasTotals ? _figures.OnCandidates : OnCandidates,
                 means,
                 isOneSentence && parts["others"].Success ? AsSentence(parts["others"].Value) : "",
                 AsSentence($"{VoteMinutesWriter.Were(winners)} {how}{(HasTotals ? "" : WithVotes)}"),

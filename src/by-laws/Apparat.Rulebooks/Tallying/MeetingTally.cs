@@ -78,7 +78,16 @@ public sealed record MeetingTally
     internal decimal Step => Numbers.Aggregate(1m, (step, number) => StepOf(number, step));
 
     /// <summary>Whether one place is to be filled and a candidate has more than half of the votes, which wins a ranked count too.</summary>
-    internal bool HasOutrightWinner => Places == 1 && !Candidates.IsEmpty && 2 * Candidates.Max(one => one.Votes) > (Cast ?? LeastCast);
+    internal bool HasOutrightWinner => HasOneVoteEach && 2 * Candidates.Max(one => one.Votes) > (Cast ?? LeastCast);
+
+    /// <summary>Whether the totals are possible only if a ballot may name more candidates than there are places.</summary>
+    internal bool NeedsApprovalVoting => Candidates.Length > 1 && (No ?? 0) + (Candidates.Sum(one => one.Votes) / Places) > MostCast;
+
+    private bool HasOneVoteEach => Places == 1 && !Candidates.IsEmpty && !NeedsApprovalVoting;
+
+    private decimal? MostCast =>
+        Cast
+        ?? (Weights is null ? Present - Guests + Proxies ?? Members : Weights.InPerson + Weights.ByProxy ?? Weights.All) - (Abstain ?? 0);
 
     private IEnumerable<decimal> Numbers =>
         new[] { Members, Delegates, Vacancies, Present, Guests, Proxies, Yes, No, Abstain, Cast, Signed, MeetingsPassed }
@@ -88,7 +97,12 @@ public sealed record MeetingTally
 
     // In an election to several places, one ballot may name several candidates.
     private decimal LeastCast =>
-        (No ?? 0) + (Candidates.IsEmpty ? Yes ?? 0 : Math.Max(Candidates.Max(c => c.Votes), Candidates.Sum(c => c.Votes) / Places));
+        (No ?? 0)
+        + (
+            Candidates.IsEmpty ? Yes ?? 0
+            : NeedsApprovalVoting ? Candidates.Max(c => c.Votes)
+            : Math.Max(Candidates.Max(c => c.Votes), Candidates.Sum(c => c.Votes) / Places)
+        );
 
     /// <summary>Why these numbers cannot all be true; null if they can.</summary>
     public string? FindContradiction()
@@ -140,7 +154,7 @@ public sealed record MeetingTally
             Cast
             ?? (
                 Candidates.IsEmpty ? Yes + No
-                : Places == 1 ? LeastCast
+                : HasOneVoteEach ? LeastCast
                 : null
             );
         // Weighted votes do not say how many people cast them.

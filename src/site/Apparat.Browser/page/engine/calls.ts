@@ -299,7 +299,8 @@ export interface ExplanationView {
   whatIfs: Record<string, ExperimentView>;
   timeLine: TimeLine;
   plan: string;
-  lesson: string;
+  worksheet: string;
+  teacherSheet: string;
   terms: Passage[];
   aftermath: Passage[];
   forTeachers: string[];
@@ -860,6 +861,7 @@ export interface AgendaView {
   items: AgendaItemView[];
   minutes: PaperLine[];
   gaps?: string;
+  checked?: string;
   objections: ObjectionView[];
   unconfirmed: RuleView[];
   changedRules: string[];
@@ -1517,7 +1519,8 @@ export interface ItemVoteView {
   marks: string;
   isOutdated: boolean;
   objection?: string;
-  remark?: string;
+  mark?: CheckMark;
+  ownRoom?: string;
   decision: string;
   needs: string;
   count?: CountView;
@@ -1614,6 +1617,13 @@ export interface ExceptionView {
   applies?: boolean;
 }
 
+export interface CheckMark {
+  kind: MarkKind;
+  reason: string;
+  rule: string;
+  text: string;
+}
+
 export type WordChangeKind = "Kept" | "Struck" | "Inserted";
 
 export type OptionKind = "Fight" | "Ally" | "Appoint" | "Follow" | "Wait";
@@ -1633,3 +1643,5 @@ export interface OptionView {
   label: string;
   joins: boolean;
 }
+
+export type MarkKind = "Holds" | "Fails" | "NotChecked";

@@ -4,12 +4,21 @@ import { CopyReminder } from "../organisation/Keeping";
 import { recordAll } from "./edit";
 import { Fields, type PartProps } from "./fields";
 import { Officers } from "./Items";
+import { Mark } from "./Mark";
 import { Objection } from "./Objections";
 import { onSavedMinutes } from "./papers";
 import { Rule } from "./Rule";
 
 export function Minutes({ agenda, by, onChange }: PartProps & { onChange(): void }) {
-  const { gaps, unconfirmed, objections, items } = agenda.view;
+  const { gaps, checked, unconfirmed, objections, items } = agenda.view;
+  const changing = (item: number, vote: number) => {
+    const at = { item, vote: vote === items[item - 1]!.votes.length ? 0 : vote };
+    function change() {
+      agenda.change(at);
+      onChange();
+    }
+    return { at, change };
+  };
   return (
     <>
       <h2>For the minutes</h2>
@@ -22,12 +31,21 @@ export function Minutes({ agenda, by, onChange }: PartProps & { onChange(): void
         <Fields agenda={agenda} kind="lines" labels={{ names: "Who came", "guest names": "Guests", apologies: "Apologies from" }} />
       </details>
       {gaps && <p class="meeting-result Open">{gaps}</p>}
+      {checked && <p class="meeting-result">{checked}</p>}
+      {items.map(({ heading, votes }, item) =>
+        votes.map(
+          ({ mark }, vote) =>
+            mark?.kind === "NotChecked" && (
+              <Mark
+                key={`${item}.${vote}`}
+                mark={{ ...mark, text: `${item + 1}. ${heading}: ${mark.text}` }}
+                onChange={changing(item + 1, vote + 1).change}
+              />
+            ),
+        ),
+      )}
       {objections.map(({ item, vote, text }) => {
-        const at = { item, vote: vote === items[item - 1]!.votes.length ? 0 : vote };
-        function change() {
-          agenda.change(at);
-          onChange();
-        }
+        const { at, change } = changing(item, vote);
         return <Objection key={`${item}.${vote}`} {...{ agenda, at }} text={`Item ${item}: ${text}`} onChange={change} />;
       })}
       <div class="actions">

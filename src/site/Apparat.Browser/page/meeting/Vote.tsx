@@ -6,6 +6,7 @@ import { capital } from "./Correction";
 import type { Edit } from "./edit";
 import { Fields, Input, pairsIn, Result, textOfPairs, type PartProps } from "./fields";
 import { Candidates, isAmendment, isElection, Movers, Note, OtherKinds, Places, type ItemProps } from "./Items";
+import { Mark } from "./Mark";
 import { Objection } from "./Objections";
 import { Rule } from "./Rule";
 import { whole } from "./useAgenda";
@@ -155,8 +156,11 @@ function Check(props: VoteProps) {
     <>
       {vote.result && <p class="meeting-result">{`Recorded: ${vote.result} ${vote.marks}`.trim()}</p>}
       <Result count={isProposed && !vote.lacksPlaces ? vote.count : undefined} problem={isProposed ? vote.obstacle : undefined} />
-      <div aria-live="polite">{vote.objection && <Objection {...props} text={vote.objection} />}</div>
-      {vote.remark && <p class="hint">{vote.remark}</p>}
+      <div aria-live="polite">
+        {vote.mark && !isProposed && <Mark mark={vote.mark} />}
+        {vote.objection && <Objection {...props} text={vote.objection} />}
+      </div>
+      {vote.ownRoom && <p class="hint">{vote.ownRoom}</p>}
     </>
   );
 }
@@ -185,7 +189,7 @@ function More(props: VoteProps) {
   const { agenda, by, vote } = props;
   const { decisions } = agenda.view.meeting;
   const { rule, quorum } = decisions.find(({ rule }) => rule.id === vote.decision) ?? decisions[0]!;
-  const room = { members: "Members at this vote", present: "Present for this vote", proxies: "Proxies for this vote" };
+  const room = { members: "Members at this vote", present: "Present for this vote, with guests", proxies: "Proxies for this vote" };
   return (
     <details>
       <summary>More: a note, postal votes, counted elsewhere</summary>

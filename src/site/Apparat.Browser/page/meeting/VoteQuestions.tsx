@@ -12,7 +12,7 @@ export function GuessedKind({ agenda, at, vote: { rivals, decision } }: VoteProp
   return (
     <div aria-live="polite">
       {rivals.length > 0 && (
-        <div class={isDeclared ? "hint" : "meeting-result Open"}>
+        <div class="meeting-result Open">
           <b>Which kind of motion is it? That decides {isDeclared ? "what it needed" : "the result"}.</b>
           {[...guessed, ...rivals].map(({ id, title, words }) => (
             <button key={id} class="offer" onClick={() => agenda.set(at, "decision", id)}>

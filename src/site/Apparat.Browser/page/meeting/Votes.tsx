@@ -3,6 +3,7 @@ import type { AgendaItemView } from "../engine/calls";
 import { Attendance } from "./Attendance";
 import type { PartProps } from "./fields";
 import { AddItems, Note, type ItemProps } from "./Items";
+import { Mark } from "./Mark";
 import { Objection } from "./Objections";
 import { isSame, type At } from "./useAgenda";
 import { Vote } from "./Vote";
@@ -70,7 +71,7 @@ export function Votes({ agenda, by, id, onDone }: PartProps & { id: string; onDo
 
 // While one recorded vote is open, no other is offered, so that Cancel always knows what to put back.
 function OtherVote({ agenda, at, onTake }: ItemProps & { onTake?(): void }) {
-  const { label, result, marks, isOutdated, objection, remark } = agenda.voteAt(at)!;
+  const { label, result, marks, isOutdated, objection, mark, ownRoom } = agenda.voteAt(at)!;
   const [action, act] = result ? ["Change", () => agenda.change(at)] : ["Take now", onTake];
   return (
     <div class="taken-vote">
@@ -85,8 +86,9 @@ function OtherVote({ agenda, at, onTake }: ItemProps & { onTake?(): void }) {
           <button onClick={() => agenda.apply({ action: "Recount", item: at.item })}>Count it again by today’s rules</button>
         </p>
       )}
+      {mark && <Mark mark={mark} onChange={agenda.changing ? undefined : act} />}
       {result && objection && <Objection {...{ agenda, at }} text={objection} />}
-      {remark && <p class="hint">{remark}</p>}
+      {ownRoom && <p class="hint">{ownRoom}</p>}
     </div>
   );
 }

@@ -1,0 +1,50 @@
+using Apparat.Reviewing.Meetings;
+
+namespace Apparat.Agendas;
+
+/// <summary>The deadlines that follow from what is on an agenda.</summary>
+internal static class AgendaDeadlines
+{
+    private static readonly (string Deadline, string Decision)[] OfBusiness =
+    [
+        (RuleIds.NoticeOf(RuleIds.Nominate), RuleIds.Elect),
+        .. RuleIds.UsualDecisions.Select(decision => (RuleIds.NoticeOf(decision), decision)),
+    ];
+
+    /// <summary>The rules without the deadlines for business that is not on the agenda. An empty agenda keeps them all.</summary>
+    public static PreparedMeeting Only(PreparedMeeting prepared, MeetingRecord meeting)
+    {
+        var rules = prepared.Rules;
+        var needless = meeting.Items.IsEmpty
+            ? []
+            : Array.FindAll(OfBusiness, one => !meeting.Items.Exists(item => MayBe(item, one.Decision)));
+        return prepared with { Rules = rules with { Rows = rules.Rows.RemoveAll(IsNeedless) } };
+
+        bool MayBe(AgendaItem item, string decision) =>
+            DecisionOf(item, rules).StartsWith(decision, StringComparison.Ordinal)
+            || (item is { Kind: ItemKind.Motion, Vote.Decision: null } && item.Subject.MayBe(decision));
+
+        bool IsNeedless(RuleRow row) =>
+            row.Part == MeetingRuleKind.Deadline
+            && Array.Exists(needless, one => row.Id.StartsWith(one.Deadline, StringComparison.Ordinal));
+    }
+
+    /// <summary>
+    /// The notice carries the agenda, so it is due by the earliest deadline of the meeting and of any decision on that agenda.
+    /// Null if the rules set none, or the meeting has no day yet.
+    /// </summary>
+    public static DeadlineView? OfNotice(MeetingRecord meeting, MeetingView view, ResolvedMeetingRules rules)
+    {
+        var ofDecisions = meeting
+            .Items.Select(item => rules.FindDecision(DecisionOf(item, rules))?.Notice)
+            .Where(notice => notice is { IsSentOut: true })
+            .Select(notice => notice!.Id)
+            .ToHashSet();
+        return view
+            .Deadlines.Where(deadline => deadline.SafeDay is not null && (deadline.IsNotice || ofDecisions.Contains(deadline.Rule.Id)))
+            .MinBy(deadline => (deadline.SafeDay, !deadline.IsNotice));
+    }
+
+    private static string DecisionOf(AgendaItem item, ResolvedMeetingRules rules) =>
+        item.Vote.Decision ?? ItemReader.DecisionOf(item, rules);
+}
