@@ -23,6 +23,9 @@ internal static class FileKinds
     public static bool MayBeList(string name) =>
         TableInputFile.At(name) is var file && (file.IsTable || file.IsWorkbook || file.HasEnding(".json", ".html", ".htm"));
 
+    /// <summary>The same with documents, which are taken for by-laws unless somebody asks for their list.</summary>
+    public static bool MayHoldList(string name) => MayBeList(name) || PageSheets.MayBePage(TableInputFile.At(name));
+
     public static FileKind Of(string name, byte[] bytes, CancellationToken cancel)
     {
         if (MeetingFile.IsOne(name, bytes))

@@ -128,7 +128,7 @@ internal sealed class AmendCommand(Terminal terminal)
             text.Append(CureText.Of(draft, Width, ""))
                 .Append('\n')
                 .Append(ComparisonText.Of(cure.Compare(CureChoices.None, cancel), Width));
-        terminal.Prose(Terminal.Clean(text.ToString()));
+        terminal.Prose(text.ToString());
         if (draft.Cure is not null)
             terminal.Say($"To save it for Word, with the motions on other weak points: apparat lint {document} --motions");
         terminal.Say(

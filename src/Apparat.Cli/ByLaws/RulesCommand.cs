@@ -94,7 +94,7 @@ internal sealed class RulesCommand
             terminal.Write(RulesJson.Of(byLaws, review));
         else
             terminal.Prose(
-                (byLaws.Change is { } change ? Terminal.Clean($"{change}\n\n") : "")
+                (byLaws.Change is { } change ? $"{change}\n\n" : "")
                     + RulesTextOutput.Of(terminal, sheet, parse.GetValue(quotes))
                     + RulesTextOutput.ToCheck(terminal, [.. new ReviewQuestions(byLaws.Draft, review, cancel).Ask()], Typed(files))
             );

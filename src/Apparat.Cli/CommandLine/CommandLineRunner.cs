@@ -87,8 +87,8 @@ internal sealed class CommandLineRunner(Terminal terminal)
         }
         catch (ByLawException question) when (question.Choices is not [])
         {
-            terminal.Say(Terminal.Clean(question.Message));
-            terminal.SayAll(question.Choices.Select(choice => Terminal.Clean($"  --confirm {Importing.ImportSummary.Typed(choice.Rule)}")));
+            terminal.Say(question.Message);
+            terminal.SayAll(question.Choices.Select(choice => $"  --confirm {Importing.ImportSummary.Typed(choice.Rule)}"));
             return ExitCode.BadInput;
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or UsageException or ByLawException)

@@ -41,7 +41,7 @@ internal static class SavedTableOptions
             select $"--{one.Option}={one.Value}",
         ];
         if (words is not [])
-            terminal.Say(Terminal.Clean($"Using your choices from {file}: {string.Join(' ', words.Select(ImportSummary.Typed))}"));
+            terminal.Say($"Using your choices from {file}: {string.Join(' ', words.Select(ImportSummary.Typed))}");
         return words;
     }
 

@@ -170,7 +170,8 @@ internal sealed class SeatsCommand(Terminal terminal)
         if (parse.GetValue(_calendar) is { } calendar)
             Save(
                 calendar,
-                answer.ToCalendar() ?? throw new UsageException("No term ends after the day counted, so there is no calendar to save."),
+                answer.ToCalendar(DateTime.UtcNow)
+                    ?? throw new UsageException("No term ends after the day counted, so there is no calendar to save."),
                 "the calendar"
             );
         return files.End(ExitCode.Done);

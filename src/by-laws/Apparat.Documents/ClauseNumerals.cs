@@ -42,7 +42,7 @@ internal static partial class ClauseNumerals
         .Range(1, Largest)
         .ToDictionary(Roman, StringComparer.OrdinalIgnoreCase);
 
-    [GeneratedRegex(@"\.|[-–:](?=[0-9])", RegexOptions.ExplicitCapture, Timeout.Infinite)]
+    [GeneratedRegex(@"\.|[-–:](?=[0-9])|(?<=^[A-Z])(?=[0-9])", RegexOptions.ExplicitCapture, Timeout.Infinite)]
     private static partial Regex Joint { get; }
 
     [GeneratedRegex(
@@ -52,7 +52,7 @@ internal static partial class ClauseNumerals
     )]
     private static partial Regex Insertion { get; }
 
-    /// <summary>The numerals that a number joins: 4, 2 and a in "4-2.a".</summary>
+    /// <summary>The numerals that a number joins: 4, 2 and a in "4-2.a", or C and 21 in "C21".</summary>
     public static string[] Split(string number) => Joint.Split(number);
 
     /// <summary>The "4." of "4.2"; empty for a single numeral.</summary>

@@ -30,7 +30,7 @@ internal sealed record SeatsCall(string Name, byte[]? Bytes, Dictionary<string, 
                 ? new()
                 {
                     Page = answer.ToHtml(),
-                    Calendar = answer.ToCalendar(),
+                    Calendar = answer.ToCalendar(DateTime.UtcNow),
                     Svg = answer.ToSvg(),
                     Csv = answer.ToCsv(),
                 }

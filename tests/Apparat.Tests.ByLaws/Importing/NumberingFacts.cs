@@ -61,6 +61,7 @@ public sealed class NumberingFacts
     [InlineData("Section IV.B.2", "IV.B.2")]
     [InlineData("Section A-1", "A-1")]
     [InlineData("Section 4(a)", "4(a)")]
+    [InlineData("C21", "C21")]
     [InlineData("1.1.a", "1.1.a")]
     [InlineData("2.b.iv", "2.b.iv")]
     [InlineData("4-2", "4-2")]

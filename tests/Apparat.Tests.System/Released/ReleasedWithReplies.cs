@@ -158,7 +158,10 @@ public sealed class ReleasedWithReplies() : OnOneRelease("0.5.0", "allotment.txt
 
         KeepsFieldsAndValues("seats", said.Json, "on", "answer");
         KeepsEveryValue(Printed("seats")["bodies"], said.Json["bodies"]);
-        Assert.Equal(Events(Then("terms.ics")), Events(Path("terms.ics")));
+        // The last event, on the majority, had the same id for every board.csv.
+        var (then, now) = (Events(Then("terms.ics")).ToList(), Events(Path("terms.ics")).ToList());
+        Assert.Equal(then.Count, now.Count);
+        Assert.Equal([then.FindLast(line => line.StartsWith("UID", StringComparison.Ordinal))], then.Where((line, at) => line != now[at]));
     }
 
     [Fact]

@@ -32,9 +32,7 @@ internal sealed class DocumentLoader(Terminal terminal)
         var import = set.EarlierImportOf(document);
         SayUsing(import);
         if (SavedCopy.Of(set.Files[0]) is { } copy && copy.Documents.Length > set.Files.Length)
-            terminal.Say(
-                Terminal.Clean($"The site read these together: {string.Join(' ', copy.Documents.Select(ImportSummary.Typed))} --together")
-            );
+            terminal.Say($"The site read these together: {string.Join(' ', copy.Documents.Select(ImportSummary.Typed))} --together");
         return ByLawDocument.Open(document, set.Files[0], import, options, cancel);
     }
 

@@ -36,7 +36,7 @@ internal sealed class RuleComparison(Terminal terminal, ByLawOptions options, Ca
         else if (markdown)
             terminal.Data(string.Concat(all.Select(Markdown)));
         else
-            terminal.Prose(Terminal.Clean(string.Join('\n', all.Select(Text))));
+            terminal.Prose(string.Join('\n', all.Select(Text)));
         if (!all.Exists(rules => rules.Page is { Unplaced: [_, ..] }))
             return ExitCode.Done;
         terminal.Say(

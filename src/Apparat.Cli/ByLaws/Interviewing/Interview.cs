@@ -53,7 +53,7 @@ internal sealed class Interview(Terminal terminal, Keyboard keyboard, Cancellati
         try
         {
             var changed = byLaws.Confirm(ConfirmedAnswerArgument.Parse(rule) with { Body = Body, Decision = decision }, Meeting, cancel);
-            terminal.SayAll(changed.RulesAddedTo(byLaws).Select(name => Terminal.Clean($"Added a new rule: {name}.")));
+            terminal.SayAll(changed.RulesAddedTo(byLaws).Select(name => $"Added a new rule: {name}."));
             return changed;
         }
         catch (ByLawException question) when (keyboard.CanAsk && question.Choices is not [])

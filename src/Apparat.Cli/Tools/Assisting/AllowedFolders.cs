@@ -1,6 +1,5 @@
 using Apparat.Cli.Importing;
 using Apparat.Documents;
-using Apparat.Files.Tables;
 
 namespace Apparat.Cli.Assisting;
 
@@ -48,8 +47,8 @@ internal sealed class AllowedFolders
     public string FindTable(string path) =>
         Find(
             path,
-            file => TableInputFile.At(file) is { IsTable: true } or { IsWorkbook: true },
-            "This is no table. Apparat reads CSV and Excel files."
+            FileKinds.MayHoldList,
+            "This is no list. Apparat reads spreadsheets, CSV, JSON, web pages, Markdown, text and Word files."
         );
 
     private string Find(string path, Func<string, bool> isOfItsKind, string refusal)

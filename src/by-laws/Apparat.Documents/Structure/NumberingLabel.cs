@@ -19,7 +19,7 @@ internal sealed record NumberingLabel(string Word, string Numeral, char Mark, in
     public int Parts => ClauseNumerals.Split(Numeral).Length;
 
     /// <summary>The number of the part around it: "4.2" for "4.2.1", and empty for "4".</summary>
-    public string Outer => ClauseNumerals.PrefixOf(Numeral) is [.. var outer, _] ? outer : "";
+    public string Outer => ClauseNumerals.PrefixOf(Numeral).TrimEnd('.', '-', '–', ':');
 
     /// <summary>Whether it begins an attachment, whose numbers start again.</summary>
     public bool IsAttachment => Rank == 0;

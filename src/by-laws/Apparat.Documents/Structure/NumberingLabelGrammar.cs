@@ -29,6 +29,9 @@ internal static class NumberingLabelGrammar
     private const string Step = $"({DottedStep}|[-–]{Digits}{Inserted}?)";
     private const string Outer = $@"({Digits}{Inserted}?|{Roman}|[A-Z])";
 
+    // "C21" is a clause of part C.
+    private const string Lettered = $@"[A-Z]{Digits}(\.{Digits})*";
+
     private const string Word =
         "(?<word>(?i:article|section|rule|clause|by-?law|bye-?law|regulation|statute|standing order|paragraph|part|chapter|title|division|schedule|appendix|annex|exhibit|addendum))";
 
@@ -54,12 +57,13 @@ internal static class NumberingLabelGrammar
             $@"^((?<numeral>{Digits}(\.{Digits}){{1,5}})\.?|(?<numeral>{Digits}|[a-z])(\.|(?<mark>\))))(?={IndefiniteArticle}|(?!{Roman})\p{{Lu}}{{3}}|[“""]\p{{Lu}})"
         );
 
-    /// <summary>"(a)", "4.2", "1.1.a.", "4-2.", "iv)". Initials such as "V.P." have no digit, and "2.5 times" is a figure.</summary>
+    /// <summary>"(a)", "4.2", "1.1.a.", "4-2.", "iv)", "C21". Initials such as "V.P." have no digit, and "2.5 times" is a figure.</summary>
     public static Regex Plain { get; } =
         Interpreted(
             $@"^((?<mark>\()(?<numeral>({Digits}|{Letters}){Inserted}?)\)\.?( |$|(?=[(\p{{L}}]))"
                 + $@"|(?=[\w.]*[0-9])(?<numeral>{Outer}(({DottedStep}){{1,5}}(?<!\.[A-Za-z]+(?= \P{{Lu}}))|{Step}{{1,5}}(?=[.)] ))|{Digits}(?=\(\w{{1,4}}\)[.:]? \p{{Lu}}))"
                 + @"[.):]?( [-–—])?( |$|(?=\p{Lu}\p{Ll}|\(\w{1,4}\)[.:]? \p{Lu}))(?![%*=+×/]|per ?cent|[ap]\.?m\b|times\b)"
+                + $@"|(?<numeral>{Lettered})([.)] | (?=[(\p{{Lu}}])|\.?$)"
                 + $@"|(?<numeral>({Digits}|{Letters}){Inserted}?)(\.?(?<mark>\))|\.)( [-–—])?( |$|—|(?=\(|\p{{Lu}}\p{{Ll}})))"
         );
 

@@ -48,7 +48,10 @@ public sealed class SeatAnswer
     public string ToCsv() => SeatFigure.Csv(this);
 
     /// <summary>The coming ends of terms and the day of the majority, as an iCalendar file; null if there are none.</summary>
-    public string? ToCalendar() => TermCalendar.Write(this);
+    public string? ToCalendar() => ToCalendar(Options.Today.ToDateTime(TimeOnly.MinValue));
+
+    /// <summary>The same for a moment. A calendar takes a corrected event only from a later file.</summary>
+    public string? ToCalendar(DateTime utcNow) => TermCalendar.Write(this, utcNow);
 
     internal int IndirectSeats(BodySeats body, string? appointer) =>
         Circle?.By == appointer ? Circle?.Body(body.Name)?.Now.Indirect ?? 0 : 0;

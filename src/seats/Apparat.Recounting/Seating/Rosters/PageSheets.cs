@@ -9,13 +9,15 @@ internal static class PageSheets
 {
     private static readonly string[] WebEndings = [".html", ".htm", ".xhtml", ".shtml", ".php", ".asp", ".aspx", ".jsp", ".cfm"];
 
+    public static bool MayBePage(TableInputFile file) =>
+        file.HasEnding(".docx", ".txt") || file.HasEnding(WebEndings) || MarkdownPageReader.IsNamed(file);
+
     /// <summary>Null for a file that is nothing but a table.</summary>
     public static List<RawSheet>? In(TableInputFile file, TableLoader loader)
     {
         if (file.HasEnding(".docx"))
             return Lists(file, WordPageReader.Read(file, loader), loader);
-        var mayBeAPage = file.HasEnding("", ".txt") || file.HasEnding(WebEndings) || MarkdownPageReader.IsNamed(file);
-        if (!mayBeAPage || loader.Text(file) is not { } text || JsonListReader.IsJson(file, text))
+        if (!(MayBePage(file) || file.HasEnding("")) || loader.Text(file) is not { } text || JsonListReader.IsJson(file, text))
             return null;
         var isMarkdown = MarkdownPageReader.IsNamed(file);
         if (file.HasEnding(WebEndings) ? text.Contains('<') : !isMarkdown && RawSheet.IsWebPage(file, text) && HasTags(text))
@@ -95,10 +97,11 @@ internal static class PageSheets
             is [var headings, .. var rows]
         && (!mustBeEven || 2 * rows.Count(cells => cells.Length == headings.Length) > rows.Count);
 
-    // "Jo Lee, Trustee" has a usual heading too.
+    // "Jo Lee, Trustee" has a usual heading too, and so has "May 1, 2025 to May 1, 2029".
     private static bool AreHeadings(string[] cells) =>
         cells.Count(cell => cell.Length > 0) > 1
         && !NonPersonRowWords.AreASentence(cells)
+        && !Array.TrueForAll(cells, cell => cell.Any(char.IsAsciiDigit))
         && cells.Any(cell =>
             SeatColumnRoles.Of(cell).Any(fit => fit.Rank < SeatColumnRoles.Guessed && fit.Role != SeatColumnRoles.Ruler)
             && !DateCellReader.HasDate(cell)

@@ -87,7 +87,7 @@ internal sealed partial class RosterFinder(CancellationToken cancel)
         return isNewItem ? line with { IsItem = true, Depth = line.Depth + 1 } : line;
     }
 
-    // A line that was only wrapped goes on in small letters, or inside its brackets.
+    // A line that was only wrapped goes on in small letters, or inside its brackets. A label may stand above its value.
     private static List<PageLine> Unwrapped(List<PageLine> lines)
     {
         var whole = new List<PageLine>();
@@ -95,6 +95,8 @@ internal sealed partial class RosterFinder(CancellationToken cancel)
         {
             if (line.FollowsABreak && whole is [.., { Text: { Length: < SeatPhrases.MostLetters } above }] && GoesOn(above, line.Text))
                 whole[^1] = whole[^1] with { Text = $"{above} {line.Text}" };
+            else if (whole is [.., var label] && SeatPhrases.IsLabelOfAppointer(label.Text))
+                whole[^1] = label with { Text = $"{label.Text}: {line.Text}" };
             else
                 whole.Add(line);
         }

@@ -94,6 +94,11 @@ internal sealed partial record SeatPhrases
     [GeneratedRegex(@"[,;:|()\[\]•·]|\s[-–/]\s|—|–\s|[^\s,;:|()\[\]]*@\S+|https?\S+", Options, Timeout.Infinite)]
     private static partial Regex Between { get; }
 
+    public static bool IsLabelOfAppointer(string line) =>
+        line.Split(' ') is [var first, var second]
+        && first.Equals("appointing", StringComparison.OrdinalIgnoreCase)
+        && second.All(char.IsLetter);
+
     public static SeatPhrases In(string text)
     {
         text = text.Length > MostLetters ? text[..MostLetters] : text;

@@ -22,7 +22,10 @@ internal sealed class PageChart(AppointerColours colours)
             .Select(one => (colours.Class(one.AppointedBy), colours.PartyOf(one.AppointedBy) ?? one.AppointedBy));
         var possible = chart.Lanes.SelectMany(lane => lane.Bars).Where(bar => bar.IsPossible).Take(1);
         return PictureElements.Key(
-            appointers.Distinct().Concat(possible.Select(bar => ($"{colours.Class(bar.By)} ahead", $"{bar.By} can fill")))
+            appointers
+                .Distinct()
+                .Concat(possible.Select(bar => ($"{colours.Class(bar.By)} ahead", $"{bar.By} can fill")))
+                .Concat(chart.HasHoldovers ? [("held-over", "still sits after the end of the term")] : [])
         );
     }
 
@@ -30,7 +33,7 @@ internal sealed class PageChart(AppointerColours colours)
         Html.In(
             "div.plot terms",
             $"<svg role=\"img\" height=\"{chart.Height}\" aria-label=\"A bar for each term. {string.Join(". ", chart.Marks.Select(mark => mark.Text))}.\">",
-            Html.Each(chart.Lanes.Index(), lane => Html.Each(lane.Item.Bars, bar => Bar(chart, bar, chart.BarTop(lane.Index)))),
+            Html.Each(chart.Lanes.Index(), lane => Html.Each(lane.Item.Bars, bar => Bar(chart, bar, lane.Index))),
             Html.Each(chart.Marks.Index(), mark => Mark(chart, mark.Item, (mark.Index + 1) * TermChart.MarkHeight)),
             Years(chart.Axis),
             Html.In("g.names narrow", Labels(chart, Narrow)),
@@ -84,10 +87,12 @@ internal sealed class PageChart(AppointerColours colours)
             $"<text class=\"{(isRight ? "right" : "left")}\" x=\"{(isRight ? 100 : 0)}%\" y=\"{above - 8}\">{Label.Cut(text, width)}</text>";
     }
 
-    private Html Bar(TermChart chart, TermBar bar, double y)
+    private Html Bar(TermChart chart, TermBar bar, int lane)
     {
-        var (from, to) = (chart.Axis.X(bar.From), chart.Axis.X(bar.To));
-        var says = bar.IsPossible ? $"{bar.By} can fill it" : $"{bar.Name}{(bar.By.Length > 0 ? $" ({bar.By})" : "")}";
-        return $"<rect class=\"{colours.Class(bar.By)}{(bar.IsPossible ? " ahead" : "")}\" x=\"{from}%\" y=\"{y}\" width=\"{Math.Max(0, to - from)}%\" height=\"{chart.Thickness}\"><title>{says}</title></rect>";
+        var (from, to, (y, thickness)) = (chart.Axis.X(bar.From), chart.Axis.X(bar.To), chart.Extent(lane, bar));
+        var says = bar.IsPossible
+            ? $"{bar.By} can fill it"
+            : $"{bar.Name}{(bar.By.Length > 0 ? $" ({bar.By})" : "")}{(bar.IsHoldover ? ", after the end of the term" : "")}";
+        return $"<rect class=\"{colours.Class(bar.By)}{(bar.IsPossible ? " ahead" : "")}\" x=\"{from}%\" y=\"{y}\" width=\"{Math.Max(0, to - from)}%\" height=\"{thickness}\"><title>{says}</title></rect>";
     }
 }

@@ -132,7 +132,8 @@ internal sealed class SeatChartFile(SeatAnswer answer)
             foreach (var bar in lane.Bars)
             {
                 var paint = new Paint(Fill: answer.Colours.Paint(bar.By), Opacity: bar.IsPossible ? Pale : 1);
-                _picture.Rectangle(X(bar.From), y, X(bar.To) - X(bar.From), chart.Thickness, paint);
+                var (barTop, thickness) = chart.Extent(at, bar);
+                _picture.Rectangle(X(bar.From), top + barTop, X(bar.To) - X(bar.From), thickness, paint);
             }
             if (chart.HasNames)
                 _picture.Text(0, y - 8, OverBars.Cut(lane.Label, Width), OverBars);
@@ -145,7 +146,8 @@ internal sealed class SeatChartFile(SeatAnswer answer)
         var sampled = chart.Lanes.Count < body.Size ? $" {chart.Lanes.Count} of the {body.Size} seats are drawn." : "";
         _picture.Footnote(
             $"Each bar is a member's term, in the colour of their appointer. A bar touches the chart's edge if the term runs beyond it, or if the list lacks that date.{sampled}"
-                + $" It takes {body.Needed} of {body.Size} for {SeatVerdictWording.Goal(answer)}.{possible}",
+                + $" It takes {body.Needed} of {body.Size} for {SeatVerdictWording.Goal(answer)}.{possible}"
+                + (chart.HasHoldovers ? " A thin line is the time that a member has sat since the term ended." : ""),
             Small
         );
         _picture.Height += Gap / 2;

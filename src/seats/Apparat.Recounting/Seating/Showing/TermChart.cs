@@ -8,6 +8,9 @@ namespace Apparat.Recounting.Seating;
 internal sealed record TermBar(string Name, string By, DateOnly From, DateOnly To)
 {
     public bool IsPossible => Name.Length == 0;
+
+    /// <summary>Whether it is the time after the end of a term, in which the member still sits.</summary>
+    public bool IsHoldover { get; init; }
 }
 
 /// <summary>One row of bars: the member who sits on the day counted, those before, and the appointee who can follow.</summary>
@@ -32,6 +35,8 @@ internal sealed record TermChart(List<TermLane> Lanes, List<TermMark> Marks, Tim
     public bool HasPast { get; private init; }
 
     public bool HasNames => Lanes.Count <= MostNamed;
+
+    public bool HasHoldovers => Lanes.Exists(lane => lane.Bars.Exists(bar => bar.IsHoldover));
 
     public double Top => MarkHeight * (Marks.Count + 0.3);
 
@@ -70,6 +75,10 @@ internal sealed record TermChart(List<TermLane> Lanes, List<TermMark> Marks, Tim
 
     /// <summary>The upper edge of a lane's bars. Its name stands above them.</summary>
     public double BarTop(int lane) => Top + ((lane + 1) * LaneHeight) - Thickness;
+
+    /// <summary>The time after the end of a term is a thin line.</summary>
+    public (double Top, double Thickness) Extent(int lane, TermBar bar) =>
+        bar.IsHoldover ? (BarTop(lane) + (0.35 * Thickness), 0.3 * Thickness) : (BarTop(lane), Thickness);
 
     private static IEnumerable<DateOnly> Days(List<TermLane> lanes) =>
         lanes
@@ -119,7 +128,7 @@ internal sealed record TermChart(List<TermLane> Lanes, List<TermMark> Marks, Tim
             let end = body.Forecast is null && seat.Gone is not null ? seat.Gone : seat.FreeFrom(day)
             let bar = new TermBar(seat.Name, seat.AppointedBy, seat.Start, end is null ? DateOnly.MaxValue : DrawnAt(end, day))
             orderby ranks.GetValueOrDefault(bar.By, ranks.Count), bar.To
-            select (seat.Name, new TermLane(bar.By.Length > 0 ? $"{bar.Name} ({bar.By})" : bar.Name, [bar])),
+            select (seat.Name, new TermLane(bar.By.Length > 0 ? $"{bar.Name} ({bar.By})" : bar.Name, Parted(bar, seat.TermEnds, day))),
             .. Enumerable.Range(0, body.Vacant).Select(_ => ("", new TermLane("Empty seat", []))),
         ];
         var open = seats.GroupBy(seat => seat.Name, seat => seat.Lane).ToDictionary(same => same.Key, same => new Queue<TermLane>(same));
@@ -133,6 +142,11 @@ internal sealed record TermChart(List<TermLane> Lanes, List<TermMark> Marks, Tim
         }
         return seats.ConvertAll(seat => seat.Lane);
     }
+
+    private static List<TermBar> Parted(TermBar bar, ListedDate? termEnds, DateOnly day) =>
+        termEnds?.Last is { } last && last < day && last >= bar.From
+            ? [bar with { To = last }, bar with { From = last, IsHoldover = true }]
+            : [bar];
 
     // No list says who followed whom, so each goes before the first who came after them.
     private static void AddFormer(List<TermLane> lanes, List<HeldSeat> former)
