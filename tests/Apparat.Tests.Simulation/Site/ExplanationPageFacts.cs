@@ -18,13 +18,15 @@ public sealed partial class ExplanationPageFacts
 
     private static Reply Answer(ScenarioCall call) => call.Answer(Open, _ => { }, CancellationToken.None);
 
+    private static string Lesson => View.Value.Worksheet + View.Value.TeacherSheet;
+
     [Fact]
     public void The_page_the_plan_and_the_lesson_give_one_answer()
     {
         var (view, opening) = (View.Value, new CaseAnswer(Name, Open.Scenario, default).Opening);
 
         Assert.All(
-            [view.Answer, view.Plan, view.Lesson],
+            [view.Answer, view.Plan, view.Worksheet, view.TeacherSheet],
             page =>
                 Assert.All(
                     opening,
@@ -41,7 +43,7 @@ public sealed partial class ExplanationPageFacts
 
         Assert.Equal(causes, AskRecordCall.ClaimsOf(Open).Mark(["Stalin won."], default).Causes.Select(c => c.Name));
         Assert.All([View.Value.Answer, View.Value.Plan], page => Assert.All(causes, c => Assert.Contains(HtmlFragments.Text(c), page)));
-        Assert.Equal(5, causes.Count(c => View.Value.Lesson.Contains($"<b>{HtmlFragments.Text(c)}.</b>", StringComparison.Ordinal)));
+        Assert.Equal(5, causes.Count(c => Lesson.Contains($"<b>{HtmlFragments.Text(c)}.</b>", StringComparison.Ordinal)));
     }
 
     [Fact]
@@ -153,8 +155,8 @@ public sealed partial class ExplanationPageFacts
     [Fact]
     public void The_lesson_ends_in_its_45th_minute_and_asks_two_statements_of_each_verdict()
     {
-        Assert.Contains(" to 45</b>", View.Value.Lesson, StringComparison.Ordinal);
-        Assert.Equal([2, 2, 2], Verdict().Matches(View.Value.Lesson).CountBy(m => m.Value).Select(verdict => verdict.Value));
+        Assert.Contains(" to 45</b>", Lesson, StringComparison.Ordinal);
+        Assert.Equal([2, 2, 2], Verdict().Matches(Lesson).CountBy(m => m.Value).Select(verdict => verdict.Value));
     }
 
     [Fact]
@@ -168,7 +170,7 @@ public sealed partial class ExplanationPageFacts
         ];
 
         Assert.Equal((3, 16), (material.Extracts.Length, material.Wordings.Length));
-        Assert.All(texts, text => Assert.Contains(HtmlFragments.Text(text), View.Value.Lesson, StringComparison.Ordinal));
+        Assert.All(texts, text => Assert.Contains(HtmlFragments.Text(text), Lesson, StringComparison.Ordinal));
         Assert.DoesNotContain("", texts);
     }
 

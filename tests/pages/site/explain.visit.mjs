@@ -134,8 +134,13 @@ await visit(host, async (page, { press, settled, inspect, printedPages, kept }) 
   for (const [part, name] of Object.entries({ plan: "Plan an essay", lesson: "Teach" })) {
     await open(name, part);
     await inspect(part);
-    assert.equal(await printedPages(part), part === "lesson" ? 4 : 2, name);
+    assert.equal(await printedPages(part), 2, name);
   }
+  assert.equal(await page.getByText("the teacher's sheet").count(), 0);
+  await page.getByRole("link", { name: "For the teacher" }).click();
+  await page.getByText("the teacher's sheet").waitFor();
+  assert.equal(await printedPages("key"), 2);
+  await page.goBack();
   await page.getByRole("link", { name: "Open the story" }).press("Enter");
   await page.locator(".case-story").waitFor();
 

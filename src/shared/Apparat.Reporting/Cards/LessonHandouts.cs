@@ -27,11 +27,11 @@ internal sealed class LessonHandouts(Scenario scenario, ImmutableArray<string> o
 
     private bool Sorts => !TestsCards && _sorting.IsPossible;
 
-    public ImmutableArray<Handout> Both =>
-        [
-            new("Worksheet", scenario.Question!.Text, [.. ForPupils()]),
-            new($"{Title}: the teacher's sheet", scenario.Question.Text, [.. ForTheTeacher()]),
-        ];
+    public Handout Worksheet => new("Worksheet", scenario.Question!.Text, [.. ForPupils()]);
+
+    public Handout TeacherSheet => new($"{Title}: the teacher's sheet", scenario.Question!.Text, [.. ForTheTeacher()]);
+
+    public ImmutableArray<Handout> Both => [Worksheet, TeacherSheet];
 
     /// <summary>The steps of the lesson. Time that a scenario has no material for goes to the discussion.</summary>
     private ImmutableArray<(int Minutes, string What)> Steps

@@ -41,7 +41,8 @@ internal sealed record ExplanationCall(string Scenario) : ScenarioCall(Scenario)
             menu.ToDictionary(entry => entry.Question, entry => experiments.Try(new(Scenario, 0, entry.Question), cancel)),
             TimeLine.Of(claims),
             HandoutHtml.Of(EssayPlan.Of(scenario, answer.Opening)).ToString(),
-            string.Concat(lesson.Both.Select(HandoutHtml.Of)),
+            HandoutHtml.Of(lesson.Worksheet).ToString(),
+            HandoutHtml.Of(lesson.TeacherSheet).ToString(),
             [.. scenario.Lesson.Terms.Select(t => new Passage(t.Term, t.Meaning))],
             Facts(scenario.Lesson.Aftermath),
             [.. scenario.Lesson.ForTeachers]
@@ -64,7 +65,8 @@ internal sealed record ExplanationView(
     Dictionary<string, ExperimentView> WhatIfs,
     TimeLine TimeLine,
     string Plan,
-    string Lesson,
+    string Worksheet,
+    string TeacherSheet,
     Passage[] Terms,
     Passage[] Aftermath,
     string[] ForTeachers

@@ -14,6 +14,7 @@ import { WhatIf } from "./WhatIf";
 const activities = [
   { id: "plan", Part: () => <Markup html={view.plan} /> },
   { id: "lesson", Part: Lesson },
+  { id: "key", Part: () => <Markup html={view.teacherSheet} /> },
   { id: "essay", Part: Essay },
   // Released links to a mix of causes have this id.
   { id: "cards", Part: WhatIf },
@@ -32,9 +33,10 @@ function Lesson() {
   return (
     <>
       <nav aria-label="For the lesson">
-        <a href={linkTo({ page: explain.id, part: "answer" })}>Open the story that the groups follow</a>
+        <a href={linkTo({ page: explain.id, part: "answer" })}>Open the story that the groups follow</a>{" "}
+        <a href={linkTo({ page: explain.id, part: "key" })}>For the teacher: times and answers</a>
       </nav>
-      <Markup html={view.lesson} />
+      <Markup html={view.worksheet} />
     </>
   );
 }
