@@ -1,3 +1,4 @@
+using Apparat.Model;
 using Apparat.Reviewing.Asking;
 
 namespace Apparat.ByLaws.Links;
@@ -34,6 +35,18 @@ internal sealed class TenureReader(string body, List<TenureFigure> figures, bool
         && Of(TenureKind.Term).All(one => one.Chooser is not null)
             ? terms
             : [];
+
+    /// <summary>All seats of somebody who chooses this many in each round: nine for "three each year for three years". Null if they do not.</summary>
+    public int? SeatsOverATerm(string chooser, int chosen) =>
+        Of(TenureKind.Interval)
+            .FirstOrDefault(one => one.IsTurnChosen && one.Turn == new Quantity(chosen) && (one.Chooser ?? chooser) == chooser)
+            is { } round
+        && Of(TenureKind.Term).FirstOrDefault(one => (one.Chooser ?? chooser) == chooser) is { } term
+        && chosen * (term.Value / round.Value) is var seats
+        && seats > chosen
+        && !(seats > size)
+            ? seats
+            : null;
 
     /// <summary>Each row is sure, unless the text says two things, or leaves out how terms are staggered.</summary>
     public IEnumerable<Row> Rows() => new[] { Term(), Rounds(), Limit() }.OfType<Row>();

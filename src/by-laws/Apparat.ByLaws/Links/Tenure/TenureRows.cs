@@ -88,19 +88,24 @@ internal sealed class TenureRows
     public ImmutableArray<Excerpt> SentencesLeftBy(List<Row> rows) =>
         [.. _unused.Where(words => words.MayMatter(rows, _cite(words.Sentence))).Select(words => _cite(words.Sentence))];
 
-    /// <summary>A row of seats with the term of each chooser's, where these differ.</summary>
-    public SeatRow WithTerms(SeatRow seats) =>
-        IsFullyParsed && _readers.GetValueOrDefault(seats.Body)?.TermsByChooser is { Count: > 0 } terms
-            ? seats with
-            {
-                Groups =
-                [
-                    .. seats.Groups.Select(group =>
-                        terms.TryGetValue(group.By.Id, out var months) ? group with { Months = months } : group
-                    ),
-                ],
-            }
-            : seats;
+    /// <summary>A row of seats with all that each chooser fills over a term, and with their terms where these differ.</summary>
+    public SeatRow WithTerms(SeatRow seats)
+    {
+        if (!IsFullyParsed || !_readers.TryGetValue(seats.Body, out var reader))
+            return seats;
+        var terms = reader.TermsByChooser;
+        return seats with { Groups = [.. seats.Groups.Select(OverATerm).Select(WithTerm)] };
+
+        SeatGroup OverATerm(SeatGroup group) =>
+            group.Amount == SeatCountQualifier.Exactly && reader.SeatsOverATerm(group.By.Id, group.Seats) is { } all
+                ? group with
+                {
+                    Seats = all,
+                }
+                : group;
+
+        SeatGroup WithTerm(SeatGroup group) => terms.TryGetValue(group.By.Id, out var months) ? group with { Months = months } : group;
+    }
 
     private static bool IsSaidOutright(TenureFigure figure) =>
         figure is { Kind: TenureKind.Term or TenureKind.MostTerms } or { Kind: TenureKind.Interval, Turn.IsShare: true };

@@ -52,6 +52,7 @@ export function Arrows({ chain: { answer, ring, mended, hasWorksheet }, isSketch
   }
 
   useLayoutEffect(close, [answer]);
+  useLayoutEffect(() => setBroken(false), [mended?.change]);
   useLayoutEffect(() => {
     for (const arrow of picture.current!.querySelectorAll<SVGElement>("[data-arrow]"))
       arrow.ariaExpanded = `${Number(arrow.dataset.arrow) === chosen}`;
