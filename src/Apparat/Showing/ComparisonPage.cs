@@ -26,7 +26,10 @@ internal sealed record ComparisonPage(string Current, string Proposed, VersionCh
             new("Where do these belong?", [.. Unplaced.Select(one => $"“{one.Text}” {one.Problem}")]),
             new("To adopt it under the current rules", [.. Changes.Adoption]),
             new("Who gains or loses, as far as Apparat is sure", [.. Changes.Powers.Select(power => $"{power.Text} [{power.Citation}]")]),
-            new("Routes to control", [.. Changes.Routes.Select(Say)]),
+            new(
+                "Routes to control",
+                Changes.OnRoutes is "" or VersionChanges.SameRoutes ? [.. Changes.Routes.Select(Say)] : [Changes.OnRoutes]
+            ),
         }.Where(list => list.Items is not []);
 
     /// <summary>The changes of substance.</summary>

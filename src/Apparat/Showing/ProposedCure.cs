@@ -30,8 +30,13 @@ internal sealed class ProposedCure
     public ByLawDocument Amended(CureChoices choices, CancellationToken cancel) =>
         ByLawDocument.Of(_sheet.Amended(choices, cancel), _current.Draft.Choices, cancel: cancel);
 
-    public ComparisonPage Compare(CureChoices choices, CancellationToken cancel) =>
-        new(_current.Draft.Source.Document.FileName, "the draft", Amended(choices, cancel).CompareWith(_current, cancel));
+    public ComparisonPage Compare(CureChoices choices, CancellationToken cancel)
+    {
+        var changes = Amended(choices, cancel).CompareWith(_current, cancel);
+        // While it is open who should choose, only the old choosers can be found in the draft.
+        var shown = Draft(choices, cancel).Question is "" ? changes : changes with { Circle = "", Powers = [], Routes = [] };
+        return new(_current.Draft.Source.Document.FileName, "the draft", shown);
+    }
 
     /// <summary>The resolution as a motion to try, or to put on an agenda; null if the draft applies no cure.</summary>
     public MotionView? Motion(CureDraft draft, CancellationToken cancel) =>

@@ -32,6 +32,20 @@ public sealed class CureFacts
         Assert.Equal(cures, string.Join(' ', DraftOf(rules).Offers.Where(offer => offer.Fits).Select(offer => offer.Id)));
 
     [Fact]
+    public void A_long_section_is_not_restated()
+    {
+        var duties = string.Concat(Enumerable.Range(1, 13).Select(boat => $" Boat {boat} is painted in May."));
+
+        var resolution = DraftOf(Heron.Replace("outgoing Board.", $"outgoing Board.{duties}")).Resolution;
+
+        Assert.Contains(
+            "In clause 2, strike “The directors shall be elected each year by the outgoing Board.” and insert “The members",
+            resolution
+        );
+        Assert.DoesNotContain("painted", resolution);
+    }
+
+    [Fact]
     public void Rules_without_a_circle_get_no_cure() => Assert.Null(CureOf("The members elect the Board. The Board elects the Chair."));
 
     [Fact]

@@ -182,6 +182,8 @@ public sealed class ResolutionFacts
     [InlineData("Section 3 is amended to read: 4. The Chair presides.", "The new text has the number \"4.\"")]
     [InlineData("Section 3 is amended to read: The directors ... by the Chair.", "Dots stand for words that are left out")]
     [InlineData("Section 4 of the Constitution is repealed.", "The instruction amends the Constitution")]
+    [InlineData("Section 4 of the Articles of Incorporation is repealed.", "The instruction amends the Articles of Incorporation")]
+    [InlineData("Section 4 of the Standing Rules is repealed.", "The instruction amends the Standing Rules")]
     [InlineData("Section 4 is amended to lengthen the term.", "Apparat does not understand this")]
     [InlineData("Section 4 is amended as follows: The term is longer.", "It is not clear whether this is the whole new text of clause 4.")]
     [InlineData("In section 4, substitute \"three years\".", "Apparat does not understand this")]
@@ -215,6 +217,16 @@ public sealed class ResolutionFacts
         );
 
     [Fact]
+    public void Words_that_an_earlier_instruction_inserted_are_not_changed_again()
+    {
+        var versions = Versions(
+            Choir,
+            "In section 4, strike \"one\" and insert \"three\".\n\nIn section 4, strike \"three\" and insert \"six\"."
+        );
+        Assert.StartsWith("An earlier instruction puts", Assert.Single(versions.Unplaced).Problem, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void Of_two_instructions_that_conflict_the_second_is_asked_about()
     {
         var versions = Versions(Choir, "Section 3 is amended to read: The Chair appoints the directors.\n\nSection 3 is repealed.");
@@ -222,6 +234,9 @@ public sealed class ResolutionFacts
     }
 
     [Theory]
+    [InlineData("Section 5 is repealed.\n\n@", "Whereas a quorum is a burden, section 6 is repealed.")]
+    [InlineData("Section 5 is repealed.\n\n@", "Section 6: Void")]
+    [InlineData("Section 5 is repealed.\n\nRationale: It is never used.\n\n@", "The Chair shall appoint all directors.")]
     [InlineData("Section 5 is repealed.\n\n@", "Lower the quorum to ten members")]
     [InlineData("Whereas the choir has grown;\n\n@\n\n2. Section 5 is repealed.", "1. The Chair gets two votes.")]
     [InlineData(

@@ -21,6 +21,11 @@ public sealed class ComparisonFacts : AtTheConsole
         "It becomes harder for the Members to adopt a change to these rules."
     )]
     [InlineData(
+        "These by-laws may be amended by two-thirds of the members present.",
+        "These by-laws may be amended by a majority of all members.",
+        "The conditions of the power to adopt a change to these rules change."
+    )]
+    [InlineData(
         "Twenty percent of the members constitute a quorum.",
         "Ten percent of the members constitute a quorum.",
         "The quorum of the Members falls."
@@ -39,6 +44,7 @@ public sealed class ComparisonFacts : AtTheConsole
     [InlineData("The Board may publish its minutes.", "The Board shall publish its minutes.", "[-may-]{+shall+}")]
     [InlineData("Guests are allowed to speak.", "Guests are not allowed to speak.", "are {+not+} allowed")]
     [InlineData("Fees are set under Article 4.", "Fees are set under Article 5.", "[-4-]{+5+}")]
+    [InlineData("Boats are blue. Article II Section 3 binds guests.", "Boats are blue. Article IV Section 3 binds guests.", "[-II-]{+IV+}")]
     [InlineData("The employer pays the fee.", "The employee pays the fee.", "[-employer-]{+employee+}")]
     [InlineData("Coxes are eligible for prizes.", "Coxes are ineligible for prizes.", "[-eligible-]{+ineligible+}")]
     [InlineData("Only Class A rowers race.", "Only Class rowers race.", "[-A-]")]

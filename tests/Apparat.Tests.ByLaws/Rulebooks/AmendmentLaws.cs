@@ -129,7 +129,10 @@ public sealed class AmendmentLaws
     {
         var raised = Open(Text.Replace("by two thirds of the votes", "by three quarters of the votes"));
 
-        Assert.Contains(Assert.Single(raised.CompareWith(Confirmed).Passages).After, words => words.IsChanged && words.Text.Contains("quarters"));
+        Assert.Contains(
+            Assert.Single(raised.CompareWith(Confirmed).Passages).After,
+            words => words.IsChanged && words.Text.Contains("quarters")
+        );
         Assert.Contains(
             raised.Confirm("amend=three quarters of the votes cast@8").CompareWith(Confirmed).Powers,
             power => power.Id == "members_amend"

@@ -8,7 +8,7 @@ internal static class AmendingWords
     /// <summary>The name of a whole set of rules: "the Club's Constitution", "these By-laws of the Society".</summary>
     public const string Instrument =
         @"((the|these|this|our|said) )?((current|existing|amended and restated) )?((?-i:\p{Lu})[\w.&-]*(['’]s?)? |\w+['’]s ){0,6}?"
-        + @"(?<kind>bye?[- ]?laws|constitution|rules|articles( of (association|incorporation))?|statutes|charter|standing orders)\b(?! \(?[0-9])"
+        + @"(?<kind>bye?[- ]?laws|constitution|((standing|election|house) )?rules|articles( of (association|incorporation))?|statutes|charter|standing orders)\b(?! \(?[0-9])"
         + @"( of (the |this |our )?((?-i:\p{Lu})[\w.&'’-]*(?<!\b(in|is|are|be))( (of |for |the )*(?=(?-i:\p{Lu})))?){1,8}| of (the|this|our) \w+)?";
 
     /// <summary>"The last sentence", "the second paragraph".</summary>
@@ -56,6 +56,8 @@ internal static class AmendingWords
         $@"{Opening}(by )?({Verb}|update|modify|increase|reduce|move)\b|\b({Done}|{Verb}|reads?)\b.*({Quote}\w|{ClauseCitation.Start})|({Quote}\w|{ClauseCitation.Start}).*\b({Done}|{Verb}|reads?)\b|{Opening}(in )?{Cited}"
     );
 
+    private static readonly Regex Amending = Pattern($@"{ClauseCitation.Start}.*\b(is|are) (hereby )?{Done}\b");
+
     private static readonly Regex Enacted = Pattern($@"^(\(?\w{{1,4}}[.)] )?({Enacting})");
 
     private static readonly Regex Reasons = Pattern(
@@ -82,6 +84,9 @@ internal static class AmendingWords
 
     /// <summary>Whether a sentence of a resolution may be meant to change the rules.</summary>
     public static bool MayInstruct(string sentence) => Suspect.IsMatch(sentence);
+
+    /// <summary>Whether it says anywhere that a clause is amended.</summary>
+    public static bool Amends(string sentence) => Amending.IsMatch(sentence);
 
     /// <summary>Whether it begins "Resolved, that" or the like.</summary>
     public static bool Enacts(string sentence) => Enacted.IsMatch(sentence);

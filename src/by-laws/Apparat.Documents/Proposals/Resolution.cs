@@ -60,9 +60,10 @@ internal sealed class Resolution
         if (AmendingWords.GivesReasons(sentence))
         {
             surrounding = sentence.Contains("whereas", StringComparison.OrdinalIgnoreCase) ? Surrounding.Recital : Surrounding.Reasons;
-            return text.Next(at);
+            return surrounding == Surrounding.Recital && AmendingWords.Amends(sentence) ? Ask(at) : text.Next(at);
         }
-        if (surrounding == Surrounding.Recital && text.BeginsParagraph(at))
+        var endsReasons = surrounding == Surrounding.Reasons && AmendingWords.Commands(sentence);
+        if ((surrounding == Surrounding.Recital || endsReasons) && text.BeginsParagraph(at))
             surrounding = Surrounding.None;
         var isPlain = text.InstructsAt(at);
         if (!isPlain && AmendingWords.Closes(sentence))
@@ -153,7 +154,7 @@ internal sealed class Resolution
             surrounding = Surrounding.Closing;
         else if (enacts || (surrounding == Surrounding.Reasons && isNumbered && AmendingWords.MayInstruct(sentence)))
             surrounding = Surrounding.None;
-        else if (IsHeading(at, words))
+        else if (IsHeading(at, sentence))
         {
             context = ClauseCitation.In(sentence)?.Within(context);
             return next;
@@ -170,17 +171,22 @@ internal sealed class Resolution
         }
         else if (hasBegun || enacts || isNumbered || AmendingWords.MayInstruct(sentence) || AmendingWords.Commands(sentence))
             Sentences.Add(new(Words(at, next), []));
+        else if (ProseHeuristics.EndsSentence(sentence))
+            Provisos.Add(sentence);
         return next;
     }
 
     // A title, a caption or a name. "Lower the limit to $100" is one only where an instruction follows it.
-    private bool IsHeading(int at, string words)
+    private bool IsHeading(int at, string sentence)
     {
         const int MostWordsOfAName = 4;
+        var words = NumberingLabel.After(sentence);
         var (all, next) = (words.Split(' '), text.Next(at));
         var isStatement =
             ProseHeuristics.HasVerb(words) || (ProseHeuristics.EndsPhrase(words) && !ProseHeuristics.IsHeading(words, isBold: false));
-        if (isStatement || !text.BeginsParagraph(at) || AmendingWords.MayInstruct(all[0]))
+        var headsNothing =
+            ClauseCitation.In(sentence) is not null && (next >= text.Text.Length || AmendingWords.Closes(text.SentenceAt(next)));
+        if (isStatement || headsNothing || !text.BeginsParagraph(at) || AmendingWords.MayInstruct(all[0]))
             return false;
         var isInCapitals = all.All(word => word is not [>= 'a' and <= 'z', _, _, _, ..]);
         return !hasBegun || isInCapitals || all.Length <= MostWordsOfAName || text.InstructsAt(next);

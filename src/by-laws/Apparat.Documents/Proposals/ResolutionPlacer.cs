@@ -8,7 +8,19 @@ internal static class ResolutionPlacer
     private const string NotUnderstood =
         "Apparat does not understand this as a change of wording. If it is one, write it like this: In section 3, strike \"old words\" and insert \"new words\". Or: Section 3 is amended to read: \"new text\".";
 
-    private static readonly string[] Kinds = ["constitution", "bylaws", "charter", "statutes", "standingorders"];
+    private static readonly string[] Kinds =
+    [
+        "constitution",
+        "bylaws",
+        "charter",
+        "statutes",
+        "articlesofincorporation",
+        "articlesofassociation",
+        "standingorders",
+        "standingrules",
+        "electionrules",
+        "houserules",
+    ];
 
     /// <summary>Gives the sentences that could not be placed.</summary>
     public static List<(string Text, string Problem)> Place(Resolution resolution, IReadOnlyList<EditedRules> files)

@@ -57,6 +57,14 @@ internal sealed class WordEditor(EditedRules rules)
             throw new UnplacedException(
                 $"The words \"{sought.Replace('\n', ' ')}\" do not stand {Where(instruction, clause)}. Quote them as the current rules have them, and check the number."
             );
+        if (
+            found
+                .GroupBy(span => span.Piece)
+                .Any(same => same.Key.IsChanged && same.Count() > TimesInOriginal(same.Key, same.First().Words))
+        )
+            throw new UnplacedException(
+                $"An earlier instruction puts the words \"{sought}\" into {clause}, so it is not clear whether they change again. Write one instruction for both."
+            );
         if (found.Count > 1 && !instruction.IsEverywhere)
             throw new UnplacedException(
                 Invariant(
@@ -85,6 +93,8 @@ internal sealed class WordEditor(EditedRules rules)
         var keepsSpaces = span.Words.Length > 0 && words.Length > 0 && !Clings(words);
         rules.Set(span.Piece, keepsSpaces ? span.Before + words + span.After : Joined(Joined(span.Before, words), span.After));
     }
+
+    private static int TimesInOriginal(RulePiece piece, string words) => piece.Original.Split(words).Length - 1;
 
     private static bool Clings(string words) => words is ['.' or ',' or ';' or ':' or ')' or '%' or '”' or '\'' or '’', ..];
 

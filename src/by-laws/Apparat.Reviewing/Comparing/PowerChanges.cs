@@ -81,7 +81,7 @@ internal sealed class PowerChanges(RoleNames names)
 
     private IEnumerable<string> Effects(RuleQuestion question, PageAnswer old, PageAnswer now)
     {
-        var direction = Direction(old.Value.Text, now.Value.Text);
+        var direction = HaveOneBase(old, now) ? Direction(old.Value.Text, now.Value.Text) : 0;
         if (PowerOf(question) is not { } power)
         {
             var verb =
@@ -111,6 +111,10 @@ internal sealed class PowerChanges(RoleNames names)
         : [Members];
 
     private static string Agreeing(string subject, string verb) => Inflection.IsPlural(subject) ? verb : $"{verb}s";
+
+    // Two thirds of those present may be fewer than half of all members.
+    private static bool HaveOneBase(PageAnswer old, PageAnswer now) =>
+        old.Counts.Select(count => count.Base).ToHashSet().SetEquals(now.Counts.Select(count => count.Base));
 
     // A number cannot be compared with a share.
     private static int Direction(string old, string now) =>

@@ -29,9 +29,9 @@ internal sealed partial class TextUnit
 
     public HashSet<string> Words => field ??= [.. WordScanner.Words(Text)];
 
-    // A number that the reader of the format has left in the text.
+    // A number that the reader of the format has left in the text. Without a sign after it, "Article 2" is a reference.
     [GeneratedRegex(
-        @"^((?i:article|section)\s+[0-9IVXL.]+\s*[.:–—-]?|\(?([0-9]+(\.[0-9]+)*|[a-z]|[ivx]+)[.)]|[0-9]+(\.[0-9]+){2,})\s+(?=\p{Lu})",
+        @"^((?i:article|section)\s+[0-9IVXL.]+\s*[.:–—-]?(?<=[.:–—-])|\(?([0-9]+(\.[0-9]+)*|[a-z]|[ivx]+)[.)]|[0-9]+(\.[0-9]+){2,})\s+(?=\p{Lu})",
         Options,
         1000
     )]

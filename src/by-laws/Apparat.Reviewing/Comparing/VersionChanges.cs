@@ -15,6 +15,8 @@ public sealed record VersionChanges(
     ImmutableArray<string> Notices
 )
 {
+    internal const string SameRoutes = "No route to control opens or closes.";
+
     /// <summary>What it does to a circle of control, in a sentence or two; empty if Apparat finds no circle that it touches.</summary>
     public string Circle { get; init; } = "";
 
@@ -45,7 +47,7 @@ public sealed record VersionChanges(
                 }
                 : this with
                 {
-                    OnRoutes = "No route to control opens or closes.",
+                    OnRoutes = SameRoutes,
                 },
             var (old, _) => this with
             {

@@ -66,7 +66,11 @@ internal sealed class CureNotes(Rewrite rewrite, CureTarget target, IEnumerable<
     {
         var kept = string.Join(
             '\n',
-            _staying.Select(sentence => sentence.Text).Append(rewrite.Slots["board"]).Append(rewrite.Slots["members"])
+            _staying
+                .Select(sentence => sentence.Text)
+                .Concat(rewrite.TypedTexts)
+                .Append(rewrite.Slots["board"])
+                .Append(rewrite.Slots["members"])
         );
         var struck = rewrite.Plan.Sentences.Where(one => !rewrite.Stays(one)).ToLookup(one => one.Section.Key);
         foreach (var section in _changed.Where(one => !one.IsNew))

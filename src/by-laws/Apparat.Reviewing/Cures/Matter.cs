@@ -34,6 +34,7 @@ internal enum Matter
     Finality,
     Membership,
     Meeting,
+    Quorum,
     AnnualMeeting,
     Amending,
 

@@ -59,6 +59,9 @@ internal sealed class Rewrite
     public string Transition =>
         _choices.Texts.TryGetValue(CureChoices.Transition, out var own) ? Tidy(own) : Slots.Fill(Plan.Cure.Transition);
 
+    /// <summary>What a person has written in place of whole sections.</summary>
+    public IEnumerable<string> TypedTexts => _choices.Texts.Values;
+
     public bool IsStruck(string id) => _choices.Strikes.GetValueOrDefault(id, Plan.Proposes(id));
 
     /// <summary>Whether a sentence stands in the amended document as it does today.</summary>

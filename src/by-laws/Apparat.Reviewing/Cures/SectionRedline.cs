@@ -8,19 +8,27 @@ namespace Apparat.Reviewing.Cures;
 /// <summary>The tracked changes between two texts of a section. To reject them gives the old text to the letter, and to accept them the new.</summary>
 internal static class SectionRedline
 {
-    public static ImmutableArray<AmendedWords> Between(string before, string after)
+    public static ImmutableArray<AmendedWords> Between(string before, string after) =>
+        [
+            .. Stretches(before, after)
+                .SelectMany(one => Changed(one.Old, one.New).Append(new(one.Kept, WordChangeKind.Kept)))
+                .Where(one => one.Text.Length > 0),
+        ];
+
+    /// <summary>Each sentence that both texts have, with what stands before it in each. The last stretch has only what follows them all.</summary>
+    public static IEnumerable<(string Old, string New, string Kept)> Stretches(string before, string after)
     {
-        var (words, old, now) = (new List<AmendedWords>(), 0, 0);
+        var (old, now) = (0, 0);
         var places = SentencesIn(before).ToLookup(place => before[place], place => place.Start.Value);
         foreach (var place in SentencesIn(after))
         {
             var sentence = after[place];
             if (places[sentence].FirstOrDefault(start => start >= old, -1) is not (>= 0 and var same))
                 continue;
-            words.AddRange([.. Changed(before[old..same], after[now..place.Start]), new(sentence, WordChangeKind.Kept)]);
+            yield return (before[old..same], after[now..place.Start], sentence);
             (old, now) = (same + sentence.Length, place.End.Value);
         }
-        return [.. words.Concat(Changed(before[old..], after[now..])).Where(one => one.Text.Length > 0)];
+        yield return (before[old..], after[now..], "");
     }
 
     /// <summary>Where the sentences of a text stand, without the spaces and line breaks between them.</summary>

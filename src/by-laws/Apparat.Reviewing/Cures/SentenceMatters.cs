@@ -55,6 +55,9 @@ internal sealed partial class SentenceMatters
     [GeneratedRegex(@"\b(appoint|elect|be) (a|the) GATE\.$", RegexOptions.ExplicitCapture, Timeout.Infinite)]
     private static partial Regex GateIsSetUp { get; }
 
+    [GeneratedRegex(@"\bmeeting\b.{0,60}\b(shall|will) be held\b", RegexOptions.ExplicitCapture, Timeout.Infinite)]
+    private static partial Regex MeetingIsSetUp { get; }
+
     [GeneratedRegex(
         @"\b((may|shall) not|no committee\b.{0,80}|except( with respect to| for)?( the following)?):$",
         ProofreadDocument.Words,
@@ -72,13 +75,25 @@ internal sealed partial class SentenceMatters
     public IEnumerable<(DocumentSentence Sentence, HashSet<Matter> Matters)> In(DocumentClause clause)
     {
         var (isAboutBody, isForbidden) = (IsAboutBody(clause), IsForbidden(clause));
-        return clause.Sentences.Select(sentence => (sentence, isForbidden ? [] : Of(sentence, isAboutBody)));
+        // Directors are also appointed to committees, and removed from them.
+        Matter[] others = IsUnderCommittees(clause) ? [Matter.Choosing, Matter.Removal, Matter.Dismissal, Matter.Vacancy] : [];
+        return clause.Sentences.Select(sentence =>
+            (
+                sentence,
+                isForbidden
+                    ? []
+                    : Of(sentence, isAboutBody).Where(matter => !others.Contains(matter) || IsCited(sentence, matter)).ToHashSet()
+            )
+        );
     }
 
     private HashSet<Matter> Of(DocumentSentence sentence, bool isAboutBody)
     {
         var (words, whole) = (InSigns(sentence.Text), InSigns(string.Join(' ', _items[sentence.Id].Prepend(sentence).Select(s => s.Text))));
-        return [.. _wanted.Where(matter => Says(matter) || (IsCited(sentence, matter) && !SetsUpGate(matter)))];
+        return [.. _wanted.Where(matter => Says(matter) || (IsCited(sentence, matter) && !SetsUpGate(matter) && !SetsUpMeeting(matter)))];
+
+        // The meeting stays, even if it was held for the election.
+        bool SetsUpMeeting(Matter matter) => matter == Matter.Choosing && MeetingIsSetUp.IsMatch(words);
 
         // The link from a board to a ballot may rest on the sentence that only appoints its nominating committee.
         bool SetsUpGate(Matter matter) => matter == Matter.Nomination && GateIsSetUp.IsMatch(words);
@@ -167,6 +182,11 @@ internal sealed partial class SentenceMatters
             clause.Headings.Reverse().Select(NamesBody).FirstOrDefault(isBody => isBody is not null)
             ?? (Mentions(clause.Text, "SEAT", "GATE") || (MayBeAboutBody(clause) && !Mentions(clause.Text, "OFFICER", "COMMITTEE")))
         );
+
+    private bool IsUnderCommittees(DocumentClause clause) =>
+        clause.Headings.LastOrDefault(heading => NamesBody(heading) is not null) is { } nearest
+        && NamesBody(nearest) == false
+        && Mentions(nearest, "COMMITTEE");
 
     private bool MayBeAboutBody(DocumentClause clause) =>
         Mentions(clause.Text, "BODY", "elect", "vacan") || clause.Headings.Any(heading => Mentions(heading, "elect", "vacan"));

@@ -63,7 +63,7 @@ internal sealed class Worksheet
             Slots = [.. rewrite.Slots.In(rewrite.Parts.Select(part => part.Words).Append(cure.Transition))],
             Sections = [.. rewrite.Sections.Select(section => Shown(section, rewrite))],
             Transition = rewrite.Transition,
-            Resolution = Resolution(changed, rewrite),
+            Resolution = CureResolution.Of(rewrite),
             Notes =
             [
                 .. new CureNotes(rewrite, _target, _chain.Changes.Skip(1).Where(change => !Covers(cure, change.Safeguard))).All(obstacle),
@@ -136,22 +136,5 @@ internal sealed class Worksheet
         ];
         var place = section.IsNew ? $"New section after {section.Section.Citation}" : PlaceOf(section.Section);
         return new(section.Key, place, sentences, section.Text, SectionRedline.Between(section.Before, section.Text));
-    }
-
-    private static string Resolution(List<RewrittenSection> changed, Rewrite rewrite)
-    {
-        var instructions = changed.Select(section =>
-            section.IsNew ? $"After {rewrite.Refer(section.Section)}, insert: “{section.Text}”"
-            : section.Text is "" ? $"{Writing.Capital(rewrite.Refer(section.Section))} is repealed."
-            : $"{Writing.Capital(rewrite.Refer(section.Section))} is amended to read: “{section.Text}”"
-        );
-        return string.Join(
-            '\n',
-            [
-                $"Resolved, that the {rewrite.Plan.Main.Section.Instrument.Name} be amended as follows:",
-                .. instructions,
-                .. rewrite.Transition is "" ? [] : new[] { $"Transition: {rewrite.Transition}" },
-            ]
-        );
     }
 }

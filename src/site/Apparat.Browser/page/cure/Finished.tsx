@@ -17,6 +17,8 @@ interface Props {
 
 /** The resolution, the ways to take it away, and what it would change. */
 export function Finished({ draft, finished: { comparison, motion, word }, opened, task, onTry }: Props) {
+  // A trial knows one new chooser for all seats, and would misdescribe two outside bodies with some each.
+  const canBeTried = motion.safeguard && draft.cure?.id !== "outside-appointers";
   const save = () =>
     download(
       nameAfter(opened.version.source, "-draft.docx"),
@@ -35,7 +37,7 @@ export function Finished({ draft, finished: { comparison, motion, word }, opened
         </button>
         <CopyButton key={draft.resolution} text={draft.resolution} label="Copy the resolution" />
         <AddToAgenda key={draft.resolution} opened={opened} motion={motion} task={task} />
-        {motion.safeguard && <button onClick={() => onTry(motion)}>Try it on my rules</button>}
+        {canBeTried && <button onClick={() => onTry(motion)}>Try it on my rules</button>}
       </div>
       <p class="hint">The Word draft has the resolution with its transition, the tracked changes, and what it does not cure.</p>
       <h3>What it would change</h3>

@@ -4,13 +4,15 @@ import { without } from "./work";
 interface Props {
   section: DraftSection;
   work: CureChoices;
+  /** Whether its text follows the latest choices. An edit of an older one would undo them. */
+  isCurrent: boolean;
   onChange(part: Partial<CureChoices>): void;
 }
 
 const lettersPerLine = 70;
 
 /** One whole section: each of today's sentences to strike or to keep, and then its new words to edit. */
-export function Section({ section: { key, place, sentences, text }, work: { strikes, texts }, onChange }: Props) {
+export function Section({ section: { key, place, sentences, text }, work: { strikes, texts }, isCurrent, onChange }: Props) {
   const isByHand = key in texts;
   const words = texts[key] ?? text;
   const decide = (id: string, isStruck: boolean) => onChange({ strikes: { ...strikes, [id]: isStruck } });
@@ -23,7 +25,7 @@ export function Section({ section: { key, place, sentences, text }, work: { stri
             <p>
               {!isByHand && (strikes[id] ?? isStruck) ? <del>{text}</del> : text}{" "}
               <span class="hint">
-                {matter} {isProposed ? "Apparat proposes to strike it." : matter && "Check that it fits the new words."}
+                {matter} {isProposed && !isByHand ? "Apparat proposes to strike it." : matter && "Check that it fits the new words."}
               </span>
             </p>
             {!isByHand && (
@@ -44,6 +46,7 @@ export function Section({ section: { key, place, sentences, text }, work: { stri
         <textarea
           rows={words.split("\n").reduce((rows, line) => rows + Math.ceil(line.length / lettersPerLine), 1)}
           value={words}
+          readOnly={!isByHand && !isCurrent}
           placeholder="Nothing: the section is repealed."
           onInput={(event) => onChange({ texts: { ...texts, [key]: event.currentTarget.value } })}
         />

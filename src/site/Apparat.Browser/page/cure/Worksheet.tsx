@@ -45,7 +45,7 @@ export function Worksheet({ opened, onTry, onClose }: Props) {
           </p>
           {shown.draft.question && <p class="notice">{shown.draft.question}</p>}
           <Cures draft={shown.draft} onChoose={(cure) => setWork(freshWork(cure))} />
-          {shown.draft.cure && <Steps view={shown} work={work} onChange={change} />}
+          {shown.draft.cure && <Steps view={shown} work={work} isCurrent={isCurrent} onChange={change} />}
           {shown.draft.cure &&
             (shown.finished && isCurrent ? (
               <Finished draft={shown.draft} finished={shown.finished} {...{ opened, task, onTry }} />
@@ -74,10 +74,11 @@ const Cures = ({ draft: { offers, cure }, onChoose }: { draft: CureDraft; onChoo
 interface StepsProps {
   view: WorksheetView;
   work: CureChoices;
+  isCurrent: boolean;
   onChange(part: Partial<CureChoices>): void;
 }
 
-function Steps({ view: { draft, sections }, work, onChange }: StepsProps) {
+function Steps({ view: { draft, sections }, work, isCurrent, onChange }: StepsProps) {
   const add = (key: string) => onChange({ added: [...work.added, key] });
   return (
     <>
@@ -91,7 +92,7 @@ function Steps({ view: { draft, sections }, work, onChange }: StepsProps) {
         </aside>
         <div>
           {draft.sections.map((section) => (
-            <Section key={section.key} {...{ section, work, onChange }} />
+            <Section key={section.key} {...{ section, work, isCurrent, onChange }} />
           ))}
           <label>
             Work on another section too
