@@ -96,7 +96,7 @@ internal sealed class VoteMarker(VoteCheck check, AgendaItem item)
             : check.Quorum == CountVerdict.Quorate && check.NeedsCertainPeople
                 ? $"The quorum also depends on who came{Excerpt.Cite(_quorum.Clauses)}."
             : check.Form.Tally.NeedsApprovalVoting && !ItemReader.Match(_vote.CountedBy ?? "", "approval").Success
-                ? $"{VoteCounter.OnApprovalVoting} If that is your way, add “counted by approval voting”."
+                ? $"{MeetingTally.OnApprovalVoting} If that is your way, add “counted by approval voting”."
             : null;
     }
 

@@ -40,9 +40,11 @@ internal static class NumberingLabelGrammar
         $@"({Word} ((?i:no\.?|number) ?(?=[0-9])|#|(?i:the) (?=\p{{Lu}}))?|(?<word>(?i:art|sec))((?i:t)?\. ?| (?=[0-9]|{Roman}))|(?<word>§) ?"
         + @"|(?<word>ARTICLE|SECTION|PART|CHAPTER|(Article|Section|Part|Chapter)(?=\W+\w+\W*$)) ?[-–—:.] ?(?=[0-9]|[IVXL]+\b))";
 
-    // "Section 3 applies" and "Article 5, section 2 ..." begin sentences, so no small letter may follow. So does "§ 1, § 2 and § 3".
+    // "Section 3 applies" and "Article 5, section 2 ..." begin sentences, so no small letter may follow.
+    // So do "§ 1, § 2 and § 3" and "Article II Section 3 binds".
     private const string AfterNumber =
-        @"(?![-–.:][0-9])(?>[.:]?$|[.:]? ?[-–—]{1,2} ?|[.:,)]? |[.:](?=\p{Lu})|(?=(\(\w{1,4}\))+[.:]?( \p{Lu}|$)))(?![\p{Ll}]|(?<=, )[§0-9])";
+        @"(?![-–.:][0-9]|,? Section [0-9.]*[0-9] \p{Ll})"
+        + @"(?>[.:]?$|[.:]? ?[-–—]{1,2} ?|[.:,)]? |[.:](?=\p{Lu})|(?=(\(\w{1,4}\))+[.:]?( \p{Lu}|$)))(?![\p{Ll}]|(?<=, )[§0-9])";
 
     /// <summary>"Article IV", "§ 4-2", "Second Schedule". A year is no number, and "Schedule a Meeting" has none.</summary>
     public static Regex Worded { get; } =

@@ -6,8 +6,6 @@ namespace Apparat.Rulebooks;
 /// <summary>Has each reading of a rule counted, and puts the results into words. A verdict must hold on all of them.</summary>
 internal sealed class VoteCounter(ResolvedMeetingRules rules, MeetingForm form)
 {
-    public const string OnApprovalVoting = "These totals are possible only if a voter may back more candidates than there are places.";
-
     private const string PostalId = "postal";
 
     private readonly MeetingTally _tally = form.Tally.WithPostal(form.Postal);
@@ -170,7 +168,7 @@ internal sealed class VoteCounter(ResolvedMeetingRules rules, MeetingForm form)
         if (quorum.Verdict == CountVerdict.Quorate && quorumRule.NeedsCertainPeople)
             yield return quorum.Text;
         if (_tally.NeedsApprovalVoting)
-            yield return OnApprovalVoting;
+            yield return MeetingTally.OnApprovalVoting;
         if (NeedsNoteOnTie(verdict))
             yield return SayTie();
     }

@@ -26,6 +26,8 @@ public sealed record CandidateVotes(string Name, decimal Votes)
 /// <summary>What was counted at a meeting. Leave out what is not known.</summary>
 public sealed record MeetingTally
 {
+    internal const string OnApprovalVoting = "These totals are possible only if a voter may back more candidates than there are places.";
+
     private const decimal Largest = 1_000_000_000_000;
     private const int MostDecimals = 8;
 
