@@ -37,6 +37,25 @@ public sealed class MarkFacts : AtTheConsole
     }
 
     [Theory]
+    [InlineData("Special resolution 1", "carried 16-15", "Not checked")]
+    [InlineData("That the Committee be enlarged from five to seven", "carried 16-15", "Not checked")]
+    [InlineData("That we borrow £50,000 from the bank", "carried 16-15", "Not checked")]
+    [InlineData("Amend the competition rules", "carried 16-15", "Not checked")]
+    [InlineData("That the proposal to amend the by-laws be referred to a committee", "lost 18-13", "Not checked")]
+    [InlineData("Adopt the budget as the constitution requires", "lost 16-15", "Fails")]
+    [InlineData("Amend rule 3", "carried by a bare majority, no consensus", "Not checked")]
+    [InlineData("Amend rule 3", "carried with no objection from the Committee", "Not checked")]
+    [InlineData("Elect a Treasurer", "Ada elected after a contested ballot", "Not checked")]
+    [InlineData("Elect a Treasurer: Ada, Bo", "Ada and Bo elected, Ada 20, Bo 10", "Not checked")]
+    [InlineData("Elect a Treasurer: Ada, Bo", "Ada elected unanimously, Ada 20, Bo 10", "Fails")]
+    [InlineData("Elect stewards: Ada, Bo, Cy, Di", "All three were elected by acclamation", "Fails")]
+    [InlineData("That we paint the hut", "referred, 5 for, 20 against", "Fails")]
+    [InlineData("That we buy new seats for the boat", "carried 16-15", "Holds")]
+    [InlineData("That the minutes be approved as amended", "carried 16-15", "Holds")]
+    public async Task A_decision_holds_only_if_its_words_and_figures_leave_no_doubt(string item, string result, string mark) =>
+        Assert.Contains($" {mark}. ", await Hold((item, result)));
+
+    [Theory]
     [InlineData("carried", "1 decision not checked")]
     [InlineData("carried 20-5", "the minutes are ready")]
     public async Task The_minutes_are_called_ready_only_if_every_decision_is_checked(string result, string state) =>
@@ -45,7 +64,9 @@ public sealed class MarkFacts : AtTheConsole
     [Theory]
     [InlineData("That the gardener be thanked", false, false)]
     [InlineData("Elect a Treasurer: Ada, Bo", true, false)]
+    [InlineData("That Ada be elected Treasurer", true, false)]
     [InlineData("Amend rule 3", false, true)]
+    [InlineData("Motion 3", false, true)]
     public async Task Only_business_on_the_agenda_has_a_deadline(string item, bool nominations, bool amendments)
     {
         var said = await Say("meeting", Write("rules.txt", Rules), "--on", "2027-04-20", "--add", item);

@@ -172,7 +172,7 @@ internal sealed class AgendaOutput
     private static IEnumerable<string> Options(VoteCheck check, string option, string address)
     {
         var (vote, isObjectedTo) = (check.Vote, check.Vote is { Stands: false, Recorded.Objection: not null });
-        if (isObjectedTo)
+        if (isObjectedTo && check.Mark is not { Kind: MarkKind.NotChecked })
             yield return $"Correct it with {Typed("…")}. If that is what the chair declared, add {Typed("stands")}.";
         if (vote.Recorded is { IsOutdated: true })
             yield return "To count it again by today's rules, add --recount. To keep its result, add what the chair declared.";
@@ -180,11 +180,12 @@ internal sealed class AgendaOutput
             yield break;
         if (check.RivalDecisions is [_, ..] rivals)
             yield return $"Add {Writing.List(rivals.Select(rule => rule.Id).Prepend(check.Decision).Select(id => Typed($"decision {id}")), "or")}.";
-        if (check.View.Count is null && !check.LacksPlaces)
+        var lacksPlaces = check.LacksPlaces || check.HasWinnersWithoutPlaces;
+        if (check.View.Count is null && !lacksPlaces)
             yield break;
         foreach (var open in check.View.Count?.Exceptions.Where(one => one.Applies is null) ?? [])
             yield return $"{(mark.Reason.Contains(open.Question, StringComparison.Ordinal) ? "" : $"{open.Question} ")}Add {Typed($"{open.Id}=yes")} or {Typed($"{open.Id}=no")}.";
-        if (check.LacksPlaces)
+        if (lacksPlaces)
             yield return $"Add {Typed("places N")}.";
         else if (!check.IsCountedElsewhere && MeetingOutput.HowToSettle(check.View) is { } settle)
             yield return settle;

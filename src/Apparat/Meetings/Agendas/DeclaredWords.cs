@@ -66,6 +66,10 @@ internal sealed class DeclaredWords
         );
 
     private static readonly string[] SignsOfUnanimity = Phrases(Unanimous);
+    private static readonly string[] LimitsOfUnanimity = Phrases(
+        "not almost nearly near no_consensus without_consensus objection_from objections_from"
+    );
+    private static readonly string[] SignsOfContest = Phrases("contested contest ballot runoff");
     private static readonly string[] SignsOfPuttingOff = Phrases("to_postpone to_defer to_refer to_withdraw to_table for_lack for_want");
     private static readonly string[] SignsOfTieBreak = Phrases("casting lot lots toss coin");
 
@@ -104,7 +108,12 @@ internal sealed class DeclaredWords
     public bool ElectsAll => Sense == DeclaredSense.Carried && (Elects || WithoutNumberOfAll.Except(BesideElecting).All(IsOfElecting));
 
     /// <summary>Whether it says that nobody voted the other way.</summary>
-    public bool IsUnanimous => Says(SignsOfUnanimity) && !_words.Intersect(["not", "almost", "nearly", "near"]).Any();
+    public bool IsUnanimous => Says(SignsOfUnanimity) && !Says(LimitsOfUnanimity);
+
+    public bool NamesContest => Says(SignsOfContest);
+
+    /// <summary>The number in "all three were elected".</summary>
+    public int? NumberOfAll => _words is ["all", var next, ..] ? NumberWords.Value(next) : null;
 
     public bool NamesTieBreak => Says(SignsOfTieBreak);
 
@@ -136,8 +145,7 @@ internal sealed class DeclaredWords
     /// <summary>Whether it only says how, as "by acclamation" does.</summary>
     public bool IsManner => _words is ["by" or "on" or "without" or "unopposed" or "unanimously" or "en" or "nem", ..];
 
-    // "All three were elected."
-    private string[] WithoutNumberOfAll => _words is ["all", var next, .. var rest] && NumberWords.Value(next) is not null ? rest : _words;
+    private string[] WithoutNumberOfAll => NumberOfAll is null ? _words : _words[2..];
 
     public static DeclaredWords Of(string text, bool namesWinners = false) => new(text, namesWinners);
 

@@ -1,3 +1,4 @@
+using Apparat.English;
 using Apparat.Reviewing.Asking;
 using Apparat.Reviewing.Meetings;
 using Apparat.Tallying;
@@ -14,7 +15,7 @@ internal sealed class Objector(VoteCheck check, AgendaItem item)
 
     /// <summary>Null if nothing speaks against the declaration.</summary>
     public string? Objection =>
-        (OnNumbers() ?? OnQuorum() ?? OnWinners() ?? (_vote.HasAllTotals ? OnTotals() : OnMajority() ?? OnUnanimity())) is { } reason
+        (OnNumbers() ?? OnQuorum() ?? OnWinners() ?? (_vote.HasAllTotals ? OnTotals() : OnMajority()) ?? OnUnanimity()) is { } reason
             ? $"You recorded “{VoteWording.Declaration(_vote)}”. {reason}"
             : null;
 
@@ -43,6 +44,8 @@ internal sealed class Objector(VoteCheck check, AgendaItem item)
         var winners = _vote.Winners;
         if (_vote.Candidates is not [] && winners.FirstOrDefault(name => _vote.FindCandidate(name) is null) is { } stranger)
             return $"{stranger} is not among the candidates. Correct the name, or add it to them.";
+        if (winners is not [] && _words.NumberOfAll is { } all && all != winners.Length)
+            return $"But the candidates are {Writing.List(winners)}. Name the winners.";
         // Several names may tell of several places.
         var places = _vote.Places ?? (ItemReader.IsPlural(item.Title) || _vote.Elected.Length > 1 ? winners.Length : 1);
         return winners.Length > places
@@ -77,9 +80,13 @@ internal sealed class Objector(VoteCheck check, AgendaItem item)
         (_words.Sense, _words.IsUnanimous) switch
         {
             (DeclaredSense.Carried, true) when _vote.Against is > 0 and { } votes => $"But {Figure(votes)} voted against.",
+            (DeclaredSense.Carried, true) when Array.Find(_vote.Candidates, IsBackedLoser) is { } loser && _vote.Winners is not [] =>
+                $"But {loser.Name} had votes too.",
             (DeclaredSense.Lost, true) when _vote.For is > 0 and { } votes => $"But {Figure(votes)} voted for it.",
             _ => null,
         };
+
+    private bool IsBackedLoser(Nominee one) => one.Votes > 0 && !_vote.Winners.Contains(one.Name);
 
     private string? OnTotals()
     {

@@ -71,6 +71,9 @@ internal sealed class VoteCheck
         && Vote is { Places: null, Elected: [], HasAllTotals: true, People.Length: > 1 }
         && (ItemReader.IsPlural(_item.Title) || _item.Earlier.Exists(one => one.Places > 1) || HasMoreVotesThanVoters);
 
+    /// <summary>Whether several were declared elected to what reads as one office.</summary>
+    public bool HasWinnersWithoutPlaces => IsElection && Vote is { Places: null, Elected.Length: > 1 } && !ItemReader.IsPlural(_item.Title);
+
     /// <summary>Whom or what a casting vote or a lot could choose; empty unless the vote is tied.</summary>
     public string[] Level =>
         Vote.HasAllTotals ? Count?.Level ?? []
@@ -126,7 +129,7 @@ internal sealed class VoteCheck
         ?? (Vote.IsDeclared && Count?.Verdict == CountVerdict.Open && Mark?.Kind == MarkKind.NotChecked ? Mark.Text : null);
 
     /// <summary>What it needs besides the votes, and nobody can count.</summary>
-    public IEnumerable<RowCondition> Untested => Rules.Untested.Where(condition => condition.Kind != ConditionKind.PossibleConsent);
+    public IEnumerable<RowCondition> Untested => Rules.Untested;
 
     public bool NeedsCertainPeople => Rules.Quorum.NeedsCertainPeople;
 

@@ -20,11 +20,10 @@ internal sealed class VoteMarker(VoteCheck check, AgendaItem item)
         {
             if (!IsDecision)
                 return null;
-            var isObjectedTo = (_vote.Recorded?.Objection ?? check.Objection) is not null;
-            var reason = isObjectedTo ? DoubtOnObjection() : MissingFromRecord() ?? MissingFromCount() ?? OpenQuestion(check.Unconfirmed);
+            var reason = IsObjectedTo ? DoubtOnObjection() : MissingFromRecord() ?? MissingFromCount() ?? OpenQuestion(check.Unconfirmed);
             var kind =
                 reason is not null ? MarkKind.NotChecked
-                : isObjectedTo ? MarkKind.Fails
+                : IsObjectedTo ? MarkKind.Fails
                 : MarkKind.Holds;
             return new(kind, reason ?? "", Rule);
         }
@@ -45,9 +44,11 @@ internal sealed class VoteMarker(VoteCheck check, AgendaItem item)
 
     private DeclaredSense Sense => _vote.Words.Sense;
 
+    private bool IsObjectedTo => (_vote.Recorded?.Objection ?? check.Objection) is not null;
+
     private bool IsDecision =>
         _vote.HasResult
-        && Sense != DeclaredSense.NotPut
+        && (Sense != DeclaredSense.NotPut || IsObjectedTo)
         && !(item.Kind == ItemKind.Report && Sense == DeclaredSense.Unknown && !_vote.HasFigures)
         && !(check.IsElection && Sense == DeclaredSense.Lost && !_vote.HasFigures && _vote.Candidates is []);
 
@@ -57,7 +58,11 @@ internal sealed class VoteMarker(VoteCheck check, AgendaItem item)
         check.Untested.Select(condition => $" Apparat cannot count this: {condition.Text}{Excerpt.Cite(condition.Sources)}.");
 
     private bool IsUnopposed =>
-        check.IsElection && !_vote.HasFigures && _vote.Winners is not [] && !_vote.People.Except(_vote.Winners).Any();
+        check.IsElection
+        && !_vote.HasFigures
+        && !_vote.Words.NamesContest
+        && _vote.Winners is not []
+        && !_vote.People.Except(_vote.Winners).Any();
 
     private bool NeedsNoFigures => IsUnopposed || Sense == DeclaredSense.NoQuorum || (_vote.Words.IsUnanimous && _count is not null);
 
@@ -90,12 +95,12 @@ internal sealed class VoteMarker(VoteCheck check, AgendaItem item)
     {
         var isRanked = check.IsCountedElsewhere && !IsUnopposed && !check.Form.Tally.HasOutrightWinner;
         return isRanked ? "Apparat cannot count ranked ballots."
-            : check.LacksPlaces ? VoteCheck.HowManyPlaces
+            : check.LacksPlaces || check.HasWinnersWithoutPlaces ? VoteCheck.HowManyPlaces
             : _count is { Verdict: CountVerdict.Open } ? _count.Text
             : check.Quorum is null or CountVerdict.Open ? check.View.Door?.Text ?? "Give the number of members."
             : check.Quorum == CountVerdict.Quorate && check.NeedsCertainPeople
                 ? $"The quorum also depends on who came{Excerpt.Cite(_quorum.Clauses)}."
-            : check.Form.Tally.NeedsApprovalVoting && !ItemReader.Match(_vote.CountedBy ?? "", "approval").Success
+            : check.Form.Tally.NeedsApprovalVoting && !ItemReader.Match(_vote.CountedBy ?? "", "approval( vot| ballot|$)").Success
                 ? $"{MeetingTally.OnApprovalVoting} If that is your way, add “counted by approval voting”."
             : null;
     }
