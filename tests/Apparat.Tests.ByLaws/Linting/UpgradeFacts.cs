@@ -47,6 +47,29 @@ public sealed class UpgradeFacts : AtTheConsole
         Assert.Equal(ExitCode.Done, (await Run("lint", Document, "--baseline", Baseline)).Code);
     }
 
+    [Fact]
+    public async Task It_fails_if_an_answer_was_saved_since()
+    {
+        await WriteBaseline("0.7.5", knewThem: false);
+        await Run("rules", Document, "--confirm", "expelled_by=board@5");
+
+        Assert.Equal(ExitCode.Findings, (await Run("lint", Document, "--baseline", Baseline)).Code);
+    }
+
+    [Fact]
+    public async Task Writing_it_again_keeps_the_reasons_of_entries_that_have_expired()
+    {
+        await Run("lint", Document, "--write-baseline", Baseline);
+        var root = JsonNode.Parse(await File.ReadAllTextAsync(Baseline, TestContext.Current.CancellationToken))!;
+        foreach (var entry in root["accepted"]!.AsArray())
+            (entry!["reason"], entry["owner"], entry["expires"]) = ("We are few.", "Ada", "2001-01-01");
+        Write("baseline.json", root.ToJsonString());
+
+        await Run("lint", Document, "--baseline", Baseline, "--write-baseline", Baseline, "--force");
+
+        Assert.Contains("We are few.", await File.ReadAllTextAsync(Baseline, TestContext.Current.CancellationToken));
+    }
+
     private async Task WriteBaseline(string release, bool knewThem)
     {
         await Run("lint", Document, "--write-baseline", Baseline);

@@ -1,5 +1,6 @@
 using System.Globalization;
 using Apparat.Numerics;
+using Apparat.Rulebooks;
 
 namespace Apparat.Linting;
 
@@ -13,9 +14,17 @@ internal sealed class AcceptedMatcher(LintedCharter charter)
 
     private readonly string? _document = charter.Source is { Sheet: not null } source ? Hash(source.Sentences.Select(s => s.Text)) : null;
 
-    /// <summary>A hash of the document's letters and digits, however a release cuts them into sentences; null in a scenario.</summary>
-    public string? Text =>
-        _document is null ? null : Hash([string.Concat(charter.Source!.Sentences.SelectMany(s => s.Text).Where(char.IsLetterOrDigit))]);
+    /// <summary>A hash of the document, however a release cuts it into sentences, and of a person's answers; null in a scenario.</summary>
+    public string? Text => _document is null ? null : Hash([Letters, .. Answers]);
+
+    private string Letters =>
+        string.Concat(charter.Source!.Sentences.SelectMany(s => s.Text).Where(c => char.IsLetterOrDigit(c) || c is '/' or '%'));
+
+    private IEnumerable<string> Answers =>
+        charter
+            .Source!.Book!.Rows.Where(row => row.IsConfirmed)
+            .Select(row => $"{row.Key}={FactWording.Of(row)}")
+            .Order(StringComparer.Ordinal);
 
     private Dictionary<string, string> Sentences => field ??= charter.Source!.Sentences.ToDictionary(s => s.Id, s => s.Text);
 

@@ -66,10 +66,10 @@ public sealed record Baseline(ImmutableArray<Accepted> Entries)
         var matchers = charters.Select(charter => (Charter: charter, Matcher: new AcceptedMatcher(charter))).ToList();
         var findings =
             from one in matchers
-            let ever = before is { Release: null } ? one.Matcher.Match(before.On(DateOnly.MinValue, one.Charter.Name)) : null
+            let ever = one.Matcher.Match(before?.On(DateOnly.MinValue, one.Charter.Name) ?? [])
             from finding in one.Charter.Result.Findings
-            let upgraded = ever?.ContainsKey(finding.Fingerprint) == false ? SinceUpgrade(finding) : null
-            select (one.Charter.Name, finding, one.Matcher, By: one.Charter.Accepted.GetValueOrDefault(finding.Fingerprint) ?? upgraded);
+            let entry = one.Charter.Accepted.GetValueOrDefault(finding.Fingerprint) ?? ever.GetValueOrDefault(finding.Fingerprint)
+            select (one.Charter.Name, finding, one.Matcher, By: entry ?? (before is { Release: null } ? SinceUpgrade(finding) : null));
         return new JsonObject
             {
                 ["schema"] = Schema,

@@ -151,4 +151,6 @@ public sealed record Accepted(string Fingerprint, string Rule, string Reason, st
 
     /// <summary>Whether nobody has accepted it, and it fails no check only because the release of the baseline did not find it.</summary>
     internal bool IsOfLaterRelease { get; init; }
+
+    internal string Standing => IsOfLaterRelease ? "new" : "accepted";
 }

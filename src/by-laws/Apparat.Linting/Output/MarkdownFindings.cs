@@ -39,7 +39,7 @@ public static class MarkdownFindings
                 text.Append('\n');
             }
             foreach (var (f, by) in charter.Waived)
-                text.Append($"- accepted: {f.Rule.Id} {Cell(f.Sentence)} {Cell(by.Reason)} ({Cell(by.Owner)})\n");
+                text.Append($"- {by.Standing}: {f.Rule.Id} {Cell(f.Sentence)} {Cell(by.Reason)} ({Cell(by.Owner)})\n");
             if (charter.Waived.Any())
                 text.Append('\n');
             text.Append($"{charter.Result.Coverage}\n\n");

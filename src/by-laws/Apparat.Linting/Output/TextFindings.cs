@@ -27,7 +27,7 @@ public static class TextFindings
             Append(text, charter, group);
         foreach (var (finding, by) in charter.Waived)
             text.Append(
-                $"{finding.Rule.Id}  accepted: {finding.Sentence} {by.Reason} ({by.Owner}{(by.Expires is { } day ? $", until {DateText.Iso(day)}" : "")})\n"
+                $"{finding.Rule.Id}  {by.Standing}: {finding.Sentence} {by.Reason} ({by.Owner}{(by.Expires is { } day ? $", until {DateText.Iso(day)}" : "")})\n"
             );
         if (charter.Result.Findings.Length > 0 || charter.Chain is not null)
             text.Append('\n');
