@@ -72,12 +72,13 @@ internal sealed record RedlineMarks(Func<string, string> Escape, (string Open, s
     public static RedlineMarks Tags(Func<string, string> escape) => new(escape, ("<del>", "</del>"), ("<ins>", "</ins>"));
 
     /// <param name="clause">The changes in one clause.</param>
-    /// <param name="context">How many unchanged words to keep beside each edit; null for all.</param>
-    public string Write(PageClause clause, int? context = null)
+    /// <param name="contextOf">How many unchanged words to keep beside each edit of a change; null for all.</param>
+    public string Write(PageClause clause, Func<PassageChange, int>? contextOf = null)
     {
         var parts = new List<string>();
         foreach (var (passage, previous) in clause.Passages.Zip(clause.Passages.Prepend<PassageChange?>(null)))
         {
+            var context = contextOf?.Invoke(passage);
             if (passage.LeadIn is not "" && passage.LeadIn != previous?.LeadIn)
                 parts.Add(Escape($"{(context is { } most ? Redline.Opening(passage.LeadIn, most) : passage.LeadIn)} …"));
             if (passage.Remark is not "")

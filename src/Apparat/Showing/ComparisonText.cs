@@ -1,14 +1,15 @@
 using System.Text;
 using Apparat.English;
+using Apparat.Reviewing.Comparing;
 
 namespace Apparat.Showing;
 
 /// <summary>A <see cref="ComparisonPage"/> as plain text, which survives being pasted into an email.</summary>
 internal static class ComparisonText
 {
-    private const int Context = 10;
-    private const int MinorContext = 2;
-    private const int MostMinor = 10;
+    private const int Context = 6;
+    private const int ShortContext = 2;
+    private const int MostMinor = 3;
 
     private static readonly RedlineMarks Marks = new(text => text, ("[-", "-]"), ("{+", "+}"));
 
@@ -23,10 +24,11 @@ internal static class ComparisonText
         Wrap($"{page.Title}. {page.Summary}", "", "");
         foreach (var list in page.Lists)
             Section(list.Title, list.Items);
+        var shown = new HashSet<string>(StringComparer.OrdinalIgnoreCase);
         foreach (var topic in page.Topics)
-            Section(topic.Title, Lines(topic, Context));
+            Section(topic.Title, Lines(topic, passage => IsRepeated(passage, shown) ? ShortContext : Context));
         if (page.Minor is { } minor)
-            Section(minor.TitleWithCount, Folded([.. Lines(minor, MinorContext)]));
+            Section(minor.TitleWithCount, Folded([.. Lines(minor, _ => ShortContext)]));
         if (page.Changes.Passages.Any(passage => passage.Redline.HasChanges))
             text.Append("\n[-struck-] {+inserted+}\n");
         return text.ToString();
@@ -41,7 +43,15 @@ internal static class ComparisonText
         void Wrap(string words, string first, string further) => Writing.Wrap(text, words, width, first, further);
     }
 
-    private static IEnumerable<string> Lines(PageTopic topic, int context) =>
+    // A new name makes the same edit in many sentences.
+    private static bool IsRepeated(PassageChange passage, HashSet<string> shown)
+    {
+        var known = shown.Count;
+        shown.UnionWith(passage.Redline.Runs.Where(run => run.Kind != RunKind.Kept).Select(run => $"{run.Kind} {run.Text.Trim()}"));
+        return passage.Redline.HasChanges && shown.Count == known;
+    }
+
+    private static IEnumerable<string> Lines(PageTopic topic, Func<PassageChange, int> context) =>
         topic.Clauses.Select(clause => $"{clause.Citation}: {Marks.Write(clause, context)}");
 
     private static IEnumerable<string> Folded(List<string> lines) =>

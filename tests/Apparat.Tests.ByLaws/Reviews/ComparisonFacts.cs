@@ -89,6 +89,16 @@ public sealed class ComparisonFacts : AtTheConsole
     }
 
     [Fact]
+    public void The_terminal_shows_fewer_words_around_an_edit_that_it_has_shown_before()
+    {
+        const string Rules = "On each racing day the skipper washes the boats. After a race on the river the skipper locks the doors.";
+
+        var page = PageOf(Between(Rules, Rules.Replace("skipper", "cox")));
+
+        Assert.Contains("On each racing day the [-skipper-]{+cox+} washes the boats. … river the [-skipper-]{+cox+} locks", page);
+    }
+
+    [Fact]
     public void A_new_circle_comes_first_and_then_what_adoption_needs_today()
     {
         const string Amending = "These by-laws may be amended by {0} of the members present, after {1} days' written notice.";
