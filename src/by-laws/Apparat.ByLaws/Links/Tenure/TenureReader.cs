@@ -48,7 +48,7 @@ internal sealed class TenureReader(string body, List<TenureFigure> figures, bool
             ? seats
             : null;
 
-    /// <summary>Each row is sure, unless the text says two things, or leaves out how terms are staggered.</summary>
+    /// <summary>Each row is sure, unless the text says two things, or leaves open how terms are staggered.</summary>
     public IEnumerable<Row> Rows() => new[] { Term(), Rounds(), Limit() }.OfType<Row>();
 
     private IEnumerable<TenureFigure> Of(TenureKind kind) => figures.Where(figure => figure.Kind == kind);
@@ -96,9 +96,16 @@ internal sealed class TenureReader(string body, List<TenureFigure> figures, bool
         var sign = Of(TenureKind.Interval).FirstOrDefault(one => one.Turn is null && IsShorterThanTerm(one)) ?? First(TenureKind.Staggered);
         var every = sign is { Kind: TenureKind.Interval } ? YearsIn(sign) : 1;
         return !isPerson && sign is not null && Length is { } term && YearsIn(term) / every is > 1 and var rounds
-            ? From(sign, new RetirementRow(body, new(1, rounds)) { Every = every }, isSure: rounds == size)
+            ? From(
+                sign,
+                new RetirementRow(body, new(1, rounds)) { Every = every },
+                isSure: rounds == size || (sign.Kind == TenureKind.Staggered && IsOnlyEvenWay(rounds))
+            )
             : null;
     }
+
+    // Longer terms may also come up every second year.
+    private bool IsOnlyEvenWay(int rounds) => rounds <= 3 && size % rounds == 0;
 
     private Row? Limit() =>
         First(TenureKind.MostTerms) is { } terms
