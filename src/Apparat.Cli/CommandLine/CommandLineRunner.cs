@@ -77,7 +77,7 @@ internal sealed class CommandLineRunner(Terminal terminal)
         }
         catch (TableException e)
         {
-            terminal.SayAll($"apparat: {e.WithOptions}".Split('\n').Select(Terminal.Clean));
+            terminal.SayAll($"apparat: {e.WithOptions}".Split('\n'));
             return ExitCode.BadInput;
         }
         catch (ResultException e)

@@ -29,7 +29,7 @@ internal static class NumberingLabelGrammar
     private const string Step = $"({DottedStep}|[-–]{Digits}{Inserted}?)";
     private const string Outer = $@"({Digits}{Inserted}?|{Roman}|[A-Z])";
 
-    // "C21" is a clause of part C.
+    // "C21" is a clause of part C. Without a full stop a sentence must follow, since "U12 Boys" is a team.
     private const string Lettered = $@"[A-Z]{Digits}(\.{Digits})*";
 
     private const string Word =
@@ -65,7 +65,7 @@ internal static class NumberingLabelGrammar
             $@"^((?<mark>\()(?<numeral>({Digits}|{Letters}){Inserted}?)\)\.?( |$|(?=[(\p{{L}}]))"
                 + $@"|(?=[\w.]*[0-9])(?<numeral>{Outer}(({DottedStep}){{1,5}}(?<!\.[A-Za-z]+(?= \P{{Lu}}))|{Step}{{1,5}}(?=[.)] ))|{Digits}(?=\(\w{{1,4}}\)[.:]? \p{{Lu}}))"
                 + @"[.):]?( [-–—])?( |$|(?=\p{Lu}\p{Ll}|\(\w{1,4}\)[.:]? \p{Lu}))(?![%*=+×/]|per ?cent|[ap]\.?m\b|times\b)"
-                + $@"|(?<numeral>{Lettered})([.)] | (?=[(\p{{Lu}}])|\.?$)"
+                + $@"|(?<numeral>{Lettered})([.)] | (?=[(\p{{Lu}}]\S*( \S+){{3}})|\.?$)"
                 + $@"|(?<numeral>({Digits}|{Letters}){Inserted}?)(\.?(?<mark>\))|\.)( [-–—])?( |$|—|(?=\(|\p{{Lu}}\p{{Ll}})))"
         );
 

@@ -95,7 +95,7 @@ internal sealed partial class RosterFinder(CancellationToken cancel)
         {
             if (line.FollowsABreak && whole is [.., { Text: { Length: < SeatPhrases.MostLetters } above }] && GoesOn(above, line.Text))
                 whole[^1] = whole[^1] with { Text = $"{above} {line.Text}" };
-            else if (whole is [.., var label] && SeatPhrases.IsLabelOfAppointer(label.Text))
+            else if (whole is [.., var label] && SeatPhrases.IsLabelOfAppointer(label.Text) && !line.Text.Contains(':'))
                 whole[^1] = label with { Text = $"{label.Text}: {line.Text}" };
             else
                 whole.Add(line);
