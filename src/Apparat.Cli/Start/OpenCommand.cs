@@ -33,7 +33,7 @@ internal sealed class OpenCommand(Terminal terminal)
                 var ports = Ports(parse.GetValue(port));
                 using var server = SiteServer.Start(
                     SiteFiles.Shipped().ForNativeEngine(),
-                    new PageCallDispatcher(new ExternalConverters()).Answer,
+                    new PageCallDispatcher(() => CallJson.Default, new ExternalConverters()).Answer,
                     ports
                 );
                 if (parse.GetValue(port) is null && new Uri(server.Address).Port != UsualPort)

@@ -11,7 +11,7 @@ namespace Apparat.Browser;
 [SupportedOSPlatform("browser")]
 internal static partial class Exports
 {
-    private static readonly PageCallDispatcher Calls = new();
+    private static readonly PageCallDispatcher Calls = new(() => CallJson.Default);
 
     [JSExport]
     public static string Answer(string request, [JSMarshalAs<JSType.Function<JSType.Number>>] Action<double> progress) =>

@@ -194,17 +194,6 @@ internal sealed record Reply : DocumentCallReply
     UseStringEnumConverter = true,
     RespectNullableAnnotations = true
 )]
-[JsonSerializable(typeof(Call))]
-[JsonSerializable(typeof(Reply))]
-internal sealed partial class CallJson : JsonSerializerContext;
-
-[JsonSourceGenerationOptions(
-    GenerationMode = JsonSourceGenerationMode.Metadata,
-    PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
-    DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
-    UseStringEnumConverter = true,
-    RespectNullableAnnotations = true
-)]
 [JsonSerializable(typeof(DocumentCall))]
 [JsonSerializable(typeof(DocumentCallReply))]
 internal sealed partial class DocumentJson : JsonSerializerContext;

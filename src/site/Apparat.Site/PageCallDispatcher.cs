@@ -1,6 +1,7 @@
 using System.Runtime.CompilerServices;
 using System.Text;
 using System.Text.Json;
+using System.Text.Json.Serialization;
 using Apparat.Documents;
 using Apparat.Language.Files;
 using Apparat.Model;
@@ -10,7 +11,9 @@ using Apparat.Site.Explaining;
 namespace Apparat.Site;
 
 /// <summary>Answers the calls of the page with the verbs that the command line uses. Several threads may call it at once.</summary>
-internal sealed class PageCallDispatcher(IDocumentPrograms? programs = null)
+/// <param name="allCalls">Gives the JSON of all calls. It is asked only for those that are not on a document alone.</param>
+/// <param name="programs">What converts files that Apparat cannot read itself.</param>
+internal sealed class PageCallDispatcher(Func<JsonSerializerContext> allCalls, IDocumentPrograms? programs = null)
 {
     private const int LongestStart = 64;
 
@@ -58,7 +61,7 @@ internal sealed class PageCallDispatcher(IDocumentPrograms? programs = null)
     [MethodImpl(MethodImplOptions.NoInlining)]
     private string AnswerOther(string request, Action<double> progress, CancellationToken cancel)
     {
-        Reply reply = JsonSerializer.Deserialize(request, CallJson.Default.Call) switch
+        Reply reply = JsonSerializer.Deserialize(request, typeof(Call), allCalls()) switch
         {
             DraftedScenarioCall { Inner: ScenarioCall inner } call => Read(call.Document, progress, cancel) is { } document
                 ? inner.Answer(document.ToPlay(call, cancel), _ => { }, cancel)
@@ -76,7 +79,7 @@ internal sealed class PageCallDispatcher(IDocumentPrograms? programs = null)
             ScenarioCall call => call.Answer(Open(call.Scenario, call.Files), progress, cancel),
             _ => throw new JsonException(),
         };
-        return JsonSerializer.Serialize(reply, CallJson.Default.Reply);
+        return JsonSerializer.Serialize(reply, typeof(Reply), allCalls());
     }
 
     private LoadedScenario Open(string scenario, Dictionary<string, byte[]>? files) =>

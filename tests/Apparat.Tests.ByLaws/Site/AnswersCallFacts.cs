@@ -21,7 +21,7 @@ public sealed class AnswersCallFacts
 
     private static readonly AnswersChange BoardAmends = new() { Answer = new("board_amends", "2/3", ["4"]) };
 
-    private readonly PageCallDispatcher _calls = new();
+    private readonly PageCallDispatcher _calls = new(() => CallJson.Default);
     private CheckCall _open = new(new("a", "rules.txt", Encoding.UTF8.GetBytes(Rules)), new([], [], []), new(2026, 1, 1));
 
     [Fact]

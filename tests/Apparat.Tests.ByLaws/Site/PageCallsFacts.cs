@@ -26,7 +26,7 @@ public sealed class PageCallsFacts
     private static readonly CheckCall First = new(new("a", "rules.txt", Encoding.UTF8.GetBytes(Rules)), new([], [], []), new(2026, 1, 1));
     private static readonly CheckCall Again = First with { Document = First.Document with { Bytes = null } };
 
-    private readonly PageCallDispatcher _calls = new();
+    private readonly PageCallDispatcher _calls = new(() => CallJson.Default);
 
     [Fact]
     public void The_bytes_of_a_document_are_needed_once()
@@ -60,7 +60,7 @@ public sealed class PageCallsFacts
 
         var answer = Answer(_calls, Again with { Choices = choices });
 
-        Assert.Equal(Answer(new(), First with { Choices = choices }), answer);
+        Assert.Equal(Answer(new(() => CallJson.Default), First with { Choices = choices }), answer);
         Assert.NotEqual(Answer(_calls, Again), answer);
     }
 

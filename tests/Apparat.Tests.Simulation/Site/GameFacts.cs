@@ -13,7 +13,7 @@ public sealed class GameFacts
     private const string Union = "governance/trade-union";
     private const string Flagship = "history/bolshevik-party";
 
-    private static readonly PageCallDispatcher Calls = new();
+    private static readonly PageCallDispatcher Calls = new(() => CallJson.Default);
 
     public static TheoryData<string> Shelf => [.. ShelfCall.Items().Select(item => item.Scenario)];
 
@@ -53,8 +53,8 @@ public sealed class GameFacts
         var (link, _) = PlayThrough(game => new GameCall(Union, game), [2]);
         var back = new GameCall(Union, link with { Moves = link.Moves[..3] });
 
-        Assert.Equal(Json(new(), new GameCall(Union, link)), Json(Calls, new GameCall(Union, link)));
-        Assert.Equal(Json(new(), back), Json(Calls, back));
+        Assert.Equal(Json(new(() => CallJson.Default), new GameCall(Union, link)), Json(Calls, new GameCall(Union, link)));
+        Assert.Equal(Json(new(() => CallJson.Default), back), Json(Calls, back));
     }
 
     [Theory]

@@ -8,7 +8,7 @@ const rules = `# Bylaws of the Kiln Guild
 
 ## Section 1. Members
 
-Any adult may become a member by paying the dues. The annual meeting of the members is held in May.
+Any adult may become a member by paying the dues. The annual meeting of the members is held in May. Each member has one vote.
 
 ## Section 2. Number
 
