@@ -70,6 +70,6 @@ internal sealed class FeatureIndex
             .Where(row => row.Steps.Any(step => step != 0))
             .OrderBy(row => row.Key)
             .ToList();
-        return new([.. rows.Select(row => row.Key)], [.. rows.SelectMany(row => row.Steps)], width);
+        return Weights.Of([.. rows.Select(row => row.Key)], [.. rows.SelectMany(row => row.Steps)], width);
     }
 }

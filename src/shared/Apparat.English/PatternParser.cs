@@ -105,8 +105,17 @@ internal sealed class PatternParser(
             return next => new(word == "*" ? PatternStepKind.WithinPhrase : PatternStepKind.WithinSentence, next);
         if (lexicon?.GetValueOrDefault(word) is { } notation)
             return Phrases.GetOrAdd(notation, phrase => new PatternParser(phrase, lexicon).Choice('\n'));
-        var words = word.Split('|').SelectMany(w => spell?.Invoke(w) ?? [w]).ToHashSet();
+        var words = Spelled(word.Split('|'));
         return next => new(PatternStepKind.Word, next) { Words = words };
+    }
+
+    // A name for a long list stands in many patterns, which share its set.
+    private HashSet<string> Spelled(string[] words)
+    {
+        if (spell is null)
+            return [.. words];
+        var spelled = Array.ConvertAll(words, word => spell(word));
+        return spelled is [HashSet<string> list] ? list : [.. spelled.SelectMany(forms => forms)];
     }
 
     private static Piece Optional(Piece piece) => next => new(PatternStepKind.Either, next) { Other = piece(next) };

@@ -13,5 +13,16 @@
     <type fullname="System.Runtime.CompilerServices.TupleElementNamesAttribute">
       <attribute internal="RemoveAttributeInstances" />
     </type>
+    <type fullname="System.CodeDom.Compiler.GeneratedCodeAttribute">
+      <attribute internal="RemoveAttributeInstances" />
+    </type>
+    <type fullname="System.Runtime.CompilerServices.IteratorStateMachineAttribute">
+      <attribute internal="RemoveAttributeInstances" />
+    </type>
+  </assembly>
+  <assembly fullname="System.Text.RegularExpressions">
+    <type fullname="System.Text.RegularExpressions.GeneratedRegexAttribute">
+      <attribute internal="RemoveAttributeInstances" />
+    </type>
   </assembly>
 </linker>

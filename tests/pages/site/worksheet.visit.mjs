@@ -51,7 +51,7 @@ await visit(await onWebHost(), async (page, { press, settled, drop, findings, do
 
   // Every slot and every strike needs the visitor's word.
   await page.getByRole("textbox", { name: "Number of seats" }).fill("seven");
-  await page.getByRole("textbox", { name: "Date" }).fill(marked);
+  await page.getByRole("textbox", { name: /^Date/ }).fill(marked);
   for (const box of await page.getByRole("checkbox").all()) await box.check();
   await drafted();
   assert.ok(await finish.isDisabled());

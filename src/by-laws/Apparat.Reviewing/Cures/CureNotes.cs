@@ -121,7 +121,7 @@ internal sealed class CureNotes(Rewrite rewrite, CureTarget target, IEnumerable<
     private IEnumerable<string> Repeals()
     {
         var guard = rewrite.Parts.Find(part => part.At == Matter.Amending) is { } part ? rewrite.Slots.Fill(part.Words) : null;
-        var isGuarded = guard is not null && _changed.Exists(section => section.Text.Contains(guard, StringComparison.Ordinal));
+        var isGuarded = guard is not null && _changed.Exists(section => section.Text.Contains(guard, StringComparison.OrdinalIgnoreCase));
         var alone = _amenders.FindAll(power => IsInsider(power) && !target.Book.LimitsOf(power).NeedsVoters);
         var reach = isGuarded ? "can still change the rules that the draft does not protect" : "can repeal all this";
         return alone

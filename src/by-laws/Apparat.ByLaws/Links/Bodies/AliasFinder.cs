@@ -174,7 +174,7 @@ internal sealed class AliasFinder(BodyRegister register, List<Statement> stateme
     {
         var mayBeTheirs =
             !group.IsChosen && !people.Head.Is(WordClass.People | WordClass.Organisation) && !register.AreOpposed(people, group);
-        return group.Names.Exists(name =>
+        return group.Names.Any(name =>
             name.Sitters == people.Head || (mayBeTheirs && name.Modifiers is [var only] && only == people.Head)
         );
     }

@@ -42,7 +42,8 @@ internal sealed class BodyRegister
         if (alias == into)
             return;
         _mergedInto[alias] = into;
-        into.Names.AddRange(into == Members ? [] : alias.Names);
+        foreach (var name in into == Members ? [] : alias.Names.ToArray())
+            into.Add(name);
         (into.Acts, into.IsChosen) = (into.Acts || alias.Acts, into.IsChosen || alias.IsChosen);
     }
 
@@ -86,7 +87,7 @@ internal sealed class BodyRegister
                 ? _mentions.TakeLast(ReferenceResolver.Memory).LastOrDefault(earlier => earlier.Body?.Head == name.Head)?.Body
                 : null;
             mention.Body = meant ?? _byKey.GetValueOrDefault(name.Key);
-            mention.Body?.Names.Add(name);
+            mention.Body?.Add(name);
             mention.Body ??= _byKey[name.Key] = new(name, sentence);
             mention.Body.HasSeats |= mention.IsSeats || mention.Size is not null;
         }

@@ -115,7 +115,7 @@ internal sealed class DocumentRegister
         && Array.Exists(tokens, word => word.Is(WordClass.Body | WordClass.Delegate) && word is not { Symbol: "board", Article: not null });
 
     private static bool IsSetUp(NamedBody body) =>
-        body.Names.Exists(name => name is { IsDefinite: true, IsPlural: false } && (name.HasCapitals || body.IsChosen));
+        body.Names.Any(name => name is { IsDefinite: true, IsPlural: false } && (name.HasCapitals || body.IsChosen));
 
     private static bool CanMeet(NamedBody body) =>
         body is { IsElectorate: false, IsMany: false }

@@ -3,7 +3,13 @@ namespace Apparat.ByLaws.Links;
 /// <summary>A body, an office or a group of people, under all the names that a text gives it.</summary>
 internal sealed class NamedBody(BodyName name, int sentence)
 {
-    public List<BodyName> Names { get; } = [name];
+    private readonly List<BodyName> _names = [name];
+    private readonly HashSet<string> _heads = [name.Head];
+    private bool _isOneOfMany = name.IsOneOfMany;
+    private string? _shown;
+
+    /// <summary>One for each time that the text names it.</summary>
+    public IReadOnlyList<BodyName> Names => _names;
 
     /// <summary>The index of the first sentence that names it.</summary>
     public int Sentence => sentence;
@@ -13,7 +19,7 @@ internal sealed class NamedBody(BodyName name, int sentence)
     public string Head => name.Head;
 
     /// <summary>Whether its name is that of several people, as "the regional secretaries" is.</summary>
-    public bool IsMany => !Head.Is(WordClass.Body) ? Names.Exists(one => one.Head == Head && one.IsOneOfMany) : name.IsPlural;
+    public bool IsMany => !Head.Is(WordClass.Body) ? _isOneOfMany : name.IsPlural;
 
     public bool IsOnePerson =>
         !IsMany
@@ -39,7 +45,7 @@ internal sealed class NamedBody(BodyName name, int sentence)
 
     /// <summary>Whether it takes no article, as the name of a person or a firm does.</summary>
     public bool IsProperName =>
-        Names.TrueForAll(one =>
+        _names.TrueForAll(one =>
             one.Head != Head || one is { HasCapitals: true, HasArticle: false } && (!one.IsPlural || one.Modifiers is [_, ..])
         )
         && (
@@ -52,7 +58,7 @@ internal sealed class NamedBody(BodyName name, int sentence)
 
     /// <summary>Whether its name is that of somebody outside the rules, such as a mayor or a city council.</summary>
     public bool HasOutsideName =>
-        Names.Exists(one => one.Head != Head && one.Head.Is(WordClass.Outsider) && !one.IsOneOfMany)
+        _names.Exists(one => one.Head != Head && one.Head.Is(WordClass.Outsider) && !one.IsOneOfMany)
         || (
             Head.Is(WordClass.Outsider | WordClass.Organisation)
                 ? !IsMany || Head is "founder" or "co-founder" or "sponsor" or "holding"
@@ -66,7 +72,7 @@ internal sealed class NamedBody(BodyName name, int sentence)
     public bool IsChamber => Head == "house" && (IsChosen || name.Modifiers.Any(word => word.Is(WordClass.Delegate)));
 
     /// <summary>Whether the text also calls it by a role, such as "the sole member".</summary>
-    public bool HasSecondName => Names.Exists(one => one.Head != Head);
+    public bool HasSecondName => _heads.Count > 1;
 
     public bool IsCalledHeOrShe { get; set; }
 
@@ -83,5 +89,15 @@ internal sealed class NamedBody(BodyName name, int sentence)
     public bool IsSomebody => Acts || IsChosen || Head.Is(WordClass.Somebody & ~WordClass.Outsider);
 
     /// <summary>Its fullest name.</summary>
-    public string Shown => Names.Where(one => one.Head == Head).Select(one => one.Shown(IsMany)).MaxBy(words => words.Length)!;
+    public string Shown => _shown ??= _names.Where(one => one.Head == Head).Select(one => one.Shown(IsMany)).MaxBy(words => words.Length)!;
+
+    public bool HasNameWith(string head) => _heads.Contains(head);
+
+    public void Add(BodyName other)
+    {
+        _names.Add(other);
+        _heads.Add(other.Head);
+        _isOneOfMany |= other.Head == Head && other.IsOneOfMany;
+        _shown = null;
+    }
 }

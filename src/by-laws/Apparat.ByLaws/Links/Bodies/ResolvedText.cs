@@ -131,7 +131,7 @@ internal sealed class ResolvedText
         };
 
     private bool HasDelegates(NamedBody assembly) =>
-        assembly.Names.Exists(name => name.Words.Any(word => word.Is(WordClass.Delegate)))
+        assembly.Names.Any(name => name.Words.Any(word => word.Is(WordClass.Delegate)))
         || Statements.Exists(statement =>
             statement is { Act: Act.Consist, IsAsserted: true }
             && statement.Subjects.Bodies().Contains(assembly)

@@ -52,9 +52,9 @@ internal sealed class FigureOwners
         from word in sentence.Words
         where word.Start >= start && word.Start < end
         let mentioned = sentence.Mentions.LastOrDefault(one => one.Start <= word.Start && one.Has(word.Symbol))?.Body
-        let body = mentioned?.Names.Exists(name => name.Head == word.Symbol) == true
+        let body = mentioned?.HasNameWith(word.Symbol) == true
             ? mentioned
-            : _text.Bodies.Find(one => HasSeats(one) && one.Names.Exists(name => name.Head == word.Symbol))
+            : _text.Bodies.Find(one => one.HasNameWith(word.Symbol) && HasSeats(one))
         where body is not null && HasSeats(body)
         select body;
 
