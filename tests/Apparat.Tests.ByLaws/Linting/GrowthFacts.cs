@@ -33,6 +33,19 @@ public sealed class GrowthFacts
     }
 
     [Fact]
+    public void Reading_by_laws_that_name_an_office_in_every_sentence_grows_with_their_length()
+    {
+        Read(1);
+        var (few, many) = (Handed(() => Read(Few)), Handed(() => Read(Few * Times)));
+
+        Assert.True(many < MostTimes * few, $"{few} bytes for {Few} sentences, {many} for {Few * Times}");
+
+        static void Read(int sentences) => Rowers.Draft(Rowers.Read(Rowers.Text([.. Enumerable.Range(1, sentences).Select(HouseRule)])));
+
+        static string HouseRule(int rack) => $"A member who takes a boat from rack {rack} shall tell the Chair within seven days.";
+    }
+
+    [Fact]
     public void What_it_takes_to_capture_many_bodies_on_their_own_is_known_exactly()
     {
         var cost = Lint.Run(Charter("boards on their own", 200)).Cost;

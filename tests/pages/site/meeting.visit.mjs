@@ -213,7 +213,8 @@ await visit(await underApparatOpen(), async (page, { press, drop, settled, downl
   await page.getByRole("dialog", { name: "Is this a new version?" }).getByRole("button", { name: "Yes" }).click();
   await page.locator(".workspace").waitFor();
   await follow("Overview");
-  await page.getByText("20 April: the minutes are ready").waitFor();
+  // Nobody can check the ranked ballot.
+  await page.getByText("20 April: 1 decision not checked").waitFor();
   await drop("gardens.md", gardens);
   await press("chatbot");
   const [heading] = (await download("Download the request")).match(/RULEBOOK \w+/);

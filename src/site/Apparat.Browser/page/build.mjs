@@ -16,7 +16,8 @@ const laterParts = {
   pdf: /^UglyToad\.|^System\.Security\./,
   formats:
     /^AngleSharp|^ExcelDataReader|^System\.(Collections\.(NonGeneric|Specialized)|ComponentModel\.(Primitives|TypeConverter)|Data|Net|Linq\.Expressions|Private\.Xml|Text\.Encoding\.CodePages)\./,
-  history: /^scenarios\/|^Apparat\.(Analysis|FactChecking|Game|Recounting|Simulation|Site\.Json)\.|^System\.(Console|Threading\.Tasks\.Parallel)\./,
+  history:
+    /^scenarios\/|^Apparat\.(Analysis|FactChecking|Game|Recounting|Simulation|Site\.Json)\.|^System\.(Console|Threading\.Tasks\.Parallel)\./,
 };
 
 const read = (...path) => readFileSync(resolve(here, ...path));

@@ -174,9 +174,7 @@ internal sealed class AliasFinder(BodyRegister register, List<Statement> stateme
     {
         var mayBeTheirs =
             !group.IsChosen && !people.Head.Is(WordClass.People | WordClass.Organisation) && !register.AreOpposed(people, group);
-        return group.Names.Any(name =>
-            name.Sitters == people.Head || (mayBeTheirs && name.Modifiers is [var only] && only == people.Head)
-        );
+        return group.Names.Any(name => name.Sitters == people.Head || (mayBeTheirs && name.Modifiers is [var only] && only == people.Head));
     }
 
     // "The College has 120 electors", and somebody chooses a number of them.

@@ -49,7 +49,11 @@ internal sealed class TenureFinder(
             + "| serve|serving|sit|office [each] length=<length> | length=<length> ( each &( ,|and | $ ) | at time ) | <open> length=<length>"
     );
 
-    private static readonly TokenPattern Life = new("tenure/life", "The cardinals serve for life.", "for life | until [Article|Pronoun] death|die !( or|, )");
+    private static readonly TokenPattern Life = new(
+        "tenure/life",
+        "The cardinals serve for life.",
+        "for life | until [he|she|they|his|her|their] death|die !or|,"
+    );
 
     private static readonly TokenPattern Interval = new(
         "tenure/interval",

@@ -40,7 +40,8 @@ internal sealed class Weights
         var zigzags = steps.Where(step => step != 0).Select(step => (uint)((step << 1) ^ (step >> 15)));
         return new(width, keys, [.. masks], PlanesOf(sizeof(short), [.. zigzags]));
 
-        static byte MaskOf(short[] row, int plane) => (byte)row.Skip(8 * plane).Take(8).Select((step, bit) => step == 0 ? 0 : 1 << bit).Sum();
+        static byte MaskOf(short[] row, int plane) =>
+            (byte)row.Skip(8 * plane).Take(8).Select((step, bit) => step == 0 ? 0 : 1 << bit).Sum();
     }
 
     public static Weights Read(BinaryReader file)
