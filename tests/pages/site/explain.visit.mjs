@@ -136,9 +136,9 @@ await visit(host, async (page, { press, settled, inspect, printedPages, kept }) 
     await inspect(part);
     assert.equal(await printedPages(part), 2, name);
   }
-  assert.equal(await page.getByText("the teacher's sheet").count(), 0);
+  assert.equal(await page.getByText(/the teacher.s sheet/).count(), 0);
   await page.getByRole("link", { name: "For the teacher" }).click();
-  await page.getByText("the teacher's sheet").waitFor();
+  await page.getByText(/the teacher.s sheet/).waitFor();
   assert.equal(await printedPages("key"), 2);
   await page.goBack();
   await page.getByRole("link", { name: "Open the story" }).press("Enter");

@@ -39,6 +39,7 @@ internal static class NoticeOfMotions
         }
         file.Add(Style.Heading2, "Reason");
         file.Add(Style.Reason, $"{point.Title}. This is about the rules as they stand, and accuses nobody.");
+        AddRemarks(file, point.Motion.Draft?.Notes.Where(IsForTheMeeting) ?? []);
         file.Add(Style.Blank, $"Proposed by: {Blank}   Seconded by: {Blank}");
     }
 
@@ -54,10 +55,11 @@ internal static class NoticeOfMotions
         }
     }
 
-    private static void AddRemarks(WordFile file, CureDraft draft)
+    private static bool IsForTheMeeting(DraftNote note) => note.Title == CureDraft.NotCured;
+
+    private static void AddRemarks(WordFile file, IEnumerable<DraftNote> notes)
     {
-        file.Add(Style.Normal, string.Join(' ', draft.Opening));
-        foreach (var note in draft.Notes)
+        foreach (var note in notes)
         {
             file.Add(Style.Heading2, note.Title);
             foreach (var remark in note.Remarks)
@@ -82,7 +84,10 @@ internal static class NoticeOfMotions
                 string.Join(' ', [point.Story, .. point.Caveats, point.Motion!.Draft is null ? point.Motion.SideEffects : ""])
             );
             if (point.Motion.Draft is { } draft)
-                AddRemarks(file, draft);
+            {
+                file.Add(Style.Normal, string.Join(' ', draft.Opening));
+                AddRemarks(file, draft.Notes.Where(note => !IsForTheMeeting(note)));
+            }
         }
         if (review.WeakPoints.Except(points).ToList() is [_, ..] others)
         {
