@@ -226,7 +226,7 @@ await visit(await underApparatOpen(), async (page, { press, drop, settled, downl
   await follow("Meeting");
   await page.getByLabel("Which meeting").selectOption("Meeting of the Water Panel");
   await page.getByRole("heading", { name: "Water Panel meeting" }).waitFor();
-  await page.getByLabel("New items").fill("Let the water out");
+  await page.getByLabel("New items").fill("Let the water out of the canal");
   await press("Add to the agenda");
   await press("Take the votes");
   await fill("People in the room", "6");
