@@ -111,7 +111,7 @@ public sealed class CureFacts
     [Fact]
     public void The_draft_closes_the_ways_back()
     {
-        var left = DraftOf(Kiln).Remarks(CureDraft.NotCured);
+        var left = DraftOf(Kiln).Remarks(CureDraft.WaysBack);
 
         Assert.DoesNotContain(left, remark => remark.Contains("way back", StringComparison.Ordinal));
         Assert.StartsWith("The Board can still change the rules that the draft does not protect", left[^1]);
@@ -128,7 +128,7 @@ public sealed class CureFacts
             Texts = new() { [amending.Key] = amending.Sentences[0].Text },
         };
 
-        var left = DraftOf(Kiln, choices).Remarks(CureDraft.NotCured);
+        var left = DraftOf(Kiln, choices).Remarks(CureDraft.WaysBack);
 
         Assert.Contains(
             $"Article II, Section 3 stays, and may be a way back through removal from office without cause: “{removal.Text}”",
@@ -144,10 +144,8 @@ public sealed class CureFacts
 
         Assert.StartsWith("Each trustee serves for a term of two years. No trustee may serve more than nine", draft.At("Clause 4").Text);
         Assert.DoesNotContain("no limit", draft.Resolution);
-        Assert.Equal(
-            ["The circle itself remains: the Board still chooses every trustee.", "The Board can repeal all this (clause 5)."],
-            draft.Remarks(CureDraft.NotCured)
-        );
+        Assert.Equal(["The circle itself remains: the Board still chooses every trustee."], draft.Remarks(CureDraft.NotCured));
+        Assert.Equal(["The Board can repeal all this (clause 5)."], draft.Remarks(CureDraft.WaysBack));
     }
 
     [Theory]

@@ -61,11 +61,12 @@ await visit(await onWebHost(), async (page, { press, settled, drop, findings, do
   await page.getByText(/Section 4 stays, and may be a way back/).waitFor();
   await section(4).getByRole("button", { name: "Strike" }).click();
 
-  // A clause that refers to a changed section is worked on too, and closing loses nothing.
+  // A clause that refers to a changed section is worked on too, and neither closing nor a reload loses anything.
   await page.getByRole("listitem").filter({ hasText: "Section 5 refers to Section 3" }).getByRole("button").click();
   await section(5).getByLabel("It will read").fill("The tellers shall announce each result.");
   await drafted();
   await page.keyboard.press("Escape");
+  await page.reload();
   await press("Break it");
   await drafted();
   await section(3).scrollIntoViewIfNeeded();

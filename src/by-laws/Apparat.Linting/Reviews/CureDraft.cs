@@ -9,6 +9,7 @@ namespace Apparat.Linting.Reviews;
 internal sealed partial record CureDraft(string Against, ImmutableArray<CureOffer> Offers)
 {
     public const string NotCured = "What it does not cure";
+    public const string WaysBack = "Ways back that may remain";
 
     /// <summary>Goes with every draft.</summary>
     public const string Warning = "This is a draft for a person to finish. No lawyer has checked its wording.";

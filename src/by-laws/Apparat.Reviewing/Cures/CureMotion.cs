@@ -14,7 +14,7 @@ internal static class CureMotion
         if (draft.Cure is not { } cure)
             return null;
         var remaining = draft
-            .Notes.Where(note => note.Title == CureDraft.NotCured)
+            .Notes.Where(note => note.Title is CureDraft.NotCured or CureDraft.WaysBack)
             .SelectMany(note => note.Remarks, (_, remark) => remark.Text);
         // Term limits leave the tested link as it is, and so does the election of an appointer for life.
         var cutsLink = cure.Fits && cure.Id != Cure.TermLimits.Id && (cure.Id != Cure.ElectedAppointer.Id || chain.Ends == ChainEnd.Circle);

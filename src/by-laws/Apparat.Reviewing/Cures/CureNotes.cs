@@ -26,7 +26,8 @@ internal sealed class CureNotes(Rewrite rewrite, CureTarget target, IEnumerable<
             new("Clauses that refer to a changed section", [.. References().DefaultIfEmpty(new("Apparat found none."))]),
             new("Figures and names lost by striking", [.. Plain(Lost())]),
             new("Who must adopt it, and whose consent it needs", [.. Plain(Adopters().Concat(Consents()))]),
-            new(CureDraft.NotCured, [.. Plain(Filled(Cure.NotCured).Concat(Remaining())), .. WaysBack(), .. Plain(Repeals())]),
+            new(CureDraft.NotCured, [.. Plain(Filled(Cure.NotCured).Concat(Remaining()))]),
+            new(CureDraft.WaysBack, [.. WaysBack(), .. Plain(Repeals())]),
         }.Where(note => !note.Remarks.IsEmpty);
 
     private string? SeatProblem =>

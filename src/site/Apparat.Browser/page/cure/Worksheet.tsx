@@ -7,7 +7,7 @@ import { TaskStatus, useTask } from "../shell/task";
 import { Finished } from "./Finished";
 import { Section } from "./Section";
 import { Slots } from "./Slots";
-import { freshWork, keptWork, transitionKey, undecided } from "./work";
+import { freshWork, transitionKey, undecided, useWork } from "./work";
 
 interface Props {
   opened: Opened;
@@ -21,7 +21,7 @@ const typingPause = 250;
 export function Worksheet({ opened, onTry, onClose }: Props) {
   const { version } = opened;
   const task = useTask();
-  const [work, setWork] = useState(() => keptWork.get(version.source.id) ?? freshWork());
+  const [work, setWork] = useWork(version.source.id);
   const [shown, setShown] = useState<WorksheetView & { of: CureChoices }>();
   const change = (part: Partial<CureChoices>) => setWork((before) => ({ ...before, ...part }));
   const draftIt = (isFinished: boolean) =>
@@ -30,7 +30,6 @@ export function Worksheet({ opened, onTry, onClose }: Props) {
     );
 
   useEffect(() => {
-    keptWork.set(version.source.id, work);
     const timer = setTimeout(() => draftIt(false), shown ? typingPause : 0);
     return () => clearTimeout(timer);
   }, [version, work]);

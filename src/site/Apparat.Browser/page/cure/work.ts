@@ -1,4 +1,6 @@
+import { useEffect, useState } from "preact/hooks";
 import type { CureChoices, CureDraft } from "../engine/calls";
+import { useDraft } from "../shell/draft";
 
 /** The value of `fix` in the address that opens the worksheet. */
 export const worksheetKey = "chain";
@@ -8,8 +10,13 @@ export const transitionKey = "(transition)";
 
 export const freshWork = (cure = ""): CureChoices => ({ cure, slots: {}, strikes: {}, texts: {}, added: [] });
 
-/** The work on each document, by its id. To close the worksheet loses nothing. */
-export const keptWork = new Map<string, CureChoices>();
+/** The work on a document. Neither closing the worksheet nor a reload of this tab loses it. */
+export function useWork(document: string) {
+  const [kept, keep] = useDraft(`cure:${document}`);
+  const [work, setWork] = useState(() => (kept ? (JSON.parse(kept) as CureChoices) : freshWork()));
+  useEffect(() => keep(JSON.stringify(work)), [work]);
+  return [work, setWork] as const;
+}
 
 export const without = <T>(all: Record<string, T>, key: string) => Object.fromEntries(Object.entries(all).filter(([own]) => own !== key));
 
