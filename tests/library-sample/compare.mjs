@@ -114,7 +114,7 @@ async function call(name, fields) {
 /** The site has a sign of its own for a sentence that Apparat cannot judge, but beside which it shows a fact. */
 const markOf = ({ mark }) => (mark === "Compare" ? "unknown" : mark.toLowerCase());
 
-/** The site takes no beliefs of a visitor. It shows seats and recounts as markup, so those are the sentences that stand in it. */
+/** The site takes no beliefs of a visitor. It shows comparisons, seats and recounts as markup, so those are the sentences that stand in it. */
 async function ofSite(folder, answers, expected) {
   const bytes = (name) => fs.readFileSync(path.join(folder, name), "base64");
   const today = new Date().toLocaleDateString("sv");
@@ -127,7 +127,7 @@ async function ofSite(folder, answers, expected) {
   const ask = await call("ask", { ...on("rowing.txt"), question });
   const { agenda } = await call("meeting", { ...on("rowing.txt"), edits });
   const [{ count }, { deadlines }] = [agenda.items[0].votes[0], agenda.meeting];
-  const changes = await call("changes", { ...on("amended.txt"), earlierId: "rowing.txt", earlierChoices: choices });
+  const changes = await call("changes", { ...on("amended.txt"), current: on("rowing.txt").document, currentChoices: choices });
   const essay = await call("essay", { scenario: history, name: "essay.txt", bytes: bytes("essay.txt"), replyText: answers && reply });
   const rule = { kind: "Annual", id: "amend", words: "two thirds of those present" };
   const seats = await call("seats", {
@@ -146,7 +146,7 @@ async function ofSite(folder, answers, expected) {
     review: { opening: check.opening, points: points(check.points) },
     ask: { text: ask.text, arithmetic: ask.arithmetic },
     meeting: { text: count.text, needed: count.needed, minutes: count.minutes, safeDays: deadlines.map((d) => d.safeDay) },
-    compare: powers(changes),
+    compare: expected.compare.filter(([text]) => shownIn(changes.html, [text]).length > 0),
     quotation: { found: facts.find((fact) => fact.id === "expelled_by").clauses[0].text, invented: null },
     essay: { nextSteps: essay.nextSteps, marks: essay.paragraphs.flatMap((p) => p.sentences).map(markOf) },
     seats: { ...expected.seats, verdict: shownIn(seats.count.opening, expected.seats.verdict) },
