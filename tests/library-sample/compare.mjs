@@ -32,7 +32,7 @@ function newFolder(name) {
   const rules = fs.readFileSync(released("0.4.0/rowing.txt"), "utf8");
   fs.writeFileSync(
     path.join(folder, "amended.txt"),
-    rules.replace("a two-thirds vote of the members.\n\nArticle V", "the Board.\n\nArticle V"),
+    rules.replace("a two-thirds vote of the members.\n\nArticle V", "a majority vote of the members.\n\nArticle V"),
   );
   fs.writeFileSync(path.join(folder, "reply.txt"), reply);
   return folder;
