@@ -152,9 +152,11 @@ public sealed class ByLawDocument
     public VersionChanges CompareWith(ByLawDocument older, CancellationToken cancel = default)
     {
         ArgumentNullException.ThrowIfNull(older);
-        return VersionChanges
-            .Between(older.ToCompareWith(this, cancel).Draft, ToCompareWith(older, cancel).Draft, cancel)
-            .WithRoutes(older.Draft, Draft, cancel);
+        // An answer on the proposal that cites no clause may be about the very change.
+        var cited = Draft.Choices.Answers.Map(saved => saved.Quotes.IsEmpty ? null : saved);
+        var before = older.ToCompareWith(HasAnswers ? cited : null, cancel);
+        var after = ToCompareWith(older.HasAnswers ? older.Draft.Choices.Answers : null, cancel);
+        return VersionChanges.Between(before.Draft, after.Draft, cancel).WithRoutes(older.Draft, Draft, cancel);
     }
 
     /// <summary>The whole sentences that some words are from; null if the rules do not have these words. "…" marks a gap.</summary>
@@ -330,12 +332,12 @@ public sealed class ByLawDocument
         return With(taken.Answers, cancel);
     }
 
-    private ByLawDocument ToCompareWith(ByLawDocument other, CancellationToken cancel)
+    private ByLawDocument ToCompareWith(SavedAnswers? ofOther, CancellationToken cancel)
     {
-        var answered = HasAnswers || !other.HasAnswers ? this : other;
-        return answered == this && Change is null
+        var borrowed = HasAnswers ? null : ofOther;
+        return borrowed is null && Change is null
             ? this
-            : With(new SavedVersions(Draft.Source, answered.Draft.Choices.Answers, new(Draft.Source)).WithoutOutdated(), cancel);
+            : With(new SavedVersions(Draft.Source, borrowed ?? Draft.Choices.Answers, new(Draft.Source)).WithoutOutdated(), cancel);
     }
 
     private RuleAnswer Marked(RuleAnswer answer) =>

@@ -99,6 +99,16 @@ public sealed class ComparisonFacts : AtTheConsole
     }
 
     [Fact]
+    public async Task A_circle_that_a_person_has_given_without_its_clause_comes_first()
+    {
+        var current = Write("current.md", Text());
+        var proposed = Write("proposed.md", Text().Replace("The members shall elect the directors", "The usual patron settles the seats"));
+        await Run("control", proposed, "--confirm", "link=The Chair appoints the Board");
+
+        Assert.Contains("creates a circle", await Say("compare", current, proposed));
+    }
+
+    [Fact]
     public void A_new_circle_comes_first_and_then_what_adoption_needs_today()
     {
         const string Amending = "These by-laws may be amended by {0} of the members present, after {1} days' written notice.";

@@ -1,5 +1,6 @@
 using Apparat.English;
 using Apparat.Importing;
+using Apparat.Reviewing.Asking;
 using Apparat.Rulebooks.Chains;
 
 namespace Apparat.Reviewing.Comparing;
@@ -9,7 +10,7 @@ namespace Apparat.Reviewing.Comparing;
 /// <param name="IsNew">Whether the circle is new, or likely so.</param>
 internal sealed record CircleChange(string Text, bool IsNew = false)
 {
-    /// <summary>Null unless a circle comes or goes with an arrow whose sentence has changed. Any other difference is the reader's own.</summary>
+    /// <summary>Null unless a sentence that decides an arrow has changed. Any other difference is the reader's own.</summary>
     public static CircleChange? Between(ScenarioDraft before, ScenarioDraft after, List<Revision> revisions, CancellationToken cancel)
     {
         var changes = revisions.FindAll(revision => !revision.IsMinor);
@@ -17,28 +18,47 @@ internal sealed record CircleChange(string Text, bool IsNew = false)
             return null;
         var (old, now) = (DocumentChain.WithoutFix(before, cancel), DocumentChain.WithoutFix(after, cancel));
         var (lost, gained) = (ArrowsOnlyIn(old, now), ArrowsOnlyIn(now, old));
-        var causes = changes.FindAll(one => Gives(one.After, gained)).Union(changes.FindAll(one => Gives(one.Before, lost))).ToList();
-        if (causes is [])
-            return null;
-        var clauses = $"[{Writing.List(causes.Select(one => one.Place.Citation).Distinct())}]";
+        var causes = changes
+            .FindAll(one => Gives(one.After, gained.SelectMany(arrow => arrow.Clauses)))
+            .Union(changes.FindAll(one => Gives(one.Before, lost.SelectMany(arrow => arrow.Clauses))))
+            .ToList();
+        // A person's answer need not cite a clause.
+        var differs = causes is not [] || gained.Exists(arrow => arrow.Clauses.IsEmpty);
+        return (differs ? Of(old, now, Cited(causes)) : null) ?? OnOpenChooser(now, changes);
+    }
+
+    private static CircleChange? Of(ChainAnswer old, ChainAnswer now, string clauses)
+    {
         var isKnown = old.Ends != ChainEnd.Unknown && now.Ends != ChainEnd.Unknown;
         return (old.Likely == ChainEnd.Circle, now.Likely == ChainEnd.Circle, isKnown) switch
         {
-            (false, true, true) => new($"This proposal creates a circle: {now.CircleInWords}. {clauses}", IsNew: true),
+            (false, true, true) => new($"This proposal creates a circle: {now.CircleInWords}.{clauses}", IsNew: true),
             (false, true, false) => new(
-                $"Check whether this proposal creates a circle. As Apparat reads the new rules, {now.CircleInWords}. {clauses}",
+                $"Check whether this proposal creates a circle. As Apparat reads the new rules, {now.CircleInWords}.{clauses}",
                 IsNew: true
             ),
-            (true, false, true) => new($"This proposal breaks a circle. Today {old.CircleInWords}. {clauses}"),
+            (true, false, true) => new($"This proposal breaks a circle. Today {old.CircleInWords}.{clauses}"),
             (true, false, false) => new(
-                $"Check whether this proposal breaks a circle. As Apparat reads the current rules, {old.CircleInWords}. {clauses}"
+                $"Check whether this proposal breaks a circle. As Apparat reads the current rules, {old.CircleInWords}.{clauses}"
             ),
             (true, true, _) => new(
-                $"A circle {(isKnown ? "remains" : "seems to remain")} after this proposal: {now.CircleInWords}. {clauses}"
+                $"A circle {(isKnown ? "remains" : "seems to remain")} after this proposal: {now.CircleInWords}.{clauses}"
             ),
             _ => null,
         };
     }
+
+    // The reader may have kept its old answer against the new words.
+    private static CircleChange? OnOpenChooser(ChainAnswer now, List<Revision> changes)
+    {
+        var deciding = now.ToCheck.Where(question => question.Id == ClauseQuestion.OnChooser).SelectMany(question => question.Clauses);
+        return changes.FindAll(one => one.ChangesWords && Gives(one.After, deciding)) is [_, ..] causes
+            ? new($"This proposal may change who chooses the board. Check whether it creates a circle.{Cited(causes)}")
+            : null;
+    }
+
+    private static string Cited(List<Revision> causes) =>
+        causes is [] ? "" : $" [{Writing.List(causes.Select(one => one.Place.Citation).Distinct())}]";
 
     private static List<ChainLink> ArrowsOnlyIn(ChainAnswer one, ChainAnswer other) =>
         [.. MainLine(one).Where(link => !link.IsAssumed).ExceptBy(MainLine(other).Select(link => link.Words), link => link.Words)];
@@ -46,10 +66,6 @@ internal sealed record CircleChange(string Text, bool IsNew = false)
     private static IEnumerable<ChainLink> MainLine(ChainAnswer chain) => chain.Links.Where(link => link.IsOnMainLine);
 
     // An arrow quotes a list item with its lead-in, and a lead-in with its items.
-    private static bool Gives(IEnumerable<ImportedSentence> sentences, List<ChainLink> arrows) =>
-        sentences.Any(sentence =>
-            arrows
-                .SelectMany(arrow => arrow.Clauses)
-                .Any(clause => clause.Id == sentence.Id || clause.Quote.Split(" … ").Contains(sentence.Text))
-        );
+    private static bool Gives(IEnumerable<ImportedSentence> sentences, IEnumerable<Excerpt> clauses) =>
+        sentences.Any(sentence => clauses.Any(clause => clause.Id == sentence.Id || clause.Quote.Split(" … ").Contains(sentence.Text)));
 }

@@ -7,6 +7,8 @@ namespace Apparat.Rulebooks.Chains;
 /// <param name="Rows">The rows that give that answer.</param>
 internal sealed record ClauseQuestion(ClauseTopic Topic, string Body, ClauseAnswer Answer, ImmutableArray<Row> Rows)
 {
+    public const string OnChooser = "who-chooses";
+
     /// <summary>The id of the body that has the power by that answer, if any.</summary>
     public string? Holder { get; init; }
 
@@ -22,7 +24,7 @@ internal sealed record ClauseQuestion(ClauseTopic Topic, string Body, ClauseAnsw
     public string Id =>
         Topic switch
         {
-            ClauseTopic.Chooser => "who-chooses",
+            ClauseTopic.Chooser => OnChooser,
             ClauseTopic.Candidates => "who-stands",
             ClauseTopic.Members => "who-joins",
             ClauseTopic.Expel => "who-expels",
