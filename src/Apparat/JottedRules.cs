@@ -17,7 +17,7 @@ internal static class JottedRules
     private const int MostSentences = 20;
     private const int MostLetters = 600;
 
-    // "When the Pope dies, …" is a rule, and "when did he die" is none.
+    // "When the founder dies, …" is a rule, and "when did he die" is none.
     private static readonly TokenPattern Question = LinkLexicon.Pattern("question", "^ ( why|how|what|who|do|be | when do|be )");
 
     /// <summary>A name with an ending such as ".docx" is that of a file, even if there is none. A question is no rule.</summary>

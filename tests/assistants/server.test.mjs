@@ -403,7 +403,7 @@ test("seats are counted from a table, whose names stand only in quotations", asy
   const answer = await ask("seats", { ...call, reading: question.answers[0].quote });
   assert.deepEqual(Object.keys(answer), ["answer_quote"]);
   assert.match(answer.answer_quote, /Imrie can have a majority from 4 April 2040, with the seat of Ada Fenn/);
-  assert.match((await client.callTool({ name: "seats", arguments: { path: "club.md" } })).structuredContent.error, /no table/);
+  assert.match((await client.callTool({ name: "seats", arguments: { path: "club.md" } })).structuredContent.error, /cannot be counted/);
 });
 
 test("a recount has its worst case and assumptions", async () => {

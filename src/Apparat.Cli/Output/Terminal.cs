@@ -104,7 +104,8 @@ internal sealed class Terminal
     /// <summary>A usual width, or that of a narrower terminal.</summary>
     public int Fit(int usual) => Math.Min(usual, Columns);
 
-    public void Data(string text) => Output.Write(Clean(text));
+    /// <summary>A file keeps the line ends of its format.</summary>
+    public void Data(string text) => Output.Write(OutputIsScreen ? Clean(text) : string.Join("\r\n", text.Split("\r\n").Select(Clean)));
 
     /// <summary>Text for people, broken to the terminal.</summary>
     public void Prose(string text) => Data(Broken(text));
@@ -114,8 +115,7 @@ internal sealed class Terminal
     public void Say(string text) => Error.Write((ErrorIsScreen ? Broken(Clean(text)) : Clean(text)) + "\n");
 
     /// <summary>Text without control codes, with which a name in a file could move the cursor or rewrite what stands above.</summary>
-    public static string Clean(string text) =>
-        text.Any(IsControl) ? string.Concat(text.Where((c, at) => !IsControl(c) || text.AsSpan(at) is ['\r', '\n', ..])) : text;
+    public static string Clean(string text) => text.Any(IsControl) ? string.Concat(text.Where(c => !IsControl(c))) : text;
 
     private static bool IsControl(char c) => char.IsControl(c) && c is not ('\n' or '\t');
 

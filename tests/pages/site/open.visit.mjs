@@ -14,7 +14,9 @@ await visit(await underApparatOpen(), async (page, { follow, rules, press, findi
     assert.ok(await page.locator(".chain .ring").isVisible(), example);
     assert.doesNotMatch(await page.locator("main").textContent(), /[A-Z]{3}\d{3}/);
     await page.getByText("Fix it").nth(1).click();
-    assert.match(await download("Download the motion"), /not legal advice/);
+    // The museum's second point is a circle, whose cure is a worksheet.
+    if (example.includes("museum")) await page.locator(".worksheet[aria-busy=false]").getByText("No lawyer has checked").waitFor();
+    else assert.match(await download("Download the motion"), /not legal advice/);
     await press("Close");
 
     await page.locator(".finding blockquote button").first().click();
