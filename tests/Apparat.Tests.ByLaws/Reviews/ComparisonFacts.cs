@@ -109,6 +109,15 @@ public sealed class ComparisonFacts : AtTheConsole
     }
 
     [Fact]
+    public async Task The_page_quotes_what_a_resolution_says_beside_its_instructions()
+    {
+        const string Resolution =
+            "Resolved, that clause 2 be amended by striking \"nine\" and inserting \"five\".\n\nThis resolution takes effect in May.";
+
+        Assert.Contains("takes effect in May", await Say("compare", Write("current.md", Text()), Write("resolution.txt", Resolution)));
+    }
+
+    [Fact]
     public void A_new_circle_comes_first_and_then_what_adoption_needs_today()
     {
         const string Amending = "These by-laws may be amended by {0} of the members present, after {1} days' written notice.";

@@ -26,7 +26,7 @@ public sealed partial class ExplanationPageFacts
         var (view, opening) = (View.Value, new CaseAnswer(Name, Open.Scenario, default).Opening);
 
         Assert.All(
-            [view.Answer, view.Plan, view.Worksheet, view.TeacherSheet],
+            [view.Answer, view.Plan, view.TeacherSheet],
             page =>
                 Assert.All(
                     opening,

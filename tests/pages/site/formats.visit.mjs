@@ -23,15 +23,15 @@ await visit(onStick(), async (page, { follow, fromOverview, press, drop, finding
     }
     await settleAll();
     assert.notDeepEqual(await findings(), [], name);
-    // A finding has no motion if no wording safely fits the document.
+    // A finding has no motion if no wording safely fits the document. A circle has a worksheet.
     for (const button of await page.getByRole("button", { name: "Fix it" }).all()) {
       await button.click();
-      await page.locator(".motion").or(page.locator("dialog").getByText("What would stop it")).first().waitFor();
+      await page.locator(".motion, .worksheet").or(page.locator("dialog").getByText("What would stop it")).first().waitFor();
       if (await page.locator(".motion").count()) break;
       await press("Close");
     }
-    // The rules of the allotments are a translation.
-    const hasMotion = name !== "allotments.txt";
+    // The rules of the allotments are a translation, and the moth society has only its circle to fix.
+    const hasMotion = !["allotments.txt", "moth-society.html"].includes(name);
     assert.equal(await page.locator(".motion").count(), Number(hasMotion), name);
     if (hasMotion) {
       const [opening] = (await page.locator(".motion").textContent()).split(" be amended");

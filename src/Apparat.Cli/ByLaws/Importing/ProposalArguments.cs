@@ -38,10 +38,10 @@ internal sealed class ProposalArguments(Terminal terminal, StudyOptions study)
             terminal.Files.EnsureWritable(wanted, study.Forces(parse));
         var comparison = new RuleComparison(terminal, new(), cancel);
         var compared = second is null ? comparison.OfFiles([], [first]) : comparison.OfFiles([first], [second]);
-        var code = comparison.Print([compared], parse.GetValue(study.Json), parse.GetValue(_markdown));
+        comparison.Print([compared], parse.GetValue(study.Json), parse.GetValue(_markdown));
         if (parse.GetValue(study.Html) is { } page)
             terminal.Say($"Saved the page: {terminal.Files.Write(page, ComparisonMarkup.Page(compared.Page!), study.Forces(parse))}");
-        return code;
+        return compared.Page!.Unplaced.IsEmpty ? ExitCode.Done : ExitCode.BadInput;
 
         bool IsGiven(Option option) => parse.GetResult(option) is { Implicit: false };
     }

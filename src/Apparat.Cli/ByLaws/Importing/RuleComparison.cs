@@ -26,8 +26,7 @@ internal sealed class RuleComparison(Terminal terminal, ByLawOptions options, Ca
 
     public static string NameOf(string[] files) => string.Join(" with ", files.Select(Lint.PathOf));
 
-    /// <returns>The exit code, which asks for an answer if an instruction could not be placed.</returns>
-    public int Print(List<ComparedRules> all, bool json, bool markdown)
+    public void Print(List<ComparedRules> all, bool json, bool markdown)
     {
         if (json && markdown)
             throw new UsageException("Only one format can be printed. Use either --json or --markdown.");
@@ -37,12 +36,10 @@ internal sealed class RuleComparison(Terminal terminal, ByLawOptions options, Ca
             terminal.Data(string.Concat(all.Select(Markdown)));
         else
             terminal.Prose(string.Join('\n', all.Select(Text)));
-        if (!all.Exists(rules => rules.Page is { Unplaced: [_, ..] }))
-            return ExitCode.Done;
-        terminal.Say(
-            "Where do these instructions belong? Reword them in the proposal, or work them into a copy of the rules and compare that."
-        );
-        return ExitCode.BadInput;
+        if (all.Exists(rules => rules.Page is { Unplaced: [_, ..] }))
+            terminal.Say(
+                "Where do these instructions belong? Reword them in the proposal, or work them into a copy of the rules and compare that."
+            );
     }
 
     private ComparedRules Of(DocumentSource[] current, string? currentFile, string against, string[] proposed)

@@ -39,7 +39,8 @@ internal sealed class RuleComparisonOptions(Terminal terminal, OrganisationFactO
         List<ComparedRules> all = reference is null ? [comparison.OfFiles(older, files)] : [.. Since(reference, files, comparison, cancel)];
         if (all is [] && !json)
             terminal.Say($"No by-laws have changed since {reference}.");
-        return comparison.Print(all, json, parse.GetValue(markdown));
+        comparison.Print(all, json, parse.GetValue(markdown));
+        return ExitCode.Done;
     }
 
     private IEnumerable<ComparedRules> Since(string reference, string[] files, RuleComparison comparison, CancellationToken cancel)

@@ -8,7 +8,7 @@ namespace Apparat.Reviewing.Comparing;
 /// <summary>What an amendment changes: in the answers of the page of rules, and in each sentence.</summary>
 /// <param name="Powers">The sure or given answers that changed together with their clauses.</param>
 /// <param name="Passages">Every changed, added, removed or moved sentence, by topic. The minor edits come last.</param>
-/// <param name="Notices">The parts of either version that could not be read, and so were not compared.</param>
+/// <param name="Notices">What was not compared, such as a page that could not be read, and what may be misread.</param>
 public sealed record VersionChanges(
     ImmutableArray<PowerChange> Powers,
     ImmutableArray<PassageChange> Passages,
@@ -56,6 +56,9 @@ public sealed record VersionChanges(
             },
         };
 
+    private static IEnumerable<string> NoticesOf(ScenarioDraft draft) =>
+        draft.Source.Document.Unread.Select(part => part.Notice).Concat(draft.Source.Document.Notices);
+
     private static ControlStudy? Settled(ScenarioDraft draft, CancellationToken cancel) =>
         draft.Page.Saved.Versions.Change is null && DocumentControl.TryStudy(draft, cancel) is { Missing: [] } study ? study : null;
 
@@ -65,11 +68,7 @@ public sealed record VersionChanges(
         var powers = PowerChanges.Between(before.Page, after.Page, revisions).ToList();
         var circle = CircleChange.Between(before, after, revisions, cancel);
         var passages = PassageOrder.ByTopic(revisions, [.. powers.SelectMany(power => power.Causes)]);
-        return new(
-            [.. powers.Select(power => power.Change)],
-            passages,
-            [.. before.Source.Document.Unread.Concat(after.Source.Document.Unread).Select(part => part.Notice)]
-        )
+        return new([.. powers.Select(power => power.Change)], passages, [.. NoticesOf(before).Union(NoticesOf(after))])
         {
             Circle = circle?.Text ?? "",
             CreatesCircle = circle?.IsNew ?? false,
