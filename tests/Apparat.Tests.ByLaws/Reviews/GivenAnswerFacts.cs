@@ -24,6 +24,23 @@ public sealed class GivenAnswerFacts : AtTheConsole
         """;
 
     [Fact]
+    public async Task An_answer_on_an_officer_whom_only_one_clause_names_is_used()
+    {
+        var file = Write(
+            "by-laws.md",
+            Rowers.Text("Applicants shall be admitted to membership upon processing by the secretary of a completed application.")
+        );
+
+        var said = await Run("control", file, "--confirm", "who-joins=board");
+
+        Assert.Contains(
+            "secretary admit-free",
+            await File.ReadAllTextAsync(Path("by-laws.answers.yaml"), TestContext.Current.CancellationToken)
+        );
+        Assert.DoesNotContain("is not used", said.Out + said.Error);
+    }
+
+    [Fact]
     public void A_confirmed_formula_does_not_become_one_of_its_figures()
     {
         var draft = Draft(Read(Text("The quorum at a meeting of the members is half of the average attendance of the past year.")));

@@ -107,14 +107,16 @@ internal sealed class AnswerRows(RoleNames names, ImmutableArray<Row> known)
             );
         if (known.OfType<BodyRow>().Where(body => body.Role == role).Select(body => body.Id).Intersect(read).ToList() is [_, ..] bodies)
             return bodies.Select(body => new PowerRow(new(body, decision)));
-        var same = known.OfType<BodyRow>().FirstOrDefault(body => body.Role == role && body.Name == answer.Named.GetValueOrDefault(role));
+        var name = answer.Named.GetValueOrDefault(role);
+        var same = known.OfType<BodyRow>().FirstOrDefault(body => body.Role == role && body.Name == name);
+        var id = same?.Id ?? (name is null ? role : BodyIds.NewFor(name, taken => known.OfType<BodyRow>().Any(body => body.Id == taken)));
 
         // A clause on removal from the board covers the chair too, but gives no power of its own.
-        var power = new PowerRow(new(same?.Id ?? answer.Named.GetValueOrDefault(role, role), decision))
+        var power = new PowerRow(new(id, decision))
         {
             IsShared = role != AnswerParser.RolesIn(answer.Value)[0] || (decision == RuleIds.RemoveChair && !answer.Names(names.Chair)),
         };
-        return same is null && answer.Named.TryGetValue(role, out var name) ? [new BodyRow(name, name) { Role = role }, power] : [power];
+        return same is null && name is not null ? [new BodyRow(id, name) { Role = role }, power] : [power];
     }
 
     private static RuleRow MajorityOf(RuleKey key, PageAnswer answer) =>
