@@ -53,13 +53,16 @@ internal sealed class PlannerAnswers(Inquiry asked, RuleIndex rules, ResolvedMee
             .DistinctBy(row => row.Id)
             .Where(row => answer.Verdict is not null && (By(row).Verdict ?? answer.Verdict) != answer.Verdict)
             .ToList();
-        return unlike is []
-            ? answer
-            : answer.Instead("That depends on which decision you mean.", null, unlike.SelectMany(row => rules.Of(row))) with
-            {
-                Arithmetic = [],
-                Choices = [.. unlike.Prepend(likeliest).Select(Offer)],
-            };
+        if (unlike is [])
+            return answer;
+        // Only a majority is a decision that can be chosen. Of deadlines, the answer gives each.
+        var offers = unlike.Prepend(likeliest).Select(Offer).ToList();
+        var canChoose = likeliest.Part == MeetingRuleKind.Majority;
+        return answer.Instead("That depends on which decision you mean.", null, unlike.SelectMany(row => rules.Of(row))) with
+        {
+            Arithmetic = canChoose ? [] : [.. offers.Select(offer => offer.Text)],
+            Choices = canChoose ? [.. offers] : [],
+        };
     }
 
     // A missed condition decides by itself, even where the numbers of the question are unclear.
