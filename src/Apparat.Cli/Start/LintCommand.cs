@@ -324,7 +324,7 @@ internal sealed class LintCommand(Terminal terminal)
         if (review.WithMotions is [])
         {
             terminal.Say(
-                $"No file of motions was saved, because Apparat has no motion to offer.{(review.Questions.IsEmpty ? "" : " A likely point gets one only when you have accepted it, on the site or with --confirm KEY=yes. Its key is in --json.")}"
+                $"No file of motions was saved, because Apparat has no motion to offer.{(review.Questions.IsEmpty ? "" : " A likely point gets one only when you have accepted it, on the site or with --confirm KEY=yes. Add --json to see the key of each point.")}"
             );
             return Task.CompletedTask;
         }

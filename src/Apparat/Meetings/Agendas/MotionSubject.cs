@@ -85,18 +85,18 @@ internal sealed class MotionSubject(string title, string? wording = null)
     private (string? Decision, bool IsPlain, string[] Signs) Kind => Array.Find(Kinds, kind => kind.Signs.All(Has));
 
     // "Motion 3" could be anything.
-    private bool IsUntold => Has(@"^((special|extraordinary) )?(motion|proposal|resolution)\W*\w{0,3}\W*$");
+    private bool NamesNoSubject => Has(@"^((special|extraordinary) )?(motion|proposal|resolution)\W*\w{0,3}\W*$");
 
     /// <summary>Whether the words leave it possible that this is the rule for it.</summary>
     public bool MayFallUnder(RuleView rule) =>
         rule.Id == RuleIds.Ordinary ? !Kind.IsPlain
-        : IsUntold && rule.Id == RuleIds.Amend ? rule.Readings is not []
+        : NamesNoSubject && rule.Id == RuleIds.Amend ? rule.Readings is not []
         : RuleIds.UsualDecisions.Any(known => rule.Id.StartsWith(known, StringComparison.Ordinal)) ? MayBe(rule.Id)
         : SharesSubjectWith(string.Join(' ', rule.Clauses.Select(clause => clause.Quote).Prepend(rule.Title)));
 
-    /// <summary>The same for one of the usual decisions.</summary>
+    /// <summary>Whether the words leave it possible that it is one of the usual decisions, such as an amendment.</summary>
     public bool MayBe(string decision) =>
-        (IsUntold && decision == RuleIds.Amend)
+        (NamesNoSubject && decision == RuleIds.Amend)
         || Array.Exists(Hints, hint => decision.StartsWith(hint.Decision, StringComparison.Ordinal) && Has(hint.Sign));
 
     private static HashSet<string> StemsOf(string text) =>

@@ -89,7 +89,7 @@ internal sealed class EditedRules
 
     public int ValueOf(OutlineSection section) => NewValues.GetValueOrDefault(section, section.Count.Value);
 
-    /// <summary>The pieces of a new text, with its numbers and headings told apart as in a document.</summary>
+    /// <summary>The pieces of a new text, with its numbers and headings read as in a document.</summary>
     public List<RulePiece> Parse(IEnumerable<string> paragraphs, string bold = "") =>
         RulePiece.In(
             new(

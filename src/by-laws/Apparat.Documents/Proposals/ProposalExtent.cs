@@ -69,7 +69,7 @@ internal sealed class ProposalExtent(IReadOnlyList<DocumentOutline> current)
 
     private bool BeginsLater(DocumentOutline proposal) => FirstNumber(proposal) > FirstNumber(current[0]);
 
-    // Rules that are written anew may be far shorter than the old ones.
+    // Rules that are completely rewritten may be far shorter than the old ones.
     private bool IsNewText(IReadOnlyList<DocumentOutline> proposal)
     {
         var own = proposal.SelectMany(PassageWords.SentencesOf).ToList();
