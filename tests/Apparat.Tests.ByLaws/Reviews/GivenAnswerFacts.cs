@@ -41,6 +41,17 @@ public sealed class GivenAnswerFacts : AtTheConsole
     }
 
     [Fact]
+    public async Task The_guess_on_who_decides_can_be_confirmed_by_its_name_alone()
+    {
+        await Run("rules", Write("by-laws.md", Rowers.Text(MayAmend)), "--confirm", "amend-by");
+
+        Assert.Matches(
+            @"amend-by:\s+answer: board\s+quote: .The Board may amend",
+            await File.ReadAllTextAsync(Path("by-laws.answers.yaml"), TestContext.Current.CancellationToken)
+        );
+    }
+
+    [Fact]
     public void A_confirmed_formula_does_not_become_one_of_its_figures()
     {
         var draft = Draft(Read(Text("The quorum at a meeting of the members is half of the average attendance of the past year.")));

@@ -1,5 +1,6 @@
 using Apparat.ByLaws.Figures;
 using Apparat.ByLaws.Words;
+using Apparat.Model;
 using Apparat.Reviewing.Page;
 using static Apparat.Tests.Rowers;
 
@@ -16,14 +17,105 @@ public sealed class MisreadingFacts
     [InlineData("members_quorum", "3", "A general meeting may go ahead if three members have arrived.")]
     [InlineData("members_quorum", "12", "A general meeting shall not begin unless twelve members attend.")]
     [InlineData("members_quorum", "10%", "The quorum of a general meeting is ten percentage of the members.")]
+    [InlineData("board_removes", "yes", "The Board may remove a director who fails to attend two thirds of the meetings.")]
     public void The_page_has_the_rule(string id, string answer, string sentence) =>
         Assert.Equal(answer, Draft(Read(Text(sentence, Amends))).Page[id].Answer.Value.Text);
 
+    [Fact]
+    public void Officers_whom_the_board_chooses_do_not_give_it_their_term()
+    {
+        var page = Draft(
+            Read(
+                """
+                # By-laws
+
+                1. The Board shall consist of nine directors, who shall be elected by the members.
+                2. The officers shall be a President, a Secretary and a Treasurer. The Board shall elect the officers. Each officer shall serve for a term of two years.
+                """
+            )
+        ).Page;
+
+        Assert.True(page["board_term"].Answer.Value.IsSilent);
+    }
+
+    [Fact]
+    public void The_quorum_with_which_the_board_acts_is_its_own()
+    {
+        var page = Draft(
+            Read(
+                Text(
+                    "A quorum shall be one half of the members entitled to vote. The vote of a majority of the members at a meeting at which a quorum is present shall be the act of the Board."
+                )
+            )
+        ).Page;
+
+        Assert.True(page["members_quorum"].Answer.Value.IsSilent);
+        Assert.Equal("1/2", page["board_quorum"].Answer.Value.Text);
+    }
+
     [Theory]
+    [InlineData("At a general meeting, the quorum is half of the members entitled to vote.", "half of the members")]
+    [InlineData("At a general meeting, the quorum is half of the total votes.", "half of all votes")]
+    public void A_quorum_counts_heads_unless_it_is_a_share_of_votes(string sentence, string words) =>
+        Assert.Equal(words, Draft(Read(Text(sentence))).Page.Rulebook.Meeting(BodyIds.Members).Quorum.Words);
+
+    [Fact]
+    public void Each_figure_of_a_sentence_has_its_own_base() =>
+        Assert.Equal(
+            [MajorityBase.Members, MajorityBase.Present],
+            RequiredCountReader
+                .In(Tokenizer.Read("It takes signatures of 10% of the total membership and then a majority of those present."))
+                .Select(figure => figure.Count!.Base)
+        );
+
+    [Theory]
+    [InlineData("A notice counts as given when deposited in the mail, and is deemed delivered then.", false)]
+    [InlineData("A notice sent by post is deemed to be given three days after it is deposited in the mail.", true)]
+    public void A_notice_that_is_given_on_posting_need_not_go_out_earlier(string sentence, bool hasDelay) =>
+        Assert.Equal(hasDelay, Draft(Read(Text(sentence))).Page.Rulebook.Meeting(BodyIds.Members).Delivery is not null);
+
+    [Fact]
+    public void A_power_without_a_majority_is_counted_by_that_of_ordinary_business()
+    {
+        var draft = Draft(
+            Read(
+                Text(
+                    "The act of a majority of the directors present at a meeting is the act of the Board.",
+                    "Amendments to these by-laws are a matter for the Board."
+                )
+            )
+        );
+
+        var amend = draft.Page.Rulebook.Meeting(BodyIds.Board).Find(RuleIds.Amend)!;
+
+        Assert.Equal(("a majority of those present", true), (amend.Words, amend.IsInherited));
+        Assert.Equal(["6", "5"], amend.Sources.Select(source => source.Id));
+    }
+
+    [Fact]
+    public void The_words_of_a_deadline_count_for_more_than_its_heading()
+    {
+        var draft = Draft(
+            Read(
+                $"""
+                {Text("Members shall be given 21 days' notice of a general meeting.")}
+                ## Nominations and recalls
+
+                6. The members shall be given at least 14 days' notice of a vote to remove an officer.
+                """
+            )
+        );
+
+        Assert.Equal(["notice", "remove-notice"], draft.Page.Rulebook.Meeting(BodyIds.Members).Deadlines.Select(row => row.Id));
+    }
+
+    [Theory]
+    [InlineData("fails to attend two thirds of the meetings of the Board")]
+    [InlineData("two thirds of the meeting", "two thirds")]
     [InlineData("ten (10%) of the members", "10%")]
     [InlineData("ten (15%) of the members")]
     [InlineData("six (2/3) of the directors", "6", "two thirds")]
-    public void A_share_in_brackets_repeats_a_number_only_if_both_agree(string words, params string[] figures) =>
+    public void Only_a_head_count_is_a_figure_and_it_counts_once(string words, params string[] figures) =>
         Assert.Equal(figures, RequiredCountReader.In(Tokenizer.Read(words)).Select(figure => figure.Count!.InWords));
 
     [Fact]

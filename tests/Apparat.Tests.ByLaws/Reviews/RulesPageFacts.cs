@@ -32,7 +32,7 @@ public sealed class RulesPageFacts
         "of all members"
     )]
     [InlineData("proxies", "no", "No proxies.", "proxy", "proxy")]
-    [InlineData("board_amends", "majority", Odd, "a majority (of whom is not spelt out)", "Board amends")]
+    [InlineData("board_amends", "majority", Odd, "a majority (check whether the absent count)", "Board amends")]
     [InlineData("notice_days", "14", "The meeting needs fourteen clear days.", "at least 14 clear days", "")]
     [InlineData("members_quorum", "min(15,10%)", Odd, "15 members or 10% of them, whichever is fewer", "Members need 15 Members")]
     [InlineData("members_quorum", "max(15,10%)", Odd, "whichever is more", "Members need 10% of Members")]

@@ -80,6 +80,12 @@ internal static class RequiredCountReader
             + "| attendance .. at first|last|previous|preceding | number of ... plus"
     );
 
+    private static readonly TokenPattern OfMeetings = new(
+        "figure/of-meetings",
+        "Each director shall attend two thirds of the meetings.",
+        "<share> of [all] [regular|general|scheduled|board] [board] meeting=meeting"
+    );
+
     private static readonly HashSet<string> Officials = WordScanner.Set("director officer trustee board committee executive");
     private static readonly HashSet<string> NotVoters = WordScanner.Set("all of or eligible active total with having their full");
     private static readonly HashSet<string> Present = WordScanner.Set(
@@ -239,6 +245,8 @@ internal static class RequiredCountReader
             case Token.Number:
                 return new(new(Above.IsIn(before) && !before.Has("not", "no") ? token.Value + 1 : token.Value));
         }
+        if (OfMeetings.At(tokens, at)?["meeting"] is [{ IsPlural: true }])
+            return null;
         var plus = MoreBefore.Find(before)?.Number("plus") ?? ReadPlus(after);
         var isAbove =
             plus == 0
@@ -298,6 +306,9 @@ internal static class RequiredCountReader
     public static MajorityBase? ReadBase(Token[] tokens, int at)
     {
         Token[] words = [.. tokens.Skip(at + 1).Take(LongestPhrase).TakeWhile((_, i) => !EndsTheBase(tokens, at + 1 + i))];
+        // In "a tenth of the total membership, and a majority of those present" each figure has its own base.
+        if (Array.FindIndex(words, word => word.Symbol is Token.Share or "majority") is > 0 and var next && words[..next].Has(Everybody))
+            words = words[..next];
         if (
             Voters
                 .All(words)

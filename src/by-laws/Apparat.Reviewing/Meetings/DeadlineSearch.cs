@@ -85,10 +85,12 @@ internal sealed class DeadlineSearch(RuleIndex rules, RuleSearch search)
         var likeliest = HandedIn.MaxBy(topic => source.About(topic.Subject));
         if (likeliest.Subject == Subject.Nominate && IsForSendingBallots(period))
             return ("ballots", "Ballots, to be sent out");
-        if (source.About(likeliest.Subject) >= RuleSearch.Clearly)
+        var grave = RuleSearch.CommonMatters[1..].FirstOrNull(matter => source.AboutMatter(matter) >= RuleSearch.Clearly);
+        // Its own words count for more than a heading such as "Nominations, elections and recalls".
+        if (source.About(likeliest.Subject) >= Math.Max(RuleSearch.Clearly, source.AboutMatter(grave)))
             return (likeliest.Id, likeliest.Title);
-        if (RuleSearch.CommonMatters[1..].FirstOrNull(matter => source.AboutMatter(matter) >= RuleSearch.Clearly) is { } matter)
-            return (RuleIds.NoticeOf(matter.Name), $"Notice to {InquiryWording.Aim(matter)}");
+        if (grave is { } decision)
+            return (RuleIds.NoticeOf(decision.Name), $"Notice to {InquiryWording.Aim(decision)}");
         return source.OnCounting.Contains(MeetingPhrase.OnMotions) ? ("motions", "Motions and agenda") : null;
     }
 

@@ -343,7 +343,9 @@ internal sealed class RuleSearch(RuleIndex rules, string body, Subject? occasion
         List<RuleRow> all =
         [
             ordinary,
-            .. CommonMatters.Select(matter => matter == Subject.Elect ? FindElection(ordinary) : FindMajority(matter)),
+            .. CommonMatters.Select(matter =>
+                matter == Subject.Elect ? FindElection(ordinary) : OrOrdinary(FindMajority(matter), matter, ordinary)
+            ),
         ];
         // Any other vote that takes more than usual, such as the call of a minister.
         var listed = all.SelectMany(rule => rules.Of(rule)).ToArray();
@@ -379,6 +381,20 @@ internal sealed class RuleSearch(RuleIndex rules, string body, Subject? occasion
 
         return Fill(Draft(matter?.Name ?? RuleIds.Ordinary, MeetingRuleKind.Majority), FindCounts(asked), asked);
     }
+
+    // A clause that gives the power and states no majority leaves it to the one for ordinary business.
+    private RuleRow OrOrdinary(RuleRow own, Subject matter, RuleRow ordinary) =>
+        own.Sources.IsEmpty
+        && About(InquiryKind.Vote, matter).FactOn(rules, CountPurpose.Vote)?.Answer
+            is { Value.Text: SavedAnswer.Yes, Passages: [var power, ..] }
+            ? ordinary with
+            {
+                Key = own.Key,
+                IsInherited = true,
+                Title = own.Title,
+                Sources = [.. ordinary.Sources.Prepend(power.Excerpt).Distinct()],
+            }
+            : own;
 
     private RuleRow Further(RuleSentence source) =>
         Draft($"{RuleIds.OfClause}{source.Passage.Id}", MeetingRuleKind.Majority, TitleOf(source));

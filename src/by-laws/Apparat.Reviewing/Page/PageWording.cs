@@ -241,7 +241,7 @@ internal sealed class PageWording(RoleNames names, Rulebook? book = null)
             "yes" => "; no majority is stated",
             "special" => " by a special majority that the rules do not define",
             "all" when answer.Count!.Plus == 0 => " by a unanimous vote or consensus",
-            _ => $" by {answer.Count!.AsVote}{(answer.Count.Base is null ? " (of whom is not spelt out)" : "")}",
+            _ => $" by {answer.Count!.AsVote}{(answer.Count.Base is null ? " (check whether the absent count)" : "")}",
         };
 
     private static string SayUncounted(PageAnswer answer) =>

@@ -93,7 +93,7 @@ internal static class LoopholeTable
         ),
         [Loophole.Deciding] = new(
             "CAP017",
-            "one person or a few officers can decide in place of {body}",
+            "one person, the officers or a committee can decide in place of {body}",
             "If they expect to lose a vote, they can settle the matter themselves.",
             "Does it cover more than routine business?",
             "List what they may decide, and let each decision lapse unless the governing body confirms it."

@@ -1,5 +1,6 @@
 using Apparat.ByLaws.Figures;
 using Apparat.Importing;
+using Apparat.Reviewing.Asking;
 using Apparat.Reviewing.Page;
 
 namespace Apparat.Reviewing.Readers;
@@ -14,8 +15,14 @@ internal sealed class MisreadFigureFilter(
 {
     private const int Year = 12;
 
+    private static readonly TokenPattern ActOfBoard = new(
+        "figure/act-of-board",
+        "The vote of a majority at a meeting at which a quorum is present is the act of the Board.",
+        "quorum be present ... be act of board"
+    );
+
     public IEnumerable<Proposal> Propose(Proposal likeliest, RowArbiter arbiter) =>
-        FindMajorityAfter(likeliest) is { } vote ? [likeliest.Against(vote, Proposal.Outright)] : [];
+        (FindMajorityAfter(likeliest) ?? FindQuorumOfBoard(likeliest)) is { } figure ? [likeliest.Against(figure, Proposal.Outright)] : [];
 
     public Proposal? Correct(Proposal ruledOut, RowArbiter arbiter) =>
         FindInstead(ruledOut, arbiter) is { } figure ? ruledOut.Against(figure, ruledOut.Chance) : null;
@@ -26,13 +33,21 @@ internal sealed class MisreadFigureFilter(
         answer.Passages is [var sentence, ..]
         && question switch
         {
+            BoardTerm when IsOnlyOnOfficers(sentence) => true,
             BoardTerm => RareWordings.AgesIn(sentence.Tokens).Any(age => answer.Value == CanonicalAnswer.Of(age * Year)),
             BoardChosenBy => OnlyHandsOutOffices(sentence),
             NoticeDays => IsOnlyForDissolving(sentence),
             MembersAmend when answer.Value.Text == "all" && sentence.Tokens.Has("entrenched", "entrenchment") => true,
+            MembersQuorum when LeadsToActOfBoard(sentence) => true,
             MembersQuorum or BoardQuorum => answer.Value.Text is "any" or "1" && RareWordings.FollowsAMissedQuorum(sentence.Tokens),
-            _ => question.Kind == AnswerKind.Vote && sentence.Tokens.At(0) == "quorum" && RequiredCountReader.In(sentence.Tokens) is [_],
+            _ => question.Kind == AnswerKind.Vote
+                && (IsOnQuorum(sentence.Tokens) || (answer.Value.Text != SavedAnswer.Yes && CountsNoHeads(sentence.Tokens))),
         };
+
+    private static bool IsOnQuorum(Token[] tokens) => tokens.At(0) == "quorum" && RequiredCountReader.In(tokens) is [_];
+
+    // "The Board may remove a director who misses half of the meetings" gives a power, and no majority.
+    private static bool CountsNoHeads(Token[] tokens) => tokens.Has(Token.Share) && RequiredCountReader.In(tokens) is [];
 
     // A board that chooses from among its own members fills no seat.
     private bool OnlyHandsOutOffices(Passage sentence) =>
@@ -42,9 +57,32 @@ internal sealed class MisreadFigureFilter(
             rule.StartsWith($"{board} ", StringComparison.Ordinal) && rule.Contains($" from {board}", StringComparison.Ordinal)
         );
 
+    // Officers whom the members choose may be the board. Those whom the board chooses have a term of their own.
+    private bool IsOnlyOnOfficers(Passage sentence) =>
+        learned.On(ChairChosenBy)[0].Value.Text == AnswerRoles.Board
+        && sentence.Tokens.Has("officer")
+        && document.Sentences.First(one => one.Id == sentence.Id).Reading.Describes is [_, ..] described
+        && !document.Reading.Bodies.Any(body => body.Governs && described.Contains(body.Name));
+
+    // The "members" of a quorum are those of the board, if the next sentence says that the board acts with it.
+    private bool LeadsToActOfBoard(Passage sentence) =>
+        !PhraseList.Subjects.NamesIn(sentence.Words.Stems, everyday: false).Overlaps(DecisionSubjects.Occasions)
+        && !sentence.Tokens.Has("membership", "general")
+        && passages.Beside(sentence, 1) is { } next
+        && ActOfBoard.IsIn(next.Tokens);
+
+    private PageAnswer? FindQuorumOfBoard(Proposal read) =>
+        read is { Question: BoardQuorum, Value.IsSilent: true }
+        && learned.On(MembersQuorum)[0].Sentence is { } sentence
+        && LeadsToActOfBoard(sentence)
+            ? ReadOnlyFigure(BoardQuorum, sentence)
+            : null;
+
     private PageAnswer? FindInstead(Proposal misread, RowArbiter arbiter)
     {
         var (question, own) = (misread.Question, misread.Sentence!);
+        if (question.Kind == AnswerKind.Vote && CountsNoHeads(own.Tokens))
+            return details.AddTo(question, new(AnswerParser.Of(question, SavedAnswer.Yes), [own]));
         var nearby =
             from sentence in PassageIndex
                 .FirstApart(learned.SentencesOn(question).Prepend(own))

@@ -125,7 +125,7 @@ internal sealed class RowConfirmer
         var key = new RuleKey((_name.Case is null ? _name.Body : null) ?? OwnerOf(kind, powers), _name.Id);
         var row = _typed.Words is { } words
             ? _typed.Require(Parse(key, kind, words), TypedRow.ExamplesOf(kind), new RowProposer(_typed, _context, _meeting).For(key))
-            : Held(key) ?? throw AskForWords(kind);
+            : Held(key) ?? DecidersAsRead(key, way, powers) ?? throw AskForWords(kind);
         var sources =
             Cited
             ?? Held(row.Key)?.Sources
@@ -145,6 +145,12 @@ internal sealed class RowConfirmer
     private Row? Held(RuleKey key) =>
         ($"{key}" == SeatRow.OfBoard ? _rules.Page.Seats : null)
         ?? _rules.Book.Rows.FirstOrDefault(row => row.Key == key && row is not (GapRow or PowerRow or BodyRow));
+
+    // A rulebook holds the powers in place of that row.
+    private DecidersRow? DecidersAsRead(RuleKey key, string way, List<PowerRow> powers) =>
+        powers is [_, ..] && key.Id == DecidersRow.KeyOf(way).Id
+            ? new(way, [.. powers.Select(power => power.Key.Body).Distinct().Select(_rules.Book.ChooserOf)])
+            : null;
 
     private string OwnerOf(RowKind kind, List<PowerRow> powers) =>
         kind.Name switch

@@ -145,6 +145,11 @@ internal static class RowWording
     {
         if (row.IsCorrected)
             yield return "This is your correction.";
+        if (
+            row is
+            { IsInherited: true, IsGiven: false, Part: MeetingRuleKind.Majority, Id: not RuleIds.Elect, Caution: "", Sources: [_, ..] }
+        )
+            yield return "Its clause states no majority, so Apparat takes that of an ordinary motion. Your law may ask for more.";
         if (!row.Unread.IsEmpty)
             yield return $"Not counted, so check it yourself: {Writing.List(row.Unread.Select(proviso => proviso.Words))}.";
         else if (row is { HasFigure: true, IsGiven: false, Sources: [] })

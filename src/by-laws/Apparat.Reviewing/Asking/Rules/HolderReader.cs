@@ -27,12 +27,9 @@ internal static class HolderReader
         Token[] words = [figure, .. phrase];
         var mentions = scopes.Register.MentionsIn(words, scopes.ImpliedAt(sentence.Index) ?? sentence.Scope?.Body);
         var counted = mentions.Find(one => one.Start <= Reach && (one.Part == BodyPart.Meets || one.Start == 1));
-        // In "two thirds of those present to expel a member" the member does not vote.
-        var named = scopes
-            .Register.RolesBeside(phrase[..Math.Max(0, counted?.Start - 1 ?? phrase.Length)], [])
-            .Take(Reach)
-            .TakeWhile(term => term.Topic is not ("remove" or "expel"))
-            .FirstOrDefault(term => term.Role is BodyIds.Board or BodyIds.Members);
+        var named = FirstBeforeOusting(
+            scopes.Register.RolesBeside(phrase[..Math.Max(0, counted?.Start - 1 ?? phrase.Length)], []).Take(Reach)
+        );
         if (counted is not null && named.Role is null)
             return new(counted.Body.Id);
         if (sentence.Scope is { } scope && CountsItsOwn(scope, named, phrase, sentence, purpose))
@@ -51,7 +48,7 @@ internal static class HolderReader
     public static Holder OfNotice(RuleSentence sentence)
     {
         var meeting = MainMeetingOf(sentence.Terms);
-        var receiver = sentence.Terms.Whole.SkipWhile(t => t.Word != "to").FirstOrDefault(t => t.Role is BodyIds.Board or BodyIds.Members);
+        var receiver = FirstBeforeOusting(sentence.Terms.Whole.SkipWhile(t => t.Word != "to"));
         // A committee often hands something in before the meeting of another body.
         if (sentence.Scope is { } scope && (scope.Part == BodyPart.Meets || !scope.Body.IsCommittee))
             return new(scope.Body.Id);
@@ -60,6 +57,12 @@ internal static class HolderReader
             : meeting.For(BodyIds.Board) >= 0.6 ? Holder.Unknown
             : Holder.Members(0.6);
     }
+
+    // In "to expel a member" the member is not the body that votes or gets the notice.
+    private static Term FirstBeforeOusting(IEnumerable<Term> terms) =>
+        terms
+            .TakeWhile(term => term.Topic is not ("remove" or "expel"))
+            .FirstOrDefault(term => term.Role is BodyIds.Board or BodyIds.Members);
 
     // Committees prepare amendments and elections, and others decide them.
     private static bool OnlyPrepares(BodyMention scope, RuleSentence sentence) =>

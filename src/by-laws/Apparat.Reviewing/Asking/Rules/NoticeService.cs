@@ -19,7 +19,12 @@ internal sealed record NoticeService(RuleSentence Source, NoticeLength? Delay)
                 .Words.Tokens.Select(token => token.Period)
                 .Where(period => period?.Days.Least <= MostDays && !sentence.Says.Contains(StepPhrase.Ahead))
                 .DefaultIfEmpty()
-            where delay is not null || rules.Duties[sentence][Duty.Service] >= DutyReader.Possible
+            where
+                delay is not null
+                || (
+                    rules.Duties[sentence][Duty.Service] >= DutyReader.Possible
+                    && !sentence.OnCounting.Contains(MeetingPhrase.GivenOnPosting)
+                )
             select new NoticeService(sentence, delay)
         ).MaxBy(service => service.Delay?.Days.Most ?? 0);
 }

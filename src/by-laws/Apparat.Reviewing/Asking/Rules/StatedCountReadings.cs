@@ -18,9 +18,7 @@ internal static class StatedCountReadings
         };
         var test = CountTest.From(rule.Count!, counted, MeetingNumber.Members) with
         {
-            CountsHeads =
-                rule.Purpose == CountPurpose.Quorum
-                && !(rule.Count!.Amount.IsShare && rule.Source.OnCounting.Contains(MeetingPhrase.OfVotes)),
+            CountsHeads = rule.Purpose == CountPurpose.Quorum && !(rule.Count!.Amount.IsShare && IsShareOfVotes(rule.Source)),
         };
         var tests = rule switch
         {
@@ -44,6 +42,11 @@ internal static class StatedCountReadings
             }),
         ];
     }
+
+    // "Half of the members entitled to vote" counts heads.
+    private static bool IsShareOfVotes(RuleSentence source) =>
+        source.OnCounting.Contains(MeetingPhrase.OfVotes)
+        && PhraseList.Meetings.Words(MeetingPhrase.OfVotes, source.Stems).Any(words => !words.Contains("to") || !words.Contains("member"));
 
     private static bool? CountsProxies(RuleSentence source, RuleIndex rules, string body)
     {
