@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Globalization;
 
 namespace Apparat.ByLaws.Words;
@@ -14,6 +15,8 @@ internal sealed record FoundPhrase<T>(T Entry, int Start, int End, int Skipped, 
 /// <summary>The lists in <c>Phrases</c>. The build makes an enum of the entries of each.</summary>
 internal static class PhraseList
 {
+    private static readonly ConcurrentDictionary<string, string[]> Stemmed = new();
+
     /// <summary>What questions and clauses are about.</summary>
     public static PhraseList<Subject> Subjects => field ??= new("thesaurus.txt", Subject.Find);
 
@@ -37,6 +40,10 @@ internal static class PhraseList
 
     /// <summary>The matters that may disprove a finding.</summary>
     public static PhraseList<TopicPhrase> Topics => field ??= new("topics.txt", TopicPhrase.Find);
+
+    /// <summary>A word of a phrase as a text would have it. Most stand in many phrases, so each is cut once.</summary>
+    public static string[] StemsOf(string word) =>
+        Stemmed.GetOrAdd(word, own => Array.ConvertAll(StemTokenizer.Read(own), stem => stem.Symbol));
 }
 
 /// <summary>
@@ -153,7 +160,7 @@ internal sealed class PhraseList<T>
 
     private IEnumerable<string> Spell(string word) =>
         char.IsUpper(word[0]) ? NamedWords[word.ToLowerInvariant()]
-        : char.IsLetter(word[0]) ? StemTokenizer.Read(word).Select(stem => stem.Symbol)
+        : char.IsLetter(word[0]) ? PhraseList.StemsOf(word)
         : [word];
 
     private sealed record Phrase(T Entry, double Points, int Order, bool IsEveryday, TokenPattern Pattern);

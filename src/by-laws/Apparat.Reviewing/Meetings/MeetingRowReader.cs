@@ -23,13 +23,11 @@ internal sealed class MeetingRowReader(RuleIndex rules, string body, MeetingKind
 
     /// <summary>The sentence that forbids or limits the proxies of a body, if there is one.</summary>
     public static RuleSentence? FindProxyLimit(RuleIndex rules, string body) =>
-        Array.Find(
-            rules.All,
-            p =>
-                p.Subjects.Contains(Subject.Proxy)
-                && p.Holder.For(body) >= 0
-                && (p.Cues.Contains(Cue.NoProxy) || p.OnCounting.Contains(MeetingPhrase.ProxyLimit))
-        );
+        rules
+            .On(Subject.Proxy)
+            .FirstOrDefault(p =>
+                p.Holder.For(body) >= 0 && (p.Cues.Contains(Cue.NoProxy) || p.OnCounting.Contains(MeetingPhrase.ProxyLimit))
+            );
 
     // The members and the board, and every other body that has a figure of its own.
     private static IEnumerable<string> BodiesIn(RuleIndex rules) =>
@@ -64,18 +62,14 @@ internal sealed class MeetingRowReader(RuleIndex rules, string body, MeetingKind
                 Limit = row.Sources.FirstOrDefault(),
                 Certainty = fact.Certainty,
             };
-        return rules.All.Any(sentence =>
-            sentence.Subjects.Contains(Subject.Proxy) && (BodyIds.IsMain(body) || sentence.Holder.Body == body)
-        )
-            ? row
-            : null;
+        return rules.On(Subject.Proxy).Any(sentence => BodyIds.IsMain(body) || sentence.Holder.Body == body) ? row : null;
     }
 
     private static DeliveryRow? FindDelivery(RuleIndex rules) =>
         NoticeService.In(rules) is var (sentence, delay) ? new(BodyIds.Members, delay) { Sources = [sentence.Excerpt] } : null;
 
     private static MonthRow? FindMonth(RuleIndex rules) =>
-        Array.Find(rules.All, p => p.Subjects.Contains(Subject.Annual) && p.OnCounting.Contains(MeetingPhrase.InMonth)) is { } sentence
+        rules.On(Subject.Annual).FirstOrDefault(p => p.OnCounting.Contains(MeetingPhrase.InMonth)) is { } sentence
             ? new(BodyIds.Members) { Sources = [sentence.Excerpt] }
             : null;
 
@@ -126,7 +120,7 @@ internal sealed class MeetingRowReader(RuleIndex rules, string body, MeetingKind
 
     private RuleRow FindTies()
     {
-        var all = Array.FindAll(rules.All, p => p.Subjects.Contains(Subject.Tie) && !IsOnlyOnEqualRights(p) && _search.MayConcern(p));
+        var all = rules.On(Subject.Tie).Where(p => !IsOnlyOnEqualRights(p) && _search.MayConcern(p)).ToArray();
         var onMotions = Array.FindAll(all, p => !p.Subjects.Contains(Subject.Elect));
         var isLost =
             onMotions.Any(p => p.OnCounting.Contains(MeetingPhrase.TieLoses))

@@ -29,9 +29,8 @@ internal sealed class UncitedFigureChecker(RuleIndex rules, ResolvedMeetingRules
 
     /// <summary>Another sentence on a grave decision that sets an upper limit of votes, which the reader cannot count.</summary>
     public IEnumerable<CountProviso> LimitsOn(RuleRow rule) =>
-        from sentence in DecisionSubjects.Grave.Contains(rule.Matter) ? rules.All : []
-        where
-            sentence.Subjects.Contains(rule.Matter) && sentence.Subjects.Contains(Subject.Vote) && !rule.Sources.Contains(sentence.Excerpt)
+        from sentence in DecisionSubjects.Grave.Contains(rule.Matter) ? rules.On(Subject.Vote) : []
+        where sentence.Subjects.Contains(rule.Matter) && !rule.Sources.Contains(sentence.Excerpt)
         where sentence.Words.Tokens.Zip(sentence.Words.Tokens.Skip(1)).Any(pair => pair is ({ Symbol: "atmost" }, { Symbol: Token.Number }))
         select new CountProviso($"the limit in {sentence.Passage.Citation}", CanSave: false);
 

@@ -109,6 +109,8 @@ internal sealed class OfficeReader(
 
     private IEnumerable<Row> Election()
     {
+        if (!Votes.IsIn(_tokens))
+            yield break;
         var choice = text.Choices.Find(one => one.Sentence == sentence && one.Of.IsPerson);
         var isOnOthers = choice is null && text.Choices.Exists(one => one.Sentence == sentence);
         if (isOnOthers || (choice?.Of ?? PersonMeant) is not { } whom || (choice?.By ?? ElectorsOf(whom)) is not { IsElectorate: false } by)

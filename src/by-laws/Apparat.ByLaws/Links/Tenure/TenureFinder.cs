@@ -104,7 +104,7 @@ internal sealed class TenureFinder(
         || ComesUp(tokens)
         || tokens.Has(WordLists.Voting)
         || tokens.Has(WordLists.Repeating)
-        || tokens.Has(WordLists.Seats)
+        || MayGiveSize(tokens)
         || MayGiveOwnSeat(tokens)
         || Array.Exists(tokens, word => IsInYears(word) || word.Does(Act.Remove) || word.Symbol == Token.Share);
 
@@ -142,6 +142,15 @@ internal sealed class TenureFinder(
         ];
         Used.IntersectWith(understood);
         return guesses;
+    }
+
+    // A size stands within a few words of its noun: "it has 200 paying members", "the members number 200".
+    private static bool MayGiveSize(Token[] tokens)
+    {
+        const int Reach = 4;
+        return tokens.Where((word, at) => WordLists.Seats.Contains(word.Symbol) && Around(at).Has(Token.Number)).Any();
+
+        Token[] Around(int at) => tokens[Math.Max(0, at - Reach)..Math.Min(tokens.Length, at + Reach + 1)];
     }
 
     // "The Chair may not be a director."

@@ -31,6 +31,8 @@ internal sealed class ProvisoReader(RuleIndex rules)
     private RuleSentence[] OnRemoteAttendance =>
         field ??= Array.FindAll(rules.All, p => p.About(Subject.Remote) >= RuleSearch.Clearly && !p.Stems.Contains("not"));
 
+    private RuleSentence[] Denials => field ??= Array.FindAll(rules.All, p => p.DeniesMajority);
+
     /// <summary>The conditions and exceptions of a sentence beside its figure, if it has one, and a next sentence that limits it.</summary>
     public IEnumerable<CountProviso> Beside(RuleSentence source, StatedFigure? figure)
     {
@@ -110,8 +112,7 @@ internal sealed class ProvisoReader(RuleIndex rules)
 
     /// <summary>The sentences by which some majority is not enough, unless they are on another grave decision than a rule is.</summary>
     public IEnumerable<CountProviso> Denying(RuleRow rule) =>
-        from sentence in rule.Part == MeetingRuleKind.Majority ? rules.All : []
-        where sentence.DeniesMajority
+        from sentence in rule.Part == MeetingRuleKind.Majority ? Denials : []
         where sentence.Subjects.Contains(rule.Matter) || !sentence.Subjects.Overlaps(DecisionSubjects.Grave)
         select new CountProviso($"{sentence.Passage.Citation}, “{sentence.Text.TrimEnd('.')}”", CanSave: false) { ChangesFigure = true };
 

@@ -53,6 +53,9 @@ internal sealed class RuleIndex
 
     private Dictionary<string, int> Lengths => field ??= _places.Value.Values.CountBy(place => place.Citation).ToDictionary();
 
+    private ILookup<Subject, RuleSentence> BySubject =>
+        field ??= All.SelectMany(p => p.Subjects, (p, subject) => (p, subject)).ToLookup(one => one.subject, one => one.p);
+
     public BodyScopes Scopes => _scopes.Value;
 
     /// <summary>The id of the conference of delegates that holds the general meeting, if any.</summary>
@@ -78,6 +81,9 @@ internal sealed class RuleIndex
         kind == MeetingKind.Board ? Decisions(BodyIds.Board) : Book.Meeting(BodyIds.Members, kind);
 
     public ResolvedMeetingRules Decisions(Inquiry asked) => Decisions(asked.Body ?? BodyIds.Members, asked.Occasion);
+
+    /// <summary>The sentences whose own words name a subject, in their order.</summary>
+    public IEnumerable<RuleSentence> On(Subject subject) => BySubject[subject];
 
     public ImmutableArray<RuleSentence> Of(Row row) => [.. Of(row.Sources)];
 
