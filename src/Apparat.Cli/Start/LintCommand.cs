@@ -264,11 +264,11 @@ internal sealed class LintCommand(Terminal terminal)
         if (
             chain
                 .Years?.Figures.Where(figure => figure.Text.Length > 0)
-                .OrderBy(figure => (!figure.IsTerm, !figure.IsAssumed))
+                .OrderBy(figure => (!figure.IsAssumed, !figure.IsTerm))
                 .FirstOrDefault() is
             { } changed
         )
-            yield return $"To change a figure, say for example: apparat control {file} --confirm {ImportSummary.Typed(changed.Confirm + changed.Value)}";
+            yield return $"To confirm or change a figure, say for example: apparat control {file} --confirm {ImportSummary.Typed(changed.Confirm + changed.Value)}";
         yield return $"For the arrows and the weak points: apparat lint {file}";
     }
 

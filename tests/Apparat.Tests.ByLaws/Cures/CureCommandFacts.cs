@@ -20,6 +20,18 @@ public sealed class CureCommandFacts : AtTheConsole
     }
 
     [Fact]
+    public async Task The_notice_of_motions_is_not_taken_for_a_redline()
+    {
+        var rules = Write("rules.txt", Heron);
+        await Run("lint", rules, "--motions", Path("motions.docx"));
+
+        var said = await Run("compare", rules, Path("motions.docx"));
+
+        Assert.Contains("motions.docx is a notice of motions", said.Error, StringComparison.Ordinal);
+        Assert.Empty(said.Out);
+    }
+
+    [Fact]
     public async Task No_other_motion_changes_a_section_that_the_draft_rewrites()
     {
         var said = Words(await Run("lint", Write("rules.md", Kiln), "--motions", Path("motions.docx")));

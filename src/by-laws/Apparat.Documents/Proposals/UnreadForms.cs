@@ -15,6 +15,10 @@ internal static class UnreadForms
     private const int LongestHeader = 100;
     private const int LinesOfAnOpening = 60;
 
+    private const string TitleOfNotice = "Notice of motions to amend";
+
+    private static readonly string[] HeadingsOfNotice = ["The same as tracked changes", "Notes for the proposer"];
+
     private static readonly Regex Hunk = AmendingWords.Pattern(
         @"^(@@ -[0-9]+(,[0-9]+)? \+[0-9]+(,[0-9]+)? @@|diff --git |[0-9]+(,[0-9]+)?c[0-9]+(,[0-9]+)?$|\*\*\* [0-9]+,[0-9]+ \*\*\*\*)"
     );
@@ -22,12 +26,17 @@ internal static class UnreadForms
     private static readonly Regex OldTitle = AmendingWords.Pattern($@"^\W*({Column}(?<=: ))?{Old}(:|$)");
     private static readonly Regex NewTitle = AmendingWords.Pattern($@"^\W*{New}(:|$)");
 
-    /// <exception cref="DocumentException">The file is a patch or such a table.</exception>
+    /// <exception cref="DocumentException">The file is a patch, such a table, or the notice of motions that Apparat writes.</exception>
     public static void Refuse(ExtractedLineCollector file, HashSet<string> currentLines)
     {
         var lines = file.Lines.ConvertAll(line => line.Text);
         if (lines.Exists(Hunk.IsMatch))
             throw file.Refusal(DocumentProblem.OtherFormat, $"is a patch (a diff), which Apparat does not read as a proposal: {Instead}");
+        if (lines is [TitleOfNotice, ..] && lines.Intersect(HeadingsOfNotice).Any())
+            throw file.Refusal(
+                DocumentProblem.OtherFormat,
+                "is a notice of motions, which has reasons and notes beside the changes: copy the words of a motion into a file of their own, and compare that"
+            );
         // By-laws may have such a table of fees far from their start.
         var opening = lines.Take(LinesOfAnOpening).Where(line => !currentLines.Contains(line)).ToList();
         var hasTitles =
