@@ -1,5 +1,5 @@
 // Prints docs/speed.md for the tool as a release installs it and as a clone does. Leave the computer alone meanwhile.
-// Usage: node bench/speed.mjs FROM-RELEASE FROM-CLONE [EARLIER].
+// Usage: node bench/speed.mjs FROM-RELEASE FROM-CLONE [EARLIER]. Build the first two from the commit that is checked out.
 // With an earlier version, installed from a clone, the ratios to it go to standard error.
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
@@ -64,9 +64,10 @@ function row(job) {
 }
 
 const [version] = /\d+\.\d+\.\d+/.exec(execFileSync(programs[0], ["--version"]));
+const commit = execFileSync("git", ["rev-parse", "--short=8", "HEAD"], { cwd: new URL(".", import.meta.url), encoding: "utf8" }).trim();
 console.log(`# Speed
 
-Seconds by the clock, for version ${version} [installed](install.md) in two ways. Each is a median. The computer had ${cpus().length} threads of this processor: ${cpus()[0].model}.
+Seconds by the clock, for version ${version} (commit ${commit}), [installed](install.md) in two ways. Each is a median. The computer had ${cpus().length} threads of this processor: ${cpus()[0].model}.
 
 | command | from a release | from a clone |
 | --- | ---: | ---: |
