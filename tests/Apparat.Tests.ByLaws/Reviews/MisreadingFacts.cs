@@ -18,6 +18,16 @@ public sealed class MisreadingFacts
     [InlineData("members_quorum", "12", "A general meeting shall not begin unless twelve members attend.")]
     [InlineData("members_quorum", "10%", "The quorum of a general meeting is ten percentage of the members.")]
     [InlineData("board_removes", "yes", "The Board may remove a director who fails to attend two thirds of the meetings.")]
+    [InlineData(
+        "members_remove",
+        "special",
+        "The members may by special resolution remove a director who has missed half of the meetings."
+    )]
+    [InlineData(
+        "members_quorum",
+        "20",
+        "Twenty members present in person or by proxy shall constitute a quorum. The act of a majority of the directors at a meeting at which a quorum is present shall be the act of the Board."
+    )]
     public void The_page_has_the_rule(string id, string answer, string sentence) =>
         Assert.Equal(answer, Draft(Read(Text(sentence, Amends))).Page[id].Answer.Value.Text);
 
@@ -71,6 +81,8 @@ public sealed class MisreadingFacts
     [Theory]
     [InlineData("A notice counts as given when deposited in the mail, and is deemed delivered then.", false)]
     [InlineData("A notice sent by post is deemed to be given three days after it is deposited in the mail.", true)]
+    [InlineData("Notice is deemed given upon the third day following deposit in the mail.", true)]
+    [InlineData("Notice is deemed given when deposited in the mail or, if sent by courier, on the next business day after dispatch.", true)]
     public void A_notice_that_is_given_on_posting_need_not_go_out_earlier(string sentence, bool hasDelay) =>
         Assert.Equal(hasDelay, Draft(Read(Text(sentence))).Page.Rulebook.Meeting(BodyIds.Members).Delivery is not null);
 
@@ -93,6 +105,24 @@ public sealed class MisreadingFacts
     }
 
     [Fact]
+    public void A_power_without_a_majority_keeps_its_condition()
+    {
+        var draft = Draft(
+            Read(
+                Text(
+                    "The Board decides by a majority of those present.",
+                    "The Board may remove a director who has missed half of the meetings, if all the other directors agree."
+                )
+            )
+        );
+
+        Assert.Contains(
+            "“if all the other directors agree”",
+            draft.Page.Rulebook.Meeting(BodyIds.Board).Find(RuleIds.Remove)!.Unread.Select(proviso => proviso.Words)
+        );
+    }
+
+    [Fact]
     public void The_words_of_a_deadline_count_for_more_than_its_heading()
     {
         var draft = Draft(
@@ -111,6 +141,7 @@ public sealed class MisreadingFacts
 
     [Theory]
     [InlineData("fails to attend two thirds of the meetings of the Board")]
+    [InlineData("has missed half of the meetings, if all agree")]
     [InlineData("two thirds of the meeting", "two thirds")]
     [InlineData("ten (10%) of the members", "10%")]
     [InlineData("ten (15%) of the members")]

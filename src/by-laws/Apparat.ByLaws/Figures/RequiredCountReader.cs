@@ -307,7 +307,8 @@ internal static class RequiredCountReader
     {
         Token[] words = [.. tokens.Skip(at + 1).Take(LongestPhrase).TakeWhile((_, i) => !EndsTheBase(tokens, at + 1 + i))];
         // In "a tenth of the total membership, and a majority of those present" each figure has its own base.
-        if (Array.FindIndex(words, word => word.Symbol is Token.Share or "majority") is > 0 and var next && words[..next].Has(Everybody))
+        var next = Array.FindIndex(words, word => word.Symbol is Token.Share or "majority");
+        if (next > 0 && words.At(next + 1) is "of" or "vote" && words[..next].Has(Everybody))
             words = words[..next];
         if (
             Voters

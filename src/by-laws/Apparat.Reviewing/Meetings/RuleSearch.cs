@@ -148,17 +148,17 @@ internal sealed class RuleSearch(RuleIndex rules, string body, Subject? occasion
             return Fill(rule, own);
         if (!general.IsGiven && rules.Of(general).Any(p => p.Excepted.Contains(majority.Matter)))
             return rule with { Sources = general.Sources };
-        return
-            OrSentence(rule, p => SetsUnreadQuorum(p, majority.Matter) && !general.Sources.Contains(p.Excerpt)) is { Sources: [_] } unread
+        var matter = majority.Matter;
+        return OrSentence(rule, p => SetsUnreadQuorum(p, matter) && !general.Sources.Contains(p.Excerpt)) is { Sources: [_] } unread
             ? unread
             : null;
     }
 
     // "The quorum for an amendment is 25 in summer and 18 in winter" has no one figure, and still is not the usual quorum.
     private bool SetsUnreadQuorum(RuleSentence sentence, Subject? matter) =>
-        DecisionSubjects.Grave.Contains(matter)
+        sentence.Words.Tokens is [{ Symbol: "quorum" }, ..] words
+        && DecisionSubjects.Grave.Contains(matter)
         && sentence.Subjects.Contains(matter)
-        && sentence.Words.Tokens is [{ Symbol: "quorum" }, ..] words
         && words.Has(Token.Number, Token.Share)
         && !sentence.Cues.Contains(Cue.Negation)
         && MayConcern(sentence)
@@ -385,14 +385,17 @@ internal sealed class RuleSearch(RuleIndex rules, string body, Subject? occasion
     // A clause that gives the power and states no majority leaves it to the one for ordinary business.
     private RuleRow OrOrdinary(RuleRow own, Subject matter, RuleRow ordinary) =>
         own.Sources.IsEmpty
-        && About(InquiryKind.Vote, matter).FactOn(rules, CountPurpose.Vote)?.Answer
-            is { Value.Text: SavedAnswer.Yes, Passages: [var power, ..] }
+        && About(InquiryKind.Vote, matter).FactOn(rules, CountPurpose.Vote)?.Answer is { Value.Text: SavedAnswer.Yes } answer
+        && rules.Of(answer).FirstOrDefault() is { } power
+        && !power.Subjects.Contains(Subject.Resolution)
+        && !Array.Exists(rules.Requirements, figure => figure.Source == power)
             ? ordinary with
             {
                 Key = own.Key,
                 IsInherited = true,
                 Title = own.Title,
                 Sources = [.. ordinary.Sources.Prepend(power.Excerpt).Distinct()],
+                Unread = [.. rules.Provisos.Beside(power, null).UnionBy(ordinary.Unread, proviso => proviso.Words)],
             }
             : own;
 

@@ -17,8 +17,8 @@ internal sealed class MisreadFigureFilter(
 
     private static readonly TokenPattern ActOfBoard = new(
         "figure/act-of-board",
-        "The vote of a majority at a meeting at which a quorum is present is the act of the Board.",
-        "quorum be present ... be act of board"
+        "The vote of most members at a meeting at which a quorum is present is the act of the Board.",
+        "member ... quorum be present ... be act of board"
     );
 
     public IEnumerable<Proposal> Propose(Proposal likeliest, RowArbiter arbiter) =>
@@ -41,7 +41,7 @@ internal sealed class MisreadFigureFilter(
             MembersQuorum when LeadsToActOfBoard(sentence) => true,
             MembersQuorum or BoardQuorum => answer.Value.Text is "any" or "1" && RareWordings.FollowsAMissedQuorum(sentence.Tokens),
             _ => question.Kind == AnswerKind.Vote
-                && (IsOnQuorum(sentence.Tokens) || (answer.Value.Text != SavedAnswer.Yes && CountsNoHeads(sentence.Tokens))),
+                && (IsOnQuorum(sentence.Tokens) || (answer.Count is not null && CountsNoHeads(sentence.Tokens))),
         };
 
     private static bool IsOnQuorum(Token[] tokens) => tokens.At(0) == "quorum" && RequiredCountReader.In(tokens) is [_];
@@ -67,7 +67,7 @@ internal sealed class MisreadFigureFilter(
     // The "members" of a quorum are those of the board, if the next sentence says that the board acts with it.
     private bool LeadsToActOfBoard(Passage sentence) =>
         !PhraseList.Subjects.NamesIn(sentence.Words.Stems, everyday: false).Overlaps(DecisionSubjects.Occasions)
-        && !sentence.Tokens.Has("membership", "general")
+        && !sentence.Tokens.Has("membership", "general", "proxy")
         && passages.Beside(sentence, 1) is { } next
         && ActOfBoard.IsIn(next.Tokens);
 
@@ -82,7 +82,10 @@ internal sealed class MisreadFigureFilter(
     {
         var (question, own) = (misread.Question, misread.Sentence!);
         if (question.Kind == AnswerKind.Vote && CountsNoHeads(own.Tokens))
-            return details.AddTo(question, new(AnswerParser.Of(question, SavedAnswer.Yes), [own]));
+        {
+            var needs = own.Words.Find(PhraseList.Subjects).Contains(Subject.Resolution) ? "special" : SavedAnswer.Yes;
+            return details.AddTo(question, new(AnswerParser.Of(question, needs), [own]));
+        }
         var nearby =
             from sentence in PassageIndex
                 .FirstApart(learned.SentencesOn(question).Prepend(own))

@@ -73,7 +73,8 @@ internal sealed class StatedCountReader(RuleIndex rules)
         return tokens[at].Symbol switch
         {
             _ when RequiredCountReader.IsPartOfAnother(tokens, at) => false,
-            "majority" or Token.Share or "unanimous" or "unanimously" or "unanimity" => true,
+            Token.Share => tokens[at].Count is not null,
+            "majority" or "unanimous" or "unanimously" or "unanimity" => true,
             "consensus" => sentence.Subjects.Overlaps([Subject.Amend, Subject.Remove, Subject.Expel, Subject.Dissolve]),
             "special" => next.At(0) == "resolution",
             "all" => (

@@ -46,7 +46,7 @@ internal static class StatedCountReadings
     // "Half of the members entitled to vote" counts heads.
     private static bool IsShareOfVotes(RuleSentence source) =>
         source.OnCounting.Contains(MeetingPhrase.OfVotes)
-        && PhraseList.Meetings.Words(MeetingPhrase.OfVotes, source.Stems).Any(words => !words.Contains("to") || !words.Contains("member"));
+        && PhraseList.Meetings.Words(MeetingPhrase.OfVotes, source.Stems).Any(words => !(words.Contains("member") && words.Contains("to")));
 
     private static bool? CountsProxies(RuleSentence source, RuleIndex rules, string body)
     {
