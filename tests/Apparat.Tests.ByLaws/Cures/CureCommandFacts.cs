@@ -20,7 +20,7 @@ public sealed class CureCommandFacts : AtTheConsole
     }
 
     [Fact]
-    public async Task The_notice_of_motions_is_not_taken_for_a_redline()
+    public async Task The_notice_of_motions_is_compared_only_by_itself()
     {
         var rules = Write("rules.txt", Heron);
         await Run("lint", rules, "--motions", Path("motions.docx"));
@@ -29,6 +29,7 @@ public sealed class CureCommandFacts : AtTheConsole
 
         Assert.Contains("motions.docx is a notice of motions", said.Error, StringComparison.Ordinal);
         Assert.Empty(said.Out);
+        Assert.Contains("{+The members elect", Words(await Run("compare", Path("motions.docx"))), StringComparison.Ordinal);
     }
 
     [Fact]

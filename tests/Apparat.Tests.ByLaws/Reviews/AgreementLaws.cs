@@ -237,6 +237,9 @@ public sealed class AgreementLaws
     private static bool AgreesInAnswers(RuleIndex rules, Inquiry asked, RequiredCount? count)
     {
         var (rule, meeting) = (new RowPicker(asked, rules).Listed, rules.Decisions(asked));
+        // Where the page says that no majority is stated, the steps and the count both take the ordinary one.
+        if (count is null && rule is { IsInherited: true, Part: MeetingRuleKind.Majority })
+            return rule.Words == meeting.Find(RuleIds.Ordinary)!.Words;
         if (count is null || !rule.HasFigure)
             return count is null && !rule.HasFigure;
         return (

@@ -32,10 +32,11 @@ internal static class UnreadForms
         var lines = file.Lines.ConvertAll(line => line.Text);
         if (lines.Exists(Hunk.IsMatch))
             throw file.Refusal(DocumentProblem.OtherFormat, $"is a patch (a diff), which Apparat does not read as a proposal: {Instead}");
-        if (lines is [TitleOfNotice, ..] && lines.Intersect(HeadingsOfNotice).Any())
+        // By itself it is read as any redline is, since its notes are the same in both versions.
+        if (currentLines.Count > 0 && lines is [TitleOfNotice, ..] && lines.Intersect(HeadingsOfNotice).Any())
             throw file.Refusal(
                 DocumentProblem.OtherFormat,
-                "is a notice of motions, which has reasons and notes beside the changes: copy the words of a motion into a file of their own, and compare that"
+                "is a notice of motions, which has reasons and notes beside the changes: copy the words of a motion into a file of their own, and give that as the proposal"
             );
         // By-laws may have such a table of fees far from their start.
         var opening = lines.Take(LinesOfAnOpening).Where(line => !currentLines.Contains(line)).ToList();
