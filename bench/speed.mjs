@@ -54,13 +54,15 @@ function seconds(program, { command, after }) {
   return (performance.now() - start) / 1000;
 }
 
+const shown = (time) => (time < 0.05 ? "under 0.1" : time.toFixed(1));
+
 // The programs take turns, since a shared computer changes its pace.
 function row(job) {
   const { command, after, times = 7 } = job;
   const rounds = Array.from({ length: times }, () => programs.map((program) => seconds(program, job)));
   const [release, clone, earlier] = programs.map((_, p) => rounds.map((round) => round[p]).sort((a, b) => a - b)[times >> 1]);
   if (earlier) console.error(`${command}: ${(clone / earlier).toFixed(2)} of ${earlier.toFixed(1)} s`);
-  return `| \`${command}\`${after ? ", with saved rules" : ""} | ${release.toFixed(1)} | ${clone.toFixed(1)} |`;
+  return `| \`${command}\`${after ? ", with saved rules" : ""} | ${shown(release)} | ${shown(clone)} |`;
 }
 
 const [version] = /\d+\.\d+\.\d+/.exec(execFileSync(programs[0], ["--version"]));
