@@ -83,7 +83,7 @@ internal static class RequiredCountReader
     private static readonly TokenPattern OfMeetings = new(
         "figure/of-meetings",
         "Each director shall attend two thirds of the meetings.",
-        "<share> of [all] [regular|general|scheduled|board] [board] meeting=meeting"
+        "<share> of [all] [general|board] meeting=meeting"
     );
 
     private static readonly HashSet<string> Officials = WordScanner.Set("director officer trustee board committee executive");

@@ -141,14 +141,15 @@ internal static class RowWording
             _ => "the reading has no such rule",
         };
 
+    // An election inherits it too, and has the most votes as its other reading. A model's row has a caution of its own.
+    private static bool TakesOrdinaryMajority(RuleRow row) =>
+        row is { IsInherited: true, IsGiven: false, Part: MeetingRuleKind.Majority, Id: not RuleIds.Elect, Caution: "", Sources: [_, ..] };
+
     private static IEnumerable<string> Cautions(RuleRow row)
     {
         if (row.IsCorrected)
             yield return "This is your correction.";
-        if (
-            row is
-            { IsInherited: true, IsGiven: false, Part: MeetingRuleKind.Majority, Id: not RuleIds.Elect, Caution: "", Sources: [_, ..] }
-        )
+        if (TakesOrdinaryMajority(row))
             yield return "Its clause states no majority, so Apparat takes that of an ordinary motion. Your law may ask for more.";
         if (!row.Unread.IsEmpty)
             yield return $"Not counted, so check it yourself: {Writing.List(row.Unread.Select(proviso => proviso.Words))}.";
