@@ -101,7 +101,8 @@ internal sealed class AmendCommand(Terminal terminal)
                     terminal.Data(
                         answers.IsEmpty
                             ? $"{scenario.Name}: lint finds nothing to fix.\n"
-                            : string.Join('\n', answers.Select(answer => ToText(answer, file.Document(parse)))) + ToText(report.Rest)
+                            : string.Join('\n', answers.Select(answer => ToText(answer, parse.GetValue(most), file.Document(parse))))
+                                + ToText(report.Rest)
                     );
                 if (parse.GetValue(output) is { } written)
                     Write(scenario, answers, parse.GetValue(pick), written, parse.GetValue(force));
@@ -183,11 +184,11 @@ internal sealed class AmendCommand(Terminal terminal)
     }
 
     // A scenario leaves out much of what a document asks of an amendment. Only the steps of a motion quote it all.
-    private string ToText(AmendAnswer answer, string? document)
+    private string ToText(AmendAnswer answer, int most, string? document)
     {
         var text = new StringBuilder();
         Wrap(text, "", Opening(answer));
-        Wrap(text, "  ", $"{(answer.Finding.Measured.Length > 0 ? $"Now: {answer.Finding.Measured}. " : "")}{Search(answer)}");
+        Wrap(text, "  ", $"{(answer.Finding.Measured.Length > 0 ? $"Now: {answer.Finding.Measured}. " : "")}{Search(answer, most)}");
         for (var i = 0; i < Math.Min(Told, answer.Remedies.Length); i++)
             Append(text, answer, i, withVote: document is null);
         if (answer.Remedies.Length > Told)
@@ -226,9 +227,11 @@ internal sealed class AmendCommand(Terminal terminal)
         return $"{found} {aim}: {answer.Finding.Message} ({answer.Finding.Rule.Id}).";
     }
 
-    private static string Search(AmendAnswer answer) =>
+    private static string Search(AmendAnswer answer, int most) =>
         answer.Remedies.Length switch
         {
+            0 when answer.Tried < Math.Min(most, answer.Candidates.Length) =>
+                $"The search was cut short, because there are too many {(answer.Tried == 0 ? "changes" : $"combinations of {answer.Tried + 1} changes")} to try them all. None that Apparat tried is enough.",
             0 =>
                 $"Apparat tried {Writing.Count(answer.Candidates.Length, "change")}{(answer.Tried == 1 ? "" : $", up to {answer.Tried} together")}, and none is enough. To combine more changes, use a larger --most.",
             1 => "This amendment is enough:",

@@ -30,6 +30,24 @@ public sealed class AmendCommandFacts : AtTheConsole
     }
 
     [Fact]
+    [Trait("Speed", "Slow")]
+    public async Task A_search_that_cannot_try_every_combination_says_so()
+    {
+        var boards = Enumerable.Range(1, 9).Select(number => $"Board {number}").ToList();
+        var organs = boards.Select(board => $"  {board}: {{seats: 5, term: 2 years}}\n");
+        var clauses = boards
+            .SelectMany(chooser => boards.Except([chooser]).Select(chosen => $"{chooser} appoints {chosen}"))
+            .Select((clause, index) => $"  {index + 1}: {clause}\n");
+        var ring =
+            $"scenario: a ring\nfrom: 2026-01-01\nuntil: 2026-12-31\norgans:\n{string.Concat(organs)}clauses:\n{string.Concat(clauses)}";
+
+        var said = await Run("amend", Write("ring.yaml", ring), "--finding", "CAP002", "--most", "3");
+
+        Assert.Equal(ExitCode.Findings, said.Code);
+        Assert.Contains("The search was cut short", said.Out, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task A_threshold_of_capture_cost_is_reached_by_changes_that_leave_the_finding()
     {
         var json = (await Run("amend", Write("club.yaml", Club), "--finding", "CAP001", "--cost", "5", "--json")).Json;

@@ -21,6 +21,8 @@ internal sealed class DecidingClauses(ClauseScores scores, PassageIndex passages
     private const int MostOnChooser = 5;
     private const int MostOnOthers = 3;
 
+    private readonly Dictionary<string, NamedBody?> _bodies = [];
+
     /// <summary>For each question, in the order of the document.</summary>
     public IEnumerable<ImmutableArray<Excerpt>> For(List<ClauseQuestion> questions)
     {
@@ -105,6 +107,9 @@ internal sealed class DecidingClauses(ClauseScores scores, PassageIndex passages
             scores.ChanceOf(sentence, ClauseTopic.Chooser, rival)
         );
 
+    private NamedBody? BodyOf(ClauseQuestion question) =>
+        _bodies.TryGetValue(question.Body, out var body) ? body : _bodies[question.Body] = find(question.Body);
+
     private double WorthOf(LinkSentence sentence, ClauseQuestion question)
     {
         return question.Topic switch
@@ -114,7 +119,7 @@ internal sealed class DecidingClauses(ClauseScores scores, PassageIndex passages
                 + (question.Answer == ClauseAnswer.Members ? AgainstMembers(sentence) : Of(ClauseTopic.Members) / 3),
             ClauseTopic.Candidates => Of(ClauseTopic.Candidates)
                 + (question.Answer == ClauseAnswer.Approved ? 0 : Of(ClauseTopic.NominatorBy) / 2),
-            ClauseTopic.ChooserBy when find(question.Body) is { } body && scores.Text.Names(sentence, body) => Of(ClauseTopic.ChooserBy)
+            ClauseTopic.ChooserBy when BodyOf(question) is { } body && scores.Text.Names(sentence, body) => Of(ClauseTopic.ChooserBy)
                 + Of(ClauseTopic.NominatorBy)
                 + WorthQuoting,
             ClauseTopic.ChooserBy => question.Body == BodyIds.Chair ? 0 : Of(ClauseTopic.ChooserBy) + Of(ClauseTopic.NominatorBy),

@@ -18,7 +18,7 @@ internal static class RemedySearch
     private const int MostTrials = 20_000;
     private static readonly ImmutableHashSet<string> Compared = ["loop_gain", "capture_cost"];
 
-    // A trial takes as long as the charter is long: so many provisions are read for one finding at the most, or each single change once.
+    // A trial takes as long as the charter is long: so many provisions are read in one search at the most.
     private const long MostRead = 2_000_000;
 
     public static AmendReport Report(
@@ -76,25 +76,31 @@ internal static class RemedySearch
                     .Select(f => f.finding),
             ];
 
-    // A cure after which one seat still gives control is the last resort.
     private static AmendAnswer Against(UnamendedBaseline charter, Finding finding, AmendGoal goal, int most)
     {
-        var answer = Against(charter, finding, goal, most, charter.LeavesControlWithOneSeat);
-        return answer.Remedies.IsEmpty ? Against(charter, finding, goal, most, _ => false) : answer;
+        var draft = new RemedyContext(charter.Scenario, charter.Context, finding);
+        // One more than can be tried shows that the search is cut short.
+        ImmutableArray<Candidate> candidates =
+        [
+            .. charter
+                .Readable(RemedyProposer.All.SelectMany(r => r.For(draft)).Distinct())
+                .Where(c => !charter.MakesControlEasier(c.Change))
+                .Take(charter.TrialsAllowed + 1),
+        ];
+        // A cure after which one seat still gives control is the last resort.
+        var preferred = candidates.RemoveAll(c => charter.LeavesControlWithOneSeat(c.Change));
+        var answer = Among(preferred, charter, finding, goal, most);
+        return answer.Remedies.IsEmpty && preferred.Length < candidates.Length ? Among(candidates, charter, finding, goal, most) : answer;
     }
 
-    private static AmendAnswer Against(
+    private static AmendAnswer Among(
+        ImmutableArray<Candidate> candidates,
         UnamendedBaseline charter,
         Finding finding,
         AmendGoal goal,
-        int most,
-        Func<Amendment, bool> isLeftOut
+        int most
     )
     {
-        var draft = new RemedyContext(charter.Scenario, charter.Context, finding);
-        var candidates = charter
-            .Readable(RemedyProposer.All.SelectMany(r => r.For(draft)).Distinct())
-            .RemoveAll(c => charter.MakesControlEasier(c.Change) || isLeftOut(c.Change));
         var (found, tried) = Smallest(
             candidates.Length,
             (a, b) => candidates[a].Touches == candidates[b].Touches,
@@ -104,7 +110,7 @@ internal static class RemedySearch
                 return Cures(Applied(charter.Scenario, set.Select(i => candidates[i].Change)), finding, goal, charter.Contexts);
             },
             Math.Min(most, candidates.Length),
-            (int)Math.Max(candidates.Length, Math.Min(MostTrials, MostRead / (1 + charter.Context.Graph.Edges.Length)))
+            charter.TrialsAllowed
         );
         var remedies = found.Select(set =>
             Remedied(charter, finding, Numbered(charter.Scenario, set.Select(i => (candidates[i].Text, candidates[i].Change))))
@@ -254,6 +260,8 @@ internal static class RemedySearch
         );
     }
 
+    private sealed record Candidate(string Text, Amendment Change, string Touches);
+
     // A charter that amendments are tried on, with what they are all held against.
     private sealed class UnamendedBaseline
     {
@@ -285,6 +293,8 @@ internal static class RemedySearch
         // A finding is the same if it says the same, whatever clause it now rests on.
         public HashSet<(LintRule, string)> Had { get; }
 
+        public int TrialsAllowed => (int)Math.Min(MostTrials, MostRead / (1 + Context.Graph.Edges.Length));
+
         public LintContext ContextOf(Scenario amended) => Contexts.Of(amended, Cancel);
 
         public bool MakesControlEasier(Amendment change) => change is Strike strike && SeatsForControlAfter(strike) < Result.Cost.Size;
@@ -301,12 +311,9 @@ internal static class RemedySearch
             rule is SelectionRule { Electors: { } electors } choice && choice.Fills.Contains(electors);
 
         // A candidate stands for what is read of its words, as it will be when somebody gives them to another command.
-        public ImmutableArray<(string Text, Amendment Change, string Touches)> Readable(IEnumerable<string> texts) =>
-            [
-                .. texts
-                    .Select(t => (Text: t, Change: _reader.Read(t)))
-                    .Where(c => c.Change is not null)
-                    .Select(c => (c.Text, c.Change!, Touches(c.Change!))),
-            ];
+        public IEnumerable<Candidate> Readable(IEnumerable<string> texts) =>
+            texts
+                .Select(text => _reader.Read(text) is { } change ? new Candidate(text, change, Touches(change)) : null)
+                .OfType<Candidate>();
     }
 }
