@@ -21,6 +21,8 @@ internal sealed class BaselineFile
 
     public Baseline Baseline { get; private set; }
 
+    public bool IsEditedIn(GitChangedFiles changes) => changes.Edit(_file);
+
     /// <summary>Lets the entries follow the documents that have a new title, and says where that may have failed.</summary>
     public void FollowNewTitles(List<LintedCharter> charters, Func<string, bool> mayBeCopy)
     {
@@ -41,8 +43,10 @@ internal sealed class BaselineFile
             _terminal.Say(
                 $"New since Apparat {Baseline.Documents.Min(document => document.Release)}, in a document that has not changed. It fails no check: {finding.Statement} [{finding.Rule.Id}]"
             );
-        var ever = charters.ConvertAll(charter => charter with { Accepted = Baseline.For(charter, DateOnly.MinValue) });
-        if (Baseline.Release is null && ever.SelectMany(charter => charter.Open).Any(finding => finding.Severity >= failOn))
+        var ever = charters
+            .Where(Baseline.LacksReleaseOf)
+            .Select(charter => charter with { Accepted = Baseline.For(charter, DateOnly.MinValue) });
+        if (ever.SelectMany(charter => charter.Open).Any(finding => finding.Severity >= failOn))
             _terminal.Say(
                 $"{_file} is from Apparat 0.7.0 or earlier, and this is {ProgramVersion.Program}, which finds more. If your rules have not changed, "
                     + $"the upgrade is the cause. To accept what is new, run the same command once with: --write-baseline {ImportSummary.Typed(_file)} --force"

@@ -19,7 +19,7 @@ internal sealed class BaselineSaver(Terminal terminal, string file)
             Documents = [.. earlier.SelectMany(baseline => baseline.Documents).DistinctBy(document => (document.Title, document.File))],
         };
         before = FormerTitleFinder.AddTo(before, linter.Charters, linter.MayBeCopy);
-        var renewal = new BaselineRenewal(linter.Charters, before, acceptsNewFindings: used is { Release: null });
+        var renewal = new BaselineRenewal(linter.Charters, before, used);
         var path = terminal.Files.Write(file, new BaselineJson(file).Write(renewal.Renewed), force);
         var next = earlier is [] ? "Now fill in the reason and the owner of each." : "Check the reason and the owner of each new one.";
         terminal.Say($"Saved {Writing.Count(renewal.Found.Length, "finding")} in {path}. {next}");

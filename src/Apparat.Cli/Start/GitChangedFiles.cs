@@ -30,6 +30,13 @@ internal sealed class GitChangedFiles(string reference, Action<string> say)
         return repository.Changed.Any(path => Path.GetFileName(path) == name && IsAtOrBelow(place, path[..^name.Length]));
     }
 
+    /// <summary>True if a file that was there when the branch left is among them. The file may lie outside any repository.</summary>
+    public bool Edit(string file) =>
+        new Git(Path.GetDirectoryName(Path.GetFullPath(file))!).TryText("rev-parse", "--show-toplevel") is { } root
+        && _byRoot.ContainsKey(root)
+        && Touch(file)
+        && Earlier(file) is not null;
+
     /// <summary>What a file held when the branch left; null if it was not there.</summary>
     public byte[]? Earlier(string file)
     {

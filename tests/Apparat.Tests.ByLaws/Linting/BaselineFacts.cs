@@ -139,6 +139,26 @@ public sealed class BaselineFacts : AtTheConsole
     }
 
     [Fact]
+    public async Task An_old_baseline_can_be_upgraded_one_document_at_a_time()
+    {
+        var (kites, chess) = (Document("bylaws.md", Kites), Document("chess-bylaws.md", Chess));
+        Write(
+            "baseline.json",
+            $$"""
+            {"schema": "apparat/baseline/1", "accepted": [{"fingerprint": "0", "charter": "{{Chess}}", "reason": "Old", "owner": "Ada"}]}
+            """
+        );
+
+        await Run("lint", kites, "--baseline", Baseline, "--write-baseline", Baseline, "--force");
+        var halfway = await Run("lint", chess, "--baseline", Baseline);
+        await Run("lint", chess, "--baseline", Baseline, "--write-baseline", Baseline, "--force");
+
+        Assert.Contains("the upgrade is the cause", halfway.Error, StringComparison.Ordinal);
+        Assert.Equal(ExitCode.Done, (await Run("lint", kites, chess, "--baseline", Baseline)).Code);
+        Assert.NotNull(JsonNode.Parse(await File.ReadAllTextAsync(Baseline))!["release"]);
+    }
+
+    [Fact]
     public async Task A_baseline_with_a_slip_in_its_JSON_is_not_written_over()
     {
         await Accept(namesFiles: true, Document("bylaws.md", Kites));

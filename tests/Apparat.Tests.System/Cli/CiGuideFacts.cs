@@ -205,6 +205,17 @@ public sealed class CiGuideFacts : AtTheConsole
         Assert.Equal(ExitCode.Findings, said.Code);
     }
 
+    [Fact]
+    public async Task A_branch_that_edits_the_baseline_has_the_rules_checked()
+    {
+        await Adopt(Circle);
+        await AcceptAll();
+        await Propose("""echo '{"schema": "apparat/baseline/1", "accepted": []}' | tee ../outside.json >accepted.json""");
+
+        Assert.Equal(ExitCode.Findings, (await Try("apparat lint . --changed-since main --baseline accepted.json")).Code);
+        Assert.Equal(ExitCode.Done, (await Try("apparat lint . --changed-since main --baseline ../outside.json")).Code);
+    }
+
     [Theory]
     [InlineData("main..HEAD")]
     [InlineData("main...")]

@@ -111,6 +111,7 @@ internal sealed class LintTargetRunner(Terminal terminal, LintSettingsResolver s
         || set.Files.Select(ScenarioFile.Find).Any(Changed.Touch)
         || (set.IsDocument && Changed.Touch(ByLawDocument.AnswersPathFor(set.Files[0])))
         || (rules is not null && Changed.Touch(rules.Path))
+        || Baseline?.IsEditedIn(Changed) == true
         || Changed.TouchAbove(ScenarioFile.Find(set.Files[0]), LintSettingsFile.FileName)
         || (
             set.Draft is { } draft

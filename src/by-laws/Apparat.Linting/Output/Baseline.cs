@@ -16,7 +16,7 @@ public sealed record Baseline(ImmutableArray<Accepted> Entries)
 
     internal static readonly Version ThisRelease = new(typeof(Baseline).Assembly.GetName().Version!.ToString(3));
 
-    /// <summary>The release that wrote it; null up to 0.7.0.</summary>
+    /// <summary>The release that wrote it; null while it has entries of 0.7.0 or earlier that no run has renewed.</summary>
     internal Version? Release { get; init; }
 
     internal ImmutableArray<BaselineDocument> Documents { get; init; } = [];
@@ -58,6 +58,10 @@ public sealed record Baseline(ImmutableArray<Accepted> Entries)
         var later = charter.Result.Findings.Where(one => !known.Kinds.Contains(KindOf(one)) && !accepted.ContainsKey(one.Fingerprint));
         return accepted.SetItems(later.Select(one => KeyValuePair.Create(one.Fingerprint, SinceUpgrade(one))));
     }
+
+    /// <summary>Whether nothing tells which release last checked a charter, so that an upgrade may be the cause of a new finding.</summary>
+    internal bool LacksReleaseOf(LintedCharter charter) =>
+        Release is null && !Documents.Any(document => Names(charter, document.Title, document.File));
 
     /// <summary>The entries that hold for a charter, first those with a reason, and of them those of its own file.</summary>
     internal IEnumerable<Accepted> EntriesOf(LintedCharter charter) =>

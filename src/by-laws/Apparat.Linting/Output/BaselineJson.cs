@@ -38,9 +38,9 @@ internal sealed class BaselineJson(string file)
         new JsonObject
         {
             ["schema"] = Baseline.Schema,
-            ["release"] = $"{baseline.Release}",
+            ["release"] = baseline.Release?.ToString(),
             ["accepted"] = JsonFindings.Array(baseline.Entries, WriteEntry),
-            ["documents"] = JsonFindings.Array(baseline.Documents, WriteDocument),
+            ["documents"] = JsonFindings.Array(baseline.Documents, document => WriteDocument(document, baseline.Release)),
         }.ToJsonString(JsonFindings.Written) + "\n";
 
     private JsonNode? Parse(string text)
@@ -98,7 +98,7 @@ internal sealed class BaselineJson(string file)
             ["expires"] = entry.Expires?.ToString(DayFormat, CultureInfo.InvariantCulture),
         };
 
-    private JsonNode WriteDocument(BaselineDocument document)
+    private JsonNode WriteDocument(BaselineDocument document, Version? releaseOfFile)
     {
         var node = new JsonObject
         {
@@ -107,7 +107,7 @@ internal sealed class BaselineJson(string file)
             ["text"] = document.Text,
             ["findings"] = JsonFindings.Array(document.Kinds, kind => (JsonNode)kind),
         };
-        if (document.Release != Baseline.ThisRelease)
+        if (document.Release != releaseOfFile)
             node["release"] = document.Release?.ToString();
         return node;
     }

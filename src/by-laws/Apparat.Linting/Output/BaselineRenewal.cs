@@ -5,15 +5,15 @@ internal sealed class BaselineRenewal
 {
     private readonly IReadOnlyList<LintedCharter> _checked;
     private readonly Baseline _before;
-    private readonly bool _acceptsNewFindings;
+    private readonly Baseline? _used;
     private readonly HashSet<Accepted> _carriedOver = [];
 
     /// <param name="charters">What was checked.</param>
     /// <param name="before">The earlier baseline.</param>
-    /// <param name="acceptsNewFindings">Whether what it lacks counts as new with this release, and needs no reason.</param>
-    public BaselineRenewal(IReadOnlyList<LintedCharter> charters, Baseline before, bool acceptsNewFindings = false)
+    /// <param name="used">The baseline that the check used. If it names no release, what it lacks counts as new with this one.</param>
+    public BaselineRenewal(IReadOnlyList<LintedCharter> charters, Baseline before, Baseline? used = null)
     {
-        (_checked, _before, _acceptsNewFindings) = (charters, before, acceptsNewFindings);
+        (_checked, _before, _used) = (charters, before, used);
         Found = [.. charters.SelectMany(EntriesFor).DistinctBy(entry => (entry.Charter, entry.File, entry.Fingerprint))];
         Kept = [.. before.Entries.Where(entry => !WasChecked(entry))];
         Dropped = [.. before.Entries.Except(Kept).Except(_carriedOver)];
@@ -31,13 +31,18 @@ internal sealed class BaselineRenewal
     public Baseline Renewed =>
         new([.. Found, .. Kept])
         {
-            Release = Baseline.ThisRelease,
+            Release = _used is { Release: null } && Kept.Any(AwaitsUpgrade) ? null : Baseline.ThisRelease,
             Documents =
             [
                 .. _checked.Select(DocumentOf).OfType<BaselineDocument>(),
                 .. _before.Documents.Where(document => CheckedAs(document.Title, document.File) is []),
             ],
         };
+
+    private bool AwaitsUpgrade(Accepted entry) =>
+        entry.Charter.Length > 0
+        && CheckedAs(entry.Charter, entry.File) is []
+        && !_before.Documents.Any(document => document.Title == entry.Charter);
 
     // An entry without a title holds for every document, so no run has checked all that it may accept.
     private bool WasChecked(Accepted entry) =>
@@ -54,7 +59,7 @@ internal sealed class BaselineRenewal
             if (earlier.TryGetValue(finding.Fingerprint, out var entry))
                 _carriedOver.Add(entry);
             entry ??= charter.Accepted.GetValueOrDefault(finding.Fingerprint);
-            entry ??= _acceptsNewFindings ? Baseline.SinceUpgrade(finding) : null;
+            entry ??= _used?.LacksReleaseOf(charter) == true ? Baseline.SinceUpgrade(finding) : null;
             yield return new(finding.Fingerprint, finding.Rule.Id, entry?.Reason ?? "", entry?.Owner ?? "", entry?.Expires)
             {
                 Charter = charter.Name,
