@@ -240,7 +240,12 @@ internal sealed partial class DatedRecordReader(BindingContext context, Scenario
             Grounds(csv, row, inWords: true)
         );
         if (csv.Cell(row, "name", context) is { Text: var name } && vote is { For: { } yes, Against: { } no })
-            _dated.Add(new(name, new(Stretch.Of(day), Invariant($"{vote.Body}, {name}: {yes} to {no}"), vote.Grounds)));
+        {
+            var outcome = yes > no ? "won a majority, by" : "won no majority, with";
+            var abstentions = vote.Abstained is > 0 and var count ? Invariant($", and {count} abstained") : "";
+            var text = Invariant($"{vote.Body}: {name} {outcome} {yes} votes to {no}{abstentions}");
+            _dated.Add(new(name, new(Stretch.Of(day), text, vote.Grounds)));
+        }
         return vote;
     }
 
