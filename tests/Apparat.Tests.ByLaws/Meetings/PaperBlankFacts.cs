@@ -56,6 +56,14 @@ public sealed class PaperBlankFacts : AtTheConsole
         Assert.Contains("The motion was carried, with 18 for and 2 against.", await File.ReadAllTextAsync(Path("2.txt")));
     }
 
+    [Fact]
+    public async Task The_minutes_keep_a_casting_vote_beside_a_blank_result()
+    {
+        await Meeting(Rules, [.. "--members 60 --present 20 --for 10 --against 10 --casting-vote for --minutes".Split(' '), Path("1.txt")]);
+
+        Assert.Contains("10 against. The casting vote was for. Result: ___", await File.ReadAllTextAsync(Path("1.txt")));
+    }
+
     private Task<Said> Meeting(string rules, params string[] options) =>
         Run(["meeting", Write("rules.md", rules), "--on", "2027-06-30", .. options]);
 }

@@ -19,7 +19,8 @@ internal sealed class VoteWording(AgendaItem item, ItemVote vote)
         vote.Recorded?.Sentences
         ?? Join(vote.IsDeclared ? OnDeclared() + _figures.OnPostal : OnFigures(), OnCounting, vote.Recorded?.Basis);
 
-    public string OnlyFigures => TheVotes + _figures.OnPostal;
+    public string OnlyFigures =>
+        Join(TheVotes + _figures.OnPostal, HasCastingVote ? $"The casting vote was {vote.CastingVote!.ToLowerInvariant()}." : "");
 
     private string OnCounting =>
         vote.CountedBy is not { } means ? ""
