@@ -57,6 +57,10 @@ public sealed class LinkReadingFacts
         "The governing body has five governors. The parents elect two governors. The other three are co-opted by the governing body.",
         "Governors choose three of Governors; Parents elect two of Governors"
     )]
+    [InlineData(
+        "The Panel elects the board. The Panel consists of five Fellows appointed by the chair.",
+        "Chair appoints Panel; Panel elects Board"
+    )]
     [InlineData("The power to appoint the directors lies with the Mayor.", "Mayor appoints Directors")]
     [InlineData(
         "The board has nine seats. Five are named by the City and the other four by the members.",

@@ -33,6 +33,8 @@ internal sealed class ReferenceResolver(NamedBody board, NamedBody members)
             var patient in statement.Patients.Where(who => who.Body is null || IsSomeMembers(who, statement) || IsItsPeople(who, statement))
         )
             patient.Body = PatientMeant(patient, statement);
+        foreach (var patient in statement.Patients.Where(who => IsSomeOfGroup(who, statement)))
+            patient.Body = WholeOf(patient, statement) ?? patient.Body;
 
         if (statement.Act == Act.Choose)
             _chosen.UnionWith(statement.Patients.Where(patient => patient.Share is null).Bodies());
@@ -66,6 +68,12 @@ internal sealed class ReferenceResolver(NamedBody board, NamedBody members)
     // "The City appoints three members" fills seats, and admits nobody.
     private bool IsSomeMembers(Mention patient, Statement statement) =>
         statement.Act == Act.Choose && patient.Body == members && (patient.Share is not null || patient.Has("a", "an"));
+
+    // "The Panel consists of five Fellows appointed by the Chair" fills the Panel, and makes nobody a Fellow.
+    private static bool IsSomeOfGroup(Mention patient, Statement statement) =>
+        statement is { Act: Act.Choose, IsPassive: true, Subjects: [_] }
+        && patient is { Share.Seats: > 1, IsDefinite: false, Body: not null }
+        && statement.Sentence.Statements.Exists(other => other is { Act: Act.Consist, Objects: [var only] } && only == patient);
 
     private bool HasSeats(NamedBody body) =>
         body == board || (!body.IsElectorate && (body.Acts || body.IsChosen || body.Head.Is(WordClass.Board)));
