@@ -124,6 +124,14 @@ public sealed class TwoSuccessionsFacts : AtTheConsole
     }
 
     [Fact]
+    public async Task A_what_if_that_is_worded_like_a_rule_still_finds_its_case_by_name()
+    {
+        var said = await Run("what-if", "stalin", "Stalin could not appoint officials after 1925", "--runs", "4");
+
+        Assert.Equal(Cli.ExitCode.Done, said.Code);
+    }
+
+    [Fact]
     public async Task A_refusal_with_nothing_near_points_to_the_menu()
     {
         var said = await Run("what-if", "stalin", "What if it had rained frogs?");

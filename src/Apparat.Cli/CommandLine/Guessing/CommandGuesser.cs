@@ -118,7 +118,12 @@ internal sealed class CommandGuesser(
                 .Select(job => command.Name == Explain && job.Words is ["lint", .. var files] ? GuessedCommandLine.Years(files) : job);
         if (command.Name == Explain && typed.Subjects is [var rules] && RulesIn(rules) is [_, ..] own)
             return [GuessedCommandLine.Years(own)];
-        if (typed.Subjects.Any(IsExplicit) || !InputKind.All.Any(kind => Takes(command, kind)))
+        // A question may be worded like a typed rule.
+        var sources =
+            command.Name is WhatIfCommand.Name or "ask" && typed.Subjects is [var name, var last] && JottedRules.Are(last)
+                ? [name]
+                : typed.Subjects;
+        if (sources.Any(IsExplicit) || !InputKind.All.Any(kind => Takes(command, kind)))
             return [];
         return command.Name switch
         {
