@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using Apparat.English;
 
 namespace Apparat.Documents.Structure;
 
@@ -55,9 +56,8 @@ internal sealed partial class OutlineBuilder(Dictionary<string, double> ranks)
         var anchor = passage.Format.Anchor is { } name && NumberAnchor.IsMatch(name) ? name : null;
         if (!isNumbered && anchor is not null && level == 0)
             Open(ParentSectionFinder.Numbered(current, NumberingLabel.Bullet, passage.Format.Indent, 0));
-        // A margin may also hold a comment or a reference to a law.
         var topic = passage.Topic;
-        var isRemark = topic is not null && (topic.Text.Any(char.IsAsciiDigit) || NonRuleWords.Note.IsMatch(topic.Text));
+        var isRemark = topic is not null && IsRemark(topic.Text);
         if (topic is not null && !isRemark)
             AddRunIn(topic);
         if (rest.Text.Length > 0)
@@ -66,6 +66,15 @@ internal sealed partial class OutlineBuilder(Dictionary<string, double> ranks)
             Entries.Add(new(new(parent: null, 0), topic!, NonRuleTextMarker.Note));
         current.Anchor ??= anchor;
     }
+
+    // A margin may also hold a comment or a reference to a law.
+    private static bool IsRemark(string margin) =>
+        margin.Any(char.IsAsciiDigit)
+        || NonRuleWords.Note.IsMatch(margin)
+        || (margin[^1] == '.' && (ProseHeuristics.IsStatement(margin) || BeginsLikeSentence(margin)));
+
+    private static bool BeginsLikeSentence(string text) =>
+        text.Split(' ') is [var first, _, _, _, _, ..] && SentenceSplitter.Openers.Contains(first);
 
     private static bool BeginsInSmallLetters(string text) => text.AsSpan(NumberingLabel.Read(text)?.Length ?? 0) is [>= 'a' and <= 'z', ..];
 

@@ -18,7 +18,7 @@ internal static class ParagraphJoiner
         [
             .. lines.Select((line, at) => IsCutSentence(line, lines.ElementAtOrDefault(at + 1)) ? line with { HeadingLevel = 0 } : line),
         ];
-        var hyphenation = new LineEndHyphenResolver(lines);
+        var hyphenation = new LineEndHyphenResolver(lines.ConvertAll(line => line.Text));
         for (int start = 0, end = 1; end <= lines.Count; end++)
         {
             if (end < lines.Count && Continues(lines[start], lines[end - 1], lines[end]))

@@ -20,7 +20,7 @@ internal sealed class PlacedText(string text, List<ExtractedLine> lines, List<in
 
     /// <summary>The heading that stands beside the paragraph, if this is its start.</summary>
     public PlacedText? Topic =>
-        offset == 0 && string.Join(' ', lines.Select(line => line.Margin).Where(words => words.Length > 0)) is { Length: > 0 } topic
+        offset == 0 && LineEndHyphenResolver.Joined(lines.Select(line => line.Margin)) is { Length: > 0 } topic
             ? new(topic, lines, lineStarts)
             : null;
 
