@@ -12,9 +12,9 @@ internal static partial class PdfBalloonFinder
     // On average in a line. Numbers of clauses have fewer.
     private const int FewestLetters = 8;
 
-    // Word's labels, without blanks.
+    // Word's labels, without blanks. In a narrow balloon, "Commented" may fill the first line.
     [GeneratedRegex(
-        @"^(Comment(ed)?\[[^\]]*\]|Formatted(Table)?|Deleted|Inserted|Moved(up|down|\(insertion\))?(\[[0-9]+\])?):|^FieldCodeChanged|^FormattedTable$",
+        @"^(Comment(ed)?\[[^\]]*\]|Formatted(Table)?|Deleted|Inserted|Moved(up|down|\(insertion\))?(\[[0-9]+\])?):|^FieldCodeChanged|^(FormattedTable|Commented)$",
         RegexOptions.ExplicitCapture,
         Timeout.Infinite
     )]
