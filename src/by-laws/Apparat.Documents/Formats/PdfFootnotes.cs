@@ -58,6 +58,5 @@ internal static class PdfFootnotes
         return isSmall || (first is { IsReferredTo: true, IsUnderRule: true } && largest <= first.Size);
     }
 
-    private static bool IsAtOrBelow(PdfLine line, PdfLine first) =>
-        line.Y <= first.Y && line.Left <= first.Right && line.Right >= first.Left;
+    private static bool IsAtOrBelow(PdfLine line, PdfLine first) => line.Y <= first.Y && line.Overlaps(first);
 }

@@ -15,17 +15,23 @@ internal static class PdfFormat
     public static void Read(byte[] bytes, ExtractedLineCollector into)
     {
         var pages = Pages(bytes, into);
+        var beside = pages.SelectMany(page => page).Where(line => line.IsBesideText).ToList();
+        pages.ForEach(page => page.RemoveAll(line => line.IsBesideText));
         PdfRunningHeads.Remove(pages);
         pages = pages.ConvertAll(PdfReadingChooser.Choose);
         var restore = PdfLigatureRepairer.Learn(pages.SelectMany(page => page).Select(line => line.Text));
-        var all = pages
-            .SelectMany(page => page)
-            .Select(line => line with { Text = restore(line.Text), Bold = restore(line.Bold) })
-            .ToList();
+        PdfLine Repaired(PdfLine line) =>
+            line with
+            {
+                Text = restore(line.Text),
+                Bold = restore(line.Bold),
+                Captions = line.Captions.ConvertAll(Repaired),
+            };
+        var all = pages.SelectMany(page => page).Select(Repaired).ToList();
         if (LineNumberRemover.Without(all.ConvertAll(line => line.Text)) is { } texts)
             all =
             [
-                .. all.Zip(texts, (line, text) => line with { Text = text, HasFootnoteMark = false }).Where(line => line.Text.Length > 0),
+                .. all.Zip(texts, (line, words) => line with { Text = words, HasFootnoteMark = false }).Where(line => line.Text.Length > 0),
             ];
         if (all.Count == 0)
             return;
@@ -34,12 +40,15 @@ internal static class PdfFormat
         all = all.ConvertAll(line => line.IsRecognised ? line with { Size = bodySize } : line);
         ScannedPageRecogniser.TellOfRecognised(all, into);
         var footnotes = PdfFootnotes.In(all, bodySize);
-        var rules = PdfInterruptions.MoveOutOfSentences([.. all.Except(footnotes)]);
+        var text = all.Except(footnotes).ToList();
+        var strays = PdfStrayLines.In(text, bodySize);
+        var rules = PdfInterruptions.MoveOutOfSentences([.. text.Except(strays)]);
         // Long footnotes may outweigh the text.
         bodySize = rules.Count > 0 ? PdfLine.UsualSize(rules) : bodySize;
         TellOfPages(rules, into);
         Write(rules, bodySize, areNotes: false, into);
         Write(footnotes, bodySize, areNotes: true, into);
+        SetAside([.. beside.Select(Repaired), .. strays], into);
     }
 
     private static List<List<PdfLine>> Pages(byte[] bytes, ExtractedLineCollector into)
@@ -50,13 +59,19 @@ internal static class PdfFormat
             if (pdf.NumberOfPages > MostPages)
                 throw into.TooLong();
             var (pages, scans) = (new List<List<PdfLine>>(), new ScannedPageRecogniser(bytes, pdf, into));
+            var watermarks = new HashSet<(string Signs, double Y)>();
             foreach (var page in pdf.GetPages())
             {
                 into.CountUnpacked(page.Letters.Count);
-                pages.Add(PdfLayout.Lines(PdfPageGlyphs.Of(page, PdfAnnotations.Of(pdf, page), scale: 1, into), page.Number, into));
+                var sheets = PdfPageGlyphs.Of(page, PdfAnnotations.Of(pdf, page), scale: 1, into).ToList();
+                watermarks.UnionWith(sheets.SelectMany(sheet => sheet.Watermarks));
+                var besideBefore = pages.LastOrDefault([]).FindAll(line => line.IsBesideText);
+                pages.Add(PdfLayout.Lines(sheets, page.Number, besideBefore, into));
                 scans.Inspect(page, pages[^1]);
                 into.Report((double)(page.Number - scans.Count) / pdf.NumberOfPages);
             }
+            // On a page that is not full, a watermark may cover no text.
+            pages.ForEach(page => page.RemoveAll(line => watermarks.Contains((line.Text.Replace(" ", ""), line.Y))));
             scans.Recognise(pages);
             return pages;
         }
@@ -86,6 +101,23 @@ internal static class PdfFormat
             );
     }
 
+    // A name or an address is no rule, but a sentence might be one.
+    private static void SetAside(List<PdfLine> lines, ExtractedLineCollector into)
+    {
+        var blocks = PdfLine
+            .InBlocks(lines)
+            .Select(block => (block[0].Page, Text: LineEndHyphenResolver.Joined(block.Select(line => line.Text))))
+            .ToList();
+        foreach (var (page, text) in blocks.DistinctBy(block => block.Text))
+            into.Add(new(text, new(1, page), LineBreakKind.Paragraph) { IsNote = true });
+        var sentences = blocks.FindAll(block => ProseHeuristics.HasVerb(block.Text) || ProseHeuristics.EndsSentence(block.Text));
+        if (sentences.Count == 0)
+            return;
+        var pages = ScannedPageRecogniser.Named([.. sentences.Select(block => block.Page).Distinct().Order()]);
+        var beginnings = ProseHeuristics.Beginnings([.. sentences.Select(block => block.Text).Distinct()]);
+        into.Tell($"{pages} read without words that stand apart from the running text: {beginnings}. Check that they are not rules.");
+    }
+
     private static void Write(List<PdfLine> lines, double bodySize, bool areNotes, ExtractedLineCollector into)
     {
         var headingSizes = lines.Select(line => line.Size).Where(size => size > 1.12 * bodySize).Distinct().OrderDescending().ToList();
@@ -106,7 +138,7 @@ internal static class PdfFormat
                     Indent = (int)((line.Left - margins.Of(line).Left) / (bodySize / 2)),
                     HeadingLevel = headingSizes.IndexOf(line.Size) + 1,
                     Bold = line.Bold,
-                    Margin = line.Margin,
+                    Margin = LineEndHyphenResolver.Joined(line.Captions.Select(caption => caption.Text)),
                     IsNote = areNotes,
                     IsUnsure = line.IsUnsure,
                 }

@@ -1,4 +1,5 @@
 using System.Text;
+using Apparat.Documents.Structure;
 using UglyToad.PdfPig.Core;
 
 namespace Apparat.Documents.Formats;
@@ -10,19 +11,24 @@ internal static class PdfLayout
     public const double WordGap = 0.14;
     private const double ColumnGap = 0.9;
     private const double SameLine = 0.55;
+
     private const int LongestStamp = 200;
 
-    public static List<PdfLine> Lines(IEnumerable<PdfPageGlyphs> sheets, int page, ExtractedLineCollector into)
+    // A page with more is a table or a drawing, and would take long to search.
+    private const int MostLinesOfRunningText = 400;
+
+    /// <summary>What stood beside the text of the page before does so again if it has the same place, even on a page that is not full.</summary>
+    public static List<PdfLine> Lines(IEnumerable<PdfPageGlyphs> sheets, int page, List<PdfLine> besideBefore, ExtractedLineCollector into)
     {
         var lines = new List<PdfLine>();
         foreach (var sheet in sheets)
         {
-            var own = Lines(sheet, page);
+            var own = Lines(sheet, page, besideBefore);
             // A few words across the text or along its edge are a watermark or a stamp.
             if (
                 !sheet.IsMain
                 && own.DistinctBy(line => line.Text).Sum(line => line.Text.Length) < LongestStamp
-                && !own.Exists(line => Structure.ProseHeuristics.HasVerb(line.Text))
+                && !own.Exists(line => ProseHeuristics.HasVerb(line.Text))
             )
                 continue;
             foreach (var look in sheet.Looks)
@@ -34,9 +40,11 @@ internal static class PdfLayout
         return lines;
     }
 
-    private static List<PdfLine> Lines(PdfPageGlyphs sheet, int page)
+    private static List<PdfLine> Lines(PdfPageGlyphs sheet, int page, List<PdfLine> besideBefore)
     {
-        var rows = InColumns(Rows(sheet.Glyphs), column: 0).ToList();
+        var beside = BesideText(sheet, page, besideBefore);
+        var glyphsBeside = beside.SelectMany(part => part.Glyphs).ToHashSet();
+        var rows = InColumns(Rows(sheet.Glyphs.Where(glyph => !glyphsBeside.Contains(glyph))), column: 0).ToList();
         var margins = rows.TrueForAll(row => row.Column == 0)
             ? MarginHeadingFinder.Of(rows.ConvertAll(row => Stretches(row.Glyphs)))
             : new PositionedTextRun?[rows.Count];
@@ -46,11 +54,32 @@ internal static class PdfLayout
             var body = margin is null ? glyphs : glyphs.FindAll(glyph => glyph.Left < margin.Left || glyph.Left > margin.Right);
             if (body.Exists(glyph => !glyph.IsSpace) && Line(body, sheet, page, column) is { Text.Length: > 0 } line)
                 lines.Add(WithBullet(line, sheet.Dots) with { Pieces = Pieces(body, sheet, page, column) });
-            if (margin is not null && lines.Count > 0)
-                lines[^1] = lines[^1] with { Margin = $"{lines[^1].Margin} {margin.Text}" };
+            if (margin is { Text.Length: > 0 } && lines.Count > 0)
+                lines[^1] = lines[^1] with { Captions = [.. lines[^1].Captions, Caption(margin, page)] };
         }
-        return lines;
+        return [.. lines, .. beside.Select(part => part.Line with { IsBesideText = true })];
     }
+
+    // The lines of sidebars and pull quotes, each with its letters.
+    private static List<(PdfLine Line, List<Glyph> Glyphs)> BesideText(PdfPageGlyphs sheet, int page, List<PdfLine> besideBefore)
+    {
+        var stored = PdfStoredOrder
+            .PartsOfLines(sheet.Glyphs)
+            .Select(part => (Line: Line(part, sheet, page, column: 0), Glyphs: part))
+            .Where(part => part.Line.Text.Length > 0)
+            .ToList();
+        if (stored.Count > MostLinesOfRunningText)
+            return [];
+        var lines = stored.ConvertAll(part => part.Line);
+        var found = PdfSidebarFinder.In(lines, sheet.Width).Concat(PdfPullQuoteFinder.In(lines)).ToHashSet();
+        found.UnionWith(
+            lines.Where(line => besideBefore.Exists(earlier => (earlier.Text, earlier.Left, earlier.Y) == (line.Text, line.Left, line.Y)))
+        );
+        return stored.FindAll(part => found.Contains(part.Line));
+    }
+
+    private static PdfLine Caption(PositionedTextRun words, int page) =>
+        new(words.Text, Bold: "", page, Column: 0, words.Left, words.Right, words.Y, words.Size);
 
     private static List<PdfLine> Pieces(List<Glyph> row, PdfPageGlyphs sheet, int page, int column)
     {
@@ -71,7 +100,7 @@ internal static class PdfLayout
                 and var at
             ? line with
             {
-                Text = $"{Formats.ExtractedLine.Bullet} {line.Text}",
+                Text = $"{ExtractedLine.Bullet} {line.Text}",
                 Left = dots[at].Left,
             }
             : line;
@@ -151,7 +180,7 @@ internal static class PdfLayout
             var isRepeated = before?.Text == glyph.Text && glyph.Left - before.Left < 0.3 * (glyph.Right - glyph.Left);
             if (raised.Length > 0 && !IsRaised(glyph))
             {
-                text.Append(Structure.FootnoteMarkRemover.Raised(raised.ToString()));
+                text.Append(FootnoteMarkRemover.Raised(raised.ToString()));
                 raised.Clear();
             }
             if (glyph.Left - before?.Right > WordGap * usual.Size)
@@ -168,7 +197,7 @@ internal static class PdfLayout
             if (glyph.IsBold && !boldEnded)
                 boldEnd = text.Length;
         }
-        text.Append(Structure.FootnoteMarkRemover.Raised(raised.ToString()));
+        text.Append(FootnoteMarkRemover.Raised(raised.ToString()));
         var bold = boldEnd == 0 ? "" : text.ToString(boldStart, boldEnd - boldStart);
         var line = new PdfLine(
             ExtractedLineCollector.Folded(text.ToString()),
@@ -190,7 +219,7 @@ internal static class PdfLayout
                     usual.Y < 0.25 * sheet.Height
                     && (
                         ink[0].Text is "*" or "†" or "¹" or "²" or "³" or [>= '⁴' and <= '⁹']
-                        || (ink[0].Text is [>= '0' and <= '9'] && Structure.NumberingLabel.Read(text.ToString()) is null)
+                        || (ink[0].Text is [>= '0' and <= '9'] && NumberingLabel.Read(text.ToString()) is null)
                     )
                 ),
         };

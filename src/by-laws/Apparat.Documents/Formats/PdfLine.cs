@@ -8,6 +8,8 @@ internal sealed record PdfLine(string Text, string Bold, int Page, int Column, d
     /// <summary>Where it stands on its page, from 0 at the bottom to 1 at the top.</summary>
     public double Height { get; init; }
 
+    public double Width => Right - Left;
+
     public bool IsNearEdge => Height is < 0.13 or > 0.87;
 
     public bool HasFootnoteMark { get; init; }
@@ -19,7 +21,11 @@ internal sealed record PdfLine(string Text, string Bold, int Page, int Column, d
 
     public bool IsRecognised { get; init; }
 
-    public string Margin { get; init; } = "";
+    /// <summary>The lines of the heading that stands beside it in the margin.</summary>
+    public List<PdfLine> Captions { get; init; } = [];
+
+    /// <summary>Whether it is in a sidebar or a pull quote, and so no part of the running text.</summary>
+    public bool IsBesideText { get; init; }
 
     /// <summary>See <see cref="Glyph.StoredLine"/>.</summary>
     public int? StoredLine { get; init; }
@@ -28,7 +34,7 @@ internal sealed record PdfLine(string Text, string Bold, int Page, int Column, d
     public List<PdfLine> Pieces { get; init; } = [];
 
     /// <summary>Its pieces, or else the whole line.</summary>
-    public List<PdfLine> Parts => Pieces is [var first, .. var rest] ? [first with { Margin = Margin }, .. rest] : [this];
+    public List<PdfLine> Parts => Pieces is [var first, .. var rest] ? [first with { Captions = Captions }, .. rest] : [this];
 
     /// <summary>The gap before it, where its place on the page does not tell that.</summary>
     public LineBreakKind? Gap { get; init; }
@@ -52,12 +58,31 @@ internal sealed record PdfLine(string Text, string Bold, int Page, int Column, d
     public static double UsualSize(IEnumerable<PdfLine> lines) =>
         lines.GroupBy(line => line.Size).MaxBy(same => same.Sum(line => line.Text.Length))!.Key;
 
+    /// <summary>Cuts a list of lines wherever one does not follow the line before it closely.</summary>
+    public static IEnumerable<List<PdfLine>> InBlocks(List<PdfLine> lines)
+    {
+        const double NextLine = 1.6;
+        for (int start = 0, end = 1; end <= lines.Count; end++)
+        {
+            if (
+                end < lines.Count
+                && lines[end].IsRightBelow(lines[end - 1])
+                && lines[end - 1].Y - lines[end].Y < NextLine * lines[end].Size
+            )
+                continue;
+            yield return lines[start..end];
+            start = end;
+        }
+    }
+
     public bool HasSizeOf(PdfLine other) => Math.Abs(Size - other.Size) <= 0.05 * Size;
 
     // A record would print its parts, and a whole line is its own part.
     public override string ToString() => Text;
 
     /// <summary>Whether it stands where the next line of the other's paragraph would.</summary>
-    public bool IsRightBelow(PdfLine other) =>
-        Page == other.Page && other.Y - Y > Size / 2 && other.Y - Y < 2.4 * Size && Left < other.Right && Right > other.Left;
+    public bool IsRightBelow(PdfLine other) => Page == other.Page && other.Y - Y > Size / 2 && other.Y - Y < 2.4 * Size && Overlaps(other);
+
+    /// <summary>Whether one would cover a part of the other if they stood at the same height.</summary>
+    public bool Overlaps(PdfLine other) => Left < other.Right && Right > other.Left;
 }

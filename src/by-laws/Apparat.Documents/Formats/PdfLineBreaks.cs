@@ -24,7 +24,8 @@ internal static class PdfLineBreaks
         LineBreakKind Between(int above, int below)
         {
             var (before, line) = (lines[above], lines[below]);
-            var followsBox = before.Column < 0 && !line.HasSizeOf(before);
+            var followsBox =
+                before.Column < 0 && (!line.HasSizeOf(before) || (line.IsLabelled && !before.IsInSentence && !line.Overlaps(before)));
             if (followsBox && !line.BeginsSmall)
                 return LineBreakKind.Paragraph;
             // A raised mark pushes its line down.
@@ -47,7 +48,8 @@ internal static class PdfLineBreaks
         double RightMargin(int at)
         {
             var (line, margin) = (lines[at], margins.Of(lines[at]).Right);
-            if (!line.IsOpen || !(line.BeginsSmall || ProseHeuristics.HasVerb(line.Text)))
+            var opensClause = line is { IsLabelled: true, Bold: "" } && !lines[at + 1].IsLabelled;
+            if (!line.IsOpen || !(line.BeginsSmall || ProseHeuristics.HasVerb(line.Text) || opensClause))
                 return margin;
             var neighbours = new[] { at - 1, at + 1 }.Where(i => i >= 0 && i + 1 < lines.Count && IsWrapped(lines[i], lines[i + 1]));
             return neighbours.Select(i => lines[i].Right).FirstOrDefault(right => right + (NarrowestBox * line.Size) < margin, margin);

@@ -39,7 +39,7 @@ internal sealed class PdfPageGlyphs
         IsRecognised = 2 * letters.Count(letter => letter.RenderingMode == TextRenderingMode.Neither) > letters.Count;
         Glyphs = letters.ConvertAll(Upright);
         var tilt = Median(
-            Runs()
+            Runs(Glyphs)
                 .Where(run => run.Count >= FewestLettersForASlope)
                 .Select(run => Math.Atan2(run[^1].Y - run[0].Y, run[^1].Left - run[0].Left))
         );
@@ -62,6 +62,9 @@ internal sealed class PdfPageGlyphs
 
     /// <summary>Whether it had comments or tracked changes in its margin, which are left out.</summary>
     public bool HadBalloons { get; private set; }
+
+    /// <summary>The large words that lay over its text and are left out: their signs without blanks, and their base line.</summary>
+    public List<(string Signs, double Y)> Watermarks { get; } = [];
 
     public double Width { get; }
 
@@ -133,15 +136,15 @@ internal sealed class PdfPageGlyphs
     }
 
     // Letters that follow each other in the file and on the page. Their slope shows a tilt even where each word is set level.
-    private IEnumerable<List<Glyph>> Runs()
+    private static IEnumerable<List<Glyph>> Runs(List<Glyph> glyphs)
     {
         static bool Follows(Glyph before, Glyph next) =>
             Math.Abs(next.Left - before.Right) < 2 * next.Size && Math.Abs(next.Y - before.Y) < next.Size / 2;
-        for (int start = 0, end = 1; end <= Glyphs.Count; end++)
+        for (int start = 0, end = 1; end <= glyphs.Count; end++)
         {
-            if (end < Glyphs.Count && Follows(Glyphs[end - 1], Glyphs[end]))
+            if (end < glyphs.Count && Follows(glyphs[end - 1], glyphs[end]))
                 continue;
-            yield return Glyphs[start..end];
+            yield return glyphs[start..end];
             start = end;
         }
     }
@@ -150,7 +153,7 @@ internal sealed class PdfPageGlyphs
     private List<Glyph> Evened()
     {
         var (evened, size) = (new List<Glyph>(), Median(Glyphs.Select(glyph => glyph.Size)));
-        foreach (var run in Runs())
+        foreach (var run in Runs(Glyphs))
         {
             var (y, left) = (Median(run.Select(glyph => glyph.Y)), double.MinValue);
             foreach (var glyph in run)
@@ -174,12 +177,10 @@ internal sealed class PdfPageGlyphs
     private void RemoveWatermark()
     {
         var leastSize = 3 * Median(Glyphs.Select(glyph => glyph.Size));
-        var large = Runs().Where(run => run.Count > 2 && run.TrueForAll(glyph => glyph.Size > leastSize)).Take(MostShapes);
-        var marks = large
-            .Where(run => Glyphs.Count(glyph => !glyph.IsSpace && IsCoveredBy(run, glyph)) > run.Count)
-            .SelectMany(run => run)
-            .ToHashSet();
-        Glyphs.RemoveAll(marks.Contains);
+        var large = Runs(Glyphs.FindAll(glyph => glyph.Size > leastSize)).Where(run => run.Count > 2).Take(MostShapes);
+        var marks = large.Where(run => Glyphs.Count(glyph => !glyph.IsSpace && IsCoveredBy(run, glyph)) > run.Count).ToList();
+        Watermarks.AddRange(marks.Select(run => (string.Concat(run.Select(glyph => glyph.Text.Trim())), run[0].Y)));
+        Glyphs.RemoveAll(marks.SelectMany(run => run).ToHashSet().Contains);
 
         static bool IsCoveredBy(List<Glyph> run, Glyph glyph) =>
             2 * glyph.Size < run[0].Size
@@ -192,7 +193,7 @@ internal sealed class PdfPageGlyphs
     private void RemoveBalloons(List<PdfRectangle> shapes)
     {
         var boxes = shapes.Where(box => box.Height > 4 && box.Width > 20 && box.Width < Width / 2).Take(MostShapes).ToList();
-        var balloons = PdfBalloonFinder.Find([.. Runs()], boxes, Width, Height);
+        var balloons = PdfBalloonFinder.Find([.. Runs(Glyphs)], boxes, Width, Height);
         HadBalloons = Glyphs.RemoveAll(balloons.Contains) > 0;
     }
 

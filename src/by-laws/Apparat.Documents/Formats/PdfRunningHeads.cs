@@ -7,6 +7,7 @@ namespace Apparat.Documents.Formats;
 internal static partial class PdfRunningHeads
 {
     private const int LinesAtAnEdge = 3;
+    private const int FewestLinesForMargins = 3;
 
     // As a share of the height of the page.
     private const double WidestMargin = 0.3;
@@ -38,7 +39,7 @@ internal static partial class PdfRunningHeads
     }
 
     // The direction is 1 for the top of the page, and -1 for its bottom.
-    private static IEnumerable<PdfLine> AtEdge(List<List<PdfLine>> pages, int direction, double bodySize, double leading)
+    private static HashSet<PdfLine> AtEdge(List<List<PdfLine>> pages, int direction, double bodySize, double leading)
     {
         var inwards = pages.ConvertAll(page => page.OrderByDescending(line => direction * line.Y).ToList());
         var near = inwards.SelectMany(Edge).ToList();
@@ -49,7 +50,11 @@ internal static partial class PdfRunningHeads
         var heads = Recurring([.. near.Union(apart)], pages.Count).ToHashSet();
         heads.UnionWith(near.Where(line => IsPageNumber(line) || (Continued.IsMatch(line.Text) && !line.IsInSentence)));
 
+        // Footnotes may differ only in their numbers.
+        heads.RemoveWhere(line => line is { IsReferredTo: true, IsUnderRule: true });
         KeepParagraphsWhole(heads, pages, leading);
+        if (direction > 0)
+            heads.UnionWith(Interrupting(pages, leading));
 
         // A head may differ from page to page, or be printed once. It then shows by standing outside the text of every page.
         var text = inwards.SelectMany(page => page).Except(apart).Except(heads).ToList();
@@ -57,9 +62,13 @@ internal static partial class PdfRunningHeads
         heads.RemoveWhere(line => IsRule(line) && text.Exists(other => Reaches(other, line)));
         var outside = apart.FindAll(line => direction * line.Height > textEdge + 0.015 && !line.IsRecognised);
         heads.UnionWith(outside.Where(line => IsPageNumber(line) || (pages.Count > 1 && IsNoTitle(line))));
+        // A heading may begin each page, but it stands closer to its text.
+        heads.UnionWith(
+            outside.Where(IsFarApart).GroupBy(line => (Level(line), line.Size)).Where(same => same.Count() > 1).SelectMany(same => same)
+        );
         var places = heads.Select(line => (Level(line), line.Size)).ToHashSet();
         heads.UnionWith(outside.Where(line => places.Contains((Level(line), line.Size))));
-        return direction > 0 ? heads.Union(Interrupting(pages, leading)) : heads;
+        return heads;
 
         // Rules repeat their words, so a line of text may by chance recur at the same height.
         bool IsRule(PdfLine line) =>
@@ -68,9 +77,8 @@ internal static partial class PdfRunningHeads
         bool IsNoTitle(PdfLine line) =>
             (direction < 0 || line.Page > 1) && (line.Size < bodySize || (line.Bold.Length == 0 && !MayBeItem(line)));
         // An item of a list may happen to stand higher or lower than all other text.
-        bool MayBeItem(PdfLine line) =>
-            text.Exists(other => Math.Abs(other.Left - line.Left) < 1)
-            && text.Exists(other => other.Page == line.Page && Math.Abs(other.Y - line.Y) < FarApart * bodySize);
+        bool MayBeItem(PdfLine line) => text.Exists(other => Math.Abs(other.Left - line.Left) < 1) && !IsFarApart(line);
+        bool IsFarApart(PdfLine line) => !text.Exists(other => other.Page == line.Page && Math.Abs(other.Y - line.Y) < FarApart * bodySize);
     }
 
     // A line of a paragraph is no head, even if it recurs.
@@ -111,9 +119,13 @@ internal static partial class PdfRunningHeads
     private static void RemoveAtSides(List<List<PdfLine>> pages)
     {
         var beside = new List<PdfLine>();
-        foreach (var pieces in pages.Select(page => page.SelectMany(line => line.Parts).ToList()))
+        var piecesOfPages = pages.ConvertAll(page => page.SelectMany(line => line.Parts.Concat(line.Captions)).ToList());
+        var allText = piecesOfPages.SelectMany(pieces => pieces).Where(piece => piece.IsInSentence).ToList();
+        foreach (var pieces in piecesOfPages)
         {
-            if (pieces.FindAll(piece => piece.IsInSentence) is not [_, _, _, ..] text)
+            // A few lines do not show where the margins are.
+            var text = pieces.FindAll(piece => piece.IsInSentence) is { Count: >= FewestLinesForMargins } own ? own : allText;
+            if (text.Count < FewestLinesForMargins)
                 continue;
             var (left, right) = (text.Min(piece => piece.Left), text.Max(piece => piece.Right));
             // More would be a column of numbers or topics.
@@ -121,18 +133,30 @@ internal static partial class PdfRunningHeads
                 beside.AddRange(few.Where(piece => !piece.IsLabelled && !piece.IsRecognised));
         }
         var found = Recurring(beside, pages.Count).Where(piece => !piece.IsInSentence).ToLookup(piece => (piece.Page, piece.Left, piece.Y));
+        bool IsKept(PdfLine piece) => !found.Contains((piece.Page, piece.Left, piece.Y));
         foreach (var page in pages)
         {
             for (var i = page.Count - 1; i >= 0; i--)
             {
-                var kept = page[i].Parts.FindAll(piece => !found.Contains((piece.Page, piece.Left, piece.Y)));
+                page[i] = page[i] with { Captions = page[i].Captions.FindAll(IsKept) };
+                var kept = page[i].Parts.FindAll(IsKept);
                 if (kept.Count == 0)
                     page.RemoveAt(i);
-                else if (kept is [var only] && page[i].Pieces.Count > 0)
-                    page[i] = only;
+                else if (kept.Count < page[i].Pieces.Count)
+                    page[i] = Joined(kept);
             }
         }
     }
+
+    private static PdfLine Joined(List<PdfLine> pieces) =>
+        pieces is [var only]
+            ? only
+            : pieces[0] with
+            {
+                Text = string.Join(' ', pieces.Select(piece => piece.Text)),
+                Right = pieces[^1].Right,
+                Pieces = pieces,
+            };
 
     private static IEnumerable<PdfLine> Recurring(List<PdfLine> lines, int pageCount) =>
         lines
@@ -163,7 +187,8 @@ internal static partial class PdfRunningHeads
         var count = 0;
         foreach (var line in inwards.Take(Math.Min(LinesAtAnEdge, inwards.Count - 1)).TakeWhile(line => MayBeHead(line, bodySize)))
         {
-            if (Math.Abs(line.Y - inwards[++count].Y) > Apart * bodySize)
+            var next = inwards[++count];
+            if (Math.Abs(line.Y - next.Y) > Apart * (next.Size < bodySize ? bodySize : line.Size))
                 return inwards[..count];
         }
         return [];

@@ -38,6 +38,20 @@ internal static class PdfStoredOrder
         return lines;
     }
 
+    /// <summary>The lines in the order of the file, cut at their wide gaps.</summary>
+    public static IEnumerable<List<Glyph>> PartsOfLines(List<Glyph> glyphs)
+    {
+        foreach (var line in glyphs.GroupBy(glyph => glyph.StoredLine).Where(line => line.Key is not null))
+        {
+            // The blank that ends a line has the number of the next one.
+            var row = line.SkipWhile(glyph => glyph.IsSpace).OrderBy(glyph => glyph.Left).ToList();
+            if (row.Count == 0)
+                continue;
+            foreach (var part in PartsOf(row))
+                yield return part;
+        }
+    }
+
     /// <summary>Cuts a row where its letters may belong to different columns, cells or boxes.</summary>
     public static List<List<Glyph>> PartsOf(List<Glyph> row)
     {
