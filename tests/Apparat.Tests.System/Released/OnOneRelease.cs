@@ -85,6 +85,7 @@ public abstract class OnOneRelease(string version, string byLaws) : OnReleasedFi
             File.ReadAllText(Then($"json/{name}.json"))
                 .Replace("Have a quorum of the general meeting", "Have a quorum of the members", StringComparison.Ordinal)
                 .Replace("Put it to the general meeting", "Put it to the members", StringComparison.Ordinal)
+                .Replace("Central Committee: 559 to 65\"", "Central Committee: 559 to 65, 41 abstaining\"", StringComparison.Ordinal)
                 .Replace("A member can be expelled by the Committee.", "The Committee can expel a member.", StringComparison.Ordinal)
                 .Replace("\"Quill can have a majority from", $"{SeatAssumptions}, Quill can have a majority from", StringComparison.Ordinal)
         )!;

@@ -241,9 +241,8 @@ internal sealed partial class DatedRecordReader(BindingContext context, Scenario
         );
         if (csv.Cell(row, "name", context) is { Text: var name } && vote is { For: { } yes, Against: { } no })
         {
-            var outcome = yes > no ? "won a majority, by" : "won no majority, with";
-            var abstentions = vote.Abstained is > 0 and var count ? Invariant($", and {count} abstained") : "";
-            var text = Invariant($"{vote.Body}: {name} {outcome} {yes} votes to {no}{abstentions}");
+            var abstentions = vote.Abstained is { } count ? Invariant($", {count} abstaining") : "";
+            var text = Invariant($"{vote.Body}, {name}: {yes} to {no}{abstentions}");
             _dated.Add(new(name, new(Stretch.Of(day), text, vote.Grounds)));
         }
         return vote;
