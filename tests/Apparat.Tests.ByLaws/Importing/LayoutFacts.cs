@@ -164,6 +164,27 @@ public sealed class LayoutFacts
     }
 
     [Fact]
+    public void So_does_the_only_line_number_of_a_last_page()
+    {
+        var lines = Enumerable
+            .Range(1, 26)
+            .Select(n => $"{(n % 5 == 0 ? $"{((n - 1) % 20) + 1}" : ""), -4}{(n % 2 == 1 ? "The members shall" : "elect the Board.")}\n");
+
+        Assert.Equal(Enumerable.Repeat(Good, 13), Read("txt", string.Concat(lines)).Rules());
+    }
+
+    [Fact]
+    public void A_heading_may_share_its_line_with_its_first_clause() =>
+        Assert.Equal([$"4.1 [Officers] {Good}"], Read("txt", $"Article 4. Officers 4.1 {Good}").Cited());
+
+    [Fact]
+    public void A_bold_heading_that_breaks_off_goes_on() =>
+        Assert.Equal(
+            [$"8.1 [Amendment and Dissolution] {Good}"],
+            Read("md", $"**Article 8. Amendment and**\n\n**Dissolution**\n\n8.1 {Good}").Cited()
+        );
+
+    [Fact]
     public void Dotted_contents_do_not_hide_that_a_text_is_wrapped()
     {
         var contents = string.Concat(new[] { "Size", "Terms", "Officers" }.Select(topic => $"{topic} {new string('.', 150)} 1\n"));

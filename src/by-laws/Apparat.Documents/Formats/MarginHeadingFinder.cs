@@ -91,11 +91,20 @@ internal static class MarginHeadingFinder
         );
         return !goesOnBelow
             && !beganAbove
+            && !(at > 0 && EndsNumberedHeading(rows[at - 1], topic, body))
             && !rows[Math.Max(0, at - 2)..at].Exists(row => EndsSentenceOf(row[0], topic))
             && IsRunningText(rows[at][^1])
             && (rows[at].Count == 2 || NumberingLabel.Read(body.Text) is not null)
             && ProseHeuristics.IsStatement(NumberingLabel.After(words));
     }
+
+    // The second line of "Article 6. General / Meetings" in the first column of a table.
+    private static bool EndsNumberedHeading(List<PositionedTextRun> above, PositionedTextRun words, PositionedTextRun body) =>
+        above is [var heading, _, ..]
+        && heading.Right < body.Left
+        && heading.Y - words.Y < NextLine * words.Size
+        && NumberingLabel.Read(heading.Text) is { Word.Length: > 0 } label
+        && label.Length < heading.Text.Length;
 
     // The short last line of a paragraph in the left one of two columns.
     private static bool EndsSentenceOf(PositionedTextRun above, PositionedTextRun words) =>

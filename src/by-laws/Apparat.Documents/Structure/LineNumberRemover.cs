@@ -52,7 +52,17 @@ internal static class LineNumberRemover
                 step > 1
                 || counting.Values.Any(words => words is [>= 'a' and <= 'z', ..] || NumberingLabel.Read(words) is { Word.Length: > 0 });
             if (counting.Count >= 3 && isNoClause && 4 * step * counting.Count > 3 * lines.Count)
+            {
+                // The count may start again on each page, and a short last page then has only its first number.
+                var last = counting.Keys.Max();
+                foreach (
+                    var (at, _, words) in multiples
+                        .Where(line => line.Number == step && line.At > last && line.At < last + (2 * step))
+                        .Take(1)
+                )
+                    counting[at] = words;
                 return [.. lines.Select((line, at) => counting.GetValueOrDefault(at, line))];
+            }
         }
         return null;
     }

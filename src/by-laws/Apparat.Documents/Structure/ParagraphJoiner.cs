@@ -25,7 +25,9 @@ internal static class ParagraphJoiner
                 continue;
             var paragraph = Join(lines[start..end], hyphenation);
             var starts = ProseHeuristics.SentenceStarts(paragraph.Text).Where(at => BeginsClause(paragraph.Text, at));
-            foreach (var part in paragraph.SplitAt(starts.Union(ItemStarts(paragraph.Text)).Order()))
+            foreach (
+                var part in paragraph.SplitAt(starts.Union(ItemStarts(paragraph.Text)).Union(StartAfterHeading(paragraph.Text)).Order())
+            )
                 yield return part;
             start = end;
         }
@@ -64,6 +66,8 @@ internal static class ParagraphJoiner
         var isCut =
             !ProseHeuristics.EndsPhrase(before.Text)
             && (char.IsLower(line.Text[0]) || ProseHeuristics.BreaksOff(before.Text) || LineEndHyphenResolver.EndsInHyphen(before.Text));
+        if (IsAllBold(before) && IsAllBold(line) && ProseHeuristics.BreaksOff(before.Text))
+            return true;
         if (line.Gap == LineBreakKind.Wrap)
             return isCut || line.HeadingLevel > 0 || !EndsAtFullLine(before, line);
         if (line.Gap == LineBreakKind.LineBreak)
@@ -149,6 +153,20 @@ internal static class ParagraphJoiner
             if (ProseHeuristics.EndsPhrase(text[Math.Max(0, at - LongestLabel)..at]) && text[at - 1] != '.' && BeginsClause(text, at + 1))
                 yield return at + 1;
         }
+    }
+
+    // "Article 4. Officers 4.1 The officers are" is a heading that shares its line, or a row of a table, with its first clause.
+    private static IEnumerable<int> StartAfterHeading(string text)
+    {
+        if (NumberingLabel.Read(text) is not { IsBullet: false } outer)
+            return [];
+        var at = text.IndexOf($" {outer.Numeral}.1", outer.Length, StringComparison.Ordinal);
+        var isHeading =
+            at > 0
+            && text[outer.Length..at] is var words
+            && ProseHeuristics.IsHeading(words, isBold: false)
+            && !Citing.Contains(ProseHeuristics.LastWord(words));
+        return isHeading && BeginsClause(text, at + 1) ? [at + 1] : [];
     }
 
     private static PlacedText Join(List<ExtractedLine> lines, LineEndHyphenResolver hyphenation)
