@@ -161,6 +161,18 @@ public sealed class PdfSideTextFacts
         Assert.Equal([Elect, Expel, Good, Keep], Pages(FullPage + At(TextLeft, 60, "GOOD"), LastPage).Rules());
 
     [Fact]
+    public void An_indented_last_line_of_a_page_stays() =>
+        Assert.Equal([Elect, Expel, Good, Keep], Pages(FullPage + At(TextLeft + 40, 88, "GOOD"), LastPage).Rules());
+
+    [Fact]
+    public void A_tall_cell_beside_several_paragraphs_is_no_sidebar()
+    {
+        var document = Pages(Text + At(Right, 588, "Three quarters", "of the members", "present and", "voting"));
+
+        Assert.Empty(Notes(document));
+    }
+
+    [Fact]
     public void Footnotes_that_differ_only_in_their_numbers_are_no_running_foot()
     {
         string Page(string[] clause, int mark) =>

@@ -9,6 +9,8 @@ internal static class PdfPullQuoteFinder
     // The first line under a quote may be the short end of a paragraph.
     private const int LinesAround = 2;
 
+    private const int MostWordsOfAHeading = 3;
+
     /// <summary>The lines of all pull quotes, from the lines of a page in the order of the file.</summary>
     public static List<PdfLine> In(List<PdfLine> stored)
     {
@@ -20,8 +22,10 @@ internal static class PdfPullQuoteFinder
         return [.. PdfLine.InBlocks(large).Where(block => MayBeQuote(block) && FlowsAround(text, block)).SelectMany(block => block)];
     }
 
-    // A single line is a heading, unless the end of the page has cut it from the rest of its quote.
-    private static bool MayBeQuote(List<PdfLine> block) => !block[0].IsLabelled && (block.Count > 1 || block[0].IsInSentence);
+    // A single line or a few words are a heading, unless the end of the page has cut them from the rest of their quote.
+    private static bool MayBeQuote(List<PdfLine> block) =>
+        !block[0].IsLabelled
+        && (block[0].IsInSentence || (block.Count > 1 && block.Sum(line => line.Text.Split(' ').Length) > MostWordsOfAHeading));
 
     /// <summary>
     /// Whether the text, given from the top down, is narrower beside a block than under it.

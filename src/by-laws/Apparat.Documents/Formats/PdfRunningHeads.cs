@@ -62,9 +62,13 @@ internal static partial class PdfRunningHeads
         heads.RemoveWhere(line => IsRule(line) && text.Exists(other => Reaches(other, line)));
         var outside = apart.FindAll(line => direction * line.Height > textEdge + 0.015 && !line.IsRecognised);
         heads.UnionWith(outside.Where(line => IsPageNumber(line) || (pages.Count > 1 && IsNoTitle(line))));
-        // A heading may begin each page, but it stands closer to its text.
+        // A heading may begin each page. It stands closer to its text, or it is bold and none stands above the title.
         heads.UnionWith(
-            outside.Where(IsFarApart).GroupBy(line => (Level(line), line.Size)).Where(same => same.Count() > 1).SelectMany(same => same)
+            outside
+                .Where(IsFarApart)
+                .GroupBy(line => (Level(line), line.Size))
+                .Where(same => same.Count() > 1 && !same.All(MayBeBoldHeading))
+                .SelectMany(same => same)
         );
         var places = heads.Select(line => (Level(line), line.Size)).ToHashSet();
         heads.UnionWith(outside.Where(line => places.Contains((Level(line), line.Size))));
@@ -73,6 +77,7 @@ internal static partial class PdfRunningHeads
         // Rules repeat their words, so a line of text may by chance recur at the same height.
         bool IsRule(PdfLine line) =>
             line.Size == bodySize && !line.IsRecognised && (line.IsInSentence || !line.IsOpen) && !IsPageNumber(line);
+        bool MayBeBoldHeading(PdfLine line) => direction > 0 && line.Page > 1 && line.Size >= bodySize && line.Bold.Length > 0;
         bool Reaches(PdfLine other, PdfLine line) => other.Size >= bodySize && direction * (line.Y - other.Y) < other.Size;
         bool IsNoTitle(PdfLine line) =>
             (direction < 0 || line.Page > 1) && (line.Size < bodySize || (line.Bold.Length == 0 && !MayBeItem(line)));

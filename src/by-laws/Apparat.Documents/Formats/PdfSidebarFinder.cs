@@ -8,7 +8,7 @@ namespace Apparat.Documents.Formats;
 /// </summary>
 internal static class PdfSidebarFinder
 {
-    private const int MostLinesOfACentredCell = 3;
+    private const int MostLinesOfAShortCell = 3;
     private const int MostWordsOfACaption = 12;
 
     // As a share of the width of the page. Of two equal columns, neither is that wide.
@@ -51,10 +51,14 @@ internal static class PdfSidebarFinder
         var starts = ParagraphStarts(text.FindAll(IsClearOfIt));
         // The cells of a row follow each other in the file.
         var mayBeCell = storedBefore.TakeLast(1).Concat(storedAfter.Take(1)).Any(line => MayShareRow(line, column));
-        if (mayBeCell && (column.Count <= MostLinesOfACentredCell || beside.Count(starts.Contains) < 2))
+        if (mayBeCell && (MayBeCentredCell(column) || beside.Count(starts.Contains) < 2))
             return false;
         return !AreCaptions(column, starts) || (!mayBeCell && PdfPullQuoteFinder.FlowsAround(text, column));
     }
+
+    // A sentence that is set aside gets a notice, but a phrase would be lost in silence.
+    private static bool MayBeCentredCell(List<PdfLine> column) =>
+        column.Count <= MostLinesOfAShortCell || (column[^1].IsOpen && PdfLine.InBlocks(column).Count() == 1);
 
     private static bool MayShareRow(PdfLine line, List<PdfLine> cell)
     {

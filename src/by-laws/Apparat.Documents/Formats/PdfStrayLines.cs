@@ -38,7 +38,8 @@ internal static class PdfStrayLines
         var isFarOff = distance > FarOff * bodySize;
         if (line.Size > bodySize || ProseHeuristics.IsHeading(line.Text, isBold: line.Bold.Length > 0))
             return !isAligned && isFarOff && line.Height > AboveAnyHeading;
-        return !isAligned || (isFarOff && line.Size < bodySize);
+        var mayEndItsClause = line.Y < nearest.Y && !isFarOff && line.Size == bodySize;
+        return (!isAligned && !mayEndItsClause) || (isFarOff && line.Size < bodySize);
     }
 
     private static bool MayBelongToText(PdfLine line, List<PdfLine> lines) =>
