@@ -61,6 +61,10 @@ public sealed class LinkReadingFacts
         "The Panel elects the board. The Panel consists of five Fellows appointed by the chair.",
         "Chair appoints Panel; Panel elects Board"
     )]
+    [InlineData(
+        "The Council consists of twelve Governors appointed by the board. The Governors elect the board.",
+        "Board appoints Governors; Governors elect Board"
+    )]
     [InlineData("The power to appoint the directors lies with the Mayor.", "Mayor appoints Directors")]
     [InlineData(
         "The board has nine seats. Five are named by the City and the other four by the members.",

@@ -34,7 +34,7 @@ internal sealed class ReferenceResolver(NamedBody board, NamedBody members)
         )
             patient.Body = PatientMeant(patient, statement);
         foreach (var patient in statement.Patients.Where(who => IsSomeOfGroup(who, statement)))
-            patient.Body = WholeOf(patient, statement) ?? patient.Body;
+            patient.Body = WholeOf(patient, statement);
 
         if (statement.Act == Act.Choose)
             _chosen.UnionWith(statement.Patients.Where(patient => patient.Share is null).Bodies());
@@ -70,9 +70,12 @@ internal sealed class ReferenceResolver(NamedBody board, NamedBody members)
         statement.Act == Act.Choose && patient.Body == members && (patient.Share is not null || patient.Has("a", "an"));
 
     // "The Panel consists of five Fellows appointed by the Chair" fills the Panel, and makes nobody a Fellow.
+    // Where the group itself has a power, the sentence may be the only one on who chooses it.
     private static bool IsSomeOfGroup(Mention patient, Statement statement) =>
         statement is { Act: Act.Choose, IsPassive: true, Subjects: [_] }
-        && patient is { Share.Seats: > 1, IsDefinite: false, Body: not null }
+        && patient is { Share.Seats: > 1, IsDefinite: false, Body.Acts: false }
+        && WholeOf(patient, statement) is { Acts: true, IsElectorate: false } whole
+        && !whole.Head.Is(WordClass.Organisation)
         && statement.Sentence.Statements.Exists(other => other is { Act: Act.Consist, Objects: [var only] } && only == patient);
 
     private bool HasSeats(NamedBody body) =>
