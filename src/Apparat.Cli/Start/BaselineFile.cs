@@ -21,7 +21,7 @@ internal sealed class BaselineFile
 
     public Baseline Baseline { get; private set; }
 
-    public bool IsEditedIn(GitChangedFiles changes) => changes.Edit(_file);
+    public bool IsEditedIn(GitChangedFiles changes) => changes.WasEdited(_file);
 
     /// <summary>Lets the entries follow the documents that have a new title, and says where that may have failed.</summary>
     public void FollowNewTitles(List<LintedCharter> charters, Func<string, bool> mayBeCopy)

@@ -30,8 +30,8 @@ internal sealed class GitChangedFiles(string reference, Action<string> say)
         return repository.Changed.Any(path => Path.GetFileName(path) == name && IsAtOrBelow(place, path[..^name.Length]));
     }
 
-    /// <summary>True if a file that was there when the branch left is among them. The file may lie outside any repository.</summary>
-    public bool Edit(string file) =>
+    /// <summary>True if a file that was there when the branch left is among them. A file outside the repositories that were asked about is not.</summary>
+    public bool WasEdited(string file) =>
         new Git(Path.GetDirectoryName(Path.GetFullPath(file))!).TryText("rev-parse", "--show-toplevel") is { } root
         && _byRoot.ContainsKey(root)
         && Touch(file)

@@ -151,9 +151,11 @@ public sealed class BaselineFacts : AtTheConsole
 
         await Run("lint", kites, "--baseline", Baseline, "--write-baseline", Baseline, "--force");
         var halfway = await Run("lint", chess, "--baseline", Baseline);
+        var added = await Run("lint", Document("go-bylaws.md", "Rules of the Go Club"), "--baseline", Baseline);
         await Run("lint", chess, "--baseline", Baseline, "--write-baseline", Baseline, "--force");
 
         Assert.Contains("the upgrade is the cause", halfway.Error, StringComparison.Ordinal);
+        Assert.DoesNotContain("the upgrade is the cause", added.Error, StringComparison.Ordinal);
         Assert.Equal(ExitCode.Done, (await Run("lint", kites, chess, "--baseline", Baseline)).Code);
         Assert.NotNull(JsonNode.Parse(await File.ReadAllTextAsync(Baseline))!["release"]);
     }

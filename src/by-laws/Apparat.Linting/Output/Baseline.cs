@@ -24,6 +24,8 @@ public sealed record Baseline(ImmutableArray<Accepted> Entries)
     /// <summary>By the file of a document, the title under which its entries were saved, where no saved file name leads to them.</summary>
     internal ImmutableDictionary<string, string> FormerTitles { get; init; } = ImmutableDictionary<string, string>.Empty;
 
+    private bool IsPartlyUpgraded => !Documents.IsEmpty || Entries.Any(entry => entry.File.Length > 0);
+
     /// <summary>Reads a baseline.</summary>
     /// <exception cref="BaselineException">It is no baseline, or an entry lacks its fingerprint, reason or owner.</exception>
     public static Baseline Read(string file, string text)
@@ -60,8 +62,10 @@ public sealed record Baseline(ImmutableArray<Accepted> Entries)
     }
 
     /// <summary>Whether nothing tells which release last checked a charter, so that an upgrade may be the cause of a new finding.</summary>
-    internal bool LacksReleaseOf(LintedCharter charter) =>
-        Release is null && !Documents.Any(document => Names(charter, document.Title, document.File));
+    internal bool LacksReleaseOf(LintedCharter charter) => Release is null && (!IsPartlyUpgraded || EntriesOf(charter).Any(AwaitsUpgrade));
+
+    /// <summary>Whether an entry is from 0.7.0 or earlier. Those name no file.</summary>
+    internal bool AwaitsUpgrade(Accepted entry) => Release is null && entry is { Charter: not "", File: "" };
 
     /// <summary>The entries that hold for a charter, first those with a reason, and of them those of its own file.</summary>
     internal IEnumerable<Accepted> EntriesOf(LintedCharter charter) =>

@@ -31,7 +31,7 @@ internal sealed class BaselineRenewal
     public Baseline Renewed =>
         new([.. Found, .. Kept])
         {
-            Release = _used is { Release: null } && Kept.Any(AwaitsUpgrade) ? null : Baseline.ThisRelease,
+            Release = Kept.Any(StillAwaitsUpgrade) ? null : Baseline.ThisRelease,
             Documents =
             [
                 .. _checked.Select(DocumentOf).OfType<BaselineDocument>(),
@@ -39,10 +39,7 @@ internal sealed class BaselineRenewal
             ],
         };
 
-    private bool AwaitsUpgrade(Accepted entry) =>
-        entry.Charter.Length > 0
-        && CheckedAs(entry.Charter, entry.File) is []
-        && !_before.Documents.Any(document => document.Title == entry.Charter);
+    private bool StillAwaitsUpgrade(Accepted entry) => _used?.AwaitsUpgrade(entry) == true && CheckedAs(entry.Charter, entry.File) is [];
 
     // An entry without a title holds for every document, so no run has checked all that it may accept.
     private bool WasChecked(Accepted entry) =>
