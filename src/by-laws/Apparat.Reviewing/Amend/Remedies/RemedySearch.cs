@@ -90,7 +90,9 @@ internal static class RemedySearch
         // A cure after which one seat still gives control is the last resort.
         var preferred = candidates.RemoveAll(c => charter.LeavesControlWithOneSeat(c.Change));
         var answer = Among(preferred, charter, finding, goal, most);
-        return answer.Remedies.IsEmpty && preferred.Length < candidates.Length ? Among(candidates, charter, finding, goal, most) : answer;
+        if (answer.Remedies.IsEmpty && preferred.Length < candidates.Length)
+            answer = Among(candidates, charter, finding, goal, most);
+        return candidates.Length > charter.TrialsAllowed ? answer with { Tried = 0 } : answer;
     }
 
     private static AmendAnswer Among(
