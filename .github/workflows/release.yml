@@ -32,7 +32,6 @@ jobs:
       - run: SERVER_SCHEMA="$RUNNER_TEMP/server.schema.json" .ci/release out/release
         env:
           SITE_PATH: ${{ steps.pages.outputs.base_path }}
-      - run: .ci/surface src/Apparat.Cli/bin/Release/net11.0
       - name: Take the notes from the changelog
         run: |
           awk '/^## /{section++; next} section == 1' CHANGELOG.md |
