@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using System.Globalization;
-using Apparat.Simulation;
 
 namespace Apparat.Bench;
 

@@ -1,7 +1,4 @@
 using System.Collections.Immutable;
-using Apparat.Linting;
-using Apparat.Model;
-using Apparat.Numerics;
 using Apparat.Vocabulary;
 
 namespace Apparat.Bench;

@@ -1,8 +1,4 @@
 using System.Text;
-using Apparat.ByLaws;
-using Apparat.ByLaws.Clauses;
-using Apparat.ByLaws.Links;
-using Apparat.Documents;
 using static System.FormattableString;
 
 namespace Apparat.Bench;

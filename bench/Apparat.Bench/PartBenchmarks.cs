@@ -1,8 +1,3 @@
-using Apparat.Model;
-using Apparat.Numerics;
-using Apparat.Simulation;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.Running;
 using BenchmarkDotNet.Attributes;
 
 namespace Apparat.Bench;

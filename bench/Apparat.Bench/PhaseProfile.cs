@@ -1,9 +1,5 @@
 using System.Diagnostics;
 using System.Globalization;
-using Apparat.Numerics;
-using Apparat.Simulation;
-using Apparat.Simulation.Ensembles;
-using Apparat.Simulation.Running;
 
 namespace Apparat.Bench;
 

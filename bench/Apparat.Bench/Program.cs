@@ -17,7 +17,7 @@ switch (args)
             of,
             int.Parse(passes, System.Globalization.CultureInfo.InvariantCulture),
             seen is [] ? null
-                : seen is ["*"] ? Apparat.Simulation.Watched.All
+                : seen is ["*"] ? Watched.All
                 : Apparat.Bench.Worlds.Watching(seen)
         );
         return;

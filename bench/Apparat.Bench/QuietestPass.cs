@@ -1,7 +1,4 @@
 using System.Globalization;
-using Apparat.Simulation;
-using Apparat.Simulation.Ensembles;
-using Apparat.Simulation.Running;
 
 namespace Apparat.Bench;
 
@@ -23,7 +20,7 @@ internal static class QuietestPass
                 compiled,
                 watched,
                 [.. RunRecorder.Columns(compiled, watched).Select(_ => new double[1])],
-                new Numerics.Fingerprint[1]
+                new Fingerprint[1]
             );
         var times = new double[passes];
         var cycles = new double[passes];

@@ -1,8 +1,5 @@
 using System.Collections.Immutable;
 using System.Globalization;
-using Apparat.Linting;
-using Apparat.Model;
-using Apparat.Numerics;
 using Apparat.Tests;
 using Apparat.Vocabulary;
 

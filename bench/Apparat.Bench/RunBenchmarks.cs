@@ -1,5 +1,3 @@
-using Apparat.Simulation;
-using Apparat.Simulation.Running;
 using BenchmarkDotNet.Attributes;
 
 namespace Apparat.Bench;

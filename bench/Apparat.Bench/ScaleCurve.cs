@@ -1,10 +1,5 @@
 using System.Diagnostics;
 using System.Globalization;
-using Apparat.Model;
-using Apparat.Simulation;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.Ensembles;
-using Apparat.Simulation.Running;
 
 namespace Apparat.Bench;
 
@@ -33,7 +28,7 @@ internal static class ScaleCurve
         var read = Spent(() => scenario = ScenarioFile.Load(file));
         var made = Spent(() => compiled = new CompiledScenario(scenario!));
         var columns = RunRecorder.Columns(compiled!, Watched.All);
-        var recorder = new RunRecorder(compiled!, Watched.All, [.. columns.Select(_ => new double[1])], new Numerics.Fingerprint[1]);
+        var recorder = new RunRecorder(compiled!, Watched.All, [.. columns.Select(_ => new double[1])], new Fingerprint[1]);
         var first = Spent(() => (loop = new TurnLoop(compiled!)).Play(1, 0, recorder));
         var second = Spent(() => loop!.Play(1, 1, recorder));
         Directory.Delete(folder, recursive: true);

@@ -1,7 +1,4 @@
 using System.Numerics;
-using Apparat.Linting;
-using Apparat.Model;
-using Apparat.Numerics;
 
 namespace Apparat.Bench;
 

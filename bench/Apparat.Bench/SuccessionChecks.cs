@@ -1,7 +1,3 @@
-using Apparat.Analysis;
-using Apparat.Model;
-using Apparat.Simulation;
-
 namespace Apparat.Bench;
 
 /// <summary>How the simulated successions end, and when their losers fall: the tables of the page on validity.</summary>

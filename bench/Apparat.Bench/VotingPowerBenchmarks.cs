@@ -1,6 +1,3 @@
-using Apparat.Linting;
-using Apparat.Model;
-using Apparat.Numerics;
 using BenchmarkDotNet.Attributes;
 using BenchmarkDotNet.Configs;
 using BenchmarkDotNet.Engines;

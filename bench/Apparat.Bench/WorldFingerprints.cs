@@ -1,6 +1,3 @@
-using Apparat.Numerics;
-using Apparat.Simulation;
-
 namespace Apparat.Bench;
 
 /// <summary>

@@ -1,8 +1,3 @@
-using Apparat.Model;
-using Apparat.Simulation;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.Running;
-
 namespace Apparat.Bench;
 
 /// <summary>The worlds that are measured.</summary>

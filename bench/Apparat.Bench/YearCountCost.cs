@@ -1,5 +1,3 @@
-using Apparat.Rulebooks.Control;
-using Apparat.Rulebooks.Years;
 using static System.FormattableString;
 
 namespace Apparat.Bench;

@@ -1,9 +1,4 @@
 using System.CommandLine;
-using Apparat.Cli.Assisting;
-using Apparat.Cli.Fitting;
-using Apparat.Cli.Importing;
-using Apparat.Cli.Meetings;
-using Apparat.Cli.Playing;
 
 namespace Apparat.Cli;
 

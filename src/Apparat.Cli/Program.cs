@@ -1,7 +1,3 @@
-using Apparat.Cli;
-using Apparat.Cli.Clusters;
-using Apparat.Cli.Starting;
-
 PortableBuildLauncher.TakeOver(args);
 StartupProfile.Use(args is [var command, ..] ? command : null);
 var terminal = Terminal.OfThisProcess();

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace Apparat;
 
 /// <summary>The last few results of some slow work, by what they were made from. Safe for several threads.</summary>

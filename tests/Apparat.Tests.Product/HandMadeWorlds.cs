@@ -1,8 +1,4 @@
 using System.Collections.Immutable;
-using Apparat.Analysis;
-using Apparat.Model;
-using Apparat.Numerics;
-using Apparat.Simulation;
 using Apparat.Vocabulary;
 
 namespace Apparat.Tests;

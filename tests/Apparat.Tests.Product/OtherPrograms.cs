@@ -1,7 +1,5 @@
 using System.Diagnostics;
 using System.Text;
-using Apparat.Cli.Converting;
-using Apparat.Reporting;
 
 namespace Apparat.Tests;
 

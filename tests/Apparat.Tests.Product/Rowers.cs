@@ -1,8 +1,4 @@
 using System.Text;
-using Apparat.Importing;
-using Apparat.Linting;
-using Apparat.Readers;
-using Apparat.Reviewing.Confirming;
 using Apparat.Tests.Importing;
 
 namespace Apparat.Tests;

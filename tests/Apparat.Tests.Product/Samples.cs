@@ -1,6 +1,5 @@
 using System.IO.Compression;
 using System.Text;
-using Apparat.Documents;
 
 namespace Apparat.Tests.Importing;
 

@@ -1,9 +1,4 @@
 using System.Collections.Immutable;
-using Apparat.Analysis;
-using Apparat.Model;
-using Apparat.Numerics;
-using Apparat.Reporting;
-using Apparat.Simulation;
 using static Apparat.Tests.HandMadeWorlds;
 
 namespace Apparat.Tests;
@@ -143,8 +138,7 @@ internal static class SmallReport
     }
 
     /// <summary>What the report of it says of itself.</summary>
-    public static Frame Frame =>
-        new("Apparat 0.0.0.", "apparat explain small --runs 200 --seed 1", Apparat.Explain.Provisions(Scenario(Factors)));
+    public static Frame Frame => new("Apparat 0.0.0.", "apparat explain small --runs 200 --seed 1", Explain.Provisions(Scenario(Factors)));
 
     private static bool World(Scenario world, Chance chance, PersonId who)
     {

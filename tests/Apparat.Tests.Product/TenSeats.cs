@@ -1,5 +1,3 @@
-using Apparat.Numerics;
-
 namespace Apparat.Tests.Fitting;
 
 /// <summary>Ten seats with an unknown turnover, 3 of which change hands in a month.</summary>

@@ -1,6 +1,3 @@
-using Apparat.ByLaws;
-using Apparat.ByLaws.Links;
-
 namespace Apparat.Tests;
 
 /// <summary>Which body a name or a pronoun means, and what the reader of links knows about that body.</summary>

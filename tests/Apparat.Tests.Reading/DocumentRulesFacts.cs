@@ -1,7 +1,4 @@
 using System.Text;
-using Apparat.Documents;
-using Apparat.Importing;
-using Apparat.Reviewing.Meetings;
 
 namespace Apparat.Tests;
 

@@ -1,8 +1,3 @@
-using Apparat.ByLaws;
-using Apparat.ByLaws.Links;
-using Apparat.ByLaws.Questions;
-using Apparat.Rulebooks.Chains;
-
 namespace Apparat.Tests;
 
 /// <summary>The limits of the reader of links, and what it tells its callers besides its rows.</summary>

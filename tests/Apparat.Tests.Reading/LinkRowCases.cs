@@ -1,7 +1,3 @@
-using Apparat.ByLaws;
-using Apparat.ByLaws.Links;
-using Apparat.ByLaws.Questions;
-
 namespace Apparat.Tests;
 
 /// <summary>The rows that the reader of links gives by itself, for the texts in <c>Cases/links</c>.</summary>

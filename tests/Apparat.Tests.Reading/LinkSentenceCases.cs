@@ -1,5 +1,3 @@
-using Apparat.ByLaws.Links;
-
 namespace Apparat.Tests;
 
 /// <summary>How the reader of links cuts and parses the sentences and noun phrases in <c>Cases/link-sentences</c>.</summary>
@@ -23,18 +21,19 @@ public sealed class LinkSentenceCases
     private static IEnumerable<string> Parsed(LinkSentence sentence) =>
         sentence.Statements.Select(InWords).Prepend(string.Join(' ', sentence.Phrases.Select(Marked)));
 
-    private static string Marked(Phrase phrase) =>
+    private static string Marked(SentencePart phrase) =>
         phrase.Kind switch
         {
-            PhraseKind.Noun => $"[{Spelt(phrase)}]",
-            PhraseKind.Verb => $"{phrase.Symbol}*",
-            PhraseKind.Participle => $"{phrase.Symbol}~",
+            SentencePartKind.Noun => $"[{Spelt(phrase)}]",
+            SentencePartKind.Verb => $"{phrase.Symbol}*",
+            SentencePartKind.Participle => $"{phrase.Symbol}~",
             _ => phrase.Symbol,
         };
 
-    private static string Spelt(Phrase phrase) => string.Join(' ', phrase.Words.Select(word => word.Text is "" ? word.Symbol : word.Text));
+    private static string Spelt(SentencePart phrase) =>
+        string.Join(' ', phrase.Words.Select(word => word.Text is "" ? word.Symbol : word.Text));
 
-    private static string InWords(Statement statement)
+    private static string InWords(VerbClause statement)
     {
         var complements =
             from complement in statement.Complements
@@ -51,8 +50,8 @@ public sealed class LinkSentenceCases
 
         string Listed(List<Mention> mentions) => mentions is [] ? "–" : string.Join(" + ", mentions.Select(PhraseOf).Select(Spelt));
 
-        Phrase PhraseOf(Mention mention) =>
-            statement.Sentence.Phrases.Single(phrase => phrase.Kind == PhraseKind.Noun && phrase.Mention == mention);
+        SentencePart PhraseOf(Mention mention) =>
+            statement.Sentence.Phrases.Single(phrase => phrase.Kind == SentencePartKind.Noun && phrase.Mention == mention);
     }
 
     private static string InWords(Mention mention) =>
@@ -71,7 +70,7 @@ public sealed class LinkSentenceCases
             mention.IsVenue ? "a venue" : null,
         ]);
 
-    private static string InWords(Headcount count) =>
+    private static string InWords(PeopleMeant count) =>
         $"{count.Amount}{(count.Seats == 0 ? "" : $" {count.Seats}")}{(count.Least is { } least ? $" (at least {least})" : "")}";
 
     private static string Joined(string?[] parts) => string.Join("; ", parts.OfType<string>());

@@ -1,6 +1,3 @@
-using Apparat.ByLaws.Links;
-using Apparat.ByLaws.Words;
-
 namespace Apparat.Tests;
 
 /// <summary>The words of a sentence as the reader of links spells them, and the signs that it finds among them.</summary>
@@ -54,7 +51,7 @@ public sealed class LinkWordFacts
     [InlineData("choose/chosen/chose+choice", "ion", "choice")]
     [InlineData("send/sent", "ed", "sent")]
     public void An_entry_gives_the_irregular_forms_of_its_verb(string entry, string ending, string forms) =>
-        Assert.Equal(forms.Split(' '), new LinkVerb(Act.Choose, entry).Forms(ending));
+        Assert.Equal(forms.Split(' '), new LinkVerb(VerbMeaning.Choose, entry).Forms(ending));
 
     [Theory]
     [InlineData("name", "named", "naming")]
@@ -62,7 +59,7 @@ public sealed class LinkWordFacts
     [InlineData("tap", "tapped", "tapping")]
     public void Regular_forms_need_no_entry(string entry, string participle, string gerund)
     {
-        var verb = new LinkVerb(Act.Choose, entry);
+        var verb = new LinkVerb(VerbMeaning.Choose, entry);
 
         Assert.Contains(participle, verb.Forms("ed"));
         Assert.Contains(gerund, verb.Forms("ing"));

@@ -1,5 +1,3 @@
-using Apparat.ByLaws.Words;
-
 namespace Apparat.Tests.ByLaws;
 
 public sealed class PhraseNameFacts
@@ -7,7 +5,7 @@ public sealed class PhraseNameFacts
     [Fact]
     public void The_build_gives_each_entry_of_a_list_one_value_that_leads_back_to_its_name()
     {
-        var written = File.ReadLines(Path.Combine(Repository.Root, "src/by-laws/Apparat.ByLaws/Phrases/motions.txt"))
+        var written = File.ReadLines(Path.Combine(Repository.Root, "src/by-laws/Apparat.Sentences/Phrases/motions.txt"))
             .Where(line => line is [not '#', ..])
             .Select(line => line[..line.IndexOf(':')]);
         var generated = Enum.GetValues<MotionPhrase>();

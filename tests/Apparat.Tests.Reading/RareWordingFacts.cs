@@ -1,6 +1,3 @@
-using Apparat.ByLaws.Questions;
-using Apparat.ByLaws.Words;
-
 namespace Apparat.Tests.ByLaws;
 
 public sealed class RareWordingFacts

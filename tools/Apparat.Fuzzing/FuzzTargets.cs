@@ -1,7 +1,4 @@
 using System.Text;
-using Apparat.Importing;
-using Apparat.Language.Files;
-using Apparat.Reviewing.Page;
 
 namespace Apparat.Fuzzing;
 

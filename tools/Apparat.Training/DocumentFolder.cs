@@ -1,6 +1,4 @@
 using System.Collections.Concurrent;
-using Apparat.Documents;
-using Apparat.Importing;
 
 namespace Apparat.Training;
 

@@ -1,5 +1,4 @@
 using System.Runtime.InteropServices;
-using Apparat.ByLaws.Questions.Model;
 
 namespace Apparat.Training;
 

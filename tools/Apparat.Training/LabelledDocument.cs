@@ -1,6 +1,3 @@
-using Apparat.ByLaws;
-using Apparat.ByLaws.Questions;
-
 namespace Apparat.Training;
 
 /// <summary>The right answers to one question.</summary>

@@ -1,7 +1,3 @@
-using Apparat.ByLaws.Clauses;
-using Apparat.ByLaws.Questions.Model;
-using Apparat.Reviewing.Asking;
-
 namespace Apparat.Training;
 
 /// <summary>Makes Apparat use weights from files in place of the built-in ones, until it is disposed.</summary>

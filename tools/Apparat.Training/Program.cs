@@ -10,7 +10,7 @@ return args switch
     [] or ["--help" or "-h"] => ShowHelp(),
     ["all", .. var rest] => AllCommand.Run(rest, Console.Out, Console.Error),
     ["fetch", .. var rest] => FetchCommand.Run(rest, Console.Error),
-    ["score", .. var rest] => ScoreCommand.Run(rest, Console.Out, Console.Error),
+    ["score", .. var rest] => ScoringCommand.Run(rest, Console.Out, Console.Error),
     ["essays", .. var rest] => EssaysCommand.Run(rest, Console.Out, Console.Error),
     ["loopholes", .. var rest] => LoopholesCommand.Run(rest, Console.Out, Console.Error),
     ["chains", .. var rest] => ChainsCommand.Run(rest, Console.Out, Console.Error),
@@ -26,7 +26,7 @@ static int ShowHelp()
             Fetch the documents, train all sets of weights, and score them.
         {FetchCommand.Usage}
             Download the documents into FOLDER/docs.
-        {ScoreCommand.Usage}
+        {ScoringCommand.Usage}
             Measure the page of rules, the answers to questions, the review and the steps of a vote.
         [loopholes | chains | procedures] FILE.gz FOLDER...
             Train one set of weights. Without a first word, that of the reader.

@@ -1,6 +1,3 @@
-using Apparat.ByLaws;
-using Apparat.ByLaws.Questions.Model;
-
 namespace Apparat.Training;
 
 /// <summary>Finds the sentences of a document that a label quotes.</summary>

@@ -1,7 +1,5 @@
 using System.Runtime.InteropServices;
 using System.Runtime.Intrinsics;
-using Apparat.ByLaws.Questions.Model;
-using Apparat.Numerics;
 
 namespace Apparat.Training;
 

@@ -1,5 +1,3 @@
-using Apparat.ByLaws.Questions;
-
 namespace Apparat.Training;
 
 /// <summary>Prints how well answers agree with their labels, in %.</summary>

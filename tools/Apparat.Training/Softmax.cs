@@ -1,5 +1,3 @@
-using Apparat.ByLaws.Questions.Model;
-
 namespace Apparat.Training;
 
 /// <summary>How a model is fitted by AdaGrad (Duchi, Hazan and Singer 2011).</summary>

@@ -1,9 +1,3 @@
-using Apparat.ByLaws;
-using Apparat.ByLaws.Bodies;
-using Apparat.ByLaws.Questions;
-using Apparat.ByLaws.Questions.Model;
-using Apparat.ByLaws.Questions.Text;
-
 namespace Apparat.Training;
 
 /// <summary>Trains the four steps of <see cref="QuestionReader"/>, one after the other.</summary>

@@ -15,21 +15,21 @@ internal sealed record WeightSet(
 {
     public static WeightSet Reader { get; } =
         new(
-            "src/by-laws/Apparat.ByLaws/Questions/Model/weights.gz",
+            "src/by-laws/Apparat.Sentences/Questions/Model/weights.gz",
             folder => [.. LabelRow.ListGold(folder), Path.Combine(folder, "labels.tsv")],
             SampleFeatures.DescribeReader
         );
 
     public static WeightSet Loopholes { get; } =
         new(
-            "src/by-laws/Apparat.ByLaws/Questions/Model/loopholes.gz",
+            "src/by-laws/Apparat.Sentences/Questions/Model/loopholes.gz",
             folder => [Path.Combine(folder, "loopholes.tsv"), Path.Combine(folder, "invented-loopholes.tsv")],
             SampleFeatures.DescribeLoopholes
         );
 
     public static WeightSet Chains { get; } =
         new(
-            "src/by-laws/Apparat.ByLaws/Clauses/chains.gz",
+            "src/by-laws/Apparat.Sentences/Clauses/chains.gz",
             folder =>
                 [
                     Path.Combine(folder, LabelledChain.Table),

@@ -1,4 +1,3 @@
-using Apparat.Numerics;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Text;
 

@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
 using System.Globalization;
 using System.Runtime.InteropServices;
-using Apparat.Numerics;
 
 namespace Apparat.Bench;
 

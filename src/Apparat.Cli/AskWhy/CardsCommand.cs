@@ -3,14 +3,6 @@ using System.Diagnostics;
 using System.Globalization;
 using System.Text.Encodings.Web;
 using System.Text.Json;
-using Apparat.Analysis;
-using Apparat.Answering;
-using Apparat.Fitting;
-using Apparat.Model;
-using Apparat.Reporting;
-using Apparat.Reporting.Cards;
-using Apparat.Results;
-using Apparat.Simulation;
 
 namespace Apparat.Cli;
 

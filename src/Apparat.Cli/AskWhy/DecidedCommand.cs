@@ -1,11 +1,5 @@
 using System.CommandLine;
 using System.Text.Json.Nodes;
-using Apparat.Analysis;
-using Apparat.Answering;
-using Apparat.Cli.Fitting;
-using Apparat.English;
-using Apparat.Model;
-using Apparat.Reporting;
 
 namespace Apparat.Cli;
 
@@ -142,7 +136,7 @@ internal sealed class DecidedCommand(Terminal terminal)
                     ["from"] = DateText.Iso(m.At.Day),
                     ["actor"] = m.Move.Actor,
                     ["move"] = m.Move.Text,
-                    ["deed"] = (m.Move.Change as Model.Deeds.Intervention)?.Describe(a.Scenario),
+                    ["deed"] = (m.Move.Change as Intervention)?.Describe(a.Scenario),
                     ["without"] = JsonRenderer.Of(m.Effect.Second),
                     ["with"] = JsonRenderer.Of(m.Effect.First),
                     ["effect"] = JsonRenderer.Of(m.Effect.Change),

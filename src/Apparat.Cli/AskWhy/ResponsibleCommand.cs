@@ -1,12 +1,6 @@
 using System.CommandLine;
 using System.Globalization;
 using System.Text.Json.Nodes;
-using Apparat.Analysis;
-using Apparat.Cli.Playing;
-using Apparat.Deeds;
-using Apparat.English;
-using Apparat.Model;
-using Apparat.Reporting;
 
 namespace Apparat.Cli;
 

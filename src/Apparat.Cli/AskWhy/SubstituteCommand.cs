@@ -1,7 +1,5 @@
 using System.CommandLine;
 using System.Text.Json.Nodes;
-using Apparat.Analysis;
-using Apparat.Reporting;
 
 namespace Apparat.Cli;
 

@@ -2,15 +2,6 @@ using System.CommandLine;
 using System.Globalization;
 using System.Text;
 using System.Text.Json.Nodes;
-using Apparat.Analysis;
-using Apparat.Cli.Importing;
-using Apparat.English;
-using Apparat.Linting;
-using Apparat.Linting.Reviews;
-using Apparat.Model;
-using Apparat.Reporting;
-using Apparat.Rulebooks.Chains;
-using Apparat.Showing;
 
 namespace Apparat.Cli;
 
@@ -274,7 +265,7 @@ internal sealed class AmendCommand(Terminal terminal)
             Wrap(text, "     ", $"Can it pass? {Passing(remedy.Passage)}");
     }
 
-    private static string Passing(Passage passage) =>
+    private static string Passing(AmendmentPassage passage) =>
         string.Join(
             ' ',
             [

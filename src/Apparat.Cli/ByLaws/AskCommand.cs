@@ -1,8 +1,6 @@
 using System.CommandLine;
-using Apparat.English;
-using Apparat.Reviewing.Asking;
 
-namespace Apparat.Cli.Importing;
+namespace Apparat.Cli;
 
 /// <summary><c>apparat ask</c>: the answer to a member's question, with its arithmetic and its clause. A case answers from its record.</summary>
 internal sealed class AskCommand(Terminal terminal)

@@ -1,13 +1,8 @@
 using System.Globalization;
 using System.Text;
 using System.Text.Json.Nodes;
-using Apparat.Cli.Meetings;
-using Apparat.English;
-using Apparat.Linting.Reviews;
-using Apparat.Reviewing.Asking;
-using Apparat.Showing;
 
-namespace Apparat.Cli.Importing;
+namespace Apparat.Cli;
 
 /// <summary>What <c>ask</c> prints.</summary>
 internal static class AskOutput

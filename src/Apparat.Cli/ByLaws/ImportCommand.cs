@@ -1,8 +1,6 @@
 using System.CommandLine;
-using Apparat.Importing;
-using Apparat.Showing;
 
-namespace Apparat.Cli.Importing;
+namespace Apparat.Cli;
 
 /// <summary><c>apparat import</c>: from a document to a scenario folder.</summary>
 internal sealed class ImportCommand(Terminal terminal)

@@ -1,8 +1,4 @@
 using System.CommandLine;
-using Apparat.Cli.Importing;
-using Apparat.Linting;
-using Apparat.Model;
-using Apparat.Reporting;
 
 namespace Apparat.Cli;
 

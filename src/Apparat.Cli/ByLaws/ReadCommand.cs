@@ -1,8 +1,5 @@
 using System.CommandLine;
 using System.Text.Json.Nodes;
-using Apparat.Cli.Importing;
-using Apparat.English;
-using Apparat.Model;
 
 namespace Apparat.Cli;
 

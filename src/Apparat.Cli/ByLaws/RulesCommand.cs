@@ -1,8 +1,6 @@
 using System.CommandLine;
-using Apparat.Reporting.Reviews;
-using Apparat.Showing;
 
-namespace Apparat.Cli.Importing;
+namespace Apparat.Cli;
 
 /// <summary><c>apparat rules</c>: the rules of a document on one page, and the user's answers where Apparat is not sure.</summary>
 internal sealed class RulesCommand

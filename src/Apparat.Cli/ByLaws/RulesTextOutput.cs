@@ -1,9 +1,6 @@
 using System.Text;
-using Apparat.English;
-using Apparat.Linting.Reviews;
-using Apparat.Rulebooks.Control;
 
-namespace Apparat.Cli.Importing;
+namespace Apparat.Cli;
 
 internal static class RulesTextOutput
 {

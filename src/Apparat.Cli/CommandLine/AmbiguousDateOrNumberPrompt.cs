@@ -1,5 +1,4 @@
 using System.CommandLine;
-using Apparat.Language.Files;
 
 namespace Apparat.Cli;
 

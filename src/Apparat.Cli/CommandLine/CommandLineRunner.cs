@@ -1,12 +1,7 @@
 using System.CommandLine;
 using System.CommandLine.Help;
 using System.CommandLine.Invocation;
-using Apparat.Cli.Guessing;
-using Apparat.Documents;
-using Apparat.Files.Tables;
-using Apparat.Language.Files;
-using Apparat.Linting;
-using Apparat.Reviewing.Page;
+using Apparat.Readers;
 
 namespace Apparat.Cli;
 
@@ -88,7 +83,7 @@ internal sealed class CommandLineRunner(Terminal terminal)
         catch (ByLawException question) when (question.Choices is not [])
         {
             terminal.Say(question.Message);
-            terminal.SayAll(question.Choices.Select(choice => $"  --confirm {Importing.ImportSummary.Typed(choice.Rule)}"));
+            terminal.SayAll(question.Choices.Select(choice => $"  --confirm {ImportSummary.Typed(choice.Rule)}"));
             return ExitCode.BadInput;
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or UsageException or ByLawException)

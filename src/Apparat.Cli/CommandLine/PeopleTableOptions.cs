@@ -1,6 +1,4 @@
 using System.CommandLine;
-using Apparat.English;
-using Apparat.Files.Tables;
 
 namespace Apparat.Cli;
 

@@ -1,7 +1,6 @@
 using System.CommandLine;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Apparat.Cli.Importing;
 
 namespace Apparat.Cli;
 

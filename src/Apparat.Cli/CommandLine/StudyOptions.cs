@@ -1,11 +1,5 @@
 using System.CommandLine;
 using System.Text.Json.Nodes;
-using Apparat.Answering;
-using Apparat.Cli.Clusters;
-using Apparat.Game;
-using Apparat.Model;
-using Apparat.Reporting;
-using Apparat.Simulation;
 
 namespace Apparat.Cli;
 
@@ -148,7 +142,7 @@ internal sealed class StudyOptions(Terminal terminal, int standard, string what)
 
     /// <summary>The divisions of a scenario's record; none if it has no such file.</summary>
     /// <exception cref="UsageException">The file cannot be read; the message names the line and the likely repair.</exception>
-    public static IReadOnlyList<Analysis.RecordedDivision> DivisionsOf(string scenario)
+    public static IReadOnlyList<RecordedDivision> DivisionsOf(string scenario)
     {
         try
         {
@@ -160,7 +154,7 @@ internal sealed class StudyOptions(Terminal terminal, int standard, string what)
         }
     }
 
-    public static JsonArray ToJson(IEnumerable<Analysis.Warning> cautions) =>
+    public static JsonArray ToJson(IEnumerable<Warning> cautions) =>
         new([
             .. cautions.Select(w => new JsonObject
             {

@@ -1,9 +1,5 @@
 using System.CommandLine;
 using System.CommandLine.Parsing;
-using Apparat.Cli.Clusters;
-using Apparat.Cli.Guessing;
-using Apparat.English;
-using Apparat.Language;
 
 namespace Apparat.Cli;
 

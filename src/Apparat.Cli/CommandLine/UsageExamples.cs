@@ -17,16 +17,12 @@ internal static class UsageExamples
     public static IEnumerable<string> Commands => ByCommand.Keys;
 
     // Blocks with an empty line between them; each starts with the name of its command, and the rest is printed as it stands.
-    private static Dictionary<string, string> Read()
-    {
-        using var reader = new StreamReader(typeof(UsageExamples).Assembly.GetManifestResourceStream("examples.txt")!);
-        return reader
-            .ReadToEnd()
-            .ReplaceLineEndings("\n")
+    private static Dictionary<string, string> Read() =>
+        EmbeddedText
+            .Of(typeof(UsageExamples), "examples.txt")
             .Split("\n\n", StringSplitOptions.RemoveEmptyEntries)
             .Select(block => block.Trim('\n'))
             .Where(block => !block.StartsWith('#'))
             .Select(block => block.Split('\n', 2))
             .ToDictionary(block => block[0], block => block[1] + "\n");
-    }
 }

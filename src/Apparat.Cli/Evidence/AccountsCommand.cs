@@ -1,7 +1,4 @@
 using System.CommandLine;
-using Apparat.Analysis;
-using Apparat.Cli.Clusters;
-using Apparat.Reporting;
 
 namespace Apparat.Cli;
 

@@ -1,7 +1,5 @@
 using System.CommandLine;
 using System.Globalization;
-using Apparat.Recounting.Evidence;
-using Apparat.Reporting;
 
 namespace Apparat.Cli;
 

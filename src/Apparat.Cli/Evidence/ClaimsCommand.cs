@@ -1,9 +1,4 @@
 using System.CommandLine;
-using Apparat.Analysis;
-using Apparat.Cli.Marking;
-using Apparat.FactChecking.Output;
-using Apparat.Reporting;
-using Apparat.Simulation;
 
 namespace Apparat.Cli;
 
@@ -163,8 +158,8 @@ internal sealed class ClaimsCommand(Terminal terminal)
                 "contested" => claim.Verdict == Verdict.Contested,
                 "contradicted" => claim.Verdict == Verdict.Contradicted,
                 "not-in-the-record" => claim.Verdict == Verdict.NotInTheRecord,
-                "mechanisms" => claim.Claim.Kind == Model.ClaimKind.Mechanism,
-                "facts" => claim.Claim.Kind == Model.ClaimKind.Fact,
+                "mechanisms" => claim.Claim.Kind == ClaimKind.Mechanism,
+                "facts" => claim.Claim.Kind == ClaimKind.Fact,
                 "mine" => claims.Added.Contains(claim.Claim.Id),
                 _ => claim.Claim.Id == group,
             };

@@ -1,9 +1,5 @@
 using System.CommandLine;
 using System.Text.Json.Nodes;
-using Apparat.Analysis;
-using Apparat.Analysis.Forecasting;
-using Apparat.Model;
-using Apparat.Reporting.Forecasting;
 
 namespace Apparat.Cli;
 

@@ -1,8 +1,5 @@
 using System.Text;
 using System.Text.Json.Nodes;
-using Apparat.FactChecking.Asking;
-using Apparat.Reporting;
-using Apparat.Reporting.Cards;
 
 namespace Apparat.Cli;
 

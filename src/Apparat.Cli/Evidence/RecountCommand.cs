@@ -1,8 +1,4 @@
 using System.CommandLine;
-using Apparat.Recounting.Answers;
-using Apparat.Recounting.Counting;
-using Apparat.Recounting.Evidence;
-using Apparat.Recounting.Reports;
 
 namespace Apparat.Cli;
 

@@ -1,5 +1,4 @@
 using System.CommandLine;
-using Apparat.Reporting;
 
 namespace Apparat.Cli;
 

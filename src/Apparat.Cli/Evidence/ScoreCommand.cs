@@ -1,5 +1,4 @@
 using System.CommandLine;
-using Apparat.Reporting.Forecasting;
 
 namespace Apparat.Cli;
 

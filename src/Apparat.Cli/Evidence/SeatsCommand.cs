@@ -1,6 +1,4 @@
 using System.CommandLine;
-using Apparat.Cli.Importing;
-using Apparat.Recounting.Seating;
 
 namespace Apparat.Cli;
 

@@ -1,6 +1,4 @@
 using System.Text.Json.Nodes;
-using Apparat.English;
-using Apparat.Recounting.Seating;
 
 namespace Apparat.Cli;
 

@@ -1,8 +1,4 @@
 using System.CommandLine;
-using Apparat.Analysis.Sensitivity;
-using Apparat.Language.Files;
-using Apparat.Reporting.Sensitivity;
-using Apparat.Simulation;
 
 namespace Apparat.Cli;
 
@@ -50,7 +46,7 @@ internal sealed class SensitivityCommand(Terminal terminal)
                 var colophon = $"{ProgramVersion.Line} To repeat this: {study.CommandOf(parse, "sensitivity", [.. of, .. only])}";
                 return Tell(ofRuns, SensitivityReport.Of(ofRuns, colophon));
 
-                int Tell(SensitivityAnswer answer, Reporting.Report report) =>
+                int Tell(SensitivityAnswer answer, Report report) =>
                     study.Tell(parse, report, () => SensitivityReport.Json(answer), answer.IsComplete);
             }
         );

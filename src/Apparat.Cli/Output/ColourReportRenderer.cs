@@ -1,7 +1,6 @@
-using Apparat.Reporting;
 using Spectre.Console;
-using Paragraph = Apparat.Reporting.Paragraph;
-using Table = Apparat.Reporting.Table;
+using Paragraph = Apparat.Files.Paragraph;
+using Table = Apparat.Files.Table;
 
 namespace Apparat.Cli;
 
@@ -27,7 +26,7 @@ internal sealed class ColourReportRenderer(TextWriter screen)
             Line("dim", line);
     }
 
-    private void Draw(Block block)
+    private void Draw(ReportBlock block)
     {
         switch (block)
         {

@@ -1,5 +1,3 @@
-using Apparat.Reporting;
-
 namespace Apparat.Cli;
 
 /// <summary>Shortens a report by dropping its folded blocks, and the sections that only introduce them.</summary>

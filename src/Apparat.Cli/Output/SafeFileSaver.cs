@@ -1,6 +1,5 @@
 using System.CommandLine;
 using System.CommandLine.Parsing;
-using Apparat.Simulation.Storage;
 
 namespace Apparat.Cli;
 

@@ -2,9 +2,6 @@ using System.Text;
 using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Apparat.English;
-using Apparat.Language;
-using Apparat.Model;
 
 namespace Apparat.Cli;
 

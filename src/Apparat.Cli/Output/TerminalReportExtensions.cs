@@ -1,6 +1,3 @@
-using Apparat.English;
-using Apparat.Reporting;
-
 namespace Apparat.Cli;
 
 /// <summary>Reports on standard output: with ruled tables on a terminal, as plain text elsewhere and where colour is not wanted.</summary>

@@ -1,7 +1,5 @@
 using System.CommandLine;
 using System.Text.Json.Nodes;
-using Apparat.Model;
-using Apparat.Model.Scenarios;
 
 namespace Apparat.Cli;
 

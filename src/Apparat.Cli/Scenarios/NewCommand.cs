@@ -45,7 +45,7 @@ internal sealed class NewCommand(Terminal terminal)
             {
                 foreach (var file in files)
                     terminal.DataLine(file);
-                var typed = Importing.ImportSummary.Typed(folder);
+                var typed = ImportSummary.Typed(folder);
                 terminal.Say($"Next: apparat check {typed}, apparat run {typed}, apparat explain {typed}");
             }
             return ExitCode.Done;

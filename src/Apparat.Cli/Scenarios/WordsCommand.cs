@@ -1,7 +1,5 @@
 using System.CommandLine;
 using System.Text.Json.Nodes;
-using Apparat.English;
-using Apparat.Language;
 
 namespace Apparat.Cli;
 

@@ -1,14 +1,5 @@
 using System.CommandLine;
 using System.Text.Json.Nodes;
-using Apparat.Analysis;
-using Apparat.Answering;
-using Apparat.Cli.Importing;
-using Apparat.Cli.Playing;
-using Apparat.Model;
-using Apparat.Model.Scenarios;
-using Apparat.Numerics;
-using Apparat.Reporting;
-using Apparat.WhatIfs;
 
 namespace Apparat.Cli;
 

@@ -2,13 +2,6 @@ using System.CommandLine;
 using System.Diagnostics;
 using System.Globalization;
 using System.Text.Json.Nodes;
-using Apparat.Analysis;
-using Apparat.Cli.Clusters;
-using Apparat.Cli.Playing;
-using Apparat.Model;
-using Apparat.Model.Scenarios;
-using Apparat.Numerics;
-using Apparat.Reporting;
 
 namespace Apparat.Cli;
 
@@ -244,7 +237,7 @@ internal sealed class RunCommand(Terminal terminal)
     private static string Point(Design design, int i) =>
         $"Point {i + 1} ({string.Join(", ", design.Headings.Zip(design.Points[i]).Where(c => c.Second.Length > 0).Select(c => $"{c.First}={c.Second}"))}): ";
 
-    private static IEnumerable<Block> Tables(Scenario scenario, WorldSummary world)
+    private static IEnumerable<ReportBlock> Tables(Scenario scenario, WorldSummary world)
     {
         yield return scenario.Outcomes.IsEmpty
             ? new Paragraph(

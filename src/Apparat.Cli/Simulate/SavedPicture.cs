@@ -1,15 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
-using Apparat.Answering;
-using Apparat.Game;
-using Apparat.Model;
-using Apparat.Reporting.Answers;
-using Apparat.Reporting.Renderers;
-using Apparat.Simulation;
-using Apparat.Site;
-using Apparat.Site.Watching;
-using Apparat.Watching;
 
 namespace Apparat.Cli;
 

@@ -1,13 +1,4 @@
 using System.CommandLine;
-using Apparat.Answering;
-using Apparat.Cli.Playing;
-using Apparat.English;
-using Apparat.Game;
-using Apparat.Model;
-using Apparat.Reporting;
-using Apparat.Reporting.Answers;
-using Apparat.Simulation;
-using Apparat.Watching;
 
 namespace Apparat.Cli;
 

@@ -1,14 +1,6 @@
 using System.CommandLine;
 using System.Globalization;
 using System.Text.Json.Nodes;
-using Apparat.Answering;
-using Apparat.English;
-using Apparat.Fitting;
-using Apparat.Model;
-using Apparat.Reporting;
-using Apparat.Simulation;
-using Apparat.Site.Explaining;
-using Apparat.WhatIfs;
 
 namespace Apparat.Cli;
 

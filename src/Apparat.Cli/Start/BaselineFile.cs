@@ -1,7 +1,3 @@
-using Apparat.Cli.Importing;
-using Apparat.Linting;
-using Apparat.Model;
-
 namespace Apparat.Cli;
 
 /// <summary>The file of <c>--baseline</c>, and what there is to say about it.</summary>

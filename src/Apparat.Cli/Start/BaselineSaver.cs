@@ -1,7 +1,3 @@
-using Apparat.Cli.Importing;
-using Apparat.English;
-using Apparat.Linting;
-
 namespace Apparat.Cli;
 
 /// <summary>Saves the file of <c>--write-baseline</c>, and tells what became of the entries that were there before.</summary>

@@ -1,15 +1,5 @@
 using System.CommandLine;
 using System.Diagnostics;
-using Apparat.Analysis;
-using Apparat.Analysis.Fitting;
-using Apparat.Answering;
-using Apparat.Cli.Clusters;
-using Apparat.Cli.Fitting;
-using Apparat.Fitting;
-using Apparat.Language;
-using Apparat.Model;
-using Apparat.Reporting;
-using Apparat.Simulation;
 
 namespace Apparat.Cli;
 
@@ -197,7 +187,7 @@ internal sealed class ExplainCommand(Terminal terminal)
             return isComplete ? files.End(ExitCode.Done) : terminal.Stopped();
         }
 
-        private Reporting.Renderers.Html? Picture(SimulationResults results, CaseAnswer answer)
+        private Html? Picture(SimulationResults results, CaseAnswer answer)
         {
             var scenario = results.Trials.Scenario;
             return SavedPicture.Of(_name, scenario, SavedPicture.ReadStory(terminal, scenario, _name))?.Of(results, answer.Votes);

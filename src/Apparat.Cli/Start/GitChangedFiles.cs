@@ -1,5 +1,3 @@
-using Apparat.Documents;
-
 namespace Apparat.Cli;
 
 /// <summary>

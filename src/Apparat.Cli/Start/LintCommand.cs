@@ -1,11 +1,5 @@
 using System.CommandLine;
 using System.Globalization;
-using Apparat.Cli.Importing;
-using Apparat.Linting;
-using Apparat.Linting.Reviews;
-using Apparat.Model;
-using Apparat.Reporting.Reviews;
-using Apparat.Simulation.Storage;
 
 namespace Apparat.Cli;
 
@@ -225,9 +219,7 @@ internal sealed class LintCommand(Terminal terminal)
                     : written.End(ExitCode.Done);
 
                 ByLawReview InBrief(ByLawReview review) =>
-                    charters.Exists(one => one.IsSketch && ReferenceEquals(one.Review, review))
-                        ? Showing.SketchView.WithGapsLast(review)
-                        : review;
+                    charters.Exists(one => one.IsSketch && ReferenceEquals(one.Review, review)) ? SketchView.WithGapsLast(review) : review;
 
                 string Tell(ByLawReview review) =>
                     (parse.GetValue(years), parse.GetValue(all)) switch

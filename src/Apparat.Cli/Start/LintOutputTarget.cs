@@ -1,8 +1,3 @@
-using Apparat.Cli.Importing;
-using Apparat.Linting;
-using Apparat.Linting.Reviews;
-using Apparat.Model;
-
 namespace Apparat.Cli;
 
 /// <summary>A form of output and where it goes; <c>-</c> is standard output.</summary>

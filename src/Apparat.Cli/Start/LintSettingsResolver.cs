@@ -1,5 +1,3 @@
-using Apparat.Linting;
-
 namespace Apparat.Cli;
 
 /// <summary>The <c>apparat.yaml</c> of each scenario that is linted, each read once.</summary>
@@ -12,7 +10,7 @@ internal sealed class LintSettingsResolver(Terminal terminal, string[] named, Da
     private readonly List<(LintSettingsFile Settings, LintedCharter Charter)> _used = [];
 
     /// <summary>The settings that hold for a scenario; null if there are none, or no such scenario.</summary>
-    /// <exception cref="Apparat.ScenarioException">They have errors.</exception>
+    /// <exception cref="ScenarioException">They have errors.</exception>
     public LintSettingsFile? Of(string scenario)
     {
         var path = LintSettingsFile.Find(scenario == ScenarioFile.StandardInput ? scenario : ScenarioFile.Find(scenario));

@@ -2,9 +2,6 @@ using System.CommandLine;
 using System.ComponentModel;
 using System.Diagnostics;
 using System.Net;
-using Apparat.Cli.Converting;
-using Apparat.Cli.Serving;
-using Apparat.Site;
 
 namespace Apparat.Cli;
 

@@ -1,6 +1,4 @@
 using System.CommandLine;
-using Apparat.Language;
-using Apparat.Linting;
 
 namespace Apparat.Cli;
 

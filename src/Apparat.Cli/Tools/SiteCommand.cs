@@ -1,5 +1,4 @@
 using System.CommandLine;
-using Apparat.Cli.Serving;
 
 namespace Apparat.Cli;
 

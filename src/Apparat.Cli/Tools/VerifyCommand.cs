@@ -1,6 +1,5 @@
 using System.CommandLine;
 using System.Text.Json.Nodes;
-using Apparat.English;
 
 namespace Apparat.Cli;
 

@@ -1,10 +1,6 @@
 using System.CommandLine;
 using System.Globalization;
 using System.Text.Json.Nodes;
-using Apparat.Linting;
-using Apparat.Model;
-using Apparat.Numerics;
-using Apparat.Reporting;
 
 namespace Apparat.Cli;
 

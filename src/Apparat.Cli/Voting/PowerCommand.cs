@@ -1,9 +1,6 @@
 using System.CommandLine;
 using System.Globalization;
 using System.Text.Json.Nodes;
-using Apparat.Linting;
-using Apparat.Model;
-using Apparat.Reporting;
 
 namespace Apparat.Cli;
 
@@ -117,7 +114,7 @@ internal sealed class PowerCommand(Terminal terminal)
     }
 
     // Pairs of kinds of players: identical players interact alike.
-    private static ImmutableArray<(int First, int Second, Interaction Value)> Pairs(
+    private static ImmutableArray<(int First, int Second, VoterInteraction Value)> Pairs(
         VotingGame game,
         PowerAnswer power,
         CancellationToken cancel
@@ -136,7 +133,7 @@ internal sealed class PowerCommand(Terminal terminal)
         return
         [
             .. pairs
-                .Select(p => (p.First, p.Second, Value: Interaction.Of(game, [p.First, p.Second], cancel)))
+                .Select(p => (p.First, p.Second, Value: VoterInteraction.Of(game, [p.First, p.Second], cancel)))
                 .OrderByDescending(p => Math.Abs(p.Value.Shapley.ToDouble()))
                 .ThenBy(p => p.First)
                 .ThenBy(p => p.Second),

@@ -1,5 +1,4 @@
 using System.CommandLine;
-using Apparat.Model;
 
 namespace Apparat.Cli;
 

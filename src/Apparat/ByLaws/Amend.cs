@@ -1,5 +1,3 @@
-using Apparat.Amending;
-
 namespace Apparat;
 
 /// <summary>Finds the smallest amendments of a charter that cure a finding.</summary>

@@ -1,20 +1,4 @@
 using System.Text;
-using Apparat.Assisting;
-using Apparat.ByLaws;
-using Apparat.Documents;
-using Apparat.English;
-using Apparat.Importing;
-using Apparat.Language;
-using Apparat.Language.Files;
-using Apparat.Linting.Reviews;
-using Apparat.Reviewing;
-using Apparat.Reviewing.Asking;
-using Apparat.Reviewing.Comparing;
-using Apparat.Reviewing.Confirming;
-using Apparat.Reviewing.Meetings;
-using Apparat.Reviewing.Page;
-using Apparat.Rulebooks.Chains;
-using Apparat.Rulebooks.Control;
 
 namespace Apparat;
 
@@ -71,7 +55,7 @@ public sealed class ByLawDocument
     internal ImmutableArray<string> NoticesOnReading => Reading.Notices;
 
     /// <summary>The questions of the page as a form, which <see cref="WithReply"/> takes too.</summary>
-    internal static string Questionnaire => Reviewing.Confirming.ModelQuestionnaire.Text;
+    internal static string Questionnaire => ModelQuestionnaire.Text;
 
     private bool HasAnswers => Reading.Choices.Answers.Root is not null || HasUnsavedAnswers;
 
@@ -126,9 +110,9 @@ public sealed class ByLawDocument
     public RuleAnswer Ask(string question, DateOnly? meetingDay = null, CancellationToken cancel = default)
     {
         ArgumentNullException.ThrowIfNull(question);
-        var inquiry = Apparat.MemberQuestions.Problem(question) is { } problem
+        var inquiry = MemberQuestions.Problem(question) is { } problem
             ? throw new ByLawException(problem)
-            : Apparat.MemberQuestions.Read(Reading, question);
+            : MemberQuestions.Read(Reading, question);
         return TakeoverAnswers.To(question, Reading, cancel) ?? Ask(inquiry with { MeetingDay = meetingDay ?? inquiry.MeetingDay }, cancel);
     }
 
@@ -241,7 +225,7 @@ public sealed class ByLawDocument
 
     /// <summary>The same document with a filled-in <see cref="Questionnaire"/>.</summary>
     internal ByLawDocument WithForm(string file, byte[] form, Action<string> tell, CancellationToken cancel) =>
-        With(Reviewing.Confirming.ModelQuestionnaire.Take(Source, Reading.Choices.Answers, file, form), tell, cancel);
+        With(ModelQuestionnaire.Take(Source, Reading.Choices.Answers, file, form), tell, cancel);
 
     internal ByLawDocument With(SavedAnswers answers, CancellationToken cancel) => new(Reading.With(answers, cancel), _file, _lastSaved);
 
@@ -265,7 +249,7 @@ public sealed class ByLawDocument
     /// <exception cref="ByLawException">There is no such decision.</exception>
     internal RuleAnswer AskAbout(string decision, string question, DateOnly? meetingDay, CancellationToken cancel)
     {
-        var inquiry = Apparat.MemberQuestions.Read(Reading, question);
+        var inquiry = MemberQuestions.Read(Reading, question);
         return Prepare(cancel).Answer(inquiry with { MeetingDay = meetingDay ?? inquiry.MeetingDay }, decision);
     }
 

@@ -1,13 +1,10 @@
-using Apparat.ByLaws;
-using Apparat.Importing;
-
 namespace Apparat;
 
 /// <summary>What a document does not say and its user knows. What is left out stays as it was saved, or as Apparat assumes it.</summary>
 public sealed record ByLawOptions
 {
     /// <summary>What <see cref="Law"/> may be.</summary>
-    internal static string[] LawIds => [.. Language.Statutes.ShippedLaw.Ids, ImportChoices.NoLaw];
+    internal static string[] LawIds => [.. ShippedLaw.Ids, ImportChoices.NoLaw];
 
     /// <summary>The day from which dates count.</summary>
     public DateOnly Today { get; init; } = DateOnly.FromDateTime(DateTime.Now);

@@ -1,10 +1,3 @@
-using Apparat.ByLaws.Questions;
-using Apparat.English;
-using Apparat.Reviewing.Confirming;
-using Apparat.Reviewing.Meetings;
-using Apparat.Rulebooks.Chains;
-using Apparat.Rulebooks.Control;
-
 namespace Apparat;
 
 /// <summary>What a user confirms, as <c>ID[=WORDS][@CLAUSE]</c>: a rule, a line of the page, a name or a weak point.</summary>

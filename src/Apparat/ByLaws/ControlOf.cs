@@ -1,7 +1,3 @@
-using Apparat.Linting;
-using Apparat.Reviewing;
-using Apparat.Rulebooks.Control;
-
 namespace Apparat;
 
 /// <summary>Who controls whom by the votes they hold in one another.</summary>

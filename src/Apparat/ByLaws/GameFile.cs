@@ -1,6 +1,3 @@
-using Apparat.Language;
-using Apparat.Linting;
-
 namespace Apparat;
 
 /// <summary>Finds and reads games: files, shipped ones, the textbook notation, and the bodies of scenarios.</summary>

@@ -1,6 +1,3 @@
-using Apparat.Documents;
-using Apparat.Importing;
-
 namespace Apparat;
 
 /// <summary>Drafts a scenario from by-laws, in memory: read a document once, then draft as often as the choices change.</summary>
@@ -53,7 +50,7 @@ public static class Import
                 : new DocumentException(
                     DocumentProblem.NoByLaws,
                     $"{imported.Document.FileName} does not seem to hold by-laws: Apparat found no rule on who elects, appoints, removes or decides"
-                        + (Showing.SketchView.IsOne(imported) ? $"; {JottedRules.Example}." : ".")
+                        + (SketchView.IsOne(imported) ? $"; {JottedRules.Example}." : ".")
                 );
         return imported;
     }

@@ -1,8 +1,4 @@
 using System.Text;
-using Apparat.ByLaws.Links;
-using Apparat.ByLaws.Words;
-using Apparat.Documents;
-using Apparat.English;
 
 namespace Apparat;
 

@@ -1,11 +1,3 @@
-using Apparat.Importing;
-using Apparat.Language;
-using Apparat.Linting;
-using Apparat.Linting.Reviews;
-using Apparat.Model.Scenarios;
-using Apparat.Reviewing;
-using Apparat.Reviewing.Meetings;
-
 namespace Apparat;
 
 /// <summary>Finds weak points in a scenario's rules, without simulating.</summary>

@@ -1,6 +1,3 @@
-using Apparat.Language;
-using Apparat.Linting;
-
 namespace Apparat;
 
 /// <summary>An <c>apparat.yaml</c>: it holds for the scenarios of its folder and of those below that have none of their own.</summary>

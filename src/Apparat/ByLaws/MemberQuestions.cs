@@ -1,5 +1,3 @@
-using Apparat.Reviewing.Asking;
-
 namespace Apparat;
 
 /// <summary>Answers members' questions about a document.</summary>

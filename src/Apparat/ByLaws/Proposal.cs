@@ -1,8 +1,3 @@
-using Apparat.Documents;
-using Apparat.Documents.Proposals;
-using Apparat.Importing;
-using Apparat.Reviewing.Comparing;
-
 namespace Apparat;
 
 /// <summary>How a change to the rules was written down.</summary>

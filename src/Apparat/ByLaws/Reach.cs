@@ -1,6 +1,3 @@
-using Apparat.Language;
-using Apparat.Linting;
-
 namespace Apparat;
 
 /// <summary>Asks whether persons can come to hold an office, or seats of a body, under the rules.</summary>

@@ -1,9 +1,3 @@
-using Apparat.English;
-using Apparat.Linting;
-using Apparat.Linting.Reviews;
-using Apparat.Reviewing;
-using Apparat.Reviewing.Motions;
-
 namespace Apparat;
 
 /// <summary>Tells the findings of the linter to the people who live under the rules, and drafts motions against them.</summary>

@@ -1,8 +1,5 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Apparat.Importing;
-using Apparat.Language;
-using Apparat.Reviewing.Page;
 
 namespace Apparat;
 

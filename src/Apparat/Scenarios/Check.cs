@@ -1,5 +1,3 @@
-using Apparat.Language;
-
 namespace Apparat;
 
 /// <summary>What a check found.</summary>

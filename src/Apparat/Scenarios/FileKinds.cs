@@ -1,7 +1,4 @@
 using System.Text;
-using Apparat.Agendas;
-using Apparat.Files.Tables;
-using Apparat.Recounting.Seating;
 
 namespace Apparat;
 

@@ -1,7 +1,3 @@
-using Apparat.Language;
-using Apparat.Language.Files;
-using Apparat.Simulation.Storage;
-
 namespace Apparat;
 
 /// <summary>What formatting made of a file.</summary>

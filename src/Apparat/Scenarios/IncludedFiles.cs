@@ -1,6 +1,3 @@
-using Apparat.Documents;
-using Apparat.Language;
-
 namespace Apparat;
 
 /// <summary>The other files that a document or a scenario is made of.</summary>

@@ -1,5 +1,3 @@
-using Apparat.Language;
-
 namespace Apparat;
 
 /// <summary>A clause read back.</summary>

@@ -1,10 +1,3 @@
-using Apparat.Answering;
-using Apparat.Documents;
-using Apparat.Language;
-using Apparat.Language.Files;
-using Apparat.Numerics;
-using Apparat.WhatIfs;
-
 namespace Apparat;
 
 /// <summary>Finds and reads scenario files.</summary>

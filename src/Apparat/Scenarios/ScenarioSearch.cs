@@ -1,7 +1,4 @@
 using System.Text.RegularExpressions;
-using Apparat.Language;
-using Apparat.Language.Files;
-using Apparat.Results;
 
 namespace Apparat;
 
@@ -45,7 +42,7 @@ public static partial class ScenarioSearch
 
     /// <summary>Whether a file is a document. Notepad saves a scenario as scenario.yaml.txt, and that stays a scenario.</summary>
     public static bool IsDocument(string file) =>
-        Documents.DocumentReader.IsDocument(file)
+        DocumentReader.IsDocument(file)
         && File.Exists(file)
         && !(Path.GetExtension(file).ToUpperInvariant() is ".TXT" or ".MD" && HasTitle(file));
 
@@ -56,7 +53,7 @@ public static partial class ScenarioSearch
     /// <summary>A file such as charter.adoc, whose name is that of no scenario and of no usual document. It is read as plain text.</summary>
     internal static bool IsUnusualText(string file) =>
         File.Exists(file)
-        && !Documents.DocumentReader.IsDocument(file)
+        && !DocumentReader.IsDocument(file)
         && Path.GetExtension(file).ToUpperInvariant() is not (".YAML" or ".YML" or ".JSON")
         && !HasTitle(file);
 

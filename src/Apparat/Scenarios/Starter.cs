@@ -1,5 +1,3 @@
-using Apparat.Simulation.Storage;
-
 namespace Apparat;
 
 /// <summary>Small commented scenarios to start from.</summary>
@@ -37,11 +35,7 @@ public static class Starter
         return [scenario, sources];
     }
 
-    internal static string Text(string resource)
-    {
-        using var reader = new StreamReader(typeof(Starter).Assembly.GetManifestResourceStream(resource)!);
-        return reader.ReadToEnd().ReplaceLineEndings("\n");
-    }
+    internal static string Text(string resource) => EmbeddedText.Of(typeof(Starter), resource);
 
     private static IEnumerable<string> Resources() =>
         typeof(Starter).Assembly.GetManifestResourceNames().Where(r => r.StartsWith(Prefix, StringComparison.Ordinal));

@@ -2,8 +2,6 @@ using System.Diagnostics.CodeAnalysis;
 using System.Reflection;
 using System.Runtime.CompilerServices;
 using System.Text;
-using Apparat.English;
-using Apparat.Language;
 using Apparat.Vocabulary;
 
 namespace Apparat;

@@ -1,10 +1,3 @@
-using Apparat.English;
-using Apparat.Files.Tables;
-using Apparat.Recounting.Evidence;
-using Apparat.Recounting.Seating;
-using Apparat.Reviewing;
-using Apparat.Rulebooks.Control;
-
 namespace Apparat;
 
 /// <summary>Counts who appointed the members of a body, when one appointer can have a majority, and what would stop it.</summary>

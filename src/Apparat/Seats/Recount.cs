@@ -1,12 +1,3 @@
-using Apparat.Files.Tables;
-using Apparat.Language;
-using Apparat.Recounting.Answers;
-using Apparat.Recounting.Counting;
-using Apparat.Recounting.Evidence;
-using Apparat.Recounting.Published;
-using Apparat.Recounting.Reports;
-using Apparat.Reporting;
-
 namespace Apparat;
 
 /// <summary>Counts recorded votes again: did the members who came in later make the majority?</summary>

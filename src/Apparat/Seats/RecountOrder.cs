@@ -1,5 +1,3 @@
-using Apparat.Recounting.Evidence;
-
 namespace Apparat;
 
 /// <summary>Who counts as new, and what the files of votes do not say. These are the options of <c>apparat recount</c>, in the same words.</summary>

@@ -1,7 +1,3 @@
-using Apparat.Analysis;
-using Apparat.Language;
-using Apparat.Simulation;
-
 namespace Apparat;
 
 /// <summary>A historian's interpretation with the full model that it changes, ready to simulate.</summary>

@@ -1,6 +1,3 @@
-using Apparat.Recounting.Believing;
-using Apparat.Reporting;
-
 namespace Apparat;
 
 /// <summary>Recorded votes, replayed without the powers of an office.</summary>

@@ -1,8 +1,5 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using Apparat.Language;
-using Apparat.Language.Files;
-using Apparat.Recounting.Believing;
 
 namespace Apparat;
 

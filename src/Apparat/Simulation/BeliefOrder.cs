@@ -1,5 +1,3 @@
-using Apparat.Recounting.Evidence;
-
 namespace Apparat;
 
 /// <summary>What to believe, and how long to simulate. These are the options of <c>apparat beliefs</c>.</summary>

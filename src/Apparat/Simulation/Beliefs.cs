@@ -1,10 +1,3 @@
-using Apparat.Analysis;
-using Apparat.Language.Changes;
-using Apparat.Numerics;
-using Apparat.Recounting.Believing;
-using Apparat.Recounting.Evidence;
-using Apparat.Simulation.History;
-
 namespace Apparat;
 
 /// <summary>What would one have to believe for an office to have decided the recorded votes?</summary>

@@ -1,8 +1,3 @@
-using Apparat.Analysis;
-using Apparat.Numerics;
-using Apparat.Reporting;
-using Apparat.Simulation;
-
 namespace Apparat;
 
 /// <summary>Cards: mechanisms under textbook names, switched off and on, compared and put into an essay plan.</summary>

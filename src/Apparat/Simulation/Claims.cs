@@ -1,14 +1,4 @@
 using System.Text;
-using Apparat.Analysis;
-using Apparat.FactChecking.Asking;
-using Apparat.FactChecking.Comparing;
-using Apparat.FactChecking.Essays;
-using Apparat.FactChecking.Requests;
-using Apparat.Language;
-using Apparat.Language.Claims;
-using Apparat.Language.Files;
-using Apparat.Reporting.Cards;
-using Apparat.Simulation;
 
 namespace Apparat;
 

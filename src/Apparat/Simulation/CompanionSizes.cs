@@ -1,5 +1,3 @@
-using Apparat.Analysis;
-
 namespace Apparat;
 
 /// <summary>

@@ -1,7 +1,3 @@
-using Apparat.Analysis;
-using Apparat.Answering;
-using Apparat.Simulation;
-
 namespace Apparat;
 
 /// <summary>Simulates a scenario with and without a change, using the same random draws for both.</summary>

@@ -1,4 +1,3 @@
-using Apparat.English;
 using Apparat.Vocabulary;
 
 namespace Apparat;

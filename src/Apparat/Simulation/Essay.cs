@@ -1,9 +1,3 @@
-using Apparat.Documents;
-using Apparat.FactChecking.Essays;
-using Apparat.FactChecking.Requests;
-using Apparat.Language.Files;
-using Apparat.Marking;
-
 namespace Apparat;
 
 /// <summary>

@@ -1,9 +1,3 @@
-using Apparat.Analysis;
-using Apparat.Analysis.Fitting;
-using Apparat.Fitting;
-using Apparat.Language;
-using Apparat.Reporting;
-using Apparat.Simulation;
 using Apparat.Vocabulary;
 
 namespace Apparat;

@@ -1,8 +1,4 @@
-using Apparat.Analysis;
-using Apparat.Analysis.Fitting;
-using Apparat.Model.Observing;
-using Apparat.Simulation;
-using Apparat.Vocabulary.Observations;
+using Apparat.Vocabulary;
 
 namespace Apparat;
 

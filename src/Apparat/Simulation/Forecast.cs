@@ -1,11 +1,3 @@
-using Apparat.Analysis.Forecasting;
-using Apparat.Language;
-using Apparat.Language.Files;
-using Apparat.Language.Observed;
-using Apparat.Model.Observing;
-using Apparat.Numerics.Statistics;
-using Apparat.Simulation;
-
 namespace Apparat;
 
 /// <summary>Forecasts from a scenario's first day, and their scores against what happened.</summary>

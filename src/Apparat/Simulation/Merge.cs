@@ -1,7 +1,4 @@
 using System.Text.Json.Nodes;
-using Apparat.Numerics;
-using Apparat.Results;
-using Apparat.Simulation;
 
 namespace Apparat;
 

@@ -1,6 +1,3 @@
-using Apparat.Analysis;
-using Apparat.Simulation;
-
 namespace Apparat;
 
 /// <summary>The design choices of the model with their alternatives, for the robustness check.</summary>

@@ -1,6 +1,3 @@
-using Apparat.Language;
-using Apparat.Language.Files;
-
 namespace Apparat;
 
 /// <summary>A user's table of numbers. Whatever is wrong with it becomes a <see cref="ScenarioException"/> that names the line.</summary>

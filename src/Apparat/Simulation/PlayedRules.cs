@@ -1,6 +1,3 @@
-using Apparat.Reviewing;
-using Apparat.Rulebooks.Chains;
-
 namespace Apparat;
 
 /// <summary>What the game makes of rules that come without people. The site asks here before it offers one.</summary>

@@ -1,6 +1,3 @@
-using Apparat.FactChecking.Asking;
-using Apparat.Language.Files;
-
 namespace Apparat;
 
 /// <summary>The records to which a question on a case goes. A question on one shipped case may be answered by the record of another.</summary>

@@ -1,9 +1,4 @@
 using System.Globalization;
-using Apparat.Analysis;
-using Apparat.Language;
-using Apparat.Language.Files;
-using Apparat.Reporting;
-using Apparat.Simulation;
 
 namespace Apparat;
 

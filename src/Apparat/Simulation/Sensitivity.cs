@@ -1,8 +1,3 @@
-using Apparat.Analysis;
-using Apparat.Analysis.Sensitivity;
-using Apparat.Language;
-using Apparat.Simulation;
-
 namespace Apparat;
 
 /// <summary>Global sensitivity analysis: how much of a result's variation each input accounts for.</summary>

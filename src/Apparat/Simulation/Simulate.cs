@@ -1,10 +1,3 @@
-using Apparat.Answering;
-using Apparat.Numerics;
-using Apparat.Reporting;
-using Apparat.Results;
-using Apparat.Simulation;
-using Apparat.Simulation.Storage;
-
 namespace Apparat;
 
 /// <summary>Simulates a scenario many times.</summary>

@@ -1,6 +1,3 @@
-using Apparat.Analysis;
-using Apparat.Simulation;
-
 namespace Apparat;
 
 /// <summary>Office or person: puts each contender in the office in turn, and one person in other offices.</summary>

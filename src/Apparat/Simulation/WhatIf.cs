@@ -1,10 +1,6 @@
-using Apparat.Language;
-using Apparat.Language.Files;
-using Apparat.Model.Deeds;
-using Apparat.Numerics;
 using Apparat.Vocabulary;
 
-namespace Apparat.WhatIfs;
+namespace Apparat;
 
 /// <summary>A line of the menu of what-ifs.</summary>
 /// <param name="Group">The heading that it stands under.</param>

@@ -1,7 +1,3 @@
-using Apparat.Analysis;
-using Apparat.Deeds;
-using Apparat.Reporting;
-using Apparat.Simulation;
 using Apparat.Vocabulary;
 
 namespace Apparat;

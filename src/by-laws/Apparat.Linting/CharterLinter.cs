@@ -1,4 +1,3 @@
-using Apparat.Numerics;
 using Apparat.Register;
 
 namespace Apparat.Linting;

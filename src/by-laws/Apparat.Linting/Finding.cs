@@ -1,12 +1,11 @@
 using System.Globalization;
-using Apparat.Numerics;
 
 namespace Apparat.Linting;
 
 /// <summary>A fix for a finding: the provisions to remove.</summary>
 /// <param name="Strike">Their names.</param>
 /// <param name="Effect">What that does, in a sentence.</param>
-public sealed record Cure(ImmutableArray<string> Strike, string Effect);
+public sealed record Strikeout(ImmutableArray<string> Strike, string Effect);
 
 /// <summary>A weak point that a lint rule found, with the clauses that cause it.</summary>
 public sealed record Finding
@@ -46,7 +45,7 @@ public sealed record Finding
     }
 
     /// <summary>The cheapest cut; null if none is known.</summary>
-    public Cure? Cure { get; init; }
+    public Strikeout? Cure { get; init; }
 
     /// <summary>Its measures by name, snake_case, for <c>--assert</c>, <c>amend --below</c> and machines.</summary>
     public ImmutableSortedDictionary<string, double> Measures

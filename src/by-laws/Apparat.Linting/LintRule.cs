@@ -1,5 +1,3 @@
-using Apparat.Model;
-
 namespace Apparat.Linting;
 
 /// <summary>What a rule is about.</summary>

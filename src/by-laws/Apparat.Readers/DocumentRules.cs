@@ -1,6 +1,3 @@
-using Apparat.ByLaws;
-using Apparat.English;
-
 namespace Apparat.Readers;
 
 /// <summary>All that the readers make of a document. Every command on by-laws starts from it.</summary>

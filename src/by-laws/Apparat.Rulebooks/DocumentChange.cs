@@ -1,6 +1,4 @@
-using Apparat.English;
-
-namespace Apparat.Reviewing.Meetings;
+namespace Apparat.Rulebooks;
 
 /// <summary>How a document differs from the version for which its rules were saved. Those that it touches have lapsed, until a person says that they still hold.</summary>
 /// <param name="Lines">One for each sentence that is new, reworded or struck out.</param>

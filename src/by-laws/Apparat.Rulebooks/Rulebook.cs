@@ -1,5 +1,4 @@
 using System.Text.Json.Serialization;
-using Apparat.English;
 
 namespace Apparat.Rulebooks;
 

@@ -1,4 +1,4 @@
-namespace Apparat.Language;
+namespace Apparat.Files;
 
 /// <summary>Collects the messages about a file, so that one pass reports all mistakes.</summary>
 public sealed class Diagnostics

@@ -1,6 +1,6 @@
 using System.Runtime.InteropServices;
 
-namespace Apparat.Simulation.Storage;
+namespace Apparat.Files;
 
 /// <summary>Makes sure that a file is on its disk. On Linux and macOS, .NET's own flush keeps quiet when that fails.</summary>
 internal static class DiskFlusher

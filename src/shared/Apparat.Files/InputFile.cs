@@ -1,7 +1,6 @@
 using System.ComponentModel;
-using Apparat.Language.Files;
 
-namespace Apparat.Language;
+namespace Apparat.Files;
 
 /// <summary>Reads users' files, up to a size limit.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]

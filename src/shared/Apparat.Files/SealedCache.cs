@@ -1,7 +1,7 @@
 using System.Security.Cryptography;
 using System.Text;
 
-namespace Apparat.Simulation.Storage;
+namespace Apparat.Files;
 
 /// <summary>
 /// The files of one extension in a folder, as a cache. Each begins with a seal over its name, its origin and its content, so that one

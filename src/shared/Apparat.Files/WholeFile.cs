@@ -1,7 +1,7 @@
 using System.ComponentModel;
 using System.Text;
 
-namespace Apparat.Simulation.Storage;
+namespace Apparat.Files;
 
 /// <summary>
 /// Writes files whole or not at all: beside their place first, and then moved there. Whatever stops it, a full disk or the end of the

@@ -1,5 +1,4 @@
 using System.Text;
-using Apparat.Language.Files;
 using Microsoft.Extensions.AI;
 
 namespace Apparat.LanguageModels;

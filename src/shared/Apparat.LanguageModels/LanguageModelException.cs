@@ -1,5 +1,3 @@
-using Apparat.Language.Files;
-
 namespace Apparat.LanguageModels;
 
 /// <summary>Why a language model gave no reply that can be used.</summary>

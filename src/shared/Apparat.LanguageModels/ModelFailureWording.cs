@@ -1,6 +1,5 @@
 using System.Net;
 using System.Text.Json;
-using Apparat.Language.Files;
 
 namespace Apparat.LanguageModels;
 

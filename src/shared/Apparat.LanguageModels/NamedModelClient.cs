@@ -1,6 +1,3 @@
-using Apparat.English;
-using Apparat.LanguageModels.Servers;
-
 namespace Apparat.LanguageModels;
 
 /// <summary>A model that the user named as <c>provider/name</c>.</summary>

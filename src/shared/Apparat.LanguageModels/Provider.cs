@@ -1,4 +1,3 @@
-using Apparat.LanguageModels.Servers;
 using Microsoft.Extensions.AI;
 
 namespace Apparat.LanguageModels;

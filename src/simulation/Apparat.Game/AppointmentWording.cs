@@ -1,8 +1,3 @@
-using Apparat.English;
-using Apparat.Model;
-using Apparat.Model.Deeds;
-using Apparat.Simulation;
-
 namespace Apparat.Game;
 
 /// <summary>Tells what a player's appointments did in the last round, in figures that add up to those of the board.</summary>

@@ -1,6 +1,3 @@
-using Apparat.Model;
-using Apparat.Simulation;
-
 namespace Apparat.Game;
 
 /// <summary>A month in which a contender lost the office, a seat that matters or their membership, and the vote that did it, if any.</summary>

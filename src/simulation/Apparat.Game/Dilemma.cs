@@ -1,5 +1,3 @@
-using Apparat.Model.Deeds;
-
 namespace Apparat.Game;
 
 /// <summary>What an option mainly does. It gives the icon, and lets a replay choose alike where another dilemma comes up.</summary>

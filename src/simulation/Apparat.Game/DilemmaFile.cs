@@ -1,7 +1,4 @@
 using System.Globalization;
-using Apparat.Language;
-using Apparat.Language.Deeds;
-using Apparat.Model;
 using static Apparat.Game.GameYamlReader;
 
 namespace Apparat.Game;

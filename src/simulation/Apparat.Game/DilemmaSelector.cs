@@ -1,8 +1,4 @@
-using Apparat.English;
-using Apparat.Model;
-using Apparat.Model.Deeds;
-using Apparat.Simulation.Steering;
-using static Apparat.Model.Deeds.InterventionKind;
+using static Apparat.Model.InterventionKind;
 
 namespace Apparat.Game;
 

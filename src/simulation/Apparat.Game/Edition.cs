@@ -1,5 +1,3 @@
-using Apparat.English;
-using Apparat.Language;
 using static Apparat.Game.GameYamlReader;
 
 namespace Apparat.Game;

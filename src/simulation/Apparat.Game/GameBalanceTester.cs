@@ -1,5 +1,3 @@
-using Apparat.Numerics;
-
 namespace Apparat.Game;
 
 /// <summary>The mean of paired differences, and half the width of its 95% interval.</summary>

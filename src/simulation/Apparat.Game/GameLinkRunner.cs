@@ -1,9 +1,4 @@
 using System.Collections.Concurrent;
-using Apparat.Model.Deeds;
-using Apparat.Reporting;
-using Apparat.Reporting.Chronicles;
-using Apparat.Simulation;
-using Apparat.Simulation.Steering;
 
 namespace Apparat.Game;
 

@@ -1,9 +1,3 @@
-using Apparat.English;
-using Apparat.Model;
-using Apparat.Model.Deeds;
-using Apparat.Simulation;
-using Apparat.Simulation.Steering;
-
 namespace Apparat.Game;
 
 /// <summary>The players' choices in a round, everybody's deeds, and its positions. The first is the one on which the round before ended.</summary>

@@ -1,9 +1,3 @@
-using Apparat.English;
-using Apparat.Model;
-using Apparat.Model.Deeds;
-using Apparat.Simulation;
-using Apparat.Simulation.Steering;
-
 namespace Apparat.Game;
 
 /// <summary>Plays a game again, with other luck or with another choice. One thread at a time may use it.</summary>

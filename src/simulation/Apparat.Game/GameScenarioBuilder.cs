@@ -1,6 +1,3 @@
-using Apparat.Model;
-using Apparat.Numerics;
-
 namespace Apparat.Game;
 
 /// <summary>Adds to a scenario what a game needs and by-laws do not say: contenders, and a body to compete in.</summary>

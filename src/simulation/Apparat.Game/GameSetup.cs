@@ -1,10 +1,4 @@
 using System.Collections.Concurrent;
-using Apparat.Answering;
-using Apparat.English;
-using Apparat.Language.Deeds;
-using Apparat.Model;
-using Apparat.Model.Deeds;
-using Apparat.Simulation.Steering;
 
 namespace Apparat.Game;
 
@@ -107,7 +101,7 @@ internal sealed class GameSetup
 
     public string Name(int person) => Scenario[Id(person)].Name;
 
-    public string Names(IEnumerable<int> people) => Linting.LintContext.And([.. people.Select(Name)]);
+    public string Names(IEnumerable<int> people) => LintContext.And([.. people.Select(Name)]);
 
     /// <summary>What follows "remove someone": "from the Board" or "as Chair".</summary>
     public string From(OrganId body) =>

@@ -1,9 +1,3 @@
-using Apparat.English;
-using Apparat.Model;
-using Apparat.Model.Deeds;
-using Apparat.Simulation.Steering;
-using Apparat.Simulation.Votes;
-
 namespace Apparat.Game;
 
 /// <summary>A member of a body, and the contender whom they support, if any.</summary>

@@ -1,16 +1,9 @@
 using System.Globalization;
-using Apparat.English;
-using Apparat.Language;
-using Apparat.Model;
-using Apparat.Reporting.Answers;
-using Apparat.Reporting.Chronicles;
-using Apparat.Reporting.Explaining.Sections;
-using Apparat.Simulation;
 using static Apparat.Game.GameYamlReader;
 
 namespace Apparat.Game;
 
-internal sealed record StoryRound(DateOnly From, string Title, string Text, SourcedText? Really);
+internal sealed record StoryRound(DateOnly From, string Title, string Text, StoryFact? Really);
 
 /// <summary>Where a game starts. The seats are those of the record until a day; without one, it is the scenario's first day.</summary>
 internal sealed record StoryStart(DateOnly? RecordUntil, int Round, string Lead);
@@ -18,7 +11,7 @@ internal sealed record StoryStart(DateOnly? RecordUntil, int Round, string Lead)
 /// <summary>What a game tells beyond the rules, from a file beside the scenario. The file and every part of it may be missing.</summary>
 internal sealed class GameStoryFile
 {
-    public const string FileName = Answering.RecordedSeatHistory.StoryFile;
+    public const string FileName = RecordedSeatHistory.StoryFile;
 
     private const int UsualRounds = 8;
 
@@ -79,7 +72,7 @@ internal sealed class GameStoryFile
 
     public NamedAlliance[] Alliances { get; }
 
-    public SourcedText?[] Fates { get; }
+    public StoryFact?[] Fates { get; }
 
     public StoryRound[] Rounds { get; }
 
@@ -115,7 +108,7 @@ internal sealed class GameStoryFile
         };
         return trace with { Scenario = renamed };
 
-        string Renamed(string text, Document document) =>
+        string Renamed(string text, HarmfulPaper document) =>
             $" {text} ".Replace($" {document.Name} ", $" {Called(document.Name)} ", StringComparison.Ordinal).Trim();
     }
 
@@ -191,7 +184,7 @@ internal sealed class GameStoryFile
                 .Select(from => new StoryRound(from, Title, "", null)),
         ];
 
-    private SourcedText? Fact(Node? owner, string key)
+    private StoryFact? Fact(Node? owner, string key)
     {
         if (owner?[key] is not { } fact)
             return null;

@@ -1,6 +1,3 @@
-using Apparat.Language;
-using Apparat.Model;
-
 namespace Apparat.Game;
 
 /// <summary>Reads the YAML of stories and dilemmas. A mistake is a <see cref="RefusedCallException"/> with its line.</summary>

@@ -1,7 +1,3 @@
-using Apparat.Model;
-using Apparat.Reporting.Chronicles;
-using Apparat.Simulation;
-
 namespace Apparat.Game;
 
 /// <summary>Finds the result that heads the report of a round: its gravest vote, or else who has the most votes now.</summary>

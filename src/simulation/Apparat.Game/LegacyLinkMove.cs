@@ -1,6 +1,4 @@
 using System.Globalization;
-using Apparat.Model;
-using Apparat.Model.Deeds;
 using static Apparat.Game.LegacyLinkMoveKind;
 
 namespace Apparat.Game;

@@ -1,9 +1,4 @@
-using Apparat.English;
-using Apparat.Model;
-using Apparat.Model.Deeds;
-using Apparat.Simulation;
-using Apparat.Simulation.Votes;
-using static Apparat.Simulation.Votes.SanctionStep;
+using static Apparat.Simulation.SanctionStep;
 
 namespace Apparat.Game;
 

@@ -1,8 +1,3 @@
-using Apparat.English;
-using Apparat.Model.Deeds;
-using Apparat.Simulation;
-using Apparat.Simulation.Steering;
-
 namespace Apparat.Game;
 
 /// <summary>Explains a lost vote by its roll: who voted, and what the player's own supporters did.</summary>

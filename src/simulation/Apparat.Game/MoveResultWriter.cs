@@ -1,11 +1,5 @@
 using System.Globalization;
-using Apparat.English;
-using Apparat.Model;
-using Apparat.Model.Deeds;
-using Apparat.Reporting.Chronicles;
-using Apparat.Simulation;
-using Apparat.Simulation.Steering;
-using static Apparat.Model.Deeds.InterventionKind;
+using static Apparat.Model.InterventionKind;
 
 namespace Apparat.Game;
 

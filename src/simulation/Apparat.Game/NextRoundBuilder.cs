@@ -1,6 +1,3 @@
-using Apparat.English;
-using Apparat.Model.Deeds;
-
 namespace Apparat.Game;
 
 /// <summary>Puts the dilemma of one player into words, with how they stand and the odds of each option.</summary>

@@ -1,10 +1,3 @@
-using Apparat.English;
-using Apparat.Model;
-using Apparat.Model.Deeds;
-using Apparat.Reporting.Chronicles;
-using Apparat.Reporting.Rings;
-using Apparat.Simulation;
-
 namespace Apparat.Game;
 
 /// <summary>Answers "Why did I lose?" from what happened in this game, as things stood when the player fell or the game ended.</summary>

@@ -1,5 +1,3 @@
-using Apparat.English;
-
 namespace Apparat.Game;
 
 /// <summary>Something that should hold on a day. The aims of a chair go from easy to hard: keeping quiet may meet the first, but hardly the last.</summary>

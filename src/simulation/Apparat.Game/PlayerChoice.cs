@@ -1,6 +1,4 @@
-using Apparat.Model;
-using Apparat.Model.Deeds;
-using static Apparat.Model.Deeds.InterventionKind;
+using static Apparat.Model.InterventionKind;
 
 namespace Apparat.Game;
 

@@ -1,5 +1,3 @@
-using Apparat.Model;
-
 namespace Apparat.Game;
 
 /// <summary>A body, and what it does to the next one. The end of an open chain does nothing.</summary>

@@ -1,7 +1,3 @@
-using Apparat.Language;
-using Apparat.Model;
-using Apparat.Model.Deeds;
-
 namespace Apparat.Game;
 
 /// <summary>Something that must be true of a person, or must not, for a dilemma or an entry of a script to make sense.</summary>

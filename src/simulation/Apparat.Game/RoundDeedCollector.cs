@@ -1,7 +1,4 @@
-using Apparat.Model;
-using Apparat.Model.Deeds;
-using Apparat.Numerics;
-using static Apparat.Model.Deeds.InterventionKind;
+using static Apparat.Model.InterventionKind;
 
 namespace Apparat.Game;
 

@@ -1,9 +1,4 @@
 using System.Globalization;
-using Apparat.English;
-using Apparat.Model;
-using Apparat.Model.Deeds;
-using Apparat.Reporting.Chronicles;
-using Apparat.Simulation;
 
 namespace Apparat.Game;
 

@@ -1,7 +1,3 @@
-using Apparat.Model;
-using Apparat.Simulation;
-using Apparat.Simulation.Votes;
-
 namespace Apparat.Game;
 
 // What the page draws. A person is a place in the list of contenders, and so is the chair that a player takes.
@@ -31,9 +27,9 @@ internal sealed record PlayableContenderView(string Name, string Role, string Li
 
 internal sealed record BodyView(string Name, string Does);
 
-internal sealed record RoundView(string When, int Year, string Title, string Text, SourcedText? Really);
+internal sealed record RoundView(string When, int Year, string Title, string Text, StoryFact? Really);
 
-internal sealed record SourcedText(string Text, string Source);
+internal sealed record StoryFact(string Text, string Source);
 
 /// <summary>A game after some rounds. It has either a next round or an ending.</summary>
 /// <param name="Moments">The last round, or the last skipped rounds, from start to end; only the first day if none has been played.</param>
@@ -155,7 +151,7 @@ internal sealed record OfferToOtherPlayer(int Person, Prompt Prompt);
 internal sealed record EndingView(string Headline, string Summary, Career[] Careers, WhyView[] Whys, string Command);
 
 /// <summary>When a contender held a seat at the top, in the game and on record.</summary>
-internal sealed record Career(SeatTimeline Played, SeatTimeline? Recorded, SourcedText? Fate);
+internal sealed record Career(SeatTimeline Played, SeatTimeline? Recorded, StoryFact? Fate);
 
 internal sealed record SeatTimeline(TimelineSegment[] Stretches, string Text);
 

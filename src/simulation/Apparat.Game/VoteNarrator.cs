@@ -1,9 +1,3 @@
-using Apparat.English;
-using Apparat.Model;
-using Apparat.Model.Deeds;
-using Apparat.Reporting.Chronicles;
-using Apparat.Simulation;
-
 namespace Apparat.Game;
 
 /// <summary>Tells the vote at one place in a month's trace, after the facts of the run that led up to it.</summary>

@@ -3,7 +3,6 @@ using System.Runtime.InteropServices.JavaScript;
 using System.Runtime.Loader;
 using System.Runtime.Versioning;
 using System.Text.Json.Nodes;
-using Apparat.Site;
 
 namespace Apparat.Browser;
 

@@ -1,10 +1,5 @@
 using System.Text.Json.Serialization;
-using Apparat.Documents;
-using Apparat.Game;
-using Apparat.Importing;
-using Apparat.Showing;
-using Apparat.Site.Explaining;
-using Apparat.Site.Watching;
+using Apparat.Readers;
 
 namespace Apparat.Site;
 

@@ -1,6 +1,4 @@
-using Apparat.Documents;
-using Apparat.Importing;
-using Apparat.Showing;
+using Apparat.Readers;
 
 namespace Apparat.Site;
 

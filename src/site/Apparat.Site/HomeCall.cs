@@ -1,5 +1,3 @@
-using Apparat.Reporting.Rings;
-
 namespace Apparat.Site;
 
 /// <summary>Draw the rings of the home page, which scenarios/site.json gives.</summary>

@@ -1,6 +1,3 @@
-using Apparat.Files.Tables;
-using Apparat.Recounting.Seating;
-
 namespace Apparat.Site;
 
 /// <summary>A list as it was read, so that the visitor can check and correct its cells.</summary>

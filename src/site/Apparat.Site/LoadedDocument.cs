@@ -1,13 +1,6 @@
 using System.Collections.Concurrent;
-using System.Collections.Immutable;
 using System.Text.Json;
-using Apparat.Importing;
-using Apparat.Language;
-using Apparat.Linting;
-using Apparat.Linting.Reviews;
-using Apparat.Model;
-using Apparat.Reporting.Reviews;
-using Apparat.Showing;
+using Apparat.Readers;
 
 namespace Apparat.Site;
 
@@ -105,7 +98,7 @@ internal sealed class LoadedDocument(ImportedDocument document)
     }
 
     private static SavedAnswersFileView InPageWords(SavedAnswersFileView saved) =>
-        saved.Question is { } menu ? saved with { Question = menu with { Text = PageWording.Of(menu.Text) } } : saved;
+        saved.Question is { } menu ? saved with { Question = menu with { Text = VisitorWording.Of(menu.Text) } } : saved;
 
     // The verdict also stands alone, in the overview and on the saved picture, where it must not pass for that on today's rules.
     private static ByLawReview AsTrial(ByLawReview review) =>

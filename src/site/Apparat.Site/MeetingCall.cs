@@ -1,8 +1,4 @@
-using Apparat.Agendas;
-using Apparat.Files.Tables;
-using Apparat.Recounting.Attendance;
-using Apparat.Reviewing.Meetings;
-using Apparat.Reviewing.Page;
+using Apparat.Readers;
 
 namespace Apparat.Site;
 

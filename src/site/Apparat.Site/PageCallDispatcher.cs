@@ -2,11 +2,7 @@ using System.Runtime.CompilerServices;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using Apparat.Documents;
-using Apparat.Language.Files;
-using Apparat.Model;
-using Apparat.Reviewing.Page;
-using Apparat.Site.Explaining;
+using Apparat.Readers;
 
 namespace Apparat.Site;
 
@@ -30,7 +26,7 @@ internal sealed class PageCallDispatcher(Func<JsonSerializerContext> allCalls, I
         }
         catch (Exception e) when (e is not OperationCanceledException)
         {
-            return JsonSerializer.Serialize(new() { Problem = PageWording.Of(InWords(e)) }, DocumentJson.Default.DocumentCallReply);
+            return JsonSerializer.Serialize(new() { Problem = VisitorWording.Of(InWords(e)) }, DocumentJson.Default.DocumentCallReply);
         }
     }
 

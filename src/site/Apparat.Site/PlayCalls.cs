@@ -1,6 +1,3 @@
-using Apparat.Game;
-using Apparat.Language;
-
 namespace Apparat.Site;
 
 /// <summary>List the shipped scenarios that have contenders and a question, those with a story first.</summary>

@@ -1,13 +1,3 @@
-using Apparat.Files.Tables;
-using Apparat.Language.Files;
-using Apparat.Model;
-using Apparat.Recounting;
-using Apparat.Recounting.Answers;
-using Apparat.Recounting.Counting;
-using Apparat.Recounting.Evidence;
-using Apparat.Recounting.Published;
-using Apparat.Recounting.Reports;
-
 namespace Apparat.Site;
 
 /// <summary>Read files of votes and count them again, as <c>apparat recount</c> does.</summary>
@@ -56,8 +46,8 @@ internal sealed record RecountCall(Dictionary<string, byte[]> Files, RecountOpti
 
         RecountView View(string question) =>
             new(
-                PageWording.Of(question),
-                [.. (record?.Reading ?? []).Concat(told).Concat(record?.Notices ?? []).Select(PageWording.Of)],
+                VisitorWording.Of(question),
+                [.. (record?.Reading ?? []).Concat(told).Concat(record?.Notices ?? []).Select(VisitorWording.Of)],
                 [.. source?.Sheets ?? []],
                 [.. (source?.Headings ?? []).Union(folder.WeightHeading is [_, ..] weights ? [weights] : [])],
                 [.. KnownColumnRoles.Chosen.Select(role => new ColumnRoleView(role, source?.List?.Taken.GetValueOrDefault(role)?.Heading))],

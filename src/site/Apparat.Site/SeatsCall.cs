@@ -1,8 +1,3 @@
-using Apparat.English;
-using Apparat.Files.Tables;
-using Apparat.Recounting.Evidence;
-using Apparat.Recounting.Seating;
-
 namespace Apparat.Site;
 
 /// <summary>Count a list of members, as <c>apparat seats</c> does.</summary>

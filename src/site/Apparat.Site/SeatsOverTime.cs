@@ -1,6 +1,3 @@
-using Apparat.English;
-using Apparat.Recounting.Seating;
-
 namespace Apparat.Site;
 
 /// <summary>A body under one rule, with every day that the reader can move to, so that moving takes no call.</summary>

@@ -1,5 +1,3 @@
-using Apparat.Files.Tables;
-
 namespace Apparat.Site;
 
 /// <summary>What must be settled before a list is counted. Without answers, the file itself must change.</summary>
@@ -7,7 +5,7 @@ internal sealed record TableQuestionView(string Text, TableAnswerView[] Answers)
 {
     public static TableQuestionView Of(TableException question) =>
         new(
-            PageWording.Of(question.Message),
+            VisitorWording.Of(question.Message),
             Array.ConvertAll(question.Answers, one => new TableAnswerView(one.Option, one.Value, one.Label))
         );
 }

@@ -1,6 +1,3 @@
-using Apparat.Linting.Reviews;
-using Apparat.Showing;
-
 namespace Apparat.Site;
 
 /// <summary>Work out the cure of the document's circle, with what the visitor has decided on the worksheet.</summary>

@@ -1,8 +1,5 @@
 using System.Reflection;
 using System.Runtime.CompilerServices;
-using Apparat.ByLaws;
-using Apparat.ByLaws.Statements;
-using Apparat.ByLaws.Words;
 
 namespace Apparat.Tests.ByLaws;
 

@@ -1,5 +1,3 @@
-using Apparat.ByLaws.Words;
-
 namespace Apparat.Tests.ByLaws;
 
 public sealed class ParsedTextFacts

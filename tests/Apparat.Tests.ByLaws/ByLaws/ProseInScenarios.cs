@@ -1,5 +1,3 @@
-using Apparat.Language;
-
 namespace Apparat.Tests.ByLaws;
 
 /// <summary>A sentence in a scenario file may be as it stands in a document.</summary>

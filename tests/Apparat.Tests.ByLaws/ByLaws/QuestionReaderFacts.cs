@@ -1,6 +1,3 @@
-using Apparat.ByLaws;
-using Apparat.ByLaws.Questions;
-
 namespace Apparat.Tests.ByLaws;
 
 public class QuestionReaderFacts

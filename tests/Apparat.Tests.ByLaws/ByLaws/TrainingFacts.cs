@@ -1,6 +1,3 @@
-using Apparat.ByLaws;
-using Apparat.ByLaws.Questions;
-using Apparat.ByLaws.Questions.Model;
 using Apparat.Training;
 using Apparat.Training.Scoring;
 using Apparat.Training.Stamps;
@@ -98,8 +95,8 @@ public sealed class TrainingFacts : IDisposable
 
         Assert.All(WeightSet.All, set => Assert.Equal(20, Stamp.ReadBeside(set.Locate(target)).Documents));
         Assert.Matches("Quorum +20 +20 +20", said.ToString());
-        ScoreCommand.Run([_folder, "--weights", target], again, again);
-        ScoreCommand.Run([_folder], builtIn, builtIn);
+        ScoringCommand.Run([_folder, "--weights", target], again, again);
+        ScoringCommand.Run([_folder], builtIn, builtIn);
         Assert.EndsWith(again.ToString(), said.ToString(), StringComparison.Ordinal);
         Assert.Matches(@"rules\s+right +100\.0% +3 of 3", again.ToString());
         Assert.Matches(@"rules\s+right +0\.0% +0 of 3", builtIn.ToString());

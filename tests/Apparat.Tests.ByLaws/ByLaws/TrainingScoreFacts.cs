@@ -41,7 +41,7 @@ public sealed class TrainingScoreFacts : IDisposable
         );
         using var output = new StringWriter();
 
-        Assert.Equal(0, ScoreCommand.Run([_folder, "--json", "--page", $"{_folder}/page.md"], output, TextWriter.Null));
+        Assert.Equal(0, ScoringCommand.Run([_folder, "--json", "--page", $"{_folder}/page.md"], output, TextWriter.Null));
 
         var score = JsonNode.Parse(output.ToString())![0]!;
         Assert.Equal((2, 1), ((int)score["documents"]!, (int)score["unread"]!));
@@ -66,7 +66,7 @@ public sealed class TrainingScoreFacts : IDisposable
         byLaws.WithReply(KiteClub.ReplyTo(byLaws.Request, "BODY members = General Meeting [2]\nquorum: 9 [2]")).Save();
         File.WriteAllLines($"{_folder}/labels.tsv", ["document\tid\tanswer\tquote", "club\tmembers_quorum\t8\teight members"]);
 
-        Assert.Equal(0, ScoreCommand.Run([_folder, "--readings", "--page", $"{_folder}/page.md"], TextWriter.Null, TextWriter.Null));
+        Assert.Equal(0, ScoringCommand.Run([_folder, "--readings", "--page", $"{_folder}/page.md"], TextWriter.Null, TextWriter.Null));
 
         Assert.Contains(
             "| `rules` gives the right answer, where the by-laws have one | 1 of 1: 100% (21 to 100) | 0 of 1: 0% (0 to 79) |",
@@ -81,7 +81,7 @@ public sealed class TrainingScoreFacts : IDisposable
         File.Copy(manual, page);
         File.WriteAllLines($"{_folder}/labels.tsv", ["document\tid\tanswer\tquote", "club\tmembers_quorum\t8\teight members"]);
 
-        Assert.Equal(0, ScoreCommand.Run([_folder, "--page", page], TextWriter.Null, TextWriter.Null));
+        Assert.Equal(0, ScoringCommand.Run([_folder, "--page", page], TextWriter.Null, TextWriter.Null));
 
         Assert.Contains(
             "| `rules` gives the right answer, where the by-laws have one | 1 of 1: 100% (21 to 100) |",
@@ -141,7 +141,7 @@ public sealed class TrainingScoreFacts : IDisposable
     public void A_bad_option_is_named(string said, params string[] options)
     {
         using var log = new StringWriter();
-        Assert.Equal(2, ScoreCommand.Run([_folder, .. options], log, log));
+        Assert.Equal(2, ScoringCommand.Run([_folder, .. options], log, log));
         Assert.Contains(said, log.ToString(), StringComparison.Ordinal);
     }
 }

@@ -1,5 +1,4 @@
 using System.Text;
-using Apparat.ByLaws;
 using Apparat.Tests.Importing;
 
 namespace Apparat.Tests.ByLaws;

@@ -1,5 +1,4 @@
 using System.Text.Json;
-using Apparat.ByLaws;
 
 namespace Apparat.Tests.ByLaws;
 

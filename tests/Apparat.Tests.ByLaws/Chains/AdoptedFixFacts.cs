@@ -1,6 +1,3 @@
-using Apparat.ByLaws.Questions;
-using Apparat.Rulebooks.Chains;
-
 namespace Apparat.Tests;
 
 /// <summary>Once Apparat's own motion stands in the rules, the warning that it was written for is gone.</summary>

@@ -1,9 +1,5 @@
 using System.Text;
 using System.Text.Json;
-using Apparat.Documents;
-using Apparat.Rulebooks.Chains;
-using Apparat.Showing;
-using Apparat.Site;
 
 namespace Apparat.Tests;
 

@@ -1,5 +1,3 @@
-using Apparat.Rulebooks.Chains;
-
 namespace Apparat.Tests;
 
 /// <summary>People who are named a second time, in other words, are still the same people.</summary>

@@ -1,7 +1,4 @@
 using System.Text.Json.Nodes;
-using Apparat.ByLaws.Questions;
-using Apparat.Linting;
-using Apparat.Rulebooks.Chains;
 
 namespace Apparat.Tests;
 
@@ -304,9 +301,9 @@ public sealed class ChainAnswerFacts
     public void Two_hundred_bodies_that_all_choose_one_another_are_refused_before_they_are_read()
     {
         var names = Enumerable.Range(0, 200).Select(at => $"the L{at}x Council").ToList();
-        var text = string.Concat(names.Select(name => $"T{name[1..]} appoints {English.Writing.List(names)}.\n"));
+        var text = string.Concat(names.Select(name => $"T{name[1..]} appoints {Writing.List(names)}.\n"));
 
-        Assert.Contains("more than 2,000 pairs", Assert.Throws<Documents.DocumentException>(() => TypedRules.Open(text)).Message);
+        Assert.Contains("more than 2,000 pairs", Assert.Throws<DocumentException>(() => TypedRules.Open(text)).Message);
     }
 
     [Fact]

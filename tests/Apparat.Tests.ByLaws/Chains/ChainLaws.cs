@@ -1,7 +1,3 @@
-using Apparat.English;
-using Apparat.Rulebooks;
-using Apparat.Rulebooks.Chains;
-
 namespace Apparat.Tests;
 
 /// <summary>Random chains are read exactly, and the verdict on any rulebook is that of a plain search.</summary>

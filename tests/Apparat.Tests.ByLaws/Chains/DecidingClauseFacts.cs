@@ -1,6 +1,3 @@
-using Apparat.Cli;
-using Apparat.Rulebooks.Chains;
-
 namespace Apparat.Tests;
 
 /// <summary>The likely answer on whole by-laws, the clauses under it, and what a person's answers make of it.</summary>

@@ -1,4 +1,3 @@
-using Apparat.Rulebooks.Chains;
 using static Apparat.Tests.Rowers;
 
 namespace Apparat.Tests;

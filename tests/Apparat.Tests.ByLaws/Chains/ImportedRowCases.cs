@@ -1,7 +1,3 @@
-using Apparat.ByLaws;
-using Apparat.Importing;
-using Apparat.Model;
-using Apparat.Reviewing;
 using static Apparat.Tests.MarkedRulebook;
 
 namespace Apparat.Tests;

@@ -1,5 +1,3 @@
-using Apparat.Rulebooks.Chains;
-
 namespace Apparat.Tests;
 
 /// <summary>Every seat that a short text counts has its place, or else Apparat asks.</summary>

@@ -1,7 +1,3 @@
-using Apparat.ByLaws.Questions;
-using Apparat.Importing;
-using Apparat.Reviewing.Asking;
-using Apparat.Reviewing.Confirming;
 using static Apparat.Tests.MarkedRulebook;
 
 namespace Apparat.Tests;

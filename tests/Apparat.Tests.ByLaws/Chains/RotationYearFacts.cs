@@ -1,5 +1,3 @@
-using Apparat.Rulebooks.Years;
-
 namespace Apparat.Tests;
 
 /// <summary>A word for rotation hides the year only if nothing says how many seats come up.</summary>

@@ -1,5 +1,3 @@
-using Apparat.Rulebooks.Chains;
-
 namespace Apparat.Tests;
 
 /// <summary>A sentence that was not understood casts doubt only on an arrow that it could change.</summary>

@@ -1,5 +1,3 @@
-using Apparat.Showing;
-
 namespace Apparat.Tests;
 
 /// <summary>What the site and a draft make of a few typed rules.</summary>
@@ -54,7 +52,7 @@ public sealed class SketchFacts
 
         Assert.DoesNotContain("circle", mended.Headline, StringComparison.Ordinal);
         Assert.Contains(">Chair<", mended.Ring, StringComparison.Ordinal);
-        Assert.NotNull(ProposedCure.For(byLaws, cancel)!.Draft(Linting.Reviews.CureChoices.None, cancel).Cure);
+        Assert.NotNull(ProposedCure.For(byLaws, cancel)!.Draft(CureChoices.None, cancel).Cure);
     }
 
     [Theory]

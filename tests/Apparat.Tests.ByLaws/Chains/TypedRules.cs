@@ -1,5 +1,4 @@
 using System.Text;
-using Apparat.Rulebooks.Chains;
 
 namespace Apparat.Tests;
 
@@ -22,7 +21,7 @@ internal static class TypedRules
         {
             return Open(text).Chain();
         }
-        catch (Documents.DocumentException)
+        catch (DocumentException)
         {
             return null;
         }

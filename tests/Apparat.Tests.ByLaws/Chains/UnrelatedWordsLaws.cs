@@ -1,5 +1,3 @@
-using Apparat.Rulebooks.Chains;
-
 namespace Apparat.Tests;
 
 /// <summary>No reading depends on the length of a text.</summary>

@@ -1,6 +1,3 @@
-using Apparat.Linting.Reviews;
-using Apparat.Rulebooks.Years;
-
 namespace Apparat.Tests;
 
 /// <summary>From typed rules to the years in which the holder of an office needs allies.</summary>

@@ -1,4 +1,3 @@
-using Apparat.Rulebooks.Control;
 using static Apparat.Tests.ControlRows;
 
 namespace Apparat.Tests;
@@ -10,7 +9,7 @@ public sealed class ControlFixFacts
 
     [Theory]
     [InlineData($"{Yearly}|{BoardAmends}", "Let every change of the rules need the approval of the members.")]
-    [InlineData($"{Fixed}|{BoardAmends}", "Let every change of the rules need the approval of an independent body.", TwoThirds)]
+    [InlineData($"{ExOfficioBoard}|{BoardAmends}", "Let every change of the rules need the approval of an independent body.", TwoThirds)]
     [InlineData("board seats=5 by the chair", "Let an independent body elect the Board.")]
     [InlineData(
         $"board seats=5 by the Guild|{BoardRefills}|remove-by=board|board remove-free=yes",
@@ -94,5 +93,5 @@ public sealed class ControlFixFacts
         Assert.Equal(changes, Changes(BoardAmends, after).Select(change => change.Text));
 
     private static IEnumerable<RouteChange> Changes(string before, string after) =>
-        RouteChanges.Between(Study(Complete($"{Fixed}|{before}")), Study(Complete($"{Fixed}|{after}")));
+        RouteChanges.Between(Study(Complete($"{ExOfficioBoard}|{before}")), Study(Complete($"{ExOfficioBoard}|{after}")));
 }

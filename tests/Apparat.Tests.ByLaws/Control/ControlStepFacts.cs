@@ -1,5 +1,3 @@
-using Apparat.Reviewing.Asking;
-using Apparat.Rulebooks.Control;
 using static Apparat.Tests.ControlRows;
 
 namespace Apparat.Tests;
@@ -8,10 +6,10 @@ namespace Apparat.Tests;
 public sealed class ControlStepFacts
 {
     [Theory]
-    [InlineData($"{Fixed}|{BoardAmends}", "The Board can change the rules on who sits on it")]
-    [InlineData($"{Fixed}|{ChairAmends}", "The Chair can change the rules on who sits on the Board")]
-    [InlineData($"{Fixed}|{ChairAmends}|chair seats=1 by the members", "The Chair changes the rules on who sits on the Board")]
-    [InlineData($"{Fixed}|add-by=members|add-free=yes", "They appoint six extra members to the Board")]
+    [InlineData($"{ExOfficioBoard}|{BoardAmends}", "The Board can change the rules on who sits on it")]
+    [InlineData($"{ExOfficioBoard}|{ChairAmends}", "The Chair can change the rules on who sits on the Board")]
+    [InlineData($"{ExOfficioBoard}|{ChairAmends}|chair seats=1 by the members", "The Chair changes the rules on who sits on the Board")]
+    [InlineData($"{ExOfficioBoard}|add-by=members|add-free=yes", "They appoint six extra members to the Board")]
     [InlineData(
         $"{FiveElected}; 2 ex officio|nominate-by=Panel|panel seats=3 by the board",
         "Only the Panel can nominate for five of the seven seats on the Board"
@@ -42,9 +40,9 @@ public sealed class ControlStepFacts
 
     [Theory]
     [InlineData($"{Yearly}|notice=14 days", "It takes 11 of 20 votes at the annual meeting.")]
-    [InlineData($"{Fixed}|{MembersAmend}|amend=1/2 of those present", "It takes 11 of 20 votes at the annual meeting.")]
-    [InlineData($"{Fixed}|{MembersAmend}|amend-request=11", "It takes 11 of 20 votes at the annual meeting.")]
-    [InlineData($"{Fixed}|{MembersAmend}|amend-request=12", "It takes 12 signatures, and then a vote at the annual meeting.")]
+    [InlineData($"{ExOfficioBoard}|{MembersAmend}|amend=1/2 of those present", "It takes 11 of 20 votes at the annual meeting.")]
+    [InlineData($"{ExOfficioBoard}|{MembersAmend}|amend-request=11", "It takes 11 of 20 votes at the annual meeting.")]
+    [InlineData($"{ExOfficioBoard}|{MembersAmend}|amend-request=12", "It takes 12 signatures, and then a vote at the annual meeting.")]
     [InlineData($"{Yearly}|nominate-by=members", "")]
     [InlineData("board seats=the rest by the board|board lead=1 month", "It takes 4 of 7 votes.")]
     public void A_step_names_only_the_hurdles_that_count(string rows, string needs) =>
@@ -59,7 +57,7 @@ public sealed class ControlStepFacts
     [Theory]
     [InlineData(Yearly, "quorum", "Quorum: Check it.")]
     [InlineData(Yearly, "notice")]
-    [InlineData($"{Fixed}|{MembersAmend}", "notice", "Notice of the meeting: Check it.")]
+    [InlineData($"{ExOfficioBoard}|{MembersAmend}", "notice", "Notice of the meeting: Check it.")]
     [InlineData($"{Yearly}|{Recall}", "quorum")]
     public void A_step_repeats_the_cautions_of_the_rows_that_it_uses(string rows, string id, params string[] conditions)
     {

@@ -1,4 +1,3 @@
-using Apparat.Rulebooks.Control;
 using static Apparat.Tests.ControlRows;
 
 namespace Apparat.Tests;
@@ -70,7 +69,7 @@ public sealed class ControlTextFacts
     [InlineData("amend=1/3 of members|quorum=90", null, null, "70 of an assumed 100 members")]
     [InlineData("amend=3/4 of those present|amend-at=special|call-by=members|request=15", null, null, "Three quarters of voters")]
     public void Voters_are_counted_by_heads_only_if_the_turnout_is_known(string rows, int? members, double? turnout, string who) =>
-        Assert.StartsWith($"{who} can change", Unasked($"{Fixed}|{MembersAmend}|{rows}", new(members, turnout)).Routes[0].Text);
+        Assert.StartsWith($"{who} can change", Unasked($"{ExOfficioBoard}|{MembersAmend}|{rows}", new(members, turnout)).Routes[0].Text);
 
     [Theory]
     [InlineData("Board of Trustees", "trustees")]
@@ -86,11 +85,19 @@ public sealed class ControlTextFacts
     }
 
     [Theory]
-    [InlineData($"{Fixed}|{MembersAmend}|amend-meetings=2", 547, "A majority of voters can change control in two annual meetings.")]
-    [InlineData($"{Fixed}|{ChairAmends}", 0, "The Chair alone can take control at once.")]
+    [InlineData(
+        $"{ExOfficioBoard}|{MembersAmend}|amend-meetings=2",
+        547,
+        "A majority of voters can change control in two annual meetings."
+    )]
+    [InlineData($"{ExOfficioBoard}|{ChairAmends}", 0, "The Chair alone can take control at once.")]
     [InlineData($"{Elected}|board lead=183 days", 730, "A majority of voters can change control 183 days after the second annual meeting.")]
     [InlineData("board seats=5 by the chair", null, "The Chair alone can take control as seats fall vacant, with 5 of 5 seats.")]
-    [InlineData($"{Fixed}|amend-by=Guild|guild amend-free=yes|guild size=2", 0, "Two of the two in the Guild can take control at once.")]
+    [InlineData(
+        $"{ExOfficioBoard}|amend-by=Guild|guild amend-free=yes|guild size=2",
+        0,
+        "Two of the two in the Guild can take control at once."
+    )]
     public void A_route_says_when_it_ends(string rows, int? days, string text) =>
         Assert.Equal([(days, text)], Unasked(rows).Routes.Select(route => (route.Days, route.Text)));
 
@@ -118,7 +125,7 @@ public sealed class ControlTextFacts
     )]
     [InlineData($"{Yearly}|{Recall}|call-within=none", "as soon as its notice allows", true)]
     [InlineData($"{Yearly}|{Recall}|call-within=1 day", "as soon as its notice allows", false)]
-    [InlineData($"{Fixed}|{ChairAmends}", "no period of notice", false)]
+    [InlineData($"{ExOfficioBoard}|{ChairAmends}", "no period of notice", false)]
     [InlineData("board seats=2 by the board|amend-by=board|board amend-free=yes", "no period of notice", true)]
     [InlineData($"{Yearly}|quorum=none", "no quorum", false)]
     public void An_assumption_is_named_only_if_a_route_rests_on_it(string rows, string words, bool isNamed) =>
@@ -150,7 +157,7 @@ public sealed class ControlTextFacts
     [InlineData("3 working days", 5)]
     [InlineData("5 working days", 7)]
     public void A_period_is_counted_in_whole_days(string period, int days) =>
-        Assert.Equal(days, Days.In(new WordCursor(period).TakeLength()));
+        Assert.Equal(days, RouteCalendar.In(new WordCursor(period).TakeLength()));
 
     private static IEnumerable<string> Told(string rows)
     {

@@ -1,4 +1,3 @@
-using Apparat.Rulebooks.Control;
 using static Apparat.Tests.ControlRows;
 
 namespace Apparat.Tests;
@@ -14,8 +13,8 @@ public sealed class NeededRowsFacts
     [InlineData("", "board size, board seats, amend-by, remove-by")]
     [InlineData(Elected, "amend-by, remove-by, nominate-by, admit-by")]
     [InlineData($"{FiveElected}; 2 by the Guild|board size=7 to 8", "guild seats, amend-by, remove-by, add-by, nominate-by, admit-by")]
-    [InlineData($"{Fixed}|board size=5|amend-by=nobody|remove-by=board", "board remove-free")]
-    [InlineData($"{Fixed}|board size=5|amend-by=nobody|remove-by=board|board remove-free=yes", "vacancy-by")]
+    [InlineData($"{ExOfficioBoard}|board size=5|amend-by=nobody|remove-by=board", "board remove-free")]
+    [InlineData($"{ExOfficioBoard}|board size=5|amend-by=nobody|remove-by=board|board remove-free=yes", "vacancy-by")]
     [InlineData($"{FiveElected}|{Settled}|admit-by=automatic|expel-by=automatic", "automatic admit-free")]
     [InlineData($"{FiveElected}|{Settled}|{Admits}", "expel-by")]
     [InlineData($"{FiveElected}|{Settled}|{Admits}|{Expels}", "appeal-by")]
@@ -42,12 +41,16 @@ public sealed class NeededRowsFacts
 
     [Theory]
     [InlineData(ControlGroup.Directors, "board seats=5 by the board", "")]
-    [InlineData(ControlGroup.Directors, $"{Fixed}|{BoardAmends}", "board amend-needs, board amend")]
-    [InlineData(ControlGroup.Office, $"{Fixed}|{ChairAmends}", "chair amend-needs")]
+    [InlineData(ControlGroup.Directors, $"{ExOfficioBoard}|{BoardAmends}", "board amend-needs, board amend")]
+    [InlineData(ControlGroup.Office, $"{ExOfficioBoard}|{ChairAmends}", "chair amend-needs")]
     [InlineData(ControlGroup.Office, "board seats=5 by the Guild|board term=1 year|guild seats=the rest by the members", "guild size")]
     [InlineData(ControlGroup.Members, FiveElected, "board term, board method, quorum")]
-    [InlineData(ControlGroup.Members, $"{Fixed}|{MembersAmend}", "amend-needs, amend, quorum")]
-    [InlineData(ControlGroup.Members, $"{Fixed}|{MembersAmend}|meets=1 month|quorum=5", "amend-needs, amend, amend-at, regular notice")]
+    [InlineData(ControlGroup.Members, $"{ExOfficioBoard}|{MembersAmend}", "amend-needs, amend, quorum")]
+    [InlineData(
+        ControlGroup.Members,
+        $"{ExOfficioBoard}|{MembersAmend}|meets=1 month|quorum=5",
+        "amend-needs, amend, amend-at, regular notice"
+    )]
     [InlineData(ControlGroup.Members, $"{FiveElected}|{Recall}", "call-within, remove, quorum, special notice")]
     [InlineData(ControlGroup.Members, $"{FiveElected}; 2 by the Guild|{Recall}|quorum=5|notice=7 days", "call-within, remove-of, remove")]
     [InlineData(
@@ -72,7 +75,7 @@ public sealed class NeededRowsFacts
     [Fact]
     public void A_majority_from_a_model_is_asked_for_only_if_it_has_no_figure()
     {
-        var read = Change(Complete($"{Fixed}|{MembersAmend}|amend=2/3 of those present"), row =>
+        var read = Change(Complete($"{ExOfficioBoard}|{MembersAmend}|amend=2/3 of those present"), row =>
             row with
             {
                 Certainty = Certainty.ReadByModel,

@@ -1,7 +1,3 @@
-using Apparat.Linting.Reviews;
-using Apparat.Reporting.Reviews;
-using Apparat.Rulebooks.Control;
-
 namespace Apparat.Tests;
 
 /// <summary>Routes that can be worked out by hand, and what a review makes of them.</summary>
@@ -169,7 +165,7 @@ public sealed class RouteFacts
             Clause = clause,
         };
 
-        var shown = Reviewing.Points.TopPoints.Choose([], [.. Enumerable.Repeat(point, 5)]);
+        var shown = TopPoints.Choose([], [.. Enumerable.Repeat(point, 5)]);
 
         Assert.Equal(5, shown.Length);
         Assert.All(shown, one => Assert.Equal(clause, one.Clause));

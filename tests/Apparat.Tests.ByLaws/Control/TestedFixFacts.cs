@@ -1,5 +1,3 @@
-using Apparat.Cli;
-
 namespace Apparat.Tests;
 
 /// <summary>The chain, its fix, the routes and the first motion, as one answer.</summary>

@@ -1,4 +1,3 @@
-using Apparat.Cli;
 using static Apparat.Tests.CureSamples;
 
 namespace Apparat.Tests;

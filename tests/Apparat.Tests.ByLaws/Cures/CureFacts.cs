@@ -1,5 +1,3 @@
-using Apparat.Linting.Reviews;
-using Apparat.Rulebooks.Chains;
 using static Apparat.Tests.CureSamples;
 
 namespace Apparat.Tests;

@@ -1,6 +1,4 @@
 using System.Collections.Immutable;
-using Apparat.Linting.Reviews;
-using Apparat.Showing;
 
 namespace Apparat.Tests;
 

@@ -1,6 +1,5 @@
 using System.IO.Compression;
 using System.Xml.Linq;
-using Apparat.Linting.Reviews;
 using static Apparat.Tests.CureSamples;
 
 namespace Apparat.Tests;

@@ -1,7 +1,5 @@
 using System.IO.Compression;
 using System.Text.RegularExpressions;
-using Apparat.Cli.Converting;
-using Apparat.Documents;
 using static Apparat.Tests.Importing.Samples;
 
 namespace Apparat.Tests.Importing;
@@ -76,7 +74,7 @@ public sealed class DamagedDocumentFacts
     {
         foreach (var seed in Enumerable.Range(0, seeds))
         {
-            var failure = await Record.ExceptionAsync(() =>
+            var failure = await Xunit.Record.ExceptionAsync(() =>
                 InTime(() => DocumentReader.ReadAll([new(name, make(new(seed)))], new ExternalConverters()))
             );
             Assert.True(failure is null or DocumentException, $"Seed {seed}: {failure}");

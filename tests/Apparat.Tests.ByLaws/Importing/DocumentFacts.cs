@@ -1,5 +1,4 @@
 using System.Text;
-using Apparat.Documents;
 using UglyToad.PdfPig.Fonts.Standard14Fonts;
 using UglyToad.PdfPig.Writer;
 

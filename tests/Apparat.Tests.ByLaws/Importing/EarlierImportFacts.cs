@@ -1,5 +1,3 @@
-using Apparat.Importing;
-
 namespace Apparat.Tests.Importing;
 
 /// <summary>A folder that version 0.2.0 saved. It read each topic as part of its sentence, and cited Part B of Section 2 as "B".</summary>

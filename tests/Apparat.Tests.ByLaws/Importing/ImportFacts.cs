@@ -1,7 +1,4 @@
 using System.Text;
-using Apparat.ByLaws;
-using Apparat.Importing;
-using Apparat.Language;
 
 namespace Apparat.Tests.Importing;
 

@@ -1,8 +1,4 @@
 using System.Collections.Concurrent;
-using Apparat.ByLaws;
-using Apparat.Importing;
-using Apparat.Language;
-using Apparat.Model;
 
 namespace Apparat.Tests.Importing;
 

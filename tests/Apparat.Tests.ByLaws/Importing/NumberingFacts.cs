@@ -1,4 +1,3 @@
-using Apparat.Reviewing.Proofreading;
 using static Apparat.Tests.Importing.Samples;
 
 namespace Apparat.Tests.Importing;
@@ -24,7 +23,7 @@ public sealed class NumberingFacts
                 1. The members shall elect the Board.
             """;
 
-        Assert.Equal($"{after}.1", Documents.DocumentReader.ReadText(text, "rules.txt").Clauses[^1].Number);
+        Assert.Equal($"{after}.1", DocumentReader.ReadText(text, "rules.txt").Clauses[^1].Number);
     }
 
     [Theory]

@@ -1,4 +1,3 @@
-using Apparat.Documents;
 using static Apparat.Tests.Importing.Samples;
 
 namespace Apparat.Tests.Importing;

@@ -1,5 +1,3 @@
-using Apparat.Documents.Formats;
-
 namespace Apparat.Tests;
 
 public sealed class PdfLigatureFacts

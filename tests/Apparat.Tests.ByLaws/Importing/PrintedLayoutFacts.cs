@@ -1,6 +1,5 @@
 using System.Formats.Tar;
 using System.IO.Compression;
-using Apparat.Documents;
 
 namespace Apparat.Tests.Importing;
 

@@ -1,6 +1,3 @@
-using Apparat.Documents.Formats;
-using Apparat.Documents.Structure;
-
 namespace Apparat.Tests;
 
 /// <summary>Which lines count as whole rules although they lack a full stop.</summary>

@@ -1,5 +1,4 @@
 using System.Net;
-using Apparat.LanguageModels;
 using Microsoft.Extensions.AI;
 
 namespace Apparat.Tests.LanguageModels;

@@ -1,5 +1,3 @@
-using Apparat.LanguageModels;
-
 namespace Apparat.Tests.LanguageModels;
 
 /// <summary>A stand-in answers in the shapes of Gemini, OpenAI, Mistral, Together, OpenRouter and Azure.</summary>

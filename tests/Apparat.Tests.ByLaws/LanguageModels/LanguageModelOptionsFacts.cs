@@ -1,8 +1,5 @@
 using System.CommandLine;
 using System.Text;
-using Apparat.Cli;
-using Apparat.Cli.Importing;
-using Apparat.Language.Files;
 
 namespace Apparat.Tests.LanguageModels;
 

@@ -1,7 +1,5 @@
 using System.Net;
 using System.Net.Sockets;
-using Apparat.Language.Files;
-using Apparat.LanguageModels;
 
 namespace Apparat.Tests.LanguageModels;
 

@@ -1,5 +1,3 @@
-using Apparat.LanguageModels;
-
 namespace Apparat.Tests.LanguageModels;
 
 /// <summary>A model's name and the user's environment decide where a request would go. Nothing is sent here.</summary>

@@ -1,6 +1,3 @@
-using Apparat.Language;
-using Apparat.Linting;
-
 namespace Apparat.Tests;
 
 /// <summary>Clauses that bear on one another, in a society small enough to count by hand: 30 of 120 growers come.</summary>

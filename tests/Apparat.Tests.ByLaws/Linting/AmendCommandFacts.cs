@@ -1,5 +1,3 @@
-using Apparat.Cli;
-
 namespace Apparat.Tests;
 
 /// <summary><c>apparat amend</c>: a cure, its price, and a file that other commands take.</summary>

@@ -1,6 +1,3 @@
-using Apparat.Linting;
-using Apparat.Model;
-
 namespace Apparat.Tests;
 
 /// <summary>Prices of amendments, and whether the amendment clause lets them pass.</summary>
@@ -189,6 +186,6 @@ public sealed class AmendFacts
     private static IEnumerable<Remedy> Remedies(string charter, string rule) =>
         Amend.Of(PeopleFacts.Scenario(charter), rule, new AmendGoal()).Single().Remedies;
 
-    private static Linting.Passage Passing(string charter) =>
-        Linting.Passage.Of(PeopleFacts.Context(charter), new HashSet<ClauseId> { new("B1") }, new HashSet<string> { "Board" });
+    private static AmendmentPassage Passing(string charter) =>
+        AmendmentPassage.Of(PeopleFacts.Context(charter), new HashSet<ClauseId> { new("B1") }, new HashSet<string> { "Board" });
 }

@@ -1,5 +1,3 @@
-using Apparat.Linting;
-using Apparat.Model;
 using CsCheck;
 
 namespace Apparat.Tests;

@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using Apparat.Cli;
 
 namespace Apparat.Tests;
 

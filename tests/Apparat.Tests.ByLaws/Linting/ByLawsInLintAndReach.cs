@@ -1,6 +1,3 @@
-using Apparat.Linting;
-using Apparat.Model;
-
 namespace Apparat.Tests;
 
 /// <summary>Lint and reach follow the same rules as <see cref="ByLawsInPlay"/>.</summary>

@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Text.Json;
-using Apparat.Linting;
 
 namespace Apparat.Tests;
 
@@ -130,7 +129,7 @@ public sealed class CaptureKnownAnswers
         var classes = row["class_sizes"].Split('/').Select(int.Parse).ToArray();
         var majority = int.Parse(row["majority"]);
 
-        Assert.Equal(Model.Majority.Simple.Needed(int.Parse(row["directors"])), majority);
+        Assert.Equal(Majority.Simple.Needed(int.Parse(row["directors"])), majority);
         // At best the largest classes come up first, at worst the smallest.
         Assert.Equal(int.Parse(row["meetings_best_case"]), StaggeredTerms.MonthsToCapture([.. classes.OrderDescending()], 1, majority));
         Assert.Equal(int.Parse(row["meetings_worst_case"]), StaggeredTerms.MonthsToCapture([.. classes.Order()], 1, majority));

@@ -1,6 +1,4 @@
 using System.Collections.Immutable;
-using Apparat.Linting;
-using Apparat.Model;
 using Apparat.Vocabulary;
 using CsCheck;
 
@@ -178,7 +176,7 @@ public sealed class CaptureLaws
                         {
                             Id = new OrganId(i),
                             Name = o.Name,
-                            Key = Apparat.Numerics.Key.Of(o.Name),
+                            Key = Key.Of(o.Name),
                             Seats = o.Seats,
                         }
                 ),

@@ -1,5 +1,3 @@
-using Apparat.Linting;
-
 namespace Apparat.Tests;
 
 /// <summary>What control takes, what stands in its way, and what is offered against it.</summary>

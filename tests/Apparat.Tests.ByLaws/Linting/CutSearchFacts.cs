@@ -1,5 +1,3 @@
-using Apparat.Linting;
-
 namespace Apparat.Tests;
 
 /// <summary>The search for the fewest seats that lead to control, where it cannot go through all ways.</summary>
@@ -39,7 +37,7 @@ public sealed class CutSearchFacts
         }
     }
 
-    private static Model.Scenario DenseRing(int bodies)
+    private static Scenario DenseRing(int bodies)
     {
         var sentences =
             from one in Names.Take(bodies)

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using Apparat.Model;
 using Apparat.Vocabulary;
 
 namespace Apparat.Tests;

@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using System.Text;
-using Apparat.Linting;
-using Apparat.Model;
+using Apparat.Vocabulary;
 
 namespace Apparat.Tests;
 
@@ -102,7 +101,7 @@ public sealed class GrowthFacts
         for (var i = 1; i <= 20_001; i++)
             text.Append(System.Globalization.CultureInfo.InvariantCulture, $"  Board {i}: {{seats: 5}}\n");
 
-        var read = new Language.ScenarioReader(Vocabulary.StandardLexicon.Instance).ReadText(text.ToString());
+        var read = new ScenarioReader(StandardLexicon.Instance).ReadText(text.ToString());
 
         Assert.Equal("There are 20,001 bodies and offices. Apparat reads at most 20,000.", Assert.Single(read.Diagnostics).Message);
     }

@@ -1,8 +1,5 @@
 using System.Collections.Immutable;
 using System.Text.Json;
-using Apparat.Linting;
-using Apparat.Model;
-using Apparat.Numerics;
 using Apparat.Vocabulary;
 
 namespace Apparat.Tests;

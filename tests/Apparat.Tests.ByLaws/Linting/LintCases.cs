@@ -1,4 +1,4 @@
-using Apparat.Linting;
+using Apparat.Vocabulary;
 
 namespace Apparat.Tests;
 
@@ -71,7 +71,7 @@ public sealed class LintCases
         if (page.Section(heading).StartsWith("```text", StringComparison.Ordinal))
             return ProofreadingFacts.Linted(page.Examples(heading).Single());
         var text = $"scenario: an example\nfrom: 2026-01-01\nuntil: 2026-12-31\n{page.Examples(heading).Single()}";
-        return Lint.Of(new Language.ScenarioReader(Vocabulary.StandardLexicon.Instance).ReadText(text), "example.yaml");
+        return Lint.Of(new ScenarioReader(StandardLexicon.Instance).ReadText(text), "example.yaml");
     }
 
     private static LintedCharter Read(string file) => Lint.File(Path.Combine(Golden.Root, file)) with { File = file };

@@ -3,8 +3,7 @@ using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Xml.Linq;
-using Apparat.Linting;
-using Apparat.Model;
+using Apparat.Vocabulary;
 using NJsonSchema;
 
 namespace Apparat.Tests;
@@ -94,7 +93,7 @@ public sealed class LintOutputFacts
         Assert.Equal(file, (string)change["artifactLocation"]!["uri"]!);
         Assert.StartsWith("  C3:", lines[(int)region["startLine"]! - 1], StringComparison.Ordinal);
         var left = lines.Where((_, i) => i + 1 < (int)region["startLine"]! || i + 1 >= (int)region["endLine"]!);
-        var again = new Language.ScenarioReader(Vocabulary.StandardLexicon.Instance).ReadText(string.Join('\n', left) + "\n");
+        var again = new ScenarioReader(StandardLexicon.Instance).ReadText(string.Join('\n', left) + "\n");
         Assert.DoesNotContain(Lint.Of(again, file).Result.Findings, f => f.Rule.Id == "CAP002");
     }
 
@@ -102,7 +101,7 @@ public sealed class LintOutputFacts
     public void Fingerprints_stay_when_clauses_move_and_differ_between_findings()
     {
         var text = File.ReadAllText(Path.Combine(Golden.Root, "tests/Cases/lint/CAP002/caught/secretary-appoints-the-electors.yaml"));
-        var reader = new Language.ScenarioReader(Vocabulary.StandardLexicon.Instance);
+        var reader = new ScenarioReader(StandardLexicon.Instance);
         var before = Lint.Of(reader.ReadText(text), "a.yaml").Result.Findings;
         var after = Lint.Of(reader.ReadText("# moved\n\n" + text.Replace("clauses:", "# and again\nclauses:")), "b.yaml").Result.Findings;
 

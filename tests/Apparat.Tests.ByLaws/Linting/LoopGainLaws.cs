@@ -1,5 +1,4 @@
 using System.Globalization;
-using Apparat.Linting;
 using CsCheck;
 
 namespace Apparat.Tests;

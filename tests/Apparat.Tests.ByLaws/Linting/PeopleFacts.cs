@@ -1,6 +1,4 @@
-using Apparat.Linting;
-using Apparat.Model;
-using Apparat.Takeovers.Capture.Attackers;
+using Apparat.Vocabulary;
 using CsCheck;
 
 namespace Apparat.Tests;
@@ -56,7 +54,7 @@ public sealed class PeopleFacts
     public void Who_holds_most_votes_of_the_members_holds_most_at_their_meeting(string body)
     {
         var charter = Lint.Of(
-            new Language.ScenarioReader(Vocabulary.StandardLexicon.Instance).ReadText(
+            new ScenarioReader(StandardLexicon.Instance).ReadText(
                 $$"""
                 scenario: a parent
                 from: 2026-01-01
@@ -287,7 +285,7 @@ public sealed class PeopleFacts
 
     internal static Scenario Scenario(string text)
     {
-        var read = new Language.ScenarioReader(Vocabulary.StandardLexicon.Instance).ReadText(
+        var read = new ScenarioReader(StandardLexicon.Instance).ReadText(
             $"scenario: an example\nfrom: 2026-01-01\nuntil: 2026-12-31\n{text}"
         );
         return read.Scenario ?? throw new InvalidOperationException(string.Join('\n', read.Diagnostics));

@@ -1,6 +1,4 @@
 using System.Collections.Immutable;
-using Apparat.Linting;
-using Apparat.Model;
 
 namespace Apparat.Tests;
 

@@ -1,9 +1,5 @@
 using System.Collections.Immutable;
 using System.Runtime.CompilerServices;
-using Apparat.Linting;
-using Apparat.Model;
-using Apparat.Numerics;
-using Apparat.Reaching;
 using Apparat.Vocabulary;
 using CsCheck;
 

@@ -1,7 +1,5 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Apparat.Linting;
-using Apparat.Simulation;
 
 namespace Apparat.Tests;
 
@@ -51,7 +49,7 @@ public sealed class ShippedCharters
         {
             for (var reference = 0; reference < provision.Alternatives.Length; reference++)
             {
-                var left = Lint.Context(new Model.Strike([struck], reference).Apply(scenario));
+                var left = Lint.Context(new Strike([struck], reference).Apply(scenario));
                 Assert.All(left.Said(left.Rules.Select(r => r.Name)), e => Assert.NotEmpty(e.Text));
             }
         }
@@ -64,7 +62,7 @@ public sealed class ShippedCharters
     {
         var read = ScenarioFile.Read(name);
         Assert.True(read.IsUsable);
-        Assert.DoesNotContain(read.Diagnostics, d => d.Severity != Model.Severity.Note);
+        Assert.DoesNotContain(read.Diagnostics, d => d.Severity != Severity.Note);
         Assert.All(read.Scenario!.Charter.Clauses, c => Assert.False(c.Source.Keys.IsEmpty, $"{name} {c.Id} has no source"));
 
         var page = File.ReadAllText(Path.Combine(Golden.Root, "scenarios", Path.Combine(name.Split('/')), "README.md"));

@@ -1,5 +1,4 @@
 using System.Text;
-using Apparat.Cli;
 
 namespace Apparat.Tests;
 
@@ -379,7 +378,7 @@ public sealed class AgendaFacts : AtTheConsole
         for (var trial = 0; trial < SampleCount.Of(50, few: 5); trial++)
         {
             Write(Kept, agenda);
-            Write(Cli.Meetings.FolderLock.Name, "");
+            Write(FolderLock.Name, "");
 
             var both = await Task.WhenAll(
                 Enumerable.Range(1, 2).Select(item => Task.Run(() => Run("meeting", Path(Kept), "--vote", $"{item}=2{item}-3")))

@@ -1,5 +1,3 @@
-using Apparat.Reviewing.Asking;
-
 namespace Apparat.Tests;
 
 /// <summary>A yes or no uses every number, the clause for that very decision and its exceptions, and says what became of the quorum.</summary>

@@ -1,4 +1,3 @@
-using Apparat.Reviewing.Meetings;
 using Apparat.Tests.Importing;
 
 namespace Apparat.Tests;
@@ -125,17 +124,17 @@ public sealed class ConferenceFacts
 
         var count = Union.Meeting(form, TestContext.Current.CancellationToken).Count!;
 
-        Assert.Equal(Tallying.CountVerdict.Open, count.Verdict);
+        Assert.Equal(CountVerdict.Open, count.Verdict);
         Assert.Contains("This meeting counts delegates", count.Text, StringComparison.Ordinal);
     }
 
     [Theory]
-    [InlineData("amend", 20, Tallying.CountVerdict.Carried, 20)]
-    [InlineData("amend", 19, Tallying.CountVerdict.Lost, 20)]
-    [InlineData("dissolve", 30, Tallying.CountVerdict.Lost, 500)]
-    public void With_both_numbers_each_rule_counts_its_own_people(string decision, int yes, Tallying.CountVerdict verdict, int needed)
+    [InlineData("amend", 20, CountVerdict.Carried, 20)]
+    [InlineData("amend", 19, CountVerdict.Lost, 20)]
+    [InlineData("dissolve", 30, CountVerdict.Lost, 500)]
+    public void With_both_numbers_each_rule_counts_its_own_people(string decision, int yes, CountVerdict verdict, int needed)
     {
-        var tally = new Tallying.MeetingTally
+        var tally = new MeetingTally
         {
             Members = 600,
             Delegates = 60,

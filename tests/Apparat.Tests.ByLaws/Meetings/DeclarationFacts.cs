@@ -1,7 +1,5 @@
 using System.Collections.Concurrent;
 using System.Text;
-using Apparat.Agendas;
-using Apparat.Reviewing.Meetings;
 
 namespace Apparat.Tests;
 

@@ -1,6 +1,3 @@
-using Apparat.Cli;
-using Apparat.Rulebooks.Control;
-
 namespace Apparat.Tests;
 
 /// <summary>What an interview prints between its questions, and what it remembers of those left open.</summary>

@@ -1,7 +1,4 @@
 using System.Text;
-using Apparat.Agendas;
-using Apparat.Reviewing.Meetings;
-using Apparat.Tallying;
 using static Apparat.Tests.SmallMeeting;
 
 namespace Apparat.Tests;

@@ -1,8 +1,3 @@
-using Apparat.Cli;
-using Apparat.Files.Tables;
-using Apparat.Recounting.Attendance;
-using Apparat.Recounting.Evidence;
-
 namespace Apparat.Tests;
 
 /// <summary>Lists of members as people keep them. A slash with spaces ends a row, and a bracket starts a <see cref="SmallWorkbook"/>.</summary>

@@ -1,8 +1,6 @@
 using System.IO.Compression;
 using System.Text;
 using System.Xml.Linq;
-using Apparat.Agendas;
-using Apparat.Reviewing.Meetings;
 
 namespace Apparat.Tests;
 

@@ -1,5 +1,3 @@
-using Apparat.Reviewing.Meetings;
-
 namespace Apparat.Tests;
 
 /// <summary>A count by saved rules does not read the document again, and says all that a new reading would say.</summary>

@@ -1,5 +1,3 @@
-using Apparat.Agendas;
-
 namespace Apparat.Tests;
 
 /// <summary>

@@ -1,4 +1,3 @@
-using Apparat.Showing;
 using static Apparat.Tests.ProposalSamples;
 
 namespace Apparat.Tests;

@@ -1,5 +1,3 @@
-using Apparat.Documents;
-using Apparat.Importing;
 using static Apparat.Tests.ProposalSamples;
 
 namespace Apparat.Tests;

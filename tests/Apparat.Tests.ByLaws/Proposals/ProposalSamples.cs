@@ -1,7 +1,5 @@
 using System.IO.Compression;
 using System.Text;
-using Apparat.Documents;
-using Apparat.Documents.Proposals;
 
 namespace Apparat.Tests;
 

@@ -1,6 +1,5 @@
 using System.Text;
 using System.Text.RegularExpressions;
-using Apparat.Documents;
 using UglyToad.PdfPig.Core;
 using UglyToad.PdfPig.Fonts.Standard14Fonts;
 using UglyToad.PdfPig.Writer;

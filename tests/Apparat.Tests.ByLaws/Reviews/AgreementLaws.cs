@@ -1,16 +1,8 @@
 using System.Collections.Concurrent;
-using Apparat.ByLaws.Figures;
-using Apparat.ByLaws.Questions;
-using Apparat.ByLaws.Words;
-using Apparat.Documents;
-using Apparat.Importing;
-using Apparat.Model;
-using Apparat.Reviewing.Asking;
 using Apparat.Tests.Importing;
 using Apparat.Vocabulary;
-using static Apparat.ByLaws.Questions.RuleQuestion;
+using static Apparat.Sentences.RuleQuestion;
 using static Apparat.Tests.Rowers;
-using Counted = Apparat.Reviewing.Asking.Counted;
 
 namespace Apparat.Tests;
 
@@ -256,17 +248,15 @@ public sealed class AgreementLaws
         decimal[] Needed(int size) =>
             new MeetingPlanner(
                 meeting,
-                new QuestionForm(asked.Assuming(Counted.Members, size).Assuming(Counted.Present, size), rules).For(rule, meeting)
+                new QuestionForm(asked.Assuming(NumberRole.Members, size).Assuming(NumberRole.Present, size), rules).For(rule, meeting)
             )
                 .Require(rule)
                 .Numbers;
     }
 
     private static bool AgreesOnNotice(RuleIndex rules) =>
-        (
-            rules.FiguresOf(rules.Decisions(BodyIds.Members, Subject.Annual).Notice).FirstOrDefault()?.AsAnswer
-            ?? Apparat.ByLaws.Questions.CanonicalAnswer.Silent
-        ) == rules.Page[NoticeDays].Answer.Value;
+        (rules.FiguresOf(rules.Decisions(BodyIds.Members, Subject.Annual).Notice).FirstOrDefault()?.AsAnswer ?? CanonicalAnswer.Silent)
+        == rules.Page[NoticeDays].Answer.Value;
 
     private static bool AgreesInSteps(RuleIndex rules, Inquiry asked, PageFact fact, int size)
     {
@@ -275,7 +265,7 @@ public sealed class AgreementLaws
             isVote ? "Put it to"
             : fact.Question == MembersCallMeeting ? "hand in signatures"
             : "a quorum of";
-        var sized = asked.Assuming(asked.Forum == Forum.Board ? Counted.Seats : Counted.Members, size);
+        var sized = asked.Assuming(asked.Forum == Forum.Board ? NumberRole.Seats : NumberRole.Members, size);
         // A body without the power gets the steps of the other one.
         var steps = Procedure.For(rules, sized) is var way && way.Forum == asked.Forum ? way.Steps : [];
         var text = steps.Select(step => step.Text).FirstOrDefault(step => step.Contains(opening, StringComparison.Ordinal)) ?? "";

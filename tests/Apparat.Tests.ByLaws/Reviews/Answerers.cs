@@ -1,6 +1,3 @@
-using Apparat.Importing;
-using Apparat.Reviewing.Asking;
-
 namespace Apparat.Tests;
 
 internal static class Answerers

@@ -1,11 +1,6 @@
 using System.Diagnostics;
 using System.Globalization;
 using System.Text;
-using Apparat.ByLaws.Questions;
-using Apparat.Cli;
-using Apparat.Importing;
-using Apparat.Reviewing.Confirming;
-using Apparat.Reviewing.Meetings;
 using static Apparat.Tests.Rowers;
 
 namespace Apparat.Tests;
@@ -35,7 +30,7 @@ public sealed class AnswersFileFacts : AtTheConsole
         var again = AnswersFile.Write(Confirmed(next, id, answer, "5").Choices.Answers);
 
         Assert.False(next.Page[id].IsGiven);
-        Assert.Contains(Linted(next).FailingAlerts(Model.Severity.Warning), alert => alert.Code == "APP155");
+        Assert.Contains(Linted(next).FailingAlerts(Severity.Warning), alert => alert.Code == "APP155");
         Assert.Contains($"Clause 6 now says: “{sentence}”", next.Notices[0], StringComparison.Ordinal);
         Assert.Empty(With(again, MembersExpel, sentence).Notices);
     }

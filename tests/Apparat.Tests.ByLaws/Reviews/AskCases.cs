@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using Apparat.Showing;
 
 namespace Apparat.Tests;
 

@@ -1,7 +1,4 @@
 using System.Text;
-using Apparat.Importing;
-using Apparat.Reviewing.Asking;
-using Apparat.Showing;
 
 namespace Apparat.Tests;
 
@@ -244,8 +241,14 @@ public sealed class AskFacts
     [Fact]
     public void Two_readings_of_a_question_that_disagree_give_no_verdict()
     {
-        var quorum = Inquiry.About(InquiryKind.Quorum, Forum.Members, null).Assuming(Counted.Members, 61).Assuming(Counted.Present, 8);
-        var petition = Inquiry.About(InquiryKind.Signatures, Forum.Members, null).Assuming(Counted.Members, 61).Assuming(Counted.Signed, 8);
+        var quorum = Inquiry
+            .About(InquiryKind.Quorum, Forum.Members, null)
+            .Assuming(NumberRole.Members, 61)
+            .Assuming(NumberRole.Present, 8);
+        var petition = Inquiry
+            .About(InquiryKind.Signatures, Forum.Members, null)
+            .Assuming(NumberRole.Members, 61)
+            .Assuming(NumberRole.Signed, 8);
         var answerer = Answerers.For(Ringers.Value);
 
         var answer = answerer.Answer(quorum with { Rivals = [petition] });
@@ -287,7 +290,7 @@ public sealed class AskFacts
         Assert.Equal(
             1,
             MemberQuestions.Read(Ringers.Value.Reading, "Four directors were in the room and a fifth phoned in. Was that a quorum?")[
-                Counted.Remote
+                NumberRole.Remote
             ]
         );
 
@@ -295,17 +298,17 @@ public sealed class AskFacts
     public void A_third_after_two_thirds_is_no_person() =>
         Assert.Null(
             MemberQuestions.Read(Ringers.Value.Reading, "Of 30 members, two thirds came and a third phoned in. Was that a quorum?")[
-                Counted.Remote
+                NumberRole.Remote
             ]
         );
 
     [Fact]
     public void A_form_needs_no_wording()
     {
-        var form = new AskForm(InquiryKind.Vote, Forum.Members, [new(Counted.Present, 30), new(Counted.For, 19)], "amend");
+        var form = new AskForm(InquiryKind.Vote, Forum.Members, [new(NumberRole.Present, 30), new(NumberRole.For, 19)], "amend");
 
         Assert.Equal("no", Answerers.For(Ringers.Value).Answer(form.ToInquiry()).Verdict);
-        Assert.Throws<ByLawException>(() => (form with { Numbers = [new(Counted.For, -1)] }).ToInquiry());
+        Assert.Throws<ByLawException>(() => (form with { Numbers = [new(NumberRole.For, -1)] }).ToInquiry());
     }
 
     [Theory]

@@ -1,6 +1,4 @@
 using System.Text;
-using Apparat.Importing;
-using Apparat.Reviewing.Asking;
 
 namespace Apparat.Tests;
 

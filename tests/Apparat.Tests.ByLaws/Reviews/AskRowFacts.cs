@@ -1,5 +1,3 @@
-using Apparat.Reviewing.Asking;
-
 namespace Apparat.Tests;
 
 /// <summary>A yes takes a row without a condition, and no rule is drawn from words that deny it.</summary>

@@ -1,6 +1,3 @@
-using Apparat.ByLaws.Words;
-using Apparat.Reviewing.Asking;
-
 namespace Apparat.Tests;
 
 /// <summary>What the numbers of a sentence measure.</summary>

@@ -1,7 +1,4 @@
 using System.Text;
-using Apparat.Importing;
-using Apparat.Linting.Reviews;
-using Apparat.Reviewing.Asking;
 
 namespace Apparat.Tests;
 

@@ -1,8 +1,3 @@
-using Apparat.ByLaws.Questions;
-using Apparat.Importing;
-using Apparat.Linting.Reviews;
-using Apparat.Model;
-using Apparat.Reviewing.Confirming;
 using static Apparat.Tests.Rowers;
 
 namespace Apparat.Tests;

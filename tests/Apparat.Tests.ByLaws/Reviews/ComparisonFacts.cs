@@ -1,7 +1,4 @@
 using System.Diagnostics;
-using Apparat.Cli;
-using Apparat.Reviewing.Comparing;
-using Apparat.Showing;
 using static Apparat.Tests.Rowers;
 
 namespace Apparat.Tests;
@@ -314,7 +311,7 @@ public sealed class ComparisonFacts : AtTheConsole
     public void An_answer_that_differs_without_its_clause_is_no_change()
     {
         var (before, after) = (Draft(Read(Text(BoardExpels, "Boats are blue."))), Draft(Read(Text(BoardExpels, "Boats are red."))));
-        var misread = after.Page["expelled_by"] with { Answer = new(Apparat.ByLaws.Questions.CanonicalAnswer.Silent, []) };
+        var misread = after.Page["expelled_by"] with { Answer = new(CanonicalAnswer.Silent, []) };
 
         Assert.Empty(
             VersionChanges.Between(before.Reading, after.Reading with { Page = after.Page.With(misread) }, CancellationToken.None).Powers

@@ -1,9 +1,5 @@
 using System.Collections.Immutable;
 using System.Text;
-using Apparat.Documents;
-using Apparat.Importing;
-using Apparat.Reviewing.Comparing;
-using Apparat.Showing;
 using CsCheck;
 
 namespace Apparat.Tests;

@@ -152,9 +152,7 @@ public sealed class DocumentsInCiFacts : AtTheConsole
             .Split('\'')[1];
         var guide = File.ReadAllText($"{Golden.Root}/docs/guides/in-ci.md");
 
-        Assert.All([".yaml", .. Apparat.Cli.Importing.DocumentLoader.Formats.Split(", ")], ending =>
-            Assert.Matches(files, $"docs/BYLAWS{ending}")
-        );
+        Assert.All([".yaml", .. DocumentLoader.Formats.Split(", ")], ending => Assert.Matches(files, $"docs/BYLAWS{ending}"));
         Assert.Contains("actions: read", guide, StringComparison.Ordinal);
         Assert.DoesNotContain("--add-source", guide, StringComparison.Ordinal);
     }

@@ -1,10 +1,4 @@
 using System.Text.Json;
-using Apparat.Importing;
-using Apparat.Linting;
-using Apparat.Model;
-using Apparat.Reporting.Reviews;
-using Apparat.Showing;
-using Apparat.Site;
 using static Apparat.Tests.Rowers;
 
 namespace Apparat.Tests;
@@ -35,7 +29,7 @@ public sealed class DoubtfulTextFacts
         Assert.Empty(StatedIn(inPart));
         Assert.Contains("appeal_to", inPart.Review!.Questions.Single(q => q.Key == "CAP003:Board").TurnsOn);
         Assert.DoesNotContain(Draft(InPart).Page.Facts, fact => fact.Answer.Value.IsSilent && fact.Trust == Trust.Sure);
-        Assert.Equal(("CAP003:Board", Model.Severity.Error), (whole.Review!.WeakPoints[0].Key, whole.Review.WeakPoints[0].Severity));
+        Assert.Equal(("CAP003:Board", Severity.Error), (whole.Review!.WeakPoints[0].Key, whole.Review.WeakPoints[0].Severity));
         Assert.DoesNotMatch("(found|certain that) no clause|No clause|have gaps", Outputs(InPart, "text").First());
         Assert.Contains("read only in part", Badge.Render([inPart]), StringComparison.Ordinal);
     }

@@ -1,7 +1,3 @@
-using Apparat.Importing;
-using Apparat.Linting;
-using Apparat.Linting.Reviews;
-using Apparat.Reviewing.Confirming;
 using static Apparat.Tests.Rowers;
 
 namespace Apparat.Tests;

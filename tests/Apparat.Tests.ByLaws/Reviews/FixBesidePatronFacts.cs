@@ -1,5 +1,3 @@
-using Apparat.Linting.Reviews;
-
 namespace Apparat.Tests;
 
 /// <summary>A fix never strengthens the veto of a founder, a developer or anybody else who appoints the board.</summary>

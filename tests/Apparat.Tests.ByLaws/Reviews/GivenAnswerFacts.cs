@@ -1,7 +1,4 @@
 using System.Text;
-using Apparat.Importing;
-using Apparat.Linting.Reviews;
-using Apparat.Reviewing.Confirming;
 using static Apparat.Tests.Rowers;
 
 namespace Apparat.Tests;

@@ -1,4 +1,3 @@
-using Apparat.Linting;
 using static Apparat.Tests.Rowers;
 
 namespace Apparat.Tests;

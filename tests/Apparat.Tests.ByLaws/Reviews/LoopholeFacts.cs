@@ -1,7 +1,3 @@
-using Apparat.ByLaws.Questions;
-using Apparat.Importing;
-using Apparat.Linting.Reviews;
-using Apparat.Reviewing.Confirming;
 using static Apparat.Tests.Rowers;
 
 namespace Apparat.Tests;
@@ -119,7 +115,7 @@ public sealed class LoopholeFacts : AtTheConsole
             )
         );
 
-        var asked = new Showing.ReviewQuestions(draft, ReviewOf(draft)).Ids.ToList();
+        var asked = new ReviewQuestions(draft, ReviewOf(draft)).Ids.ToList();
 
         Assert.Equal(5, LoopholeScorer.All.Except(LoopholeQuestionPicker.Facts.Keys).Count(kind => asked.Contains(LoopholeKey.Of(kind))));
         Assert.Contains("CAP008:suspending", asked.Except(["seats"]).Take(5));

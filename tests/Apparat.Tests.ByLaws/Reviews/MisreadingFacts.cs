@@ -1,7 +1,3 @@
-using Apparat.ByLaws.Figures;
-using Apparat.ByLaws.Words;
-using Apparat.Model;
-using Apparat.Reviewing;
 using static Apparat.Tests.Rowers;
 
 namespace Apparat.Tests;

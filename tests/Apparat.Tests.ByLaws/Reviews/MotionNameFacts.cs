@@ -1,6 +1,3 @@
-using Apparat.Reviewing;
-using Apparat.Reviewing.Citing;
-using Apparat.Reviewing.Motions;
 using static Apparat.Tests.ChessClub;
 
 namespace Apparat.Tests;

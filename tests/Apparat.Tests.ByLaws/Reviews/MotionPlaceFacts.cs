@@ -1,4 +1,3 @@
-using Apparat.Reviewing.Citing;
 using static Apparat.Tests.ChessClub;
 
 namespace Apparat.Tests;

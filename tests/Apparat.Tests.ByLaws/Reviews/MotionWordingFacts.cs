@@ -1,8 +1,5 @@
 using System.IO.Compression;
 using System.Xml.Linq;
-using Apparat.Documents;
-using Apparat.Linting.Reviews;
-using Apparat.Reporting.Reviews;
 using static Apparat.Tests.ChessClub;
 
 namespace Apparat.Tests;

@@ -1,4 +1,3 @@
-using Apparat.Linting.Reviews;
 using static Apparat.Tests.Rowers;
 
 namespace Apparat.Tests;

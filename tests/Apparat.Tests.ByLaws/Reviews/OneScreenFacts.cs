@@ -1,6 +1,3 @@
-using Apparat.Linting.Reviews;
-using Apparat.Rulebooks.Chains;
-
 namespace Apparat.Tests;
 
 /// <summary>The top of a short review, and the questions that follow it.</summary>

@@ -1,7 +1,4 @@
 using System.Text.RegularExpressions;
-using Apparat.Linting.Reviews;
-using Apparat.Reporting.Reviews;
-using Apparat.Rulebooks.Chains;
 
 namespace Apparat.Tests;
 

@@ -1,14 +1,6 @@
 using System.Globalization;
 using System.Text;
 using System.Text.RegularExpressions;
-using Apparat.English;
-using Apparat.Importing;
-using Apparat.Language;
-using Apparat.Linting.Reviews;
-using Apparat.Model;
-using Apparat.Reviewing;
-using Apparat.Reviewing.Motions;
-using Apparat.Showing;
 using Apparat.Vocabulary;
 using static System.FormattableString;
 

@@ -1,9 +1,4 @@
 using System.Globalization;
-using Apparat.Linting.Reviews;
-using Apparat.Model;
-using Apparat.Reviewing;
-using Apparat.Reviewing.Points;
-using Apparat.Rulebooks.Chains;
 using static System.FormattableString;
 
 namespace Apparat.Tests;

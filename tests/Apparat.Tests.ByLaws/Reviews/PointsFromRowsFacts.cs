@@ -1,8 +1,3 @@
-using Apparat.Language;
-using Apparat.Linting.Reviews;
-using Apparat.Model;
-using Apparat.Reviewing;
-using Apparat.Reviewing.Points;
 using Apparat.Vocabulary;
 
 namespace Apparat.Tests;

@@ -1,6 +1,4 @@
 using System.Text;
-using Apparat.Importing;
-using Apparat.Linting;
 
 namespace Apparat.Tests;
 
@@ -173,7 +171,7 @@ public sealed class ProofreadingFacts
             GithubFindings.Render([linted]),
             MarkdownFindings.Render([linted]),
             SarifFindings.Render([linted], ProgramVersion.Program),
-            Reporting.Reviews.ReviewPage.Render(linted.Review!),
+            ReviewPage.Render(linted.Review!),
         ];
 
         Assert.All(outputs, output => Assert.Contains("ten (12)", output, StringComparison.Ordinal));

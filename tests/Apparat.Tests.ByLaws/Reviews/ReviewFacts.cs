@@ -1,7 +1,3 @@
-using Apparat.Linting.Reviews;
-using Apparat.Model;
-using Apparat.Reporting.Reviews;
-
 namespace Apparat.Tests;
 
 /// <summary>A review says only what the document bears out, and its motions do what they promise.</summary>

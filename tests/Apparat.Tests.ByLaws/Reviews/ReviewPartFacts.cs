@@ -1,11 +1,3 @@
-using Apparat.Linting;
-using Apparat.Linting.Reviews;
-using Apparat.Model;
-using Apparat.Reviewing.Asking;
-using Apparat.Reviewing.Points;
-using Apparat.Rulebooks.Chains;
-using Apparat.Rulebooks.Control;
-
 namespace Apparat.Tests;
 
 /// <summary>The small parts of a review: the drawing of a chain, the findings that a baseline accepts, and points that overlap.</summary>

@@ -1,10 +1,4 @@
 using System.Text;
-using Apparat.ByLaws.Questions;
-using Apparat.Importing;
-using Apparat.Reporting.Reviews;
-using Apparat.Reviewing;
-using Apparat.Reviewing.Confirming;
-using Apparat.Reviewing.Page;
 using Apparat.Tests.Importing;
 using static Apparat.Tests.Rowers;
 

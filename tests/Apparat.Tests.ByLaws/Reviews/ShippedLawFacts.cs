@@ -1,6 +1,3 @@
-using Apparat.Language;
-using Apparat.Model;
-
 namespace Apparat.Tests;
 
 /// <summary>The laws that come with Apparat: found by short name, sourced, and proposed only where a document points to them.</summary>

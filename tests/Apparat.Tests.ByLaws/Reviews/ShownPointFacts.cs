@@ -1,7 +1,3 @@
-using Apparat.Linting.Reviews;
-using Apparat.Model;
-using Apparat.Reviewing.Points;
-
 namespace Apparat.Tests;
 
 /// <summary>Which points a review shows, and in what order.</summary>
@@ -91,7 +87,7 @@ public sealed class ShownPointFacts
             [
                 new()
                 {
-                    Rule = Linting.CharterLinter.Find("PRF001")!,
+                    Rule = CharterLinter.Find("PRF001")!,
                     Severity = Severity.Warning,
                     Message = "",
                     Organs = [],

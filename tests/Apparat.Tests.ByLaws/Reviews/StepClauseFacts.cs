@@ -1,5 +1,3 @@
-using Apparat.ByLaws.Words;
-using Apparat.Reviewing.Asking;
 using static Apparat.Tests.ChessClub;
 
 namespace Apparat.Tests;

@@ -1,8 +1,3 @@
-using Apparat.ByLaws.Figures;
-using Apparat.ByLaws.Questions;
-using Apparat.ByLaws.Words;
-using Apparat.Model;
-using Apparat.Reviewing.Asking;
 using Apparat.Tests.Importing;
 using static Apparat.Tests.ChessClub;
 
@@ -470,7 +465,7 @@ public sealed class StepCountFacts
     }
 
     // The rows follow from the learned reader's answers, so they are read again for other answers.
-    private static Procedure ToAmendBy(Apparat.Importing.ScenarioDraft draft, RulesPage answers, PowerRow power)
+    private static Procedure ToAmendBy(ScenarioDraft draft, RulesPage answers, PowerRow power)
     {
         var (rows, deferred) = MeetingRowReader.Read(new(draft.Source, answers));
         var book = Rulebook.Merge([new BodyRow(BodyIds.Members, answers.Names.Members), power, .. rows], []);

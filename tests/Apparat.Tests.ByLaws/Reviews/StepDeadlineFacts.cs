@@ -1,6 +1,3 @@
-using Apparat.ByLaws.Words;
-using Apparat.Linting.Reviews;
-using Apparat.Reviewing.Asking;
 using static Apparat.Tests.ChessClub;
 
 namespace Apparat.Tests;

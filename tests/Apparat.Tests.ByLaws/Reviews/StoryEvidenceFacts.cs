@@ -1,5 +1,3 @@
-using Apparat.Importing;
-using Apparat.Linting.Reviews;
 using static Apparat.Tests.Rowers;
 
 namespace Apparat.Tests;

@@ -1,11 +1,4 @@
 using System.Text.Json.Nodes;
-using Apparat.Importing;
-using Apparat.Linting;
-using Apparat.Linting.Reviews;
-using Apparat.Model;
-using Apparat.Reporting.Reviews;
-using Apparat.Reviewing;
-using Apparat.Reviewing.Confirming;
 using Apparat.Tests.Importing;
 using static Apparat.Tests.Rowers;
 
@@ -210,7 +203,7 @@ public sealed class TopPointFacts
     {
         var draft = Draft(Read(Text(clause)));
         var rules = new ReviewContext(draft.Scenario, draft.ReviewSource, TestContext.Current.CancellationToken);
-        var test = new LoopholeQuoteChecker(Enum.Parse<Apparat.ByLaws.Questions.Loophole>(kind), "Board", draft.Page.Rulebook.Rows);
+        var test = new LoopholeQuoteChecker(Enum.Parse<Loophole>(kind), "Board", draft.Page.Rulebook.Rows);
         var words = rules.Document.Quote(rules.Source.Sentences.First(sentence => sentence.Number == "5"));
 
         Assert.Equal(shows, test.Shows(words.Citation, words.Text, rules.Document.After(words.Id)));

@@ -1,7 +1,3 @@
-using Apparat.ByLaws.Words;
-using Apparat.Reviewing.Asking;
-using Apparat.Showing;
-
 namespace Apparat.Tests;
 
 /// <summary>A rule gets a second condition in words that no reader knows. The answer must stay true, and show the condition.</summary>
@@ -125,7 +121,7 @@ public sealed class UncountedConditionLaws
             $"{Clause}\n4. The eldest heron whistles thrice over the text.\n5. The quorum at a general meeting is 30 members."
         );
 
-        var answer = byLaws.Ask(Inquiry.About(InquiryKind.Steps, Forum.Unknown, Subject.Amend).Assuming(Counted.Members, 90), default);
+        var answer = byLaws.Ask(Inquiry.About(InquiryKind.Steps, Forum.Unknown, Subject.Amend).Assuming(NumberRole.Members, 90), default);
 
         var view = AskView.Of(answer);
         Assert.Equal("To change the rules, read clause 3 whole. Other clauses may ask for more.", view.Text);

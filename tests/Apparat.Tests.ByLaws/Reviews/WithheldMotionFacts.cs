@@ -1,7 +1,3 @@
-using Apparat.ByLaws.Words;
-using Apparat.Linting.Reviews;
-using Apparat.Model;
-using Apparat.Reviewing.Motions;
 using Apparat.Vocabulary;
 using static Apparat.Tests.ChessClub;
 
@@ -124,7 +120,7 @@ public sealed class WithheldMotionFacts
         );
 
         // A known circle would have its own fix in place of the majority.
-        var open = draft.ReviewSource.WithFixedChain(new(Rulebooks.Chains.ChainEnd.Unknown, "", []));
+        var open = draft.ReviewSource.WithFixedChain(new(ChainEnd.Unknown, "", []));
         var cancel = TestContext.Current.CancellationToken;
         var point = Point(Review.Of(draft.Scenario, open, cancel), "CAP001:Board");
 

@@ -1,5 +1,4 @@
 using System.Text;
-using Apparat.Reviewing.Meetings;
 using static Apparat.Tests.KiteClub;
 
 namespace Apparat.Tests;

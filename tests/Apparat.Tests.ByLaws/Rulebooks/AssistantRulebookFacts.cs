@@ -1,7 +1,4 @@
 using System.Text.Json.Nodes;
-using Apparat.Assisting;
-using Apparat.Cli;
-using Apparat.Cli.Assisting;
 
 namespace Apparat.Tests;
 

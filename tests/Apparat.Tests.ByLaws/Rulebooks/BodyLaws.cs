@@ -1,5 +1,3 @@
-using Apparat.Reviewing.Asking;
-
 namespace Apparat.Tests;
 
 /// <summary>Each body has its own rules, whatever it is called and whatever else the text says. <see cref="GivenRowLaws"/> has the first law.</summary>

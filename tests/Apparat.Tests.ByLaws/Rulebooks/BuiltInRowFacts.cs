@@ -1,11 +1,7 @@
 using System.Text;
 using System.Text.Json;
-using Apparat.Reviewing;
-using Apparat.Reviewing.Meetings;
-using Apparat.Tallying;
 using Apparat.Tests.Importing;
 using Apparat.Vocabulary;
-using Apparat.Vocabulary.Tails;
 using CsCheck;
 
 namespace Apparat.Tests;

@@ -1,4 +1,3 @@
-using Apparat.Reviewing.Meetings;
 using static Apparat.Tests.MixedRows;
 
 namespace Apparat.Tests;

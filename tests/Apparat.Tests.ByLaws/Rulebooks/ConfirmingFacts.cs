@@ -1,8 +1,3 @@
-using Apparat.Cli;
-using Apparat.Reviewing.Meetings;
-using Apparat.Reviewing.Page;
-using Apparat.Tallying;
-
 namespace Apparat.Tests;
 
 /// <summary>A rule is confirmed once, where it is used, and then holds in the cases that it is for.</summary>

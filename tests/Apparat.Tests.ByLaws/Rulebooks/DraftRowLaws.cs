@@ -1,5 +1,3 @@
-using Apparat.Reviewing.Meetings;
-using Apparat.Tallying;
 using CsCheck;
 
 namespace Apparat.Tests;

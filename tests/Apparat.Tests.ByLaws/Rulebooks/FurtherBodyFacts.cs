@@ -1,5 +1,3 @@
-using Apparat.Reviewing.Asking;
-
 namespace Apparat.Tests;
 
 /// <summary>Questions on a senate, a committee or a conference are answered by the rules of that body.</summary>

@@ -1,10 +1,3 @@
-using Apparat.Linting.Reviews;
-using Apparat.Model;
-using Apparat.Reviewing.Asking;
-using Apparat.Reviewing.Meetings;
-using Apparat.Rulebooks.Chains;
-using Apparat.Rulebooks.Control;
-
 namespace Apparat.Tests;
 
 /// <summary>

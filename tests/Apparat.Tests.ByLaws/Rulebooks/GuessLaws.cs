@@ -1,7 +1,3 @@
-using Apparat.Reviewing.Meetings;
-using Apparat.Rulebooks.Chains;
-using Apparat.Tallying;
-
 namespace Apparat.Tests;
 
 /// <summary>A guess may quote, count and ask. It never says yes, and other sentences never make it say something false.</summary>

@@ -1,5 +1,3 @@
-using Apparat.Showing;
-
 namespace Apparat.Tests;
 
 /// <summary>The one interview of rules, control and meeting.</summary>

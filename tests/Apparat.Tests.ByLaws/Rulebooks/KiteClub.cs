@@ -1,6 +1,4 @@
 using System.Text.RegularExpressions;
-using Apparat.Reviewing.Meetings;
-using Apparat.Tallying;
 
 namespace Apparat.Tests;
 
@@ -90,6 +88,6 @@ internal static partial class KiteClub
         return byLaws.Meeting(new(kind, tally, [], Decision: decision, Exceptions: answers)).Count!;
     }
 
-    public static Linting.Reviews.SheetLine Line(this ByLawDocument byLaws, string id) =>
+    public static SheetLine Line(this ByLawDocument byLaws, string id) =>
         byLaws.Rules.Sections.SelectMany(section => section.Lines).Single(line => line.Id == id);
 }

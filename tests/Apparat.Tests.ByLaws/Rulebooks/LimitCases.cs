@@ -1,4 +1,3 @@
-using Apparat.Reviewing.Asking;
 using static Apparat.Tests.MarkedRulebook;
 
 namespace Apparat.Tests;

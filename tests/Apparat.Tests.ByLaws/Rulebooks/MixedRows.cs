@@ -1,6 +1,3 @@
-using Apparat.Reviewing.Asking;
-using Apparat.Reviewing.Meetings;
-
 namespace Apparat.Tests;
 
 /// <summary>

@@ -1,5 +1,3 @@
-using Apparat.Cli;
-
 namespace Apparat.Tests;
 
 /// <summary>A reading reaches the commands by copy and paste, or from a model that the user names.</summary>

@@ -1,7 +1,4 @@
 using System.Text.RegularExpressions;
-using Apparat.Cli;
-using Apparat.Language.Files;
-using Apparat.Reviewing.Asking;
 
 namespace Apparat.Tests;
 

@@ -1,9 +1,3 @@
-using Apparat.Language.Files;
-using Apparat.Linting.Reviews;
-using Apparat.Reporting.Reviews;
-using Apparat.Reviewing.Asking;
-using Apparat.Reviewing.Meetings;
-using Apparat.Tallying;
 using static Apparat.Reviewing.Meetings.MeetingKind;
 using static Apparat.Tests.KiteClub;
 

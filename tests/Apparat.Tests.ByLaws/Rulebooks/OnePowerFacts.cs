@@ -1,6 +1,4 @@
-using Apparat.Linting.Reviews;
-using Apparat.Reviewing.Asking;
-using Apparat.Rulebooks.Chains;
+using Apparat.Vocabulary;
 
 namespace Apparat.Tests;
 
@@ -76,7 +74,7 @@ public sealed class OnePowerFacts
         var byLaws = Open(Text.Replace("The Board may expel", "The Appeals Committee may expel", StringComparison.Ordinal))
             .Confirm("expel-by=Conduct Committee@5");
 
-        var holders = byLaws.Draft.Scenario.Charter.Clauses.SelectMany(clause => clause.Rules).OfType<Vocabulary.Expels>();
+        var holders = byLaws.Draft.Scenario.Charter.Clauses.SelectMany(clause => clause.Rules).OfType<Expels>();
         Assert.Equal(["Conduct Committee"], holders.Select(rule => byLaws.Draft.Scenario.Charter[rule.Decider!.Value].Name));
     }
 
@@ -149,7 +147,7 @@ public sealed class OnePowerFacts
         var byLaws = Open("1. The members elect the Board and the Conduct Committee.\n2. The Conduct Committee may expel any member.");
 
         var rules = byLaws.Confirm("expelled_by=outside@2").Draft.Scenario.Charter.Clauses.SelectMany(clause => clause.Rules);
-        Assert.Empty(rules.OfType<Vocabulary.Expels>());
+        Assert.Empty(rules.OfType<Expels>());
     }
 
     [Fact]
@@ -238,7 +236,7 @@ public sealed class OnePowerFacts
         );
 
         var charter = byLaws.Draft.Scenario.Charter;
-        var rules = charter.Clauses.SelectMany(clause => clause.Rules).OfType<Vocabulary.Expels>();
+        var rules = charter.Clauses.SelectMany(clause => clause.Rules).OfType<Expels>();
         string[] holders = ["Appeals Committee", "Conduct Committee"];
         Assert.Equal(holders, rules.Select(rule => charter[rule.Decider!.Value].Name).Order(StringComparer.Ordinal));
         Assert.Equal(
@@ -252,7 +250,7 @@ public sealed class OnePowerFacts
     {
         var charter = AsRead.Confirm("expel-by=board or Conduct Committee@4").Confirm("appeal-by=members@5").Draft.Scenario.Charter;
 
-        var appeals = charter.Clauses.SelectMany(clause => clause.Rules).OfType<Vocabulary.HearsAppeals>();
+        var appeals = charter.Clauses.SelectMany(clause => clause.Rules).OfType<HearsAppeals>();
         Assert.Equal(["Board", "Conduct Committee"], appeals.Select(rule => charter[rule.Against].Name).Order(StringComparer.Ordinal));
     }
 
@@ -346,7 +344,7 @@ public sealed class OnePowerFacts
         var byLaws = Open($"{AtWill}\n4. An expelled member may demand a general meeting.");
 
         Assert.Equal("Can an expelled member appeal to the members?", byLaws.Chain().Question?.Text);
-        Assert.DoesNotContain(Rulebooks.Control.SettledRows.Of(byLaws.Book).Rows, row => row is PowerRow { Id: RuleIds.Expel });
+        Assert.DoesNotContain(SettledRows.Of(byLaws.Book).Rows, row => row is PowerRow { Id: RuleIds.Expel });
     }
 
     [Fact]
@@ -358,7 +356,7 @@ public sealed class OnePowerFacts
         Assert.Null(ConditionIn(byLaws.Confirm("board expel-free=yes")));
 
         static object? ConditionIn(ByLawDocument byLaws) =>
-            byLaws.Draft.Scenario.Charter.Clauses.SelectMany(clause => clause.Rules).OfType<Vocabulary.Expels>().Single().Condition;
+            byLaws.Draft.Scenario.Charter.Clauses.SelectMany(clause => clause.Rules).OfType<Expels>().Single().Condition;
     }
 
     [Fact]

@@ -1,7 +1,3 @@
-using Apparat.ByLaws.Questions;
-using Apparat.Importing;
-using ReaderProposal = Apparat.Readers.Proposal;
-
 namespace Apparat.Tests;
 
 /// <summary>How one proposal or objection moves the learned reader's answers on the <see cref="Rowers"/>.</summary>
@@ -11,10 +7,10 @@ public sealed class RowArbiterFacts
     private static readonly PassageIndex Passages = new(Document);
 
     [Theory]
-    [InlineData(ReaderProposal.Even, "9")]
-    [InlineData(ReaderProposal.Framed, "9")]
-    [InlineData(ReaderProposal.Outright, "11")]
-    [InlineData(ReaderProposal.Plain, "11")]
+    [InlineData(ProposedReading.Even, "9")]
+    [InlineData(ProposedReading.Framed, "9")]
+    [InlineData(ProposedReading.Outright, "11")]
+    [InlineData(ProposedReading.Plain, "11")]
     public void A_sure_answer_gives_way_only_to_what_a_sentence_says_outright(double chance, string winner)
     {
         var fact = Arbiter(new Witness(RuleQuestion.BoardSize, "11", chance))[RuleQuestion.BoardSize];
@@ -28,8 +24,8 @@ public sealed class RowArbiterFacts
     {
         Witness[] readers =
         [
-            new(RuleQuestion.BoardSize, "11", ReaderProposal.Outright),
-            new(RuleQuestion.BoardSize, "13", ReaderProposal.Named),
+            new(RuleQuestion.BoardSize, "11", ProposedReading.Outright),
+            new(RuleQuestion.BoardSize, "13", ProposedReading.Named),
         ];
 
         Assert.Equal("13", Arbiter(readers)[RuleQuestion.BoardSize].Answer.Value.Text);
@@ -39,7 +35,7 @@ public sealed class RowArbiterFacts
     [Fact]
     public void A_proposal_that_any_reader_rules_out_cannot_win()
     {
-        var fact = Arbiter(new Witness(RuleQuestion.BoardSize, "11", ReaderProposal.Plain), new Objector())[RuleQuestion.BoardSize];
+        var fact = Arbiter(new Witness(RuleQuestion.BoardSize, "11", ProposedReading.Plain), new Objector())[RuleQuestion.BoardSize];
 
         Assert.Equal((true, Trust.Guess), (fact.Answer.Value.IsSilent, fact.Trust));
     }
@@ -47,7 +43,7 @@ public sealed class RowArbiterFacts
     [Fact]
     public void The_faintest_proposal_keeps_a_silence_from_being_sure()
     {
-        var doubted = Arbiter(new Witness(RuleQuestion.ExpelledBy, "board", ReaderProposal.Even))[RuleQuestion.ExpelledBy];
+        var doubted = Arbiter(new Witness(RuleQuestion.ExpelledBy, "board", ProposedReading.Even))[RuleQuestion.ExpelledBy];
 
         Assert.Equal(Trust.Sure, Arbiter()[RuleQuestion.ExpelledBy].Trust);
         Assert.Equal((true, Trust.Guess, "1"), (doubted.Answer.Value.IsSilent, doubted.Trust, doubted.Passages[0].Id));
@@ -58,14 +54,14 @@ public sealed class RowArbiterFacts
 
     private sealed class Witness(RuleQuestion question, string answer, double chance) : IWitness
     {
-        public IEnumerable<ReaderProposal> Propose(ReaderProposal likeliest, RowArbiter arbiter) =>
+        public IEnumerable<ProposedReading> Propose(ProposedReading likeliest, RowArbiter arbiter) =>
             likeliest.Question == question ? [new(question, new(AnswerParser.Of(question, answer), [Passages[0]]), chance)] : [];
     }
 
     private sealed class Objector : IWitness
     {
-        public IEnumerable<ReaderProposal> Propose(ReaderProposal likeliest, RowArbiter arbiter) => [];
+        public IEnumerable<ProposedReading> Propose(ProposedReading likeliest, RowArbiter arbiter) => [];
 
-        public bool RulesOut(ReaderProposal proposal) => proposal.Sentence is not null;
+        public bool RulesOut(ProposedReading proposal) => proposal.Sentence is not null;
     }
 }

@@ -1,8 +1,5 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
-using Apparat.Language.Files;
-using Apparat.Model;
-using Apparat.Tallying;
 
 namespace Apparat.Tests;
 
@@ -249,7 +246,7 @@ public sealed class RowGrammarLaws
             new ProxyRow(body, isSo, isSo ? number : null),
             new FreeRow(body, way, isSo),
             new ScopeRow(body, way, [.. RowContext.Usual.Bodies.Take(number % 3).Select(one => one.Id)]),
-            new OccasionRow(body, way, isSo ? [] : [Reviewing.Meetings.MeetingKind.Annual, Reviewing.Meetings.MeetingKind.Regular]),
+            new OccasionRow(body, way, isSo ? [] : [MeetingKind.Annual, MeetingKind.Regular]),
             new RepeatRow(body, way, number),
             new WithinRow(body, way, AnyLength()),
             new ConsentRow(body, way, [.. bodies.Take(number % 3)])

@@ -1,5 +1,3 @@
-using Apparat.Reviewing.Meetings;
-using Apparat.Tallying;
 using static Apparat.Tests.MixedRows;
 
 namespace Apparat.Tests;

@@ -1,7 +1,3 @@
-using Apparat.ByLaws.Questions;
-using Apparat.Importing;
-using Apparat.Model;
-using Apparat.Reviewing.Meetings;
 using Apparat.Vocabulary;
 using CsCheck;
 

@@ -1,7 +1,3 @@
-using Apparat.ByLaws.Words;
-using Apparat.Reviewing.Asking;
-using Apparat.Reviewing.Meetings;
-using Apparat.Tallying;
 using CsCheck;
 
 namespace Apparat.Tests;
@@ -161,7 +157,7 @@ public sealed class SameRowsLaws
             vote.Kind == MeetingKind.Annual ? Subject.Annual : Subject.Special
         );
         var steps = byLaws
-            .Ask(asked.Assuming(Counted.Members, InventedRulebook.Members).Assuming(Counted.Present, vote.Present), default)
+            .Ask(asked.Assuming(NumberRole.Members, InventedRulebook.Members).Assuming(NumberRole.Present, vote.Present), default)
             .Steps;
 
         Assert.Equal(isOutOfOrder ? CountVerdict.Lost : rules.Verdict(vote.Kind, vote.Present, vote.Yes, vote.No), settled.Verdict);

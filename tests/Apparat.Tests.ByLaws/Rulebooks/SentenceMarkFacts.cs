@@ -14,7 +14,7 @@ public sealed class SentenceMarkFacts
     [InlineData("| Quorum | 10 |", "Quorum: 10", true)]
     [InlineData("A roll of 1,000.", "A roll of 1000.", true)]
     public void Only_signs_that_change_the_meaning_change_the_mark(string before, string now, bool isSame) =>
-        Assert.Equal(isSame, SentenceMark.Of("18fc33", "", before) == SentenceMark.Of("18fc33", "", now));
+        Assert.Equal(isSame, SentenceHash.Of("18fc33", "", before) == SentenceHash.Of("18fc33", "", now));
 
     [Theory]
     [InlineData("", "The quorum is ten.", "^18fc33-$")]
@@ -22,9 +22,9 @@ public sealed class SentenceMarkFacts
     [InlineData("Fees", "The fee is £10.", "^18fc33-[0-9a-f]{4}-[0-9a-f]{4}$")]
     public void A_mark_is_saved_without_empty_signs_and_read_back(string heading, string text, string form)
     {
-        var mark = SentenceMark.Of("18fc33", heading, text);
+        var mark = SentenceHash.Of("18fc33", heading, text);
 
         Assert.Matches(form, $"{mark}");
-        Assert.Equal(mark, SentenceMark.Parse($"{mark}"));
+        Assert.Equal(mark, SentenceHash.Parse($"{mark}"));
     }
 }

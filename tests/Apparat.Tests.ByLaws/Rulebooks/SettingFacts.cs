@@ -1,6 +1,3 @@
-using Apparat.Reviewing.Meetings;
-using Apparat.Tallying;
-
 namespace Apparat.Tests;
 
 /// <summary>Rows that are neither a head count nor a period.</summary>

@@ -1,5 +1,3 @@
-using Apparat.Rulebooks;
-
 namespace Apparat.Tests;
 
 /// <summary>Which size and which term a body gets from typed rules.</summary>

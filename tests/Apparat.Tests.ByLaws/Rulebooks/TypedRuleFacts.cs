@@ -150,7 +150,7 @@ public sealed class TypedRuleFacts
                 new ConfirmedAnswerArgument(row.Key, row.Examples[0], "10").AddTo(start, null, default).Rules
             );
             var saved = start.Draft.Choices.Answers;
-            var byLaws = KiteClub.Open(KiteClub.Text, Readers.AnswersFile.Write(saved with { Rules = saved.Rules.AddRange(entries) }));
+            var byLaws = KiteClub.Open(KiteClub.Text, AnswersFile.Write(saved with { Rules = saved.Rules.AddRange(entries) }));
             var confirmed = byLaws
                 .Index(default)
                 .Book.Rows.Where(row => row.IsConfirmed)

@@ -1,6 +1,4 @@
 using System.Text;
-using Apparat.Reviewing.Meetings;
-using Apparat.Tallying;
 using CsCheck;
 
 namespace Apparat.Tests;

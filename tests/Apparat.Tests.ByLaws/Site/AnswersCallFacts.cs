@@ -1,8 +1,5 @@
 using System.Text;
 using System.Text.Json;
-using Apparat.ByLaws.Questions;
-using Apparat.Showing;
-using Apparat.Site;
 
 namespace Apparat.Tests;
 

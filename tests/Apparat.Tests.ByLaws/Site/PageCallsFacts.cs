@@ -1,8 +1,5 @@
 using System.Text;
 using System.Text.Json;
-using Apparat.Reviewing;
-using Apparat.Showing;
-using Apparat.Site;
 
 namespace Apparat.Tests;
 
@@ -94,7 +91,7 @@ public sealed class PageCallsFacts
     public void Members_are_told_only_of_rights_that_they_have()
     {
         var draft = Import.Draft(Import.ReadAll([new("rules.txt", First.Document.Bytes!)]), new(First.Today));
-        var list = Assert.Single(Reviewing.ClauseList.AllOf(draft.Scenario, draft.ReviewSource, CancellationToken.None));
+        var list = Assert.Single(ClauseList.AllOf(draft.Scenario, draft.ReviewSource, CancellationToken.None));
         Assert.Equal(("How the rules can be changed", "6"), (list.Title, Assert.Single(list.Clauses).Id));
     }
 

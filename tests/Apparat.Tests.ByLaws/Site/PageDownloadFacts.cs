@@ -1,7 +1,6 @@
 using System.Text;
 using System.Text.Json;
 using System.Xml.Linq;
-using Apparat.Site;
 
 namespace Apparat.Tests;
 
@@ -51,7 +50,8 @@ public sealed class PageDownloadFacts
     [InlineData("More ballots are not counted. --sheet chooses another sheet.", "More ballots are not counted.")]
     [InlineData("It is a scan. Use \"apparat open\".", "It is a scan. Use \"apparat open\".")]
     [InlineData("Nobody is called \"--x=y\". Check the name.", "Nobody is called \"--x=y\". Check the name.")]
-    public void Advice_for_the_terminal_is_left_out(string message, string onThePage) => Assert.Equal(onThePage, PageWording.Of(message));
+    public void Advice_for_the_terminal_is_left_out(string message, string onThePage) =>
+        Assert.Equal(onThePage, VisitorWording.Of(message));
 
     [Fact]
     public void The_files_of_seats_show_the_chosen_remedy()

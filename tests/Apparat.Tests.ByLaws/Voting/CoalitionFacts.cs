@@ -1,8 +1,4 @@
 using System.Collections.Immutable;
-using Apparat.Language;
-using Apparat.Linting;
-using Apparat.Model;
-using Apparat.Numerics;
 using Apparat.Vocabulary;
 using CsCheck;
 

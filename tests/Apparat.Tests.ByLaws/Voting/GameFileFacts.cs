@@ -1,7 +1,3 @@
-using Apparat.Language;
-using Apparat.Linting;
-using Apparat.Model;
-
 namespace Apparat.Tests;
 
 /// <summary>Game files: what they may say, and what their writers are told when they say something else.</summary>

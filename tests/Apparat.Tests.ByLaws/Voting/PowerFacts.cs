@@ -1,7 +1,3 @@
-using Apparat.Linting;
-using Apparat.Model;
-using Apparat.Numerics;
-
 namespace Apparat.Tests;
 
 /// <summary>Known paradoxes, and which algorithm is chosen for what.</summary>

@@ -1,8 +1,5 @@
 using System.Collections.Concurrent;
 using System.Numerics;
-using Apparat.Linting;
-using Apparat.Model;
-using Apparat.Numerics;
 
 namespace Apparat.Tests;
 
@@ -127,7 +124,7 @@ public sealed class PowerKnownAnswers
         var game = PublishedGames.OneRule(quota, [.. weights.Select(w => (long)w)]);
         foreach (var row in PublishedTable.Read("interaction_indices.csv").Where(r => r["game"] == name))
         {
-            var interaction = Interaction.Of(game, [.. PublishedGames.Numbers(row["coalition_1based"]).Select(p => (int)p - 1)]);
+            var interaction = VoterInteraction.Of(game, [.. PublishedGames.Numbers(row["coalition_1based"]).Select(p => (int)p - 1)]);
 
             Assert.Equal(Exact(row["shapley_interaction"]), interaction.Shapley);
             Assert.Equal(Exact(row["banzhaf_interaction"]), interaction.Banzhaf);

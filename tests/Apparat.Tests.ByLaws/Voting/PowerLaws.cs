@@ -1,10 +1,5 @@
 using System.Collections.Immutable;
 using System.Numerics;
-using Apparat.Linting;
-using Apparat.Model;
-using Apparat.Numerics;
-using Apparat.Voting.Indices;
-using Apparat.Voting.Indices.Algorithms;
 using CsCheck;
 
 namespace Apparat.Tests;
@@ -269,7 +264,7 @@ public sealed class PowerLaws
                 return Enumerable
                     .Range(0, game.Players.Length)
                     .All(i =>
-                        Interaction.Of(game, [i]) is var alone
+                        VoterInteraction.Of(game, [i]) is var alone
                         && alone.Shapley == answer["shapley_shubik"]!.Fractions!.Value[i]
                         && alone.Banzhaf == answer["banzhaf_absolute"]!.Fractions!.Value[i]
                     );

@@ -1,5 +1,3 @@
-using Apparat.Numerics;
-
 namespace Apparat.Tests;
 
 /// <summary>Ultimate ruling coalitions of the published examples (Acemoglu, Egorov and Sonin 2008) and of the table computed from their definition.</summary>

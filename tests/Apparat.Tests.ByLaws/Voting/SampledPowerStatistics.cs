@@ -1,6 +1,3 @@
-using Apparat.Linting;
-using Apparat.Model;
-
 namespace Apparat.Tests;
 
 /// <summary>Sampled power against the exact: on fixed seeds, with bounds so wide that only a mistake misses them.</summary>

@@ -1,6 +1,3 @@
-using Apparat.Model;
-using Apparat.Simulation;
-
 namespace Apparat.Tests;
 
 /// <summary>What every way of filling seats promises. The ways are found through the lexicon.</summary>
@@ -53,7 +50,7 @@ public sealed class SelectionContract
         Assert.All(rule.AllInfluences, i => Assert.Equal(filled, i.To));
     }
 
-    private static IEnumerable<Numerics.Fingerprint> Play(Scenario scenario, ulong seed) =>
+    private static IEnumerable<Fingerprint> Play(Scenario scenario, ulong seed) =>
         new LocalRunner(1).Run(EnsemblePlan.Of(scenario, null, seed, 5)).GetAwaiter().GetResult().Fingerprints;
 
     /// <summary>A stranger's limit: a seat of an organ is only for those whose place among the people is even.</summary>

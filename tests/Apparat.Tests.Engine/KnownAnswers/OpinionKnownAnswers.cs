@@ -1,5 +1,3 @@
-using Apparat.Numerics;
-
 namespace Apparat.Tests;
 
 /// <summary>Opinion dynamics against the published tables.</summary>

@@ -1,7 +1,3 @@
-using Apparat.Model;
-using Apparat.Simulation;
-using Apparat.Simulation.Running;
-
 namespace Apparat.Tests;
 
 /// <summary>The sentences that a succession may add, each in a small club where its effect has a closed form.</summary>

@@ -1,6 +1,3 @@
-using Apparat.Model;
-using Apparat.Simulation;
-
 namespace Apparat.Tests;
 
 /// <summary>Votes as the engine plays them against the exact count of yes votes.</summary>
@@ -50,9 +47,9 @@ public sealed class VoteKnownAnswers
             "voters weigh the status quo\n  - voters weigh policy\n  - voters weigh their loyalties\n  - voters weigh their own careers\n  - voters weigh prestige\n  - voters weigh their fears"
         );
         foreach (var weight in (string[])["b_pol", "b_loy", "b_off", "b_pres", "b_fear"])
-            scenario = new SetParameter(weight, new Numerics.Fixed(0)).Apply(scenario);
+            scenario = new SetParameter(weight, new Fixed(0)).Apply(scenario);
         var p = 1 / (1 + Math.Exp(0.5));
-        var exact = Numerics.PoissonBinomial.AtLeastExactly([.. Enumerable.Repeat(p, voters)], (voters / 2) + 1);
+        var exact = PoissonBinomial.AtLeastExactly([.. Enumerable.Repeat(p, voters)], (voters / 2) + 1);
         var votes = Votes(scenario);
 
         Assert.All(votes, v => Assert.Equal(exact, v.Forecast, 1e-12));
@@ -74,7 +71,7 @@ public sealed class VoteKnownAnswers
     [InlineData(0.65)]
     public void Whoever_is_favoured_by_a_part_of_27_electors_wins_as_often_as_they_are_14_or_more(double part)
     {
-        var exact = Numerics.PoissonBinomial.AtLeastExactly([.. Enumerable.Repeat(part, 27)], 14);
+        var exact = PoissonBinomial.AtLeastExactly([.. Enumerable.Repeat(part, 27)], 14);
         var won = new Sample();
         foreach (var winner in Winners(part, majority: null))
             won.Add(winner == 0 ? 1 : 0);

@@ -1,5 +1,3 @@
-using Apparat.Language;
-using Apparat.Model;
 using Apparat.Vocabulary;
 
 namespace Apparat.Tests;

@@ -1,6 +1,3 @@
-using Apparat.Language;
-using Apparat.Model;
-
 namespace Apparat.Tests;
 
 /// <summary>What by-laws say in their own way: read where it means one thing, else answered with the sentence or the field to write.</summary>

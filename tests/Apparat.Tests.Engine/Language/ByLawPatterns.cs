@@ -1,8 +1,5 @@
 using System.Text;
-using Apparat.Language;
-using Apparat.Language.Sentences;
-using Apparat.Model;
-using Apparat.Simulation;
+using Apparat.Vocabulary;
 
 namespace Apparat.Tests;
 
@@ -346,7 +343,7 @@ public sealed class ByLawPatterns
     // What the engine does with a pattern at the monthly step: all of it, its sentence without some of its tails, or nothing.
     private static string Played(Rule rule)
     {
-        static SentenceAttribute Of(Provision p) => Vocabulary.StandardLexicon.Instance.Entries.First(e => e.Type == p.GetType()).Sentence;
+        static SentenceAttribute Of(Provision p) => StandardLexicon.Instance.Entries.First(e => e.Type == p.GetType()).Sentence;
         static string Named(Provision p) => p.GetType().Name + (Of(p).PlayedAs is { } instead ? $" ({instead})" : "");
         string[] linted = [.. rule.Tails.Where(t => !Of(t).Played).Select(Named)];
         return !Of(rule).Played ? (Of(rule).PlayedAs is { } other ? $"no, linted; played is {other}" : "no, linted")
@@ -355,11 +352,11 @@ public sealed class ByLawPatterns
     }
 
     private static string Canonical(ReadResult read) =>
-        new SentenceWriter(Vocabulary.StandardLexicon.Instance, read.Scenario!).Write(read.Scenario!.Charter.Clauses[0].Rules[0]);
+        new SentenceWriter(StandardLexicon.Instance, read.Scenario!).Write(read.Scenario!.Charter.Clauses[0].Rules[0]);
 
     private static (string Text, Rule Rule) Back(ReadResult read)
     {
         var rule = read.Scenario!.Charter.Clauses[0].Rules[0];
-        return (new SentenceWriter(Vocabulary.StandardLexicon.Instance, read.Scenario).ReadBack(rule), rule);
+        return (new SentenceWriter(StandardLexicon.Instance, read.Scenario).ReadBack(rule), rule);
     }
 }

@@ -1,5 +1,3 @@
-using Apparat.Model;
-
 namespace Apparat.Tests;
 
 /// <summary>What a charter leaves open, the law it stands under fills; what it settles, it settles.</summary>

@@ -1,9 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using System.Text;
-using Apparat.Language;
-using Apparat.Language.Files;
-using Apparat.Model;
 using Apparat.Vocabulary;
 
 namespace Apparat.Tests;

@@ -1,7 +1,5 @@
 using System.Globalization;
 using System.Text;
-using Apparat.Language;
-using Apparat.Model;
 
 namespace Apparat.Tests;
 

@@ -89,7 +89,7 @@ public sealed class KeysWithTwoNames
     [Fact]
     public void Formatting_keeps_the_names_of_the_file()
     {
-        var formatter = new Language.ScenarioFormatter(StandardLexicon.Instance);
+        var formatter = new ScenarioFormatter(StandardLexicon.Instance);
 
         Assert.Contains("organs:", formatter.Format(Older).Text);
         Assert.Contains("bodies:", formatter.Format(Plain).Text);

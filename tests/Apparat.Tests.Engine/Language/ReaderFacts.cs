@@ -1,6 +1,4 @@
-using Apparat.Language;
-using Apparat.Model;
-using Apparat.Numerics;
+using Apparat.Vocabulary;
 
 namespace Apparat.Tests;
 
@@ -24,11 +22,7 @@ public sealed class ReaderFacts
         );
         read.ShouldRead();
 
-        var table = await new Simulation.LocalRunner(1).Run(
-            Simulation.EnsemblePlan.Of(read.Scenario!, null, 1, 1),
-            null,
-            TestContext.Current.CancellationToken
-        );
+        var table = await new LocalRunner(1).Run(EnsemblePlan.Of(read.Scenario!, null, 1, 1), null, TestContext.Current.CancellationToken);
 
         Assert.Equal(table.Columns.Length, table.Columns.Select(c => c.Name).Distinct().Count());
         Assert.Contains(table.Columns, c => c.Name == "first_use_3_1" && c.Meaning.Contains("3.1 ", StringComparison.Ordinal));
@@ -172,9 +166,7 @@ public sealed class ReaderFacts
     [Fact]
     public void Facts_held_at_the_record_are_told_a_line_an_organ()
     {
-        var read = new ScenarioReader(Vocabulary.StandardLexicon.Instance).Read(
-            Path.Combine(Golden.Root, "scenarios", "history", "bolshevik-party")
-        );
+        var read = new ScenarioReader(StandardLexicon.Instance).Read(Path.Combine(Golden.Root, "scenarios", "history", "bolshevik-party"));
 
         var told = DiagnosticText.Render(read.ShouldSay("APP610"), read.Lines).Split('\n');
 
@@ -201,7 +193,7 @@ public sealed class ReaderFacts
     [Fact]
     public void The_outcomes_of_the_flagship_are_judged_on_its_record()
     {
-        var scenario = new ScenarioReader(Vocabulary.StandardLexicon.Instance)
+        var scenario = new ScenarioReader(StandardLexicon.Instance)
             .Read(Path.Combine(Golden.Root, "scenarios", "history", "bolshevik-party"))
             .Scenario!;
 

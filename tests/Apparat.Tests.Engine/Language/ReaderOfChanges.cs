@@ -1,6 +1,4 @@
 using System.Text;
-using Apparat.Language;
-using Apparat.Model;
 using Apparat.Vocabulary;
 
 namespace Apparat.Tests;

@@ -1,6 +1,3 @@
-using Apparat.Language;
-using Apparat.Model;
-
 namespace Apparat.Tests;
 
 /// <summary>What is written is read or told, never left out in silence.</summary>

@@ -1,6 +1,3 @@
-using Apparat.Language;
-using Apparat.Model;
-
 namespace Apparat.Tests;
 
 /// <summary>Names as organisations have them, and names that are hard to tell apart.</summary>

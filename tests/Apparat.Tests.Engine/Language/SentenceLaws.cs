@@ -1,7 +1,4 @@
 using System.Collections.Immutable;
-using Apparat.Language;
-using Apparat.Language.Sentences;
-using Apparat.Model;
 using Apparat.Vocabulary;
 using CsCheck;
 
@@ -225,7 +222,7 @@ public sealed class SentenceLaws
 
         private static string Text(WordEntry entry, Random random)
         {
-            var sentence = Language.Sentences.ParsedTemplate.Of(entry);
+            var sentence = ParsedTemplate.Of(entry);
             return Text(sentence, sentence.Pieces, random).Trim().Replace(" ,", ",");
         }
 

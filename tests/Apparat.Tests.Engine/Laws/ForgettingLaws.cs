@@ -1,7 +1,3 @@
-using Apparat.Model;
-using Apparat.Simulation;
-using Apparat.Simulation.Running;
-
 namespace Apparat.Tests;
 
 /// <summary>A run begins with nothing of the run before it, and is played alike whether anybody looks on or not.</summary>

@@ -1,5 +1,3 @@
-using Apparat.Simulation;
-
 namespace Apparat.Tests;
 
 /// <summary>Heads who stand for a camp: they leave a seat like anybody else and keep their followers.</summary>

@@ -1,7 +1,3 @@
-using Apparat.Model;
-using Apparat.Simulation;
-using Apparat.Simulation.Running;
-
 namespace Apparat.Tests;
 
 /// <summary>Who joins a body of ordinary members, by whose motion, and from when he has a vote: told by numbers that can be worked out by hand.</summary>

@@ -1,6 +1,3 @@
-using Apparat.Language;
-using Apparat.Model;
-using Apparat.Simulation;
 using Apparat.Vocabulary;
 
 namespace Apparat.Tests.Mechanisms;

@@ -1,7 +1,3 @@
-using Apparat.Model;
-using Apparat.Model.Scenarios;
-using Apparat.Simulation;
-
 namespace Apparat.Tests;
 
 /// <summary>Rules that are common in by-laws change who holds a seat.</summary>

@@ -1,7 +1,3 @@
-using Apparat.Model;
-using Apparat.Simulation;
-using Apparat.Simulation.Running;
-
 namespace Apparat.Tests;
 
 /// <summary>Consent and silence, vetoes, notice, petitions, suspensions, terms that are staggered, and papers that are counted together.</summary>

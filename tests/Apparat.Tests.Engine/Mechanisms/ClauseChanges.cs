@@ -1,6 +1,3 @@
-using Apparat.Model;
-using Apparat.Simulation;
-
 namespace Apparat.Tests;
 
 /// <summary>A charter may be amended while it is played: a clause is struck on a day, or says something else from a day on.</summary>

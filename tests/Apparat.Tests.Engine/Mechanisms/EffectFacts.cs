@@ -1,7 +1,3 @@
-using Apparat.Model;
-using Apparat.Model.Scenarios;
-using Apparat.Simulation;
-
 namespace Apparat.Tests;
 
 /// <summary>No rule is silent: it changes what happens in some history, or it is told as not played.</summary>

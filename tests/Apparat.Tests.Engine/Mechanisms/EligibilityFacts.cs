@@ -1,5 +1,3 @@
-using Apparat.Model;
-
 namespace Apparat.Tests;
 
 /// <summary>Eligibility is asked again whenever a term ends, however the seat is filled.</summary>

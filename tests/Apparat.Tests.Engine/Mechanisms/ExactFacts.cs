@@ -1,9 +1,4 @@
 using System.Collections.Immutable;
-using Apparat.Model;
-using Apparat.Numerics;
-using Apparat.Simulation;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.Running;
 using Apparat.Vocabulary;
 
 namespace Apparat.Tests;

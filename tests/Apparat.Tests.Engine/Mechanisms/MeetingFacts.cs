@@ -1,6 +1,3 @@
-using Apparat.Model;
-using Apparat.Simulation;
-
 namespace Apparat.Tests;
 
 /// <summary>Who turns up, whether they are enough, who breaks ties, and who may sit again.</summary>

@@ -1,8 +1,3 @@
-using Apparat.Model;
-using Apparat.Numerics;
-using Apparat.Simulation;
-using Apparat.Simulation.Running;
-
 namespace Apparat.Tests;
 
 /// <summary>How branches grow, and how their members are swayed, told by numbers that can be worked out by hand.</summary>

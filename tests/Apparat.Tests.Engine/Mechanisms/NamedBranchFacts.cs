@@ -1,6 +1,3 @@
-using Apparat.Language;
-using Apparat.Model;
-using Apparat.Simulation;
 using Apparat.Vocabulary;
 
 namespace Apparat.Tests;
@@ -110,7 +107,7 @@ public sealed class NamedBranchFacts
         );
 
         Assert.Equal(2, union.Defeats.Length);
-        Assert.IsType<Vocabulary.Ageing.Pensioning>(Assert.Single(union.Ageing));
+        Assert.IsType<Pensioning>(Assert.Single(union.Ageing));
         Assert.Equal(0.5, union.Settings["learning"].Prior.Mean);
         Assert.Equal(1, union.Settings["nu"].Prior.Quantile(0.5), 1e-9);
     }

@@ -1,6 +1,3 @@
-using Apparat.Model;
-using Apparat.Simulation;
-
 namespace Apparat.Tests;
 
 /// <summary>Everybody has numbers of their own, in whatever letters their names are written.</summary>

@@ -1,7 +1,4 @@
 using System.Globalization;
-using Apparat.Model;
-using Apparat.Simulation;
-using Apparat.Simulation.Running;
 
 namespace Apparat.Tests;
 

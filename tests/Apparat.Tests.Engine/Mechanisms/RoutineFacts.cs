@@ -1,9 +1,3 @@
-using Apparat.Model;
-using Apparat.Numerics;
-using Apparat.Simulation;
-using Apparat.Simulation.Business;
-using Apparat.Simulation.Running;
-using Apparat.Simulation.State;
 using Apparat.Vocabulary;
 
 namespace Apparat.Tests;
@@ -83,13 +77,11 @@ public sealed class RoutineFacts
     [Fact]
     public void A_month_in_office_earns_esteem_by_rank_of_what_is_still_to_be_had_and_ties_to_those_who_could_end_it()
     {
-        var w = Bonded(
-            SmallParty.With().Also(new Apparat.Vocabulary.Service(), new RenewedTenure()).Set("service", 0.1).Set("tenure", 0.2)
-        );
+        var w = Bonded(SmallParty.With().Also(new Service(), new RenewedTenure()).Set("service", 0.1).Set("tenure", 0.2));
         var cadre = w.Cadre(0);
         w.Population.SetTrait(cadre.Index, Trait.Prestige, 0.5);
         w.Population.SetTrait(w.Compiled.Heads[0].Index, Trait.Prestige, 1);
-        new Apparat.Vocabulary.Service().OverTime(w.TieBook);
+        new Service().OverTime(w.TieBook);
         Assert.Equal(0.5 + (0.1 * w.Seats.Rank[cadre.Index] * 0.5), w.Population.TraitOf(cadre.Index, Trait.Prestige), 12);
         Assert.Equal(1, w.Population.TraitOf(w.Compiled.Heads[0].Index, Trait.Prestige));
 

@@ -1,7 +1,3 @@
-using Apparat.Model;
-using Apparat.Numerics;
-using Apparat.Simulation;
-using Apparat.Simulation.Compilation;
 using Apparat.Vocabulary;
 
 namespace Apparat.Tests;

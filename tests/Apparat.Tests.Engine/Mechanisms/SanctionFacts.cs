@@ -1,9 +1,3 @@
-using Apparat.Model;
-using Apparat.Numerics;
-using Apparat.Simulation;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.Running;
-
 namespace Apparat.Tests;
 
 /// <summary>What it costs to be voted out, censured or exiled, and when whoever was voted out may stand again: by hand.</summary>

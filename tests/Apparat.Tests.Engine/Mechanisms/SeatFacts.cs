@@ -1,9 +1,3 @@
-using Apparat.Model;
-using Apparat.Simulation;
-using Apparat.Simulation.Changes;
-using Apparat.Simulation.Factions;
-using Apparat.Simulation.State;
-using Apparat.Simulation.Terms;
 using Apparat.Vocabulary;
 
 namespace Apparat.Tests;
@@ -318,12 +312,7 @@ public sealed class SeatFacts
     [Fact]
     public void Whoever_is_dismissed_holds_it_against_a_patron_who_did_not_protect_him_and_whoever_leaves_by_nature_does_not()
     {
-        var w = Stage.FirstDay(
-            SmallParty.With(set: [("delta", 0.125), ("kappa", 0.25)]).Struck("S5") with
-            {
-                Bonds = [new Vocabulary.Betrayal()],
-            }
-        );
+        var w = Stage.FirstDay(SmallParty.With(set: [("delta", 0.125), ("kappa", 0.25)]).Struck("S5") with { Bonds = [new Betrayal()] });
         w.Loyalties.Reset(w.Loyalties.WeakestTie);
         var (at, patron) = (w.Compiled.SeatOffset[SmallWorld.Locals.Index], w.Compiled.Heads.First(h => h != w.TheSecretary()));
         var (dismissed, gone) = (w.Cadre(0), w.Cadre(1));

@@ -1,10 +1,4 @@
-using Apparat.Model;
-using Apparat.Simulation;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.Running;
-using Apparat.Simulation.State;
 using Apparat.Vocabulary;
-using Apparat.Vocabulary.Motives;
 
 namespace Apparat.Tests;
 

@@ -1,6 +1,3 @@
-using Apparat.Model;
-using Apparat.Simulation;
-using Apparat.Simulation.State;
 using Apparat.Vocabulary;
 
 namespace Apparat.Tests;

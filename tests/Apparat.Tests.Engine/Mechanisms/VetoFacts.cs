@@ -1,7 +1,3 @@
-using Apparat.Model;
-using Apparat.Simulation;
-using Apparat.Vocabulary;
-
 namespace Apparat.Tests;
 
 /// <summary>Whoever may stop a motion is reckoned with before it is moved, by the rule by which he then decides.</summary>

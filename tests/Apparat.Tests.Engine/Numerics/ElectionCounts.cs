@@ -1,4 +1,3 @@
-using Apparat.Numerics;
 using CsCheck;
 
 namespace Apparat.Tests;

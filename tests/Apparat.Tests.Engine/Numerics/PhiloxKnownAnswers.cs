@@ -1,5 +1,3 @@
-using Apparat.Numerics;
-
 namespace Apparat.Tests;
 
 /// <summary>The generator under all chance is the published one (Salmon and others, SC 2011; known answers of the Random123 library).</summary>

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using Apparat.Model;
 using Apparat.Vocabulary;
 
 namespace Apparat.Tests;
@@ -25,8 +24,7 @@ internal static class AnyWord
 
     private static Scenario Written(ulong order)
     {
-        string Lines(params string[] lines) =>
-            string.Join("\n  ", lines.OrderBy(l => order == 0 ? 0UL : Numerics.Key.Mix(order, Numerics.Key.Of(l))));
+        string Lines(params string[] lines) => string.Join("\n  ", lines.OrderBy(l => order == 0 ? 0UL : Key.Mix(order, Key.Of(l))));
         return Stage.Read(
             $$$"""
             scenario: A charter to say words in
@@ -66,7 +64,7 @@ internal static class AnyWord
     /// <summary>The charter with half of the seats from a list, so that makers choose as well as electors; and somebody sets the agenda.</summary>
     public static Scenario Lively()
     {
-        var half = Parameter.Share("half", new Numerics.Fixed(0.5), "declared");
+        var half = Parameter.Share("half", new Fixed(0.5), "declared");
         var elects = (Rule)Make(nameof(Elects)) with { Tails = [(Tail)Make(nameof(Slate)) with { Share = half }] };
         return With(With(Charter(), elects), (Rule)Make(nameof(SetsAgenda)), id: "8");
     }

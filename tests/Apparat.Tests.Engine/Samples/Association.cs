@@ -1,5 +1,3 @@
-using Apparat.Model;
-
 namespace Apparat.Tests;
 
 /// <summary>A small association: members who are counted elect a board every year, and others ask to join them.</summary>

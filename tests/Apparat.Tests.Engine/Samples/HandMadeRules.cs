@@ -1,7 +1,3 @@
-using Apparat.Model;
-using Apparat.Simulation;
-using Apparat.Simulation.Compilation;
-
 namespace Apparat.Tests;
 
 /// <summary>Lets a test hand the engine a word that stands in no charter.</summary>

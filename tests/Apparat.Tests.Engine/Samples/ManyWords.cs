@@ -1,4 +1,3 @@
-using Apparat.Model;
 using Apparat.Vocabulary;
 
 namespace Apparat.Tests;
@@ -138,10 +137,7 @@ internal static class ManyWords
     public static IEnumerable<(string Name, Scenario World)> Worlds { get; } =
     [
         ("party", Party()),
-        (
-            "party, bargaining",
-            Party().Also(new PromisedSeats(), new RenewedTenure(), new Apparat.Vocabulary.Service(), new MostFeared(), new GivingWay())
-        ),
+        ("party, bargaining", Party().Also(new PromisedSeats(), new RenewedTenure(), new Service(), new MostFeared(), new GivingWay())),
         ("party, otherwise minded", Party().Also(new JointFears(), new PoliciesByDistance(), new UltimateCoalition(), new ToTheMedian())),
         ("association", Stage.Read(Association)),
         (

@@ -1,6 +1,3 @@
-using Apparat.Model;
-using Apparat.Simulation;
-
 namespace Apparat.Tests;
 
 /// <summary>A mechanism as the contract sees it: played, replaced by its reference, neutral, absent, and the statistic it must move.</summary>

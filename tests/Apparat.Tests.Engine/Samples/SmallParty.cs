@@ -1,7 +1,4 @@
 using System.Collections.Concurrent;
-using Apparat.Language;
-using Apparat.Model;
-using Apparat.Numerics;
 using Apparat.Vocabulary;
 
 namespace Apparat.Tests;

@@ -1,10 +1,3 @@
-using Apparat.Model;
-using Apparat.Simulation;
-using Apparat.Simulation.Changes;
-using Apparat.Simulation.Factions;
-using Apparat.Simulation.Running;
-using Apparat.Simulation.State;
-
 namespace Apparat.Tests;
 
 /// <summary>The first day of a small party whose ties, grudges and bonds are put in by hand, so that what follows can be worked out on paper.</summary>

@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using Apparat.Model;
 
 namespace Apparat.Tests;
 

@@ -1,5 +1,3 @@
-using Apparat.Model;
-
 namespace Apparat.Tests;
 
 /// <summary>A small organisation in which nobody leaves by chance, so that every change of a seat is due to a rule.</summary>

@@ -1,8 +1,3 @@
-using Apparat.Language;
-using Apparat.Model;
-using Apparat.Simulation;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.Running;
 using Apparat.Vocabulary;
 
 namespace Apparat.Tests;

@@ -1,7 +1,4 @@
 using System.Globalization;
-using Apparat.Model;
-using Apparat.Numerics;
-using Apparat.Simulation;
 
 namespace Apparat.Tests;
 

@@ -1,6 +1,3 @@
-using Apparat.Model;
-using Apparat.Simulation;
-
 namespace Apparat.Tests;
 
 /// <summary>Equal leaders have equal prospects, whatever they are called. Fixed seeds, 4.5 standard errors.</summary>

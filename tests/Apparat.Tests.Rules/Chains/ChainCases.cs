@@ -1,5 +1,3 @@
-using Apparat.Rulebooks.Chains;
-using Apparat.Rulebooks.Control;
 using static Apparat.Tests.MarkedRulebook;
 
 namespace Apparat.Tests;

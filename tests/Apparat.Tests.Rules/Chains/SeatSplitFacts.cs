@@ -1,5 +1,3 @@
-using Apparat.Rulebooks.Chains;
-
 namespace Apparat.Tests;
 
 /// <summary>Whether the seats of one chooser are a majority. The other seats are counted, or else are the rest.</summary>

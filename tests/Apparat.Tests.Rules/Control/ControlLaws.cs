@@ -1,7 +1,3 @@
-using Apparat.Reviewing.Meetings;
-using Apparat.Rulebooks.Control;
-using Apparat.Tallying;
-
 namespace Apparat.Tests;
 
 /// <summary>What must hold of the routes in any rulebook, on seeded small ones.</summary>
@@ -59,7 +55,7 @@ public sealed class ControlLaws
     }
 
     // A body votes by the group's own people, or by the seats that the route has won in it.
-    private static bool Carries(ControlStudy study, Route route, Group group) =>
+    private static bool Carries(ControlStudy study, Route route, ActingGroup group) =>
         route.Acts.All(act =>
             act.Decision.Consents.Select(any => any[0])
                 .Prepend(act.Vote)
@@ -80,7 +76,7 @@ public sealed class ControlLaws
                 })
         );
 
-    private static bool CarriesAtMeeting(Rulebook book, Vote vote, MeetingTally tally)
+    private static bool CarriesAtMeeting(Rulebook book, RouteVote vote, MeetingTally tally)
     {
         // A meeting knows no quota of a proportional election, so that is handed in as its majority.
         var rules = book.Meeting(vote.Body.Id, vote.Kind).With(vote.Rows.Majority);

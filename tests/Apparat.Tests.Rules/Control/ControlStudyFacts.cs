@@ -1,4 +1,3 @@
-using Apparat.Rulebooks.Control;
 using static Apparat.Tests.ControlRows;
 using static Apparat.Tests.TypedRoutes;
 

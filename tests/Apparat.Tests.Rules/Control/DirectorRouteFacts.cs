@@ -1,5 +1,4 @@
-using Apparat.Rulebooks.Control;
-using static Apparat.Rulebooks.Control.ControlGroup;
+using static Apparat.Rulebooks.ControlGroup;
 using static Apparat.Tests.ControlRows;
 using static Apparat.Tests.TypedRoutes;
 

@@ -1,5 +1,3 @@
-using Apparat.Rulebooks.Control;
-
 namespace Apparat.Tests;
 
 /// <summary>The question on a rule of a meeting that nobody has confirmed.</summary>

@@ -1,5 +1,3 @@
-using Apparat.Rulebooks.Control;
-
 namespace Apparat.Tests;
 
 /// <summary>What the search for routes counts, finds and tries for a <see cref="MarkedRulebook"/>.</summary>

@@ -1,4 +1,3 @@
-using Apparat.Rulebooks.Control;
 using static Apparat.Tests.ControlRows;
 
 namespace Apparat.Tests;
@@ -54,13 +53,13 @@ public sealed class RoutesAfterChainFacts
         "A majority of voters can change control as seats fall vacant."
     )]
     [InlineData(
-        $"{Fixed}|{MembersAmend}|quorum=80|amend-at=no meeting",
+        $"{ExOfficioBoard}|{MembersAmend}|quorum=80|amend-at=no meeting",
         11,
         null,
         "A majority of voters can change control without a meeting."
     )]
     [InlineData(
-        $"{Fixed}|{MembersAmend}|quorum=80|amend-at=no meeting|amend-request=5",
+        $"{ExOfficioBoard}|{MembersAmend}|quorum=80|amend-at=no meeting|amend-request=5",
         5,
         null,
         "5 of an assumed 100 members can change control without a meeting."

@@ -1,9 +1,8 @@
-using Apparat.Rulebooks.Control;
 using static Apparat.Tests.ControlRows;
 
 namespace Apparat.Tests;
 
-/// <summary>The seats of a <see cref="SeatedBody"/>, their <see cref="SeatSchedule"/>, and what a <see cref="Vote"/> takes.</summary>
+/// <summary>The seats of a <see cref="SeatedBody"/>, their <see cref="SeatSchedule"/>, and what a <see cref="RouteVote"/> takes.</summary>
 public sealed class SeatedBodyFacts
 {
     [Theory]
@@ -71,7 +70,7 @@ public sealed class SeatedBodyFacts
     {
         var schedule = ScheduleOf(Organise($"{Staggered}|board term=3 years|board lead=10 days"));
 
-        Assert.Equal<Holding>([new(547, 557, 2, 1), new(912, 922, 4, 2), new(1277, 1287, 6, 3)], schedule.Win(547, _ => 2).ToList());
+        Assert.Equal<HeldSeats>([new(547, 557, 2, 1), new(912, 922, 4, 2), new(1277, 1287, 6, 3)], schedule.Win(547, _ => 2).ToList());
         Assert.Equal(["board retire=3", "board lead=10 days"], schedule.Sources.Select(source => source.Quote));
     }
 

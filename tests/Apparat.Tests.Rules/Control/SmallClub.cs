@@ -1,8 +1,4 @@
 using Apparat.Model;
-using Apparat.Reviewing.Asking;
-using Apparat.Reviewing.Meetings;
-using Apparat.Rulebooks.Control;
-using Apparat.Tallying;
 
 namespace Apparat.Tests;
 

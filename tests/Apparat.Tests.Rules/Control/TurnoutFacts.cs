@@ -1,5 +1,3 @@
-using Apparat.Rulebooks.Control;
-
 namespace Apparat.Tests;
 
 public sealed class TurnoutFacts

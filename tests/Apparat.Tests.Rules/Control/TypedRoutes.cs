@@ -1,5 +1,3 @@
-using Apparat.Rulebooks.Control;
-
 namespace Apparat.Tests;
 
 /// <summary>The routes that typed rows allow. Of 100 members 20 vote, and they meet on days 182, 547, 912 and so on.</summary>

@@ -1,5 +1,3 @@
-using Apparat.Reviewing.Meetings;
-using Apparat.Tallying;
 using static Apparat.Tests.SmallMeeting;
 
 namespace Apparat.Tests;

@@ -1,5 +1,4 @@
-using Apparat.Tallying;
-using static Apparat.Tallying.MeetingNumber;
+using static Apparat.Rulebooks.MeetingNumber;
 using Quantity = Apparat.Model.Quantity;
 
 namespace Apparat.Tests;

@@ -1,6 +1,3 @@
-using Apparat.Reviewing.Meetings;
-using Apparat.Tallying;
-
 namespace Apparat.Tests;
 
 /// <summary>What <see cref="DeadlineCalculator"/> says on each side of a limit. The meeting is on Wednesday 31 March 2027.</summary>

@@ -1,4 +1,3 @@
-using Apparat.Tallying;
 using static Apparat.Tests.SmallMeeting;
 
 namespace Apparat.Tests;

@@ -1,6 +1,3 @@
-using Apparat.Reviewing.Asking;
-using Apparat.Rulebooks.Control;
-
 namespace Apparat.Tests;
 
 /// <summary>Typed rows on who controls a board, and what Apparat makes of them.</summary>
@@ -9,7 +6,7 @@ internal static class ControlRows
     public const string Elected = "board size=9|board seats=9 by the members|board term=3 years|board retire=3";
     public const string FiveElected = "board seats=5 by the members";
     public const string Yearly = $"{FiveElected}|board term=1 year";
-    public const string Fixed = "board seats=5 ex officio";
+    public const string ExOfficioBoard = "board seats=5 ex officio";
     public const string Staggered = "board seats=9 by members|board retire=3";
     public const string MembersCall = "call-by=members|request=10|call-within=42 days";
     public const string MembersRemove = "remove-by=members|remove-free=yes";

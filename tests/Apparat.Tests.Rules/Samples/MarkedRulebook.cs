@@ -1,5 +1,3 @@
-using Apparat.Reviewing.Asking;
-
 namespace Apparat.Tests;
 
 /// <summary>A <see cref="TypedRulebook"/> where words before a colon say what cannot be typed: "guessed: board size=9".</summary>

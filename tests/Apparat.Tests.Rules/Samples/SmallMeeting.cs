@@ -1,7 +1,3 @@
-using Apparat.Reviewing.Asking;
-using Apparat.Reviewing.Meetings;
-using Apparat.Tallying;
-
 namespace Apparat.Tests;
 
 /// <summary>An annual meeting under a <see cref="TypedRulebook"/>, to which 20 of 50 members come.</summary>

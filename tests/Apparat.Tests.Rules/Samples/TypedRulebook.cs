@@ -1,5 +1,3 @@
-using Apparat.Reviewing.Asking;
-
 namespace Apparat.Tests;
 
 /// <summary>A rulebook of confirmed rows, without a document.</summary>

@@ -1,5 +1,3 @@
-using Apparat.Rulebooks.Years;
-
 namespace Apparat.Tests;
 
 /// <summary>What must hold of the count of years in any rules, on seeded small ones.</summary>

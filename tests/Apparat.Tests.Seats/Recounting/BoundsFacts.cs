@@ -1,7 +1,3 @@
-using Apparat.Model;
-using Apparat.Recounting.Counting;
-using Apparat.Recounting.Evidence;
-
 namespace Apparat.Tests.Recounting;
 
 /// <summary>Bounds and break-evens against trying every way in which the unknown could have voted.</summary>
@@ -86,9 +82,9 @@ public sealed class BoundsFacts
     [InlineData("two thirds of the founders", null)]
     [InlineData("0.66", null)]
     public void A_majority_is_read_whole_or_not_at_all(string text, int? needed) =>
-        Assert.Equal(needed, MajorityRule.Read(text) is { } rule ? new Headcount(7, 3, Abstain: 2, Absent: 3).Needed(rule) : null);
+        Assert.Equal(needed, MajorityRule.Read(text) is { } rule ? new SideCount(7, 3, Abstain: 2, Absent: 3).Needed(rule) : null);
 
-    private static void Agree(Headcount[] ways, VoteCountBounds bounds)
+    private static void Agree(SideCount[] ways, VoteCountBounds bounds)
     {
         Assert.Equal((ways.Min(w => w.For), ways.Max(w => w.For)), (bounds.Worst.For, bounds.Best.For));
         Assert.Equal((ways.Min(w => w.Against), ways.Max(w => w.Against)), (bounds.Best.Against, bounds.Worst.Against));
@@ -97,7 +93,7 @@ public sealed class BoundsFacts
         Assert.Equal(results is [var sure] ? sure : null, bounds.Carries);
         Assert.Equal(results.Count == 1 ? (ways.Min(Switches), ways.Max(Switches)) : null, bounds.BreakEven);
 
-        int Switches(Headcount count)
+        int Switches(SideCount count)
         {
             var step = results[0] ? -1 : 1;
             return Enumerable
@@ -106,16 +102,16 @@ public sealed class BoundsFacts
         }
     }
 
-    private static bool Carries(Headcount c, MajorityRule rule)
+    private static bool Carries(SideCount c, MajorityRule rule)
     {
         var size = c.For + c.Against + (rule.Of >= MajorityBase.Present ? c.Abstain : 0) + (rule.Of >= MajorityBase.Members ? c.Absent : 0);
         var (number, outOf, moreThan) = rule.Least.Amount;
         return c.For > 0 && (outOf == 0 ? c.For >= number : c.For * outOf >= (number * size) + (moreThan ? 1 : 0));
     }
 
-    private static HashSet<(Headcount All, Headcount Old)> Completions(Vote vote)
+    private static HashSet<(SideCount All, SideCount Old)> Completions(Vote vote)
     {
-        HashSet<(Headcount All, Headcount Old)> ways = [default];
+        HashSet<(SideCount All, SideCount Old)> ways = [default];
         foreach (var stance in vote.Stances)
             ways =
             [

@@ -1,6 +1,4 @@
 using System.Text;
-using Apparat.Recounting.Counting;
-using Apparat.Recounting.Evidence;
 
 namespace Apparat.Tests.Recounting;
 

@@ -1,5 +1,3 @@
-using Apparat.Recounting.Counting;
-using Apparat.Recounting.Evidence;
 using static Apparat.Tests.Recounting.TypedVotes;
 
 namespace Apparat.Tests.Recounting;

@@ -1,5 +1,3 @@
-using Apparat.Cli;
-
 namespace Apparat.Tests.Recounting;
 
 /// <summary>Every sheet, result, rule and weight of a file of votes is used, left out with a reason, or asked about.</summary>

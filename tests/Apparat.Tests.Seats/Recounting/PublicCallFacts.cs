@@ -1,6 +1,3 @@
-using Apparat.Recounting.Counting;
-using Apparat.Recounting.Evidence;
-
 namespace Apparat.Tests;
 
 /// <summary>What a program gets from <see cref="Recount.Run"/> and <see cref="Beliefs.About"/>.</summary>

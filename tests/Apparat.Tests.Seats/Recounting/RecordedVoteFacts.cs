@@ -1,6 +1,4 @@
 using System.Diagnostics;
-using Apparat.Recounting.Counting;
-using Apparat.Recounting.Reports;
 
 namespace Apparat.Tests.Recounting;
 

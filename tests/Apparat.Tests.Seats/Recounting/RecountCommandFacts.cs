@@ -1,5 +1,3 @@
-using Apparat.Cli;
-
 namespace Apparat.Tests.Recounting;
 
 /// <summary><c>apparat recount</c> on a folder of tables.</summary>

@@ -1,5 +1,3 @@
-using Apparat.Recounting.Counting;
-using Apparat.Recounting.Evidence;
 using static Apparat.Tests.Recounting.TypedVotes;
 
 namespace Apparat.Tests.Recounting;
@@ -74,7 +72,7 @@ public sealed class RecountedVoteFacts
 
         Assert.Equal((worst, best), (Said(old.Worst), Said(old.Best)));
 
-        static string Said(Headcount count) => $"{count.For} {count.Against} {count.Abstain} {count.Absent}";
+        static string Said(SideCount count) => $"{count.For} {count.Against} {count.Abstain} {count.Absent}";
     }
 
     // The first member is in the chair.
@@ -133,5 +131,5 @@ public sealed class RecountedVoteFacts
 
     [Fact]
     public void Without_presumptions_a_presumed_side_is_unknown() =>
-        Assert.Equal(new Headcount(1, 1, Unknown: 1), Recounted("ynpYA").WithoutPresumptions().Old);
+        Assert.Equal(new SideCount(1, 1, Unknown: 1), Recounted("ynpYA").WithoutPresumptions().Old);
 }

@@ -1,4 +1,3 @@
-using Apparat.Recounting.Counting;
 using MathNet.Numerics.LinearAlgebra;
 
 namespace Apparat.Tests.Recounting;

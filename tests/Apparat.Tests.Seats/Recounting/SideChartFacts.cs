@@ -1,7 +1,3 @@
-using Apparat.Recounting.Counting;
-using Apparat.Recounting.Evidence;
-using Apparat.Recounting.Stories;
-
 namespace Apparat.Tests.Recounting;
 
 /// <summary>The sides of a story in a terminal. A member is w (with the holder), l (an ally), a (against) or n (neither).</summary>
@@ -9,7 +5,7 @@ public sealed class SideChartFacts
 {
     private const string Key = "● Holt's side   × opponents";
 
-    private static readonly StoryStep Budget = Step(2020, "wwan");
+    private static readonly StoryDay Budget = Step(2020, "wwan");
 
     [Fact]
     public void Each_vote_has_a_line_that_names_the_opponents_or_else_the_motion() =>
@@ -59,10 +55,10 @@ public sealed class SideChartFacts
     [Fact]
     public void A_story_without_votes_has_no_chart() => Assert.Empty(Lines(80, Budget with { Table = Budget.Table with { Vote = null } }));
 
-    private static List<string> Lines(int width, params StoryStep[] steps) =>
+    private static List<string> Lines(int width, params StoryDay[] steps) =>
         [.. new SideChart(new("Holt", "", [.. steps], [])).Lines(width)];
 
-    private static StoryStep Step(int year, string sides)
+    private static StoryDay Step(int year, string sides)
     {
         var vote = new Vote("Budget", new(year, 5, 3), new("Board", []), MajorityRule.Simple);
         var seats = sides.Select(

@@ -1,6 +1,3 @@
-using Apparat.Recounting.Counting;
-using Apparat.Recounting.Evidence;
-
 namespace Apparat.Tests.Recounting;
 
 /// <summary>

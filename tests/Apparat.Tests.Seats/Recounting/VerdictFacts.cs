@@ -1,6 +1,4 @@
 using System.Text.Json.Nodes;
-using Apparat.Cli;
-using Apparat.Recounting.Evidence;
 
 namespace Apparat.Tests.Recounting;
 

@@ -1,5 +1,4 @@
 using System.Xml;
-using Apparat.Files.Tables;
 
 namespace Apparat.Tests;
 

@@ -1,6 +1,5 @@
 using System.IO.Compression;
 using System.Text;
-using Apparat.Files.Tables;
 
 namespace Apparat.Tests;
 

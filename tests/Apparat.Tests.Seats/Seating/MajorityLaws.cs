@@ -1,7 +1,3 @@
-using Apparat.Files.Tables;
-using Apparat.Recounting.Counting;
-using Apparat.Recounting.Evidence;
-using Apparat.Reviewing.Meetings;
 using static Apparat.Tests.SeatLists;
 
 namespace Apparat.Tests;
@@ -39,7 +35,7 @@ public sealed class MajorityLaws
             var needed = Count("Name,Appointed by|Ada,Holt", Usual with { Share = words, Seats = size }).Bodies[0].Needed;
             var confirmed = rules.Confirm($"amend={words}", cancel: TestContext.Current.CancellationToken);
 
-            Assert.Equal(needed, new Headcount(size, 0).Needed(VoteReadingOptions.None.WithRules([words]).RuleFor("")));
+            Assert.Equal(needed, new SideCount(size, 0).Needed(VoteReadingOptions.None.WithRules([words]).RuleFor("")));
             var form = new MeetingForm(
                 MeetingKind.Annual,
                 new()

@@ -1,5 +1,3 @@
-using Apparat.Recounting.Seating;
-
 namespace Apparat.Tests;
 
 /// <summary>Where a name ends, and what the words around it say.</summary>

@@ -1,4 +1,3 @@
-using Apparat.Files.Tables;
 using Apparat.Tests.Importing;
 
 namespace Apparat.Tests;

@@ -1,4 +1,3 @@
-using Apparat.Recounting.Seating;
 using static Apparat.Tests.SeatLists;
 
 namespace Apparat.Tests;

@@ -1,6 +1,4 @@
 using System.Text;
-using Apparat.Files.Tables;
-using Apparat.Recounting.Seating;
 using static Apparat.Tests.SeatLists;
 
 namespace Apparat.Tests;

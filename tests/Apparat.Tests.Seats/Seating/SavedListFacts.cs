@@ -1,5 +1,3 @@
-using Apparat.Recounting.Seating;
-
 namespace Apparat.Tests;
 
 /// <summary>Lists as people paste and save them, and the files that are made of them.</summary>

@@ -1,7 +1,5 @@
 using System.Globalization;
 using System.Text;
-using Apparat.Files.Tables;
-using Apparat.Recounting.Seating;
 
 namespace Apparat.Tests;
 

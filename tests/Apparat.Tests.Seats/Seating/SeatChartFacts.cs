@@ -1,5 +1,4 @@
 using System.Xml.Linq;
-using Apparat.Recounting.Seating;
 using static Apparat.Tests.SeatLists;
 
 namespace Apparat.Tests;

@@ -1,5 +1,3 @@
-using Apparat.Files.Tables;
-using Apparat.Recounting.Seating;
 using static Apparat.Tests.SeatLists;
 
 namespace Apparat.Tests;

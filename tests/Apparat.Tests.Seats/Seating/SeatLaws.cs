@@ -1,7 +1,3 @@
-using Apparat.Files.Tables;
-using Apparat.Linting;
-using Apparat.Recounting.Seating;
-
 namespace Apparat.Tests;
 
 /// <summary>Random lists go in as CSV, and the answers are held against a count of every single day.</summary>

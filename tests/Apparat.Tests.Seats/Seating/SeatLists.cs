@@ -1,7 +1,3 @@
-using Apparat.Files.Tables;
-using Apparat.Recounting.Evidence;
-using Apparat.Recounting.Seating;
-
 namespace Apparat.Tests;
 
 /// <summary>Counts small lists, in which a bar parts the rows.</summary>

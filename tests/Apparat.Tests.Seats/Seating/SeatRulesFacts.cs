@@ -1,5 +1,3 @@
-using Apparat.Recounting.Seating;
-using Apparat.Rulebooks;
 using static Apparat.Tests.SeatLists;
 
 namespace Apparat.Tests;

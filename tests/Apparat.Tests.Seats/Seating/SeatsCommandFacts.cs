@@ -1,5 +1,3 @@
-using Apparat.Cli;
-
 namespace Apparat.Tests;
 
 public sealed class SeatsCommandFacts : AtTheConsole

@@ -1,4 +1,3 @@
-using Apparat.Files.Tables;
 using static Apparat.Tests.SeatLists;
 
 namespace Apparat.Tests;

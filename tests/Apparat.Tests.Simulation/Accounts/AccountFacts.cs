@@ -1,8 +1,4 @@
 using System.Text;
-using Apparat.Analysis;
-using Apparat.Language;
-using Apparat.Model;
-using Apparat.Simulation;
 using Apparat.Vocabulary;
 
 namespace Apparat.Tests;
@@ -37,7 +33,7 @@ public sealed class AccountFacts
     {
         var accounts = Accounts.Of(Party).Select(a => Accounts.Load(Party, a)).ToList();
         var whole = await Play(null);
-        var prints = new List<Numerics.Fingerprint> { whole };
+        var prints = new List<Fingerprint> { whole };
         foreach (var account in accounts)
         {
             prints.Add(await Play(account.Account.Change));
@@ -56,7 +52,7 @@ public sealed class AccountFacts
         }
         Assert.Distinct(prints);
 
-        static async Task<Numerics.Fingerprint> Play(Amendment? change) =>
+        static async Task<Fingerprint> Play(Amendment? change) =>
             (await new LocalRunner().Run(EnsemblePlan.Of(Complete.Value, change, 5, 4))).Fingerprint;
     }
 
@@ -88,7 +84,7 @@ public sealed class AccountFacts
         var change = ScenarioFile.Change(SmallParty.With(), ["with votes are tosses of a coin", "coin is 0.9"], [])!;
 
         Assert.Equal(
-            new Numerics.Fixed(0.9),
+            new Fixed(0.9),
             change.Apply(SmallParty.With()) is var tossed ? tossed.PriorOf(tossed.Parameters.Single(p => p.Name == "coin")) : null
         );
     }

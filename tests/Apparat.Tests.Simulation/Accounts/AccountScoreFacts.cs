@@ -1,9 +1,3 @@
-using Apparat.Analysis;
-using Apparat.Model;
-using Apparat.Numerics;
-using Apparat.Reporting;
-using Apparat.Simulation;
-
 namespace Apparat.Tests;
 
 /// <summary>Scores of accounts, and what a choice by them is worth.</summary>
@@ -202,7 +196,7 @@ public sealed class AccountScoreFacts
         Assert.All(apart.Accounts, a => Assert.True(a.Predictive.Headline.IsDefined));
         Assert.All(apart.Observables, o => Assert.All(o.Probabilities, p => Assert.InRange(p, 0, 1)));
 
-        static string Text(AccountsAnswer answer) => Apparat.Reporting.JsonRenderer.Render(Apparat.Reporting.AccountsReport.Of(answer, ""));
+        static string Text(AccountsAnswer answer) => JsonRenderer.Render(AccountsReport.Of(answer, ""));
     }
 
     [Fact]

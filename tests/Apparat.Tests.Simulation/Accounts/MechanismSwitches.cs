@@ -1,6 +1,3 @@
-using Apparat.Model;
-using Apparat.Simulation;
-
 namespace Apparat.Tests;
 
 /// <summary>The reference on changes lists one change for each mechanism.</summary>

@@ -1,7 +1,3 @@
-using Apparat.Analysis;
-using Apparat.Model;
-using Apparat.Simulation;
-
 namespace Apparat.Tests;
 
 /// <summary>Choices of the model that could have been made otherwise.</summary>

@@ -1,8 +1,3 @@
-using Apparat.Analysis;
-using Apparat.Model;
-using Apparat.Numerics;
-using Apparat.Reporting;
-using Apparat.Simulation;
 using Apparat.Vocabulary;
 using static Apparat.Tests.HandMadeWorlds;
 

@@ -1,5 +1,3 @@
-using Apparat.Analysis;
-using Apparat.Simulation;
 using static Apparat.Tests.HandMadeWorlds;
 
 namespace Apparat.Tests;

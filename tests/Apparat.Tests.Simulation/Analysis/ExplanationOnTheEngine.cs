@@ -1,7 +1,4 @@
 using System.Collections.Immutable;
-using Apparat.Analysis;
-using Apparat.Model;
-using Apparat.Simulation;
 using static Apparat.Tests.HandMadeWorlds;
 
 namespace Apparat.Tests;

@@ -1,10 +1,5 @@
 using System.Collections.Immutable;
 using System.Globalization;
-using Apparat.Analysis;
-using Apparat.Language;
-using Apparat.Language.Sentences;
-using Apparat.Model;
-using Apparat.Simulation;
 using Apparat.Vocabulary;
 
 namespace Apparat.Tests;

@@ -1,7 +1,3 @@
-using Apparat.Analysis;
-using Apparat.Model;
-using Apparat.Numerics;
-using Apparat.Simulation;
 using static Apparat.Tests.HandMadeWorlds;
 
 namespace Apparat.Tests;

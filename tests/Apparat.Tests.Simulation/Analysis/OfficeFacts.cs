@@ -1,6 +1,3 @@
-using Apparat.Analysis;
-using Apparat.Model;
-using Apparat.Numerics;
 using static Apparat.Tests.HandMadeWorlds;
 
 namespace Apparat.Tests;

@@ -1,10 +1,3 @@
-using Apparat.Analysis;
-using Apparat.Model;
-using Apparat.Simulation;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.Ensembles;
-using Apparat.Simulation.Running;
-
 namespace Apparat.Tests;
 
 /// <summary>Each card of the flagship switches the mechanism that it names. No test here asks who wins.</summary>

@@ -1,8 +1,4 @@
 using System.Collections.Immutable;
-using Apparat.Analysis;
-using Apparat.Model;
-using Apparat.Numerics;
-using Apparat.Simulation;
 using static Apparat.Tests.HandMadeWorlds;
 
 namespace Apparat.Tests;

@@ -1,8 +1,4 @@
 using System.Collections.Immutable;
-using Apparat.Model;
-using Apparat.Model.Observing;
-using Apparat.Numerics;
-using Apparat.Simulation;
 using Apparat.Vocabulary;
 
 namespace Apparat.Tests;

@@ -1,7 +1,3 @@
-using Apparat.Answering;
-using Apparat.Recounting.Answers;
-using Apparat.Simulation;
-
 namespace Apparat.Tests;
 
 /// <summary>How an answer is laid out, what a note names, and how far a run is from the record.</summary>

@@ -1,8 +1,3 @@
-using Apparat.Answering;
-using Apparat.FactChecking.Asking;
-using Apparat.Recounting.Counting;
-using Apparat.Recounting.Stories;
-
 namespace Apparat.Tests.Answering;
 
 /// <summary>The story of an answer takes its people and counts from the tables of the recount.</summary>

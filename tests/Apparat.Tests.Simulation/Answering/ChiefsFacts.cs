@@ -1,6 +1,3 @@
-using Apparat.Answering;
-using Apparat.Recounting.Answers;
-
 namespace Apparat.Tests.Answering;
 
 /// <summary>The real cases beside an answer. The figures were counted month by month, by a separate script.</summary>

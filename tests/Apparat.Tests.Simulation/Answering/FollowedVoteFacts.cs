@@ -1,7 +1,3 @@
-using Apparat.Answering;
-using Apparat.Model;
-using Apparat.Simulation;
-
 namespace Apparat.Tests.Answering;
 
 /// <summary>"One vote, followed back" says only what its run has on record.</summary>

@@ -1,9 +1,4 @@
 using System.Text.Json.Nodes;
-using Apparat.Analysis;
-using Apparat.Answering;
-using Apparat.Cli;
-using Apparat.Reporting;
-using Apparat.Simulation;
 
 namespace Apparat.Tests.Answering;
 

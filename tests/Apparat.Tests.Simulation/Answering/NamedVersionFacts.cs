@@ -1,7 +1,3 @@
-using Apparat.Analysis;
-using Apparat.Answering;
-using Apparat.WhatIfs;
-
 namespace Apparat.Tests.Answering;
 
 /// <summary>The versions that a scenario names for its answer.</summary>

@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using Apparat.Answering;
 
 namespace Apparat.Tests.Answering;
 

@@ -1,6 +1,4 @@
 using System.Text.RegularExpressions;
-using Apparat.Answering;
-using Apparat.Cli;
 
 namespace Apparat.Tests.Answering;
 

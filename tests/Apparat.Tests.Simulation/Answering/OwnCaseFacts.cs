@@ -1,6 +1,3 @@
-using Apparat.Cli;
-using Apparat.WhatIfs;
-
 namespace Apparat.Tests.Answering;
 
 /// <summary>An author's own case gets a true answer, a whole menu and the warnings that it needs.</summary>

@@ -1,13 +1,3 @@
-using Apparat.Model;
-using Apparat.Reporting;
-using Apparat.Reporting.Chronicles;
-using Apparat.Simulation;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.Running;
-using Apparat.Simulation.State;
-using Apparat.Simulation.Steering;
-using Apparat.Simulation.Votes;
-
 namespace Apparat.Tests.Answering;
 
 /// <summary>
@@ -99,7 +89,7 @@ public sealed class ReasonLaws
         }
     }
 
-    private static void Check(Choice choice, Func<Cause[], bool> isChosenWithout)
+    private static void Check(Choice choice, Func<ChoiceCause[], bool> isChosenWithout)
     {
         // These are no terms of a choice, but what puts the motion on the menu at all.
         if (choice.Why.Each is [{ Kind: CauseKind.Answer or CauseKind.Age or CauseKind.Recanted or CauseKind.Unrepentant } opening])
@@ -115,7 +105,7 @@ public sealed class ReasonLaws
             Assert.All(Suspects(choice), cause => Assert.True(isChosenWithout([cause]), $"{choice} has the single cause {cause}"));
     }
 
-    private static bool HasHappened(Choice choice, Cause opening)
+    private static bool HasHappened(Choice choice, ChoiceCause opening)
     {
         var earlier = choice.Run.Entries.Take(choice.Place).ToList();
         if (opening.Kind == CauseKind.Age)
@@ -140,7 +130,7 @@ public sealed class ReasonLaws
             yield return new(run, parting.Turn, parting.Place, parting.Person, parting.Target, parting.Why);
     }
 
-    private static IEnumerable<Cause> Suspects(Choice choice)
+    private static IEnumerable<ChoiceCause> Suspects(Choice choice)
     {
         CauseKind[] kinds =
             choice.Motion is not null
@@ -154,9 +144,9 @@ public sealed class ReasonLaws
         return
         [
             new(CauseKind.Given),
-            .. kinds.Select(kind => new Cause(kind, choice.Target)),
-            .. choice.Joins ? issues.Select((_, issue) => new Cause(CauseKind.Policy, choice.Target, issue)) : [],
-            .. choice.Joins ? allies.Where(e => e.By != choice.Person).Select(e => new Cause(CauseKind.Friend, e.By)) : [],
+            .. kinds.Select(kind => new ChoiceCause(kind, choice.Target)),
+            .. choice.Joins ? issues.Select((_, issue) => new ChoiceCause(CauseKind.Policy, choice.Target, issue)) : [],
+            .. choice.Joins ? allies.Where(e => e.By != choice.Person).Select(e => new ChoiceCause(CauseKind.Friend, e.By)) : [],
         ];
     }
 
@@ -170,7 +160,7 @@ public sealed class ReasonLaws
             $"In run {Run.Number}, turn {Turn.Index}, {Run.Names[Person]}'s {(Motion is null ? Joins ? "joining" : "leaving" : "motion")} against {Run.Names[Target]}";
     }
 
-    private sealed class Replay(TurnLoop loop, Choice choice, Cause[] causes) : IChoiceWatcher, IRunObserver
+    private sealed class Replay(TurnLoop loop, Choice choice, ChoiceCause[] causes) : IChoiceWatcher, IRunObserver
     {
         private readonly SimulationState _state = loop.State;
         private readonly List<TraceEntry> _entries = [];
@@ -214,7 +204,7 @@ public sealed class ReasonLaws
 
         public Reason? Voted(Move move) => null;
 
-        public void Prompts(Move move, Cause cause) { }
+        public void Prompts(Move move, ChoiceCause cause) { }
 
         public void AfterVote() { }
 
@@ -260,7 +250,7 @@ public sealed class ReasonLaws
                 : 0;
         }
 
-        private void RemoveFromSides(Cause cause, int other)
+        private void RemoveFromSides(ChoiceCause cause, int other)
         {
             var rest = _state.Contest.StillActive.ToArray().Where(k => k != other).ToList();
             var (believed, prestige) = (

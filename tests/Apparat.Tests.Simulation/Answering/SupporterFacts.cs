@@ -1,7 +1,4 @@
 using System.Text.Json.Nodes;
-using Apparat.Answering;
-using Apparat.Model;
-using Apparat.Simulation;
 using Apparat.Vocabulary;
 
 namespace Apparat.Tests.Answering;

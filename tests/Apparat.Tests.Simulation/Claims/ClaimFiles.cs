@@ -1,5 +1,3 @@
-using Apparat.Language;
-
 namespace Apparat.Tests;
 
 /// <summary>Claims files: what they may say, and what their writers are told when they say something else.</summary>

@@ -1,5 +1,3 @@
-using Apparat.Cli;
-
 namespace Apparat.Tests;
 
 /// <summary><c>apparat claims</c>: what is claimed, held to the record.</summary>

@@ -1,9 +1,3 @@
-using Apparat.FactChecking.Asking;
-using Apparat.FactChecking.Comparing;
-using Apparat.FactChecking.Essays;
-using Apparat.FactChecking.Matching;
-using Apparat.Language.Claims;
-
 namespace Apparat.Tests;
 
 /// <summary>Which fact of the record a pupil's sentence is about, and which usual question a question is.</summary>
@@ -75,5 +69,8 @@ public sealed class ClosestFactCases
     [InlineData("Trotsky + lose|fail + !Stalin", "Why did Bukharin lose?", false)]
     [InlineData("New Economic Policy", "Why did the NEP end?", true)]
     public void A_cue_needs_one_choice_of_each_part_and_nothing_that_it_rules_out(string cue, string text, bool isIn) =>
-        Assert.Equal(isIn, new Cue(cue, Shipped.Value.Finder.Lexer).IsIn(Shipped.Value.Finder.Lexer.Read(text), Cue.StemsOf(text)));
+        Assert.Equal(
+            isIn,
+            new KeywordCue(cue, Shipped.Value.Finder.Lexer).IsIn(Shipped.Value.Finder.Lexer.Read(text), KeywordCue.StemsOf(text))
+        );
 }

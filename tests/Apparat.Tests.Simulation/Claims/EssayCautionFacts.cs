@@ -1,5 +1,3 @@
-using Apparat.FactChecking.Essays;
-
 namespace Apparat.Tests;
 
 /// <summary>How sure the essay check must be of an error depends on the text around it.</summary>

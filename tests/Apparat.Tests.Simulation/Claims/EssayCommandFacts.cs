@@ -1,5 +1,4 @@
 using System.Text;
-using Apparat.Cli;
 
 namespace Apparat.Tests;
 

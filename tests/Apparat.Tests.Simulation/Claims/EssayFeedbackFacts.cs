@@ -1,7 +1,4 @@
 using System.Text;
-using Apparat.Analysis;
-using Apparat.Documents;
-using Apparat.FactChecking.Essays;
 
 namespace Apparat.Tests;
 

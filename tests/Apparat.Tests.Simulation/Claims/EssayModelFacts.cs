@@ -1,5 +1,3 @@
-using Apparat.Cli;
-
 namespace Apparat.Tests;
 
 /// <summary><c>apparat claims</c> with <c>--request</c>, <c>--reply</c> and <c>--llm</c>, on one essay and on a folder.</summary>

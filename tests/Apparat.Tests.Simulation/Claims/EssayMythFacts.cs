@@ -1,5 +1,3 @@
-using Apparat.FactChecking.Asking;
-
 namespace Apparat.Tests;
 
 /// <summary>A sentence that repeats a known myth gets the answer that the question gets.</summary>

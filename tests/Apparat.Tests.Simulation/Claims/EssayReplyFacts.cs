@@ -1,8 +1,4 @@
 using System.Text;
-using Apparat.FactChecking.Essays;
-using Apparat.Language.Files;
-using Apparat.Marking;
-using Apparat.Reporting.Essays;
 
 namespace Apparat.Tests;
 

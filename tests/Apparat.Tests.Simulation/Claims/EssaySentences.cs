@@ -1,5 +1,3 @@
-using Apparat.FactChecking.Essays;
-
 namespace Apparat.Tests;
 
 /// <summary>How the sentences of an essay are read and marked. The answers are model-labelled.</summary>

@@ -1,6 +1,3 @@
-using Apparat.FactChecking.Matching;
-using Apparat.FactChecking.Reading;
-
 namespace Apparat.Tests;
 
 /// <summary>What makes matching fast changes no result.</summary>

@@ -1,5 +1,3 @@
-using Apparat.Analysis;
-
 namespace Apparat.Tests;
 
 /// <summary>Statements and questions as people type them, with model-labelled answers.</summary>
@@ -57,7 +55,7 @@ public sealed class OrdinaryStatements
     [Fact]
     public void Each_sentence_of_a_paragraph_is_judged() =>
         Assert.Equal(
-            [Model.Truth.Fails, Model.Truth.Fails],
+            [Truth.Fails, Truth.Fails],
             Shipped.Value.Ask("Lenin died in 1922. Stalin became General Secretary in 1924.").Judged!.Parts.Select(p => p.Judgement.Truth)
         );
 

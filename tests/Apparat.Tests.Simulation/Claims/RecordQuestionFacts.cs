@@ -1,7 +1,4 @@
 using System.Text.RegularExpressions;
-using Apparat.Cli;
-using Apparat.FactChecking.Asking;
-using Apparat.Reporting.Claims;
 
 namespace Apparat.Tests;
 

@@ -1,5 +1,3 @@
-using Apparat.FactChecking.Requests;
-
 namespace Apparat.Tests;
 
 /// <summary>A saved mark holds while its sentence and its row do.</summary>

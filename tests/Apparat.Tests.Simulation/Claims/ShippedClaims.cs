@@ -1,7 +1,3 @@
-using Apparat.Analysis;
-using Apparat.Model;
-using Apparat.Reporting;
-
 namespace Apparat.Tests;
 
 /// <summary>The ledger of the flagship: what is told about it, held to the record.</summary>

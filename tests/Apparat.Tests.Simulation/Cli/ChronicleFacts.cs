@@ -1,8 +1,3 @@
-using Apparat.Model;
-using Apparat.Reporting;
-using Apparat.Reporting.Chronicles;
-using Apparat.Simulation;
-
 namespace Apparat.Tests;
 
 /// <summary>What a chronicle says happened is what happened.</summary>

@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using Apparat.Cli;
 
 namespace Apparat.Tests;
 
@@ -46,7 +45,7 @@ public sealed class DecidedCommandFacts : AtTheConsole
 
         var said = await Run("decided", Party, "--runs", "2", "--step", "48", "--turns", "1", "--moves", "0", "--json");
 
-        Assert.Equal($"run {Apparat.Answering.PrecomputedResults.Read(Party)!.ClosestRun}", (string)said.Json["path"]!);
+        Assert.Equal($"run {PrecomputedResults.Read(Party)!.ClosestRun}", (string)said.Json["path"]!);
         Assert.Equal(1, (double)said.Json["points"]!.AsArray()[^1]!["probability"]!["value"]!);
     }
 

@@ -1,5 +1,3 @@
-using Apparat.Cli;
-
 namespace Apparat.Tests;
 
 /// <summary><c>check</c> says where the end of a term is simulated otherwise than its clause suggests.</summary>

@@ -1,5 +1,3 @@
-using Apparat.Cli;
-
 namespace Apparat.Tests;
 
 /// <summary><c>apparat responsible</c>: who was responsible for a vote.</summary>

@@ -1,10 +1,4 @@
 using System.Text.Json.Nodes;
-using Apparat.Answering;
-using Apparat.Cli;
-using Apparat.Model;
-using Apparat.Reporting;
-using Apparat.Reporting.Chronicles;
-using Apparat.Simulation;
 
 namespace Apparat.Tests;
 

@@ -1,8 +1,4 @@
 using System.Collections.Immutable;
-using Apparat.Model;
-using Apparat.Model.Effects;
-using Apparat.Reporting;
-using Apparat.Simulation;
 using Apparat.Vocabulary;
 
 namespace Apparat.Tests;

@@ -1,8 +1,3 @@
-using Apparat.Language;
-using Apparat.Model;
-using Apparat.Simulation;
-using Apparat.Simulation.Steering;
-
 namespace Apparat.Tests.Deeds;
 
 /// <summary>Abstentions, ballots in elections, and deeds on policy and documents, in a board of five.</summary>

@@ -1,5 +1,3 @@
-using Apparat.Cli;
-
 namespace Apparat.Tests.Deeds;
 
 /// <summary>Deeds at the command line, and <c>apparat play</c>.</summary>

@@ -1,9 +1,4 @@
 using System.Text;
-using Apparat.Deeds;
-using Apparat.Language;
-using Apparat.Model;
-using Apparat.Simulation;
-using Apparat.Simulation.Steering;
 
 namespace Apparat.Tests.Deeds;
 

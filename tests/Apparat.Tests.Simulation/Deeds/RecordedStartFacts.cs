@@ -1,11 +1,5 @@
 using System.Globalization;
-using Apparat.Answering;
-using Apparat.Language;
-using Apparat.Model;
-using Apparat.Model.Scenarios;
-using Apparat.Simulation;
-using Apparat.Vocabulary.Happenings;
-using Apparat.WhatIfs;
+using Apparat.Vocabulary;
 
 namespace Apparat.Tests.Deeds;
 

@@ -1,8 +1,3 @@
-using Apparat.Model;
-using Apparat.Model.Deeds;
-using Apparat.Simulation;
-using Apparat.Simulation.Steering;
-
 namespace Apparat.Tests.Deeds;
 
 /// <summary>A game is its seed and its deeds, whatever the players looked at.</summary>

@@ -1,8 +1,3 @@
-using Apparat.Answering;
-using Apparat.Model;
-using Apparat.Simulation;
-using Apparat.WhatIfs;
-
 namespace Apparat.Tests;
 
 /// <summary>Stalin's rise and Khrushchev's come from one simulation.</summary>
@@ -163,14 +158,7 @@ public sealed class TwoSuccessionsFacts : AtTheConsole
     )]
     public void A_change_leads_with_the_losses_if_the_wins_alone_would_mislead(char half, char rest, string headline, string story)
     {
-        var view = new Site.Explaining.ChangeEffectWording(
-            Stalin with
-            {
-                Record = Model.Record.Empty,
-            },
-            Runs('S', 'S'),
-            Runs(half, rest)
-        ).View("");
+        var view = new ChangeEffectWording(Stalin with { Record = Model.Record.Empty }, Runs('S', 'S'), Runs(half, rest)).View("");
 
         Assert.Equal(headline, view.Headline);
         Assert.Contains(story, string.Join(' ', view.Story), StringComparison.Ordinal);
@@ -184,7 +172,7 @@ public sealed class TwoSuccessionsFacts : AtTheConsole
     {
         var said = await Run("what-if", "stalin", "Stalin could not appoint officials after 1925", "--runs", "4");
 
-        Assert.Equal(Cli.ExitCode.Done, said.Code);
+        Assert.Equal(ExitCode.Done, said.Code);
     }
 
     [Fact]

@@ -1,6 +1,3 @@
-using Apparat.Model;
-using Apparat.WhatIfs;
-
 namespace Apparat.Tests.Deeds;
 
 /// <summary>What-ifs in everyday words. The questions are invented.</summary>

@@ -1,7 +1,3 @@
-using Apparat.Answering;
-using Apparat.Cli;
-using Apparat.WhatIfs;
-
 namespace Apparat.Tests.Deeds;
 
 public sealed class WhatIfMenuFacts : AtTheConsole
@@ -68,11 +64,7 @@ public sealed class WhatIfMenuFacts : AtTheConsole
     public void A_change_to_some_powers_is_told_apart_from_the_job(string change, string said)
     {
         var scenario = ScenarioFile.Load(Party);
-        var words = change.Replace(
-            "POWERS",
-            $"strike {string.Join(", ", Apparat.Analysis.OfficePowers.Of(scenario))}",
-            StringComparison.Ordinal
-        );
+        var words = change.Replace("POWERS", $"strike {string.Join(", ", OfficePowers.Of(scenario))}", StringComparison.Ordinal);
 
         var difference = JobComparison.Of(scenario, scenario.RealSeats, ScenarioFile.Change(scenario, [words], []))?.Difference ?? "";
 

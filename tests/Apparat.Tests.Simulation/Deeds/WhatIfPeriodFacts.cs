@@ -1,8 +1,3 @@
-using Apparat.Answering;
-using Apparat.Model;
-using Apparat.Simulation;
-using Apparat.WhatIfs;
-
 namespace Apparat.Tests.Deeds;
 
 /// <summary>What-ifs are played in the period of the question, and those of the menu come with the scenario.</summary>

@@ -1,5 +1,3 @@
-using Apparat.Simulation;
-
 namespace Apparat.Tests;
 
 /// <summary>

@@ -1,8 +1,3 @@
-using Apparat.Language;
-using Apparat.Model;
-using Apparat.Numerics;
-using Apparat.Simulation;
-
 namespace Apparat.Tests;
 
 /// <summary>

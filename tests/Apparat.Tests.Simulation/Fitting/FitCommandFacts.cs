@@ -1,8 +1,3 @@
-using Apparat.Cli;
-using Apparat.Fitting;
-using Apparat.Model.Observing;
-using Apparat.Simulation;
-
 namespace Apparat.Tests.Fitting;
 
 /// <summary><c>apparat fit</c> on a scenario, and what <c>explain</c> makes of a saved fit.</summary>

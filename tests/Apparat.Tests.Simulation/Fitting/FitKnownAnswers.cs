@@ -1,7 +1,5 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
-using Apparat.Cli;
-using Apparat.Numerics;
 using static System.FormattableString;
 
 namespace Apparat.Tests.Fitting;

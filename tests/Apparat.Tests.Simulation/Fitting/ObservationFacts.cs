@@ -1,9 +1,4 @@
-using Apparat.Language;
-using Apparat.Model;
-using Apparat.Model.Observing;
-using Apparat.Numerics.Inference;
-using Apparat.Simulation;
-using Apparat.Vocabulary.Observations;
+using Apparat.Vocabulary;
 
 namespace Apparat.Tests.Fitting;
 

@@ -1,9 +1,4 @@
 using System.Text.Json.Nodes;
-using Apparat.Cli;
-using Apparat.Model;
-using Apparat.Model.Observing;
-using Apparat.Numerics.Statistics;
-using Apparat.Simulation;
 using Apparat.Vocabulary;
 
 namespace Apparat.Tests.Forecasting;

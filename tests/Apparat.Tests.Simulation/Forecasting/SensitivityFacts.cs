@@ -1,7 +1,4 @@
 using System.Globalization;
-using Apparat.Cli;
-using Apparat.Numerics;
-using Apparat.Numerics.Sensitivity;
 
 namespace Apparat.Tests.Forecasting;
 

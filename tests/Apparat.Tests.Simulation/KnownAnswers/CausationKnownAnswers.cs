@@ -1,6 +1,3 @@
-using Apparat.Analysis;
-using Apparat.Numerics;
-
 namespace Apparat.Tests;
 
 /// <summary>Probabilities of causation against the published and enumerated table (Pearl 2009; Tian and Pearl 2000).</summary>

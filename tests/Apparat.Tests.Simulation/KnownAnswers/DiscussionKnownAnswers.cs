@@ -1,5 +1,3 @@
-using Apparat.Cli;
-
 namespace Apparat.Tests.KnownAnswers;
 
 /// <summary>Opinion networks and expected-utility bargaining, through <c>apparat run</c>.</summary>

@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using System.Text.RegularExpressions;
-using Apparat.Analysis;
 
 namespace Apparat.Tests;
 

@@ -1,6 +1,4 @@
 using System.Collections.Immutable;
-using Apparat.Analysis;
-using Apparat.Model;
 using static Apparat.Tests.HandMadeWorlds;
 
 namespace Apparat.Tests;

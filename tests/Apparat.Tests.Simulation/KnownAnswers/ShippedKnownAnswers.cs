@@ -1,7 +1,3 @@
-using Apparat.Model;
-using Apparat.Numerics;
-using Apparat.Simulation;
-
 namespace Apparat.Tests;
 
 /// <summary>The shipped known answers, each with its closed form in the README beside it.</summary>

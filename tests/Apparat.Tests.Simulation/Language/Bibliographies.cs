@@ -1,8 +1,3 @@
-using Apparat.Language;
-using Apparat.Language.Binding;
-using Apparat.Model;
-using Apparat.Reporting;
-
 namespace Apparat.Tests;
 
 /// <summary>BibTeX as reference managers write it comes out right for readers, and whole in BibTeX again.</summary>

@@ -1,7 +1,3 @@
-using Apparat.Language;
-using Apparat.Model;
-using Apparat.Numerics;
-using Apparat.Simulation;
 using Apparat.Vocabulary;
 
 namespace Apparat.Tests;

@@ -1,5 +1,3 @@
-using Apparat.English;
-
 namespace Apparat.Tests;
 
 /// <summary>The English that by-laws, claims, what-ifs and reports share.</summary>
@@ -29,7 +27,7 @@ public sealed class EnglishFacts
               1: Members at Large elects Committee on Elections
               2: Committee on Elections appoints Teller
             """;
-        var text = new Apparat.Language.ScenarioFormatter(Words.Lexicon).Format(yaml, "scenario.yaml", _ => null).Text;
+        var text = new ScenarioFormatter(Words.Lexicon).Format(yaml, "scenario.yaml", _ => null).Text;
         Assert.Contains("Large elect Committee", text, StringComparison.Ordinal);
         Assert.Contains("Elections appoints Teller", text, StringComparison.Ordinal);
     }

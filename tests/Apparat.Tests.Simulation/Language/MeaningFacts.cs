@@ -1,9 +1,3 @@
-using Apparat.Language;
-using Apparat.Linting;
-using Apparat.Model;
-using Apparat.Model.Scenarios;
-using Apparat.Simulation;
-
 namespace Apparat.Tests;
 
 /// <summary>Sentences mean what they say: no power is taken for another, nobody else's people are counted, and what has no effect in play is told.</summary>

@@ -1,4 +1,3 @@
-using Apparat.Language;
 using Apparat.Vocabulary;
 
 namespace Apparat.Tests;

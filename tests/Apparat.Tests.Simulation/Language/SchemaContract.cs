@@ -1,7 +1,5 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
-using Apparat.Language;
-using Apparat.Vocabulary;
 using NJsonSchema;
 
 namespace Apparat.Tests;

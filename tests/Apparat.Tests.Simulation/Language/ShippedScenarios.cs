@@ -1,5 +1,3 @@
-using Apparat.Model;
-
 namespace Apparat.Tests;
 
 /// <summary>The scenarios that come with the program read cleanly, and what really happened satisfies what they ask about.</summary>

@@ -1,6 +1,3 @@
-using Apparat.Analysis;
-using Apparat.Simulation;
-
 namespace Apparat.Tests;
 
 /// <summary>What <c>apparat new</c> writes is in order, runs and explains.</summary>
@@ -27,7 +24,7 @@ public sealed class Starters : IDisposable
         );
 
         Assert.True(read.Diagnostics.All(d => d.Code == "APP612"), Reading.Told(read));
-        Assert.Empty(Model.Scenarios.NotPlayed.In(read.Scenario!));
+        Assert.Empty(NotPlayed.In(read.Scenario!));
         Assert.True(answer.IsComplete);
         Assert.InRange(answer.Windows[0].PowersStruck.Counts.Runs, 20, 2_000);
     }

@@ -1,5 +1,3 @@
-using Apparat.Language;
-
 namespace Apparat.Tests;
 
 /// <summary>The list of words, its reference page, and what comes of asking for a word.</summary>

@@ -1,9 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using System.Runtime.CompilerServices;
-using Apparat.Language;
-using Apparat.Model;
-using Apparat.Numerics;
 using Apparat.Vocabulary;
 using CsCheck;
 

@@ -1,6 +1,3 @@
-using Apparat.Model;
-using Apparat.Simulation;
-
 namespace Apparat.Tests;
 
 /// <summary>What no history may do, whatever its charter. Strangers' words watch every turn and every vote.</summary>

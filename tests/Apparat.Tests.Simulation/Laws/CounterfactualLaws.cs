@@ -1,6 +1,3 @@
-using Apparat.Model;
-using Apparat.Numerics;
-using Apparat.Simulation;
 using Apparat.Vocabulary;
 
 namespace Apparat.Tests;

@@ -1,9 +1,4 @@
 using System.Collections.Immutable;
-using Apparat.Linting;
-using Apparat.Model;
-using Apparat.Numerics;
-using Apparat.Simulation;
-using Apparat.Simulation.Running;
 using CsCheck;
 
 namespace Apparat.Tests;

@@ -1,10 +1,4 @@
 using System.Collections.Immutable;
-using Apparat.Model;
-using Apparat.Simulation;
-using Apparat.Simulation.Business;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.Factions;
-using Apparat.Simulation.Running;
 using Apparat.Vocabulary;
 
 namespace Apparat.Tests;

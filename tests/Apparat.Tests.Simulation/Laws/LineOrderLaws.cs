@@ -1,7 +1,5 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
-using Apparat.Linting;
-using Apparat.Model;
 
 namespace Apparat.Tests;
 

@@ -1,6 +1,3 @@
-using Apparat.Analysis;
-using Apparat.Model;
-using Apparat.Numerics;
 using CsCheck;
 using static Apparat.Tests.HandMadeWorlds;
 
@@ -227,7 +224,7 @@ public sealed class ShareLaws
         var set = new EnsembleSet();
         foreach (var plan in study.Needs(set))
         {
-            Apparat.Simulation.EnsemblePlan half = plan with { Numbers = [.. plan.Numbers.Where(n => n < 20)] };
+            EnsemblePlan half = plan with { Numbers = [.. plan.Numbers.Where(n => n < 20)] };
             if (half.Numbers.Length > 0)
                 set.Add(Play(half, (w, c, p) => Any(3, w, c, p)));
         }

@@ -1,6 +1,4 @@
 using System.Collections.Immutable;
-using Apparat.Model;
-using Apparat.Simulation;
 
 namespace Apparat.Tests;
 

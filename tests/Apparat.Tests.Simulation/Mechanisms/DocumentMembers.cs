@@ -1,6 +1,3 @@
-using Apparat.Model;
-using Apparat.Vocabulary;
-
 namespace Apparat.Tests;
 
 /// <summary>A paper that its custodians withhold does not harm those it names.</summary>

@@ -1,7 +1,3 @@
-using Apparat.Model;
-using Apparat.Simulation;
-using Apparat.Simulation.Steering;
-
 namespace Apparat.Tests;
 
 /// <summary>What no run of the flagship may show, whoever wins it.</summary>

@@ -1,7 +1,5 @@
 using System.Globalization;
 using System.Text;
-using Apparat.Model;
-using Apparat.Simulation;
 
 namespace Apparat.Tests;
 

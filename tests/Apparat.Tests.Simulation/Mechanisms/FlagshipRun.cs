@@ -1,8 +1,4 @@
 using System.Collections.Concurrent;
-using Apparat.Model;
-using Apparat.Numerics;
-using Apparat.Simulation;
-using Apparat.Simulation.Steering;
 
 namespace Apparat.Tests;
 

@@ -1,7 +1,3 @@
-using Apparat.Model;
-using Apparat.Numerics;
-using Apparat.Simulation;
-
 namespace Apparat.Tests;
 
 /// <summary>What every mechanism promises; the members are found in this assembly.</summary>

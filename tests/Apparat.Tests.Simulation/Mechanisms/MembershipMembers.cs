@@ -1,5 +1,3 @@
-using Apparat.Model;
-
 namespace Apparat.Tests;
 
 /// <summary>Those whom a board lets in owe their vote to whoever moved it; those who join at their own wish lean as the others do.</summary>

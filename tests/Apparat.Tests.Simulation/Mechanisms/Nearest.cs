@@ -1,7 +1,3 @@
-using Apparat.Model;
-using Apparat.Numerics;
-using Apparat.Simulation;
-
 namespace Apparat.Tests;
 
 /// <summary>What a mechanism acts on directly, read from the trace of a run of <see cref="SmallParty"/>.</summary>

@@ -1,9 +1,4 @@
 using System.Collections.Immutable;
-using Apparat.Model;
-using Apparat.Simulation;
-using Apparat.Simulation.Elections;
-using Apparat.Simulation.Running;
-using Apparat.Simulation.State;
 using Apparat.Vocabulary;
 
 namespace Apparat.Tests;

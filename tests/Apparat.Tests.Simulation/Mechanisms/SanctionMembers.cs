@@ -1,7 +1,4 @@
-using Apparat.Model;
-using Apparat.Simulation;
 using Apparat.Vocabulary;
-using Apparat.Vocabulary.Defeats;
 
 namespace Apparat.Tests;
 

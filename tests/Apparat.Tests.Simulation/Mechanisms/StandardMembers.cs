@@ -1,5 +1,3 @@
-using Apparat.Model;
-using Apparat.Simulation;
 using Apparat.Vocabulary;
 
 namespace Apparat.Tests;

@@ -1,5 +1,3 @@
-using Apparat.Model;
-
 namespace Apparat.Tests;
 
 /// <summary>What counts as a term of whoever came in the course of one.</summary>

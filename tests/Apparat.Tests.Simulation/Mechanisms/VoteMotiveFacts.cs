@@ -1,6 +1,4 @@
-using Apparat.Model;
-using Apparat.Reporting;
-using Apparat.Simulation;
+using Apparat.Vocabulary;
 
 namespace Apparat.Tests;
 
@@ -59,7 +57,7 @@ public sealed class VoteMotiveFacts
 
     [Fact]
     public void Every_shipped_motive_has_words_of_its_own() =>
-        Assert.All(typeof(Vocabulary.Loyalties).Assembly.GetTypes().Where(type => type.IsSubclassOf(typeof(Motive))), type =>
+        Assert.All(typeof(Loyalties).Assembly.GetTypes().Where(type => type.IsSubclassOf(typeof(Motive))), type =>
             Assert.Equal(type, type.GetMethod(nameof(Motive.Reason))!.DeclaringType)
         );
 }

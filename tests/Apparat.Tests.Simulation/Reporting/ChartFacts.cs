@@ -1,8 +1,5 @@
 using System.Xml.Linq;
-using Apparat.Analysis.Forecasting;
-using Apparat.Reporting;
-using Apparat.Reporting.Forecasting;
-using Apparat.Vocabulary.Observations;
+using Apparat.Vocabulary;
 
 namespace Apparat.Tests;
 

@@ -1,5 +1,3 @@
-using Apparat.Reporting;
-
 namespace Apparat.Tests;
 
 /// <summary>What an explanation tells its reader.</summary>
@@ -40,7 +38,7 @@ public sealed class ExplanationReportFacts
 
         Assert.Equal(sentence, opening.First());
 
-        static Apparat.Analysis.Difference Wins(int with, int without) => new("", "", "", new(0, with, without, 1000 - with - without));
+        static Difference Wins(int with, int without) => new("", "", "", new(0, with, without, 1000 - with - without));
     }
 
     [Fact]

@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using System.Xml.Linq;
-using Apparat.Reporting;
 
 namespace Apparat.Tests;
 
@@ -79,12 +78,7 @@ public sealed class ExporterFacts
     public void Only_sources_that_are_cited_are_given_as_bibtex()
     {
         var scenario = ScenarioFile.Load("history/bolshevik-party");
-        var bib = BibTex.Of(
-            scenario with
-            {
-                Sources = scenario.Sources.Add(new Model.Source("uncited", "book", scenario.Sources[0].Fields)),
-            }
-        );
+        var bib = BibTex.Of(scenario with { Sources = scenario.Sources.Add(new Source("uncited", "book", scenario.Sources[0].Fields)) });
 
         Assert.Contains("{pavlyuchenkov2008,", bib, StringComparison.Ordinal);
         Assert.DoesNotContain("{uncited,", bib, StringComparison.Ordinal);

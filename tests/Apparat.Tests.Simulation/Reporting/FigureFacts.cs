@@ -1,7 +1,3 @@
-using Apparat.Analysis;
-using Apparat.Numerics;
-using Apparat.Reporting;
-using Apparat.Reporting.Explaining.Sections;
 using CsCheck;
 
 namespace Apparat.Tests;

@@ -1,9 +1,4 @@
 using System.Collections.Immutable;
-using Apparat.Analysis;
-using Apparat.Model;
-using Apparat.Reporting;
-using Apparat.Reporting.Chronicles;
-using Apparat.Simulation;
 
 namespace Apparat.Tests;
 
@@ -20,7 +15,7 @@ public sealed class FullReportFacts
     [Fact]
     public async Task What_stands_beside_an_explanation_changes_nothing_in_it()
     {
-        var alone = await Apparat.Explain.Run(Board, 1, new ExplainSizes().For(Runs), cancel: TestContext.Current.CancellationToken);
+        var alone = await Explain.Run(Board, 1, new ExplainSizes().For(Runs), cancel: TestContext.Current.CancellationToken);
         var (answer, _) = await Everything();
 
         Assert.Equal(alone.Fingerprint, answer.Fingerprint);
@@ -81,7 +76,7 @@ public sealed class FullReportFacts
     [Fact]
     public async Task Whoever_left_the_rest_out_is_told_the_command_that_plays_it()
     {
-        var answer = await Apparat.Explain.Run(Board, 1, new ExplainSizes().For(Runs), cancel: TestContext.Current.CancellationToken);
+        var answer = await Explain.Run(Board, 1, new ExplainSizes().For(Runs), cancel: TestContext.Current.CancellationToken);
         var text = TextRenderer.Render(ExplanationReport.Of(answer, Framed(null)));
 
         Assert.Contains($"apparat explain {Name} --everything", text, StringComparison.Ordinal);
@@ -96,7 +91,7 @@ public sealed class FullReportFacts
     private static Task<(Explanation Answer, Companions Beside)> Everything(
         IEnsembleRunner? runner = null,
         CancellationToken cancel = default
-    ) => Apparat.Explain.Everything(Board, Name, [], 1, new ExplainSizes().For(Runs), CompanionSizes.For(Runs), runner, cancel: cancel);
+    ) => Explain.Everything(Board, Name, [], 1, new ExplainSizes().For(Runs), CompanionSizes.For(Runs), runner, cancel: cancel);
 
     /// <summary>Counts what is played, and may end the playing after a plan.</summary>
     private sealed class Counting : IEnsembleRunner

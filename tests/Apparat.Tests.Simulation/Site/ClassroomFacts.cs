@@ -1,10 +1,3 @@
-using Apparat.Game;
-using Apparat.Model;
-using Apparat.Numerics;
-using Apparat.Simulation;
-using Apparat.Simulation.Steering;
-using Apparat.Site;
-
 namespace Apparat.Tests;
 
 /// <summary>The classroom edition of the game agrees with its lesson.</summary>

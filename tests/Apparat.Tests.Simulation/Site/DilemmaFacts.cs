@@ -1,9 +1,3 @@
-using Apparat.Game;
-using Apparat.Model;
-using Apparat.Simulation;
-using Apparat.Simulation.Steering;
-using Apparat.Site;
-
 namespace Apparat.Tests;
 
 /// <summary>The dilemmas after Lenin, played many times.</summary>
@@ -41,9 +35,7 @@ public sealed class DilemmaFacts
             var entries = game.Between(game.First, game.Now);
 
             Assert.DoesNotContain(entries, e => e.Kind == TraceKind.Voted && e.By == player);
-            Assert.DoesNotContain(entries, e =>
-                e.Kind == TraceKind.Voted && e.Person == player && Reporting.Chronicles.TraceEntryWording.IsResignation(e)
-            );
+            Assert.DoesNotContain(entries, e => e.Kind == TraceKind.Voted && e.Person == player && TraceEntryWording.IsResignation(e));
             Assert.DoesNotContain(game.Between(game.First, game.Positions.Last(p => p.OfficeHolder == Stalin)), e =>
                 e.Kind == TraceKind.Placed && e.By == player && e.Clause.Text == "C55"
             );
@@ -55,7 +47,7 @@ public sealed class DilemmaFacts
     {
         var game = Played(Stalin, luck: 0, dilemma => dilemma.Options.FirstOrDefault(option => option.Key == "resign"));
 
-        Assert.Single(game.Between(game.First, game.Rounds[0].End), Reporting.Chronicles.TraceEntryWording.IsResignation);
+        Assert.Single(game.Between(game.First, game.Rounds[0].End), TraceEntryWording.IsResignation);
     }
 
     [Fact]
@@ -173,7 +165,7 @@ public sealed class DilemmaFacts
     public void Allies_raise_the_chance_of_a_motion_and_asking_changes_nothing()
     {
         var game = new GameProgress(Setup, new(Setup.Scenario), GameSetup.Seed, luck: 3961, [Zinoviev], isWatched: true);
-        var motion = game.DilemmaOf(Zinoviev)!.Options[0].Prospects.Single(p => p.Deed.Kind == Model.Deeds.InterventionKind.Moves);
+        var motion = game.DilemmaOf(Zinoviev)!.Options[0].Prospects.Single(p => p.Deed.Kind == InterventionKind.Moves);
         var all = Setup.People.Except([Stalin, Zinoviev]).Select(Setup.Id);
         var alone = game.Run.ChanceWith(motion.Deed, []);
 

@@ -1,11 +1,4 @@
 using System.Text.RegularExpressions;
-using Apparat.Analysis;
-using Apparat.Answering;
-using Apparat.Reporting.Renderers;
-using Apparat.Site;
-using Apparat.Site.Explaining;
-using Apparat.Site.Watching;
-using Apparat.Watching;
 
 namespace Apparat.Tests;
 

@@ -1,9 +1,6 @@
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Apparat.Game;
-using Apparat.Simulation.Steering;
-using Apparat.Site;
 
 namespace Apparat.Tests;
 

@@ -1,11 +1,3 @@
-using Apparat.Game;
-using Apparat.Model;
-using Apparat.Model.Deeds;
-using Apparat.Numerics;
-using Apparat.Simulation;
-using Apparat.Simulation.Steering;
-using Apparat.Site;
-
 namespace Apparat.Tests;
 
 /// <summary>What holds in the game after Lenin, whatever a player chooses.</summary>

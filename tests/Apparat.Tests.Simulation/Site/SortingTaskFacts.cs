@@ -1,6 +1,3 @@
-using Apparat.Model;
-using Apparat.Reporting.Cards;
-
 namespace Apparat.Tests;
 
 /// <summary>The facts that pupils sort by cause, and the teacher's answers.</summary>
@@ -32,14 +29,14 @@ public sealed class SortingTaskFacts
             [
                 new("1.", "Three clerks voted against Anna (Mar 2020).", "minutes"),
                 new("2.", "Carl missed the meeting.", "minutes"),
-                new Passage("3.", "Anna gave jobs to nine people (Mar 2020).", "minutes"),
+                new SourcedText("3.", "Anna gave jobs to nine people (Mar 2020).", "minutes"),
             ],
             task.ForPupils.First().Lines.AsEnumerable()
         );
         Assert.Equal(
             [
                 new("Appointments.", "Fact 3 supports it: They owed her their jobs. Fact 1 shows its limits."),
-                new Passage("Rivals' mistakes.", "Fact 2 supports it."),
+                new SourcedText("Rivals' mistakes.", "Fact 2 supports it."),
             ],
             task.Answers.Lines.SkipLast(1)
         );

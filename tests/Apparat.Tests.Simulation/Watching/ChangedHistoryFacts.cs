@@ -1,10 +1,5 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Apparat.Cli;
-using Apparat.Site;
-using Apparat.Site.Watching;
-using Apparat.Watching;
-using Apparat.WhatIfs;
 
 namespace Apparat.Tests;
 

@@ -1,9 +1,3 @@
-using Apparat.Model;
-using Apparat.Simulation;
-using Apparat.Simulation.Running;
-using Apparat.Site.Watching;
-using Apparat.Watching;
-
 namespace Apparat.Tests;
 
 /// <summary>The record that the moving picture draws, recounted from the run itself.</summary>
@@ -69,7 +63,7 @@ public sealed class RunRecordFacts
             {
                 var (seated, followers, all) = bodies[body];
                 var figures = record.Months[month].Counts[body];
-                if (machine.KindOf(machine.Bodies[body]) == BodyKind.Counted)
+                if (machine.KindOf(machine.Bodies[body]) == StageBodyKind.Counted)
                 {
                     var blocks = record.Assemblies.LastOrDefault(one => one.Body == body && one.From <= month)?.Blocks ?? [];
                     Assert.Equal(followers, leaders.Select((_, leader) => blocks.Sum(block => block.Followers[leader])));

@@ -5,7 +5,7 @@ using System.Xml.Linq;
 namespace Apparat.Tests;
 
 /// <summary>The house is built as it is drawn in docs/development/architecture.md.</summary>
-public sealed partial class ArchitectureTests
+public sealed class ArchitectureTests
 {
     private static readonly string[] BannedNames = ["Manager", "Helper", "Utils", "Util", "Common", "Misc"];
 
@@ -58,7 +58,8 @@ public sealed partial class ArchitectureTests
             .Where(r => r.Attribute("OutputItemType")?.Value != "Analyzer")
             .Select(r => Path.GetFileNameWithoutExtension(r.Attribute("Include")!.Value.Replace('\\', '/')));
 
-        Assert.Equal(drawn.Order(), built.Order());
+        Assert.Superset(drawn.ToHashSet(), built.ToHashSet());
+        Assert.Subset(Reached(project), built.ToHashSet());
     }
 
     [Fact]
@@ -93,35 +94,28 @@ public sealed partial class ArchitectureTests
         Assert.Equal(
             [
                 // A scenario may be written in the words of by-laws.
-                "Language > ByLaws",
-                // Seats take their terms and majorities from the rulebook.
-                "Recounting > Rulebooks",
+                "Scenarios > Sentences",
+                // A recount is told on the page of an explanation, with the facts of its record.
+                "Seats > Studies",
+                // A study draws who has power over whom.
+                "Studies > Linting",
             ],
             crossing.Order(StringComparer.Ordinal)
         );
     }
 
     [Fact]
-    public void The_rulebook_can_see_no_reader_of_text() =>
-        Assert.Equal(["Apparat.English", "Apparat.Model"], Drawing["Apparat.Rulebooks"]);
+    public void The_rulebook_can_see_no_reader_of_text() => Assert.Equal(["Apparat.Model"], Drawing["Apparat.Rulebooks"]);
 
     [Fact]
     public void The_readers_can_see_no_review_and_no_linter() =>
         Assert.Empty(Reached("Apparat.Readers").Intersect(["Apparat.Reviewing", "Apparat.Linting"]));
 
     [Fact]
-    public void Only_the_public_calls_readers_reviews_and_claims_stand_on_the_vocabulary() =>
-        Assert.Equal(
-            ["Apparat.Readers", "Apparat.Reviewing", "Apparat.FactChecking", "Apparat"],
-            Drawing.Where(d => d.Value.Contains("Apparat.Vocabulary")).Select(d => d.Key)
-        );
-
-    [Fact]
     public void Engine_linter_reader_studies_and_reports_name_no_word() =>
         Assert.All(
             Repository.Sources.Where(s =>
-                !s.Path.Contains("Apparat.Vocabulary", StringComparison.Ordinal)
-                && !Between(s.Path, "Apparat", "Apparat.Cli", "Apparat.Readers", "Apparat.Reviewing", "Apparat.FactChecking")
+                !Between(s.Path, "Vocabulary", "Apparat", "Apparat.Cli", "Apparat.Readers", "Apparat.Reviewing", "FactChecking")
             ),
             s => Assert.DoesNotContain("Apparat.Vocabulary", s.Text, StringComparison.Ordinal)
         );
@@ -132,6 +126,16 @@ public sealed partial class ArchitectureTests
         var open = Boxes().SelectMany(a => a.GetExportedTypes()).Where(t => t is { IsClass: true, IsAbstract: false, IsSealed: false });
         Assert.Empty(open.Select(t => t.FullName));
     }
+
+    [Fact]
+    public void No_two_types_have_one_name() =>
+        Assert.Empty(
+            from type in Boxes().SelectMany(box => box.GetTypes())
+            where !type.IsNested && type.Namespace?.StartsWith("Apparat", StringComparison.Ordinal) == true
+            group type.FullName by type.Name into same
+            where same.Distinct().Count() > 1
+            select string.Join(" and ", same)
+        );
 
     [Fact]
     public void No_name_says_nothing()
@@ -155,7 +159,7 @@ public sealed partial class ArchitectureTests
         var names = ScenarioFile
             .Shipped()
             .Select(s => ScenarioFile.Read(s).Scenario)
-            .OfType<Model.Scenario>()
+            .OfType<Scenario>()
             .SelectMany(s => s.Charter.Organs.Select(o => o.Name).Concat(s.Cast.People.Select(p => p.Name)))
             .Distinct()
             .Where(n => !WordsOfTheTrade.Contains(n))
@@ -189,9 +193,9 @@ public sealed partial class ArchitectureTests
     }
 
     [Fact]
-    public void The_drawing_has_no_circles_and_numerics_at_the_bottom()
+    public void The_drawing_has_no_circles_and_the_model_at_the_bottom()
     {
-        Assert.Empty(Drawing["Apparat.Numerics"]);
+        Assert.Empty(Drawing["Apparat.Model"]);
         Assert.All(Drawing.Keys, p => Assert.DoesNotContain(p, Reached(p)));
     }
 
@@ -221,25 +225,11 @@ public sealed partial class ArchitectureTests
             .Select(l => l.Split('|', StringSplitOptions.TrimEntries))
             .Where(c => c.Length >= 4 && (c[1] == "Apparat" || c[1].StartsWith("Apparat.", StringComparison.Ordinal)))
             .ToList();
-        var drawing = new Dictionary<string, string[]>();
-        foreach (var row in rows)
-        {
-            var on =
-                row[2] == "all of the above"
-                    ? drawing.Keys.Where(p => p != "Apparat.Register").ToArray()
-                    :
-                    [
-                        .. Names()
-                            .Matches(row[2])
-                            .Select(m =>
-                                m.Value == "Apparat" ? m.Value : "Apparat." + m.Value.Replace("Apparat.", "", StringComparison.Ordinal)
-                            ),
-                    ];
-            drawing.Add(row[1], on);
-        }
-        return drawing;
-    }
+        return rows.ToDictionary(
+            row => row[1],
+            row => Array.ConvertAll(row[2].Split(", ", StringSplitOptions.RemoveEmptyEntries), FullName)
+        );
 
-    [GeneratedRegex(@"[A-Z][A-Za-z.]*", RegexOptions.NonBacktracking)]
-    private static partial Regex Names();
+        static string FullName(string project) => project == "Apparat" ? project : $"Apparat.{project}";
+    }
 }

@@ -1,7 +1,6 @@
 using System.Reflection;
-using Apparat.Model;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.Running;
+using Microsoft.CodeAnalysis.CSharp;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
 
 namespace Apparat.Tests;
 
@@ -11,15 +10,29 @@ public sealed class EngineArchitecture
     private const BindingFlags Declared =
         BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.Instance | BindingFlags.Static | BindingFlags.DeclaredOnly;
 
+    // The folder of the engine in which each of its types is declared.
+    private static readonly Dictionary<string, string> Folders = (
+        from source in Repository.Sources
+        let path = source.Path.Split(Path.DirectorySeparatorChar)
+        where path is [_, _, "Apparat.Simulation", _, _]
+        from type in CSharpSyntaxTree.ParseText(source.Text).GetRoot().DescendantNodes(node => node is not BaseTypeDeclarationSyntax)
+        where type is BaseTypeDeclarationSyntax
+        select (((BaseTypeDeclarationSyntax)type).Identifier.Text, path[3])
+    )
+        .Distinct()
+        .ToDictionary();
+
     private static readonly Type[] Parts =
     [
         .. typeof(SimulationState)
             .Assembly.GetTypes()
-            .Where(t => t.Namespace?.Split('.') is ["Apparat", "Simulation", not ("Running" or "Compilation" or "Ensembles")]),
+            .Where(t => FolderOf(t) is not (null or "Running" or "Compilation" or "Ensembles" or "Tracing" or "Storage")),
     ];
 
     [Fact]
-    public void Only_the_loop_the_view_and_the_observers_know_the_whole_run() =>
+    public void Only_the_loop_the_view_and_the_observers_know_the_whole_run()
+    {
+        var running = Folders.Where(type => type.Value == "Running").Select(type => type.Key).ToList();
         Assert.Equal(
             [
                 "AllianceReasons",
@@ -41,10 +54,13 @@ public sealed class EngineArchitecture
                 "TurnLoop",
             ],
             Repository
-                .Sources.Where(s => s.Text.Contains("Apparat.Simulation.Running", StringComparison.Ordinal))
+                .Sources.Where(s =>
+                    running.Any(name => s.Text.Contains(name, StringComparison.Ordinal)) && NamesIn(s.Text).Overlaps(running)
+                )
                 .Select(s => Path.GetFileNameWithoutExtension(s.Path))
                 .Order(StringComparer.Ordinal)
         );
+    }
 
     [Fact]
     public void No_parts_hold_each_other_in_a_circle()
@@ -81,11 +97,10 @@ public sealed class EngineArchitecture
         );
 
     [Fact]
-    public void State_holds_no_mechanism()
-    {
-        const string state = "Apparat.Simulation.State";
-        Assert.All(Parts.Where(p => p.Namespace == state).SelectMany(Held).Intersect(Parts), held => Assert.Equal(state, held.Namespace));
-    }
+    public void State_holds_no_mechanism() =>
+        Assert.All(Parts.Where(p => FolderOf(p) == "State").SelectMany(Held).Intersect(Parts), held =>
+            Assert.Equal("State", FolderOf(held))
+        );
 
     [Fact]
     public void Mechanisms_hold_effects_and_no_sentences()
@@ -93,6 +108,11 @@ public sealed class EngineArchitecture
         Type[] families = [typeof(Rule), typeof(Power), typeof(Limit), typeof(SelectionRule), typeof(Tail)];
         Assert.Empty(Parts.Append(typeof(RuleEffects)).SelectMany(Held).Intersect(families));
     }
+
+    private static string? FolderOf(Type type) =>
+        type.DeclaringType is { } outer ? FolderOf(outer) : Folders.GetValueOrDefault(type.Name.Split('`')[0]);
+
+    private static HashSet<string> NamesIn(string code) => [.. SyntaxFactory.ParseTokens(code).Select(token => token.Text)];
 
     private static IEnumerable<Type> Held(Type type) => type.GetFields(Declared).SelectMany(f => Within(f.FieldType));
 

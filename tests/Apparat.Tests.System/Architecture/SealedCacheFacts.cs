@@ -1,6 +1,3 @@
-using Apparat.Importing;
-using Apparat.Simulation.Storage;
-
 namespace Apparat.Tests;
 
 public sealed class SealedCacheFacts : AtTheConsole

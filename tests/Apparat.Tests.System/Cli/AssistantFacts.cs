@@ -1,9 +1,6 @@
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Apparat.Assisting;
-using Apparat.ByLaws.Questions;
-using Apparat.Cli.Assisting;
 using ModelContextProtocol.Client;
 
 namespace Apparat.Tests;

@@ -1,8 +1,6 @@
 using System.Diagnostics;
 using System.Text;
 using System.Text.Json.Nodes;
-using Apparat.Cli;
-using Apparat.Cli.Starting;
 
 namespace Apparat.Tests;
 
@@ -359,7 +357,7 @@ public sealed class CommandLineFacts : AtTheConsole
             Counterfactual.About(source.Scenario, null),
             1,
             5,
-            new Apparat.Simulation.LocalRunner(),
+            new LocalRunner(),
             cancel: now
         );
 

@@ -1,5 +1,3 @@
-using Apparat.Cli;
-
 namespace Apparat.Tests;
 
 /// <summary>A command is found by its listed name before it is made.</summary>

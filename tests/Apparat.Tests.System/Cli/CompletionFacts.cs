@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using Apparat.Cli;
 
 namespace Apparat.Tests;
 

@@ -1,6 +1,5 @@
 using System.Text;
 using System.Text.Json.Nodes;
-using Apparat.Cli.Assisting;
 using ModelContextProtocol.Client;
 
 namespace Apparat.Tests;

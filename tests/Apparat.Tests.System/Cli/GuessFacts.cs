@@ -1,6 +1,4 @@
 using System.CommandLine.Parsing;
-using Apparat.Cli;
-using Apparat.Cli.Guessing;
 
 namespace Apparat.Tests;
 
@@ -116,7 +114,7 @@ public sealed class GuessFacts : AtTheConsole
 
     [Fact]
     public void Of_two_words_that_are_equally_near_the_one_with_the_same_first_letter_is_meant() =>
-        Assert.Equal("seats", Language.Nearest.To("seets", ["meets", "seats"]));
+        Assert.Equal("seats", Nearest.To("seets", ["meets", "seats"]));
 
     [Fact]
     public void No_file_is_dropped_in_silence() => Assert.True(Assert.Single(Guesses("check DIR/rules.txt typo.md")).IsOnlyAdvice);

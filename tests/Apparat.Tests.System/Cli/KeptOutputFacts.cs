@@ -1,7 +1,5 @@
 using System.Diagnostics;
 using System.Text.Json.Nodes;
-using Apparat.Cli;
-using Apparat.Cli.Serving;
 
 namespace Apparat.Tests;
 

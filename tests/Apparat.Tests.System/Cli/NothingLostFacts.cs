@@ -1,10 +1,6 @@
 using System.Diagnostics;
 using System.Globalization;
 using System.Text.Json.Nodes;
-using Apparat.Cli;
-using Apparat.Reporting;
-using Apparat.Reporting.Exporters;
-using Apparat.Simulation;
 
 namespace Apparat.Tests;
 
@@ -62,7 +58,9 @@ public sealed class NothingLostFacts : AtTheConsole
     public async Task Of_two_runs_into_one_folder_the_second_is_told()
     {
         var second = default(Exception);
-        var runner = new Meanwhile(async () => second = await Record.ExceptionAsync(() => Simulate.Run(Order(2), Path("a"), force: true)));
+        var runner = new Meanwhile(async () =>
+            second = await Xunit.Record.ExceptionAsync(() => Simulate.Run(Order(2), Path("a"), force: true))
+        );
 
         var summary = await Simulate.Run(Order(1), Path("a"), runner: runner);
 

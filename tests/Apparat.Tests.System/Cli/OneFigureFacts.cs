@@ -1,13 +1,6 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
-using Apparat.Analysis;
-using Apparat.Answering;
-using Apparat.Cli;
-using Apparat.Cli.Assisting;
-using Apparat.Model;
-using Apparat.Simulation;
-using Apparat.Site.Explaining;
 using ModelContextProtocol.Client;
 using ModelContextProtocol.Protocol;
 

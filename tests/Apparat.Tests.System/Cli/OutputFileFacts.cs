@@ -1,8 +1,5 @@
 using System.CommandLine.Parsing;
 using System.Diagnostics;
-using Apparat.Cli;
-using Apparat.Cli.Serving;
-using Apparat.Simulation.Storage;
 
 namespace Apparat.Tests;
 

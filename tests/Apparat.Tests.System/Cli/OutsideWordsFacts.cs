@@ -1,11 +1,5 @@
 using System.Diagnostics;
 using System.Reflection;
-using Apparat.Analysis;
-using Apparat.Cli;
-using Apparat.Language;
-using Apparat.Language.Sentences;
-using Apparat.Model;
-using Apparat.Reporting;
 using Apparat.Vocabulary;
 
 namespace Apparat.Tests;

@@ -1,6 +1,4 @@
 using System.Text.RegularExpressions;
-using Apparat.Cli;
-using Apparat.Linting;
 
 namespace Apparat.Tests;
 

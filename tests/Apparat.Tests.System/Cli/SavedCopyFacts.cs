@@ -1,5 +1,4 @@
 using System.IO.Compression;
-using Apparat.Cli;
 
 namespace Apparat.Tests;
 

@@ -1,5 +1,3 @@
-using Apparat.Cli;
-
 namespace Apparat.Tests;
 
 /// <summary>Nobody pays for a reading that the command cannot keep.</summary>

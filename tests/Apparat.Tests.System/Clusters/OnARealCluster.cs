@@ -1,4 +1,3 @@
-using Apparat.Cli;
 using Apparat.Tests.Fitting;
 
 namespace Apparat.Tests.Clusters;

@@ -1,8 +1,4 @@
 using System.Collections.Immutable;
-using Apparat.Cli;
-using Apparat.Cli.Clusters;
-using Apparat.Model;
-using Apparat.Simulation;
 
 namespace Apparat.Tests.Clusters;
 
@@ -57,7 +53,7 @@ public sealed class PlainDataFacts
     [Fact]
     public void What_would_arrive_changed_is_refused_by_name()
     {
-        var refusal = Assert.Throws<UsageException>(() => Copy(new Model.Effects.DueWhen(_ => true)));
+        var refusal = Assert.Throws<UsageException>(() => Copy(new DueWhen(_ => true)));
 
         Assert.StartsWith("DueWhen cannot be sent", refusal.Message, StringComparison.Ordinal);
         Assert.Throws<UsageException>(() => Copy(ImmutableHashSet.Create(StringComparer.OrdinalIgnoreCase, "a")));

@@ -1,6 +1,3 @@
-using Apparat.Cli.Clusters;
-using Apparat.Simulation;
-
 namespace Apparat.Tests.Clusters;
 
 public sealed class SlurmRunnerFacts : IDisposable

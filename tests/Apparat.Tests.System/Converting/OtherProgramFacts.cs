@@ -1,6 +1,3 @@
-using Apparat.Cli;
-using Apparat.Cli.Converting;
-using Apparat.Documents;
 using static Apparat.Tests.Importing.Samples;
 
 namespace Apparat.Tests.Importing;

@@ -1,5 +1,3 @@
-using Apparat.Cli.Converting;
-using Apparat.Documents;
 using UglyToad.PdfPig.Core;
 using UglyToad.PdfPig.Writer;
 using static Apparat.Tests.Importing.Samples;

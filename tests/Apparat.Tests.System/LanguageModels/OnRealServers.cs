@@ -1,5 +1,3 @@
-using Apparat.LanguageModels;
-using Apparat.LanguageModels.Servers;
 using Microsoft.Extensions.AI;
 
 namespace Apparat.Tests.LanguageModels;

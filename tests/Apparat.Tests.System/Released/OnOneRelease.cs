@@ -1,6 +1,4 @@
 using System.Text.Json.Nodes;
-using Apparat.Cli;
-using Apparat.Cli.Assisting;
 using ModelContextProtocol.Client;
 
 namespace Apparat.Tests;

@@ -1,5 +1,3 @@
-using Apparat.Cli;
-
 namespace Apparat.Tests;
 
 /// <summary>Result folders that version 0.1.0 wrote.</summary>

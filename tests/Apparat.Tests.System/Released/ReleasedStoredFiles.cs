@@ -1,6 +1,4 @@
 using System.Text.Json.Nodes;
-using Apparat.Cli;
-using Apparat.Fitting;
 
 namespace Apparat.Tests;
 
@@ -114,7 +112,7 @@ public sealed class ReleasedStoredFiles : OnReleasedFiles
 
         static List<string> Confirmed(ByLawDocument byLaws)
         {
-            var meeting = byLaws.Meeting(new(Reviewing.Meetings.MeetingKind.Annual, new(), []));
+            var meeting = byLaws.Meeting(new(MeetingKind.Annual, new(), []));
             var used = meeting.Deadlines.Select(one => one.Rule).Concat(meeting.Decisions.Select(one => one.Rule)).Append(meeting.Quorum);
             return
             [

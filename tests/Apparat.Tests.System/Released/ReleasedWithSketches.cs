@@ -1,6 +1,5 @@
 using System.IO.Compression;
 using System.Text.Json.Nodes;
-using Apparat.Cli;
 
 namespace Apparat.Tests;
 
@@ -63,7 +62,7 @@ public sealed class ReleasedWithSketches : OnOneRelease
             $"{then}".Replace("confirmed the quorum.", "confirmed the majority and the quorum.", StringComparison.Ordinal)
         )!;
 
-        static bool IsGone(JsonNode? key) => !Rulebooks.Gate.MayAsk($"{key}".Split(':')[0]);
+        static bool IsGone(JsonNode? key) => !Gate.MayAsk($"{key}".Split(':')[0]);
     }
 
     // It gave a date even where it could not tell whether the period runs back from the meeting.

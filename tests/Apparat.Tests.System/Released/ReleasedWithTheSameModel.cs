@@ -1,6 +1,4 @@
 using System.Text.Json.Nodes;
-using Apparat.Answering;
-using Apparat.Cli;
 
 namespace Apparat.Tests;
 
@@ -94,7 +92,7 @@ public sealed class ReleasedWithTheSameModel() : OnOneRelease("0.4.0", "rowing.t
 
         // A guess no longer asks all that it asked then.
         var then = Printed("lint");
-        then["charters"]![0]!["review"]!["questions"]!.AsArray().RemoveAll(question => !Rulebooks.Gate.MayAsk($"{question!["rule"]}"));
+        then["charters"]![0]!["review"]!["questions"]!.AsArray().RemoveAll(question => !Gate.MayAsk($"{question!["rule"]}"));
         KeepsFieldsAndValues(then, now);
         Assert.Equal(Findings(then), Findings(now));
 

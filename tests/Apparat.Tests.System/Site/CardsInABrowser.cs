@@ -1,7 +1,4 @@
 using System.Text.Json.Nodes;
-using Apparat.Analysis;
-using Apparat.Answering;
-using Apparat.Reporting;
 
 namespace Apparat.Tests;
 

@@ -1,8 +1,3 @@
-using Apparat.Reporting.Reviews;
-using Apparat.Reviewing.Asking;
-using Apparat.Rulebooks.Chains;
-using Apparat.Rulebooks.Control;
-
 namespace Apparat.Tests;
 
 /// <summary>The top of a saved review, and the ring with buttons that the site shows for the same chain.</summary>

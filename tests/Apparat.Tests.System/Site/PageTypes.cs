@@ -1,7 +1,5 @@
 using System.Text;
 using System.Text.Json.Serialization.Metadata;
-using Apparat.Documents;
-using Apparat.Site;
 
 namespace Apparat.Tests;
 

@@ -1,8 +1,5 @@
 using System.Collections.Immutable;
 using System.Text.Json.Nodes;
-using Apparat.Analysis;
-using Apparat.Numerics;
-using Apparat.Reporting;
 
 namespace Apparat.Tests;
 
@@ -67,7 +64,7 @@ public sealed class PagesInABrowser
             return SmallReport.Named(name);
         var scenario = ScenarioFile.Load(name);
         ImmutableArray<RecordedDivision> divisions = Responsible.FileOf(name) is { } file ? Responsible.Recorded(file) : [];
-        var (answer, beside) = await Apparat.Explain.Everything(
+        var (answer, beside) = await Explain.Everything(
             scenario,
             name,
             divisions,
@@ -77,9 +74,9 @@ public sealed class PagesInABrowser
         );
         return ExplanationReport.Of(
             answer,
-            new Frame(ProgramVersion.Line, $"apparat explain {name}", Apparat.Explain.Provisions(scenario))
+            new Frame(ProgramVersion.Line, $"apparat explain {name}", Explain.Provisions(scenario))
             {
-                Claims = Apparat.Claims.Of(name),
+                Claims = Claims.Of(name),
                 Divisions = divisions,
                 Companions = beside,
                 Named = name,

@@ -1,5 +1,3 @@
-using Apparat.Reporting.Rings;
-
 namespace Apparat.Tests;
 
 /// <summary>Typical drawings, kept to the letter in <c>Cases/rings</c>. Look at one in a browser before you accept a change.</summary>

@@ -1,7 +1,4 @@
 using System.Xml.Linq;
-using Apparat.Reporting.Reviews;
-using Apparat.Rulebooks.Chains;
-using Apparat.Showing;
 
 namespace Apparat.Tests;
 

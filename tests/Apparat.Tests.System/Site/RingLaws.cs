@@ -1,5 +1,3 @@
-using Apparat.Reporting.Rings;
-
 namespace Apparat.Tests;
 
 /// <summary>Rings and rows of any length, with long names and links beside them.</summary>

@@ -1,7 +1,5 @@
 using System.Net;
 using System.Net.Sockets;
-using Apparat.Cli;
-using Apparat.Cli.Serving;
 
 namespace Apparat.Tests;
 

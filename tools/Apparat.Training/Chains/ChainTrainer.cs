@@ -1,8 +1,3 @@
-using Apparat.ByLaws.Clauses;
-using Apparat.ByLaws.Links;
-using Apparat.ByLaws.Questions.Model;
-using Apparat.Rulebooks.Chains;
-
 namespace Apparat.Training.Chains;
 
 /// <summary>Fits the four steps of <see cref="ClauseModel"/>. Each learns from what the one before says of texts that it never saw.</summary>

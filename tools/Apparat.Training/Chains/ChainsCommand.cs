@@ -1,6 +1,3 @@
-using Apparat.ByLaws.Clauses;
-using Apparat.Rulebooks.Chains;
-
 namespace Apparat.Training.Chains;
 
 /// <summary>Trains the finder of clauses and its answers, saves them, and prints how well they do on documents that they have not seen.</summary>

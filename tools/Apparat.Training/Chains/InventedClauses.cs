@@ -1,7 +1,3 @@
-using Apparat.ByLaws;
-using Apparat.ByLaws.Links;
-using Apparat.Rulebooks.Chains;
-
 namespace Apparat.Training.Chains;
 
 /// <summary>Single invented sentences: wordings that the corpus has too seldom, and rules that only seem to be about choosing.</summary>

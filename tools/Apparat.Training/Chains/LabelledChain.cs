@@ -1,10 +1,3 @@
-using Apparat.ByLaws;
-using Apparat.ByLaws.Clauses;
-using Apparat.ByLaws.Links;
-using Apparat.ByLaws.Questions;
-using Apparat.Importing;
-using Apparat.Rulebooks.Chains;
-
 namespace Apparat.Training.Chains;
 
 /// <summary>The right answers on a topic, the better one first, with their sentences and the body that they mean.</summary>

@@ -1,11 +1,5 @@
 using System.Globalization;
 using System.Text;
-using Apparat.ByLaws.Clauses;
-using Apparat.ByLaws.Links;
-using Apparat.ByLaws.Questions;
-using Apparat.Documents;
-using Apparat.Importing;
-using Apparat.Rulebooks.Chains;
 
 namespace Apparat.Training.Chains;
 
@@ -82,7 +76,7 @@ internal static class TypedChains
     private static bool SpeaksOfPower(LinkSentence sentence) =>
         Qualifying.Any(sentence.Has)
         || sentence.Statements.Exists(one =>
-            (one.Act == Act.Govern && one.Actors.Any(who => who.Head.Is(WordClass.Body | WordClass.Sitter)))
+            (one.Act == VerbMeaning.Govern && one.Actors.Any(who => who.Head.Is(WordClass.Body | WordClass.Sitter)))
             || (one.IsPower && one.Patients.Exists(who => who.Body?.IsSomebody ?? who.Sense != Sense.Thing))
         );
 }

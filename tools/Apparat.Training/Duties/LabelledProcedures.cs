@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Text;
-using Apparat.Importing;
 
 namespace Apparat.Training.Duties;
 

@@ -1,6 +1,4 @@
 using System.IO.Compression;
-using Apparat.ByLaws.Questions.Model;
-using Apparat.Reviewing.Asking;
 
 namespace Apparat.Training.Duties;
 

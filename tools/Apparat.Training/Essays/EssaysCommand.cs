@@ -1,6 +1,3 @@
-using Apparat.FactChecking.Essays;
-using SentenceMark = Apparat.FactChecking.Essays.SentenceMark;
-
 namespace Apparat.Training.Essays;
 
 /// <summary>Trains the judge of the essay check, saves its weights, and prints how well it does on essays that it has not seen.</summary>

@@ -1,6 +1,3 @@
-using Apparat.FactChecking.Comparing;
-using Apparat.FactChecking.Judging;
-
 namespace Apparat.Training.Essays;
 
 /// <summary>Trains the judge of the essay check on sentences that are labelled as wholes.</summary>
@@ -62,7 +59,7 @@ internal static class JudgeTrainer
 
     // An error that was looked up needs no suspicion to take the blame.
     private static bool IsForTheJudge(ReadSentence sentence) =>
-        sentence.Checked.IsAsserted && !sentence.Checked.Findings.Any(f => f is { Truth: Model.Truth.Fails, Signs: null });
+        sentence.Checked.IsAsserted && !sentence.Checked.Findings.Any(f => f is { Truth: Truth.Fails, Signs: null });
 
     private static List<NamedFeatures> SuspicionsOf(ReadSentence sentence) =>
         [.. sentence.Checked.Findings.Select(f => f.Signs).OfType<NamedFeatures>()];

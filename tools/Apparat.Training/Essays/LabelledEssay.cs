@@ -1,5 +1,3 @@
-using Apparat.FactChecking.Comparing;
-
 namespace Apparat.Training.Essays;
 
 /// <summary>An essay with a label for each sentence: right, wrong, opinion or disputed.</summary>
@@ -25,10 +23,7 @@ internal sealed record LabelledEssay(string Name, (string Text, string Label)[] 
     public static IEnumerable<LabelledEssay> OfProse(string file, ClauseFactChecker finder) =>
         from paragraph in File.ReadAllText(file).Split("\n\n")
         where finder.People.Any(person => paragraph.Contains(person.Title, StringComparison.Ordinal))
-        select new LabelledEssay(
-            file,
-            [.. FactChecking.Reading.EssaySentenceSplitter.Of(paragraph).Select(sentence => (sentence, "right"))]
-        );
+        select new LabelledEssay(file, [.. EssaySentenceSplitter.Of(paragraph).Select(sentence => (sentence, "right"))]);
 
     public List<ReadSentence> Read(ClauseFactChecker finder)
     {

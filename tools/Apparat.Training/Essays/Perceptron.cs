@@ -1,6 +1,3 @@
-using Apparat.FactChecking.Judging;
-using Apparat.Numerics;
-
 namespace Apparat.Training.Essays;
 
 /// <summary>Some sets of signs, and whether any of them is a real case. Which one is not said (multiple-instance learning).</summary>

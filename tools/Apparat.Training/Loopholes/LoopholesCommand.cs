@@ -1,6 +1,3 @@
-using Apparat.ByLaws.Questions;
-using Apparat.ByLaws.Questions.Model;
-
 namespace Apparat.Training;
 
 /// <summary>Trains the model of loopholes, saves it, and prints how well it does on documents that it has not seen.</summary>

@@ -1,8 +1,3 @@
-using Apparat.ByLaws;
-using Apparat.ByLaws.Questions;
-using Apparat.ByLaws.Questions.Model;
-using Apparat.ByLaws.Questions.Text;
-
 namespace Apparat.Training;
 
 /// <summary>A sentence that opens a loophole.</summary>

@@ -1,5 +1,3 @@
-using Apparat.Numerics;
-
 namespace Apparat.Training.Scoring;
 
 /// <summary>Writes the measured cells into the table of a Markdown page, and leaves the rest of it alone.</summary>

@@ -1,6 +1,3 @@
-using Apparat.Importing;
-using Apparat.Reviewing.Asking;
-
 namespace Apparat.Training.Scoring;
 
 /// <summary>Compares the answers to members' questions with their labels.</summary>

@@ -1,7 +1,3 @@
-using Apparat.Importing;
-using Apparat.Reviewing;
-using Apparat.Rulebooks.Chains;
-
 namespace Apparat.Training.Scoring;
 
 /// <summary>Compares the end of a chain with its label. Most chains end at the members, so the others are also counted apart.</summary>

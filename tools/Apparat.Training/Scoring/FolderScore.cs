@@ -1,6 +1,4 @@
 using System.Text.Json.Nodes;
-using Apparat.Documents;
-using Apparat.Importing;
 using Apparat.Training.Duties;
 
 namespace Apparat.Training.Scoring;

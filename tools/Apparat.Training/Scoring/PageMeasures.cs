@@ -1,5 +1,3 @@
-using Apparat.Importing;
-
 namespace Apparat.Training.Scoring;
 
 /// <summary>Compares the first twenty answers on the page of rules with their labels.</summary>

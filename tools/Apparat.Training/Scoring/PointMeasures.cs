@@ -1,6 +1,4 @@
-using Apparat.ByLaws.Questions;
-using Apparat.Importing;
-using static Apparat.ByLaws.Questions.RuleQuestion;
+using static Apparat.Sentences.RuleQuestion;
 
 namespace Apparat.Training.Scoring;
 

@@ -1,6 +1,3 @@
-using Apparat.ByLaws.Words;
-using Apparat.Reviewing.Asking;
-using Apparat.Reviewing.Citing;
 using Apparat.Training.Duties;
 
 namespace Apparat.Training.Scoring;

@@ -1,11 +1,3 @@
-using Apparat.ByLaws.Clauses;
-using Apparat.ByLaws.Links;
-using Apparat.ByLaws.Questions;
-using Apparat.ByLaws.Questions.Model;
-using Apparat.ByLaws.Questions.Text;
-using Apparat.Importing;
-using Apparat.Reviewing.Asking;
-using Apparat.Rulebooks.Chains;
 using Apparat.Training.Chains;
 using Apparat.Training.Duties;
 

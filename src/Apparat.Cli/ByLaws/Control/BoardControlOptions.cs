@@ -1,12 +1,4 @@
 using System.CommandLine;
-using Apparat.Cli.Importing;
-using Apparat.English;
-using Apparat.Files.Tables;
-using Apparat.Linting.Reviews;
-using Apparat.Recounting.Seating;
-using Apparat.Rulebooks.Chains;
-using Apparat.Rulebooks.Control;
-using Apparat.Showing;
 
 namespace Apparat.Cli;
 

@@ -1,11 +1,5 @@
 using System.CommandLine;
 using System.Globalization;
-using Apparat.Cli.Importing;
-using Apparat.Linting;
-using Apparat.Linting.Reviews;
-using Apparat.Numerics;
-using Apparat.Reporting;
-using Apparat.Showing;
 
 namespace Apparat.Cli;
 

@@ -1,6 +1,4 @@
-using Apparat.Documents;
-
-namespace Apparat.Cli.Converting;
+namespace Apparat.Cli;
 
 /// <summary>LibreOffice, Tesseract and Poppler, where this computer has them.</summary>
 internal sealed class ExternalConverters : IDocumentPrograms

@@ -1,10 +1,8 @@
 using System.Collections.Concurrent;
 using System.ComponentModel;
 using System.Diagnostics;
-using Apparat.Documents;
-using Apparat.Reporting;
 
-namespace Apparat.Cli.Converting;
+namespace Apparat.Cli;
 
 /// <summary>One call of another program, in a private folder that is deleted afterwards. The user's file names never reach it.</summary>
 internal sealed class ExternalProgramRun(string program, TimeSpan patience) : IDisposable

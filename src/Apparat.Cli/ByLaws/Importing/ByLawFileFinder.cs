@@ -1,8 +1,6 @@
 using System.Text.RegularExpressions;
-using Apparat.Documents;
-using Apparat.Reporting.Reviews;
 
-namespace Apparat.Cli.Importing;
+namespace Apparat.Cli;
 
 /// <summary>Finds the documents below a folder that are named or titled like the rules of an organisation.</summary>
 internal sealed partial class ByLawFileFinder(Terminal terminal, Func<string, bool> isSkipped, CancellationToken cancel)

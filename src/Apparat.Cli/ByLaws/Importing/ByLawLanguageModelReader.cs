@@ -1,6 +1,6 @@
 using System.CommandLine;
 
-namespace Apparat.Cli.Importing;
+namespace Apparat.Cli;
 
 /// <summary>Lets a language model read by-laws, if the user names one or hands in its reply.</summary>
 internal sealed class ByLawLanguageModelReader(Terminal terminal, string what = "by-laws")

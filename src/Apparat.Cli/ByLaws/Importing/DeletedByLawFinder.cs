@@ -1,4 +1,4 @@
-namespace Apparat.Cli.Importing;
+namespace Apparat.Cli;
 
 /// <summary>A document that a branch has deleted or renamed.</summary>
 /// <param name="File">Its path from the current folder.</param>

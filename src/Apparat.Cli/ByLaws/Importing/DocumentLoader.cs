@@ -1,8 +1,6 @@
-using Apparat.Cli.Converting;
-using Apparat.Documents;
-using Apparat.Importing;
+using Apparat.Readers;
 
-namespace Apparat.Cli.Importing;
+namespace Apparat.Cli;
 
 /// <summary>Reads a document from a file or from standard input.</summary>
 internal sealed class DocumentLoader(Terminal terminal)
@@ -156,6 +154,6 @@ internal sealed class DocumentLoader(Terminal terminal)
         if (file != ScenarioFile.StandardInput)
             return ByLawDocument.ReadFile(file);
         using var input = Console.OpenStandardInput();
-        return Language.InputFile.Read(input, DocumentReader.MostBytes);
+        return InputFile.Read(input, DocumentReader.MostBytes);
     }
 }

@@ -1,8 +1,8 @@
 using System.Text.Json.Nodes;
-using Apparat.ByLaws;
-using Apparat.Importing;
+using Apparat.Readers;
+using Apparat.Sentences;
 
-namespace Apparat.Cli.Importing;
+namespace Apparat.Cli;
 
 /// <summary>What <c>import --json</c> prints. A body has only the facts that the document gives; the others are under "assumed".</summary>
 internal static class ImportJson

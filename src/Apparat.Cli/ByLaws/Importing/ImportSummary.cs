@@ -1,7 +1,7 @@
-using Apparat.ByLaws;
-using Apparat.Importing;
+using Apparat.Readers;
+using Apparat.Sentences;
 
-namespace Apparat.Cli.Importing;
+namespace Apparat.Cli;
 
 /// <summary>What <c>import</c> tells people.</summary>
 internal static class ImportSummary

@@ -1,8 +1,6 @@
 using System.Runtime.CompilerServices;
-using Apparat.Language.Files;
-using Apparat.LanguageModels;
 
-namespace Apparat.Cli.Importing;
+namespace Apparat.Cli;
 
 /// <summary>
 /// The command line's only use of Apparat.LanguageModels. Its methods are never inlined and throw none of that assembly's types, so a

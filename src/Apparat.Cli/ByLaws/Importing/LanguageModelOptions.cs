@@ -1,8 +1,6 @@
 using System.CommandLine;
-using Apparat.Language;
-using Apparat.Language.Files;
 
-namespace Apparat.Cli.Importing;
+namespace Apparat.Cli;
 
 /// <summary>The two ways in which a command gets a language model's reading: by calling the model, or by copy and paste.</summary>
 /// <param name="terminal">The command's terminal.</param>

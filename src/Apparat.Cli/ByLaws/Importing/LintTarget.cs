@@ -1,6 +1,6 @@
-using Apparat.Importing;
+using Apparat.Readers;
 
-namespace Apparat.Cli.Importing;
+namespace Apparat.Cli;
 
 /// <summary>One thing for <c>lint</c> to check: a scenario, or the documents that are read together.</summary>
 /// <param name="Files">The scenario as it was named, or the documents.</param>

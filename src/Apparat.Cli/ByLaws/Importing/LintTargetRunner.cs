@@ -1,11 +1,7 @@
-using Apparat.ByLaws;
-using Apparat.Documents;
-using Apparat.Linting;
-using Apparat.Model;
-using Apparat.Reviewing.Meetings;
-using Apparat.Reviewing.Page;
+using Apparat.Readers;
+using Apparat.Sentences;
 
-namespace Apparat.Cli.Importing;
+namespace Apparat.Cli;
 
 /// <summary>Lints one set of rules after another. A bad file is told and kept apart, so that the others are still looked at.</summary>
 internal sealed class LintTargetRunner(Terminal terminal, LintSettingsResolver settings, DateOnly today, CancellationToken cancel)
@@ -145,6 +141,6 @@ internal sealed class LintTargetRunner(Terminal terminal, LintSettingsResolver s
             : earlier?.DocumentPaths.SequenceEqual(set.Files.Select(Path.GetFullPath), StringComparer.Ordinal) == true
                 ? StaleDraftChecker.Of(earlier, set.Files, document, Severity.Note)
             : null;
-        return With(Lint.Document(draft, set.Files[0], Changes, cancel), stale) with { IsSketch = Showing.SketchView.IsOne(document) };
+        return With(Lint.Document(draft, set.Files[0], Changes, cancel), stale) with { IsSketch = SketchView.IsOne(document) };
     }
 }

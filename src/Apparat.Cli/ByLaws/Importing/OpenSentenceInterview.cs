@@ -1,7 +1,7 @@
-using Apparat.ByLaws;
-using Apparat.Importing;
+using Apparat.Readers;
+using Apparat.Sentences;
 
-namespace Apparat.Cli.Importing;
+namespace Apparat.Cli;
 
 /// <summary>Asks for the law of a draft and goes through its open sentences on a terminal, one key each.</summary>
 internal static class OpenSentenceInterview

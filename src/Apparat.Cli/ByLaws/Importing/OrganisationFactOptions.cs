@@ -1,7 +1,7 @@
 using System.CommandLine;
 using System.Globalization;
 
-namespace Apparat.Cli.Importing;
+namespace Apparat.Cli;
 
 /// <summary>What a document does not say and its user knows: the options that <c>import</c> and <c>lint</c> share.</summary>
 internal sealed class OrganisationFactOptions

@@ -1,7 +1,6 @@
 using System.CommandLine;
-using Apparat.Showing;
 
-namespace Apparat.Cli.Importing;
+namespace Apparat.Cli;
 
 /// <summary>What <c>compare</c> takes for by-laws and a proposal, in the place of a scenario and a change.</summary>
 internal sealed class ProposalArguments(Terminal terminal, StudyOptions study)

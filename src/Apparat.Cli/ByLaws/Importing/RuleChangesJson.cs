@@ -1,9 +1,6 @@
 using System.Text.Json.Nodes;
-using Apparat.Linting.Reviews;
-using Apparat.Reviewing.Comparing;
-using Apparat.Rulebooks.Control;
 
-namespace Apparat.Cli.Importing;
+namespace Apparat.Cli;
 
 /// <summary>What a comparison of by-laws prints with <c>--json</c>.</summary>
 internal static class RuleChangesJson

@@ -1,8 +1,6 @@
-using Apparat.Documents;
-using Apparat.Importing;
-using Apparat.Showing;
+using Apparat.Readers;
 
-namespace Apparat.Cli.Importing;
+namespace Apparat.Cli;
 
 /// <summary>Compares a proposal with the current rules and prints the page, for <c>compare</c> and for <c>rules</c>.</summary>
 internal sealed class RuleComparison(Terminal terminal, ByLawOptions options, CancellationToken cancel)
@@ -47,7 +45,7 @@ internal sealed class RuleComparison(Terminal terminal, ByLawOptions options, Ca
         var sources = DocumentLoader.Sources(proposed);
         var proposal = _loader.Watched(
             [.. current, .. sources],
-            (_, progress, stop) => Proposal.ReadSentences(current, sources, new Converting.ExternalConverters(), progress, stop),
+            (_, progress, stop) => Proposal.ReadSentences(current, sources, new ExternalConverters(), progress, stop),
             cancel
         );
         var before = Open(proposal.Current, currentFile ?? ScenarioFile.StandardInput);
@@ -64,7 +62,7 @@ internal sealed class RuleComparison(Terminal terminal, ByLawOptions options, Ca
     private static string Markdown(ComparedRules rules) =>
         rules.Page is { } page
             ? ComparisonMarkup.Markdown(page)
-            : $"## {Linting.MarkdownFindings.Cell(rules.Document)}\n\n{Linting.MarkdownFindings.Cell(rules.WhyNot)}\n\n";
+            : $"## {MarkdownFindings.Cell(rules.Document)}\n\n{MarkdownFindings.Cell(rules.WhyNot)}\n\n";
 }
 
 /// <summary>A set of rules that has changed. It has no page if it could not be compared, and then says why.</summary>

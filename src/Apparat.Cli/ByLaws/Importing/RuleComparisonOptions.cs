@@ -1,7 +1,6 @@
 using System.CommandLine;
-using Apparat.Documents;
 
-namespace Apparat.Cli.Importing;
+namespace Apparat.Cli;
 
 /// <summary>The options with which <c>rules</c> compares two versions instead of showing one.</summary>
 internal sealed class RuleComparisonOptions(Terminal terminal, OrganisationFactOptions options)

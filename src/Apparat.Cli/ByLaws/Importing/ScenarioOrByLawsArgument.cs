@@ -1,7 +1,6 @@
 using System.CommandLine;
-using Apparat.Model;
 
-namespace Apparat.Cli.Importing;
+namespace Apparat.Cli;
 
 /// <summary>The argument of a command that takes a scenario, or by-laws as <c>lint</c> does.</summary>
 internal sealed class ScenarioOrByLawsArgument(Terminal terminal)

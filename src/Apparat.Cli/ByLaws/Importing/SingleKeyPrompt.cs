@@ -1,4 +1,4 @@
-namespace Apparat.Cli.Importing;
+namespace Apparat.Cli;
 
 /// <summary>Takes an answer of one key from a terminal.</summary>
 internal static class SingleKeyPrompt

@@ -1,9 +1,6 @@
-using Apparat.Documents;
-using Apparat.Importing;
-using Apparat.Linting;
-using Apparat.Model;
+using Apparat.Readers;
 
-namespace Apparat.Cli.Importing;
+namespace Apparat.Cli;
 
 /// <summary>Tells when the documents have changed since a scenario was drafted from them.</summary>
 internal static class StaleDraftChecker

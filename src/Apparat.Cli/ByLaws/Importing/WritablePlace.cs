@@ -1,6 +1,4 @@
-using Apparat.Simulation.Storage;
-
-namespace Apparat.Cli.Importing;
+namespace Apparat.Cli;
 
 /// <summary>Tests whether a language model's reply can be saved, before anybody pays for it.</summary>
 internal static class WritablePlace

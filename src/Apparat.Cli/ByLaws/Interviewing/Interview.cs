@@ -1,9 +1,3 @@
-using System.Collections.Immutable;
-using Apparat.Cli.Importing;
-using Apparat.English;
-using Apparat.Reviewing.Meetings;
-using Apparat.Rulebooks.Control;
-
 namespace Apparat.Cli;
 
 /// <summary>The questions that a command still has.</summary>

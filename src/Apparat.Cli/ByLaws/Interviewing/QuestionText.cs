@@ -1,8 +1,4 @@
 using System.Text;
-using Apparat.Cli.Importing;
-using Apparat.English;
-using Apparat.Rulebooks.Chains;
-using Apparat.Rulebooks.Control;
 
 namespace Apparat.Cli;
 

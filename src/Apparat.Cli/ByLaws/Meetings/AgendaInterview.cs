@@ -1,7 +1,4 @@
-using Apparat.Agendas;
-using Apparat.Cli.Importing;
-
-namespace Apparat.Cli.Meetings;
+namespace Apparat.Cli;
 
 /// <summary>Leads a person at the terminal from the agenda to the minutes. Each answer is saved at once.</summary>
 internal sealed class AgendaInterview(Terminal terminal, MeetingByLaws byLaws, KeptMeeting kept, MeetingPaperOptions papers)

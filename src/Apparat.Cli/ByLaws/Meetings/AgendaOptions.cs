@@ -1,8 +1,7 @@
 using System.CommandLine;
 using System.Globalization;
-using Apparat.Agendas;
 
-namespace Apparat.Cli.Meetings;
+namespace Apparat.Cli;
 
 /// <summary>The options that keep a meeting in its file.</summary>
 internal sealed class AgendaOptions

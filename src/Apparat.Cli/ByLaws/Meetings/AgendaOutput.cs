@@ -1,12 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Apparat.Agendas;
-using Apparat.Cli.Importing;
-using Apparat.English;
-using Apparat.Reviewing.Meetings;
-using Apparat.Tallying;
 
-namespace Apparat.Cli.Meetings;
+namespace Apparat.Cli;
 
 /// <summary>What <c>meeting</c> prints of a meeting that it keeps: the agenda with its results, and what to type next.</summary>
 internal sealed class AgendaOutput

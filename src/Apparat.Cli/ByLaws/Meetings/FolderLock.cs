@@ -1,6 +1,6 @@
 using System.Diagnostics;
 
-namespace Apparat.Cli.Meetings;
+namespace Apparat.Cli;
 
 /// <summary>
 /// Lets one command at a time change the meetings of a folder. The lock is an open file, and not the file itself, so the system frees it

@@ -1,9 +1,6 @@
-using Apparat.Agendas;
-using Apparat.Cli.Importing;
-using Apparat.Reviewing.Page;
-using Apparat.Simulation.Storage;
+using Apparat.Readers;
 
-namespace Apparat.Cli.Meetings;
+namespace Apparat.Cli;
 
 /// <summary>A meeting in its file. Each change starts from the file as it is then, and is saved at once. Other commands wait meanwhile.</summary>
 /// <param name="file">Null for a new meeting, which is named after its kind and its day.</param>
@@ -34,7 +31,7 @@ internal sealed class KeptMeeting(string? file, string[] documents, MeetingClerk
         MeetingFile.HasItsEnding(file)
         || (
             SafeFileSaver.IsThere(file)
-            && SafeFileSaver.Target(file).Length is > 0 and <= Language.YamlText.MostBytes
+            && SafeFileSaver.Target(file).Length is > 0 and <= YamlText.MostBytes
             && MeetingFile.IsOne(file, DocumentLoader.Bytes(file))
         );
 

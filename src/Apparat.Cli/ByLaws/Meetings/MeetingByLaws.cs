@@ -1,9 +1,4 @@
-using Apparat.Agendas;
-using Apparat.Cli.Importing;
-using Apparat.Importing;
-using Apparat.Reviewing.Meetings;
-
-namespace Apparat.Cli.Meetings;
+namespace Apparat.Cli;
 
 /// <summary>The by-laws during one command. They are read only if the store lacks their rules, or a rule is to be confirmed.</summary>
 internal sealed class MeetingByLaws(Terminal terminal, string[] files, MeetingKind kind, string? body, CancellationToken cancel)

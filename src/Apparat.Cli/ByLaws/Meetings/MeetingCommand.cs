@@ -1,10 +1,6 @@
 using System.CommandLine;
-using Apparat.Agendas;
-using Apparat.Cli.Importing;
-using Apparat.Reviewing.Meetings;
-using Apparat.Tallying;
 
-namespace Apparat.Cli.Meetings;
+namespace Apparat.Cli;
 
 /// <summary><c>apparat meeting</c>: a meeting from its agenda to its minutes, or one deadline, quorum or count by itself.</summary>
 internal sealed class MeetingCommand(Terminal terminal)

@@ -1,12 +1,6 @@
 using System.CommandLine;
-using Apparat.Agendas;
-using Apparat.Cli.Importing;
-using Apparat.Files.Tables;
-using Apparat.Recounting.Attendance;
-using Apparat.Reviewing.Meetings;
-using Apparat.Tallying;
 
-namespace Apparat.Cli.Meetings;
+namespace Apparat.Cli;
 
 /// <summary>The form of a meeting as options.</summary>
 internal sealed class MeetingOptions

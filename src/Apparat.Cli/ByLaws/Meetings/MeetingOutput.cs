@@ -1,14 +1,8 @@
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Apparat.Agendas;
-using Apparat.Cli.Importing;
-using Apparat.English;
-using Apparat.Linting.Reviews;
-using Apparat.Reviewing.Asking;
-using Apparat.Reviewing.Meetings;
 
-namespace Apparat.Cli.Meetings;
+namespace Apparat.Cli;
 
 /// <summary>What <c>meeting</c> prints: each rule with its clause, and then what follows from it.</summary>
 internal sealed class MeetingOutput(Terminal terminal)

@@ -1,9 +1,6 @@
 using System.CommandLine;
-using Apparat.Agendas;
-using Apparat.Reviewing.Meetings;
-using Apparat.Simulation.Storage;
 
-namespace Apparat.Cli.Meetings;
+namespace Apparat.Cli;
 
 /// <summary>The options that save the papers of a meeting.</summary>
 internal sealed class MeetingPaperOptions(Terminal terminal)

@@ -1,7 +1,4 @@
-using Apparat.Agendas;
-using Apparat.Reviewing.Meetings;
-
-namespace Apparat.Cli.Meetings;
+namespace Apparat.Cli;
 
 /// <summary>What the options say of a meeting.</summary>
 /// <param name="Form">All of it, for a count by itself.</param>

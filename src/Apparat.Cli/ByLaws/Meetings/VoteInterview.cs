@@ -1,6 +1,4 @@
-using Apparat.Agendas;
-
-namespace Apparat.Cli.Meetings;
+namespace Apparat.Cli;
 
 /// <summary>Asks what could turn one vote: its kind, its places, its rules, their exceptions and the end of a tie.</summary>
 internal sealed class VoteInterview(MeetingByLaws byLaws, KeptMeeting kept, int number, int vote = 0)

@@ -1,10 +1,6 @@
 using System.CommandLine;
-using Apparat.Cli.Meetings;
-using Apparat.FactChecking.Asking;
-using Apparat.Game;
-using Apparat.Language;
 
-namespace Apparat.Cli.Guessing;
+namespace Apparat.Cli;
 
 /// <summary>
 /// Finds what was meant by a command line that cannot work as it was typed. It has two rules: an example is found by its title or its people
@@ -142,7 +138,7 @@ internal sealed class CommandGuesser(
         var scenario = Directory.Exists(subject) ? Path.Combine(subject, ScenarioFile.MainFile) : subject;
         if (Path.GetFileName(scenario) != ScenarioFile.MainFile || !File.Exists(scenario) || ShippedExample.HasQuestion(scenario))
             return [];
-        var documents = new Apparat.Importing.ImportFolder(Path.GetDirectoryName(Path.GetFullPath(scenario))!).DocumentPaths;
+        var documents = new ImportFolder(Path.GetDirectoryName(Path.GetFullPath(scenario))!).DocumentPaths;
         return documents.All(ScenarioSearch.IsDocument)
             ? [.. documents.Select(ScenarioFile.FromHere), .. documents.Length > 1 ? ["--together"] : Array.Empty<string>()]
             : [];

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace Apparat.Cli.Guessing;
+namespace Apparat.Cli;
 
 /// <summary>Finds examples by their title or their people.</summary>
 internal static partial class ExampleSearch

@@ -1,11 +1,4 @@
-using Apparat.Cli.Converting;
-using Apparat.Cli.Importing;
-using Apparat.Cli.Marking;
-using Apparat.Documents;
-using Apparat.Files.Tables;
-using Apparat.Marking;
-
-namespace Apparat.Cli.Guessing;
+namespace Apparat.Cli;
 
 /// <summary>Sends a file to the job for its kind.</summary>
 internal sealed class FileCommandGuesser(Terminal terminal, IReadOnlyList<ShippedExample> examples, CancellationToken cancel)

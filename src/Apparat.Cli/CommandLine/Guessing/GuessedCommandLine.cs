@@ -1,6 +1,4 @@
-using Apparat.Cli.Importing;
-
-namespace Apparat.Cli.Guessing;
+namespace Apparat.Cli;
 
 /// <summary>A command line that the user probably meant.</summary>
 /// <param name="Words">What follows <c>apparat</c>.</param>

@@ -1,6 +1,4 @@
-using Apparat.English;
-
-namespace Apparat.Cli.Guessing;
+namespace Apparat.Cli;
 
 /// <summary>Tells the question that a case explains from those that its record answers.</summary>
 internal static class HistoryQuestion

@@ -1,4 +1,4 @@
-namespace Apparat.Cli.Guessing;
+namespace Apparat.Cli;
 
 /// <summary>A kind of file or example, with the command that is for it.</summary>
 internal sealed record InputKind(string Id, string Heading, string Command)

@@ -1,6 +1,4 @@
-using Apparat.Model;
-
-namespace Apparat.Cli.Guessing;
+namespace Apparat.Cli;
 
 /// <summary>Something in the folder <c>scenarios</c> that comes with Apparat.</summary>
 internal sealed class ShippedExample(string name, string file)

@@ -1,7 +1,7 @@
 using System.CommandLine;
 using System.CommandLine.Parsing;
 
-namespace Apparat.Cli.Guessing;
+namespace Apparat.Cli;
 
 /// <summary>A command line in three parts.</summary>
 /// <param name="Command">Null if the first word is no command.</param>

@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Runtime.InteropServices;
 
-namespace Apparat.Cli.Starting;
+namespace Apparat.Cli;
 
 /// <summary>
 /// Only the portable program can load words, use a cluster, or compile its code by a profile of the job. The native tool has it beside

@@ -1,7 +1,7 @@
 using System.Runtime;
 using System.Runtime.CompilerServices;
 
-namespace Apparat.Cli.Starting;
+namespace Apparat.Cli;
 
 /// <summary>Lets another core compile ahead the methods that a command needed last time. That is half of the wait for a document.</summary>
 internal static class StartupProfile

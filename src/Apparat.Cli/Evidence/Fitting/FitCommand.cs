@@ -1,12 +1,7 @@
 using System.CommandLine;
 using System.Text.Json.Nodes;
-using Apparat.Analysis.Fitting;
-using Apparat.Fitting;
-using Apparat.Language.Files;
-using Apparat.Reporting;
-using Apparat.Reporting.Fitting;
 
-namespace Apparat.Cli.Fitting;
+namespace Apparat.Cli;
 
 /// <summary><c>apparat fit</c>: fits a scenario to its record, or a table of simulations to what was observed.</summary>
 internal sealed class FitCommand(Terminal terminal)

@@ -1,9 +1,6 @@
 using System.CommandLine;
-using Apparat.Analysis.Fitting;
-using Apparat.Fitting;
-using Apparat.Model;
 
-namespace Apparat.Cli.Fitting;
+namespace Apparat.Cli;
 
 /// <summary>Finds the fit that was saved beside a scenario, unless <c>--prior</c> is given, and says so if it cannot be used.</summary>
 internal sealed class SavedFitOption(Terminal terminal)

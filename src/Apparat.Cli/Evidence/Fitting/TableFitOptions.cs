@@ -1,9 +1,7 @@
 using System.CommandLine;
 using System.Globalization;
-using Apparat.Analysis.Fitting;
-using Apparat.Fitting;
 
-namespace Apparat.Cli.Fitting;
+namespace Apparat.Cli;
 
 /// <summary>The options of <c>apparat fit</c> for a table of simulations.</summary>
 internal sealed class TableFitOptions

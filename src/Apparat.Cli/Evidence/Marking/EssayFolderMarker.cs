@@ -1,10 +1,4 @@
-using Apparat.Documents;
-using Apparat.English;
-using Apparat.Language.Files;
-using Apparat.Model;
-using Apparat.Reporting.Essays;
-
-namespace Apparat.Cli.Marking;
+namespace Apparat.Cli;
 
 /// <summary>Marks the essays of a class, and saves a page for each. Every reply is saved as it arrives, so a second run asks only for the rest.</summary>
 internal sealed class EssayFolderMarker(Terminal terminal, SingleEssayMarker check, Scenario scenario)

@@ -1,8 +1,7 @@
 using System.CommandLine;
 using System.CommandLine.Parsing;
-using Apparat.Cli.Importing;
 
-namespace Apparat.Cli.Marking;
+namespace Apparat.Cli;
 
 /// <summary>What the user asked for with <c>--essay</c>. At most one of request, reply and model is set.</summary>
 /// <param name="Path">A file, a folder, or - for standard input.</param>

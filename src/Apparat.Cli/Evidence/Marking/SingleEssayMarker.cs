@@ -1,10 +1,4 @@
-using Apparat.Cli.Converting;
-using Apparat.Cli.Importing;
-using Apparat.FactChecking.Essays;
-using Apparat.FactChecking.Output;
-using Apparat.Marking;
-
-namespace Apparat.Cli.Marking;
+namespace Apparat.Cli;
 
 /// <summary>Marks one essay of a case, with the reply that is pasted, saved or asked for.</summary>
 internal sealed class SingleEssayMarker(Terminal terminal, Claims claims, string scenario, LanguageModelOptions models)

@@ -1,8 +1,7 @@
 using System.Security.Cryptography;
 using System.Text;
-using Apparat.Simulation.Storage;
 
-namespace Apparat.Cli.Clusters;
+namespace Apparat.Cli;
 
 /// <summary>
 /// The results in a shared folder. Each start of a task appends to a file of its own, so no lock has to work across machines. An entry counts

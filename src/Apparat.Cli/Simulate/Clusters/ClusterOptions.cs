@@ -2,10 +2,8 @@ using System.CommandLine;
 using System.CommandLine.Invocation;
 using System.CommandLine.Parsing;
 using System.Text.RegularExpressions;
-using Apparat.Numerics;
-using Apparat.Simulation;
 
-namespace Apparat.Cli.Clusters;
+namespace Apparat.Cli;
 
 /// <summary><c>--cluster slurm</c> and the options that go with it.</summary>
 internal sealed partial class ClusterOptions(Terminal terminal)

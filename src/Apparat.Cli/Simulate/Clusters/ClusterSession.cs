@@ -1,4 +1,4 @@
-namespace Apparat.Cli.Clusters;
+namespace Apparat.Cli;
 
 /// <summary>What surrounds a command on a cluster: it claims its shared folder first, and clears away its jobs and files afterwards.</summary>
 internal static class ClusterSession

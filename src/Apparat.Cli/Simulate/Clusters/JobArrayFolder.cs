@@ -1,4 +1,4 @@
-namespace Apparat.Cli.Clusters;
+namespace Apparat.Cli;
 
 /// <summary>The files of one job array in the shared folder.</summary>
 internal sealed record JobArrayFolder(string Location)

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace Apparat.Cli.Clusters;
+namespace Apparat.Cli;
 
 /// <summary>Hands one array to a controller that may be too busy to answer, or may limit the number of a user's jobs.</summary>
 internal sealed partial class JobArraySubmitter(SlurmClient slurm, TimeProvider time, Action<string> say)

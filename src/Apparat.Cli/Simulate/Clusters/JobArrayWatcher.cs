@@ -1,4 +1,4 @@
-namespace Apparat.Cli.Clusters;
+namespace Apparat.Cli;
 
 /// <summary>Watches one submitted array, and asks Slurm about it less often the longer it takes.</summary>
 internal sealed class JobArrayWatcher(SlurmClient slurm, string job, JobArrayFolder folder, TimeProvider time, Action<string> say)

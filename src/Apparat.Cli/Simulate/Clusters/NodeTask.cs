@@ -1,10 +1,8 @@
 using System.Diagnostics;
 using System.Diagnostics.CodeAnalysis;
 using System.Globalization;
-using Apparat.Cli.Starting;
-using Apparat.Simulation;
 
-namespace Apparat.Cli.Clusters;
+namespace Apparat.Cli;
 
 /// <summary>What one task of a job array does on its node: it simulates the batches of its slice that have no result yet.</summary>
 [RequiresUnreferencedCode(ObjectGraphSerialiser.Reflects), RequiresDynamicCode(ObjectGraphSerialiser.Reflects)]

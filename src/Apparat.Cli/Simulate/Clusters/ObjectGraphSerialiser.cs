@@ -3,11 +3,8 @@ using System.Diagnostics.CodeAnalysis;
 using System.Numerics;
 using System.Reflection;
 using System.Runtime.CompilerServices;
-using Apparat.Model;
-using Apparat.Numerics;
-using Apparat.Simulation;
 
-namespace Apparat.Cli.Clusters;
+namespace Apparat.Cli;
 
 /// <summary>
 /// Copies records to another process of the same build, field by field. Studies make versions of a scenario that no file describes, so a node
@@ -46,7 +43,7 @@ internal sealed class ObjectGraphSerialiser
 
     private readonly Assembly[] _own =
     [
-        .. new[] { typeof(Fingerprint), typeof(Scenario), typeof(Language.AmendmentReader), typeof(EnsemblePlan) }
+        .. new[] { typeof(Fingerprint), typeof(Scenario), typeof(AmendmentReader), typeof(EnsemblePlan) }
             .Concat(Words.Lexicon.Entries.Select(e => e.Type))
             .Select(t => t.Assembly)
             .Distinct(),

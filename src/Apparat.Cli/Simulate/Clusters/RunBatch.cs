@@ -1,14 +1,12 @@
 using System.Diagnostics.CodeAnalysis;
-using Apparat.Numerics;
-using Apparat.Simulation;
 using Table = (
     System.Collections.Immutable.ImmutableArray<Apparat.Simulation.Column> Columns,
     double[][] Values,
-    System.Collections.Immutable.ImmutableArray<Apparat.Numerics.Fingerprint> Fingerprints,
+    System.Collections.Immutable.ImmutableArray<Apparat.Model.Fingerprint> Fingerprints,
     System.Collections.Immutable.ImmutableArray<Apparat.Simulation.Series> Series
 );
 
-namespace Apparat.Cli.Clusters;
+namespace Apparat.Cli;
 
 /// <summary>The runs that a node saves at a time, and so the most that it can lose.</summary>
 /// <param name="Key">Depends only on the build and the runs, so that results are found again however the work was divided.</param>

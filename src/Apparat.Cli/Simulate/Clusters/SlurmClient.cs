@@ -3,7 +3,7 @@ using System.Diagnostics;
 using System.Globalization;
 using System.Text.RegularExpressions;
 
-namespace Apparat.Cli.Clusters;
+namespace Apparat.Cli;
 
 /// <summary>A task of a job array, as squeue reports it.</summary>
 internal sealed record SlurmTask(string Job, int Index, string State, string Reason)

@@ -1,8 +1,7 @@
 using System.Diagnostics.CodeAnalysis;
 using System.Runtime.CompilerServices;
-using Apparat.Simulation;
 
-namespace Apparat.Cli.Clusters;
+namespace Apparat.Cli;
 
 /// <summary>
 /// Runs plans as Slurm job arrays. It submits the batches that have no result in the shared folder, whenever no array is working on them. That

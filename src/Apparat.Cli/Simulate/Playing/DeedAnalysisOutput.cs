@@ -1,11 +1,6 @@
 using System.Text.Json.Nodes;
-using Apparat.Analysis;
-using Apparat.Analysis.Deeds;
-using Apparat.Deeds;
-using Apparat.Model;
-using Apparat.Reporting;
 
-namespace Apparat.Cli.Playing;
+namespace Apparat.Cli;
 
 /// <summary>What several commands print about deeds.</summary>
 internal static class DeedAnalysisOutput

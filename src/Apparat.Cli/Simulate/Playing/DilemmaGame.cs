@@ -1,10 +1,7 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
-using Apparat.English;
-using Apparat.Game;
-using Apparat.Reporting;
 
-namespace Apparat.Cli.Playing;
+namespace Apparat.Cli;
 
 /// <summary>The site's game "Who will be left?" as text: each player who has a dilemma answers, and then the round is played.</summary>
 internal sealed class DilemmaGame

@@ -1,7 +1,6 @@
 using System.Text.Json.Nodes;
-using Apparat.Game;
 
-namespace Apparat.Cli.Playing;
+namespace Apparat.Cli;
 
 /// <summary>What <c>apparat play --dilemmas --json</c> prints.</summary>
 internal sealed class DilemmaOutput(GameSetup setup, GameView view)

@@ -1,8 +1,7 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
-using Apparat.Game;
 
-namespace Apparat.Cli.Playing;
+namespace Apparat.Cli;
 
 /// <summary>What <c>apparat play --plans</c> prints for one chair.</summary>
 internal sealed record GameBalanceOutput(string Chair, int Runs, string[] Aims, StrategyResult[] Ways, OptionComparison[] Options)

@@ -1,12 +1,6 @@
 using System.CommandLine;
-using Apparat.Analysis;
-using Apparat.Cli.Importing;
-using Apparat.Game;
-using Apparat.Model;
-using Apparat.Simulation;
-using Apparat.Simulation.Steering;
 
-namespace Apparat.Cli.Playing;
+namespace Apparat.Cli;
 
 /// <summary><c>apparat play</c>: steer one or more contenders through a run.</summary>
 internal sealed class PlayCommand(Terminal terminal)

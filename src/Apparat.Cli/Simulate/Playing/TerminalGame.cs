@@ -1,13 +1,6 @@
-using Apparat.Language;
-using Apparat.Language.Deeds;
-using Apparat.Language.Files;
-using Apparat.Model;
-using Apparat.Model.Deeds;
-using Apparat.Reporting;
-using Apparat.Simulation.Steering;
-using static Apparat.Model.Deeds.InterventionKind;
+using static Apparat.Model.InterventionKind;
 
-namespace Apparat.Cli.Playing;
+namespace Apparat.Cli;
 
 /// <summary>A game in rounds of some months: each player who can act answers once, then the model plays the round.</summary>
 internal sealed class TerminalGame

@@ -1,14 +1,8 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
-using Apparat.Analysis;
-using Apparat.English;
-using Apparat.Model;
-using Apparat.Model.Deeds;
-using Apparat.Reporting;
-using Apparat.Simulation.Steering;
-using static Apparat.Model.Deeds.InterventionKind;
+using static Apparat.Model.InterventionKind;
 
-namespace Apparat.Cli.Playing;
+namespace Apparat.Cli;
 
 /// <summary>A game as the player whose turn it is sees it. At the end, everybody sees the truth.</summary>
 internal sealed class TerminalGameView(TerminalGame match)

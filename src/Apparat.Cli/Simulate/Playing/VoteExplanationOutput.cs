@@ -1,7 +1,6 @@
 using System.Text.Json.Nodes;
-using Apparat.Reporting;
 
-namespace Apparat.Cli.Playing;
+namespace Apparat.Cli;
 
 /// <summary>What <c>--why</c> prints, in a game and in a chronicle.</summary>
 internal static class VoteExplanationOutput

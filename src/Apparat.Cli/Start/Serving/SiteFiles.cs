@@ -1,8 +1,7 @@
 using System.IO.Compression;
 using System.Text;
-using Apparat.Simulation.Storage;
 
-namespace Apparat.Cli.Serving;
+namespace Apparat.Cli;
 
 /// <summary>The files of the web site, which all lie in one folder.</summary>
 internal sealed class SiteFiles(IReadOnlyDictionary<string, byte[]> byName)

@@ -1,9 +1,8 @@
 using System.Net;
 using System.Security.Cryptography;
 using System.Text;
-using Apparat.Documents;
 
-namespace Apparat.Cli.Serving;
+namespace Apparat.Cli;
 
 /// <summary>Answers one call of the page, and says meanwhile which part of the work is done.</summary>
 internal delegate string AnswerCall(string request, Action<double> progress, CancellationToken cancel);

@@ -1,7 +1,4 @@
-using Apparat.Cli.Importing;
-using Apparat.Documents;
-
-namespace Apparat.Cli.Assisting;
+namespace Apparat.Cli;
 
 /// <summary>The folders that were named at the start. Only documents and tables below them are read, wherever a link may lead.</summary>
 internal sealed class AllowedFolders

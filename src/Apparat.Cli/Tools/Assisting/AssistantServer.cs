@@ -1,14 +1,12 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization.Metadata;
-using Apparat.Documents;
-using Apparat.Language.Files;
-using Apparat.Reviewing.Page;
+using Apparat.Readers;
 using ModelContextProtocol;
 using ModelContextProtocol.Protocol;
 using ModelContextProtocol.Server;
 
-namespace Apparat.Cli.Assisting;
+namespace Apparat.Cli;
 
 /// <summary>Speaks the protocol: lists the tools, the prompt and the grammar, and turns each call into a result or an error.</summary>
 internal sealed class AssistantServer(Terminal terminal, AllowedFolders folders)
@@ -36,7 +34,7 @@ internal sealed class AssistantServer(Terminal terminal, AllowedFolders folders)
             },
         };
 
-    private static Prompt ReviewPrompt =>
+    private static ModelContextProtocol.Protocol.Prompt ReviewPrompt =>
         new()
         {
             Name = PromptName,
@@ -63,11 +61,7 @@ internal sealed class AssistantServer(Terminal terminal, AllowedFolders folders)
             .ToList();
 
     /// <summary>A file of the folder Texts.</summary>
-    public static string Text(string name)
-    {
-        using var reader = new StreamReader(typeof(AssistantServer).Assembly.GetManifestResourceStream(name)!);
-        return reader.ReadToEnd();
-    }
+    public static string Text(string name) => EmbeddedText.Of(typeof(AssistantServer), name);
 
     // A weak point takes the facts and tests of a count. Not every client follows a $ref.
     private static JsonArray WithSharedArguments(JsonArray tools)

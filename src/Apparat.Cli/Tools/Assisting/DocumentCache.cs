@@ -1,10 +1,7 @@
 using System.Security.Cryptography;
 using System.Text;
-using Apparat.Cli.Converting;
-using Apparat.Cli.Importing;
-using Apparat.Documents;
 
-namespace Apparat.Cli.Assisting;
+namespace Apparat.Cli;
 
 /// <summary>The documents that were read last. The id of each is a hash of its path and content.</summary>
 internal sealed class DocumentCache(Terminal terminal, AllowedFolders folders)

@@ -1,8 +1,7 @@
 using System.CommandLine;
-using Apparat.Language.Files;
 using ModelContextProtocol.Server;
 
-namespace Apparat.Cli.Assisting;
+namespace Apparat.Cli;
 
 /// <summary><c>apparat mcp</c>: serves an assistant on standard input and output, until the input ends.</summary>
 internal sealed class McpCommand(Terminal terminal)

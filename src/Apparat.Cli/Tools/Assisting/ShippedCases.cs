@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 
-namespace Apparat.Cli.Assisting;
+namespace Apparat.Cli;
 
 /// <summary>The cases that come with Apparat. The tools take only their names, and never a path.</summary>
 internal sealed class ShippedCases

@@ -1,8 +1,7 @@
-using Apparat.Simulation;
 using ModelContextProtocol.Protocol;
 using ModelContextProtocol.Server;
 
-namespace Apparat.Cli.Assisting;
+namespace Apparat.Cli;
 
 /// <summary>A call in progress. It reports each further percent to a client that asked for that, and may be cancelled.</summary>
 internal sealed class ToolCallProgress(RequestContext<CallToolRequestParams> request, CancellationToken cancel)

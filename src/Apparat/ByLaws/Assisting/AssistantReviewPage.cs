@@ -1,9 +1,4 @@
-using Apparat.English;
-using Apparat.Linting.Reviews;
-using Apparat.Reporting.Renderers;
-using Apparat.Reviewing.Citing;
-
-namespace Apparat.Assisting;
+namespace Apparat;
 
 /// <summary>An assistant's review as a page to print. It says whose reading it is, and shows each sentence as the document has it.</summary>
 internal static class AssistantReviewPage

@@ -1,6 +1,4 @@
-using Apparat.English;
-
-namespace Apparat.Assisting;
+namespace Apparat;
 
 /// <summary>An assistant's words, with the places of the figures that nothing bears out.</summary>
 internal sealed record TextWithFlaggedFigures(string Text, List<Range> Marks);

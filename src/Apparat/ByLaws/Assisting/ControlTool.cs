@@ -1,9 +1,6 @@
 using System.Text.Json.Nodes;
-using Apparat.Linting.Reviews;
-using Apparat.Rulebooks.Chains;
-using Apparat.Showing;
 
-namespace Apparat.Assisting;
+namespace Apparat;
 
 /// <summary><c>control</c>: the routes to control by the saved rulebook. An assistant cannot answer a person's questions, so it is sent to write that.</summary>
 internal static class ControlTool

@@ -1,6 +1,4 @@
-using Apparat.Tallying;
-
-namespace Apparat.Assisting;
+namespace Apparat;
 
 /// <summary>Translates the assistant's facts, and the sums of them that its tests name, into those of the count.</summary>
 internal sealed class CountFactTranslator

@@ -1,7 +1,6 @@
 using System.Text.Json.Nodes;
-using Apparat.Tallying;
 
-namespace Apparat.Assisting;
+namespace Apparat;
 
 /// <summary><c>count</c>: the sums of quoted rules, with what the assistant may have overlooked.</summary>
 internal static class CountTool

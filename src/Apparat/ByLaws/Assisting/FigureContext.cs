@@ -1,8 +1,4 @@
-using Apparat.ByLaws.Figures;
-using Apparat.ByLaws.Words;
-using Apparat.English;
-
-namespace Apparat.Assisting;
+namespace Apparat;
 
 /// <summary>Tells the figures of one sentence from each other by the words around them: "open 21 days before, and close 14 days before".</summary>
 internal static class FigureContext

@@ -1,8 +1,7 @@
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
-using Apparat.ByLaws.Words;
 
-namespace Apparat.Assisting;
+namespace Apparat;
 
 /// <summary>An assistant's quotation, found in the document as whole words with the same figures.</summary>
 /// <param name="Sentences">Those that it is taken from.</param>

@@ -1,6 +1,4 @@
-using Apparat.ByLaws.Words;
-
-namespace Apparat.Assisting;
+namespace Apparat;
 
 /// <summary>Finds the sentences that a count may have left out: one test too few can turn the verdict.</summary>
 internal static class OverlookedRuleFinder

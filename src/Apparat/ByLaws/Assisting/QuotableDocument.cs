@@ -1,9 +1,6 @@
 using System.Text.Json.Nodes;
-using Apparat.Importing;
-using Apparat.Reviewing.Asking;
-using Apparat.Reviewing.Proofreading;
 
-namespace Apparat.Assisting;
+namespace Apparat;
 
 /// <summary>A document made ready to be quoted. Its words leave the server only in fields whose name ends in "quote".</summary>
 internal sealed class QuotableDocument
@@ -102,7 +99,7 @@ internal sealed class QuotableDocument
 
     private JsonObject Nearest(string place, string words)
     {
-        var stems = ByLaws.Words.ParsedText.Of(words).Stems.ToHashSet();
+        var stems = ParsedText.Of(words).Stems.ToHashSet();
         var best = Rules.All.MaxBy(sentence => sentence.Stems.Intersect(stems).Count() - (sentence.Stems.Length / 1000.0));
         var shown = best is null ? [] : Show(best);
         shown.Insert(0, "for", place);

@@ -1,7 +1,6 @@
 using System.Text.Json.Nodes;
-using Apparat.ByLaws;
 
-namespace Apparat.Assisting;
+namespace Apparat;
 
 /// <summary>How much of a document an assistant's scenario has quoted.</summary>
 internal static class QuotationCoverage

@@ -1,10 +1,6 @@
 using System.Text.RegularExpressions;
-using Apparat.ByLaws.Figures;
-using Apparat.ByLaws.Questions;
-using Apparat.ByLaws.Words;
-using Apparat.Tallying;
 
-namespace Apparat.Assisting;
+namespace Apparat;
 
 /// <summary>One test as the assistant gave it, with its figure held against its quotation.</summary>
 internal sealed partial class QuotedCondition

@@ -1,7 +1,4 @@
-using Apparat.ByLaws.Figures;
-using Apparat.ByLaws.Words;
-
-namespace Apparat.Assisting;
+namespace Apparat;
 
 /// <summary>Whom a quoted share may be taken of without adding to its words. Any other base is the assistant's reading.</summary>
 internal static class QuotedMajorityBases

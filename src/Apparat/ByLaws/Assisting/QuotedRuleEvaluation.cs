@@ -1,8 +1,4 @@
-using Apparat.English;
-using Apparat.Reviewing.Meetings;
-using Apparat.Tallying;
-
-namespace Apparat.Assisting;
+namespace Apparat;
 
 /// <summary>One test worked out. <paramref name="Holds"/> is null while a fact is missing.</summary>
 internal sealed record EvaluatedCondition(QuotedCondition Test, bool? Holds, string Sum, string? Doubt);

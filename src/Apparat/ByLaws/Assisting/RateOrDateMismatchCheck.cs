@@ -1,7 +1,6 @@
 using System.Globalization;
-using Apparat.ByLaws.Words;
 
-namespace Apparat.Assisting;
+namespace Apparat;
 
 /// <summary>The words that make a figure a rate or a date: the "year" of "twice a year", and the "March" of "1 March".</summary>
 internal static class RateOrDateMismatchCheck

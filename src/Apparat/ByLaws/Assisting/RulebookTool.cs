@@ -1,9 +1,6 @@
 using System.Text.Json.Nodes;
-using Apparat.Linting.Reviews;
-using Apparat.Reviewing.Meetings;
-using Apparat.Tallying;
 
-namespace Apparat.Assisting;
+namespace Apparat;
 
 /// <summary><c>read_rulebook</c> and <c>save_rulebook</c>: the saved rules, and the request and reply that any model gets and gives.</summary>
 internal static class RulebookTool

@@ -1,10 +1,8 @@
 using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Apparat.English;
-using Apparat.Language;
 
-namespace Apparat.Assisting;
+namespace Apparat;
 
 /// <summary>The arguments of a call, or an object among them, held to the tool's schema. The SDK would pass over an unknown key.</summary>
 internal sealed class ToolArguments(JsonObject values)

@@ -1,10 +1,6 @@
 using System.Text.RegularExpressions;
-using Apparat.ByLaws.Figures;
-using Apparat.ByLaws.Words;
-using Apparat.English;
-using Apparat.Tallying;
 
-namespace Apparat.Assisting;
+namespace Apparat;
 
 /// <summary>Finds the figures and quoted words in an assistant's own sentences that nothing bears out.</summary>
 internal static partial class UnsupportedFigureFinder

@@ -1,7 +1,3 @@
-using Apparat.Agendas;
-using Apparat.Reviewing.Meetings;
-using Apparat.Tallying;
-
 namespace Apparat;
 
 /// <summary>One kind of meeting under some by-laws, ready for any form. It holds only values, so it can be stored.</summary>
@@ -31,7 +27,7 @@ internal sealed record PreparedMeeting(string FileName, string[] Notices, bool U
     public string[] ChangedSince { get; init; } = [];
 
     /// <summary>The meeting with what it must know of the words of its document.</summary>
-    public PreparedMeeting Under(Documents.Document document)
+    public PreparedMeeting Under(Document document)
     {
         var text = string.Join('\n', document.Sentences.Select(sentence => sentence.Text));
         return this with

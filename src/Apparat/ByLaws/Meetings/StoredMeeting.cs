@@ -2,10 +2,7 @@ using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using Apparat.Importing;
-using Apparat.Reviewing.Meetings;
-using Apparat.Reviewing.Page;
-using Apparat.Simulation.Storage;
+using Apparat.Vocabulary;
 
 namespace Apparat;
 
@@ -24,14 +21,14 @@ internal sealed class StoredMeeting
         typeof(ScenarioDraft),
         typeof(DocumentRules),
         typeof(Rulebook),
-        typeof(ByLaws.ByLawReader),
-        typeof(Documents.DocumentReader),
-        typeof(English.Writing),
-        typeof(Language.ScenarioReader),
-        typeof(Vocabulary.StandardLexicon),
-        typeof(Linting.CharterLinter),
-        typeof(Linting.VoteHoldings),
-        typeof(Numerics.Chance),
+        typeof(ByLawReader),
+        typeof(DocumentReader),
+        typeof(Writing),
+        typeof(ScenarioReader),
+        typeof(StandardLexicon),
+        typeof(CharterLinter),
+        typeof(VoteHoldings),
+        typeof(Chance),
         typeof(WholeFile),
         typeof(Scenario),
     ];

@@ -1,6 +1,4 @@
-using Apparat.ByLaws.Questions;
-
-namespace Apparat.Showing;
+namespace Apparat;
 
 /// <summary>How a visitor gives an answer that was not offered.</summary>
 /// <param name="Options">The answers to pick from.</param>

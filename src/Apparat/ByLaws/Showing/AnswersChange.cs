@@ -1,8 +1,4 @@
-using Apparat.Linting.Reviews;
-using Apparat.Reviewing.Confirming;
-using Apparat.Reviewing.Meetings;
-
-namespace Apparat.Showing;
+namespace Apparat;
 
 /// <summary>The file as <c>apparat rules</c> saves it, and what to say of the parts of a reply that were left out.</summary>
 internal sealed record SavedAnswersFileView(string File, string[] Refused)
@@ -55,7 +51,7 @@ internal sealed record AnswersChange
             var items =
                 from choice in question.Choices
                 let rule = ConfirmedAnswerArgument.Parse(choice.Rule)
-                select new RuleMenuItem(English.Writing.Capital(choice.Label), new(Rule?.Kind, rule.Id, rule.Words, rule.Clause));
+                select new RuleMenuItem(Writing.Capital(choice.Label), new(Rule?.Kind, rule.Id, rule.Words, rule.Clause));
             return new(byLaws.Answers, []) { Question = new(question.Message, [.. items]) };
         }
     }

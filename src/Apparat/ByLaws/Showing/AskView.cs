@@ -1,11 +1,4 @@
-using Apparat.ByLaws.Words;
-using Apparat.English;
-using Apparat.Linting.Reviews;
-using Apparat.Reviewing.Asking;
-using Apparat.Reviewing.Meetings;
-using Apparat.Tallying;
-
-namespace Apparat.Showing;
+namespace Apparat;
 
 /// <summary>A common question without any wording.</summary>
 /// <param name="Kind">What is asked.</param>
@@ -41,16 +34,16 @@ internal sealed record AskForm(
             Notice = Meeting?.DayNumber - Sent?.DayNumber is { } days ? new(days, DayKind.Plain) : null,
             WantsNumber = Kind switch
             {
-                InquiryKind.Quorum => !counts.ContainsKey(Counted.Present),
-                InquiryKind.Vote => !counts.ContainsKey(Counted.For),
-                InquiryKind.Signatures => !counts.ContainsKey(Counted.Signed),
+                InquiryKind.Quorum => !counts.ContainsKey(NumberRole.Present),
+                InquiryKind.Vote => !counts.ContainsKey(NumberRole.For),
+                InquiryKind.Signatures => !counts.ContainsKey(NumberRole.Signed),
                 _ => Sent is null,
             },
         };
     }
 }
 
-internal sealed record FormNumber(Counted What, int Value);
+internal sealed record FormNumber(NumberRole What, int Value);
 
 /// <summary>What people are shown of a <see cref="RuleAnswer"/>, in the terminal and on the site.</summary>
 internal sealed record AskView(

@@ -1,9 +1,4 @@
-using Apparat.Linting.Reviews;
-using Apparat.Reporting.Reviews;
-using Apparat.Reviewing.Asking;
-using Apparat.Rulebooks.Chains;
-
-namespace Apparat.Showing;
+namespace Apparat;
 
 /// <summary>A chain of choosers with its ring, as markup for the page and as an SVG file. Both are null if no body is known.</summary>
 /// <remarks>For the id of each question to check, it has the sentences of the sections that the question quotes from.</remarks>

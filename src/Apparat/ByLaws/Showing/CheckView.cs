@@ -1,9 +1,4 @@
-using Apparat.Importing;
-using Apparat.Linting.Reviews;
-using Apparat.Reviewing;
-using Apparat.Rulebooks.Control;
-
-namespace Apparat.Showing;
+namespace Apparat;
 
 /// <summary>A document with its review, as the page draws it.</summary>
 internal sealed record CheckView(
@@ -50,7 +45,7 @@ internal sealed record CheckView(
     )
     {
         var chain = review.Chain ?? source.Chain([], cancel)!;
-        var ring = ChainView.Of(chain, new Readers.PassageIndex(draft.Source).SectionOf) with
+        var ring = ChainView.Of(chain, new PassageIndex(draft.Source).SectionOf) with
         {
             Mended = MendedChain.Of(chain, source, cancel),
             CanBePlayed = PlayedRules.GameMatchesRing(chain, scenario, cancel),

@@ -1,8 +1,4 @@
-using Apparat.ByLaws;
-using Apparat.Documents;
-using Apparat.Importing;
-
-namespace Apparat.Showing;
+namespace Apparat;
 
 /// <summary>A paragraph of the document.</summary>
 internal sealed record ClauseView(string Number, string[] Headings, SentenceView[] Sentences)

@@ -1,8 +1,4 @@
-using Apparat.Linting;
-using Apparat.Reporting.Renderers;
-using Apparat.Reporting.Reviews;
-
-namespace Apparat.Showing;
+namespace Apparat;
 
 /// <summary>A <see cref="ComparisonPage"/> as a web page, and as Markdown for a pull request. Both have each sentence whole.</summary>
 internal static class ComparisonMarkup

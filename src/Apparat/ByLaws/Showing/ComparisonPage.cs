@@ -1,8 +1,4 @@
-using Apparat.English;
-using Apparat.Reviewing.Comparing;
-using Apparat.Rulebooks.Control;
-
-namespace Apparat.Showing;
+namespace Apparat;
 
 /// <summary>The page that says what a proposal would change. The terminal, the site and a pull request all show these same parts.</summary>
 /// <param name="Current">The name of the current rules.</param>

@@ -1,8 +1,6 @@
 using System.Text;
-using Apparat.English;
-using Apparat.Reviewing.Comparing;
 
-namespace Apparat.Showing;
+namespace Apparat;
 
 /// <summary>A <see cref="ComparisonPage"/> as plain text, which survives being pasted into an email.</summary>
 internal static class ComparisonText

@@ -1,9 +1,6 @@
 using System.Text;
-using Apparat.English;
-using Apparat.Linting.Reviews;
-using Apparat.Rulebooks.Control;
 
-namespace Apparat.Showing;
+namespace Apparat;
 
 /// <summary>The answer of <c>control</c> for people: the headline, each route step by step, the fixes, and what it rests on.</summary>
 internal sealed class ControlText(int width, bool withQuotes)

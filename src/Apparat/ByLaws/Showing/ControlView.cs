@@ -1,7 +1,4 @@
-using Apparat.Linting.Reviews;
-using Apparat.Rulebooks.Control;
-
-namespace Apparat.Showing;
+namespace Apparat;
 
 /// <summary>A <see cref="ControlBrief"/> as the page draws it.</summary>
 internal sealed record ControlView(ControlAnswer Answer, string[] Paragraphs, string[] Steps)

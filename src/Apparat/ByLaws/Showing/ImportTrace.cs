@@ -1,8 +1,6 @@
 using System.Text.Json.Nodes;
-using Apparat.ByLaws;
-using Apparat.Importing;
 
-namespace Apparat.Showing;
+namespace Apparat;
 
 /// <summary>What <c>import --trace</c> prints: each sentence with the reader's own reading, and the wordings that it found there.</summary>
 internal static class ImportTrace

@@ -1,10 +1,4 @@
-using Apparat.Linting.Reviews;
-using Apparat.Reporting.Reviews;
-using Apparat.Reviewing.Cures;
-using Apparat.Reviewing.Motions;
-using Apparat.Rulebooks.Chains;
-
-namespace Apparat.Showing;
+namespace Apparat;
 
 /// <summary>The cure of the circle in some by-laws, to finish on a worksheet and to put to a meeting.</summary>
 internal sealed class ProposedCure

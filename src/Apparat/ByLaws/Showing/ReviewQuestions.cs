@@ -1,12 +1,6 @@
-using Apparat.ByLaws.Questions;
-using Apparat.Importing;
-using Apparat.Linting.Reviews;
-using Apparat.Reviewing;
-using Apparat.Reviewing.Asking;
-using Apparat.Rulebooks.Control;
-using static Apparat.ByLaws.Questions.RuleQuestion;
+using static Apparat.Sentences.RuleQuestion;
 
-namespace Apparat.Showing;
+namespace Apparat;
 
 /// <summary>Names the rows that a review lacks, and asks for them by the menus of <c>control</c>.</summary>
 internal sealed class ReviewQuestions(ScenarioDraft draft, ByLawReview review, CancellationToken cancel = default)

@@ -1,9 +1,6 @@
 using System.Text.Json.Nodes;
-using Apparat.ByLaws.Questions;
-using Apparat.Linting.Reviews;
-using Apparat.Reviewing;
 
-namespace Apparat.Showing;
+namespace Apparat;
 
 /// <summary>What <c>rules --json</c> prints.</summary>
 internal static class RulesJson

@@ -1,10 +1,4 @@
-using Apparat.English;
-using Apparat.Importing;
-using Apparat.Linting.Reviews;
-using Apparat.Reviewing;
-using Apparat.Reviewing.Meetings;
-
-namespace Apparat.Showing;
+namespace Apparat;
 
 /// <summary>The rules on one page, with all that it takes to check each line.</summary>
 internal sealed record RulesView(

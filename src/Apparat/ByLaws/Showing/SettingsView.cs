@@ -1,7 +1,4 @@
-using Apparat.Importing;
-using Apparat.Linting.Reviews;
-
-namespace Apparat.Showing;
+namespace Apparat;
 
 /// <summary>What the document cannot say and the visitor can: the law behind it, and the real sizes of its bodies.</summary>
 internal sealed record SettingsView(
@@ -15,7 +12,7 @@ internal sealed record SettingsView(
 {
     public static SettingsView Of(ScenarioDraft draft, QuotedClause[] addedByLaw) =>
         new(
-            [new(ImportChoices.NoLaw, "None of these, or not sure"), .. Apparat.Laws.All.Select(law => new LawView(law.Id, law.Name))],
+            [new(ImportChoices.NoLaw, "None of these, or not sure"), .. Readers.Laws.All.Select(law => new LawView(law.Id, law.Name))],
             draft.Law ?? ImportChoices.NoLaw,
             draft.LawReason,
             addedByLaw,

@@ -1,8 +1,4 @@
-using Apparat.Importing;
-using Apparat.Linting.Reviews;
-using Apparat.Reviewing.Points;
-
-namespace Apparat.Showing;
+namespace Apparat;
 
 /// <summary>A few typed sentences, which are shown as a sketch and not as by-laws. Only the display knows this: no reader goes by length.</summary>
 /// <param name="Example">What to type, if Apparat found no rule in them; otherwise empty.</param>

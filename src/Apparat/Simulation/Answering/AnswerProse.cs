@@ -1,9 +1,4 @@
-using Apparat.Recounting.Answers;
-using Apparat.Recounting.Stories;
-using Apparat.Reporting.Answers;
-using Apparat.Reporting.Renderers;
-
-namespace Apparat.Answering;
+namespace Apparat;
 
 /// <summary>The paragraphs of an answer that rest on the record alone.</summary>
 /// <param name="Opening">Those before the simulation, the verdict first. Empty if only the model can answer.</param>

@@ -1,10 +1,4 @@
-using Apparat.Recounting.Answers;
-using Apparat.Recounting.Counting;
-using Apparat.Recounting.Stories;
-using Apparat.Reporting;
-using Apparat.Reporting.Cards;
-
-namespace Apparat.Answering;
+namespace Apparat;
 
 /// <summary>The parts of an answer in a terminal. What follows a heading is indented, and each part ends with an empty line.</summary>
 internal sealed class AnswerText(int width)
@@ -30,8 +24,7 @@ internal sealed class AnswerText(int width)
             )
         );
 
-        string Step(StoryStep step) =>
-            string.Join('\n', step.Paragraphs.Select(Wrapped)) + Indented(new SideChart(story).Lines(step, Room));
+        string Step(StoryDay step) => string.Join('\n', step.Paragraphs.Select(Wrapped)) + Indented(new SideChart(story).Lines(step, Room));
     }
 
     public string Sides(CaseStory story) => new SideChart(story).Lines(Room).ToList() is [_, ..] lines ? $"{Indented(lines)}\n" : "";

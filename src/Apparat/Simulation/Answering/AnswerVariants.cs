@@ -1,12 +1,4 @@
-using Apparat.Analysis;
-using Apparat.Analysis.Fitting;
-using Apparat.Language.Changes;
-using Apparat.Numerics;
-using Apparat.Reporting;
-using Apparat.Simulation;
-using Apparat.WhatIfs;
-
-namespace Apparat.Answering;
+namespace Apparat;
 
 /// <summary>A version of the scenario with one thing changed, and what the model makes of that change.</summary>
 internal sealed record ScenarioVariant(string Name, string Played, EnsemblePlan Plan, Amendment? Baseline = null);

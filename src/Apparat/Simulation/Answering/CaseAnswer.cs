@@ -1,17 +1,4 @@
-using Apparat.Analysis;
-using Apparat.Recounting.Answers;
-using Apparat.Recounting.Believing;
-using Apparat.Recounting.Counting;
-using Apparat.Recounting.Evidence;
-using Apparat.Recounting.Reports;
-using Apparat.Recounting.Stories;
-using Apparat.Reporting;
-using Apparat.Reporting.Answers;
-using Apparat.Reporting.Cards;
-using Apparat.Reporting.Renderers;
-using Passage = Apparat.Reporting.Cards.Passage;
-
-namespace Apparat.Answering;
+namespace Apparat;
 
 /// <summary>The one answer to a scenario's question. Its opening comes from the record alone, so no run and no seed changes it.</summary>
 internal sealed class CaseAnswer
@@ -87,7 +74,7 @@ internal sealed class CaseAnswer
     public CaseStory? Story { get; }
 
     /// <summary>The line-ups of the story as a table, with its footnote. Empty if there are none.</summary>
-    public ImmutableArray<Block> LineUps => Story is null ? [] : new LineUpTable(Story).Blocks;
+    public ImmutableArray<ReportBlock> LineUps => Story is null ? [] : new LineUpTable(Story).Blocks;
 
     /// <summary>What was not used, and why. The author's texts for the parts are tested when the page is made.</summary>
     public IEnumerable<string> Notices => _notices.Concat(_texts.Notices);
@@ -289,8 +276,8 @@ internal sealed class CaseAnswer
             );
     }
 
-    private static Html Sourced(string kind, ImmutableArray<Passage> facts) =>
-        $"<div class=\"{kind}\">{Html.Each(facts, f => HandoutHtml.Line(f with { Source = "" }))}</div>\n{PictureElements.Closed("Sources", facts.Select(f => new Passage(f.Lead, f.Source)))}";
+    private static Html Sourced(string kind, ImmutableArray<SourcedText> facts) =>
+        $"<div class=\"{kind}\">{Html.Each(facts, f => HandoutHtml.Line(f with { Source = "" }))}</div>\n{PictureElements.Closed("Sources", facts.Select(f => new SourcedText(f.Lead, f.Source)))}";
 
     // A recorded start can have cards of its own.
     private PagePart Next(Scenario studied, bool isOnSite)
@@ -309,7 +296,7 @@ internal sealed class CaseAnswer
                 : Html.Of($"<details name=\"next\"><summary>{way.Title}</summary>{way.Here}</details>")
         );
         var more = Html.If(isOnSite, $"""<p class="facts">Or <a href="#page=explain&amp;part=record">search the time line</a>.</p>""");
-        var terms = _scenario.Lesson.Terms.Select(t => new Passage(t.Term, t.Meaning));
+        var terms = _scenario.Lesson.Terms.Select(t => new SourcedText(t.Term, t.Meaning));
         return new(
             "next",
             "Next",

@@ -1,10 +1,4 @@
-using Apparat.Analysis;
-using Apparat.English;
-using Apparat.Reporting;
-using Apparat.Reporting.Cards;
-using Apparat.Simulation;
-
-namespace Apparat.Answering;
+namespace Apparat;
 
 /// <summary>Which run a chronicle tells, and from which start.</summary>
 /// <param name="Plan">The version.</param>

@@ -1,6 +1,4 @@
-using Apparat.Simulation;
-
-namespace Apparat.Answering;
+namespace Apparat;
 
 /// <summary>
 /// Finds the run that best illustrates the record. First, the contenders must leave the body that is fought over in their real order. Then

@@ -1,6 +1,4 @@
-using Apparat.Simulation;
-
-namespace Apparat.Answering;
+namespace Apparat;
 
 /// <summary>One vote for a removal, and the way from the voter's appointment to it.</summary>
 /// <param name="Appointment">The office seats the voter.</param>

@@ -1,10 +1,6 @@
 using System.Text.Json.Nodes;
-using Apparat.English;
-using Apparat.Reporting;
-using Apparat.Reporting.Chronicles;
-using Apparat.Simulation;
 
-namespace Apparat.Answering;
+namespace Apparat;
 
 /// <summary>The section "One vote, followed back", for a terminal, a page and JSON.</summary>
 internal sealed class FollowedVoteWording

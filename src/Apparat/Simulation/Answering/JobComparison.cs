@@ -1,8 +1,4 @@
-using Apparat.Analysis;
-using Apparat.Numerics;
-using Apparat.Reporting.Cards;
-
-namespace Apparat.Answering;
+namespace Apparat;
 
 /// <summary>How a change that removes powers of the office differs from the answer's experiment, which removes them all and nothing else.</summary>
 /// <param name="Change">The answer's experiment, from the same start.</param>

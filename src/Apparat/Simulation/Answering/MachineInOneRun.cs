@@ -1,8 +1,4 @@
-using Apparat.English;
-using Apparat.Simulation;
-using Apparat.Simulation.Ensembles;
-
-namespace Apparat.Answering;
+namespace Apparat;
 
 /// <summary>What opens a chronicle: the office holder's supporters year by year, and the leaders who fall.</summary>
 internal sealed class MachineInOneRun(Trace trace, SupporterTable table)

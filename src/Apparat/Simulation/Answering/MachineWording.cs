@@ -1,8 +1,4 @@
-using Apparat.English;
-using Apparat.Reporting.Renderers;
-using Apparat.Simulation;
-
-namespace Apparat.Answering;
+namespace Apparat;
 
 /// <summary>How the office holder's support spreads in the model: with the powers of the office, without them from a later day, and never.</summary>
 internal sealed class MachineWording(SimulationResults results, SupporterTable table)

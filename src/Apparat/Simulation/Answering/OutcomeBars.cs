@@ -1,12 +1,4 @@
-using Apparat.English;
-using Apparat.Numerics;
-using Apparat.Recounting.Answers;
-using Apparat.Reporting;
-using Apparat.Reporting.Answers;
-using Apparat.Reporting.Cards;
-using Apparat.Reporting.Renderers;
-
-namespace Apparat.Answering;
+namespace Apparat;
 
 /// <summary>Bars of won, undecided and lost runs, on a page and as a table.</summary>
 internal static class OutcomeBars
@@ -46,8 +38,8 @@ internal static class OutcomeBars
         var tables = charts
             .OfType<OutcomeChart>()
             .Where(chart => !chart.Bars.IsEmpty)
-            .SelectMany(chart => new Block[] { new Paragraph(chart.Says), TableOf(chart, simulation.Key) });
-        Block[] blocks = [new Paragraph(simulation.Text.Says), .. tables, new Paragraph(simulation.Caveat)];
+            .SelectMany(chart => new ReportBlock[] { new Paragraph(chart.Says), TableOf(chart, simulation.Key) });
+        ReportBlock[] blocks = [new Paragraph(simulation.Text.Says), .. tables, new Paragraph(simulation.Caveat)];
         return new("bars", simulation.Text.Heading, [.. blocks.Where(block => block is not Paragraph { Text: "" })]);
     }
 

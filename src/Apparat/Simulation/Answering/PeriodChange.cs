@@ -1,13 +1,4 @@
-using Apparat.Analysis;
-using Apparat.English;
-using Apparat.Language;
-using Apparat.Language.Changes;
-using Apparat.Model.Deeds;
-using Apparat.Model.Scenarios;
-using Apparat.Reporting;
-using Apparat.WhatIfs;
-
-namespace Apparat.Answering;
+namespace Apparat;
 
 /// <summary>When a what-if without a date takes hold.</summary>
 internal enum WhatIfTiming

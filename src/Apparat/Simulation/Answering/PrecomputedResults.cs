@@ -1,12 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using Apparat.Analysis;
-using Apparat.Analysis.Fitting;
-using Apparat.Reporting;
-using Apparat.Simulation;
-using Apparat.Simulation.Ensembles;
 
-namespace Apparat.Answering;
+namespace Apparat;
 
 /// <summary>The results that come with a scenario, so that nobody waits for them. <c>apparat explain --save</c> makes them.</summary>
 /// <param name="ResultsVersion">The <see cref="ProgramVersion.Results"/> that made them.</param>
@@ -30,7 +25,7 @@ internal sealed record PrecomputedResults(
 
     private Report? _tables;
 
-    /// <summary>With a recorded start: the number of the unchanged run that is <see cref="Answering.ClosestRun">closest to the record</see>.</summary>
+    /// <summary>With a recorded start: the number of the unchanged run that is <see cref="ClosestRun">closest to the record</see>.</summary>
     public int? ClosestRun { get; init; }
 
     /// <summary>One vote of that run, or else of the first; null if it has none to follow back.</summary>
@@ -59,7 +54,7 @@ internal sealed record PrecomputedResults(
         cancel.ThrowIfCancellationRequested();
         foreach (var name in versions.Keys.Except(trials.Tested.Append(trials.FromTheFirstDay).Select(plan => plan.WorldName)).ToList())
             versions[name] = versions[name].WithMediansOnly();
-        int? closest = scenario.RealSeats is null ? null : Answering.ClosestRun.Among(trials.Unchanged, cancel);
+        int? closest = scenario.RealSeats is null ? null : Apparat.ClosestRun.Among(trials.Unchanged, cancel);
         return new(
             ProgramVersion.Results,
             DigestOf(scenario, fit),

@@ -1,6 +1,4 @@
-using Apparat.Recounting.Counting;
-
-namespace Apparat.Answering;
+namespace Apparat;
 
 /// <summary>When each contender really sat in the body that they fought over.</summary>
 /// <param name="scenario">It asks a question.</param>

@@ -1,13 +1,4 @@
-using Apparat.Analysis;
-using Apparat.Analysis.Deeds;
-using Apparat.Language;
-using Apparat.Recounting.Answers;
-using Apparat.Recounting.Counting;
-using Apparat.Reporting.Cards;
-using Apparat.Simulation;
-using Apparat.Simulation.Ensembles;
-
-namespace Apparat.Answering;
+namespace Apparat;
 
 /// <summary>How the first runs of one version of a scenario ended. They are kept run by run, so that any two versions can be paired.</summary>
 /// <param name="Fates">A word for each run, with a letter for each contender: W wins, S still has a seat, O is out.</param>

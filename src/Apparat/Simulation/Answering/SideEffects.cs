@@ -1,8 +1,6 @@
-using Apparat.English;
-using Apparat.Model.Scenarios;
 using Apparat.Vocabulary;
 
-namespace Apparat.Answering;
+namespace Apparat;
 
 /// <summary>What a reader would not expect of a change: what goes with it, what stays in spite of it, and what decides its result beforehand.</summary>
 internal static class SideEffects

@@ -1,11 +1,4 @@
-using Apparat.Analysis;
-using Apparat.English;
-using Apparat.Numerics;
-using Apparat.Recounting.Counting;
-using Apparat.Reporting;
-using Apparat.Reporting.Cards;
-
-namespace Apparat.Answering;
+namespace Apparat;
 
 /// <summary>
 /// The opening of an answer that has only the runs to go by. The verdict says how far the office explains the outcome, so it stands right under

@@ -1,12 +1,4 @@
-using Apparat.Analysis;
-using Apparat.Numerics;
-using Apparat.Recounting.Answers;
-using Apparat.Recounting.Counting;
-using Apparat.Reporting;
-using Apparat.Reporting.Content;
-using Apparat.Simulation;
-
-namespace Apparat.Answering;
+namespace Apparat;
 
 /// <summary>What the runs show, whether they were just simulated or came with the scenario.</summary>
 /// <param name="Trials">The versions that the page shows.</param>

@@ -1,16 +1,4 @@
-using Apparat.Analysis;
-using Apparat.English;
-using Apparat.Numerics;
-using Apparat.Recounting.Answers;
-using Apparat.Recounting.Counting;
-using Apparat.Reporting;
-using Apparat.Reporting.Answers;
-using Apparat.Reporting.Cards;
-using Apparat.Reporting.Renderers;
-using Apparat.Simulation;
-using Apparat.Simulation.Ensembles;
-
-namespace Apparat.Answering;
+namespace Apparat;
 
 /// <summary>What the runs show, in general words and in pictures. Versions that were not reached are left out.</summary>
 internal sealed class SimulationWording(SimulationResults results)

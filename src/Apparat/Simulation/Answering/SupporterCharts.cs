@@ -1,6 +1,4 @@
-using Apparat.Reporting.Renderers;
-
-namespace Apparat.Answering;
+namespace Apparat;
 
 /// <summary>A small chart for each body of a <see cref="SupporterTable"/>. Its styles are in supporters.css.</summary>
 internal sealed class SupporterCharts(SupporterTable table)

@@ -1,8 +1,4 @@
-using Apparat.Analysis;
-using Apparat.Recounting.Counting;
-using Apparat.Simulation.Ensembles;
-
-namespace Apparat.Answering;
+namespace Apparat;
 
 /// <summary>The median of some runs in percent, and the range of their middle half.</summary>
 internal sealed record MiddleHalf(int Low, int Median, int High);

@@ -1,9 +1,6 @@
 using System.Text.Json.Nodes;
-using Apparat.Analysis;
-using Apparat.Reporting;
-using Apparat.Simulation.Ensembles;
 
-namespace Apparat.Answering;
+namespace Apparat;
 
 /// <summary>One version's shares in one body, for each of the <see cref="SupporterTable.Days"/>; null while the body has no members.</summary>
 internal sealed record SupporterLine(string Version, MiddleHalf?[] Shares);

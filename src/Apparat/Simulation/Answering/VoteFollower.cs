@@ -1,6 +1,4 @@
-using Apparat.Simulation;
-
-namespace Apparat.Answering;
+namespace Apparat;
 
 /// <summary>Replays the seats of a run, to find a vote for a removal that goes back to an appointment by an office.</summary>
 internal sealed class VoteFollower

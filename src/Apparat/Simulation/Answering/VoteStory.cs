@@ -1,7 +1,4 @@
-using Apparat.Reporting.Answers;
-using Apparat.Reporting.Renderers;
-
-namespace Apparat.Answering;
+namespace Apparat;
 
 /// <summary>A followed vote in words. Saved results keep it, so that their page needs no run.</summary>
 /// <param name="Run">The number of its run.</param>

@@ -1,10 +1,6 @@
 using System.Numerics;
-using Apparat.Analysis;
-using Apparat.Model.Deeds;
-using Apparat.Simulation;
-using Apparat.Simulation.Steering;
 
-namespace Apparat.Deeds;
+namespace Apparat;
 
 /// <summary>How far one deed is responsible for the way a run ended.</summary>
 /// <param name="Result">The deed, and what became of it.</param>

@@ -1,9 +1,6 @@
-using Apparat.Analysis;
-using Apparat.Model.Deeds;
-using Apparat.Simulation;
-using static Apparat.Model.Deeds.InterventionKind;
+using static Apparat.Model.InterventionKind;
 
-namespace Apparat.Deeds;
+namespace Apparat;
 
 /// <summary>The deeds that are tried at a turning point. Each costs a set of runs, so they are those by or about one contender.</summary>
 internal static class TurningPointMoves

@@ -1,11 +1,6 @@
 using System.Text.Json;
-using Apparat.Analysis.Fitting;
-using Apparat.Language;
-using Apparat.Language.Files;
-using Apparat.Numerics;
-using Apparat.Simulation;
 
-namespace Apparat.Fitting;
+namespace Apparat;
 
 /// <summary>A fit as it is saved beside its scenario, with what is needed to notice that it is out of date.</summary>
 /// <param name="Schema">The name and version of the format.</param>

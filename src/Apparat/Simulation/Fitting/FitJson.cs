@@ -1,11 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using Apparat.Analysis.Fitting;
-using Apparat.Model.Observing;
-using Apparat.Numerics;
-using Apparat.Reporting;
 
-namespace Apparat.Fitting;
+namespace Apparat;
 
 /// <summary>Fits as JSON. The names of the records' members are the names of the fields, and so part of the format.</summary>
 [JsonSourceGenerationOptions(

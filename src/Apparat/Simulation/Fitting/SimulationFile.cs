@@ -1,11 +1,8 @@
 using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Apparat.Analysis.Fitting;
-using Apparat.Language;
-using Apparat.Language.Files;
 
-namespace Apparat.Fitting;
+namespace Apparat;
 
 /// <summary>Reads a table of simulations to fit.</summary>
 public static class SimulationFile

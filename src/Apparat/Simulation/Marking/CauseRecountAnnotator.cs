@@ -1,8 +1,4 @@
-using Apparat.English;
-using Apparat.FactChecking.Essays;
-using Apparat.Recounting.Counting;
-
-namespace Apparat.Marking;
+namespace Apparat;
 
 /// <summary>Adds the recount's figure to each cause that has one.</summary>
 internal static class CauseRecountAnnotator

@@ -1,9 +1,4 @@
-using Apparat.Documents;
-using Apparat.English;
-using Apparat.FactChecking.Essays;
-using Apparat.FactChecking.Requests;
-
-namespace Apparat.Marking;
+namespace Apparat;
 
 /// <summary>The text of an essay and its case, with the work on it that no reply changes.</summary>
 internal sealed class EssayDocument

@@ -1,9 +1,6 @@
 using System.Text;
-using Apparat.FactChecking.Requests;
-using Apparat.Language;
-using Apparat.Simulation.Storage;
 
-namespace Apparat.Marking;
+namespace Apparat;
 
 /// <summary>The file beside an essay that keeps a language model's reply.</summary>
 internal sealed class ModelReplyFile(string essay)

@@ -1,7 +1,4 @@
 using System.Globalization;
-using Apparat.Language;
-using Apparat.Language.Files;
-using Apparat.Numerics;
 
 namespace Apparat;
 

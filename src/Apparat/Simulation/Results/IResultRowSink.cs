@@ -1,6 +1,4 @@
-using Apparat.Simulation;
-
-namespace Apparat.Results;
+namespace Apparat;
 
 /// <summary>Where the rows of result tables go: into files, or beside files to be compared with them.</summary>
 internal interface IResultRowSink

@@ -1,9 +1,8 @@
 using System.Runtime.CompilerServices;
-using Apparat.Simulation;
 using Parquet;
 using Parquet.Schema;
 
-namespace Apparat.Results;
+namespace Apparat;
 
 /// <summary>Result tables as Parquet: flat columns of int64, double, bool, string and date, all of which may be missing.</summary>
 internal static class ParquetTable

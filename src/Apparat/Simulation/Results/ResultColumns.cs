@@ -1,9 +1,8 @@
 using System.Text;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
-using Apparat.Simulation;
 
-namespace Apparat.Results;
+namespace Apparat;
 
 /// <summary>The tables of a result folder and their columns.</summary>
 internal sealed partial class ResultColumns

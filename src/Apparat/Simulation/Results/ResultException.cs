@@ -1,5 +1,3 @@
-using Apparat.Simulation.Storage;
-
 namespace Apparat;
 
 /// <summary>A result folder that cannot be written, read or joined, with what to do instead.</summary>

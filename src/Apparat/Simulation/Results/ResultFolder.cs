@@ -2,9 +2,8 @@ using System.Text;
 using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Apparat.Simulation.Storage;
 
-namespace Apparat.Results;
+namespace Apparat;
 
 /// <summary>
 /// A folder of results: plan.json, columns.json, provenance.json, the tables, and the scenario they were made from. It is written beside its

@@ -1,9 +1,7 @@
 using System.Globalization;
 using System.Text;
-using Apparat.Reporting.Exporters;
-using Apparat.Simulation;
 
-namespace Apparat.Results;
+namespace Apparat;
 
 /// <summary>
 /// Some rows of a result table, column by column. Numbers, truths and dates are held as numbers (a date as the count of its days),

@@ -1,7 +1,6 @@
 using System.Text;
-using Apparat.Simulation;
 
-namespace Apparat.Results;
+namespace Apparat;
 
 /// <summary>Compares rows, as they are played, with those in the files of a folder: Parquet cell by cell, CSV line by line.</summary>
 /// <param name="folder">The result folder.</param>

@@ -1,9 +1,8 @@
 using System.Text;
-using Apparat.Simulation.Storage;
 using Parquet;
 using Parquet.Schema;
 
-namespace Apparat.Results;
+namespace Apparat;
 
 /// <summary>
 /// Writes tables into a folder, each as Parquet and as CSV with the same rows. Where that fails, as on a full disk, it takes no more rows and

@@ -1,8 +1,4 @@
 using System.Text.Json.Nodes;
-using Apparat.English;
-using Apparat.Language.Files;
-using Apparat.Numerics;
-using Apparat.Simulation;
 
 namespace Apparat;
 

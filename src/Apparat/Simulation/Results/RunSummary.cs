@@ -1,8 +1,3 @@
-using Apparat.Analysis;
-using Apparat.Analysis.Deeds;
-using Apparat.Numerics;
-using Apparat.Simulation;
-
 namespace Apparat;
 
 /// <summary>The totals over all runs of one version.</summary>

@@ -1,10 +1,4 @@
-using Apparat.Analysis;
-using Apparat.Answering;
-using Apparat.English;
-using Apparat.Simulation;
-using Apparat.WhatIfs;
-
-namespace Apparat.Watching;
+namespace Apparat;
 
 /// <summary>What differs on the right side of the picture. With nothing set, the office never has its powers.</summary>
 /// <param name="Question">A what-if in words.</param>
@@ -126,7 +120,7 @@ internal sealed class ChangeMenu(Machine machine, ulong seed)
             Unite => Pair(
                 $"The rivals unite in {when}",
                 $"From {when} on, {Writing.List(Rivals)} side against {Holder} and do not attack each other.",
-                string.Join("; ", Rivals.Select(rival => $"{rival} opposes {Holder} from {Reporting.Figures.Month(day)}"))
+                string.Join("; ", Rivals.Select(rival => $"{rival} opposes {Holder} from {Figures.Month(day)}"))
             ),
             LosePowers => Pair(
                 $"The job loses its powers in {when}",

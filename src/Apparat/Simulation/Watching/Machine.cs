@@ -1,9 +1,4 @@
-using Apparat.Analysis;
-using Apparat.English;
-using Apparat.Reporting.Chronicles;
-using Apparat.Simulation.Ensembles;
-
-namespace Apparat.Watching;
+namespace Apparat;
 
 /// <summary>An office that fills seats, its holder, and the bodies through which those seats become votes.</summary>
 internal sealed class Machine
@@ -55,12 +50,7 @@ internal sealed class Machine
             Scenario.Cast.Heads.IndexOf(Holder),
             Charter[Office].Name,
             Bodies.Index().Where(body => Fills(body.Item, Office)).Select(body => (int?)body.Index).FirstOrDefault(),
-            [
-                .. Enumerable
-                    .Range(0, Months)
-                    .Select(FirstDayOf)
-                    .Select(day => new StageMonth(Reporting.Figures.Month(day), DateText.MonthOf(day))),
-            ],
+            [.. Enumerable.Range(0, Months).Select(FirstDayOf).Select(day => new StageMonth(Figures.Month(day), DateText.MonthOf(day)))],
             [.. Bodies.Select(BodyOnStage)],
             Regions,
             [.. Scenario.Cast.Heads.Select(head => new StageLeader(head.Index, Scenario.Cast.Contenders.Contains(head)))],
@@ -90,10 +80,10 @@ internal sealed class Machine
 
     public DateOnly FirstDayOf(int month) => new DateOnly(Scenario.Calendar.From.Year, Scenario.Calendar.From.Month, 1).AddMonths(month);
 
-    public BodyKind KindOf(OrganId body) =>
-        Charter[body].Counted || Charter.HasCountedMembers(body) ? BodyKind.Counted
-        : Charter[body].LeadsBranches ? BodyKind.Bosses
-        : BodyKind.Seated;
+    public StageBodyKind KindOf(OrganId body) =>
+        Charter[body].Counted || Charter.HasCountedMembers(body) ? StageBodyKind.Counted
+        : Charter[body].LeadsBranches ? StageBodyKind.Bosses
+        : StageBodyKind.Seated;
 
     private static bool IsOnePerson(Organ organ) => organ.IsOffice || (organ.MostSeats == 1 && organ.Count is null && organ.Joins.IsEmpty);
 
@@ -153,10 +143,10 @@ internal sealed class Machine
         var kind = KindOf(body);
         var holds = Filled(Charter, Office).Where(hold => IsIn(hold.Influence.To, body)).Select(hold => hold.Influence.Hold).ToList();
         return new(
-            kind == BodyKind.Bosses && !Scenario.Lesson.Terms.IsEmpty ? "Local bosses" : Charter[body].Name,
+            kind == StageBodyKind.Bosses && !Scenario.Lesson.Terms.IsEmpty ? "Local bosses" : Charter[body].Name,
             kind,
             place + 1 == Bodies.Length || !Fills(body, Bodies[place + 1]) ? ""
-                : kind == BodyKind.Bosses ? "pick the delegates"
+                : kind == StageBodyKind.Bosses ? "pick the delegates"
                 : Removes(body, Bodies[place + 1]) ? "elects and removes"
                 : "elects",
             holds.Contains(Hold.Fill) ? "appoints"

@@ -1,11 +1,6 @@
-using Apparat.Analysis;
-using Apparat.English;
-using Apparat.Reporting;
-using Apparat.Reporting.Chronicles;
-using Apparat.Simulation;
 using Apparat.Vocabulary;
 
-namespace Apparat.Watching;
+namespace Apparat;
 
 /// <summary>Plays a run, and gives each of its months the weightiest entry of its chronicle.</summary>
 /// <param name="machine">What is watched.</param>

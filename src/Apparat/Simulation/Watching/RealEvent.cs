@@ -1,6 +1,4 @@
-using Apparat.English;
-
-namespace Apparat.Watching;
+namespace Apparat;
 
 /// <summary>Something that really happened, for the slider of the moving picture.</summary>
 /// <param name="Month">When.</param>

@@ -1,4 +1,4 @@
-namespace Apparat.Watching;
+namespace Apparat;
 
 /// <summary>One run month by month: all that its moving picture draws.</summary>
 /// <remarks>A month, a body, a region and a leader are their places in the <see cref="Stage"/>. Nobody is -1.</remarks>
@@ -8,13 +8,20 @@ namespace Apparat.Watching;
 /// <param name="Seats">Who held each seat of the bodies that are not only counted.</param>
 /// <param name="Assemblies">The members of the counted bodies, whenever they change.</param>
 /// <param name="Ending">How the run ends.</param>
-internal sealed record RunRecord(string Version, int Run, RunMonth[] Months, SeatSpell[] Seats, Assembly[] Assemblies, string Ending)
+internal sealed record RunRecord(
+    string Version,
+    int Run,
+    RunMonth[] Months,
+    SeatSpell[] Seats,
+    DelegateAssembly[] Assemblies,
+    string Ending
+)
 {
     /// <summary>That of the whole run, which is the same on every machine.</summary>
     public required string Fingerprint { get; init; }
 
     /// <summary>For each month, the fingerprint of all that has happened by its end.</summary>
-    internal Numerics.Fingerprint[] Fingerprints { get; init; } = [];
+    internal Fingerprint[] Fingerprints { get; init; } = [];
 }
 
 /// <param name="Counts">For each body.</param>
@@ -59,7 +66,7 @@ internal sealed record Ballots(int[] Person, int[] Follows, int[] Yes, int[] No)
 internal sealed record SeatSpell(int Body, int Seat, int From, int Until, int Person, int Follows, int Since, int ThanksTo, bool ByOffice);
 
 /// <summary>A counted body from one month on, with a block for each region or one for all.</summary>
-internal sealed record Assembly(int Body, int From, DelegateBlock[] Blocks);
+internal sealed record DelegateAssembly(int Body, int From, DelegateBlock[] Blocks);
 
 /// <param name="Followers">How many follow each leader. The last number is of those who follow nobody.</param>
 /// <param name="Boss">The person who led the block, if it is one branch.</param>

@@ -1,14 +1,10 @@
-using Apparat.Numerics;
-using Apparat.Simulation;
-using Apparat.Simulation.Running;
-
-namespace Apparat.Watching;
+namespace Apparat;
 
 /// <summary>Writes down, at the end of each month of a told run, who sits in the bodies of a machine and whom they follow.</summary>
 internal sealed class SeatRecorder(Machine machine, Scenario world) : IRunObserver
 {
     private readonly (string Name, ClauseId Clause)[] _powers = [.. machine.PowersOverSeats];
-    private readonly BodyKind[] _kinds = [.. machine.Bodies.Select(machine.KindOf)];
+    private readonly StageBodyKind[] _kinds = [.. machine.Bodies.Select(machine.KindOf)];
     private readonly ImmutableArray<PersonId> _leaders = world.Cast.Heads;
 
     // How each person last came into each body.
@@ -19,7 +15,7 @@ internal sealed class SeatRecorder(Machine machine, Scenario world) : IRunObserv
 
     // The engine has its own order of the leaders.
     private int[] _leaderOfHead = [];
-    private readonly Dictionary<int, Assembly> _assembled = [];
+    private readonly Dictionary<int, DelegateAssembly> _assembled = [];
     private readonly SortedSet<int> _hasSat = [];
     private int _entriesRead;
     private int _delegationsRead;
@@ -29,7 +25,7 @@ internal sealed class SeatRecorder(Machine machine, Scenario world) : IRunObserv
 
     public List<SeatSpell> Spells { get; } = [];
 
-    public List<Assembly> Assemblies { get; } = [];
+    public List<DelegateAssembly> Assemblies { get; } = [];
 
     public List<Fingerprint> Fingerprints { get; } = [];
 
@@ -128,7 +124,7 @@ internal sealed class SeatRecorder(Machine machine, Scenario world) : IRunObserv
         int PlaceOf(PersonId leader) => leader.IsNone ? _leaders.Length : _leaders.IndexOf(leader);
     }
 
-    private void Assemble(Assembly assembly)
+    private void Assemble(DelegateAssembly assembly)
     {
         _assembled[assembly.Body] = assembly;
         Assemblies.Add(assembly);
@@ -140,7 +136,7 @@ internal sealed class SeatRecorder(Machine machine, Scenario world) : IRunObserv
         _hasSat.UnionWith(sitting);
         BodyCount[] counts =
         [
-            .. _kinds.Select((kind, body) => kind == BodyKind.Counted ? CountMembers(state, body) : CountSeats(state, body)),
+            .. _kinds.Select((kind, body) => kind == StageBodyKind.Counted ? CountMembers(state, body) : CountSeats(state, body)),
         ];
         int[] fallen = [.. _hasSat.Except(sitting).Where(leader => state.Population.Standing[_leaders[leader].Index] != Standing.Dead)];
         var hasPowers = Array.Exists(_powers, power => IsInForce(power.Name, turn));

@@ -1,4 +1,4 @@
-namespace Apparat.Watching;
+namespace Apparat;
 
 /// <summary>What all runs of a scenario share in the moving picture.</summary>
 /// <param name="Holder">The leader whom it is about.</param>
@@ -23,7 +23,7 @@ internal sealed record Stage(
 /// <summary>"1925-12" and "December 1925".</summary>
 internal sealed record StageMonth(string Id, string Name);
 
-internal enum BodyKind
+internal enum StageBodyKind
 {
     Seated,
 
@@ -38,7 +38,7 @@ internal enum BodyKind
 /// <param name="Kind">How it is drawn.</param>
 /// <param name="DoesToNext">What it does to the body above: "elects". Empty if nothing.</param>
 /// <param name="OfficeDoes">What the office does to its seats: "appoints". Empty if nothing.</param>
-internal sealed record StageBody(string Name, BodyKind Kind, string DoesToNext, string OfficeDoes);
+internal sealed record StageBody(string Name, StageBodyKind Kind, string DoesToNext, string OfficeDoes);
 
 /// <summary>One named branch, or all the numbered ones.</summary>
 internal sealed record StageRegion(string Name, int[] Branches, bool IsSizeAssumed);

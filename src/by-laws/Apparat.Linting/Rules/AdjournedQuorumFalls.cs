@@ -1,5 +1,3 @@
-using Apparat.Takeovers.Capture.Attackers;
-
 namespace Apparat.Linting;
 
 /// <summary>By making the first meeting fail, a group gets a second one where a handful of people can decide.</summary>

@@ -1,4 +1,4 @@
-namespace Apparat.Linting.Rules;
+namespace Apparat.Linting;
 
 /// <summary>A clause says otherwise than a law that applies whatever the rules say.</summary>
 internal sealed class AgainstTheLaw : LintRule

@@ -1,5 +1,3 @@
-using Apparat.Takeovers;
-
 namespace Apparat.Linting;
 
 /// <summary>The majority that wins one election can also change the rules of the next.</summary>

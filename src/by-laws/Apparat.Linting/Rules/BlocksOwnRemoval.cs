@@ -1,4 +1,4 @@
-namespace Apparat.Linting.Rules;
+namespace Apparat.Linting;
 
 /// <summary>A removal needs every vote of a body, and the person concerned has one of them.</summary>
 public sealed class BlocksOwnRemoval : LintRule

@@ -1,5 +1,3 @@
-using Apparat.Linting.Rules;
-
 namespace Apparat.Linting;
 
 /// <summary>Bodies that choose one another in a circle: the circular flow of power.</summary>

@@ -1,5 +1,3 @@
-using Apparat.Takeovers.Capture.Attackers;
-
 namespace Apparat.Linting;
 
 /// <summary>The votes are counted by the people up for election, or by tellers they chose.</summary>

@@ -1,4 +1,4 @@
-namespace Apparat.Linting.Rules;
+namespace Apparat.Linting;
 
 /// <summary>Part of a board can sign a decision that the others never get to discuss.</summary>
 public sealed class DecidesWithoutMinority : LintRule

@@ -1,4 +1,4 @@
-namespace Apparat.Linting.Rules;
+namespace Apparat.Linting;
 
 /// <summary>A body can end the organisation over the heads of its members, or with fewer votes than it takes to change one rule.</summary>
 public sealed class EasyDissolution : LintRule

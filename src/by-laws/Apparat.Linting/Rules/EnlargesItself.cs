@@ -1,5 +1,3 @@
-using Apparat.English;
-
 namespace Apparat.Linting;
 
 /// <summary>A majority that is about to be lost can be kept by adding seats.</summary>

@@ -1,5 +1,3 @@
-using Apparat.Linting.Rules;
-
 namespace Apparat.Linting;
 
 /// <summary>A body, with the offices that head it, chooses its own successors.</summary>

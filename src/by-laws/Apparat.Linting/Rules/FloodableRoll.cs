@@ -1,5 +1,3 @@
-using Apparat.Takeovers.Capture.Attackers;
-
 namespace Apparat.Linting;
 
 /// <summary>New members may vote at once, so a group from outside can join and carry the next election.</summary>

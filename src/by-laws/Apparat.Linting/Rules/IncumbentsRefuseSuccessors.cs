@@ -1,4 +1,4 @@
-namespace Apparat.Linting.Rules;
+namespace Apparat.Linting;
 
 /// <summary>Elected people take their seats only if the sitting members agree.</summary>
 public sealed class IncumbentsRefuseSuccessors : LintRule

@@ -1,8 +1,6 @@
 using System.Globalization;
-using Apparat.English;
-using Apparat.Takeovers.Capture.Attackers;
 
-namespace Apparat.Linting.Rules;
+namespace Apparat.Linting;
 
 /// <summary>Builds the finding for a selection loop: its strength, the seats needed for control, and the smallest fix.</summary>
 internal static class LoopFindingBuilder
@@ -92,7 +90,7 @@ internal static class LoopFindingBuilder
         CaptureSets cost,
         ImmutableArray<Circle> circles,
         List<string> names,
-        Cure? cure
+        Strikeout? cure
     )
     {
         if (circles.Length > 1)
@@ -141,12 +139,12 @@ internal static class LoopFindingBuilder
     private static int SeatsWithout(LintContext charter, IReadOnlySet<int> nodes, HashSet<string> struck) =>
         charter.CostOf(nodes).IsExact ? charter.CostOf(nodes, struck).Size ?? int.MaxValue : 0;
 
-    private static Cure Cure(LintContext charter, IReadOnlySet<int> nodes, int hub, double gain, CaptureSets cost, HashSet<string> cut)
+    private static Strikeout Cure(LintContext charter, IReadOnlySet<int> nodes, int hub, double gain, CaptureSets cost, HashSet<string> cut)
     {
         var list = cut.ToImmutableArray();
         var clauses = $"{(list.Length == 1 ? "clause" : "clauses")} {LintContext.And([.. list])}";
         var change = Change(charter, nodes, gain, GainWithout(charter, hub, cut), cost, cut);
-        return new Cure(
+        return new Strikeout(
             list,
             MakesEasier(charter, nodes, cost, list)
                 ? $"Removing {clauses} is no fix: {change}."

@@ -1,6 +1,4 @@
-using Apparat.Takeovers;
-
-namespace Apparat.Linting.Rules;
+namespace Apparat.Linting;
 
 /// <summary>The side that wins one vote can make sure that the other side never votes again.</summary>
 internal sealed class MajorityRemovesMinority : LintRule

@@ -1,4 +1,4 @@
-namespace Apparat.Linting.Rules;
+namespace Apparat.Linting;
 
 /// <summary>A meeting may remove somebody, and only those it would remove, or nobody at all, can bring it together.</summary>
 public sealed class NobodyCallsTheMeeting : LintRule

@@ -1,4 +1,4 @@
-namespace Apparat.Linting.Rules;
+namespace Apparat.Linting;
 
 /// <summary>One person can undo an election, by removing the winners.</summary>
 internal sealed class OnePersonRemovesTheElected : LintRule

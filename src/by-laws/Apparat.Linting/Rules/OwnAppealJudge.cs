@@ -1,4 +1,4 @@
-namespace Apparat.Linting.Rules;
+namespace Apparat.Linting;
 
 /// <summary>An appeal goes back to those who decided, or to people they chose.</summary>
 public sealed class OwnAppealJudge : LintRule

@@ -1,5 +1,3 @@
-using Apparat.Numerics;
-
 namespace Apparat.Linting;
 
 /// <summary>A body whose votes come back to it through those it controls: nobody outside can outvote it.</summary>

@@ -1,7 +1,4 @@
-using Apparat.Model;
-using Apparat.Takeovers;
-
-namespace Apparat.Linting.Rules;
+namespace Apparat.Linting;
 
 /// <summary>A rule that reports one kind of slip in the words of a document. A scenario alone has none.</summary>
 internal abstract class ProofreadingRule(DraftingSlipKind kind) : LintRule

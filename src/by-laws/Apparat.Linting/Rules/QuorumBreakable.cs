@@ -1,5 +1,3 @@
-using Apparat.Takeovers.Capture.Attackers;
-
 namespace Apparat.Linting;
 
 /// <summary>Absence becomes a veto: those who would lose the vote leave the room.</summary>

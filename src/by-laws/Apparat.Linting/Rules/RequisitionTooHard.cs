@@ -1,4 +1,4 @@
-namespace Apparat.Linting.Rules;
+namespace Apparat.Linting;
 
 /// <summary>Members may demand a meeting, but only in numbers that a minority cannot gather.</summary>
 internal sealed class RequisitionTooHard : LintRule

@@ -1,5 +1,3 @@
-using Apparat.Takeovers.Capture.Attackers;
-
 namespace Apparat.Linting;
 
 /// <summary>Votes of those who stay away gather in one hand, usually the chair's.</summary>

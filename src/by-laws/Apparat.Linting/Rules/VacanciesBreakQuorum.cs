@@ -1,4 +1,4 @@
-namespace Apparat.Linting.Rules;
+namespace Apparat.Linting;
 
 /// <summary>The rules let a body shrink below its quorum before anybody has to fill a seat, or may.</summary>
 public sealed class VacanciesBreakQuorum : LintRule

@@ -1,4 +1,4 @@
-namespace Apparat.Linting.Rules;
+namespace Apparat.Linting;
 
 /// <summary>An elected body can remove its own members, and the people who elected them cannot.</summary>
 internal sealed class VotersCannotRecall : LintRule

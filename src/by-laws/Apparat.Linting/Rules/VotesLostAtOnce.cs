@@ -1,4 +1,4 @@
-namespace Apparat.Linting.Rules;
+namespace Apparat.Linting;
 
 /// <summary>A vote is lost on the first day of arrears, and the list of voters is kept by people whom those voters elect.</summary>
 public sealed class VotesLostAtOnce : LintRule

@@ -1,6 +1,3 @@
-using Apparat.ByLaws;
-using Apparat.ByLaws.Figures;
-
 namespace Apparat.Readers;
 
 /// <summary>Adds to an answer what its clause says besides: the exact figure, the kind of days, names and conditions.</summary>

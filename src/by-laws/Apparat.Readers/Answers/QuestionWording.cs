@@ -1,5 +1,3 @@
-using Apparat.Model;
-
 namespace Apparat.Readers;
 
 internal static class QuestionWording

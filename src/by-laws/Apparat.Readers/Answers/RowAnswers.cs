@@ -1,6 +1,3 @@
-using Apparat.Model;
-using Apparat.Reviewing.Asking;
-
 namespace Apparat.Readers;
 
 /// <summary>The lines of the page that a quorum, a majority or a deadline answers.</summary>

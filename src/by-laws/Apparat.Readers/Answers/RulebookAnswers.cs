@@ -1,6 +1,3 @@
-using Apparat.English;
-using Apparat.Reviewing.Asking;
-
 namespace Apparat.Readers;
 
 /// <summary>The page as a query: each of its questions, put to a rulebook.</summary>

@@ -1,5 +1,3 @@
-using Apparat.English;
-
 namespace Apparat.Readers;
 
 /// <summary>A row as a person gives it. Words that are not read whole, or that leave something open, lead to a question.</summary>

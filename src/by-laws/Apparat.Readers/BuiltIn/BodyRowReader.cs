@@ -1,6 +1,3 @@
-using Apparat.ByLaws.Links;
-using Apparat.Reviewing.Asking;
-
 namespace Apparat.Readers;
 
 /// <summary>Gives each body its own seats, and rules out one body's figure for another.</summary>
@@ -77,7 +74,7 @@ internal sealed class BodyRowReader(ImportedDocument document, BodyScopes scopes
     }
 
     // The sentences that describe the board have its seats and term, where the learned reader is in doubt.
-    public IEnumerable<Proposal> Propose(Proposal likeliest, RowArbiter arbiter)
+    public IEnumerable<ProposedReading> Propose(ProposedReading likeliest, RowArbiter arbiter)
     {
         if (
             likeliest is not { Question: BoardSize or BoardTerm, IsWeak: true }
@@ -98,12 +95,12 @@ internal sealed class BodyRowReader(ImportedDocument document, BodyScopes scopes
             .ToList();
         var cited = arbiter.Learned(likeliest.Question).Select(one => one.Sentence).Intersect(described).Concat(described).FirstOrDefault();
         return CanonicalAnswer.Parse(likeliest.Question, text) is { } read && read != likeliest.Value && cited is not null
-            ? [likeliest.Refined(new(read, [cited]), Proposal.Outright)]
+            ? [likeliest.Refined(new(read, [cited]), ProposedReading.Outright)]
             : [];
     }
 
     // The weights and the frames know only the members and the board, and may take the figure of any other body for theirs.
-    public bool RulesOut(Proposal proposal) =>
+    public bool RulesOut(ProposedReading proposal) =>
         proposal.Sentence is { } sentence
         && proposal.Question switch
         {

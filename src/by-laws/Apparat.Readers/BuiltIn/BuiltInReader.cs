@@ -1,7 +1,3 @@
-using Apparat.ByLaws;
-using Apparat.ByLaws.Links;
-using Apparat.Model;
-
 namespace Apparat.Readers;
 
 /// <summary>

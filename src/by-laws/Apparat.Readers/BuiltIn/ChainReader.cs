@@ -1,7 +1,3 @@
-using Apparat.ByLaws.Clauses;
-using Apparat.ByLaws.Links;
-using Apparat.Rulebooks.Chains;
-
 namespace Apparat.Readers;
 
 /// <summary>Proposes the rows on who chooses whom.</summary>
@@ -35,7 +31,7 @@ internal sealed class ChainReader : IWitness
 
     private SeatRow? BoardSeats => SeatsOf(BodyIds.Board);
 
-    public IEnumerable<Proposal> Propose(Proposal likeliest, RowArbiter arbiter)
+    public IEnumerable<ProposedReading> Propose(ProposedReading likeliest, RowArbiter arbiter)
     {
         var proposal = likeliest.Question switch
         {
@@ -47,7 +43,7 @@ internal sealed class ChainReader : IWitness
     }
 
     // Beside a sure chooser, an election is only among the other answers that a person can pick.
-    public bool RulesOut(Proposal proposal) =>
+    public bool RulesOut(ProposedReading proposal) =>
         proposal.Question == BoardChosenBy
         && BoardSeats is not { IsSure: true }
         && proposal.Value.Names(AnswerRoles.Members)
@@ -122,7 +118,7 @@ internal sealed class ChainReader : IWitness
 
     private SeatRow? SeatsOf(string body) => _rows.OfType<SeatRow>().FirstOrDefault(seats => seats.Body == body);
 
-    private Proposal? Naming(SeatRow? seats, Proposal learned, RowArbiter arbiter)
+    private ProposedReading? Naming(SeatRow? seats, ProposedReading learned, RowArbiter arbiter)
     {
         if (seats is not { Sources: [_, ..] })
             return null;
@@ -139,19 +135,19 @@ internal sealed class ChainReader : IWitness
             { Id: var main } => main != BodyIds.Members || !seats.Overridden.IsEmpty || seats.Groups.Any(IsOfAppointer),
         };
         if (knowsBetter)
-            return learned.Against(named, Proposal.Named, seats.Certainty == Certainty.Sure);
+            return learned.Against(named, ProposedReading.Named, seats.Certainty == Certainty.Sure);
         // Where both agree, the page cites the sentence that the chain does.
         return seats.IsSure && named.Value == learned.Value
             ? learned with
             {
                 Answer = learned.Answer with { Passages = named.Passages },
-                Chance = Proposal.Framed,
+                Chance = ProposedReading.Framed,
             }
             : null;
     }
 
     // A sentence names who fills some of the seats. The learned answer may then be right about the others only.
-    private Proposal? WithNamedPart(Proposal learned, SeatRow seats)
+    private ProposedReading? WithNamedPart(ProposedReading learned, SeatRow seats)
     {
         var lacking = seats.Groups.Where(IsOfAppointer).Select(group => group.By).Where(by => !learned.Value.Names(by.Role)).ToList();
         if (lacking is [] || learned.Value.IsSilent)
@@ -159,7 +155,7 @@ internal sealed class ChainReader : IWitness
         var others = AnswerParser.RolesIn(learned.Value).Select(role => ChooserIn(role, learned.Answer));
         return learned.Against(
             RowAnswers.Naming(lacking.Concat(others), [.. _passages.Of(seats.Sources).Union(learned.Answer.Passages)]),
-            Proposal.Named
+            ProposedReading.Named
         );
     }
 

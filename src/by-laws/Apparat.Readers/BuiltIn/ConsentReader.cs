@@ -1,17 +1,15 @@
-using Apparat.ByLaws.Links;
-
 namespace Apparat.Readers;
 
 /// <summary>Finds who else must agree before those in office can amend the rules, remove somebody or expel a member.</summary>
 internal sealed class ConsentReader(DocumentRegister register, PassageIndex passages) : IWitness
 {
-    public IEnumerable<Proposal> Propose(Proposal likeliest, RowArbiter arbiter)
+    public IEnumerable<ProposedReading> Propose(ProposedReading likeliest, RowArbiter arbiter)
     {
         if (likeliest is not { Question: AmendmentConsent, Value.IsSilent: true })
             return [];
         return from power in arbiter[BoardAmends].Answer.Passages.Take(1)
             from approval in ApprovalsOf(power, RuleIds.Amend, BodyIds.Board).Take(1)
-            select likeliest.Against(new(new(RoleOf(approval.Approver)), [approval.Sentence]), Proposal.Outright);
+            select likeliest.Against(new(new(RoleOf(approval.Approver)), [approval.Sentence]), ProposedReading.Outright);
     }
 
     /// <summary>Notes on a power whose consent it may need. Any other row stays as it is.</summary>

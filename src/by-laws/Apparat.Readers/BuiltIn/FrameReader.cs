@@ -1,7 +1,4 @@
-using Apparat.Model;
-using Apparat.Reviewing.Asking;
 using Apparat.Vocabulary;
-using Apparat.Vocabulary.Powers;
 
 namespace Apparat.Readers;
 
@@ -28,7 +25,7 @@ internal sealed class FrameReader(UsableDraft frames, RoleNames names, PassageIn
             }
         ).DistinctBy(row => row.Key);
 
-    public IEnumerable<Proposal> Propose(Proposal likeliest, RowArbiter arbiter)
+    public IEnumerable<ProposedReading> Propose(ProposedReading likeliest, RowArbiter arbiter)
     {
         var question = likeliest.Question;
         var arising = Claims[question].Where(claim => Arises(claim, arbiter)).ToList();
@@ -45,14 +42,14 @@ internal sealed class FrameReader(UsableDraft frames, RoleNames names, PassageIn
             addsNothing && !IsNarrower(likeliest, claims)
                 ? likeliest with
                 {
-                    Chance = Proposal.Even,
+                    Chance = ProposedReading.Even,
                 }
                 : Contest(likeliest, read, claims, agreeing > 0);
         return [proposal with { Details = [.. claims.SelectMany(claim => FurtherHolder(claim, proposal.Answer))] }];
     }
 
     // The user has read its sentence otherwise, or has set it aside.
-    public bool RulesOut(Proposal proposal) =>
+    public bool RulesOut(ProposedReading proposal) =>
         proposal is { Question: not (HasMembers or BoardSize or BoardTerm or AmendmentLimits), Sentence: { } deciding }
         && !PageAnswerOfRule.IsTail(proposal.Question)
         && frames[deciding.Id].IsChosen;
@@ -69,17 +66,17 @@ internal sealed class FrameReader(UsableDraft frames, RoleNames names, PassageIn
     /// <inheritdoc cref="ChosenQuorums"/>
     public IEnumerable<Row> ChosenBeside(IReadOnlyList<Row> read) => new ChosenQuorums(frames, _roles, read).All(passages);
 
-    private Proposal Contest(Proposal learned, PageAnswer read, List<Claim> claims, bool agreesInPart)
+    private ProposedReading Contest(ProposedReading learned, PageAnswer read, List<Claim> claims, bool agreesInPart)
     {
         var isOutright = IsNarrower(learned, claims) || (!agreesInPart && IsOutright(read, learned));
         // Only the word "quorum" would have led the learned reader to it, so its silence says nothing against the rule.
         if (isOutright && learned.Question == MembersQuorum)
-            return learned.Against(read, Proposal.Outright, isSure: claims is [_]);
+            return learned.Against(read, ProposedReading.Outright, isSure: claims is [_]);
         return learned.Refined(
             read,
-            isOutright ? Proposal.Outright
-                : learned.IsWeak ? Proposal.Framed
-                : Proposal.Even
+            isOutright ? ProposedReading.Outright
+                : learned.IsWeak ? ProposedReading.Framed
+                : ProposedReading.Even
         );
     }
 
@@ -129,10 +126,10 @@ internal sealed class FrameReader(UsableDraft frames, RoleNames names, PassageIn
     // One answer joins several claims, so each is heard by itself first.
     private bool IsRuledOut(Claim claim, RowArbiter arbiter) =>
         AnswerOf(PageAnswer.Silence, claim.Says.Question, [claim]) is { } alone
-        && !arbiter.Stands(new(claim.Says.Question, alone, Proposal.Framed));
+        && !arbiter.Stands(new(claim.Says.Question, alone, ProposedReading.Framed));
 
     // The learned reader adds up the bodies that a sentence names. A frame that has read all of it knows which of them acts.
-    private static bool IsNarrower(Proposal learned, List<Claim> claims) =>
+    private static bool IsNarrower(ProposedReading learned, List<Claim> claims) =>
         learned is { Question.Kind: AnswerKind.Who, Certainty: Certainty.PleaseCheck, Answer.Passages: [var deciding] }
         && claims is [{ Sentence: { LeftOut: [], Rules: [_] } sentence } only]
         && sentence.Source.Id == deciding.Id
@@ -142,7 +139,7 @@ internal sealed class FrameReader(UsableDraft frames, RoleNames names, PassageIn
 
     // The learned reader may infer from a sentence on one body what another sentence says outright of the other. It has seen few documents
     // that set a quorum without that word. Of two periods, the longer is the safe one.
-    private bool IsOutright(PageAnswer read, Proposal learned) =>
+    private bool IsOutright(PageAnswer read, ProposedReading learned) =>
         (learned.Question, read.Value.Text) switch
         {
             (ChairChosenBy, AnswerRoles.Board or AnswerRoles.Members) => read.Names(names.Chair) && !learned.Answer.Names(names.Chair),

@@ -1,5 +1,3 @@
-using Apparat.ByLaws;
-
 namespace Apparat.Readers;
 
 /// <summary>Proposes what the trained weights find, each answer with its calibrated chance.</summary>
@@ -10,22 +8,22 @@ internal sealed class LearnedReader(ImportedDocument document, LearnedReading re
     private const double OnTopic = 0.1;
 
     private readonly AnswerDetailReader _details = new(document.Reading.Bodies, reading.Names);
-    private readonly Dictionary<RuleQuestion, List<Proposal>> _proposals = [];
+    private readonly Dictionary<RuleQuestion, List<ProposedReading>> _proposals = [];
 
     /// <summary>The likeliest first. Only that one can be sure.</summary>
-    public List<Proposal> On(RuleQuestion question) =>
+    public List<ProposedReading> On(RuleQuestion question) =>
         _proposals.TryGetValue(question, out var known) ? known : _proposals[question] = Propose(reading.Answers[(int)question]);
 
     /// <summary>The sentences that are most likely to decide a question, whatever the answer.</summary>
     public IEnumerable<Passage> SentencesOn(RuleQuestion question) => reading.Answers[(int)question].Sentences.Select(at => passages[at]);
 
-    private List<Proposal> Propose(QuestionReading read)
+    private List<ProposedReading> Propose(QuestionReading read)
     {
         // Somebody who finds a rule where the reader doubtfully found none should be offered that rule, however unlikely it seemed.
         var offered = read is { IsSure: false, Best.Answer.IsSilent: true } ? FewestOffered : 1;
         var all = read
             .Options.Where((option, index) => index < offered || option.Probability >= Conceivable)
-            .Select(option => new Proposal(read.Question, AnswerOf(read.Question, option), option.Weight))
+            .Select(option => new ProposedReading(read.Question, AnswerOf(read.Question, option), option.Weight))
             .ToList();
         if ((read.Best.Answer.IsSilent && MayBreakSilence(read)) || all.Skip(1).Any(IsGraveRival))
             return all;
@@ -49,7 +47,7 @@ internal sealed class LearnedReader(ImportedDocument document, LearnedReading re
     }
 
     // A sentence by which the board appoints new members gives it no seats.
-    private bool IsGraveRival(Proposal other) =>
+    private bool IsGraveRival(ProposedReading other) =>
         WeakAnswers.MayChooseItself(other.Question, other.Answer)
         && reading.Answers[(int)AdmittedBy].Best.Sentence != passages.IndexOf(other.Sentence!.Id);
 

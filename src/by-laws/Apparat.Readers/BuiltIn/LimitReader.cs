@@ -1,7 +1,4 @@
-using Apparat.Model;
-using Apparat.Reviewing.Asking;
 using Apparat.Vocabulary;
-using Apparat.Vocabulary.Tails;
 
 namespace Apparat.Readers;
 

@@ -1,5 +1,3 @@
-using Apparat.Reviewing.Asking;
-
 namespace Apparat.Readers;
 
 /// <summary>The part of <see cref="BuiltInReader"/> that reads quorums, majorities and deadlines. Its doubts leave it as data on those rows.</summary>

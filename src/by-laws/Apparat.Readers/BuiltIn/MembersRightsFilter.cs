@@ -1,6 +1,3 @@
-using Apparat.ByLaws.Links;
-using Apparat.ByLaws.Questions.Text;
-
 namespace Apparat.Readers;
 
 /// <summary>Rules out a right of the members that its sentence does not give. The learned reader goes by words that mostly come with one.</summary>
@@ -8,9 +5,9 @@ internal sealed class MembersRightsFilter(DocumentRegister register, PassageInde
 {
     private bool OnlyBoardAmends => !learned.On(BoardAmends)[0].Value.IsSilent && !passages.With(NamesMembers).Any(IsOnAmending);
 
-    public IEnumerable<Proposal> Propose(Proposal likeliest, RowArbiter arbiter) => [];
+    public IEnumerable<ProposedReading> Propose(ProposedReading likeliest, RowArbiter arbiter) => [];
 
-    public bool RulesOut(Proposal proposal) =>
+    public bool RulesOut(ProposedReading proposal) =>
         proposal switch
         {
             { Question: MembersAmend, Sentence: { } sentence } => (!IsOnAmending(sentence) || OnlyAsksForConsent(sentence))
@@ -42,13 +39,13 @@ internal sealed class MembersRightsFilter(DocumentRegister register, PassageInde
     private bool IsOnMeetingOfBoard(Passage sentence)
     {
         var (own, heading) = (RolesIn(sentence.Tokens), RolesIn(ParsedText.Of(sentence.Heading).Tokens));
-        if (own.Has(Term.GeneralMeeting) || heading.Has(Term.GeneralMeeting, Term.Members))
+        if (own.Has(ReaderTerm.GeneralMeeting) || heading.Has(ReaderTerm.GeneralMeeting, ReaderTerm.Members))
             return false;
         var countsOwnMembers = sentence.Words.Words.Zip(sentence.Words.Words.Skip(1)).Contains(("its", "members"));
-        if (own.Has(Term.BoardMeeting))
-            return countsOwnMembers || !own.Has(Term.Members);
-        return heading.Has(Term.BoardMeeting) || (heading.Has(Term.Board, Term.Directors) && countsOwnMembers);
+        if (own.Has(ReaderTerm.BoardMeeting))
+            return countsOwnMembers || !own.Has(ReaderTerm.Members);
+        return heading.Has(ReaderTerm.BoardMeeting) || (heading.Has(ReaderTerm.Board, ReaderTerm.Directors) && countsOwnMembers);
     }
 
-    private Term[] RolesIn(Token[] words) => register.RolesBeside(words, register.MentionsIn(words));
+    private ReaderTerm[] RolesIn(Token[] words) => register.RolesBeside(words, register.MentionsIn(words));
 }

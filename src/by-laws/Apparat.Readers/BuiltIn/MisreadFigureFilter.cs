@@ -1,6 +1,3 @@
-using Apparat.ByLaws.Figures;
-using Apparat.ByLaws.Links;
-
 namespace Apparat.Readers;
 
 /// <summary>Rules out an answer whose sentence gives its figure to something else, such as an age read as a term, and looks for the right one.</summary>
@@ -19,13 +16,15 @@ internal sealed class MisreadFigureFilter(
         "member ... quorum be present ... be act of board"
     );
 
-    public IEnumerable<Proposal> Propose(Proposal likeliest, RowArbiter arbiter) =>
-        (FindMajorityAfter(likeliest) ?? FindQuorumOfBoard(likeliest)) is { } figure ? [likeliest.Against(figure, Proposal.Outright)] : [];
+    public IEnumerable<ProposedReading> Propose(ProposedReading likeliest, RowArbiter arbiter) =>
+        (FindMajorityAfter(likeliest) ?? FindQuorumOfBoard(likeliest)) is { } figure
+            ? [likeliest.Against(figure, ProposedReading.Outright)]
+            : [];
 
-    public Proposal? Correct(Proposal ruledOut, RowArbiter arbiter) =>
+    public ProposedReading? Correct(ProposedReading ruledOut, RowArbiter arbiter) =>
         FindInstead(ruledOut, arbiter) is { } figure ? ruledOut.Against(figure, ruledOut.Chance) : null;
 
-    public bool RulesOut(Proposal proposal) => IsMisplaced(proposal.Question, proposal.Answer);
+    public bool RulesOut(ProposedReading proposal) => IsMisplaced(proposal.Question, proposal.Answer);
 
     private bool IsMisplaced(RuleQuestion question, PageAnswer answer) =>
         answer.Passages is [var sentence, ..]
@@ -44,7 +43,7 @@ internal sealed class MisreadFigureFilter(
         };
 
     private static CanonicalAnswer? HeadcountIn(Passage sentence) =>
-        new Composition(sentence.Tokens).OnlyHeadcount() is { } seats ? CanonicalAnswer.Of(seats) : null;
+        new MemberListCounter(sentence.Tokens).OnlyHeadcount() is { } seats ? CanonicalAnswer.Of(seats) : null;
 
     private static bool IsOnQuorum(Token[] tokens) => tokens.At(0) == "quorum" && RequiredCountReader.In(tokens) is [_];
 
@@ -73,14 +72,14 @@ internal sealed class MisreadFigureFilter(
         && passages.Beside(sentence, 1) is { } next
         && ActOfBoard.IsIn(next.Tokens);
 
-    private PageAnswer? FindQuorumOfBoard(Proposal read) =>
+    private PageAnswer? FindQuorumOfBoard(ProposedReading read) =>
         read is { Question: BoardQuorum, Value.IsSilent: true }
         && learned.On(MembersQuorum)[0].Sentence is { } sentence
         && LeadsToActOfBoard(sentence)
             ? ReadOnlyFigure(BoardQuorum, sentence)
             : null;
 
-    private PageAnswer? FindInstead(Proposal misread, RowArbiter arbiter)
+    private PageAnswer? FindInstead(ProposedReading misread, RowArbiter arbiter)
     {
         var (question, own) = (misread.Question, misread.Sentence!);
         if (question is BoardSize && HeadcountIn(own) is { } seats)
@@ -106,7 +105,7 @@ internal sealed class MisreadFigureFilter(
     }
 
     // One sentence gives the power, and the next says what carries the motion.
-    private PageAnswer? FindMajorityAfter(Proposal read) =>
+    private PageAnswer? FindMajorityAfter(ProposedReading read) =>
         read is { Question.Kind: AnswerKind.Vote, Value.Text: "majority" or "yes", Sentence: { } power }
         && !power.Tokens.Has("majority", "vote")
         && passages.Beside(power, 1) is { } next

@@ -1,6 +1,3 @@
-using Apparat.Reviewing.Asking;
-using Apparat.Rulebooks.Chains;
-
 namespace Apparat.Readers;
 
 /// <summary>

@@ -13,8 +13,8 @@ internal sealed class RowArbiter(LearnedReader learned, params IWitness[] witnes
     /// <summary>A row with a chance of 1 counts as sure.</summary>
     public const double AlmostSure = 0.99;
 
-    private readonly Dictionary<RuleQuestion, List<Proposal>> _learned = [];
-    private readonly Dictionary<RuleQuestion, List<Proposal>> _witnessed = [];
+    private readonly Dictionary<RuleQuestion, List<ProposedReading>> _learned = [];
+    private readonly Dictionary<RuleQuestion, List<ProposedReading>> _witnessed = [];
 
     /// <summary>The winning answer, with its rivals.</summary>
     public PageFact this[RuleQuestion question]
@@ -27,7 +27,7 @@ internal sealed class RowArbiter(LearnedReader learned, params IWitness[] witnes
                 priors.Find(one => one.Value == value),
                 others.Where(one => one.Value == value).MaxBy(one => one.Chance)
             );
-            var winner = prior is null || witness?.Chance > Proposal.Even ? witness! : prior;
+            var winner = prior is null || witness?.Chance > ProposedReading.Even ? witness! : prior;
             return WithDissent(FactOf(winner, priors[0]), others.FindAll(one => one.Value != value), priors[0].Sentence);
 
             double Weight(CanonicalAnswer answer) =>
@@ -40,14 +40,14 @@ internal sealed class RowArbiter(LearnedReader learned, params IWitness[] witnes
     }
 
     /// <summary>The learned reader's proposals that nobody has ruled out, the likeliest first. Silence is always among them.</summary>
-    public List<Proposal> Learned(RuleQuestion question) =>
+    public List<ProposedReading> Learned(RuleQuestion question) =>
         _learned.TryGetValue(question, out var known)
             ? known
             : _learned[question] = [
                 .. learned.On(question).Where(Stands).Append(new(question, PageAnswer.Silence, 0)).DistinctBy(one => one.Value),
             ];
 
-    public bool Stands(Proposal proposal) => !Array.Exists(witnesses, reader => reader.RulesOut(proposal));
+    public bool Stands(ProposedReading proposal) => !Array.Exists(witnesses, reader => reader.RulesOut(proposal));
 
     /// <summary>The rows of the answers on a page, each with its chance. Figures are then read in their sentences.</summary>
     public IEnumerable<Row> RowsOf(RulesPage page, AnswerRows rows) =>
@@ -86,20 +86,20 @@ internal sealed class RowArbiter(LearnedReader learned, params IWitness[] witnes
         return rows;
     }
 
-    private List<Proposal> Witnessed(RuleQuestion question)
+    private List<ProposedReading> Witnessed(RuleQuestion question)
     {
         if (_witnessed.TryGetValue(question, out var known))
             return known;
         var proposed = witnesses.SelectMany(reader => reader.Propose(Learned(question)[0], this)).ToList();
         var corrected =
-            from proposal in proposed.Prepend(learned.On(question)[0] with { Chance = Proposal.Outright })
+            from proposal in proposed.Prepend(learned.On(question)[0] with { Chance = ProposedReading.Outright })
             from reader in witnesses
             where reader.RulesOut(proposal)
             select reader.Correct(proposal, this);
-        return _witnessed[question] = [.. proposed.Concat(corrected.OfType<Proposal>()).Where(Stands)];
+        return _witnessed[question] = [.. proposed.Concat(corrected.OfType<ProposedReading>()).Where(Stands)];
     }
 
-    private PageFact FactOf(Proposal winner, Proposal likeliest)
+    private PageFact FactOf(ProposedReading winner, ProposedReading likeliest)
     {
         var question = winner.Question;
         var read = new PageFact(question, likeliest.Answer, likeliest.Certainty)
@@ -118,7 +118,7 @@ internal sealed class RowArbiter(LearnedReader learned, params IWitness[] witnes
     }
 
     // Silence is never sure while any reader finds the rule. Nor is a power while a reader gives it to others.
-    private static PageFact WithDissent(PageFact fact, List<Proposal> dissent, Passage? corrected)
+    private static PageFact WithDissent(PageFact fact, List<ProposedReading> dissent, Passage? corrected)
     {
         var (value, rivals) = (fact.Answer.Value, dissent.FindAll(one => !one.Value.IsSilent));
         fact = fact with

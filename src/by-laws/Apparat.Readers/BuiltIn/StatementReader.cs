@@ -1,5 +1,3 @@
-using Apparat.ByLaws.Links;
-
 namespace Apparat.Readers;
 
 /// <summary>Goes by who does what to whom in the parsed sentences. It rules out a power over the wrong people, and doubts a silence.</summary>
@@ -25,13 +23,13 @@ internal sealed class StatementReader(DocumentRegister register, RowNames naming
     public HashSet<string> ChecksOnOffices =>
         field ??= RemovalsOnly(one => one.Patients is [_, ..] && one.Patients.TrueForAll(IsOfficeOfBoard));
 
-    public IEnumerable<Proposal> Propose(Proposal likeliest, RowArbiter arbiter) =>
+    public IEnumerable<ProposedReading> Propose(ProposedReading likeliest, RowArbiter arbiter) =>
         from statement in likeliest.Value.IsSilent ? _text.Statements : []
         where statement.IsAsserted && statement.Actors.Any() && QuestionOn(statement) == likeliest.Question
         let answer = likeliest.Question.Kind == AnswerKind.Vote ? SavedAnswer.Yes : RoleOf(statement.Actors.First())
-        select likeliest.Against(new(new(answer), [passages[statement.Sentence.Index]]), Proposal.Even);
+        select likeliest.Against(new(new(answer), [passages[statement.Sentence.Index]]), ProposedReading.Even);
 
-    public bool RulesOut(Proposal proposal) =>
+    public bool RulesOut(ProposedReading proposal) =>
         proposal.Question switch
         {
             BoardSize => IsStray(proposal, Bearing),
@@ -42,15 +40,15 @@ internal sealed class StatementReader(DocumentRegister register, RowNames naming
             _ => false,
         };
 
-    private bool IsStray(Proposal proposal, HashSet<string> bearing) =>
+    private bool IsStray(ProposedReading proposal, HashSet<string> bearing) =>
         isAllRead && proposal.IsWeak && proposal.RestsOn(id => !bearing.Contains(id));
 
     private HashSet<string> IdsOf(IEnumerable<LinkSentence> sentences) => [.. sentences.Select(sentence => passages[sentence.Index].Id)];
 
-    private HashSet<string> RemovalsOnly(Func<Statement, bool> isOfSort) =>
+    private HashSet<string> RemovalsOnly(Func<VerbClause, bool> isOfSort) =>
         IdsOf(
             _text
-                .Statements.Where(one => one.Act == Act.Remove)
+                .Statements.Where(one => one.Act == VerbMeaning.Remove)
                 .GroupBy(one => one.Sentence)
                 .Where(all => all.All(isOfSort))
                 .Select(all => all.Key)
@@ -65,7 +63,7 @@ internal sealed class StatementReader(DocumentRegister register, RowNames naming
     private bool IsOfficeOfBoard(Mention holder) =>
         holder.Body is { IsOnePerson: true } office
         && _text.Statements.Exists(one =>
-            one.Act == Act.Choose && one.Actors.Contains(_text.Board) && one.Patients.Bodies().Contains(office)
+            one.Act == VerbMeaning.Choose && one.Actors.Contains(_text.Board) && one.Patients.Bodies().Contains(office)
         );
 
     private string RoleOf(NamedBody body) =>
@@ -75,13 +73,14 @@ internal sealed class StatementReader(DocumentRegister register, RowNames naming
         : body.IsOnePerson ? BodyIds.Officer
         : BodyIds.Committee;
 
-    private RuleQuestion? QuestionOn(Statement statement) =>
+    private RuleQuestion? QuestionOn(VerbClause statement) =>
         (statement.Act, statement.Patients.Bodies().FirstOrDefault()) switch
         {
-            (Act.Admit, null or { IsElectorate: true }) => AdmittedBy,
-            (Act.Remove or Act.Bar, { IsElectorate: true }) => ExpelledBy,
-            (Act.Remove or Act.Replace, var whom) when whom == _text.Board && statement.IsByElectorate => MembersRemove,
-            (Act.Remove or Act.Replace, var whom) when whom == _text.Board && statement.Actors.Contains(whom) => BoardRemoves,
+            (VerbMeaning.Admit, null or { IsElectorate: true }) => AdmittedBy,
+            (VerbMeaning.Remove or VerbMeaning.Bar, { IsElectorate: true }) => ExpelledBy,
+            (VerbMeaning.Remove or VerbMeaning.Replace, var whom) when whom == _text.Board && statement.IsByElectorate => MembersRemove,
+            (VerbMeaning.Remove or VerbMeaning.Replace, var whom) when whom == _text.Board && statement.Actors.Contains(whom) =>
+                BoardRemoves,
             _ => null,
         };
 }

@@ -1,6 +1,3 @@
-using Apparat.ByLaws.Links;
-using Apparat.Rulebooks.Chains;
-
 namespace Apparat.Readers;
 
 /// <summary>Tells an election of others from one of the board. The learned readers take any election for a sign that the members choose it.</summary>

@@ -1,7 +1,3 @@
-using Apparat.ByLaws;
-using Apparat.ByLaws.Links;
-using Apparat.Reviewing.Asking;
-
 namespace Apparat.Readers;
 
 /// <summary>Gives each body its own terms, and rules out another's for the board. In a plain text, it also has sizes and votes.</summary>
@@ -31,9 +27,9 @@ internal sealed class TenureRowReader : IWitness
     }
 
     // Its rows say more than a short answer can, so they are weighed as rows.
-    public IEnumerable<Proposal> Propose(Proposal likeliest, RowArbiter arbiter) => [];
+    public IEnumerable<ProposedReading> Propose(ProposedReading likeliest, RowArbiter arbiter) => [];
 
-    public bool RulesOut(Proposal proposal) =>
+    public bool RulesOut(ProposedReading proposal) =>
         proposal is { Question: BoardTerm or BoardTermLimit, Sentence.Id: var sentence }
         && _tenure.Figures.FindAll(figure => _passages[figure.Sentence.Index].Id == sentence) is [_, ..] figures
         && figures.TrueForAll(IsOfOthers);

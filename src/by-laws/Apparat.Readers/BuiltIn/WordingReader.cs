@@ -1,5 +1,3 @@
-using Apparat.Model;
-
 namespace Apparat.Readers;
 
 /// <summary>Proposes what the <see cref="RareWordings"/> say. The learned reader has seen too few of those to learn them.</summary>
@@ -21,16 +19,16 @@ internal sealed class WordingReader(PassageIndex passages, AnswerDetailReader de
             ? (found, part, whole)
             : null;
 
-    public IEnumerable<Proposal> Propose(Proposal likeliest, RowArbiter arbiter)
+    public IEnumerable<ProposedReading> Propose(ProposedReading likeliest, RowArbiter arbiter)
     {
         var own = Read(likeliest, arbiter);
         return (WithoutMembers(own ?? likeliest, arbiter) ?? own) is { } found ? [found] : [];
     }
 
-    private Proposal? Read(Proposal likeliest, RowArbiter arbiter) =>
+    private ProposedReading? Read(ProposedReading likeliest, RowArbiter arbiter) =>
         likeliest.Sentence is { } deciding ? Reread(likeliest, deciding, arbiter) : AgainstSilence(likeliest.Question, arbiter);
 
-    private Proposal? AgainstSilence(RuleQuestion question, RowArbiter arbiter) =>
+    private ProposedReading? AgainstSilence(RuleQuestion question, RowArbiter arbiter) =>
         question switch
         {
             BoardChosenBy when passages.With(RareWordings.LetsTheBoardNameSuccessors).FirstOrDefault() is { } own => Say(
@@ -62,10 +60,10 @@ internal sealed class WordingReader(PassageIndex passages, AnswerDetailReader de
             _ => null,
         };
 
-    private Proposal? Reread(Proposal read, Passage deciding, RowArbiter arbiter) =>
+    private ProposedReading? Reread(ProposedReading read, Passage deciding, RowArbiter arbiter) =>
         read.Question switch
         {
-            BoardAmends when IsNoAmendmentAlone(deciding) => read.Against(PageAnswer.Silence, Proposal.Plain),
+            BoardAmends when IsNoAmendmentAlone(deciding) => read.Against(PageAnswer.Silence, ProposedReading.Plain),
             // "By a majority of the Board, or by members holding a tenth of the votes".
             MembersCallMeeting when read.Value.Text == "majority" && RareWordings.FindSummoners(deciding.Tokens) is { } share => Say(
                 read.Question,
@@ -76,14 +74,14 @@ internal sealed class WordingReader(PassageIndex passages, AnswerDetailReader de
             NominatedBy when AddsUnnamedMembers(read) => read.Against(
                 arbiter.Learned(NominatedBy).Find(other => !other.Value.IsSilent && !other.Value.Names(AnswerRoles.Members))?.Answer
                     ?? read.Answer,
-                Proposal.Outright
+                ProposedReading.Outright
             ),
-            _ when IsDoubtful(read, deciding) => read.Against(read.Answer, Proposal.Plain),
+            _ when IsDoubtful(read, deciding) => read.Against(read.Answer, ProposedReading.Plain),
             { Kind: AnswerKind.Vote } when RareWordings.AsksForASupermajority(deciding.Tokens) => WithSupermajority(read),
             // "Seven of the nine directors" bears out a size that another sentence gives.
             BoardSize when Supermajority is { } heads && read.Value == CanonicalAnswer.Of(heads.Whole) => read.Against(
                 read.Answer,
-                Proposal.Plain,
+                ProposedReading.Plain,
                 isSure: true
             ),
             _ => null,
@@ -99,13 +97,13 @@ internal sealed class WordingReader(PassageIndex passages, AnswerDetailReader de
         passages.AreInOneClause(limit, power)
         || (limit.Heading == power.Heading && passages.Before(limit) is { } before && passages.AreInOneClause(before, power));
 
-    private static bool AddsUnnamedMembers(Proposal read) =>
+    private static bool AddsUnnamedMembers(ProposedReading read) =>
         read is { Certainty: Certainty.PleaseCheck, Answer.Passages: [var sentence] }
         && AnswerParser.RolesIn(read.Value) is [AnswerRoles.Members, _, ..]
         && sentence.Words.Words.Contains("only")
         && !read.Answer.Names("member");
 
-    private bool IsDoubtful(Proposal read, Passage deciding) =>
+    private bool IsDoubtful(ProposedReading read, Passage deciding) =>
         read.Question switch
         {
             BoardAmends => ByLawTopic.LesserPapers.IsIn(deciding.Quote) && !ByLawTopic.MainPaper.IsIn(deciding.Quote),
@@ -118,10 +116,10 @@ internal sealed class WordingReader(PassageIndex passages, AnswerDetailReader de
     private bool IsByTheBoard(Passage passage) =>
         passage.Quote.StartsWith(Organ.WithArticle(names.Board), StringComparison.OrdinalIgnoreCase);
 
-    private Proposal Say(RuleQuestion question, string text, ImmutableArray<Passage> sentences) =>
-        new(question, details.AddTo(question, new(AnswerParser.Of(question, text), sentences)), Proposal.Plain);
+    private ProposedReading Say(RuleQuestion question, string text, ImmutableArray<Passage> sentences) =>
+        new(question, details.AddTo(question, new(AnswerParser.Of(question, text), sentences)), ProposedReading.Plain);
 
-    private Proposal? WithSupermajority(Proposal vote)
+    private ProposedReading? WithSupermajority(ProposedReading vote)
     {
         if (Supermajority is not var (definition, part, whole))
             return vote.Value.Text is "majority" or "yes" or "special" ? Say(vote.Question, "special", vote.Answer.Passages) : null;
@@ -132,23 +130,23 @@ internal sealed class WordingReader(PassageIndex passages, AnswerDetailReader de
             Counts = [count],
             Passages = [.. vote.Answer.Passages.Union([definition])],
         };
-        return vote.Against(defined, Proposal.Plain, vote.Trust == Trust.Sure);
+        return vote.Against(defined, ProposedReading.Plain, vote.Trust == Trust.Sure);
     }
 
     // Where the directors are the only members, what the members may do, the board may do.
-    private Proposal? WithoutMembers(Proposal read, RowArbiter arbiter)
+    private ProposedReading? WithoutMembers(ProposedReading read, RowArbiter arbiter)
     {
         if (_onlyDirectors is not { } sole)
             return null;
         if (read.Question == HasMembers)
-            return read.Against(new(new(SavedAnswer.No), [sole]), Proposal.Plain, isSure: true);
+            return read.Against(new(new(SavedAnswer.No), [sole]), ProposedReading.Plain, isSure: true);
         if (read.Question.IsAbout(AnswerRoles.Members))
-            return read.Against(PageAnswer.Silence, Proposal.Plain);
+            return read.Against(PageAnswer.Silence, ProposedReading.Plain);
         if (read is { Question: BoardAmends or BoardRemoves, Value.IsSilent: true })
         {
             var learned = arbiter.Learned(read.Question == BoardAmends ? MembersAmend : MembersRemove)[0];
             var vote = (Read(learned, arbiter) ?? learned).Answer;
-            return vote.Value.IsSilent ? null : read.Against(vote with { Passages = vote.Passages.Add(sole) }, Proposal.Plain);
+            return vote.Value.IsSilent ? null : read.Against(vote with { Passages = vote.Passages.Add(sole) }, ProposedReading.Plain);
         }
         if (!read.Value.Names(AnswerRoles.Members))
             return null;
@@ -157,6 +155,14 @@ internal sealed class WordingReader(PassageIndex passages, AnswerDetailReader de
             read.Value.Text.Replace(AnswerRoles.Members, AnswerRoles.Board, StringComparison.Ordinal)
         );
         var isSure = read.Trust == Trust.Sure || (read.Question == BoardChosenBy && board.Text == AnswerRoles.Board);
-        return read.Against(read.Answer with { Value = board, Passages = [.. read.Answer.Passages.Union([sole])] }, Proposal.Plain, isSure);
+        return read.Against(
+            read.Answer with
+            {
+                Value = board,
+                Passages = [.. read.Answer.Passages.Union([sole])],
+            },
+            ProposedReading.Plain,
+            isSure
+        );
     }
 }

@@ -1,5 +1,3 @@
-using Apparat.Numerics;
-
 namespace Apparat.Readers;
 
 /// <summary>What a rule of procedure holds for: one kind of decision, or all business at one kind of meeting.</summary>

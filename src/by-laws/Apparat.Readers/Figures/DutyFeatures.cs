@@ -1,6 +1,3 @@
-using Apparat.ByLaws.Questions.Model;
-using Apparat.ByLaws.Questions.Text;
-
 namespace Apparat.Readers;
 
 /// <summary>What the <see cref="DutyReader"/> notices in a sentence and its surroundings.</summary>
@@ -42,8 +39,8 @@ internal sealed class DutyFeatures(RuleIndex rules)
         ];
 
     private static bool NamesOnlyCommittee(SentenceTerms terms) =>
-        (terms.Whole.Has(Term.Committee, Term.Nominators) || terms.LastHeading.Has(Term.Committee, Term.Nominators))
-        && !terms.Whole.Has(Term.Board, Term.BoardMeeting, Term.GeneralMeeting, Term.Directors);
+        (terms.Whole.Has(ReaderTerm.Committee, ReaderTerm.Nominators) || terms.LastHeading.Has(ReaderTerm.Committee, ReaderTerm.Nominators))
+        && !terms.Whole.Has(ReaderTerm.Board, ReaderTerm.BoardMeeting, ReaderTerm.GeneralMeeting, ReaderTerm.Directors);
 
     private IEnumerable<string> NearAnswers(RuleSentence sentence) =>
         (

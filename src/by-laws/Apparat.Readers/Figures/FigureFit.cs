@@ -1,6 +1,3 @@
-using Apparat.Model;
-using Apparat.Reviewing.Asking;
-
 namespace Apparat.Readers;
 
 /// <summary>Points for how well a figure fits a question: by matter, body and kind of meeting. The weights are set by hand.</summary>

@@ -1,5 +1,3 @@
-using Apparat.Reviewing.Asking;
-
 namespace Apparat.Readers;
 
 /// <summary>Which figure of a document is wanted. A reader makes one for each row, and a member's question is one with more in it.</summary>

@@ -1,4 +1,4 @@
-namespace Apparat.Reviewing.Asking;
+namespace Apparat.Readers;
 
 /// <summary>Who meets, votes or signs.</summary>
 public enum Forum

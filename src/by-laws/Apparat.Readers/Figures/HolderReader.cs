@@ -1,6 +1,3 @@
-using Apparat.ByLaws.Links;
-using Apparat.ByLaws.Questions.Text;
-
 namespace Apparat.Readers;
 
 /// <summary>Says whose rule a sentence or one of its figures gives. The degrees of support are set by hand.</summary>
@@ -17,7 +14,7 @@ internal static class HolderReader
         MeetingIn(terms.Whole, 1)
         ?? MeetingIn(terms.LastHeading, 0.8)
         ?? MeetingIn(terms.Heading, 0.7)
-        ?? (terms.Heading.Has(Term.Board, Term.Directors) ? Holder.Board(0.6) : null)
+        ?? (terms.Heading.Has(ReaderTerm.Board, ReaderTerm.Directors) ? Holder.Board(0.6) : null)
         ?? MeetingIn([new(terms.Forum ?? "")], 0.4)
         ?? Holder.Unknown;
 
@@ -36,9 +33,9 @@ internal static class HolderReader
             return new(scope.Body.Id);
         return named switch
         {
-            { Role: BodyIds.Board } when purpose != CountPurpose.Request || named.Word != Term.Board || NamesSigners(phrase) =>
+            { Role: BodyIds.Board } when purpose != CountPurpose.Request || named.Word != ReaderTerm.Board || NamesSigners(phrase) =>
                 Holder.Board(),
-            { Word: Term.GeneralMeeting } => Holder.Members(),
+            { Word: ReaderTerm.GeneralMeeting } => Holder.Members(),
             { Role: BodyIds.Members } => OfMembers(sentence.Terms, purpose),
             _ => OfUnnamed(sentence.Terms),
         };
@@ -59,7 +56,7 @@ internal static class HolderReader
     }
 
     // In "to expel a member" the member is not the body that votes or gets the notice.
-    private static Term FirstBeforeOusting(IEnumerable<Term> terms) =>
+    private static ReaderTerm FirstBeforeOusting(IEnumerable<ReaderTerm> terms) =>
         terms
             .TakeWhile(term => term.Topic is not ("remove" or "expel"))
             .FirstOrDefault(term => term.Role is BodyIds.Board or BodyIds.Members);
@@ -71,10 +68,10 @@ internal static class HolderReader
         && !sentence.Subjects.Contains(Subject.Quorum);
 
     // The "members" of a body are mostly its own. Those of a conference are called delegates.
-    private static bool CountsItsOwn(BodyMention scope, Term named, Token[] phrase, RuleSentence sentence, CountPurpose purpose) =>
+    private static bool CountsItsOwn(BodyMention scope, ReaderTerm named, Token[] phrase, RuleSentence sentence, CountPurpose purpose) =>
         (named, Words: phrase.Take(Reach).ToArray()) switch
         {
-            ({ Word: Term.Board or Term.BoardMeeting or Term.GeneralMeeting }, _) => false,
+            ({ Word: ReaderTerm.Board or ReaderTerm.BoardMeeting or ReaderTerm.GeneralMeeting }, _) => false,
             (_, var words) when words.Has("their") => true,
             (_, var words) when words.Has("delegate") => !scope.Body.IsCommittee,
             ({ Role: BodyIds.Board }, _) => scope.Part == BodyPart.Meets || purpose == CountPurpose.Quorum,
@@ -94,7 +91,7 @@ internal static class HolderReader
         var forBoard = MainMeetingOf(terms).For(BodyIds.Board);
         if (forBoard >= 1)
             return purpose == CountPurpose.Request ? Holder.Unknown : Holder.Board(0.8);
-        if (purpose != CountPurpose.Request && FirstParty(terms) == Term.Board && forBoard > -1)
+        if (purpose != CountPurpose.Request && FirstParty(terms) == ReaderTerm.Board && forBoard > -1)
             return Holder.Board(0.2);
         return purpose == CountPurpose.Quorum && forBoard > 0.5 ? Holder.Board(0.3) : Holder.Members(0.8);
     }
@@ -105,15 +102,15 @@ internal static class HolderReader
         var meeting = MainMeetingOf(terms);
         if (meeting.Support >= 1)
             return meeting;
-        if ((FirstParty(terms) == Term.Directors || terms.Whole.Has(Term.Board)) && !terms.Whole.Has(Term.Members))
+        if ((FirstParty(terms) == ReaderTerm.Directors || terms.Whole.Has(ReaderTerm.Board)) && !terms.Whole.Has(ReaderTerm.Members))
             return Holder.Board(0.7);
-        return FirstParty(terms) == Term.Members ? Holder.Members(0.7) : meeting;
+        return FirstParty(terms) == ReaderTerm.Members ? Holder.Members(0.7) : meeting;
     }
 
     private static string? FirstParty(SentenceTerms terms) => terms.Whole.FirstOrDefault(term => term.Role is not null).Word;
 
-    private static Holder? MeetingIn(Term[] terms, double support) =>
-        (terms.Has(Term.GeneralMeeting), terms.Has(Term.BoardMeeting)) switch
+    private static Holder? MeetingIn(ReaderTerm[] terms, double support) =>
+        (terms.Has(ReaderTerm.GeneralMeeting), terms.Has(ReaderTerm.BoardMeeting)) switch
         {
             (true, true) => Holder.Unknown,
             (true, _) => Holder.Members(support),

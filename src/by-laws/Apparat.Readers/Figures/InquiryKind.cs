@@ -1,4 +1,4 @@
-namespace Apparat.Reviewing.Asking;
+namespace Apparat.Readers;
 
 /// <summary>What sort of answer a question wants.</summary>
 public enum InquiryKind

@@ -1,5 +1,3 @@
-using Apparat.Numerics;
-
 namespace Apparat.Readers;
 
 /// <summary>Ranks the sentences of a document by BM25 (Robertson and Zaragoza 2009), with subjects as further words.</summary>

@@ -1,8 +1,3 @@
-using Apparat.ByLaws.Questions.Text;
-using Apparat.Model;
-using Apparat.Reviewing.Asking;
-using Term = Apparat.ByLaws.Questions.Text.Term;
-
 namespace Apparat.Readers;
 
 /// <summary>A document and its page of rules, made ready for questions.</summary>
@@ -158,7 +153,7 @@ internal sealed class RuleIndex
                 p.Holder.For(body) >= 0 && (p.Cues.Contains(Cue.NoProxy) || p.OnCounting.Contains(MeetingPhrase.ProxyLimit))
             );
 
-    public Term[] TermsOf(Token[] tokens) => _reader.Read(tokens);
+    public ReaderTerm[] TermsOf(Token[] tokens) => _reader.Read(tokens);
 
     /// <summary>"the Board".</summary>
     public string NameOf(string body) => Organ.WithArticle(BodyIds.IsMain(body) ? Page.Names.Of(body) : Book.NameOf(body));

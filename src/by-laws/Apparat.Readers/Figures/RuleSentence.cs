@@ -1,8 +1,3 @@
-using Apparat.ByLaws.Figures;
-using Apparat.ByLaws.Links;
-using Apparat.ByLaws.Questions.Text;
-using Apparat.Reviewing.Asking;
-
 namespace Apparat.Readers;
 
 /// <summary>A sentence of the document, with what it and its surroundings are about.</summary>
@@ -89,11 +84,11 @@ internal sealed class RuleSentence(ImportedSentence sentence, Passage passage, S
     {
         if (matter is not (Subject.Remove or Subject.Expel))
             return About(matter);
-        Term[] named = [.. Terms.Whole, .. Terms.LastHeading];
+        ReaderTerm[] named = [.. Terms.Whole, .. Terms.LastHeading];
         var isOfficial =
-            named.Has(Term.Director, Term.Officer, Term.Chair, Term.Office, "offic")
-            || Terms.Heading.Has(Term.Officers, Term.Directors, Term.Board);
-        var isMember = named.Has(Term.Member, "membership") || Terms.Heading.Has("membership", Term.Members);
+            named.Has(ReaderTerm.Director, ReaderTerm.Officer, ReaderTerm.Chair, ReaderTerm.Office, "offic")
+            || Terms.Heading.Has(ReaderTerm.Officers, ReaderTerm.Directors, ReaderTerm.Board);
+        var isMember = named.Has(ReaderTerm.Member, "membership") || Terms.Heading.Has("membership", ReaderTerm.Members);
         var (own, other) = matter == Subject.Remove ? (isOfficial, isMember) : (isMember, isOfficial);
         var about = Math.Max(About(matter), own && !other ? 0.8 * Math.Max(About(Subject.Remove), About(Subject.Expel)) : 0);
         return other && !own ? 0.2 * about : about;

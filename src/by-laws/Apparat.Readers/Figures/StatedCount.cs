@@ -1,5 +1,3 @@
-using Apparat.Model;
-
 namespace Apparat.Readers;
 
 /// <summary>What people are counted for.</summary>

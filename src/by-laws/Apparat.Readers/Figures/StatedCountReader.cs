@@ -1,9 +1,3 @@
-using Apparat.ByLaws.Figures;
-using Apparat.ByLaws.Links;
-using Apparat.ByLaws.Questions.Text;
-using Apparat.Model;
-using Term = Apparat.ByLaws.Questions.Text.Term;
-
 namespace Apparat.Readers;
 
 /// <summary>Says what the figures of a sentence are for, and whom they count. <see cref="RequiredCountReader"/> has read them.</summary>
@@ -158,10 +152,10 @@ internal sealed class StatedCountReader(RuleIndex rules)
     private bool IsOfPeople(Token[] phrase) =>
         rules
             .TermsOf([.. phrase.SkipWhile(t => t.Symbol == "affirmative" || !char.IsLetter(t.Symbol[0]))])
-            .SkipWhile(t => t.Word is "vot" or Term.Majority)
+            .SkipWhile(t => t.Word is "vot" or ReaderTerm.Majority)
             .Take(5)
             .ToArray()
-            is [{ Word: "of" or "from" or "membership" or Term.Members }, ..] words
+            is [{ Word: "of" or "from" or "membership" or ReaderTerm.Members }, ..] words
         && words.Any(t => t.Role is not null || t.Word == "membership");
 
     private static StatedCount[] Join(StatedCount first, StatedCount second, Figure one, Figure other)

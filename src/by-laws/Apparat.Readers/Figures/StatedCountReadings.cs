@@ -1,5 +1,3 @@
-using Apparat.Model;
-
 namespace Apparat.Readers;
 
 /// <summary>Works out whom a figure counts from the words around it.</summary>

@@ -1,5 +1,3 @@
-using Apparat.Model;
-
 namespace Apparat.Readers;
 
 /// <summary>Head counts at the sizes that a scenario gives its bodies.</summary>

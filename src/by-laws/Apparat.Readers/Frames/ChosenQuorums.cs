@@ -1,7 +1,4 @@
-using Apparat.Model;
 using Apparat.Vocabulary;
-using Apparat.Vocabulary.Powers;
-using Apparat.Vocabulary.Tails;
 
 namespace Apparat.Readers;
 

@@ -1,7 +1,6 @@
 using System.Globalization;
-using Apparat.ByLaws;
 
-namespace Apparat.Importing;
+namespace Apparat.Readers;
 
 /// <summary>A body as a draft declares it.</summary>
 /// <param name="Source">What the document says of it.</param>

@@ -1,7 +1,4 @@
-using Apparat.ByLaws;
-using Apparat.Model.Charters;
-
-namespace Apparat.Importing;
+namespace Apparat.Readers;
 
 /// <summary>What a draft makes of one sentence. Its clause in the scenario has the id of <paramref name="Source"/>.</summary>
 /// <param name="Source">The sentence in the document.</param>

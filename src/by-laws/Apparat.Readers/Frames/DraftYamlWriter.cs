@@ -1,6 +1,4 @@
 using System.Globalization;
-using Apparat.ByLaws;
-using Apparat.Model.Scenarios;
 
 namespace Apparat.Readers;
 

@@ -1,4 +1,4 @@
-namespace Apparat.Importing;
+namespace Apparat.Readers;
 
 /// <summary>What the user has decided about a document. The same choices serve its next version.</summary>
 /// <param name="From">The first day of the scenario, usually today.</param>

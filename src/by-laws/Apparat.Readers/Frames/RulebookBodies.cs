@@ -1,6 +1,3 @@
-using Apparat.ByLaws;
-using Apparat.English;
-
 namespace Apparat.Readers;
 
 /// <summary>The bodies of a rulebook as a scenario declares them. Each group of seats with a known number is a part of its body.</summary>

@@ -1,7 +1,4 @@
-using Apparat.Model;
 using Apparat.Vocabulary;
-using Apparat.Vocabulary.Limits;
-using Apparat.Vocabulary.Selection;
 
 namespace Apparat.Readers;
 

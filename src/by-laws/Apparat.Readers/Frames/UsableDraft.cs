@@ -1,6 +1,3 @@
-using Apparat.ByLaws;
-using Apparat.Language;
-using Apparat.Model;
 using Apparat.Vocabulary;
 
 namespace Apparat.Readers;

@@ -1,6 +1,4 @@
-using Apparat.Language.Statutes;
-
-namespace Apparat;
+namespace Apparat.Readers;
 
 /// <summary>The law that seems to apply to a document.</summary>
 /// <param name="Law">The law.</param>

@@ -1,5 +1,3 @@
-using Apparat.Reviewing.Asking;
-
 namespace Apparat.Readers;
 
 /// <summary>Picks the notice of a meeting, and what else is due before it, from the periods of a document.</summary>

@@ -1,6 +1,3 @@
-using Apparat.Model;
-using Apparat.Reviewing.Asking;
-
 namespace Apparat.Readers;
 
 /// <summary>

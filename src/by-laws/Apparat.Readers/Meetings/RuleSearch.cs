@@ -1,8 +1,3 @@
-using Apparat.ByLaws.Questions.Text;
-using Apparat.Model;
-using Apparat.Reviewing.Asking;
-using Term = Apparat.ByLaws.Questions.Text.Term;
-
 namespace Apparat.Readers;
 
 /// <summary>The one place that chooses a figure for a body, a meeting and a matter: that of the page of rules, or else the best fit.</summary>
@@ -170,7 +165,8 @@ internal sealed class RuleSearch(RuleIndex rules, string body, Subject? occasion
         if (!IsForThisBody(quorum) || sentence.AboutMatter(matter) < RuleSentence.Clearly || sentence.Says.Contains(StepPhrase.Exception))
             return false;
         // A heading such as "Changes" may also stand above the quorum for a merger, or that of a committee.
-        var namesOtherCase = sentence.Subjects.Overlaps([Subject.Merge, Subject.Dissolve]) || sentence.Terms.Whole.Has(Term.Committee);
+        var namesOtherCase =
+            sentence.Subjects.Overlaps([Subject.Merge, Subject.Dissolve]) || sentence.Terms.Whole.Has(ReaderTerm.Committee);
         return sentence.Subjects.Contains(matter) || !namesOtherCase;
     }
 
@@ -192,7 +188,7 @@ internal sealed class RuleSearch(RuleIndex rules, string body, Subject? occasion
     private IEnumerable<RuleSentence> FindEarlierSteps(RuleSentence vote) =>
         rules
             .All[Math.Max(0, vote.Index - Reach)..(vote.Index + 1)]
-            .Where(p => body == BodyIds.Members && p.OnCounting.Contains(MeetingPhrase.ComesFirst) && p.Terms.Whole.Has(Term.Board));
+            .Where(p => body == BodyIds.Members && p.OnCounting.Contains(MeetingPhrase.ComesFirst) && p.Terms.Whole.Has(ReaderTerm.Board));
 
     /// <summary>A rule with these figures. With what was asked for, it is given if that line of the page is.</summary>
     public RuleRow Fill(RuleRow rule, StatedFigure[] figures, FigureQuery? asked = null)
@@ -428,8 +424,8 @@ internal sealed class RuleSearch(RuleIndex rules, string body, Subject? occasion
     public bool IsUnderOtherBody(RuleSentence sentence) =>
         body == BodyIds.Members
         && sentence.Holder.For(body) < RuleSentence.Clearly
-        && sentence.Terms.LastHeading.Has(Term.Board, Term.BoardMeeting, Term.Committee)
-        && !sentence.Terms.LastHeading.Has(Term.GeneralMeeting, Term.Members);
+        && sentence.Terms.LastHeading.Has(ReaderTerm.Board, ReaderTerm.BoardMeeting, ReaderTerm.Committee)
+        && !sentence.Terms.LastHeading.Has(ReaderTerm.GeneralMeeting, ReaderTerm.Members);
 
     // It takes half or more. Any share but a plain majority must hold without exceptions.
     private static bool MayDecideOrdinaryBusiness(StatedCount vote) =>

@@ -1,5 +1,3 @@
-using Apparat.Reviewing.Asking;
-
 namespace Apparat.Readers;
 
 /// <summary>The check that every figure has a place. A majority or quorum that no rule cites may be the one that holds.</summary>

@@ -1,6 +1,3 @@
-using Apparat.English;
-using Apparat.Rulebooks.Chains;
-
 namespace Apparat.Readers;
 
 /// <summary>A weak point as a language model tells it.</summary>

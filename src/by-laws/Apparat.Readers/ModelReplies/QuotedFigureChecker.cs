@@ -1,5 +1,3 @@
-using Apparat.ByLaws.Figures;
-
 namespace Apparat.Readers;
 
 /// <summary>Holds the figures of an answer against those of its quotation.</summary>

@@ -1,5 +1,3 @@
-using Apparat.English;
-
 namespace Apparat.Readers;
 
 internal enum BlockKind

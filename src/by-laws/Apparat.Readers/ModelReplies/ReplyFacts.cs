@@ -1,5 +1,3 @@
-using Apparat.English;
-
 namespace Apparat.Readers;
 
 /// <summary>Reads the rows of a model's rulebook that are of some <see cref="RowKind"/>: those on a body's seats, and those on a power.</summary>

@@ -1,6 +1,3 @@
-using Apparat.English;
-using Apparat.Model;
-
 namespace Apparat.Readers;
 
 /// <summary>Turns the blocks of a model's rulebook into the rows by which each body counts.</summary>

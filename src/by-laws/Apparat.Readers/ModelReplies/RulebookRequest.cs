@@ -5,7 +5,7 @@ internal static class RulebookRequest
 {
     /// <summary>Stands in the request and in the reply, so that no reply is taken for another document or version.</summary>
     public static string CodeOf(ImmutableArray<string> marks) =>
-        PassageIndex.MarkOf(ImportedDocument.Digest(string.Concat(marks.Select(mark => SentenceMark.Parse(mark).Words))));
+        PassageIndex.MarkOf(ImportedDocument.Digest(string.Concat(marks.Select(mark => SentenceHash.Parse(mark).Words))));
 
     public static string For(ImportedDocument document) => Fill(document, string.Join('\n', Number(document)).Trim());
 
@@ -15,10 +15,9 @@ internal static class RulebookRequest
 
     private static string Fill(ImportedDocument document, string sentences)
     {
-        using var form = new StreamReader(typeof(RulebookRequest).Assembly.GetManifestResourceStream("request.md")!);
         // The document comes last, so that nothing in it is taken for a blank.
-        return form.ReadToEnd()
-            .ReplaceLineEndings("\n")
+        return EmbeddedText
+            .Of(typeof(RulebookRequest), "request.md")
             .Replace("{code}", CodeOf(new PassageIndex(document).Marks), StringComparison.Ordinal)
             .Replace("{sentences}", sentences, StringComparison.Ordinal);
     }

@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using Apparat.Language.Files;
 
 namespace Apparat.Readers;
 

@@ -1,5 +1,3 @@
-using Apparat.ByLaws;
-
 namespace Apparat.Readers;
 
 /// <summary>What gives the rows of a document: the built-in reader, or a model's reply.</summary>

@@ -1,5 +1,3 @@
-using Apparat.Numerics;
-
 namespace Apparat.Readers;
 
 /// <summary>A loophole that a document may have, with the sentences that would open it.</summary>

@@ -29,7 +29,7 @@ internal sealed record RulesPage(string Title, RoleNames Names, Certainty NamesC
     public ParsedModelRulebook? Reply { get; init; }
 
     /// <summary>What the built-in reader has learned of the clauses that decide the chain; null if it has not read the document.</summary>
-    public ByLaws.Clauses.LearnedClauses? Clauses { get; init; }
+    public LearnedClauses? Clauses { get; init; }
 
     /// <summary>What its lines are read from. It is empty while a source is still reading.</summary>
     public Rulebook Rulebook { get; init; } = new([], []);
@@ -37,7 +37,7 @@ internal sealed record RulesPage(string Title, RoleNames Names, Certainty NamesC
     /// <summary>What has placed the saved answers, and knows what to save of a new one.</summary>
     public required SavedAnswerReader Saved { get; init; }
 
-    /// <summary>One for each of <see cref="ByLaws.Questions.LoopholeScorer.All"/>, in that order.</summary>
+    /// <summary>One for each of <see cref="LoopholeScorer.All"/>, in that order.</summary>
     public required ImmutableArray<PageLoophole> Loopholes { get; init; }
 
     /// <summary>The saved answers that no longer hold, a sentence each.</summary>

@@ -1,6 +1,3 @@
-using Apparat.ByLaws.Questions.Text;
-using Apparat.English;
-
 namespace Apparat.Readers;
 
 /// <summary>The sentences that bear on one power: those that the <see cref="DutyReader"/> gives it, and their neighbours.</summary>
@@ -68,7 +65,9 @@ internal sealed class DecisionSentences(RuleIndex rules, Rulebook drafts, Rulebo
     /// <summary>Whether the clause on removing the chair is also the only one for the other officers.</summary>
     public bool CoversOfficers =>
         IsOnChair
-        && Power.Exists(p => p.Terms.Whole.Has(Term.Officer, Term.Officers, Term.Office) || !p.Terms.Whole.Has(Term.Chair))
+        && Power.Exists(p =>
+            p.Terms.Whole.Has(ReaderTerm.Officer, ReaderTerm.Officers, ReaderTerm.Office) || !p.Terms.Whole.Has(ReaderTerm.Chair)
+        )
         && !Removals.Exists(p => p.Words.Tokens.Has("officer", "treasurer", "secretary"));
 
     private List<RuleSentence> Removals =>

@@ -136,7 +136,7 @@ internal sealed class HearingAndApprovalReader(DecisionSentences vote, List<Card
                 : $"meet this condition: {UnexplainedWordsReader.Quote(consent, StepPhrase.OthersApprove, StepPhrase.FurtherTest, StepPhrase.Approval)}"
             let demand = IsAfter(consent)
                 ? new ClauseDemand(StepTiming.AfterTheVote, $"After the vote, {deed}.", consent.Excerpt)
-                : new(StepTiming.First, $"{English.Writing.Capital(deed)}.", consent.Excerpt)
+                : new(StepTiming.First, $"{Writing.Capital(deed)}.", consent.Excerpt)
             select (IsOfTheBoard(consent) ? WithItsMeeting(demand) : demand) with
             {
                 Kind = StepKind.Consent,

@@ -1,5 +1,3 @@
-using Apparat.Reviewing.Asking;
-
 namespace Apparat.Readers;
 
 /// <summary>Reads what it takes to amend, remove, expel and force a meeting, besides the quorum and the majority.</summary>
@@ -44,7 +42,7 @@ internal sealed class ProcedureReader(DecisionSentences vote)
         ];
         var power = vote.Row with
         {
-            Title = vote.Row.Id == RuleIds.Remove ? vote.Row.Title : English.Writing.Capital(new PowerWording(vote.Book).Deed(vote.Row)),
+            Title = vote.Row.Id == RuleIds.Remove ? vote.Row.Title : Writing.Capital(new PowerWording(vote.Book).Deed(vote.Row)),
             Way = vote.Majority?.Id ?? vote.Row.Id,
             Caution = vote.IsOfThirdBody ? $"The clause says {UnexplainedWordsReader.Quote(vote.Power[0], StepPhrase.Decides)}." : "",
         };
@@ -73,9 +71,7 @@ internal sealed class ProcedureReader(DecisionSentences vote)
         var petitions =
             from figure in _rules.Requirements
             where figure is { Purpose: CountPurpose.Request, Count: not null } && figure.Holder.For(BodyIds.Members) >= 0
-            where
-                figure.Source.Says.Contains(StepPhrase.Petition)
-                && figure.Of is not (Model.MajorityBase.Present or Model.MajorityBase.Voting)
+            where figure.Source.Says.Contains(StepPhrase.Petition) && figure.Of is not (MajorityBase.Present or MajorityBase.Voting)
             where !(vote.Power.Contains(figure.Source) && vote.Majority?.States(figure.Count!) == true)
             where vote.Proposers.Contains(figure.Source) || vote.Find(Duty.Propose).Contains(figure.Source)
             from row in vote.Meeting.RestingOn(figure, MeetingRuleKind.Request)

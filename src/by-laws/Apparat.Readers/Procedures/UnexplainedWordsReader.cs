@@ -1,5 +1,3 @@
-using Apparat.ByLaws.Figures;
-
 namespace Apparat.Readers;
 
 /// <summary>What the clause of a decision asks for and no row says. Apparat does not know what it means, so it quotes the few words.</summary>

@@ -1,4 +1,4 @@
-namespace Apparat.Reviewing.Page;
+namespace Apparat.Readers;
 
 /// <summary>A file of answers that cannot be used, with the place and what to do.</summary>
 public sealed class AnswersException(string message) : Exception(message);

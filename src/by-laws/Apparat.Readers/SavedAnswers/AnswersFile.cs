@@ -1,9 +1,5 @@
 using System.Text;
 using System.Text.RegularExpressions;
-using Apparat.Language;
-using Apparat.Language.Files;
-using Apparat.Model;
-using Apparat.Reviewing.Page;
 
 namespace Apparat.Readers;
 
@@ -336,7 +332,7 @@ internal static partial class AnswersFile
     // The words have a line of their own, which is all that version 0.6.0 reads.
     private static void WriteVersion(CommentedYaml versions, ImmutableArray<string> marks)
     {
-        var (name, words) = (VersionOf(marks)!, marks.Select(mark => SentenceMark.Parse(mark).Words).ToList());
+        var (name, words) = (VersionOf(marks)!, marks.Select(mark => SentenceHash.Parse(mark).Words).ToList());
         versions.Set(name, Marks([.. words]));
         if (!words.SequenceEqual(marks, StringComparer.Ordinal))
             versions.Set(name + Details, Marks([.. marks.Zip(words, (mark, first) => mark[first.Length..])]));

@@ -1,7 +1,3 @@
-using Apparat.Language;
-using Apparat.Reviewing.Page;
-using Apparat.Simulation.Storage;
-
 namespace Apparat.Readers;
 
 /// <summary>The file of answers that lies beside a document. A document from standard input has none.</summary>
@@ -14,7 +10,7 @@ internal static class AnswersFileStore
     /// <exception cref="AnswersException">The file has a mistake.</exception>
     public static SavedAnswers Read(string document) =>
         document != NoFile && AnswersFile.PathFor(document) is var file && File.Exists(file)
-            ? AnswersFile.Read(file, InputFile.ReadShared(file, Documents.DocumentReader.MostBytes))
+            ? AnswersFile.Read(file, InputFile.ReadShared(file, DocumentReader.MostBytes))
             : SavedAnswers.None;
 
     /// <summary>Saves a change to the answers, in the file as it is now: somebody else may have saved or edited it since it was read.</summary>

@@ -1,4 +1,3 @@
-using Apparat.Language;
 using YamlDotNet.Core;
 using YamlDotNet.Core.Tokens;
 

@@ -1,6 +1,3 @@
-using Apparat.ByLaws.Links;
-using Apparat.ByLaws.Questions.Text;
-
 namespace Apparat.Readers;
 
 /// <summary>Turns a person's saved answers into rows and answers of the page, and names those that cannot be used.</summary>
@@ -203,7 +200,7 @@ internal sealed class SavedAnswerReader(ImportedDocument document, SavedAnswers 
         {
             if (
                 answers.TryGetValue(question.Id, out var saved)
-                && ByLaws.Questions.CanonicalAnswer.Parse(question, saved.Answer) is { } value
+                && CanonicalAnswer.Parse(question, saved.Answer) is { } value
                 && Placed(question.Id, saved) is { } sentences
             )
                 given[question.Id] = _details.AddTo(

@@ -1,5 +1,3 @@
-using Apparat.Language;
-
 namespace Apparat.Readers;
 
 /// <summary>What people have said about a document, in a form that serves its next version too. <see cref="AnswersFile"/> stores it.</summary>

@@ -75,7 +75,7 @@ internal sealed class SavedVersions(
             return [.. found.Distinct()];
         var alignment = Align(then);
         var reworded = then.Index()
-            .Where(mark => !alignment.IsKept(mark.Index) && saved.Seen?.Contains(SentenceMark.Parse(mark.Item).Words) == true);
+            .Where(mark => !alignment.IsKept(mark.Index) && saved.Seen?.Contains(SentenceHash.Parse(mark.Item).Words) == true);
         return alignment.HasChanges ? [.. reworded.SelectMany(mark => alignment.Find(mark.Index)).Union(found)] : null;
     }
 

@@ -1,6 +1,3 @@
-using Apparat.ByLaws;
-using Apparat.English;
-
 namespace Apparat.Readers;
 
 /// <summary>A document in another language, until a model has read it. It has the usual two bodies, and only the rows that a person gave.</summary>

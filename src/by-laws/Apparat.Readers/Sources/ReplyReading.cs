@@ -1,6 +1,3 @@
-using Apparat.ByLaws;
-using Apparat.Rulebooks.Chains;
-
 namespace Apparat.Readers;
 
 /// <summary>The rows of a model's saved reply, with the sentences that it may have passed over.</summary>

@@ -1,5 +1,3 @@
-using Apparat.ByLaws;
-
 namespace Apparat.Readers;
 
 /// <summary>The roles that an answer can name.</summary>

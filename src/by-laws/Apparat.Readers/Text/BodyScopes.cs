@@ -1,6 +1,3 @@
-using Apparat.ByLaws.Links;
-using Apparat.ByLaws.Questions.Text;
-
 namespace Apparat.Readers;
 
 /// <summary>Says of each sentence which further body it is about: the one that meets or acts in it, or else in its clause or its heading.</summary>
@@ -40,7 +37,8 @@ internal sealed class BodyScopes
         return !NamesMainBody(Register.RolesBeside(tokens, mentions));
     }
 
-    private static bool NamesMainBody(Term[] roles) => roles.Has(Term.Board, Term.Directors, Term.BoardMeeting, Term.GeneralMeeting);
+    private static bool NamesMainBody(ReaderTerm[] roles) =>
+        roles.Has(ReaderTerm.Board, ReaderTerm.Directors, ReaderTerm.BoardMeeting, ReaderTerm.GeneralMeeting);
 
     // All members vote in those, wherever their delegates meet.
     private static bool IsOnBallot(ParsedText words) =>
@@ -72,7 +70,8 @@ internal sealed class BodyScopes
             ?? mentions.Find(one => one.Part == BodyPart.Acts)
             ?? (implied is not null && mentions is [] && !NamesMainBody(roles) ? new(implied, BodyPart.Implied) : null);
         var isOfOthers =
-            roles.Has(Term.GeneralMeeting, Term.BoardMeeting) || (scope is { Body.HoldsGeneralMeeting: true } && IsOnBallot(words));
+            roles.Has(ReaderTerm.GeneralMeeting, ReaderTerm.BoardMeeting)
+            || (scope is { Body.HoldsGeneralMeeting: true } && IsOnBallot(words));
         return isOfOthers ? null : scope;
     }
 }

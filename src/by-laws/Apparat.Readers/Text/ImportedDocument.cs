@@ -1,11 +1,6 @@
 using System.Collections.Concurrent;
-using Apparat.ByLaws;
-using Apparat.ByLaws.Clauses;
-using Apparat.ByLaws.Links;
-using Apparat.Documents;
-using Apparat.Numerics;
 
-namespace Apparat.Importing;
+namespace Apparat.Readers;
 
 /// <summary>A document and what Apparat read in it, before any choice of the user.</summary>
 /// <param name="Document">Its clauses.</param>
@@ -92,7 +87,7 @@ public sealed record ImportedDocument(
     internal List<SourceSentence> Sources => SourcesOf([.. Sentences.Where(s => !s.Clause.IsNote).Select(s => (s.Clause, s.Sentence))]);
 
     /// <summary>Where a sentence stands. Formats for code know only lines, so in a PDF the page stands for the line.</summary>
-    public Model.SourceSpan PlaceOf(ImportedSentence sentence) =>
+    public SourceSpan PlaceOf(ImportedSentence sentence) =>
         new(
             sentence.Clause.FileName is [_, ..] file ? file : Document.FileName,
             sentence.Place.Page > 0 ? sentence.Place.Page : sentence.Place.Line,
@@ -110,7 +105,7 @@ public sealed record ImportedDocument(
         if (LinkReader.HasTooManyLinks(document.Sentences.Select(sentence => sentence.Text)))
             throw new DocumentException(
                 DocumentProblem.TooLarge,
-                $"{document.FileName} says who chooses whom for more than {English.Writing.Count(LinkReader.MostLinks, "pair")} of bodies, which is more than Apparat follows. Describe many branches of one kind as one body."
+                $"{document.FileName} says who chooses whom for more than {Writing.Count(LinkReader.MostLinks, "pair")} of bodies, which is more than Apparat follows. Describe many branches of one kind as one body."
             );
         var all = document.Clauses.SelectMany(clause => clause.Sentences.Select(sentence => (Clause: clause, Sentence: sentence))).ToList();
         var (rules, aside) = (all.FindAll(s => !s.Clause.IsNote), new SentenceReading(SentenceStatus.Aside));

@@ -1,5 +1,3 @@
-using Apparat.Reviewing.Asking;
-
 namespace Apparat.Readers;
 
 /// <summary>A sentence of the document, as the page cites and quotes it.</summary>

@@ -1,5 +1,4 @@
 using System.Text;
-using Apparat.Reviewing.Asking;
 
 namespace Apparat.Readers;
 
@@ -107,11 +106,11 @@ internal sealed class PassageIndex
     /// <summary>The marks of all sentences, by the index that the readers use.</summary>
     public ImmutableArray<string> Marks => [.. _marks.Value];
 
-    /// <summary>All sentences with their headings and signs, as a file of answers keeps them. Each is a <see cref="SentenceMark"/>.</summary>
+    /// <summary>All sentences with their headings and signs, as a file of answers keeps them. Each is a <see cref="SentenceHash"/>.</summary>
     public ImmutableArray<string> Version =>
         field.IsDefault
             ? field = [
-                .. _sentences.Zip(_marks.Value, (s, words) => $"{SentenceMark.Of(words, s.Heading == _title ? "" : s.Heading, s.Text)}"),
+                .. _sentences.Zip(_marks.Value, (s, words) => $"{SentenceHash.Of(words, s.Heading == _title ? "" : s.Heading, s.Text)}"),
             ]
             : field;
 

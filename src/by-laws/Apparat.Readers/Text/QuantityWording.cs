@@ -1,6 +1,4 @@
 using System.Globalization;
-using Apparat.English;
-using Apparat.Model;
 
 namespace Apparat.Readers;
 

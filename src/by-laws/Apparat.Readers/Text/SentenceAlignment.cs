@@ -7,8 +7,8 @@ internal sealed class SentenceAlignment
     private const int MostInPlace = 3;
 
     private readonly PassageIndex _passages;
-    private readonly SentenceMark[] _then;
-    private readonly SentenceMark[] _now;
+    private readonly SentenceHash[] _then;
+    private readonly SentenceHash[] _now;
     private readonly HashSet<string> _lastingHeadings;
 
     // For each earlier sentence its place now, and the reverse.
@@ -17,7 +17,7 @@ internal sealed class SentenceAlignment
 
     public SentenceAlignment(ImmutableArray<string> version, PassageIndex passages)
     {
-        (_then, _now) = ([.. version.Select(SentenceMark.Parse)], [.. passages.Version.Select(SentenceMark.Parse)]);
+        (_then, _now) = ([.. version.Select(SentenceHash.Parse)], [.. passages.Version.Select(SentenceHash.Parse)]);
         _lastingHeadings = [.. _then.Select(mark => mark.Heading).Intersect(_now.Select(mark => mark.Heading))];
         var (then, now) = (Array.ConvertAll(_then, mark => mark.Words), passages.Marks);
         (_passages, _placeNow, _placeThen) = (passages, [.. then.Select(_ => Unpaired)], [.. now.Select(_ => Unpaired)]);
@@ -76,7 +76,7 @@ internal sealed class SentenceAlignment
         && old - gap.Then < gap.LengthNow
         && !_passages.MarksOfHeadings.Contains(_passages.MarkOf(_passages[gap.Now + old - gap.Then]));
 
-    private bool MayMeanOtherwise(SentenceMark then, SentenceMark now)
+    private bool MayMeanOtherwise(SentenceHash then, SentenceHash now)
     {
         var hasOtherSigns = then.Signs is not null && then.Signs != now.Signs;
         var hasOtherHeading = then.Heading.Length > 0 && now.Heading.Length > 0 && then.Heading != now.Heading;

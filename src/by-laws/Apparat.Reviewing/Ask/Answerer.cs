@@ -1,7 +1,4 @@
-using Apparat.English;
-using Apparat.Model;
-
-namespace Apparat.Reviewing.Asking;
+namespace Apparat.Reviewing;
 
 /// <summary>
 /// Answers questions about one document. It counts, shows the steps or the rows that are asked about, or else quotes the closest clause.
@@ -28,7 +25,7 @@ internal sealed class Answerer(DocumentRules document, Func<Scenario> scenario, 
     public QuestionRequest RequestFor(string question) => new(document, Rules, question);
 
     /// <summary>The answer to a question, as a language model's reply reads it. On a power, the rows answer and give any verdict.</summary>
-    /// <exception cref="Language.Files.ReplyException">The reply cannot be used.</exception>
+    /// <exception cref="ReplyException">The reply cannot be used.</exception>
     public RuleAnswer AnswerByReply(string question, string reply, DateOnly? meetingDay) =>
         ByReply(question, reply, meetingDay).AsDeclared();
 

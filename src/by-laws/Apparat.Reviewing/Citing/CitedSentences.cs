@@ -1,6 +1,3 @@
-using Apparat.English;
-using Apparat.Linting.Reviews;
-
 namespace Apparat.Reviewing;
 
 /// <summary>Leads from the readers' sentences and topics to those of a review.</summary>

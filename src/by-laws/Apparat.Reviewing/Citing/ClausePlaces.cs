@@ -1,10 +1,7 @@
 using System.Runtime.CompilerServices;
 using System.Text.RegularExpressions;
-using Apparat.Documents;
-using Apparat.Importing;
-using Apparat.Linting.Reviews;
 
-namespace Apparat.Reviewing.Citing;
+namespace Apparat.Reviewing;
 
 /// <summary>Works out how a motion would name the place of each sentence of one instrument.</summary>
 internal sealed partial class ClausePlaces

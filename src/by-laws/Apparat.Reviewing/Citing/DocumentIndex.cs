@@ -1,11 +1,4 @@
-using Apparat.English;
-using Apparat.Linting;
-using Apparat.Linting.Reviews;
-using Apparat.Model;
-using Apparat.Reviewing.Asking;
 using Apparat.Vocabulary;
-using Apparat.Vocabulary.Limits;
-using Apparat.Vocabulary.Powers;
 
 namespace Apparat.Reviewing;
 

@@ -1,9 +1,4 @@
-using Apparat.Documents;
-using Apparat.English;
-using Apparat.Importing;
-using Apparat.Linting.Reviews;
-
-namespace Apparat.Reviewing.Citing;
+namespace Apparat.Reviewing;
 
 /// <summary>A paragraph of a section.</summary>
 /// <param name="Label">Its number and heading with a space after them, such as "(a) Quorum. "; mostly empty.</param>

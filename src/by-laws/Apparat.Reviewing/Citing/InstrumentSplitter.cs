@@ -1,8 +1,6 @@
 using System.Text.RegularExpressions;
-using Apparat.Importing;
-using Apparat.Linting.Reviews;
 
-namespace Apparat.Reviewing.Citing;
+namespace Apparat.Reviewing;
 
 /// <summary>Tells a constitution from the by-laws that come with it. Each has its own numbers, and may have its own way of being amended.</summary>
 internal static partial class InstrumentSplitter

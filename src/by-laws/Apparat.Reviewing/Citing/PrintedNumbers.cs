@@ -1,7 +1,4 @@
-using Apparat.Documents;
-using Apparat.Importing;
-
-namespace Apparat.Reviewing.Citing;
+namespace Apparat.Reviewing;
 
 /// <summary>Cites sentences by the numbers that their document prints.</summary>
 internal static class PrintedNumbers

@@ -1,6 +1,4 @@
-using Apparat.Linting.Reviews;
-
-namespace Apparat.Reviewing.Citing;
+namespace Apparat.Reviewing;
 
 /// <summary>Tells a reader where to find a rule.</summary>
 internal sealed class RuleCiter(RuleIndex rules)

@@ -1,4 +1,4 @@
-namespace Apparat.Reviewing.Asking;
+namespace Apparat.Reviewing;
 
 /// <summary>Finds all the sentences of a clause, for those who must read it whole.</summary>
 internal static class WholeClause

@@ -1,8 +1,4 @@
-using Apparat.English;
-using Apparat.Reviewing.Asking;
-using Apparat.Reviewing.Motions;
-
-namespace Apparat.Reviewing.Comparing;
+namespace Apparat.Reviewing;
 
 /// <summary>What it takes to adopt a proposal under the current rules.</summary>
 internal sealed class AdoptionNeeds(DocumentRules current, CancellationToken cancel)

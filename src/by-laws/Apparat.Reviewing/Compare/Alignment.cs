@@ -1,6 +1,4 @@
-using Apparat.Importing;
-
-namespace Apparat.Reviewing.Comparing;
+namespace Apparat.Reviewing;
 
 /// <summary>Units of the old version, and those of the new version that they have become. Both are mostly one.</summary>
 internal sealed record UnitMatch(int Old, int New, int OldCount = 1, int NewCount = 1);

@@ -1,6 +1,4 @@
-using Apparat.Reviewing.Asking;
-
-namespace Apparat.Reviewing.Comparing;
+namespace Apparat.Reviewing;
 
 /// <summary>Finds the clauses on amending the rules, without deciding who amends.</summary>
 internal sealed class AmendingClauses(DocumentRules document, CancellationToken cancel)

@@ -1,6 +1,4 @@
-using Apparat.Importing;
-
-namespace Apparat.Reviewing.Comparing;
+namespace Apparat.Reviewing;
 
 /// <summary>How soon a change is listed.</summary>
 internal enum ChangeRank

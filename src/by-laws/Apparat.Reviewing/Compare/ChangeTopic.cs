@@ -1,4 +1,4 @@
-namespace Apparat.Reviewing.Comparing;
+namespace Apparat.Reviewing;
 
 /// <summary>What a change seems to be about, by its words. Programs get it, but no page shows it: it is too often wrong.</summary>
 /// <param name="Title">What members would call it.</param>

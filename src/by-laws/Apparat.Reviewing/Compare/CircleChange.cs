@@ -1,9 +1,4 @@
-using Apparat.English;
-using Apparat.Importing;
-using Apparat.Reviewing.Asking;
-using Apparat.Rulebooks.Chains;
-
-namespace Apparat.Reviewing.Comparing;
+namespace Apparat.Reviewing;
 
 /// <summary>What a proposal does to a circle of control. It is stated only if both chains are known, and otherwise asked.</summary>
 /// <param name="Text">What follows from Apparat's reading of both versions, with the clauses.</param>

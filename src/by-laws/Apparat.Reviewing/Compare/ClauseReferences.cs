@@ -1,7 +1,6 @@
 using System.Text.RegularExpressions;
-using Apparat.Documents.Proposals;
 
-namespace Apparat.Reviewing.Comparing;
+namespace Apparat.Reviewing;
 
 /// <summary>A clause that a sentence names by its number.</summary>
 /// <param name="Words">As the sentence has them. "Sections 4 and 5" are the words of two references.</param>

@@ -1,10 +1,6 @@
-using Apparat.English;
-using Apparat.Importing;
-using Apparat.Model;
+namespace Apparat.Reviewing;
 
-namespace Apparat.Reviewing.Comparing;
-
-internal enum PhraseKind
+internal enum ComparedPhraseKind
 {
     Word,
     Mark,
@@ -24,13 +20,13 @@ internal enum PhraseKind
 /// <param name="Start">Where it begins in its sentence.</param>
 /// <param name="Text">Its own words.</param>
 /// <param name="Meaning">The same for "ten days" and "10 days", and for "shall" and "must".</param>
-internal sealed record ComparedPhrase(PhraseKind Kind, int Start, string Text, string Meaning)
+internal sealed record ComparedPhrase(ComparedPhraseKind Kind, int Start, string Text, string Meaning)
 {
     public const string May = "may";
     public const string Must = "must";
     public const string MustNot = "must not";
 
-    public bool IsFigure => Kind is PhraseKind.Number or PhraseKind.Share or PhraseKind.Period;
+    public bool IsFigure => Kind is ComparedPhraseKind.Number or ComparedPhraseKind.Share or ComparedPhraseKind.Period;
 
     public int End => Start + Text.Length;
 
@@ -86,16 +82,18 @@ internal sealed class PhraseReader(params ImportedDocument[] documents)
 
     // Unicode counts these three as punctuation, but they stand for words.
     private static PhraseMatch Single(string word) =>
-        new(char.IsPunctuation(word[0]) && word is not ("%" or "&" or "§") ? PhraseKind.Mark : PhraseKind.Word, 1, word);
+        new(char.IsPunctuation(word[0]) && word is not ("%" or "&" or "§") ? ComparedPhraseKind.Mark : ComparedPhraseKind.Word, 1, word);
 
     private PhraseMatch? Actor(ReadOnlySpan<string> words)
     {
         if (words is ["vice" or "deputy", _, ..] && (words[1] == "-" ? 2 : 1) is var skip && skip < words.Length)
-            return Actor(words[skip..]) is { } head ? new(PhraseKind.Actor, skip + head.Length, $"{words[0]} {head.Meaning}") : null;
+            return Actor(words[skip..]) is { } head
+                ? new(ComparedPhraseKind.Actor, skip + head.Length, $"{words[0]} {head.Meaning}")
+                : null;
         foreach (var name in _names[Inflection.Singular(words[0])])
         {
             if (name.Length <= words.Length && words[..name.Length].ToArray().Select(Inflection.Singular).SequenceEqual(name))
-                return new(PhraseKind.Actor, name.Length, string.Join(' ', name));
+                return new(ComparedPhraseKind.Actor, name.Length, string.Join(' ', name));
         }
         return null;
     }
@@ -104,19 +102,27 @@ internal sealed class PhraseReader(params ImportedDocument[] documents)
         words switch
         {
             ["may" or "can" or "shall" or "must" or "will" or "does" or "do", "not" or "never", ..] => new(
-                PhraseKind.Force,
+                ComparedPhraseKind.Force,
                 2,
                 ComparedPhrase.MustNot
             ),
-            ["cannot", ..] => new(PhraseKind.Force, 1, ComparedPhrase.MustNot),
+            ["cannot", ..] => new(ComparedPhraseKind.Force, 1, ComparedPhrase.MustNot),
             ["shall" or "will", "have", "the", var noun, "to", ..] when Entitlements.Contains(noun) => new(
-                PhraseKind.Force,
+                ComparedPhraseKind.Force,
                 5,
                 ComparedPhrase.May
             ),
-            ["has" or "have", "the", var noun, "to", ..] when Entitlements.Contains(noun) => new(PhraseKind.Force, 4, ComparedPhrase.May),
-            ["may" or "can", var next, ..] when !char.IsDigit(next[0]) && next != "." => new(PhraseKind.Force, 1, ComparedPhrase.May),
-            ["shall" or "must" or "will", ..] => new(PhraseKind.Force, 1, ComparedPhrase.Must),
+            ["has" or "have", "the", var noun, "to", ..] when Entitlements.Contains(noun) => new(
+                ComparedPhraseKind.Force,
+                4,
+                ComparedPhrase.May
+            ),
+            ["may" or "can", var next, ..] when !char.IsDigit(next[0]) && next != "." => new(
+                ComparedPhraseKind.Force,
+                1,
+                ComparedPhrase.May
+            ),
+            ["shall" or "must" or "will", ..] => new(ComparedPhraseKind.Force, 1, ComparedPhrase.Must),
             _ => null,
         };
 
@@ -125,7 +131,7 @@ internal sealed class PhraseReader(params ImportedDocument[] documents)
         token switch
         {
             { Symbol: Token.Length, Period.Kind: not (DayKind.Plain or DayKind.Months) } => new(
-                PhraseKind.Period,
+                ComparedPhraseKind.Period,
                 length,
                 $"{token.Period}"
             ),
@@ -134,19 +140,19 @@ internal sealed class PhraseReader(params ImportedDocument[] documents)
                 token.Value * (token.Unit == NumberTokenReader.Month ? NumberTokenReader.Year / 12.0 : token.Unit)
             ),
             { Symbol: Token.Number } when words[length..] is ["hour" or "hours", ..] => Period(length + 1, token.Value / 24.0),
-            { Symbol: Token.Number } => new(PhraseKind.Number, length, $"{token.Value}"),
+            { Symbol: Token.Number } => new(ComparedPhraseKind.Number, length, $"{token.Value}"),
             { Symbol: "all" } => Share(length, new(1, 1)),
             { Count.Amount: var share } => Share(length + (words[length..] is ["majority", ..] ? 1 : 0), share),
             // The number of a clause, a sum of money, or words and figures that disagree.
-            { Symbol: Token.Unclear or [>= '0' and <= '9', ..] } => new(PhraseKind.Number, length, token.Text),
+            { Symbol: Token.Unclear or [>= '0' and <= '9', ..] } => new(ComparedPhraseKind.Number, length, token.Text),
             _ => null,
         };
 
     private static PhraseMatch Period(int length, double days) =>
-        new(PhraseKind.Period, length, FormattableString.Invariant($"{days:F3} days"));
+        new(ComparedPhraseKind.Period, length, FormattableString.Invariant($"{days:F3} days"));
 
-    private static PhraseMatch Share(int length, Quantity share) => new(PhraseKind.Share, length, new RequiredCount(share).InWords);
+    private static PhraseMatch Share(int length, Quantity share) => new(ComparedPhraseKind.Share, length, new RequiredCount(share).InWords);
 
     /// <summary>A phrase at the start of some words. Its length counts words and marks.</summary>
-    private sealed record PhraseMatch(PhraseKind Kind, int Length, string Meaning);
+    private sealed record PhraseMatch(ComparedPhraseKind Kind, int Length, string Meaning);
 }

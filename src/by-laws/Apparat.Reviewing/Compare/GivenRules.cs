@@ -1,6 +1,4 @@
-using Apparat.Rulebooks.Chains;
-
-namespace Apparat.Reviewing.Comparing;
+namespace Apparat.Reviewing;
 
 /// <summary>Tells whether a person or a language model gave a rule. A reply to the other version says nothing of the words that differ.</summary>
 internal static class GivenRules

@@ -1,7 +1,4 @@
-using Apparat.English;
-using Apparat.Reviewing.Asking;
-
-namespace Apparat.Reviewing.Comparing;
+namespace Apparat.Reviewing;
 
 /// <summary>Turns the share in a clause into votes, for a bare quorum and for a full meeting. It does not say who votes.</summary>
 internal sealed class HeadCount

@@ -1,8 +1,6 @@
 using System.Globalization;
-using Apparat.Documents;
-using Apparat.English;
 
-namespace Apparat.Reviewing.Comparing;
+namespace Apparat.Reviewing;
 
 /// <summary>Knows the edits that only change how a thing is written. In doubt an edit is not minor.</summary>
 internal sealed class MinorEdits(Alignment versions)
@@ -35,10 +33,10 @@ internal sealed class MinorEdits(Alignment versions)
             phrases.Select(phrase =>
                 phrase switch
                 {
-                    { Kind: PhraseKind.Mark } => "",
-                    { Kind: PhraseKind.Force } => $"<{phrase.Meaning}>",
+                    { Kind: ComparedPhraseKind.Mark } => "",
+                    { Kind: ComparedPhraseKind.Force } => $"<{phrase.Meaning}>",
                     { IsFigure: true } => $"<{phrase.Meaning} {string.Concat(WordScanner.Words(phrase.Text).Where(Qualifies))}>",
-                    { Kind: PhraseKind.Actor } => string.Concat(WordScanner.Words(phrase.Text)),
+                    { Kind: ComparedPhraseKind.Actor } => string.Concat(WordScanner.Words(phrase.Text)),
                     { Meaning: "&" } => "and",
                     _ => Articles.Contains(phrase.Meaning) && !IsLetterOfClass(phrase) ? "" : phrase.Meaning,
                 }
@@ -54,7 +52,7 @@ internal sealed class MinorEdits(Alignment versions)
 
     // A word that the new version no longer has anywhere, one slip away from its successor. "Employer" and "employee" are no slip.
     private bool MendsSpelling(PhraseEdit edit) =>
-        edit is { Struck: [{ Kind: PhraseKind.Word } old], Inserted: [{ IsFigure: false } now] }
+        edit is { Struck: [{ Kind: ComparedPhraseKind.Word } old], Inserted: [{ IsFigure: false } now] }
         && old.Text.Length >= ShortestMisspelt
         && old.Meaning.All(char.IsLetter)
         && !NewWords.Contains(old.Meaning)
@@ -74,28 +72,32 @@ internal sealed class MinorEdits(Alignment versions)
     private static bool IsItemLetter(PhraseEdit edit) =>
         !IsInReference(edit)
         && edit.Both.Any(phrase => phrase.Text == ")")
-        && edit.Both.Where(phrase => phrase.Kind != PhraseKind.Mark).ToList() is [{ Kind: PhraseKind.Word } letter]
+        && edit.Both.Where(phrase => phrase.Kind != ComparedPhraseKind.Mark).ToList() is [{ Kind: ComparedPhraseKind.Word } letter]
         && IsLabel(letter);
 
     private bool FollowsRenumbering(PhraseEdit edit)
     {
         var (old, now) = (LabelsIn(edit.Struck), LabelsIn(edit.Inserted));
         return IsInReference(edit)
-            && edit.Both.All(phrase => phrase.Kind == PhraseKind.Mark || IsLabel(phrase))
+            && edit.Both.All(phrase => phrase.Kind == ComparedPhraseKind.Mark || IsLabel(phrase))
             && old.Count == now.Count
             && old.Zip(now).All(pair => pair.First == pair.Second || Renumbered.Contains(pair));
 
         static List<string> LabelsIn(IEnumerable<ComparedPhrase> phrases) =>
-            [.. phrases.Where(phrase => phrase.Kind != PhraseKind.Mark).Select(phrase => string.Join('.', PartsOf(phrase.Text)))];
+            [.. phrases.Where(phrase => phrase.Kind != ComparedPhraseKind.Mark).Select(phrase => string.Join('.', PartsOf(phrase.Text)))];
     }
 
     private static bool IsInReference(PhraseEdit edit) =>
-        edit.Preceding.FirstOrDefault(p => p.Kind != PhraseKind.Mark && !IsLabel(p) && !BetweenReferences.Contains(p.Meaning)) is { } word
+        edit.Preceding.FirstOrDefault(p => p.Kind != ComparedPhraseKind.Mark && !IsLabel(p) && !BetweenReferences.Contains(p.Meaning))
+            is { } word
         && Divisions.Contains(Inflection.Singular(word.Meaning));
 
     private static bool IsLabel(ComparedPhrase phrase) =>
-        phrase.Kind == PhraseKind.Number
-        || (phrase.Kind == PhraseKind.Word && (phrase.Text is [_] ? char.IsLetter(phrase.Text[0]) : RomanValue(phrase.Text) is not null));
+        phrase.Kind == ComparedPhraseKind.Number
+        || (
+            phrase.Kind == ComparedPhraseKind.Word
+            && (phrase.Text is [_] ? char.IsLetter(phrase.Text[0]) : RomanValue(phrase.Text) is not null)
+        );
 
     private static int? RomanValue(string numeral) =>
         numeral.All("IVXivx".Contains)

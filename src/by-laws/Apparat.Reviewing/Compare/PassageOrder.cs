@@ -1,6 +1,4 @@
-using Apparat.ByLaws;
-
-namespace Apparat.Reviewing.Comparing;
+namespace Apparat.Reviewing;
 
 /// <summary>Lists the changed clauses by their rank, and then in the order of the document. The minor edits come last.</summary>
 internal static class PassageOrder

@@ -1,4 +1,4 @@
-namespace Apparat.Reviewing.Comparing;
+namespace Apparat.Reviewing;
 
 /// <summary>The phrases that give way to others at one place of a sentence. One side may be empty.</summary>
 internal sealed record PhraseEdit(ArraySegment<ComparedPhrase> Struck, ArraySegment<ComparedPhrase> Inserted)
@@ -31,7 +31,11 @@ internal sealed record PhraseEdit(ArraySegment<ComparedPhrase> Struck, ArraySegm
         var joined = new List<PhraseEdit>();
         foreach (var edit in edits)
         {
-            if (joined is [.., var last] && End(last.Struck) == edit.Struck.Offset - 1 && edit.Preceding.First().Kind <= PhraseKind.Mark)
+            if (
+                joined is [.., var last]
+                && End(last.Struck) == edit.Struck.Offset - 1
+                && edit.Preceding.First().Kind <= ComparedPhraseKind.Mark
+            )
                 joined[^1] = new(Span(last.Struck, edit.Struck), Span(last.Inserted, edit.Inserted));
             else
                 joined.Add(edit);

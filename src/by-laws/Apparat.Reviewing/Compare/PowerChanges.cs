@@ -1,9 +1,4 @@
-using Apparat.ByLaws.Figures;
-using Apparat.English;
-using Apparat.Importing;
-using Apparat.Model;
-
-namespace Apparat.Reviewing.Comparing;
+namespace Apparat.Reviewing;
 
 /// <summary>Says who gains or loses which power between two pages of rules.</summary>
 internal sealed class PowerChanges(RoleNames names)

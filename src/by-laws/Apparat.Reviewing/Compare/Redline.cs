@@ -1,4 +1,4 @@
-namespace Apparat.Reviewing.Comparing;
+namespace Apparat.Reviewing;
 
 internal enum RunKind
 {

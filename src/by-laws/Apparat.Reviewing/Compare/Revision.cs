@@ -1,6 +1,4 @@
-using Apparat.Importing;
-
-namespace Apparat.Reviewing.Comparing;
+namespace Apparat.Reviewing;
 
 internal enum RevisionKind
 {
@@ -16,7 +14,7 @@ internal enum RevisionKind
 /// <param name="old">Empty if it was added.</param>
 /// <param name="now">Empty if it was removed.</param>
 /// <param name="place">Where it stands.</param>
-internal sealed class Revision(TextUnit[] old, TextUnit[] now, ClausePlace place)
+internal sealed class Revision(TextUnit[] old, TextUnit[] now, ChangePlace place)
 {
     public IEnumerable<ImportedSentence> Before => SentencesIn(old);
 
@@ -29,7 +27,7 @@ internal sealed class Revision(TextUnit[] old, TextUnit[] now, ClausePlace place
     public IEnumerable<string> NewTexts => now.Select(unit => unit.Text);
 
     /// <summary>Its clause in the new version, as long as anything is left of that.</summary>
-    public ClausePlace Place => place;
+    public ChangePlace Place => place;
 
     /// <summary>The sentence that opens its list; null if it is no item.</summary>
     public string? LeadIn => After.Concat(Before).FirstOrDefault()?.Sentence.LeadIn?.Text;

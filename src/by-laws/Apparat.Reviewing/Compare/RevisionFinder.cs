@@ -1,6 +1,4 @@
-using Apparat.Documents;
-
-namespace Apparat.Reviewing.Comparing;
+namespace Apparat.Reviewing;
 
 /// <summary>Turns the matched and the loose sentences of two versions into changes. New numbers and a new layout are none.</summary>
 internal sealed class RevisionFinder(Alignment versions, PhraseReader reader)
@@ -29,7 +27,7 @@ internal sealed class RevisionFinder(Alignment versions, PhraseReader reader)
         units.Index().Where(unit => !unit.Item.IsHeading).ToDictionary(unit => unit.Item.Sentence.Id, unit => unit.Index);
 
     // A list that comes or goes as a whole stays together.
-    private static ClausePlace PlaceOfLoose(TextUnit unit, TextUnit[] all, Dictionary<string, int> places, Func<int, UnitMatch?> matchOf)
+    private static ChangePlace PlaceOfLoose(TextUnit unit, TextUnit[] all, Dictionary<string, int> places, Func<int, UnitMatch?> matchOf)
     {
         while (unit.Sentence.Sentence.LeadIn is { } leadIn && places.TryGetValue(leadIn.Id, out var at) && matchOf(at) is null)
             unit = all[at];

@@ -1,4 +1,4 @@
-namespace Apparat.Reviewing.Comparing;
+namespace Apparat.Reviewing;
 
 /// <summary>Finds the old sentence that a new one was made from. Without one, the first is shown as removed and the second as added.</summary>
 internal static class Rewordings

@@ -1,4 +1,4 @@
-namespace Apparat.Reviewing.Comparing;
+namespace Apparat.Reviewing;
 
 /// <summary>A reference whose words stay, while its clause gets another number or goes. No redline shows that.</summary>
 /// <param name="Sentence">Where it stands in the new version.</param>

@@ -1,9 +1,6 @@
 using System.Text.RegularExpressions;
-using Apparat.English;
-using Apparat.Importing;
-using Apparat.Linting.Reviews;
 
-namespace Apparat.Reviewing.Comparing;
+namespace Apparat.Reviewing;
 
 /// <summary>A sentence or a heading. Both are compared, since "They may be removed" depends on its heading.</summary>
 internal sealed partial class TextUnit
@@ -57,7 +54,7 @@ internal sealed partial class TextUnit
     }
 
     /// <summary>The clause in which it stands.</summary>
-    public ClausePlace Place =>
+    public ChangePlace Place =>
         field ??= new(
             DocumentIndex.Cite(new CitedSentence(Sentence.Id, Sentence.Number, Sentence.Heading, Sentence.Text)),
             Sentence.Heading
@@ -67,10 +64,10 @@ internal sealed partial class TextUnit
 /// <summary>Where a change stands.</summary>
 /// <param name="Citation">"clause 4.2", or else the heading or the number of the sentence.</param>
 /// <param name="Heading">The nearest heading; empty if there is none.</param>
-internal sealed record ClausePlace(string Citation, string Heading)
+internal sealed record ChangePlace(string Citation, string Heading)
 {
     /// <summary>The place of a clause that only the old version has, whose number may now be that of another.</summary>
-    public ClausePlace InOldVersion =>
+    public ChangePlace InOldVersion =>
         Citation.Contains('“', StringComparison.Ordinal) ? this : this with { Citation = $"current {Citation}" };
 
     /// <summary>"Clause 4.2 (Quorum)".</summary>

@@ -1,8 +1,4 @@
-using Apparat.Documents.Proposals;
-using Apparat.English;
-using Apparat.Importing;
-
-namespace Apparat.Reviewing.Comparing;
+namespace Apparat.Reviewing;
 
 /// <summary>Finds the changes that a redline makes without a mark. They are still there once all marked ones are rejected.</summary>
 internal static class UnmarkedChanges

@@ -1,8 +1,4 @@
-using Apparat.Documents.Proposals;
-using Apparat.English;
-using Apparat.Rulebooks.Control;
-
-namespace Apparat.Reviewing.Comparing;
+namespace Apparat.Reviewing;
 
 /// <summary>What an amendment changes: in the answers of the page of rules, and in each sentence.</summary>
 /// <param name="Powers">The sure or given answers that changed together with their clauses.</param>

@@ -1,9 +1,6 @@
-using Apparat.English;
-using Apparat.Reviewing.Asking;
-using Apparat.Rulebooks.Chains;
-using static Apparat.Rulebooks.Chains.ClauseAnswer;
+using static Apparat.Rulebooks.ClauseAnswer;
 
-namespace Apparat.Reviewing.Confirming;
+namespace Apparat.Reviewing;
 
 /// <summary>Saves a person's answer to a question on the deciding clauses: a word of its menu, a name, or a list of seats.</summary>
 internal sealed class ClauseConfirmer(DocumentRules document, Rulebook book, ClauseQuestion question)

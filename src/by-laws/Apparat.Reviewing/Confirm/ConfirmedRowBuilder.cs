@@ -1,7 +1,4 @@
-using Apparat.Reviewing.Asking;
-using Apparat.Reviewing.Meetings;
-
-namespace Apparat.Reviewing.Confirming;
+namespace Apparat.Reviewing;
 
 /// <summary>Makes the row for a rule that a person confirms or corrects at one kind of meeting.</summary>
 internal sealed class ConfirmedRowBuilder(RuleIndex rules, ResolvedMeetingRules meeting, RowContext context)
@@ -94,7 +91,7 @@ internal sealed class ConfirmedRowBuilder(RuleIndex rules, ResolvedMeetingRules 
         && sentences.ToList() is [var only]
         && only.Quote.Split(" including ") is [_, var people]
         && !people.Contains(',', StringComparison.Ordinal)
-            ? $"{people.TrimEnd('.')} {(English.Inflection.IsPlural(people.TrimEnd('.')) ? "are" : "is")} present"
+            ? $"{people.TrimEnd('.')} {(Inflection.IsPlural(people.TrimEnd('.')) ? "are" : "is")} present"
             : AsCondition(sentences);
 
     private static string AsCondition(IEnumerable<Excerpt> sentences) =>

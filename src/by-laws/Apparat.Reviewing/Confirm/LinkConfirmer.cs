@@ -1,7 +1,4 @@
-using Apparat.Reviewing.Asking;
-using Apparat.Rulebooks.Chains;
-
-namespace Apparat.Reviewing.Confirming;
+namespace Apparat.Reviewing;
 
 /// <summary>Saves the links that a person adds or deletes, in plain words or as a <see cref="TypedLink"/>.</summary>
 internal sealed class LinkConfirmer(DocumentRules document, RuleIndex rules, CancellationToken cancel)

@@ -1,10 +1,6 @@
 using System.Text;
-using Apparat.Importing;
-using Apparat.Language;
-using Apparat.Language.Files;
-using Apparat.Reviewing.Page;
 
-namespace Apparat.Reviewing.Confirming;
+namespace Apparat.Reviewing;
 
 /// <summary>The questions of the page for somebody else to answer, such as a language model, and the check of the reply.</summary>
 internal static class ModelQuestionnaire

@@ -1,10 +1,6 @@
 using System.Text;
-using Apparat.English;
-using Apparat.Importing;
-using Apparat.Language.Files;
-using Apparat.Reviewing.Page;
 
-namespace Apparat.Reviewing.Confirming;
+namespace Apparat.Reviewing;
 
 /// <summary>Adds the reply of a language model to the saved answers. It replaces an earlier reply, and never a person's answer.</summary>
 internal static class ModelReplyImporter

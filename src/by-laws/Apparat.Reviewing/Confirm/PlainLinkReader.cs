@@ -1,9 +1,4 @@
-using Apparat.ByLaws;
-using Apparat.ByLaws.Links;
-using Apparat.English;
-using Apparat.Rulebooks.Chains;
-
-namespace Apparat.Reviewing.Confirming;
+namespace Apparat.Reviewing;
 
 /// <summary>A link that a person states or denies, with what their words say of its ends.</summary>
 internal sealed record PlainLink(TypedLink Link, bool IsDenied = false)
@@ -44,7 +39,7 @@ internal sealed class PlainLinkReader
     }
 
     public IEnumerable<PlainLink> Read() =>
-        _text.Sentences.LastOrDefault()?.Phrases is [{ Kind: PhraseKind.Noun, Mention.Body: { } named }]
+        _text.Sentences.LastOrDefault()?.Phrases is [{ Kind: SentencePartKind.Noun, Mention.Body: { } named }]
             ? DocumentChain.WithoutFix(_draft, _cancel).Question?.AsksFor is { } asked
                 ? [From(named, asked)]
                 : []
@@ -115,13 +110,13 @@ internal sealed class PlainLinkReader
         return denied.Concat(ended).Distinct().Select(link => new PlainLink(link, IsDenied: true));
     }
 
-    private static LinkKind KindOf(Act act, NamedBody over) =>
+    private static LinkKind KindOf(VerbMeaning act, NamedBody over) =>
         act switch
         {
-            Act.Choose => LinkKind.Chooses,
+            VerbMeaning.Choose => LinkKind.Chooses,
             _ when over.IsElectorate => LinkKind.Admits,
-            Act.Nominate => LinkKind.Nominates,
-            Act.Approve or Act.Bar => LinkKind.Vets,
+            VerbMeaning.Nominate => LinkKind.Nominates,
+            VerbMeaning.Approve or VerbMeaning.Bar => LinkKind.Vets,
             _ => LinkKind.Replaces,
         };
 }

@@ -1,8 +1,4 @@
-using Apparat.English;
-using Apparat.Language;
-using Apparat.Reviewing.Asking;
-
-namespace Apparat.Reviewing.Confirming;
+namespace Apparat.Reviewing;
 
 /// <summary>Makes a row of any kind, for any body, from what a person gives.</summary>
 internal sealed class RowConfirmer
@@ -30,7 +26,7 @@ internal sealed class RowConfirmer
         (_name, _isCalledNew) = (names.Resolve(), names.IsCalledNew);
         _meeting =
             _name.Body is { } body && (body != meeting.Body || _name.Case is not null)
-                ? rules.Book.Meeting(body, body == BodyIds.Members ? _name.Case ?? Meetings.MeetingKind.Annual : null)
+                ? rules.Book.Meeting(body, body == BodyIds.Members ? _name.Case ?? MeetingKind.Annual : null)
                 : meeting;
     }
 

@@ -1,6 +1,4 @@
-using Apparat.Reviewing.Meetings;
-
-namespace Apparat.Reviewing.Confirming;
+namespace Apparat.Reviewing;
 
 /// <summary>A row as a person names it.</summary>
 /// <param name="Id">Its id.</param>

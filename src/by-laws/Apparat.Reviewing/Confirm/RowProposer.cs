@@ -1,4 +1,4 @@
-namespace Apparat.Reviewing.Confirming;
+namespace Apparat.Reviewing;
 
 /// <summary>
 /// Looks for rows within a sentence that is none as a whole: "for committee meetings it is three".

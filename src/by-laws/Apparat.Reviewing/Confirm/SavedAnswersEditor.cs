@@ -1,9 +1,4 @@
-using Apparat.Linting.Reviews;
-using Apparat.Model;
-using Apparat.Reviewing.Points;
-using Apparat.Reviewing.Rulebooks;
-
-namespace Apparat.Reviewing.Confirming;
+namespace Apparat.Reviewing;
 
 /// <summary>Adds one decision of the user to the saved answers of a document.</summary>
 internal static class SavedAnswersEditor

@@ -1,8 +1,3 @@
-using Apparat.ByLaws.Clauses;
-using Apparat.ByLaws.Links;
-using Apparat.Reviewing.Asking;
-using Apparat.Rulebooks.Chains;
-
 namespace Apparat.Reviewing;
 
 /// <summary>Finds the sentences of a document that the answer on its chain quotes.</summary>
@@ -76,7 +71,7 @@ internal sealed class ChainDocument(DocumentRules document, CancellationToken ca
         var namesOthers = sentence
             .Mentions.Bodies()
             .Any(body => body != Text!.Board && !body.IsElectorate && !body.Head.Is(WordClass.Organisation));
-        var saysWhoGoverns = sentence.Statements is [{ Act: Act.Govern } only] && only.Actors.Contains(Text!.Board);
+        var saysWhoGoverns = sentence.Statements is [{ Act: VerbMeaning.Govern } only] && only.Actors.Contains(Text!.Board);
         var rules = _book.Rows.Where(row => row is { IsSure: true } and not (BodyRow or OutsideRow or ElectorateRow));
         return !namesOthers && (saysWhoGoverns || sentence.OpensBallot || rules.Any(row => row.Sources.Contains(Cite(sentence))));
     }

@@ -1,8 +1,3 @@
-using Apparat.ByLaws.Clauses;
-using Apparat.ByLaws.Links;
-using Apparat.Reviewing.Asking;
-using Apparat.Rulebooks.Chains;
-
 namespace Apparat.Reviewing;
 
 /// <summary>Picks the sentences to quote under each question: first the best for each, and then others while there is room.</summary>

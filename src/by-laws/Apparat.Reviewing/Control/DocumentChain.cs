@@ -1,7 +1,3 @@
-using Apparat.Reviewing.Meetings;
-using Apparat.Rulebooks.Chains;
-using Apparat.Rulebooks.Control;
-
 namespace Apparat.Reviewing;
 
 /// <summary>The chain of choosers in the rulebook of a document, at the sizes that its user has given.</summary>

@@ -1,5 +1,3 @@
-using Apparat.Rulebooks.Control;
-
 namespace Apparat.Reviewing;
 
 /// <summary>Hands the rulebook of a document to the search, with the sizes that its user has given.</summary>
@@ -35,7 +33,7 @@ internal static class DocumentControl
         (
             from body in document.Bodies
             where document.Choices.Sizes.ContainsKey(body.Name)
-            let id = body.Kind == ByLaws.BodyKind.Membership ? BodyIds.Members
+            let id = body.Kind == BodyKind.Membership ? BodyIds.Members
             : body.Governs ? BodyIds.Board
             : document.Book.Bodies.FirstOrDefault(row => row.Name.Equals(body.Name, StringComparison.OrdinalIgnoreCase))?.Id ?? body.Name
             select KeyValuePair.Create(id, document.Choices.Sizes[body.Name])

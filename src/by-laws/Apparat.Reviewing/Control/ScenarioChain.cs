@@ -1,8 +1,3 @@
-using Apparat.Linting;
-using Apparat.Model;
-using Apparat.Rulebooks.Chains;
-using Apparat.Rulebooks.Control;
-
 namespace Apparat.Reviewing;
 
 /// <summary>The chain of choosers in a scenario.</summary>

@@ -1,10 +1,3 @@
-using Apparat.English;
-using Apparat.Linting;
-using Apparat.Model;
-using Apparat.Reviewing.Asking;
-using Apparat.Rulebooks.Chains;
-using Apparat.Rulebooks.Control;
-
 namespace Apparat.Reviewing;
 
 /// <summary>The answer of <c>control</c> for a scenario: its chain, and the takeovers that the linter finds in its circles.</summary>

@@ -1,8 +1,3 @@
-using Apparat.English;
-using Apparat.Linting;
-using Apparat.Model;
-using Apparat.Reviewing.Asking;
-using Apparat.Rulebooks.Chains;
 using Apparat.Vocabulary;
 
 namespace Apparat.Reviewing;

@@ -1,6 +1,4 @@
 using System.Text.RegularExpressions;
-using Apparat.Reviewing.Asking;
-using Apparat.Rulebooks.Control;
 
 namespace Apparat.Reviewing;
 

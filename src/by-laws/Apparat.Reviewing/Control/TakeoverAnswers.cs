@@ -1,6 +1,3 @@
-using Apparat.Linting.Reviews;
-using Apparat.Reviewing.Asking;
-
 namespace Apparat.Reviewing;
 
 /// <summary>Answers a member's question on a takeover with the routes to control.</summary>

@@ -1,6 +1,3 @@
-using Apparat.Model;
-using Apparat.Rulebooks.Chains;
-
 namespace Apparat.Reviewing;
 
 /// <summary>Compares the chain of a document with that of the scenario which was drafted from it. A scenario cannot say every link.</summary>

@@ -1,4 +1,4 @@
-namespace Apparat.Importing;
+namespace Apparat.Reviewing;
 
 /// <summary>Writes a scenario from the rulebook of a document, and adds what only the frames have read.</summary>
 internal static class Drafter

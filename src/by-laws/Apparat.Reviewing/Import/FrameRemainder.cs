@@ -1,8 +1,6 @@
-using Apparat.Model;
-using Apparat.Reviewing.Meetings;
 using Apparat.Vocabulary;
 
-namespace Apparat.Importing;
+namespace Apparat.Reviewing;
 
 /// <summary>What becomes of one rule that a frame has read.</summary>
 /// <param name="Read">Its words.</param>

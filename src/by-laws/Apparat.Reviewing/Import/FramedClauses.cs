@@ -1,7 +1,4 @@
-using Apparat.ByLaws;
-using Apparat.Language;
-
-namespace Apparat.Importing;
+namespace Apparat.Reviewing;
 
 /// <summary>The clause of a sentence that a frame or a person has read: the rules that were written from rows, and the <see cref="FrameRemainder"/>.</summary>
 internal sealed class FramedClauses(UsableDraft frames, FrameRemainder remainder, RoleNames names)

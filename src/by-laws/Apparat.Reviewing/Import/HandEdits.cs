@@ -1,6 +1,4 @@
-using Apparat.Language;
-
-namespace Apparat.Importing;
+namespace Apparat.Reviewing;
 
 /// <summary>Turns what a user changed in a drafted scenario into choices, so that the next import keeps it.</summary>
 internal static class HandEdits

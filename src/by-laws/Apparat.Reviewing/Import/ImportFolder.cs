@@ -2,13 +2,9 @@ using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using Apparat.Documents;
-using Apparat.Language;
-using Apparat.Model;
-using Apparat.Simulation.Storage;
 using Apparat.Vocabulary;
 
-namespace Apparat.Importing;
+namespace Apparat.Reviewing;
 
 /// <summary>
 /// The folder of an import: scenario.yaml, which the user may edit, and import.json, which has the choices and the scenario as it was written.

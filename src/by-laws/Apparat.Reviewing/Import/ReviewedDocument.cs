@@ -1,14 +1,3 @@
-using Apparat.Importing;
-using Apparat.Linting.Reviews;
-using Apparat.Model;
-using Apparat.Reviewing.Citing;
-using Apparat.Reviewing.Cures;
-using Apparat.Reviewing.Motions;
-using Apparat.Reviewing.Points;
-using Apparat.Reviewing.Proofreading;
-using Apparat.Rulebooks.Chains;
-using Apparat.Rulebooks.Control;
-
 namespace Apparat.Reviewing;
 
 /// <summary>A document as its review sees it.</summary>

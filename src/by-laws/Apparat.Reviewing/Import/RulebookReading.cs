@@ -1,8 +1,4 @@
-using Apparat.ByLaws;
-using Apparat.Language;
-using Apparat.Model;
-
-namespace Apparat.Importing;
+namespace Apparat.Reviewing;
 
 /// <summary>Puts the rules that were written from a rulebook under the sentences that their rows cite. A row without a rule is listed as left out.</summary>
 internal static class RulebookReading

@@ -1,11 +1,6 @@
-using Apparat.ByLaws;
-using Apparat.Language;
-using Apparat.Linting.Reviews;
-using Apparat.Model;
-using Apparat.Reviewing;
 using Apparat.Vocabulary;
 
-namespace Apparat.Importing;
+namespace Apparat.Reviewing;
 
 /// <summary>A scenario drafted from a document and the user's choices. Each sentence is one clause of it.</summary>
 /// <param name="Source">The document.</param>

@@ -1,6 +1,4 @@
-using Apparat.Model.Scenarios;
-
-namespace Apparat.Importing;
+namespace Apparat.Reviewing;
 
 /// <summary>What a scenario keeps of the page, so that its saved file gets the same findings and questions as its document.</summary>
 internal static class ScenarioReadingChecksBuilder

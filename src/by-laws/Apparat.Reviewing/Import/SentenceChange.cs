@@ -1,4 +1,4 @@
-namespace Apparat.Importing;
+namespace Apparat.Reviewing;
 
 /// <summary>A sentence that was added, removed or reworded. Moving or renumbering one is no change.</summary>
 /// <param name="Before">Null if it was added.</param>

@@ -1,9 +1,6 @@
 using System.Globalization;
-using Apparat.English;
-using Apparat.Importing;
-using Apparat.Language.Files;
 
-namespace Apparat.Reviewing.Meetings;
+namespace Apparat.Reviewing;
 
 /// <summary>A meeting and its deadlines as events, in iCalendar (RFC 5545).</summary>
 internal static class CalendarFile

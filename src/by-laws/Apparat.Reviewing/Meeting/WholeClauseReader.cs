@@ -1,9 +1,4 @@
-using Apparat.ByLaws.Links;
-using Apparat.ByLaws.Questions.Text;
-using Apparat.Reviewing.Asking;
-using Term = Apparat.ByLaws.Questions.Text.Term;
-
-namespace Apparat.Reviewing.Meetings;
+namespace Apparat.Reviewing;
 
 /// <summary>Quotes the whole clause of a rule, and finds in it the figures and the people that no rule uses. It reads no meaning.</summary>
 internal sealed class WholeClauseReader(RuleIndex rules, ResolvedMeetingRules meeting)
@@ -51,15 +46,15 @@ internal sealed class WholeClauseReader(RuleIndex rules, ResolvedMeetingRules me
         };
 
     // "One" is mostly that of "one vote each".
-    private static List<CanonicalAnswer> CountsIn(Term[] terms) =>
+    private static List<CanonicalAnswer> CountsIn(ReaderTerm[] terms) =>
         [
-            .. from at in terms.PlacesOf(term => term.IsVote || term is { Word: Term.Number, Value: > 1 })
-            where !BeforeReferences.Any(word => terms.At(at - 1) == English.Stemmer.Stem(word))
+            .. from at in terms.PlacesOf(term => term.IsVote || term is { Word: ReaderTerm.Number, Value: > 1 })
+            where !BeforeReferences.Any(word => terms.At(at - 1) == Stemmer.Stem(word))
             select terms[at].Amount,
         ];
 
     private static bool HasUnusedPeriod(RuleSentence sentence, RuleRow rule, List<Row> users) =>
-        sentence.Terms.Own.Has(Term.Days, Term.Months, Term.Years)
+        sentence.Terms.Own.Has(ReaderTerm.Days, ReaderTerm.Months, ReaderTerm.Years)
         && !users.Exists(row => row is RuleRow { Part: MeetingRuleKind.Deadline } or TermRow)
         && !Cites(rule.DraftNotice, sentence);
 
@@ -100,13 +95,14 @@ internal sealed class WholeClauseReader(RuleIndex rules, ResolvedMeetingRules me
             return false;
         var words = ParsedText.Of(WithoutConference(sentence.Sentence.Text)).Tokens;
         var terms = rules.TermsOf(words);
-        var namesOutsider = terms.Has(Term.Outsider) || words.Any(word => word.Is(WordClass.Title) && !word.IsPlural && !word.Has("owner"));
+        var namesOutsider =
+            terms.Has(ReaderTerm.Outsider) || words.Any(word => word.Is(WordClass.Title) && !word.IsPlural && !word.Has("owner"));
         // The sentence on an election or a removal names those whom it is about.
         if (isOwn && rule.Matter is Subject.Elect or Subject.Remove)
             return namesOutsider;
         var mayOtherBodyAgree = meeting is { Body: BodyIds.Members, Conference: null } && rule.Matter != Subject.Elect;
         return namesOutsider
             || terms.Any(term => term.IsOffice)
-            || (mayOtherBodyAgree && terms.Has(Term.Board, Term.Committee, Term.Officers));
+            || (mayOtherBodyAgree && terms.Has(ReaderTerm.Board, ReaderTerm.Committee, ReaderTerm.Officers));
     }
 }

@@ -1,8 +1,3 @@
-using Apparat.English;
-using Apparat.Linting.Reviews;
-using Apparat.Model;
-using Apparat.Reviewing.Rulebooks;
-
 namespace Apparat.Reviewing;
 
 /// <summary>Puts the seats of the board into words and dots, with the question that they leave open.</summary>

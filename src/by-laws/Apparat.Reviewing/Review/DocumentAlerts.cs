@@ -1,7 +1,3 @@
-using Apparat.English;
-using Apparat.Linting;
-using Apparat.Model;
-
 namespace Apparat.Reviewing;
 
 /// <summary>What a reader must know about a document before any finding.</summary>

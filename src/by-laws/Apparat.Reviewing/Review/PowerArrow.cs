@@ -1,5 +1,3 @@
-using Apparat.Linting.Reviews;
-using Apparat.Model;
 using Apparat.Vocabulary;
 
 namespace Apparat.Reviewing;

@@ -1,13 +1,3 @@
-using Apparat.English;
-using Apparat.Importing;
-using Apparat.Language;
-using Apparat.Linting;
-using Apparat.Linting.Reviews;
-using Apparat.Linting.Rules;
-using Apparat.Model;
-using Apparat.Reviewing.Points;
-using Apparat.Rulebooks.Chains;
-using Apparat.Rulebooks.Control;
 using Apparat.Vocabulary;
 
 namespace Apparat.Reviewing;

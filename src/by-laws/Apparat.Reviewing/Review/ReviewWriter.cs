@@ -1,11 +1,4 @@
 using System.Globalization;
-using Apparat.English;
-using Apparat.Linting;
-using Apparat.Linting.Reviews;
-using Apparat.Model;
-using Apparat.Reviewing.Points;
-using Apparat.Reviewing.Proofreading;
-using Apparat.Rulebooks.Chains;
 using Apparat.Vocabulary;
 
 namespace Apparat.Reviewing;

@@ -1,6 +1,3 @@
-using Apparat.English;
-using Apparat.Linting.Reviews;
-
 namespace Apparat.Reviewing;
 
 /// <summary>The rules of the bodies and offices that the questions of the page do not ask about, a section for each.</summary>
@@ -12,7 +9,7 @@ internal static class BodySheet
         let lines = RowsOf(body.Id, book).Select(LineOf).ToImmutableArray()
         where !lines.IsEmpty
         select new SheetSection(
-            body.Id == BodyIds.Committee ? "Rules of any committee" : $"Rules of {Model.Organ.WithArticle(body.Name)}",
+            body.Id == BodyIds.Committee ? "Rules of any committee" : $"Rules of {Organ.WithArticle(body.Name)}",
             lines
         );
 

@@ -1,6 +1,3 @@
-using Apparat.English;
-using Apparat.Linting.Reviews;
-
 namespace Apparat.Reviewing;
 
 /// <summary>Shows each decision of a rulebook as its card, in place of the short lines that the page has for it.</summary>

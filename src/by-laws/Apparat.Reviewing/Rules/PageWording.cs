@@ -1,9 +1,3 @@
-using Apparat.ByLaws.Figures;
-using Apparat.English;
-using Apparat.Linting.Reviews;
-using Apparat.Model;
-using Apparat.Reviewing.Rulebooks;
-
 namespace Apparat.Reviewing;
 
 /// <summary>Says the page in plain sentences, with the document's own names.</summary>

@@ -1,6 +1,4 @@
-using Apparat.Model;
-
-namespace Apparat.Reviewing.Rulebooks;
+namespace Apparat.Reviewing;
 
 /// <summary>The seats of the board in words, with the names that the page uses.</summary>
 internal static class SeatRowTextFormat

@@ -1,9 +1,4 @@
-using Apparat.Linting;
-using Apparat.Model;
-using Apparat.Takeovers;
 using Apparat.Vocabulary;
-using Apparat.Vocabulary.Limits;
-using Apparat.Vocabulary.Powers;
 
 namespace Apparat.Reviewing;
 

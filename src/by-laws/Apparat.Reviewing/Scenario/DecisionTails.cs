@@ -1,10 +1,6 @@
-using Apparat.Model;
 using Apparat.Vocabulary;
-using Apparat.Vocabulary.Limits;
-using Apparat.Vocabulary.Powers;
-using Apparat.Vocabulary.Tails;
 
-namespace Apparat.Importing;
+namespace Apparat.Reviewing;
 
 /// <summary>
 /// Says what a decision takes in the words of a scenario. What those cannot say becomes a proviso in quotation marks,

@@ -1,9 +1,4 @@
 using System.Collections.Concurrent;
-using Apparat.Language;
-using Apparat.Linting;
-using Apparat.Linting.Reviews;
-using Apparat.Model;
-using Apparat.Takeovers;
 using Apparat.Vocabulary;
 
 namespace Apparat.Reviewing;

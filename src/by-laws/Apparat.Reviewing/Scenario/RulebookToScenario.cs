@@ -1,10 +1,6 @@
-using Apparat.Model;
-using Apparat.Reviewing.Meetings;
 using Apparat.Vocabulary;
-using Apparat.Vocabulary.Limits;
-using Apparat.Vocabulary.Powers;
 
-namespace Apparat.Importing;
+namespace Apparat.Reviewing;
 
 /// <summary>Writes the rules of a scenario from a rulebook, with one case for each kind of row.</summary>
 /// <param name="book">The rulebook.</param>

@@ -1,10 +1,6 @@
-using Apparat.Model;
-using Apparat.Reviewing.Asking;
 using Apparat.Vocabulary;
-using Apparat.Vocabulary.Limits;
-using Apparat.Vocabulary.Tails;
 
-namespace Apparat.Importing;
+namespace Apparat.Reviewing;
 
 /// <summary>A rule of a scenario with the rows that it says, and the sentence under which it stands.</summary>
 internal sealed record WrittenRule(Rule Rule, Excerpt? Sentence, ImmutableArray<Row> Rows)

@@ -1,4 +1,3 @@
-using Apparat.English;
 using static Apparat.Rulebooks.RequiredCount;
 
 namespace Apparat.Rulebooks;
@@ -47,7 +46,7 @@ internal sealed class CountSteps(DecisionCard card, MeetingForm form)
     {
         var whose =
             card.Power.Key.Body == card.Meeting.Body
-                ? $" of {(card.Meeting.Conference is { } name ? Model.Organ.WithArticle(name) : card.Decider)}"
+                ? $" of {(card.Meeting.Conference is { } name ? Organ.WithArticle(name) : card.Decider)}"
                 : "";
         var have = $"{(card.IsByBallot ? "If it goes to a meeting, have" : "Have")} a quorum{whose}";
         var text = quorum switch

@@ -1,5 +1,3 @@
-using Apparat.English;
-
 namespace Apparat.Rulebooks;
 
 /// <summary>The steps of a card for what must be handed in or sent out before the vote.</summary>

@@ -1,4 +1,4 @@
-namespace Apparat.Rulebooks.Chains;
+namespace Apparat.Rulebooks;
 
 /// <summary>Where the chain of choosers ends by the rows of one rulebook.</summary>
 /// <remarks>
@@ -33,7 +33,7 @@ internal sealed class Chain
     public ChainEnd Ends { get; }
 
     /// <summary>The side that holds the governing body, or may do so; null if none can.</summary>
-    public Reach? Proof { get; }
+    public HeldBodies? Proof { get; }
 
     /// <summary>The row that keeps an otherwise complete chain open, if any.</summary>
     public Row? Doubted { get; }
@@ -44,7 +44,7 @@ internal sealed class Chain
     public bool IsWarning => Ends == ChainEnd.Circle || (Ends == ChainEnd.Appointer && Graph[Proof!.Start[0]].SitsForLife);
 
     /// <summary>How each body of the chain is held, the governing one first.</summary>
-    public List<Holding> Holdings =>
+    public List<BodyHold> Holdings =>
         field ??=
             Proof is null ? []
             : Book.IsElectorate(Proof.Start[0]) ? Proof.Behind(BodyIds.Board)
@@ -87,21 +87,21 @@ internal sealed class Chain
             };
     }
 
-    private Reach Surely(string[] start) => Graph.ReachOf(start, mustBeSure: true);
+    private HeldBodies Surely(string[] start) => Graph.ReachOf(start, mustBeSure: true);
 
-    private Reach Possibly(string[] start) => Graph.ReachOf([.. start, SeatChooser.Unknown.Id], mustBeSure: false);
+    private HeldBodies Possibly(string[] start) => Graph.ReachOf([.. start, SeatChooser.Unknown.Id], mustBeSure: false);
 
-    private Reach? ToMissingLink() => Possibly([]) is { HoldsBoard: true } reach ? reach : null;
+    private HeldBodies? ToMissingLink() => Possibly([]) is { HoldsBoard: true } reach ? reach : null;
 
     // A chain that returns is a circle, even if people on it sit for life.
-    private Reach? ToAppointer(Func<string[], Reach> reachOf) =>
+    private HeldBodies? ToAppointer(Func<string[], HeldBodies> reachOf) =>
         Graph
             .Bodies.Where(body => body.IsFinal || body.SitsForLife)
             .Select(body => reachOf([body.Id]))
             .FirstOrDefault(reach => reach is { HoldsBoard: true, HoldsItself: false });
 
     // A circle is told from the one person on it, unless the governing body simply elects itself.
-    private Reach? ToCircle(Func<string[], Reach> reachOf) =>
+    private HeldBodies? ToCircle(Func<string[], HeldBodies> reachOf) =>
         Graph
             .Bodies.Where(body => !body.IsElectorate)
             .Select(body => reachOf([body.Id]))
@@ -111,7 +111,7 @@ internal sealed class Chain
             .ThenBy(reach => reach.LineTo(reach.Start[0])[^1].From != BodyIds.Board || !Book.IsOnePerson(reach.Start[0]))
             .FirstOrDefault();
 
-    private Reach? ToMembers(Func<string[], Reach> reachOf) =>
+    private HeldBodies? ToMembers(Func<string[], HeldBodies> reachOf) =>
         Graph.Bodies.Where(body => body.IsElectorate).Select(body => reachOf([body.Id])).FirstOrDefault(reach => reach.HoldsBoard);
 
     private UnreadRow? Unread() => Graph.Bodies.Select(body => Book.Find<UnreadRow>(body.Id)).FirstOrDefault(row => row is not null);

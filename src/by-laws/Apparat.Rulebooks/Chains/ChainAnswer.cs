@@ -1,8 +1,4 @@
-using Apparat.English;
-using Apparat.Rulebooks.Control;
-using Apparat.Rulebooks.Years;
-
-namespace Apparat.Rulebooks.Chains;
+namespace Apparat.Rulebooks;
 
 /// <summary>Where one arrives by asking who chooses most of the governing body, then who chooses them, and so on.</summary>
 public enum ChainEnd

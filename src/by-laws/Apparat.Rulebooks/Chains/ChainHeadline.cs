@@ -1,6 +1,4 @@
-using Apparat.English;
-
-namespace Apparat.Rulebooks.Chains;
+namespace Apparat.Rulebooks;
 
 /// <summary>Says in one sentence where a complete chain ends.</summary>
 internal sealed class ChainHeadline(Chain chain)

@@ -1,7 +1,4 @@
-using Apparat.English;
-using Apparat.Rulebooks.Control;
-
-namespace Apparat.Rulebooks.Chains;
+namespace Apparat.Rulebooks;
 
 /// <summary>What qualifies the end of a chain: who can check a circle or an appointer, and what the leaders can do to their electors.</summary>
 internal sealed class ChainNotes(Chain chain)

@@ -1,7 +1,4 @@
-using Apparat.English;
-using Apparat.Rulebooks.Control;
-
-namespace Apparat.Rulebooks.Chains;
+namespace Apparat.Rulebooks;
 
 /// <summary>The one question that an open chain asks. It is about the unsettled link that is nearest to the governing body.</summary>
 /// <param name="chain">The chain.</param>

@@ -1,8 +1,4 @@
-using Apparat.English;
-using Apparat.Rulebooks.Control;
-using Apparat.Rulebooks.Years;
-
-namespace Apparat.Rulebooks.Chains;
+namespace Apparat.Rulebooks;
 
 /// <summary>Puts the answer on a chain together, and checks it against a language model's own verdict.</summary>
 /// <param name="chain">The chain.</param>
@@ -71,7 +67,7 @@ internal sealed class ChainWriter(Chain chain, IChainDocument? document = null, 
         var unread = _book.Rows.OfType<UnreadRow>().FirstOrDefault(row => row.Appointer is not null);
         if (unread is null || _shown.Ends != ChainEnd.Members)
             return answer;
-        var (appointer, electors) = (Model.Organ.WithArticle(unread.Appointer!), Words.The(_shown.MainLine[^1].From));
+        var (appointer, electors) = (Organ.WithArticle(unread.Appointer!), Words.The(_shown.MainLine[^1].From));
         return answer.Asking(
             $"Who chooses {Words.The(BodyIds.Board)} now: {appointer} or {electors}?",
             unread.Sources,

@@ -1,4 +1,4 @@
-namespace Apparat.Rulebooks.Chains;
+namespace Apparat.Rulebooks;
 
 /// <summary>The governing body, every body that has a link to it, and so on.</summary>
 internal sealed class ChooserGraph
@@ -35,9 +35,9 @@ internal sealed class ChooserGraph
     public ChosenBody this[string id] => _bodies[id];
 
     /// <summary>Adds to some bodies all that they hold, until nothing changes.</summary>
-    public Reach ReachOf(string[] start, bool mustBeSure)
+    public HeldBodies ReachOf(string[] start, bool mustBeSure)
     {
-        var (side, held, waiting) = (start.ToHashSet(), new Dictionary<string, Holding>(), new Queue<string>(start));
+        var (side, held, waiting) = (start.ToHashSet(), new Dictionary<string, BodyHold>(), new Queue<string>(start));
         while (waiting.TryDequeue(out var next))
         {
             foreach (var body in _linkedFrom[next])

@@ -1,10 +1,10 @@
-namespace Apparat.Rulebooks.Chains;
+namespace Apparat.Rulebooks;
 
 /// <summary>How a side holds a body.</summary>
 /// <param name="Body">The body.</param>
 /// <param name="Grips">One for each group of seats that the side has, the largest first.</param>
 /// <param name="IsSure">Whether they are settled, and a majority at any size.</param>
-internal sealed record Holding(ChosenBody Body, List<Grip> Grips, bool IsSure);
+internal sealed record BodyHold(ChosenBody Body, List<Grip> Grips, bool IsSure);
 
 /// <summary>A body with every way to each group of its seats.</summary>
 internal sealed class ChosenBody
@@ -58,7 +58,7 @@ internal sealed class ChosenBody
     public string? MainChooser => Seats?.Choosers.Select(by => by.Id).FirstOrDefault(Split.GivesMostTo);
 
     /// <summary>Null if the side cannot have more than half of its seats.</summary>
-    public Holding? HeldBy(HashSet<string> side, bool mustBeSure)
+    public BodyHold? HeldBy(HashSet<string> side, bool mustBeSure)
     {
         var sure = GripsOf(side, grip => grip.IsSure);
         if (IsMajority(sure) == Likelihood.Yes)

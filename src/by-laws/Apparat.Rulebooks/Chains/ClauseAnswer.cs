@@ -1,4 +1,4 @@
-namespace Apparat.Rulebooks.Chains;
+namespace Apparat.Rulebooks;
 
 /// <summary>What the clauses that decide a chain are about. <c>corpus/chains.md</c> of the trainer defines each.</summary>
 internal enum ClauseTopic

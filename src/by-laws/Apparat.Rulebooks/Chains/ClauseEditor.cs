@@ -1,6 +1,6 @@
-using static Apparat.Rulebooks.Chains.ClauseAnswer;
+using static Apparat.Rulebooks.ClauseAnswer;
 
-namespace Apparat.Rulebooks.Chains;
+namespace Apparat.Rulebooks;
 
 /// <summary>Turns a person's answer on a deciding clause into ordinary rows.</summary>
 /// <param name="book">The rows so far.</param>

@@ -1,8 +1,6 @@
-using Apparat.English;
-using Apparat.Rulebooks.Control;
-using static Apparat.Rulebooks.Chains.ClauseAnswer;
+using static Apparat.Rulebooks.ClauseAnswer;
 
-namespace Apparat.Rulebooks.Chains;
+namespace Apparat.Rulebooks;
 
 /// <summary>A question on the deciding clauses in everyday words, with its fixed answers.</summary>
 internal sealed class ClauseMenu(ClauseQuestion question, Rulebook book)

@@ -1,4 +1,4 @@
-namespace Apparat.Rulebooks.Chains;
+namespace Apparat.Rulebooks;
 
 /// <summary>One of the four questions that decide a chain, or a follow-up, with the answer that the rows give.</summary>
 /// <param name="Topic">What it asks. Every follow-up is a <see cref="ClauseTopic.ChooserBy"/>.</param>

@@ -1,6 +1,6 @@
-using static Apparat.Rulebooks.Chains.ClauseAnswer;
+using static Apparat.Rulebooks.ClauseAnswer;
 
-namespace Apparat.Rulebooks.Chains;
+namespace Apparat.Rulebooks;
 
 /// <summary>Puts the four questions to a rulebook: who chooses the board, who may stand, who the members are, and who can expel them.</summary>
 internal sealed class ClauseQuestions(Chain chain)

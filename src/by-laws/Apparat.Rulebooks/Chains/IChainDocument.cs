@@ -1,4 +1,4 @@
-namespace Apparat.Rulebooks.Chains;
+namespace Apparat.Rulebooks;
 
 /// <summary>What the answer on a chain needs of the document behind its rows.</summary>
 internal interface IChainDocument

@@ -1,4 +1,4 @@
-namespace Apparat.Rulebooks.Chains;
+namespace Apparat.Rulebooks;
 
 /// <summary>What one body can do to the seats of another.</summary>
 /// <param name="From">The id of the first.</param>

@@ -1,6 +1,4 @@
-using Apparat.English;
-
-namespace Apparat.Rulebooks.Chains;
+namespace Apparat.Rulebooks;
 
 /// <summary>Turns a link that a person adds or deletes into the rows that say so.</summary>
 internal sealed class LinkEditor

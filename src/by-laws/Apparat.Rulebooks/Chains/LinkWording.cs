@@ -1,6 +1,4 @@
-using Apparat.English;
-
-namespace Apparat.Rulebooks.Chains;
+namespace Apparat.Rulebooks;
 
 /// <summary>The bodies and links of one rulebook in words.</summary>
 internal sealed class LinkWording(Rulebook book)
@@ -15,7 +13,7 @@ internal sealed class LinkWording(Rulebook book)
     public string The(string body) =>
         book.Find<BodyRow>(body) is { IsProperName: true } ? Name(body)
         : book.IsElectorate(body) && Name(body) is var name && !name[1..].Any(char.IsUpper) ? $"the {name.ToLowerInvariant()}"
-        : Model.Organ.WithArticle(Name(body));
+        : Organ.WithArticle(Name(body));
 
     public bool IsPlural(string body) => book.Find<BodyRow>(body) is not { IsProperName: true } && Inflection.IsPlural(Name(body));
 

@@ -1,4 +1,4 @@
-namespace Apparat.Rulebooks.Chains;
+namespace Apparat.Rulebooks;
 
 /// <summary>The powers by which others can decide who sits in a body without electing it.</summary>
 internal sealed class PowersOver(string body, Rulebook book)

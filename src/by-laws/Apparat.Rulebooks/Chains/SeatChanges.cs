@@ -1,4 +1,4 @@
-namespace Apparat.Rulebooks.Chains;
+namespace Apparat.Rulebooks;
 
 /// <summary>The groups of a body's seats after a person has named or struck a chooser.</summary>
 internal static class SeatChanges

@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 
-namespace Apparat.Rulebooks.Chains;
+namespace Apparat.Rulebooks;
 
 /// <summary>A link as a person gives it: "Mayor > chooses 5 > Board". The names may be any text.</summary>
 /// <param name="From">A name or an id.</param>

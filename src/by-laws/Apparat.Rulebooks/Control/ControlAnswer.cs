@@ -1,6 +1,4 @@
-using Apparat.Rulebooks.Chains;
-
-namespace Apparat.Rulebooks.Control;
+namespace Apparat.Rulebooks;
 
 /// <summary>Who may try to take or keep control of the board.</summary>
 public enum ControlGroup

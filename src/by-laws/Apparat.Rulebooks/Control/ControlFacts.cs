@@ -1,4 +1,4 @@
-namespace Apparat.Rulebooks.Control;
+namespace Apparat.Rulebooks;
 
 /// <summary>What the rules do not say and their user knows. What is null is assumed.</summary>
 internal sealed record ControlFacts(int? Members = null, double? Turnout = null)

@@ -1,4 +1,4 @@
-namespace Apparat.Rulebooks.Control;
+namespace Apparat.Rulebooks;
 
 /// <summary>Who can control the board by one rulebook. It counts only the <see cref="SettledRows"/>, and asks for the others.</summary>
 internal sealed class ControlStudy

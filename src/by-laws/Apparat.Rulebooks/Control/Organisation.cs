@@ -1,6 +1,4 @@
-using Apparat.Rulebooks.Chains;
-
-namespace Apparat.Rulebooks.Control;
+namespace Apparat.Rulebooks;
 
 /// <summary>A rulebook at definite sizes, as the search needs it. It keeps each body, decision and vote that it has worked out.</summary>
 internal sealed class Organisation(Rulebook book, ControlFacts facts, CancellationToken cancel)
@@ -11,11 +9,11 @@ internal sealed class Organisation(Rulebook book, ControlFacts facts, Cancellati
     public const int MostPowers = 200;
 
     private readonly Dictionary<string, SeatedBody> _bodies = [];
-    private readonly Dictionary<string, ImmutableArray<Decision>> _ways = [];
-    private readonly Dictionary<(string, string, MeetingKind?), Vote> _votes = [];
-    private readonly Dictionary<SeatClass, Decision> _elections = [];
-    private readonly Dictionary<SeatClass, ImmutableArray<Decision>> _refills = [];
-    private readonly Dictionary<SeatClass, SeatSchedule> _schedules = [];
+    private readonly Dictionary<string, ImmutableArray<DecisionPath>> _ways = [];
+    private readonly Dictionary<(string, string, MeetingKind?), RouteVote> _votes = [];
+    private readonly Dictionary<ChosenSeats, DecisionPath> _elections = [];
+    private readonly Dictionary<ChosenSeats, ImmutableArray<DecisionPath>> _refills = [];
+    private readonly Dictionary<ChosenSeats, SeatSchedule> _schedules = [];
 
     /// <summary>The decisions that count only if they can be taken at will.</summary>
     public static ImmutableArray<string> Discretionary { get; } =
@@ -58,7 +56,7 @@ internal sealed class Organisation(Rulebook book, ControlFacts facts, Cancellati
             .ToList();
 
     /// <summary>The seats on which a body has a vote, if only to confirm, to nominate or to remove.</summary>
-    public ILookup<SeatedBody, SeatClass> SeatsVotedOnBy =>
+    public ILookup<SeatedBody, ChosenSeats> SeatsVotedOnBy =>
         field ??= Bodies
             .SelectMany(body => body.Classes)
             .SelectMany(seats => DecisionsOn(seats).SelectMany(decision => decision.Votes), (seats, vote) => (vote.Body, Seats: seats))
@@ -90,26 +88,26 @@ internal sealed class Organisation(Rulebook book, ControlFacts facts, Cancellati
     }
 
     /// <summary>The ways to a decision that some body can use at will.</summary>
-    public ImmutableArray<Decision> Ways(string id) =>
+    public ImmutableArray<DecisionPath> Ways(string id) =>
         _ways.TryGetValue(id, out var known)
             ? known
             : _ways[id] = [
                 .. book.Powers(id)
                     .Where(power => power.Key.Body != BodyIds.Automatic && IsUsable(power))
-                    .Select(power => new Decision(this, power)),
+                    .Select(power => new DecisionPath(this, power)),
             ];
 
     public bool IsUsable(PowerRow power) => !MustBeFree(power) || book.LimitsOf(power).IsAtWill;
 
     /// <summary>The ways to empty some seats at will.</summary>
-    public IEnumerable<Decision> RemovalsFrom(SeatClass seats) =>
+    public IEnumerable<DecisionPath> RemovalsFrom(ChosenSeats seats) =>
         Ways(RuleIds.On(RuleIds.Remove, seats.Body.Id)).Where(way => way.Covers(seats));
 
-    public SeatSchedule ScheduleOf(SeatClass seats) =>
+    public SeatSchedule ScheduleOf(ChosenSeats seats) =>
         _schedules.TryGetValue(seats, out var known) ? known : _schedules[seats] = new(seats, this);
 
     /// <summary>How some seats are ordinarily filled.</summary>
-    public Decision ElectionOf(SeatClass seats)
+    public DecisionPath ElectionOf(ChosenSeats seats)
     {
         if (_elections.TryGetValue(seats, out var known))
             return known;
@@ -119,12 +117,12 @@ internal sealed class Organisation(Rulebook book, ControlFacts facts, Cancellati
     }
 
     /// <summary>The ways to fill a vacancy in some seats. Without one their chooser fills it, unless a row limits just that.</summary>
-    public ImmutableArray<Decision> RefillsOf(SeatClass seats)
+    public ImmutableArray<DecisionPath> RefillsOf(ChosenSeats seats)
     {
         if (_refills.TryGetValue(seats, out var known))
             return known;
         var ways = book.Powers(RuleIds.On(RuleIds.Vacancy, seats.Body.Id))
-            .Select(power => new Decision(this, power, seats))
+            .Select(power => new DecisionPath(this, power, seats))
             .Where(way => way.Covers(seats))
             .ToList();
         return _refills[seats] = ways.Exists(way => IsUsable(way.Power) || way.Body.Id == seats.Chooser)
@@ -133,11 +131,11 @@ internal sealed class Organisation(Rulebook book, ControlFacts facts, Cancellati
     }
 
     /// <summary>All decisions by which some seats can change hands.</summary>
-    public IEnumerable<Decision> DecisionsOn(SeatClass seats) =>
+    public IEnumerable<DecisionPath> DecisionsOn(ChosenSeats seats) =>
         RemovalsFrom(seats).ToList() is [_, ..] removals ? [ElectionOf(seats), .. removals, .. RefillsOf(seats)] : [ElectionOf(seats)];
 
     /// <summary>The bodies that vote on some decisions, those that fill their seats, and so on. The chain ends at the board.</summary>
-    public List<SeatedBody> Behind(IEnumerable<Decision> decisions)
+    public List<SeatedBody> Behind(IEnumerable<DecisionPath> decisions)
     {
         var bodies = VotersOn(decisions).ToList();
         for (var at = 0; at < bodies.Count; at++)
@@ -147,12 +145,12 @@ internal sealed class Organisation(Rulebook book, ControlFacts facts, Cancellati
         }
         return bodies;
 
-        static IEnumerable<SeatedBody> VotersOn(IEnumerable<Decision> some) =>
+        static IEnumerable<SeatedBody> VotersOn(IEnumerable<DecisionPath> some) =>
             some.SelectMany(one => one.Votes).Select(vote => vote.Body).Distinct();
     }
 
     /// <summary>A decision without a majority of its own takes that of an ordinary motion.</summary>
-    public Vote VoteOf(string body, string decision, MeetingKind? kind = null)
+    public RouteVote VoteOf(string body, string decision, MeetingKind? kind = null)
     {
         if (_votes.TryGetValue((body, decision, kind), out var known))
             return known;
@@ -165,7 +163,7 @@ internal sealed class Organisation(Rulebook book, ControlFacts facts, Cancellati
     }
 
     /// <summary>The signatures by which members force a meeting or put up a candidate.</summary>
-    public Vote PetitionFor(PowerRow power)
+    public RouteVote PetitionFor(PowerRow power)
     {
         var meeting = book.Meeting(BodyIds.Members, power.Id == RuleIds.Call ? MeetingKind.Special : null);
         var request = meeting.Find(RuleIds.RequestOf(power.Way)) ?? (power.Id == RuleIds.Call ? meeting.Request : null);

@@ -1,6 +1,4 @@
-using Apparat.Model;
-
-namespace Apparat.Rulebooks.Control;
+namespace Apparat.Rulebooks;
 
 /// <summary>How some seats come up, counted from the day on which all their terms begin.</summary>
 /// <param name="Every">The years between two rounds.</param>

@@ -1,9 +1,9 @@
-namespace Apparat.Rulebooks.Control;
+namespace Apparat.Rulebooks;
 
 /// <summary>People who act together, with their number in each body on day 0.</summary>
-internal sealed record Group(ControlGroup Kind, ImmutableDictionary<SeatedBody, int> People)
+internal sealed record ActingGroup(ControlGroup Kind, ImmutableDictionary<SeatedBody, int> People)
 {
-    public Group(ControlGroup kind, SeatedBody body, int people)
+    public ActingGroup(ControlGroup kind, SeatedBody body, int people)
         : this(kind, ImmutableDictionary<SeatedBody, int>.Empty.Add(body, people)) { }
 
     public bool AreNew => Kind == ControlGroup.Newcomers;
@@ -29,10 +29,10 @@ internal enum ActKind
 }
 
 /// <summary>One decision that a group carries on its way.</summary>
-internal sealed record Act(ActKind Kind, Decision Decision, Vote Vote, int Day)
+internal sealed record Act(ActKind Kind, DecisionPath Decision, RouteVote Vote, int Day)
 {
     /// <summary>The seats that it is about.</summary>
-    public ImmutableArray<SeatClass> Classes { get; init; } = [];
+    public ImmutableArray<ChosenSeats> Classes { get; init; } = [];
 
     /// <summary>How many of them it wins, empties or adds.</summary>
     public int Seats { get; init; }
@@ -41,7 +41,7 @@ internal sealed record Act(ActKind Kind, Decision Decision, Vote Vote, int Day)
     public int Elections { get; init; }
 
     /// <summary>How the members force its meeting, if they do.</summary>
-    public Decision? Call { get; init; }
+    public DecisionPath? Call { get; init; }
 
     /// <summary>The meeting of what is left of the board, if that decides.</summary>
     public MeetingTally? Remaining { get; init; }
@@ -57,7 +57,7 @@ internal sealed record Act(ActKind Kind, Decision Decision, Vote Vote, int Day)
 }
 
 /// <summary>How a group takes or keeps control, and the day on which it has it.</summary>
-internal sealed record Route(Group Group, int Day, ImmutableArray<Act> Acts)
+internal sealed record Route(ActingGroup Group, int Day, ImmutableArray<Act> Acts)
 {
     public const int SuddenDays = 90;
 

@@ -1,10 +1,10 @@
-namespace Apparat.Rulebooks.Control;
+namespace Apparat.Rulebooks;
 
 /// <summary>For each kind of group, the route with the fewest people and, if that is another, the quickest one.</summary>
 /// <remarks>More people are never slower, so the sizes of a group within one body are bisected.</remarks>
 internal sealed class RouteSearch(Organisation organisation)
 {
-    private const int AnyDay = Days.Never - 1;
+    private const int AnyDay = RouteCalendar.Never - 1;
 
     // Seats without a term have no day on which they come up. But they do fall vacant.
     private RouteSearch InTime => field ??= new(new(organisation.Book, organisation.Facts, organisation.Cancel) { EndsEveryTerm = true });
@@ -23,7 +23,7 @@ internal sealed class RouteSearch(Organisation organisation)
             ControlGroup.Members when organisation.HasMembers => AmongMembers(kind, organisation.Members.Size),
             ControlGroup.Newcomers when organisation is { HasMembers: true, OpenDoor: not null } => AmongMembers(
                 kind,
-                Vote.MostNewcomers * organisation.Members.Size
+                RouteVote.MostNewcomers * organisation.Members.Size
             ),
             _ => [],
         };
@@ -74,14 +74,14 @@ internal sealed class RouteSearch(Organisation organisation)
     private IEnumerable<Route> Dated(ControlGroup kind, int most) =>
         Bisect(most, people => RouteOf(new(kind, organisation.Members, people)));
 
-    private bool HasNoTerm(Func<SeatClass, bool> matter) =>
+    private bool HasNoTerm(Func<ChosenSeats, bool> matter) =>
         organisation.Bodies.SelectMany(body => body.Classes).Where(matter).Any(seats => organisation.ScheduleOf(seats).Rounds.IsEmpty);
 
     private static Route Undated(Route route) => route with { IsDated = false };
 
     private bool IsWarning(Route route) => route.IsWarning(organisation.Facts);
 
-    private Route? RouteOf(Group group) => new Takeover(organisation, group).FindRoute();
+    private Route? RouteOf(ActingGroup group) => new Takeover(organisation, group).FindRoute();
 
     private List<Route> ByOffice()
     {
@@ -94,7 +94,7 @@ internal sealed class RouteSearch(Organisation organisation)
     {
         var search = new OfficeSearch(organisation);
         var earliest = new Takeover(organisation, search.Everybody).FirstDay();
-        var cheapest = earliest == Days.Never ? null : RouteOf(search.Cheapest(AnyDay)!);
+        var cheapest = earliest == RouteCalendar.Never ? null : RouteOf(search.Cheapest(AnyDay)!);
         while (cheapest?.Day > earliest && search.Cheapest(cheapest.Day - 1, OfficeSearch.PriceOf(cheapest.Group) + 1) is { } sooner)
             cheapest = RouteOf(sooner);
         if (cheapest is null)

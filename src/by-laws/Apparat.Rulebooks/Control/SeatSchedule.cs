@@ -1,21 +1,21 @@
-namespace Apparat.Rulebooks.Control;
+namespace Apparat.Rulebooks;
 
 /// <summary>The seats of a class that a group holds after an election, and the day from which they act.</summary>
-internal readonly record struct Holding(int Elected, int From, int Seats, int Elections);
+internal readonly record struct HeldSeats(int Elected, int From, int Seats, int Elections);
 
 /// <summary>When the seats of one class come up, and how many of them a group holds as it goes on winning.</summary>
 internal sealed class SeatSchedule
 {
     private const int LongestTerm = 100;
 
-    private readonly SeatClass _seats;
+    private readonly ChosenSeats _seats;
     private readonly RetirementRow? _retirement;
     private readonly TermRow? _term;
     private readonly LeadRow? _lead;
     private readonly Lazy<ImmutableArray<(int Day, int Seats)>> _rounds;
-    private readonly Dictionary<int, ImmutableArray<Holding>> _sweeps = [];
+    private readonly Dictionary<int, ImmutableArray<HeldSeats>> _sweeps = [];
 
-    public SeatSchedule(SeatClass seats, Organisation organisation)
+    public SeatSchedule(ChosenSeats seats, Organisation organisation)
     {
         var (book, body) = (organisation.Book, seats.Body.Id);
         (_seats, _retirement, _term, _lead) = (
@@ -103,16 +103,16 @@ internal sealed class SeatSchedule
     }
 
     /// <summary>For a group that wins every seat from some day on.</summary>
-    public ImmutableArray<Holding> Sweep(int from) =>
+    public ImmutableArray<HeldSeats> Sweep(int from) =>
         _sweeps.TryGetValue(from, out var known) ? known : _sweeps[from] = Win(from, seats => seats);
 
     /// <summary>The longest-serving retire first, and among equals those of the group.</summary>
     /// <param name="from">The first day on which the group can win.</param>
     /// <param name="share">How many it wins of the seats of one round.</param>
-    public ImmutableArray<Holding> Win(int from, Func<int, int> share)
+    public ImmutableArray<HeldSeats> Win(int from, Func<int, int> share)
     {
         var (sitting, held) = (new Queue<bool>(new bool[_seats.Seats]), 0);
-        var holdings = ImmutableArray.CreateBuilder<Holding>();
+        var holdings = ImmutableArray.CreateBuilder<HeldSeats>();
         foreach (var (day, seats) in Rounds.Where(round => round.Day >= from))
         {
             var (won, before) = (share(seats), held);
@@ -124,7 +124,12 @@ internal sealed class SeatSchedule
             held += won;
             if (held != before)
                 holdings.Add(
-                    new(day, Days.After(day, Days.In(_lead?.Length)), held, Rounds.Count(round => round.Day >= from && round.Day <= day))
+                    new(
+                        day,
+                        RouteCalendar.After(day, RouteCalendar.In(_lead?.Length)),
+                        held,
+                        Rounds.Count(round => round.Day >= from && round.Day <= day)
+                    )
                 );
         }
         return holdings.ToImmutable();
@@ -132,7 +137,7 @@ internal sealed class SeatSchedule
 
     // The day of each seat, as often as it comes up.
     private IEnumerable<int> Assumed(int seats) =>
-        Days
+        RouteCalendar
             .Annual.Where((_, year) => year % (_retirement?.Every ?? 1) == 0)
             .SelectMany(
                 (day, year) =>

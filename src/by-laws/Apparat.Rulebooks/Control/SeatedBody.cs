@@ -1,4 +1,4 @@
-namespace Apparat.Rulebooks.Control;
+namespace Apparat.Rulebooks;
 
 /// <summary>A body at one definite size, with its seats sorted by who fills them.</summary>
 internal sealed class SeatedBody
@@ -31,7 +31,7 @@ internal sealed class SeatedBody
             .. from seats in Share(groups, Size - exact).Index()
             let own = groups[seats.Index]
             where seats.Item > 0 && own.By.IsBody
-            select new SeatClass(this, own, seats.Index, seats.Item, own.Source is { } source ? [source] : row!.Sources)
+            select new ChosenSeats(this, own, seats.Index, seats.Item, own.Source is { } source ? [source] : row!.Sources)
             {
                 IsByMembers = own.By.Id == BodyIds.Members && book.IsElectorate(own.By.Id),
             },
@@ -55,7 +55,7 @@ internal sealed class SeatedBody
     public int? Room { get; }
 
     /// <summary>The seats that can be won.</summary>
-    public ImmutableArray<SeatClass> Classes { get; } = [];
+    public ImmutableArray<ChosenSeats> Classes { get; } = [];
 
     /// <summary>The seats that no row accounts for.</summary>
     public int Unexplained { get; }
@@ -120,7 +120,7 @@ internal sealed class SeatedBody
 }
 
 /// <summary>The seats of a body that one row gives to one chooser.</summary>
-internal sealed class SeatClass(SeatedBody body, SeatGroup group, int place, int seats, ImmutableArray<Excerpt> sources)
+internal sealed class ChosenSeats(SeatedBody body, SeatGroup group, int place, int seats, ImmutableArray<Excerpt> sources)
 {
     public SeatedBody Body => body;
 

@@ -1,4 +1,4 @@
-namespace Apparat.Rulebooks.Control;
+namespace Apparat.Rulebooks;
 
 /// <summary>The rows that the routes count: all that were given, and those on who chooses whom of which the built-in reader is sure.</summary>
 internal static class SettledRows

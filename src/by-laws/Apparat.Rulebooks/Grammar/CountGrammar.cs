@@ -1,5 +1,3 @@
-using Apparat.English;
-using Apparat.Model;
 using static Apparat.Rulebooks.CountSense;
 using static Apparat.Rulebooks.NameGrammar;
 

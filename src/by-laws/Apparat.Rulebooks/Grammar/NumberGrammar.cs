@@ -1,7 +1,5 @@
 using System.Globalization;
 using System.Numerics;
-using Apparat.English;
-using Apparat.Model;
 
 namespace Apparat.Rulebooks;
 

@@ -1,5 +1,3 @@
-using Apparat.Model;
-
 namespace Apparat.Rulebooks;
 
 /// <summary>The one parser of rows, for a person, the file of answers and a language model. A row is read whole, or not at all.</summary>

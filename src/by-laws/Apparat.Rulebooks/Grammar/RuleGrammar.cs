@@ -1,5 +1,3 @@
-using Apparat.Model;
-
 namespace Apparat.Rulebooks;
 
 /// <summary>

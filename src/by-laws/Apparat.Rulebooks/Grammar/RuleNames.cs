@@ -1,5 +1,3 @@
-using Apparat.Language;
-
 namespace Apparat.Rulebooks;
 
 /// <summary>What people call a rule in place of its id: "rule changes" for "amend".</summary>

@@ -1,6 +1,4 @@
 using System.Text.RegularExpressions;
-using Apparat.English;
-using Apparat.Language;
 
 namespace Apparat.Rulebooks;
 

@@ -1,5 +1,3 @@
-using Apparat.English;
-
 namespace Apparat.Rulebooks;
 
 /// <summary>Puts the exceptions of the rules that a count uses to the user, as far as they could change its result.</summary>

@@ -1,5 +1,4 @@
 using System.Globalization;
-using Apparat.English;
 
 namespace Apparat.Rulebooks;
 

@@ -1,5 +1,3 @@
-using Apparat.Rulebooks;
-
 namespace Apparat.Reviewing.Meetings;
 
 /// <summary>Who meets, and on what occasion.</summary>

@@ -1,5 +1,3 @@
-using Apparat.English;
-
 namespace Apparat.Rulebooks;
 
 /// <summary>The one judge of a vote. It works out a meeting, or one count of it, from its rules and its form.</summary>

@@ -1,4 +1,3 @@
-using Apparat.English;
 using static Apparat.Rulebooks.RequiredCount;
 
 namespace Apparat.Rulebooks;

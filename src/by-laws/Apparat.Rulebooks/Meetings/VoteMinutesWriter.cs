@@ -1,4 +1,3 @@
-using Apparat.English;
 using static Apparat.Rulebooks.RequiredCount;
 
 namespace Apparat.Rulebooks;
@@ -63,7 +62,7 @@ internal sealed class VoteMinutesWriter(MeetingForm form, string subject = "The 
     private static string? ShareOfEveryReading(RuleRow decision) =>
         decision
             .Readings.Select(reading =>
-                reading is { IsRejection: false, Tests: [{ Amount.IsShare: true } test] } && test.Amount != new Model.Quantity(1, 1)
+                reading is { IsRejection: false, Tests: [{ Amount.IsShare: true } test] } && test.Amount != new Quantity(1, 1)
                     ? test.Required.InWords
                     : null
             )

@@ -1,6 +1,3 @@
-using Apparat.English;
-using Apparat.Model;
-
 namespace Apparat.Rulebooks;
 
 /// <summary>The part of <see cref="Rulebook.Merge"/> that picks the bodies, their seats and their powers.</summary>

@@ -1,6 +1,3 @@
-using Apparat.English;
-using Apparat.Model;
-
 namespace Apparat.Rulebooks;
 
 /// <summary>The last part of <see cref="Rulebook.Merge"/>. It puts what each <see cref="WayRow"/> says on its power and its majority, as conditions.</summary>

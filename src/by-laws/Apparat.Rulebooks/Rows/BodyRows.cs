@@ -1,5 +1,3 @@
-using Apparat.Model;
-
 namespace Apparat.Rulebooks;
 
 /// <summary>A body or an office, with its name in the document. The row has the id of the body.</summary>

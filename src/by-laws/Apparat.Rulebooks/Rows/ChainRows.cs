@@ -1,5 +1,3 @@
-using Apparat.Rulebooks.Chains;
-
 namespace Apparat.Rulebooks;
 
 /// <summary>The name that a person gives to a body. A rulebook holds a <see cref="BodyRow"/> in its place.</summary>

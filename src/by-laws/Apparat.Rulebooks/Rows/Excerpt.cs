@@ -1,6 +1,4 @@
-using Apparat.English;
-
-namespace Apparat.Reviewing.Asking;
+namespace Apparat.Rulebooks;
 
 /// <summary>Exact words of the document: a sentence, with as much of its clause as is quick to read.</summary>
 /// <param name="Id">The id of the sentence.</param>

@@ -1,6 +1,3 @@
-using Apparat.English;
-using Apparat.Model;
-
 namespace Apparat.Rulebooks;
 
 /// <summary>A row of any <see cref="RowKind"/> in words. What is shown can be typed back, and is what the file of answers holds.</summary>

@@ -1,5 +1,3 @@
-using Apparat.English;
-
 namespace Apparat.Rulebooks;
 
 /// <summary>A length of time as it was written.</summary>

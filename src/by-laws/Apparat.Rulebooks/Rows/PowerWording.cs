@@ -1,6 +1,3 @@
-using Apparat.English;
-using Apparat.Rulebooks.Chains;
-
 namespace Apparat.Rulebooks;
 
 /// <summary>A power in words, for every command. <see cref="RowLimits"/> words its conditions.</summary>

@@ -1,5 +1,3 @@
-using Apparat.English;
-
 namespace Apparat.Rulebooks;
 
 /// <summary>All that a rulebook sets against the free use of one row. Every command asks here whether it is limited, and by what.</summary>

@@ -1,5 +1,3 @@
-using Apparat.English;
-
 namespace Apparat.Rulebooks;
 
 /// <summary>A rule in words. What is shown can be typed back, and is what the file of answers holds.</summary>

@@ -1,5 +1,3 @@
-using Apparat.English;
-
 namespace Apparat.Rulebooks;
 
 /// <summary>The ids of rules and decisions. Users type them, and files of answers hold them.</summary>

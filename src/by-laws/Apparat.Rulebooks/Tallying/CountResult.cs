@@ -1,4 +1,4 @@
-namespace Apparat.Tallying;
+namespace Apparat.Rulebooks;
 
 /// <summary>What a count comes to.</summary>
 public enum CountVerdict

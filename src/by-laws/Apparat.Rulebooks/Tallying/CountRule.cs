@@ -1,7 +1,4 @@
-using Apparat.Model;
-using Apparat.Rulebooks;
-
-namespace Apparat.Tallying;
+namespace Apparat.Rulebooks;
 
 /// <summary>A number of a meeting that a rule can count, or take a share of.</summary>
 public enum MeetingNumber

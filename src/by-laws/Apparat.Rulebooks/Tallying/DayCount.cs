@@ -1,4 +1,4 @@
-namespace Apparat.Tallying;
+namespace Apparat.Rulebooks;
 
 /// <summary>How a period is counted.</summary>
 public enum DayKind

@@ -1,7 +1,4 @@
-using Apparat.English;
-using Apparat.Rulebooks.Chains;
-
-namespace Apparat.Rulebooks.Years;
+namespace Apparat.Rulebooks;
 
 /// <summary>Says who can keep or change a governing body in which no office decides any seat.</summary>
 internal sealed class BoardWithoutHolder(Tiers tiers, Chain chain)

@@ -1,6 +1,4 @@
-using Apparat.Rulebooks.Control;
-
-namespace Apparat.Rulebooks.Years;
+namespace Apparat.Rulebooks;
 
 /// <summary>What the counted body decides about the holder.</summary>
 internal enum Stake
@@ -39,7 +37,7 @@ internal sealed class OfficeCount
     public string Decision => RuleIds.On(Stake == Stake.Removal ? RuleIds.Remove : RuleIds.Elect, Holder);
 
     /// <summary>Null if nothing is at stake.</summary>
-    public Vote? Vote { get; }
+    public RouteVote? Vote { get; }
 
     /// <summary>The votes that carry it.</summary>
     public int VotesToCarry { get; }

@@ -1,7 +1,4 @@
-using Apparat.Rulebooks.Chains;
-using Apparat.Rulebooks.Control;
-
-namespace Apparat.Rulebooks.Years;
+namespace Apparat.Rulebooks;
 
 /// <summary>The seats that one chooser fills in a body, and how many of them a holder's people have so far.</summary>
 internal sealed class SeatBlock
@@ -16,7 +13,7 @@ internal sealed class SeatBlock
     /// <param name="tier">The body.</param>
     /// <param name="seats">The class of its seats.</param>
     /// <param name="number">Their number, without the holder's own.</param>
-    public SeatBlock(Tier tier, SeatClass seats, int number)
+    public SeatBlock(Tier tier, ChosenSeats seats, int number)
     {
         (Tier, Class, Number, Schedule, Grips) = (tier, seats, number, tier.Rules.ScheduleOf(seats), tier.GripsOn(seats));
         Rotation = Schedule.FromNewTerm(number);
@@ -26,7 +23,7 @@ internal sealed class SeatBlock
 
     public Tier Tier { get; }
 
-    public SeatClass Class { get; }
+    public ChosenSeats Class { get; }
 
     public int Number { get; }
 

@@ -1,6 +1,4 @@
-using Apparat.Rulebooks.Control;
-
-namespace Apparat.Rulebooks.Years;
+namespace Apparat.Rulebooks;
 
 /// <summary>The seats that a new holder's people fill, year by year, until nothing changes any more.</summary>
 /// <remarks>All terms begin in year 0. Each year, the seats that are due are filled in the order of the arrows.</remarks>
@@ -41,7 +39,7 @@ internal sealed class SeatReplay
     public bool SitsIn(string body) =>
         (OwnSeat is not null && body == BodyIds.Board) || _bodies[body].Tier.Body.Classes.Any(IsSeatOfHolder);
 
-    private bool IsSeatOfHolder(SeatClass seats) => seats.Chooser == _holder && seats.Group.Verb == SeatGroup.VerbOfSitters;
+    private bool IsSeatOfHolder(ChosenSeats seats) => seats.Chooser == _holder && seats.Group.Verb == SeatGroup.VerbOfSitters;
 
     // A list of those who sit may have counted it already.
     private OwnSeatRow? SeatOfHolder(Tiers tiers) =>
@@ -64,7 +62,7 @@ internal sealed class SeatReplay
     }
 
     // Null if it is a seat that no chooser fills.
-    private SeatClass? ClassOfOwnSeat(SeatedBody board)
+    private ChosenSeats? ClassOfOwnSeat(SeatedBody board)
     {
         var isElected = OwnSeat!.Seat == HolderSeat.Elected;
         return !isElected && board.Classes.Sum(seats => seats.Seats) < board.Size

@@ -1,7 +1,4 @@
-using Apparat.Rulebooks.Chains;
-using Apparat.Rulebooks.Control;
-
-namespace Apparat.Rulebooks.Years;
+namespace Apparat.Rulebooks;
 
 /// <summary>A body as the count of years takes it: at one size, and with every way to each class of its seats.</summary>
 internal sealed class Tier
@@ -36,7 +33,7 @@ internal sealed class Tier
     public IEnumerable<string> Sources => _chosen.Links.Where(link => !link.IsFromUnknown).Select(link => link.From).Distinct();
 
     /// <summary>The ways to some of its seats, first that of their chooser.</summary>
-    public List<Grip> GripsOn(SeatClass seats) =>
+    public List<Grip> GripsOn(ChosenSeats seats) =>
         _chosen.Split.Groups.IndexOf(seats.Group) is >= 0 and var place ? _chosen.Grips[place] : [];
 
     private int? StatedSize(Rulebook book, Func<string, int?> sizeOf) =>

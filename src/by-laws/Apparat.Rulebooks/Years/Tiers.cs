@@ -1,6 +1,4 @@
-using Apparat.Rulebooks.Control;
-
-namespace Apparat.Rulebooks.Years;
+namespace Apparat.Rulebooks;
 
 /// <summary>The bodies of some rules as the count of years takes them. Each is worked out once.</summary>
 internal sealed class Tiers(Organisation rules)
@@ -27,7 +25,7 @@ internal sealed class Tiers(Organisation rules)
 
         void Visit(string id)
         {
-            if (seen.Count > Chains.ChooserGraph.MostBodies || Book.IsElectorate(id) || !seen.Add(id))
+            if (seen.Count > ChooserGraph.MostBodies || Book.IsElectorate(id) || !seen.Add(id))
                 return;
             foreach (var source in this[id].Sources)
                 Visit(source);

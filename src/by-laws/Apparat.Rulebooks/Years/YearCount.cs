@@ -1,4 +1,4 @@
-namespace Apparat.Rulebooks.Years;
+namespace Apparat.Rulebooks;
 
 /// <summary>How far an office protects its holder: the deciding votes that a new holder's people have, year by year.</summary>
 /// <remarks>It starts when all terms have just begun, and counts what the rules allow. It is no forecast.</remarks>
@@ -49,7 +49,7 @@ public sealed record YearCount(string? Holder, int Needed, ImmutableArray<YearTi
     public ImmutableArray<YearFigure> Figures { get; init; } = [];
 
     /// <summary>The change that takes the holder's first arrow away; null unless a review opens with this count.</summary>
-    internal Control.TestedChange? Cut { get; init; }
+    internal TestedChange? Cut { get; init; }
 
     /// <summary>The headline with its notes.</summary>
     public string Text => string.Join(' ', Notes.Prepend(Headline));

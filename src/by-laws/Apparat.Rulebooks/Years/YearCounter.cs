@@ -1,7 +1,4 @@
-using Apparat.Rulebooks.Chains;
-using Apparat.Rulebooks.Control;
-
-namespace Apparat.Rulebooks.Years;
+namespace Apparat.Rulebooks;
 
 /// <summary>Finds the office on a chain that protects its holder most, and counts its years.</summary>
 internal sealed class YearCounter(Organisation rules)

@@ -1,8 +1,4 @@
-using Apparat.English;
-using Apparat.Rulebooks.Chains;
-using Apparat.Rulebooks.Control;
-
-namespace Apparat.Rulebooks.Years;
+namespace Apparat.Rulebooks;
 
 /// <summary>The sizes, terms and majorities behind a count of years, each as it was read, guessed or assumed.</summary>
 /// <param name="tiers">The bodies.</param>

@@ -1,8 +1,4 @@
-using Apparat.English;
-using Apparat.Rulebooks.Chains;
-using Apparat.Rulebooks.Control;
-
-namespace Apparat.Rulebooks.Years;
+namespace Apparat.Rulebooks;
 
 /// <summary>Says how far an office protects its holder.</summary>
 /// <param name="count">The count.</param>

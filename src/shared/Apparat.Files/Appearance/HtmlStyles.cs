@@ -3,7 +3,7 @@ using AngleSharp.Css.Dom;
 using AngleSharp.Css.Parser;
 using AngleSharp.Dom;
 
-namespace Apparat.Files.Appearance;
+namespace Apparat.Files;
 
 /// <summary>What in a page's own style sheets bears on its meaning: numerals of lists, and bold, raised, hidden and crossed-out words.</summary>
 internal sealed partial class HtmlStyles(CancellationToken cancel)

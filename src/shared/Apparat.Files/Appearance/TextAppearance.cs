@@ -1,4 +1,4 @@
-namespace Apparat.Files.Appearance;
+namespace Apparat.Files;
 
 /// <summary>How words are set. A format only reports this; the reader of a document or a list decides what follows from it.</summary>
 [Flags]

@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace Apparat.Files.Appearance;
+namespace Apparat.Files;
 
 /// <summary>How the styles of a .docx file give words their look, in a document and in a list alike.</summary>
 internal static class WordStyles

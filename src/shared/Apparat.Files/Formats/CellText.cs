@@ -1,7 +1,6 @@
 using System.Text;
-using Apparat.Language.Files;
 
-namespace Apparat.Files.Tables;
+namespace Apparat.Files;
 
 /// <summary>The text of cells, in one form for all formats.</summary>
 internal static class CellText

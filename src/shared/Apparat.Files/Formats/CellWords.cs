@@ -1,7 +1,6 @@
 using System.Text;
-using Apparat.English;
 
-namespace Apparat.Files.Tables;
+namespace Apparat.Files;
 
 /// <summary>The words of a cell as somebody sees them. Crossed-out words are not read, as in a document, unless nothing takes their place.</summary>
 internal sealed class CellWords

@@ -1,6 +1,4 @@
-using Apparat.Language.Files;
-
-namespace Apparat.Files.Tables;
+namespace Apparat.Files;
 
 /// <summary>Reads text with any separator between its cells.</summary>
 internal static class CsvReader

@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace Apparat.Files.Tables;
+namespace Apparat.Files;
 
 /// <summary>Collects the cells of a sheet of either format of Excel. Lines count from 1, and columns from 0.</summary>
 internal sealed class ExcelSheet(string name, SheetFormatting look)

@@ -1,6 +1,4 @@
-using Apparat.English;
-
-namespace Apparat.Files.Tables;
+namespace Apparat.Files;
 
 /// <summary>The elements that stand on lines of their own. By the parsing rules of HTML, each also ends a paragraph that was left open.</summary>
 internal static class HtmlBlocks

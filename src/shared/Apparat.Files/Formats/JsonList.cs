@@ -1,6 +1,6 @@
 using System.Text.Json;
 
-namespace Apparat.Files.Tables;
+namespace Apparat.Files;
 
 /// <summary>One list of a JSON file. Its keys become the headings in line 1, and each entry a further line.</summary>
 /// <param name="Key">Where it stands in the file.</param>

@@ -1,6 +1,6 @@
 using System.Text.Json;
 
-namespace Apparat.Files.Tables;
+namespace Apparat.Files;
 
 /// <summary>Finds the lists in a JSON file, and reads each as a sheet.</summary>
 internal static class JsonListReader

@@ -8,7 +8,7 @@ using Markdig.Parsers;
 using Markdig.Renderers.Html;
 using Markdig.Syntax;
 
-namespace Apparat.Files.Tables;
+namespace Apparat.Files;
 
 /// <summary>Reads Markdown as the web page that it becomes. Rows and lines keep the numbers that they have in the file.</summary>
 internal static partial class MarkdownPageReader

@@ -1,7 +1,7 @@
 using System.IO.Compression;
 using System.Xml;
 
-namespace Apparat.Files.Tables;
+namespace Apparat.Files;
 
 /// <summary>Reads the visible sheets of an .ods file, with each cell as text.</summary>
 internal sealed class OpenDocumentReader(XmlReader xml, TableInputFile file, TableLoader loader)

@@ -1,9 +1,8 @@
 using AngleSharp.Dom;
 using AngleSharp.Html.Parser;
 using AngleSharp.Html.Parser.Tokens;
-using Apparat.Files.Appearance;
 
-namespace Apparat.Files.Tables;
+namespace Apparat.Files;
 
 /// <summary>The elements around one place of a web page, which give its words their look. No tree of the whole page is kept.</summary>
 internal sealed class OpenElements(HtmlStyles styles)

@@ -1,7 +1,4 @@
-using Apparat.English;
-using Apparat.Files.Appearance;
-
-namespace Apparat.Files.Tables;
+namespace Apparat.Files;
 
 /// <summary>Parts the text of a web page into the lines that a reader sees.</summary>
 internal sealed class PageLineCollector

@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace Apparat.Files.Tables;
+namespace Apparat.Files;
 
 /// <summary>Collects the cells of a table in which one may span several rows or columns.</summary>
 internal sealed class SheetBuilder

@@ -1,4 +1,4 @@
-namespace Apparat.Files.Tables;
+namespace Apparat.Files;
 
 /// <summary>What a page shows, whether it was written in HTML, Markdown or Word.</summary>
 /// <param name="Tables">Each has a name.</param>

@@ -1,4 +1,4 @@
-namespace Apparat.Files.Tables;
+namespace Apparat.Files;
 
 /// <summary>A table of a web page while it is read.</summary>
 /// <param name="heading">The last one above it, if there is one.</param>

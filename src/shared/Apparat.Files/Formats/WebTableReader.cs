@@ -4,9 +4,8 @@ using AngleSharp.Html;
 using AngleSharp.Html.Parser;
 using AngleSharp.Html.Parser.Tokens;
 using AngleSharp.Text;
-using Apparat.Files.Appearance;
 
-namespace Apparat.Files.Tables;
+namespace Apparat.Files;
 
 /// <summary>Reads each table of a saved web page as a sheet, and the rest as lines. No script runs and nothing is fetched.</summary>
 /// <remarks>It goes through the tags, first for the styles and then for the words. A tree of the page would take many times the file's size.</remarks>

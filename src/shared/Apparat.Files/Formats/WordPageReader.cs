@@ -4,9 +4,8 @@ using System.Net;
 using System.Text;
 using System.Xml;
 using System.Xml.Linq;
-using Apparat.Files.Appearance;
 
-namespace Apparat.Files.Tables;
+namespace Apparat.Files;
 
 /// <summary>Reads the headings, lists and tables of a .docx file as a web page, with its tracked changes accepted.</summary>
 internal sealed class WordPageReader

@@ -1,7 +1,7 @@
 using System.IO.Compression;
 using ExcelDataReader.Exceptions;
 
-namespace Apparat.Files.Tables;
+namespace Apparat.Files;
 
 /// <summary>Reads the visible sheets of a workbook, with each cell as text. Its content decides the format.</summary>
 internal static class WorkbookReader

@@ -3,7 +3,7 @@ using ExcelDataReader;
 using ExcelDataReader.Log;
 using ExcelDataReader.Log.Logger;
 
-namespace Apparat.Files.Tables;
+namespace Apparat.Files;
 
 /// <summary>Reads the visible sheets of a workbook of Excel 2003 or earlier.</summary>
 internal static class XlsReader

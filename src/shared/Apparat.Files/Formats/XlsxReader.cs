@@ -2,7 +2,7 @@ using System.Globalization;
 using System.IO.Compression;
 using System.Xml;
 
-namespace Apparat.Files.Tables;
+namespace Apparat.Files;
 
 /// <summary>
 /// Reads the visible sheets of an .xlsx file, with their errors, formulas without a value, and fonts, which libraries drop.

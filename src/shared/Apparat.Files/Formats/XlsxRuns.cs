@@ -1,6 +1,6 @@
 using System.Xml;
 
-namespace Apparat.Files.Tables;
+namespace Apparat.Files;
 
 /// <summary>A text of an .xlsx file, whose parts may have their own fonts. A part without one has the cell's.</summary>
 internal sealed class XlsxRuns

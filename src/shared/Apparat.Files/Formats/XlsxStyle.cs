@@ -2,7 +2,7 @@ using System.Globalization;
 using System.Text.RegularExpressions;
 using System.Xml;
 
-namespace Apparat.Files.Tables;
+namespace Apparat.Files;
 
 /// <summary>How a cell of an .xlsx file is shown. Its format is the code of its number format, without literal text and colours.</summary>
 internal sealed partial record XlsxStyle(bool IsBold = false, bool IsCrossedOut = false, string Format = "")

@@ -1,4 +1,4 @@
-namespace Apparat.Files.Tables;
+namespace Apparat.Files;
 
 /// <summary>Finds the rows of headings in a sheet, and so its lists: one, or several side by side or below each other.</summary>
 internal sealed class BlockFinder(RawSheet sheet, Func<string, string?> roleOf)

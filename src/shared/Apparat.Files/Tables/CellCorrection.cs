@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace Apparat.Files.Tables;
+namespace Apparat.Files;
 
 /// <summary>A text that the user puts in place of a cell's. The file stays as it is.</summary>
 internal sealed record CellCorrection(string Sheet, string Letters, int Line, string Text)

@@ -1,4 +1,4 @@
-namespace Apparat.Files.Tables;
+namespace Apparat.Files;
 
 /// <summary>What stands in a cell whose formula gave no value. It must never pass for an empty cell.</summary>
 internal static class CellError

@@ -1,4 +1,4 @@
-namespace Apparat.Files.Tables;
+namespace Apparat.Files;
 
 /// <summary>How columns are named and compared.</summary>
 internal static class ColumnHeading

@@ -1,8 +1,6 @@
 using System.Text.RegularExpressions;
-using Apparat.English;
-using Apparat.Language.Files;
 
-namespace Apparat.Files.Tables;
+namespace Apparat.Files;
 
 /// <summary>Brings the dates of published files into a form that the reader of tables takes.</summary>
 internal static partial class DateNormaliser

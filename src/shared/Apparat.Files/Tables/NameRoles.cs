@@ -1,4 +1,4 @@
-namespace Apparat.Files.Tables;
+namespace Apparat.Files;
 
 /// <summary>The roles of columns that every list of people has. All others are the caller's.</summary>
 internal static class NameRoles

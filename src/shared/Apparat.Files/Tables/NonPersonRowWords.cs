@@ -1,6 +1,4 @@
-using Apparat.English;
-
-namespace Apparat.Files.Tables;
+namespace Apparat.Files;
 
 /// <summary>The words by which sums, headings and remarks differ from names. Many are surnames too, so one alone seldom decides.</summary>
 internal static class NonPersonRowWords

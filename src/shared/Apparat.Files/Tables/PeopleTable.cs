@@ -1,10 +1,6 @@
 using System.Globalization;
-using Apparat.English;
-using Apparat.Language;
-using Apparat.Language.Files;
-using Apparat.Model;
 
-namespace Apparat.Files.Tables;
+namespace Apparat.Files;
 
 /// <summary>
 /// A list of people as somebody keeps it. Every row, sheet and deciding column is used, left out with a reason, or asked about

@@ -1,6 +1,4 @@
-using Apparat.English;
-
-namespace Apparat.Files.Tables;
+namespace Apparat.Files;
 
 /// <summary>Goes from a file to its sheets, from these to their blocks, and from these to the rows that are people.</summary>
 internal sealed class PeopleTableReader(Func<string, string?> roleOf, TableReadingOptions choices, CancellationToken cancel)
@@ -108,7 +106,7 @@ internal sealed class PeopleTableReader(Func<string, string?> roleOf, TableReadi
                 _doubts.Add((question, row));
             else if (isKept is null && row.IsCrossedOut)
                 _account.LeaveOut(row, "crossed out");
-            else if (isKept ?? kind == RowKind.Person)
+            else if (isKept ?? kind == ListRowKind.Person)
                 _people.Add(row);
             else
             {
@@ -116,17 +114,17 @@ internal sealed class PeopleTableReader(Func<string, string?> roleOf, TableReadi
                 if (row.Label.TrimStart(FootnoteMarks) is var note && note != row.Label)
                     _footnotes[row.Label[..^note.Length]] = note.TrimStart(' ', '=');
                 _remarks.Add(row.Cells);
-                section = kind is RowKind.Heading or RowKind.Doubtful ? row.Label : section;
+                section = kind is ListRowKind.Heading or ListRowKind.Doubtful ? row.Label : section;
             }
         }
         return section;
     }
 
-    private static string? QuestionOn(PersonRow row, RowKind kind) =>
+    private static string? QuestionOn(PersonRow row, ListRowKind kind) =>
         kind switch
         {
-            RowKind.Doubtful => "may be no person, but a heading, a remark or a sum",
-            RowKind.Person when row.Block.OverlongLines.Contains(row.Line) =>
+            ListRowKind.Doubtful => "may be no person, but a heading, a remark or a sum",
+            ListRowKind.Person when row.Block.OverlongLines.Contains(row.Line) =>
                 "may be misread, because there are more cells than headings. If a text has a comma, put it in quotes",
             _ => null,
         };

@@ -1,4 +1,4 @@
-namespace Apparat.Files.Tables;
+namespace Apparat.Files;
 
 /// <summary>A column of a list of people, with what its heading or the user says that it is for.</summary>
 internal sealed record PeopleColumn(int Index, string Heading, string? Role, bool IsHidden);

@@ -1,4 +1,4 @@
-namespace Apparat.Files.Tables;
+namespace Apparat.Files;
 
 /// <summary>The cells of a CSV file or of one sheet of a workbook, before anything is known of their layout.</summary>
 /// <param name="File">Where it comes from.</param>

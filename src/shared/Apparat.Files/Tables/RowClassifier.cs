@@ -1,8 +1,6 @@
-using Apparat.Language.Files;
+namespace Apparat.Files;
 
-namespace Apparat.Files.Tables;
-
-internal enum RowKind
+internal enum ListRowKind
 {
     Person,
     Sum,
@@ -66,7 +64,7 @@ internal sealed class RowClassifier
     private bool OpensWithAThing => !Details(_rows[0]).Any() && ShapeOf(_rows[0]).HasFlag(RowLabelTraits.Thing);
 
     /// <summary>The kind of each row, in their order.</summary>
-    public IEnumerable<RowKind> Kinds()
+    public IEnumerable<ListRowKind> Kinds()
     {
         var (section, isFooter) = (new List<PersonRow>(), false);
         for (var at = 0; at < _rows.Count; at++)
@@ -74,17 +72,17 @@ internal sealed class RowClassifier
             var row = _rows[at];
             var kind = row.Cells.Count(cell => cell.Length > 0) == 1 ? OfSingleCell(at) : OfSeveralCells(at, section);
             // Below the closing sums and remarks, a name may be a signature.
-            if (kind == RowKind.Person && isFooter && row.Name.Length > 0)
-                kind = RowKind.Doubtful;
-            if (kind != RowKind.Doubtful)
-                isFooter = kind is RowKind.Sum or RowKind.Remark && at >= _lastWithDetails && _lastWithDetails >= 0;
-            if (kind == RowKind.Person)
+            if (kind == ListRowKind.Person && isFooter && row.Name.Length > 0)
+                kind = ListRowKind.Doubtful;
+            if (kind != ListRowKind.Doubtful)
+                isFooter = kind is ListRowKind.Sum or ListRowKind.Remark && at >= _lastWithDetails && _lastWithDetails >= 0;
+            if (kind == ListRowKind.Person)
                 section.Add(row);
-            else if (kind != RowKind.Remark)
+            else if (kind != ListRowKind.Remark)
                 section.Clear();
-            if (kind is RowKind.Person or RowKind.Doubtful)
+            if (kind is ListRowKind.Person or ListRowKind.Doubtful)
                 _people.Add(row);
-            _heading = kind == RowKind.Heading ? row.Label : _heading;
+            _heading = kind == ListRowKind.Heading ? row.Label : _heading;
             yield return kind;
         }
     }
@@ -124,29 +122,29 @@ internal sealed class RowClassifier
         && _rows[at].Line > _rows[at - 1].Line + 1 + _rows[at - 1].Cells.Sum(cell => cell.AsSpan().Count('\n'))
         && _rows[^1].Line - _rows[0].Line < 2 * (_rows.Count - 1);
 
-    private RowKind OfSingleCell(int at)
+    private ListRowKind OfSingleCell(int at)
     {
         var row = _rows[at];
         var (text, words, odd) = (row.Label, NonPersonRowWords.In(row.Label), ShapeOf(row) & _rareShapes);
         if (NonPersonRowWords.IsVacancy(text) || CellError.Is(text) || IsValueWithoutName(row))
-            return RowKind.Person;
+            return ListRowKind.Person;
         if (row.Name.Length == 0 && words is [])
-            return IsNearTheEnd(at) && AddsUp(row, _people) ? RowKind.Sum : RowKind.Person;
+            return IsNearTheEnd(at) && AddsUp(row, _people) ? ListRowKind.Sum : ListRowKind.Person;
         if (NonPersonRowWords.OnlyCount(words) && (NonPersonRowWords.MentionsASum(words) || odd.HasFlag(RowLabelTraits.Digits)))
-            return RowKind.Sum;
+            return ListRowKind.Sum;
         if (text.EndsWith(':') || odd.HasFlag(RowLabelTraits.Ornament))
-            return RowKind.Heading;
+            return ListRowKind.Heading;
         if ((odd & (RowLabelTraits.Remark | RowLabelTraits.Colon)) != RowLabelTraits.None)
-            return RowKind.Remark;
+            return ListRowKind.Remark;
         var isTitle = at == 0 && _rows.Count > 1 && FollowsAGap(1) && odd != RowLabelTraits.None;
         var isInitial = text.Length == 1 && odd.HasFlag(RowLabelTraits.OneWord);
         if ((odd & (RowLabelTraits.Group | RowLabelTraits.Merged)) != RowLabelTraits.None || row.Name.Length == 0 || isInitial || isTitle)
-            return at == _rows.Count - 1 ? RowKind.Remark : RowKind.Heading;
+            return at == _rows.Count - 1 ? ListRowKind.Remark : ListRowKind.Heading;
         return ByWeakSigns(at, odd);
     }
 
     // An absent member has a name and nothing else too. One sign asks, and it takes more to decide.
-    private RowKind ByWeakSigns(int at, RowLabelTraits odd)
+    private ListRowKind ByWeakSigns(int at, RowLabelTraits odd)
     {
         var isBare = _fewestDetails > 1;
         var isSetOff = FollowsAGap(at);
@@ -156,8 +154,8 @@ internal sealed class RowClassifier
             odd &= ~RowLabelTraits.Thing;
         if (odd == RowLabelTraits.None)
             return (isSetOff && (isBare || (at > _lastWithDetails && _lastWithDetails >= 0))) || (isBare && at == 0)
-                ? RowKind.Doubtful
-                : RowKind.Person;
+                ? ListRowKind.Doubtful
+                : ListRowKind.Person;
         bool[] signs =
         [
             isBare,
@@ -166,7 +164,7 @@ internal sealed class RowClassifier
             odd.HasFlag(RowLabelTraits.Capitals),
             (odd & ~(RowLabelTraits.Bold | RowLabelTraits.Capitals)) != RowLabelTraits.None,
         ];
-        return signs.Count(sign => sign) > 1 && at < _lastWithDetails ? RowKind.Heading : RowKind.Doubtful;
+        return signs.Count(sign => sign) > 1 && at < _lastWithDetails ? ListRowKind.Heading : ListRowKind.Doubtful;
     }
 
     private bool IsValueWithoutName(PersonRow row)
@@ -175,7 +173,7 @@ internal sealed class RowClassifier
         return row.Name.Length == 0 && (_peers.Count == 0 || _peers.Exists(peer => peer.Cells[at] == row.Cells[at]));
     }
 
-    private RowKind OfSeveralCells(int at, List<PersonRow> section)
+    private ListRowKind OfSeveralCells(int at, List<PersonRow> section)
     {
         var row = _rows[at];
         var label = row.Name.Any(char.IsLetter)
@@ -186,23 +184,23 @@ internal sealed class RowClassifier
         // Where members have only numbers, "Present" is their mark.
         var standsForAName = label == row.Name || (row.Name.Length == 0 && _peers.Count > 0 && IsNearTheEnd(at));
         if (NonPersonRowWords.OnlyCount(words) && (standsForAName || NonPersonRowWords.MentionsASum(words)))
-            return RowKind.Sum;
+            return ListRowKind.Sum;
         if (NonPersonRowWords.In(row.Cells[0]) is ["total" or "totals" or "subtotal"] || (hasOnlyFigures && SumsUpTheSection(words)))
-            return RowKind.Sum;
+            return ListRowKind.Sum;
         if (
             label.Contains(" = ")
             || (!NonPersonRowWords.IsLikeAFullName(row.Name) && Array.Exists(row.Cells, NonPersonRowWords.IsAPageNumber))
         )
-            return RowKind.Remark;
+            return ListRowKind.Remark;
         if (NonPersonRowWords.IsAnExample(words))
-            return RowKind.Doubtful;
+            return ListRowKind.Doubtful;
         if (NonPersonRowWords.MentionsASum(words) && hasOnlyFigures)
-            return IsASum() || NonPersonRowWords.IsGroup(label) || words.Contains("subtotal") ? RowKind.Sum : RowKind.Doubtful;
+            return IsASum() || NonPersonRowWords.IsGroup(label) || words.Contains("subtotal") ? ListRowKind.Sum : ListRowKind.Doubtful;
         if (label.EndsWith(':'))
-            return NonPersonRowWords.IsGroup(label) && !hasOnlyFigures ? RowKind.Doubtful : RowKind.Remark;
+            return NonPersonRowWords.IsGroup(label) && !hasOnlyFigures ? ListRowKind.Doubtful : ListRowKind.Remark;
         if (hasOnlyFigures && _peers.Count > 0 && IsNearTheEnd(at) && IsASum())
-            return label.Length == 0 ? RowKind.Sum : OfNamedSum(at);
-        return row.Name.Length > 0 && IsNearTheEnd(at) ? OfClosingRow(at) : RowKind.Person;
+            return label.Length == 0 ? ListRowKind.Sum : OfNamedSum(at);
+        return row.Name.Length > 0 && IsNearTheEnd(at) ? OfClosingRow(at) : ListRowKind.Person;
 
         bool IsASum() => AddsUp(row, section) || (IsNearTheEnd(at) && AddsUp(row, _people));
     }
@@ -218,16 +216,16 @@ internal sealed class RowClassifier
     private bool IsNearTheEnd(int at) => _rows.Count - at <= RawSheet.RowsAboveHeadings;
 
     // One owner may have as many shares as all those above together.
-    private RowKind OfNamedSum(int at) =>
+    private ListRowKind OfNamedSum(int at) =>
         (IsLast: at == _lastWithDetails, IsOdd: (ShapeOf(_rows[at]) & _rareShapes) != RowLabelTraits.None) switch
         {
-            (true, true) => RowKind.Sum,
-            (false, false) => RowKind.Person,
-            _ => RowKind.Doubtful,
+            (true, true) => ListRowKind.Sum,
+            (false, false) => ListRowKind.Person,
+            _ => ListRowKind.Doubtful,
         };
 
     // "Signed, J. Smith" shares no value with the people, but "Friends at the Mill, yes" does.
-    private RowKind OfClosingRow(int at)
+    private ListRowKind OfClosingRow(int at)
     {
         var (row, odd) = (_rows[at], ShapeOf(_rows[at]) & _rareShapes);
         var isSuspect =
@@ -235,8 +233,8 @@ internal sealed class RowClassifier
                 ? odd != RowLabelTraits.None
                 : (odd & (RowLabelTraits.Remark | RowLabelTraits.EndsInSmallLetters)) != RowLabelTraits.None;
         return isSuspect && !_peers.Exists(peer => peer != row && Details(peer).Intersect(Details(row)).Any())
-            ? RowKind.Doubtful
-            : RowKind.Person;
+            ? ListRowKind.Doubtful
+            : ListRowKind.Person;
     }
 
     // Whether a figure is the sum of those above it, or the number of marks above it.

@@ -1,4 +1,4 @@
-namespace Apparat.Files.Tables;
+namespace Apparat.Files;
 
 /// <summary>What somebody sees of a sheet beyond its values. Lines count from 1, and columns from 0. A CSV file has none of it.</summary>
 internal sealed class SheetFormatting

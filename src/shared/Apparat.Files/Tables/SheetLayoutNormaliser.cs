@@ -1,4 +1,4 @@
-namespace Apparat.Files.Tables;
+namespace Apparat.Files;
 
 /// <summary>Gives each person a row and each mark a cell, where a sheet is laid out otherwise. The cells show this, whatever the headings.</summary>
 internal static class SheetLayoutNormaliser

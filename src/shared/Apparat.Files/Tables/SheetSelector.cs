@@ -1,6 +1,4 @@
-using Apparat.English;
-
-namespace Apparat.Files.Tables;
+namespace Apparat.Files;
 
 /// <summary>Settles which sheets of a workbook count, and asks if several could.</summary>
 internal static class SheetSelector

@@ -1,4 +1,4 @@
-namespace Apparat.Files.Tables;
+namespace Apparat.Files;
 
 /// <summary>Writes the options that answer a question about a table.</summary>
 internal static class ShellOption

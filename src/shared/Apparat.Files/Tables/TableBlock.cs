@@ -1,6 +1,4 @@
-using Apparat.Language.Files;
-
-namespace Apparat.Files.Tables;
+namespace Apparat.Files;
 
 /// <summary>A rectangle of a sheet below one row of headings. Its columns have their places in the sheet.</summary>
 internal sealed class TableBlock(RawSheet sheet, List<PeopleColumn> columns, List<int> rows)

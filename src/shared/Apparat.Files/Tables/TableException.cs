@@ -1,4 +1,4 @@
-namespace Apparat.Files.Tables;
+namespace Apparat.Files;
 
 /// <summary>One way to settle a question about a table: an option with its value, or on a page a button with its label.</summary>
 internal sealed record TableQuestionChoice(string Option, string Value, string Label = "")

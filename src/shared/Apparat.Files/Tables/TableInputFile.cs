@@ -1,7 +1,6 @@
 using System.Text;
-using Apparat.Language;
 
-namespace Apparat.Files.Tables;
+namespace Apparat.Files;
 
 /// <summary>A file on a disk or in a browser.</summary>
 internal sealed record TableInputFile(string Name, Func<Stream> Open)

@@ -1,4 +1,4 @@
-namespace Apparat.Files.Tables;
+namespace Apparat.Files;
 
 /// <summary>The largest file that is read. A larger one is refused whole.</summary>
 internal sealed record TableLimits(int Bytes, int Rows, int Cells, string Purpose, string Repair)

@@ -1,10 +1,7 @@
 using System.Text;
 using System.Text.Unicode;
-using Apparat.English;
-using Apparat.Language;
-using Apparat.Language.Files;
 
-namespace Apparat.Files.Tables;
+namespace Apparat.Files;
 
 /// <summary>Opens files of tables within their limits, and collects what is wrong with them.</summary>
 internal class TableLoader(CancellationToken cancel)

@@ -1,6 +1,4 @@
-using Apparat.English;
-
-namespace Apparat.Files.Tables;
+namespace Apparat.Files;
 
 /// <summary>Collects what of a file was left out, and why, for the line beside a verdict.</summary>
 internal sealed class TableOmissions

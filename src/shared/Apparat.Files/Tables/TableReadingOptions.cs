@@ -1,7 +1,6 @@
 using System.Globalization;
-using Apparat.English;
 
-namespace Apparat.Files.Tables;
+namespace Apparat.Files;
 
 /// <summary>What the user has said on how to read a list of people. Of two answers on one thing, the later holds.</summary>
 internal sealed class TableReadingOptions

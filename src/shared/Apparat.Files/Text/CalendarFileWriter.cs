@@ -1,6 +1,6 @@
 using System.Text;
 
-namespace Apparat.Language.Files;
+namespace Apparat.Files;
 
 /// <summary>An event. With the same id, a file that is made again replaces it in the calendar.</summary>
 internal sealed record CalendarEvent(string Id, DateOnly Day, string Title, string Note, string? Place = null)

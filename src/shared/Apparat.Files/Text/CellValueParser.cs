@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace Apparat.Language.Files;
+namespace Apparat.Files;
 
 /// <summary>What a cell of data says, once <see cref="DateNumberFormatDetector"/> has settled its decimal sign.</summary>
 internal static class CellValueParser

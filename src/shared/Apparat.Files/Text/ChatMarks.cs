@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace Apparat.Language.Files;
+namespace Apparat.Files;
 
 /// <summary>The marks by which chat sites point to their sources. Some stand in place of the numbers that the model wrote in brackets.</summary>
 internal static partial class ChatMarks

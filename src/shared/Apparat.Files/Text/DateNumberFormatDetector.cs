@@ -1,6 +1,4 @@
-using Apparat.English;
-
-namespace Apparat.Language.Files;
+namespace Apparat.Files;
 
 /// <summary>Infers the date and number format of a column or file, so that clear values settle ambiguous ones.</summary>
 /// <param name="where">As messages name it: "the column born", "this file".</param>

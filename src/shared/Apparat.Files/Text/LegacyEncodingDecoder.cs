@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text;
 
-namespace Apparat.Language.Files;
+namespace Apparat.Files;
 
 /// <summary>Text in Windows-1252 or Mac Roman, or in UTF-8 with a few such letters pasted in.</summary>
 internal static class LegacyEncodingDecoder

@@ -1,4 +1,4 @@
-namespace Apparat.Language.Files;
+namespace Apparat.Files;
 
 /// <summary>The reply of a language model cannot be used. Nothing of it was saved.</summary>
 public sealed class ReplyException(string message) : Exception(message);

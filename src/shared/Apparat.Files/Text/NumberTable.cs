@@ -2,7 +2,7 @@ using System.ComponentModel;
 using System.Globalization;
 using System.Text;
 
-namespace Apparat.Language.Files;
+namespace Apparat.Files;
 
 /// <summary>A large table that is read as columns of numbers. Yes and no count as 1 and 0, and 30% as 0.3.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]

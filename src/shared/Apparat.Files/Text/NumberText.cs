@@ -2,7 +2,7 @@ using System.Globalization;
 using System.Text;
 using System.Text.RegularExpressions;
 
-namespace Apparat.Language.Files;
+namespace Apparat.Files;
 
 /// <summary>Numbers as people and spreadsheets write them: 12,5 and 1 234 and 1.234,50.</summary>
 internal static partial class NumberText

@@ -1,4 +1,4 @@
-namespace Apparat.Language.Files;
+namespace Apparat.Files;
 
 /// <summary>A place of a file that can be read in more than one way, while nothing in the file settles which is meant.</summary>
 /// <param name="Place">The first such place.</param>

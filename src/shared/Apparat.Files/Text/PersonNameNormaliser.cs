@@ -2,7 +2,7 @@ using System.Globalization;
 using System.Text;
 using ADRaffy.ENSNormalize;
 
-namespace Apparat.Language.Files;
+namespace Apparat.Files;
 
 /// <summary>A person's name as lists write it: in capitals, without accents, with a title, or with the surname first.</summary>
 internal static class PersonNameNormaliser

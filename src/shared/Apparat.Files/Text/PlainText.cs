@@ -3,7 +3,7 @@ using System.Globalization;
 using System.Text;
 using ADRaffy.ENSNormalize;
 
-namespace Apparat.Language.Files;
+namespace Apparat.Files;
 
 /// <summary>Normalises invisible differences in text: composed letters, kinds of spaces and line ends, zero-width marks.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]

@@ -1,7 +1,7 @@
 using System.ComponentModel;
 using System.Text;
 
-namespace Apparat.Language.Files;
+namespace Apparat.Files;
 
 /// <summary>Reads every table, with any separator, any spelling of the headings, and titles or notes around the rows.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]

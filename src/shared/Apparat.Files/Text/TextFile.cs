@@ -1,7 +1,7 @@
 using System.ComponentModel;
 using System.Text;
 
-namespace Apparat.Language.Files;
+namespace Apparat.Files;
 
 /// <summary>Reads every text file into one form, whichever program saved it: line feeds, plain spaces and composed letters.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]

@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
 
-namespace Apparat.LanguageModels.Servers;
+namespace Apparat.LanguageModels;
 
 /// <summary>LM Studio may drop a part of what does not fit. So the model must be loaded already, with a context that is long enough.</summary>
 internal sealed class LmStudioClient(ModelServerConnection server, string model) : OpenAiStyleClient(server, model)

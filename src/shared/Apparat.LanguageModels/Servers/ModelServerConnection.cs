@@ -3,7 +3,7 @@ using System.Runtime.CompilerServices;
 using System.Text;
 using System.Text.Json.Nodes;
 
-namespace Apparat.LanguageModels.Servers;
+namespace Apparat.LanguageModels;
 
 /// <summary>Speaks HTTP with one server, and with no other: it follows no redirect, and takes no proxy to this computer.</summary>
 internal sealed class ModelServerConnection(ProviderEndpoint endpoint, TimeProvider clock) : IDisposable

@@ -2,7 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Microsoft.Extensions.AI;
 
-namespace Apparat.LanguageModels.Servers;
+namespace Apparat.LanguageModels;
 
 /// <summary>Speaks Ollama's own protocol, the only one in which Ollama can be told to refuse a long request and not to shorten it.</summary>
 internal sealed class OllamaClient(ModelServerConnection server, string model) : StreamingClient(server, model)

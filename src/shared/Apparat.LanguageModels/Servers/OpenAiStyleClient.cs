@@ -2,7 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Microsoft.Extensions.AI;
 
-namespace Apparat.LanguageModels.Servers;
+namespace Apparat.LanguageModels;
 
 /// <summary>Speaks OpenAI's chat completions, as most servers do. It passes on endings and errors that OpenAI itself does not have.</summary>
 internal class OpenAiStyleClient(ModelServerConnection server, string model) : StreamingClient(server, model)

@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace Apparat.LanguageModels.Servers;
+namespace Apparat.LanguageModels;
 
 /// <summary>Decides whether a request that a server turned down is sent again, and when.</summary>
 internal static class RetryPolicy

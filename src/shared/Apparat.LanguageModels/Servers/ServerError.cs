@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text.Json;
 
-namespace Apparat.LanguageModels.Servers;
+namespace Apparat.LanguageModels;
 
 /// <summary>What a server says of an error: a text, an object with a message, or a list of these, as Gemini sends.</summary>
 internal sealed record ServerError(string Message)

@@ -2,7 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
 
-namespace Apparat.LanguageModels.Servers;
+namespace Apparat.LanguageModels;
 
 /// <summary>Reads the servers' answers without reflection.</summary>
 [JsonSourceGenerationOptions(

@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using Apparat.Model.Charters;
-
 namespace Apparat.Model;
 
 /// <summary>A numbered clause: the unit of law and of counterfactuals. It may hold several sentences.</summary>

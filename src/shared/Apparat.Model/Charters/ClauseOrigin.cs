@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
-
-namespace Apparat.Model.Charters;
+namespace Apparat.Model;
 
 /// <summary>Where the words of a clause stand in their document, and how they were read. Reports cite it; it changes no result.</summary>
 public sealed record ClauseOrigin

@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
-
-namespace Apparat.Model.Charters;
+namespace Apparat.Model;
 
 /// <summary>
 /// Which parts the bodies of a charter have, and who chooses each. Sentences that depend on this are spelt out once, when they are read, so

@@ -1,5 +1,3 @@
-using Apparat.Model.Effects;
-
 namespace Apparat.Model;
 
 /// <summary>Kind of power: the ways in which one organ can have a hold on another.</summary>

@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using Apparat.Model.Effects;
-
 namespace Apparat.Model;
 
 /// <summary>

@@ -1,7 +1,4 @@
-using System.Collections.Immutable;
-using Apparat.Model;
-
-namespace Apparat.Analysis;
+namespace Apparat.Model;
 
 /// <summary>The powers of an office: the provisions whose actor is the office or the body it heads.</summary>
 public static class OfficePowers

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace Apparat.Model;
 
 /// <summary>How long a seat is held.</summary>
@@ -128,10 +126,10 @@ public sealed record Organ
     public bool StartsFull { get; init; }
 
     /// <summary>The age in years at which people take a seat, for those whose date of birth is not known; null if not given.</summary>
-    public Numerics.Distribution? AgeAtEntry { get; init; }
+    public Distribution? AgeAtEntry { get; init; }
 
     /// <summary>The years after which a member leaves by choice or from old age, drawn for each of them; null if not given.</summary>
-    public Numerics.Distribution? YearsServed { get; init; }
+    public Distribution? YearsServed { get; init; }
 
     /// <summary>True if each seat leads a branch of the membership of its own (a province, a chapter).</summary>
     public bool LeadsBranches { get; init; }

@@ -1,5 +1,3 @@
-using Apparat.Numerics;
-
 namespace Apparat.Model;
 
 /// <summary>A number nobody knows for sure: it has a prior, and each run draws it once. Parameters of one name are one parameter.</summary>
@@ -16,7 +14,7 @@ public sealed record Parameter(string Name, Distribution Prior, string Unit, str
     public string Name { get; } = Name;
 
     /// <summary>The address of its name, by which tables find it.</summary>
-    public ulong Key { get; } = Numerics.Key.Of(Name);
+    public ulong Key { get; } = Model.Key.Of(Name);
 
     /// <summary>What it comes to over a turn that is not a month: declared here once, so that no word scales by hand.</summary>
     public Accrual Accrues { get; init; } = Accrual.None;

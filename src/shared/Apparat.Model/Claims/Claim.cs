@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace Apparat.Model;
 
 /// <summary>What a claim is about.</summary>

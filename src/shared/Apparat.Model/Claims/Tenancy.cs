@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace Apparat.Model;
 
 /// <summary>One person and one office in a record: when they held it, and when it is known that they did not.</summary>

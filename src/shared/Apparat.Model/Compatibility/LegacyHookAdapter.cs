@@ -1,6 +1,4 @@
-using Apparat.Model.Effects;
-
-namespace Apparat.Model.Compatibility;
+namespace Apparat.Model;
 
 /// <summary>
 /// Turns the hooks that a word of version 0.1 overrides into effects. The hooks stand beside this file; where a word does not override one,

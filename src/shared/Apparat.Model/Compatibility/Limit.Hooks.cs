@@ -1,5 +1,3 @@
-using Apparat.Model.Effects;
-
 namespace Apparat.Model;
 
 // The hooks of version 0.1. Each answers from the effects of the word; LegacyHookAdapter reads those that a word overrides.

@@ -1,6 +1,3 @@
-using Apparat.Model.Effects;
-using Apparat.Numerics;
-
 namespace Apparat.Model;
 
 // The hooks of version 0.1. Each answers from the effects of the word; LegacyHookAdapter reads those that a word overrides.

@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace Apparat.Model.Deeds;
+namespace Apparat.Model;
 
 /// <summary>A deed: one person's decision is given, and the model plays everything else with the same random draws (Pearl's intervention).</summary>
 /// <param name="Kind">What they do.</param>

@@ -1,4 +1,4 @@
-namespace Apparat.Model.Deeds;
+namespace Apparat.Model;
 
 /// <summary>What a person can be made to do.</summary>
 public enum InterventionKind

@@ -1,6 +1,4 @@
-using Apparat.Model.Effects;
-
-namespace Apparat.Model.Deeds;
+namespace Apparat.Model;
 
 /// <summary>The verb by which a deed names the motions of a power: "moves to <i>censure</i> Ada".</summary>
 public static class MotionVerb

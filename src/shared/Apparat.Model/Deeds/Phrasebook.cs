@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
-
-namespace Apparat.Model.Deeds;
+namespace Apparat.Model;
 
 /// <summary>The what-ifs that people ask about one case, in their own words.</summary>
 public sealed record Phrasebook

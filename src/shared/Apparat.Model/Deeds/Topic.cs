@@ -1,4 +1,4 @@
-namespace Apparat.Model.Deeds;
+namespace Apparat.Model;
 
 /// <summary>What a motion asks if it is not about a person: to change policy, or to withhold a document from its widest audience.</summary>
 /// <param name="Issue">The issue of policy; null for any.</param>

@@ -1,4 +1,4 @@
-namespace Apparat.Model.Discussions;
+namespace Apparat.Model;
 
 /// <summary>
 /// How a named person takes part in a discussion. It has no effect alone: all sentences with one <see cref="Forum"/> make one

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace Apparat.Model.Effects;
 
 /// <summary>Whether a person qualifies for a seat of a body.</summary>

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace Apparat.Model.Effects;
 
 /// <summary>What a motion asks, in words that follow "a motion": "to exile Anna".</summary>
@@ -18,7 +16,7 @@ public delegate double MeetingDelay(Situation now, OrganId meeting, double waite
 public sealed record MotionRight(Action<Situation, MoveList>? Propose, MotionWording Wording, MotionResult CarryOut) : IEffect
 {
     /// <summary>The policy or document that its motions are about, so that deeds can name them; null for other motions.</summary>
-    public Deeds.Topic? Topic { get; init; }
+    public Topic? Topic { get; init; }
 
     /// <summary>The wording of a motion that has none of its own.</summary>
     public static Phrase ByClause(Situation now, in Move move)
@@ -64,9 +62,6 @@ public sealed record DoorKeeping(PersonId Person, Parameter Rate) : IEffect;
 
 /// <summary>The holder may put off the meetings of a body.</summary>
 public sealed record Postponement(OrganId Meeting, MeetingDelay Probability) : IEffect;
-
-/// <summary>Has no effect: any sanction that takes no seat counts as a reprimand. Kept for words that list it.</summary>
-public sealed record Reprimand(ImmutableArray<OrganId> FirstFor) : IEffect;
 
 /// <summary>The weaker side of a vote may not organise.</summary>
 public sealed record FactionBan : IEffect;

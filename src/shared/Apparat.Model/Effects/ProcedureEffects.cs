@@ -1,5 +1,3 @@
-using Apparat.Numerics;
-
 namespace Apparat.Model.Effects;
 
 /// <summary>Only members of a body may be chosen.</summary>

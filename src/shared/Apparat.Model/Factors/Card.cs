@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace Apparat.Model;
 
 /// <summary>A dated fact that bears on a card, from a row of the record.</summary>

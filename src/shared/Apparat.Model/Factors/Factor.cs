@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace Apparat.Model;
 
 /// <summary>The historian's families of causes; luck is what is left.</summary>

@@ -1,7 +1,6 @@
 using System.ComponentModel;
-using Apparat.Model;
 
-namespace Apparat.Analysis;
+namespace Apparat.Model;
 
 /// <summary>
 /// Bodies keep the size they have on a day: later recorded enlargements do not happen. The first-size question, asked from a later day.

@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
-
-namespace Apparat.Model.Factors;
+namespace Apparat.Model;
 
 /// <summary>What a class needs beside the cards. It changes no run.</summary>
 public sealed record Lesson

@@ -1,5 +1,3 @@
-using Apparat.Model.Charters;
-
 namespace Apparat.Model;
 
 /// <summary>Gives one sentence of the charter another wording; its name stays.</summary>

@@ -1,8 +1,3 @@
-using System.Collections.Immutable;
-using Apparat.Model.Charters;
-using Apparat.Model.Compatibility;
-using Apparat.Model.Effects;
-
 namespace Apparat.Model;
 
 /// <summary>A sentence of the charter with a meaning: a head and its tails.</summary>

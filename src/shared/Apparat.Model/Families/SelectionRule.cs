@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using Apparat.Model.Scenarios;
-
 namespace Apparat.Model;
 
 /// <summary>How the seats of an organ are filled.</summary>

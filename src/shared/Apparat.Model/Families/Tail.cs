@@ -1,5 +1,3 @@
-using Apparat.Model.Effects;
-
 namespace Apparat.Model;
 
 /// <summary>Qualifier: a refinement of a rule that can be struck alone: a majority, a slate, a consent, a secret ballot.</summary>

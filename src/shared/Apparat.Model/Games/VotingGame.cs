@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace Apparat.Model;
 
 /// <summary>A simple game with names: who votes, and which sets of them carry a motion if they all say yes.</summary>

@@ -1,12 +1,12 @@
 using System.Runtime.InteropServices;
 
-namespace Apparat.Model.Observing;
+namespace Apparat.Model;
 
 /// <summary>Someone's unbroken time in a body.</summary>
 /// <param name="Person">Who.</param>
 /// <param name="From">The first time step at whose end they sit there; <see cref="Course.Start"/> if they did from the start.</param>
 /// <param name="Until">The first time step at whose end they no longer do; <see cref="Course.Never"/> if there is none.</param>
-public readonly record struct SeatSpell(PersonId Person, int From, int Until);
+public readonly record struct TimeInBody(PersonId Person, int From, int Until);
 
 /// <summary>A vote on removing or censuring someone.</summary>
 /// <param name="Step">Its time step.</param>
@@ -76,7 +76,7 @@ public sealed class Course(Scenario scenario)
     }
 
     /// <summary>The spells in a body that end after one day and by another.</summary>
-    public IEnumerable<SeatSpell> Departures(OrganId body, DateOnly from, DateOnly to)
+    public IEnumerable<TimeInBody> Departures(OrganId body, DateOnly from, DateOnly to)
     {
         var (after, last) = (StepOf(from), StepOf(to));
         return Spells(body).Where(s => s.Until > after && s.Until <= last);
@@ -108,14 +108,14 @@ public sealed class Course(Scenario scenario)
         roster.Note(step, holders);
     }
 
-    private List<SeatSpell> Spells(OrganId body) => _rosters.TryGetValue(body, out var roster) ? roster.Spells : [];
+    private List<TimeInBody> Spells(OrganId body) => _rosters.TryGetValue(body, out var roster) ? roster.Spells : [];
 
     private sealed class SeatSpellRecorder
     {
         private readonly Dictionary<PersonId, int> _openSpell = [];
         private readonly HashSet<PersonId> _present = [];
 
-        public List<SeatSpell> Spells { get; } = [];
+        public List<TimeInBody> Spells { get; } = [];
 
         public void Note(int step, ReadOnlySpan<PersonId> holders)
         {

@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
-
-namespace Apparat.Model.Observing;
+namespace Apparat.Model;
 
 /// <summary>
 /// Posterior sample: the inputs of the runs that came closest to the facts. A new run takes the first day of one of them (parameters,

@@ -1,4 +1,4 @@
-namespace Apparat.Model.Observing;
+namespace Apparat.Model;
 
 /// <summary>Something to forecast, and what it really turned out to be.</summary>
 /// <param name="Text">What it is, as the user wrote it.</param>

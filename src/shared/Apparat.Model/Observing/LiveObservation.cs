@@ -1,4 +1,4 @@
-namespace Apparat.Model.Observing;
+namespace Apparat.Model;
 
 /// <summary>An observation that needs more than seats and votes, such as loyalties. It is taken while a run goes on, so no record has it.</summary>
 /// <param name="Text">What it is, without the day.</param>

@@ -1,6 +1,4 @@
-using Apparat.English;
-
-namespace Apparat.Model.Observing;
+namespace Apparat.Model;
 
 /// <summary>Summary statistic: one number about a course of events, read by the same code from the record and from a run.</summary>
 public abstract record Observation : Word

@@ -1,7 +1,4 @@
-using System.Collections.Immutable;
-using Apparat.Numerics;
-
-namespace Apparat.Model.Observing;
+namespace Apparat.Model;
 
 /// <summary>Adds a column to the table of runs for each observation. It changes nothing that happens in a run.</summary>
 /// <param name="Observations">What to read from every run.</param>

@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using Apparat.Numerics;
-
 namespace Apparat.Model;
 
 /// <summary>The qualities of a person that the model uses.</summary>

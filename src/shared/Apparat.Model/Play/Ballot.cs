@@ -1,5 +1,3 @@
-using Apparat.Numerics;
-
 namespace Apparat.Model;
 
 /// <summary>Seat filling: seats to be filled, as the word that fills them sees it. One instance per worker, reused.</summary>

@@ -1,6 +1,4 @@
-using Apparat.Model.Effects;
-
-namespace Apparat.Model.Play;
+namespace Apparat.Model;
 
 /// <summary>
 /// Who may take a seat, and who may keep it when a term ends: the one place that decides. First seats, elections, appointments, lots and

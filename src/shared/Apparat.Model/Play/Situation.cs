@@ -141,7 +141,7 @@ public abstract class Situation : WorldView
     public virtual double Applicants(OrganId members) => 0;
 
     /// <summary>The document by its id.</summary>
-    public abstract Document Document(DocumentId id);
+    public abstract HarmfulPaper Document(DocumentId id);
 }
 
 /// <summary>What kind of thing a motion is about.</summary>

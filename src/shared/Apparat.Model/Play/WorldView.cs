@@ -84,7 +84,7 @@ public abstract class WorldView
     /// <summary>Whether it is known who has served where: not of the time before the first day.</summary>
     public virtual bool KnowsThePast => Now.Index > 0;
 
-    /// <summary>Whether a person holds or has held a seat of an organ, as far as it is remembered: see <see cref="Effects.ServiceRecord"/>.</summary>
+    /// <summary>Whether a person holds or has held a seat of an organ, as far as it is remembered: see <see cref="ServiceRecord"/>.</summary>
     public virtual bool HasSat(PersonId person, OrganId organ) => Sits(person, organ);
 
     /// <summary>Terms begun in an organ, the present one included: of a lifetime, or those since the last break of a month or more.</summary>

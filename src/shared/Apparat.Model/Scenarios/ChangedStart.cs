@@ -1,9 +1,7 @@
 using System.ComponentModel;
-using Apparat.English;
-using Apparat.Model.Deeds;
-using static Apparat.Model.Deeds.InterventionKind;
+using static Apparat.Model.InterventionKind;
 
-namespace Apparat.Model.Scenarios;
+namespace Apparat.Model;
 
 /// <summary>A change, and the recorded episodes that give way to it because they would undo it or rest on what it takes away.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]

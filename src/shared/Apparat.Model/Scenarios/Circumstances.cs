@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
-
-namespace Apparat.Model.Scenarios;
+namespace Apparat.Model;
 
 /// <summary>
 /// What a scenario has, and may lack, for a rule to be played. Each question is answered by why a rule has no effect, in one clause, or by null.

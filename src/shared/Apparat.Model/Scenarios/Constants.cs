@@ -1,5 +1,3 @@
-using Apparat.Numerics;
-
 namespace Apparat.Model;
 
 /// <summary>

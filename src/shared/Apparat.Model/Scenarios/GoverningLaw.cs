@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
-
-namespace Apparat.Model.Scenarios;
+namespace Apparat.Model;
 
 /// <summary>The law that applies where the rules of a scenario say nothing.</summary>
 /// <param name="Title">Its title.</param>

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace Apparat.Model;
 
 /// <summary>What kind of fact a dated fact is: it decides in which worlds it holds.</summary>
@@ -62,7 +60,7 @@ public abstract record Happening : Word
 /// <param name="AgainstHolder">Extra harm to that holder; null if none.</param>
 /// <param name="Audiences">To whom its custodian may show it, from the narrowest to the widest.</param>
 /// <param name="Source">Where this comes from.</param>
-public sealed record Document(
+public sealed record HarmfulPaper(
     DocumentId Id,
     string Name,
     ulong Key,

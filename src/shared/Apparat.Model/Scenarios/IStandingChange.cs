@@ -1,4 +1,4 @@
-namespace Apparat.Model.Scenarios;
+namespace Apparat.Model;
 
 /// <summary>An event that only changes whether a person can act. It may come to nothing: the dead do not fall ill.</summary>
 public interface IStandingChange

@@ -1,4 +1,4 @@
-namespace Apparat.Model.Scenarios;
+namespace Apparat.Model;
 
 /// <summary>A changed version of a scenario that its answer quotes. It is simulated and saved with the answer.</summary>
 /// <param name="Name">By which the answer quotes it.</param>

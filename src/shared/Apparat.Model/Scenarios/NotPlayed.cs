@@ -1,7 +1,6 @@
-using System.Collections.Immutable;
 using System.Text.Json.Nodes;
 
-namespace Apparat.Model.Scenarios;
+namespace Apparat.Model;
 
 /// <summary>Something a charter says that is read and linted and has no effect in play: told in the same words wherever a scenario is looked at.</summary>
 /// <param name="Provisions">The names of the provisions that say it, such as <c>7</c> or <c>7/cause</c>.</param>

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace Apparat.Model;
 
 /// <summary>A predicate about a person, looked at every turn; its truth in the last turn is the outcome.</summary>

@@ -1,5 +1,3 @@
-using Apparat.Numerics;
-
 namespace Apparat.Model;
 
 /// <summary>How fast things move when nobody in particular moves them.</summary>

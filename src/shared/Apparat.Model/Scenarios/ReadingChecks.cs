@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
-
-namespace Apparat.Model.Scenarios;
+namespace Apparat.Model;
 
 /// <summary>
 /// How far the reading behind a drafted scenario can be relied on. A review states a finding only if all that it rests on is listed here.

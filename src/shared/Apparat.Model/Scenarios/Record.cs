@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace Apparat.Model;
 
 /// <summary>One recorded holding of a seat.</summary>

@@ -1,7 +1,6 @@
 using System.ComponentModel;
-using Apparat.Model.Deeds;
 
-namespace Apparat.Model.Scenarios;
+namespace Apparat.Model;
 
 /// <summary>Events and deeds that really happened and that every run takes as given, unless a change touches what they depend on.</summary>
 /// <param name="Name">As it stands in a sentence.</param>

@@ -1,9 +1,3 @@
-using System.Collections.Immutable;
-using Apparat.Model.Deeds;
-using Apparat.Model.Observing;
-using Apparat.Model.Scenarios;
-using Apparat.Numerics;
-
 namespace Apparat.Model;
 
 /// <summary>A charter, the people under it, what happens to them from outside, and what is asked. It never changes; a what-if is a new one.</summary>
@@ -43,7 +37,7 @@ public sealed record Scenario
     public ImmutableArray<SharedAttribute> Attributes { get; init; } = [];
 
     /// <summary>Papers.</summary>
-    public ImmutableArray<Document> Documents { get; init; } = [];
+    public ImmutableArray<HarmfulPaper> Documents { get; init; } = [];
 
     /// <summary>Dated events.</summary>
     public ImmutableArray<HistoricalEvent> Events { get; init; } = [];
@@ -109,7 +103,7 @@ public sealed record Scenario
     public ImmutableArray<RivalGroup> Stages { get; init; } = [];
 
     /// <summary>What a class needs beside the cards.</summary>
-    public Factors.Lesson Lesson { get; init; } = new();
+    public Lesson Lesson { get; init; } = new();
 
     /// <summary>What is to be said of settings that have no effect.</summary>
     public IEnumerable<string> SettingsWithoutEffect =>

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace Apparat.Model;
 
 /// <summary>Step length: how long a turn is. What a scenario says is given a month stays so much a month at every step: see <see cref="Accrual"/>.</summary>

@@ -1,17 +1,15 @@
-using System.Collections.Immutable;
 using System.Diagnostics.CodeAnalysis;
 using System.Reflection;
-using Apparat.Model.Observing;
 
 namespace Apparat.Model;
 
 /// <summary>A word as the lexicon has it.</summary>
 /// <param name="Type">Its record; the parameters of its constructor are the slots of its sentence.</param>
 /// <param name="Sentence">Its sentence.</param>
-public sealed record WordEntry([DynamicallyAccessedMembers(Word.Members)] Type Type, SentenceAttribute Sentence)
+public sealed record WordEntry([DynamicallyAccessedMembers(Word.Reflected)] Type Type, SentenceAttribute Sentence)
 {
     /// <summary>Its record; the parameters of its constructor are the slots of its sentence.</summary>
-    [DynamicallyAccessedMembers(Word.Members)]
+    [DynamicallyAccessedMembers(Word.Reflected)]
     public Type Type { get; init; } = Type;
 
     /// <summary>The record's name.</summary>

@@ -3,11 +3,11 @@ using System.Diagnostics.CodeAnalysis;
 namespace Apparat.Model;
 
 /// <summary>Sentence pattern: anything a scenario file can say, one record a word; its constructor's parameters are the slots of its sentence.</summary>
-[DynamicallyAccessedMembers(Members)]
+[DynamicallyAccessedMembers(Reflected)]
 public abstract record Word
 {
     /// <summary>What the reader asks of a word's type: trimming must leave it in place.</summary>
-    internal const DynamicallyAccessedMemberTypes Members =
+    internal const DynamicallyAccessedMemberTypes Reflected =
         DynamicallyAccessedMemberTypes.PublicConstructors | DynamicallyAccessedMemberTypes.PublicProperties;
 
     /// <summary>The model parameters that belong to this word.</summary>

@@ -1,12 +1,4 @@
-using Apparat.Model;
-using Apparat.Model.Deeds;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.Documents;
-using Apparat.Simulation.State;
-using Apparat.Simulation.Steering;
-using Apparat.Simulation.Votes;
-
-namespace Apparat.Simulation.Business;
+namespace Apparat.Simulation;
 
 /// <summary>Business that must be decided when it comes: a document that was handed over. If nothing is carried, its default happens.</summary>
 internal sealed class DueDocumentBusiness(
@@ -78,7 +70,7 @@ internal sealed class DueDocumentBusiness(
 
     // Once a paper that asks for a removal is read to its widest audience, the motion is put at the next meeting that can decide it. A
     // leak forces no motion, and a successor in the office is not meant. False if it has to wait.
-    private bool PutRemoval(Document document, OrganId office)
+    private bool PutRemoval(HarmfulPaper document, OrganId office)
     {
         var holder = seats.HolderOf(office.Index);
         if (holder != papers.Named(document.Id.Index))

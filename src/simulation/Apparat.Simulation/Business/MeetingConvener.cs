@@ -1,10 +1,4 @@
-using Apparat.Model;
-using Apparat.Model.Effects;
-using Apparat.Numerics;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.State;
-
-namespace Apparat.Simulation.Business;
+namespace Apparat.Simulation;
 
 /// <summary>Decides whether the meetings that are due are held, or put off by their convener.</summary>
 internal sealed class MeetingConvener(

@@ -1,11 +1,4 @@
-using Apparat.Model;
-using Apparat.Simulation.Changes;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.Members;
-using Apparat.Simulation.State;
-using Apparat.Simulation.Votes;
-
-namespace Apparat.Simulation.Business;
+namespace Apparat.Simulation;
 
 /// <summary>
 /// Who is there when a body meets, and whether they are enough. A meeting without a quorum decides nothing and is called again a month

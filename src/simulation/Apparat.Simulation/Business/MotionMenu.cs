@@ -1,10 +1,4 @@
-using Apparat.Model;
-using Apparat.Numerics;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.State;
-using Apparat.Simulation.Votes;
-
-namespace Apparat.Simulation.Business;
+namespace Apparat.Simulation;
 
 /// <summary>What somebody may move now: at most 64 items, each with the power it is of.</summary>
 internal sealed class MotionMenu(

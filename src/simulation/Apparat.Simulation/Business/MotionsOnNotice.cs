@@ -1,9 +1,4 @@
-using Apparat.Model;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.State;
-using Apparat.Simulation.Votes;
-
-namespace Apparat.Simulation.Business;
+namespace Apparat.Simulation;
 
 /// <summary>Motions of which notice was given, or for which enough members have signed: each waits for its meeting, and lapses if it has no object then.</summary>
 internal sealed class MotionsOnNotice(

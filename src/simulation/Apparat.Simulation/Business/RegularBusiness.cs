@@ -1,9 +1,4 @@
-using Apparat.Model;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.Elections;
-using Apparat.Simulation.State;
-
-namespace Apparat.Simulation.Business;
+namespace Apparat.Simulation;
 
 /// <summary>What every meeting may settle before anything contentious: how many are to be elected. A congress sends its delegates first.</summary>
 internal sealed class RegularBusiness(

@@ -1,10 +1,4 @@
-using Apparat.Model;
-using Apparat.Numerics;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.State;
-using Apparat.Simulation.Votes;
-
-namespace Apparat.Simulation.Business;
+namespace Apparat.Simulation;
 
 /// <summary>Motions that are sent round for signatures between meetings. They come up as often as at meetings, at most one a turn in each body.</summary>
 internal sealed class WrittenDecisions(

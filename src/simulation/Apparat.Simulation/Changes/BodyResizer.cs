@@ -1,8 +1,4 @@
-using Apparat.Model;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.State;
-
-namespace Apparat.Simulation.Changes;
+namespace Apparat.Simulation;
 
 /// <summary>Changes the number of seats in a body. One whose members have terms shrinks only when it is next elected.</summary>
 internal sealed class BodyResizer(

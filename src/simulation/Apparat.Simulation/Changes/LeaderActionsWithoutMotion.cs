@@ -1,17 +1,6 @@
 using System.Runtime.InteropServices;
-using Apparat.Model;
-using Apparat.Model.Deeds;
-using Apparat.Numerics;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.Documents;
-using Apparat.Simulation.Factions;
-using Apparat.Simulation.Members;
-using Apparat.Simulation.State;
-using Apparat.Simulation.Steering;
-using Apparat.Simulation.Terms;
-using Apparat.Simulation.Votes;
 
-namespace Apparat.Simulation.Changes;
+namespace Apparat.Simulation;
 
 /// <summary>What heads do month by month without a motion.</summary>
 internal sealed class LeaderActionsWithoutMotion(

@@ -1,14 +1,4 @@
-using Apparat.Model;
-using Apparat.Numerics;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.Documents;
-using Apparat.Simulation.Elections;
-using Apparat.Simulation.Factions;
-using Apparat.Simulation.Members;
-using Apparat.Simulation.State;
-using Apparat.Simulation.Terms;
-
-namespace Apparat.Simulation.Changes;
+namespace Apparat.Simulation;
 
 /// <summary>Carries out what words do to a run, each change through the mechanism that owns it.</summary>
 internal sealed class MotionAndEventApplier(

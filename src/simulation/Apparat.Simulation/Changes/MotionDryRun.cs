@@ -1,10 +1,4 @@
-using Apparat.Model;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.Documents;
-using Apparat.Simulation.Members;
-using Apparat.Simulation.State;
-
-namespace Apparat.Simulation.Changes;
+namespace Apparat.Simulation;
 
 /// <summary>Tries a motion out, to see whose standing it would change and by how much. Changes nothing.</summary>
 internal sealed class MotionDryRun(

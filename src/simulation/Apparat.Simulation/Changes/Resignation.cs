@@ -1,8 +1,4 @@
-using System.Collections.Immutable;
-using Apparat.Model;
-using Apparat.Model.Effects;
-
-namespace Apparat.Simulation.Changes;
+namespace Apparat.Simulation;
 
 /// <summary>What accepting an offer to resign does: it empties the seat, and costs its holder what is at stake.</summary>
 internal sealed record Resignation : Power

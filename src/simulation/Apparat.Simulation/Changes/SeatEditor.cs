@@ -1,11 +1,4 @@
-using Apparat.Model;
-using Apparat.Model.Effects;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.Factions;
-using Apparat.Simulation.State;
-using Apparat.Simulation.Terms;
-
-namespace Apparat.Simulation.Changes;
+namespace Apparat.Simulation;
 
 /// <summary>Seats and unseats people. Every change of a holder passes here, so that terms, ties and the journal follow it.</summary>
 internal sealed class SeatEditor(

@@ -1,4 +1,4 @@
-namespace Apparat.Simulation.Compilation;
+namespace Apparat.Simulation;
 
 /// <summary>The absolute Banzhaf power of one member among equals who decide by simple majority, kept for bodies up to a size.</summary>
 internal sealed class BanzhafTable(int most)

@@ -1,6 +1,4 @@
-using Apparat.Model;
-
-namespace Apparat.Simulation.Compilation;
+namespace Apparat.Simulation;
 
 /// <summary>A provision ready to be played: its share, what decides instead where it does not decide, from when it is struck, and what decides then.</summary>
 internal sealed record CompiledProvision(

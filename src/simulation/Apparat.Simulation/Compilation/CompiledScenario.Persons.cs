@@ -1,8 +1,6 @@
 using System.Runtime.CompilerServices;
-using Apparat.Model;
-using Apparat.Numerics;
 
-namespace Apparat.Simulation.Compilation;
+namespace Apparat.Simulation;
 
 /// <summary>Persons by number: the named, then cadres, then classes of electors.</summary>
 internal sealed partial class CompiledScenario

@@ -1,8 +1,4 @@
-using Apparat.Model;
-using Apparat.Model.Effects;
-using Apparat.Numerics;
-
-namespace Apparat.Simulation.Compilation;
+namespace Apparat.Simulation;
 
 /// <summary>Rules and provisions by number, what they give each organ, and the words of behaviour.</summary>
 internal sealed partial class CompiledScenario

@@ -1,7 +1,4 @@
-using Apparat.Model;
-using Apparat.Numerics;
-
-namespace Apparat.Simulation.Compilation;
+namespace Apparat.Simulation;
 
 /// <summary>Seats by number, organ after organ, and how organs are made up of them.</summary>
 internal sealed partial class CompiledScenario

@@ -1,7 +1,4 @@
-using Apparat.Model;
-using Apparat.Numerics;
-
-namespace Apparat.Simulation.Compilation;
+namespace Apparat.Simulation;
 
 /// <summary>Turns by number: how long each is, who meets in it, whose term ends, what happens on a date in it.</summary>
 internal sealed partial class CompiledScenario

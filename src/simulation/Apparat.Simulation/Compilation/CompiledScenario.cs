@@ -1,6 +1,4 @@
-using Apparat.Model;
-
-namespace Apparat.Simulation.Compilation;
+namespace Apparat.Simulation;
 
 /// <summary>
 /// A scenario laid out in flat arrays, made once and shared by all workers. It holds no state of any run.

@@ -1,6 +1,4 @@
-using Apparat.Model;
-
-namespace Apparat.Simulation.Compilation;
+namespace Apparat.Simulation;
 
 /// <summary>Recorded holdings as turns, for replay.</summary>
 internal sealed class CompiledSeatRecord

@@ -1,6 +1,4 @@
-using Apparat.Model;
-
-namespace Apparat.Simulation.Compilation;
+namespace Apparat.Simulation;
 
 /// <summary>The order in which elections are held: those whose electors are renewed first come first.</summary>
 internal static class ElectionOrderSorter

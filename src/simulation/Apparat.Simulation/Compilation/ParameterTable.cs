@@ -1,8 +1,6 @@
 using System.Runtime.CompilerServices;
-using Apparat.Model;
-using Apparat.Numerics;
 
-namespace Apparat.Simulation.Compilation;
+namespace Apparat.Simulation;
 
 /// <summary>A slot for each parameter of a scenario; one name is one slot.</summary>
 internal sealed class ParameterTable

@@ -1,7 +1,4 @@
-using Apparat.Model;
-using Apparat.Numerics;
-
-namespace Apparat.Simulation.Compilation;
+namespace Apparat.Simulation;
 
 /// <summary>Numbers rules and their provisions, with the rules that decide where a provision does not.</summary>
 internal sealed class RuleCompiler(Scenario scenario, Organ[] organs, ParameterTable parameters)

@@ -1,8 +1,4 @@
-using System.Collections.Immutable;
-using Apparat.Model;
-using Apparat.Model.Effects;
-
-namespace Apparat.Simulation.Compilation;
+namespace Apparat.Simulation;
 
 /// <summary>All that the engine knows of a sentence: its effects, read once and sorted by kind, so that a turn searches for nothing.</summary>
 internal class RuleEffects

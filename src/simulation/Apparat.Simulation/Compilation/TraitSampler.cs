@@ -1,8 +1,4 @@
-using System.Collections.Immutable;
-using Apparat.Model;
-using Apparat.Numerics;
-
-namespace Apparat.Simulation.Compilation;
+namespace Apparat.Simulation;
 
 /// <summary>Draws the qualities of people: one formula a group, each draw addressed by person and trait.</summary>
 internal sealed class TraitSampler

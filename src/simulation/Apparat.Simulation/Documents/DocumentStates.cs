@@ -1,9 +1,4 @@
-using Apparat.Model;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.Members;
-using Apparat.Simulation.State;
-
-namespace Apparat.Simulation.Documents;
+namespace Apparat.Simulation;
 
 /// <summary>What each document does in this run to those it harms, who hears it, and whether what it asks for is still to be moved.</summary>
 internal sealed class DocumentStates(CompiledScenario compiled, Clock clock, RandomDraws draws, SeatTable seats, OrdinaryMemberCounts rolls)
@@ -59,7 +54,7 @@ internal sealed class DocumentStates(CompiledScenario compiled, Clock clock, Ran
     }
 
     /// <summary>Has a document ask for the removal of the present holder of an office, and adds the damage of that accusation.</summary>
-    public void Accuse(Document document)
+    public void Accuse(HarmfulPaper document)
     {
         LacksPostscript[document.Id.Index] = false;
         if (document.AsksToRemove is not { } office || seats.HolderOf(office.Index) is not (>= 0 and var holder))
@@ -81,7 +76,7 @@ internal sealed class DocumentStates(CompiledScenario compiled, Clock clock, Ran
     public void Await(int document) => Settled[document] = _awaits[document] = true;
 
     /// <summary>A document is read to an audience: if it is the widest, what it asks for is to be moved.</summary>
-    public void Read(Document document, OrganId audience)
+    public void Read(HarmfulPaper document, OrganId audience)
     {
         var d = document.Id.Index;
         // The first telling hands it over; every later one is its custodian's decision.
@@ -139,7 +134,7 @@ internal sealed class DocumentStates(CompiledScenario compiled, Clock clock, Ran
 
     public double Damage(int document, int person) => person < compiled.People ? _damage[(document * compiled.People) + person] : 0;
 
-    private void Harm(Document document, int person, double damage)
+    private void Harm(HarmfulPaper document, int person, double damage)
     {
         _damage[(document.Id.Index * compiled.People) + person] = damage;
         _harming[person] |= 1u << document.Id.Index;

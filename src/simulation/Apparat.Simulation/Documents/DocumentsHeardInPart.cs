@@ -1,8 +1,4 @@
-using Apparat.Model;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.State;
-
-namespace Apparat.Simulation.Documents;
+namespace Apparat.Simulation;
 
 /// <summary>Documents of which people heard a part, or of which they know only that they exist and are withheld.</summary>
 internal sealed class DocumentsHeardInPart(

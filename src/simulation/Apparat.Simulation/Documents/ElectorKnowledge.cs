@@ -1,7 +1,6 @@
 using System.Numerics;
-using Apparat.Simulation.Compilation;
 
-namespace Apparat.Simulation.Documents;
+namespace Apparat.Simulation;
 
 /// <summary>What electors who vote as one know: the documents that most of them know, and in full if most know them so.</summary>
 internal sealed class ElectorKnowledge(CompiledScenario compiled, DocumentsHeardInPart hearsay)

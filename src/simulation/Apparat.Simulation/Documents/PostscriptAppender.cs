@@ -1,10 +1,4 @@
-using Apparat.Model;
-using Apparat.Numerics;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.Factions;
-using Apparat.Simulation.State;
-
-namespace Apparat.Simulation.Documents;
+namespace Apparat.Simulation;
 
 /// <summary>What a document says against the holder it asks to remove, where that part is written in play and not before.</summary>
 internal sealed class PostscriptAppender(

@@ -1,11 +1,6 @@
 using System.Runtime.CompilerServices;
-using Apparat.Model;
-using Apparat.Numerics;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.Factions;
-using Apparat.Simulation.State;
 
-namespace Apparat.Simulation.Elections;
+namespace Apparat.Simulation;
 
 /// <summary>Who may take a seat, and who of them is considered for it: all of a small pool, some of a large one, picked by address until there are enough.</summary>
 internal sealed class CandidateFinder(

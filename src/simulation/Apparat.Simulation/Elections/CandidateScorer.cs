@@ -1,8 +1,4 @@
-using Apparat.Model;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.Votes;
-
-namespace Apparat.Simulation.Elections;
+namespace Apparat.Simulation;
 
 /// <summary>What those who fill a seat weigh in each candidate: one maker, or electors by the classes in which they vote.</summary>
 internal sealed class CandidateScorer(

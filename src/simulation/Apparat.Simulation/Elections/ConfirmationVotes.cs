@@ -1,11 +1,4 @@
-using Apparat.Model;
-using Apparat.Model.Effects;
-using Apparat.Numerics;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.State;
-using Apparat.Simulation.Votes;
-
-namespace Apparat.Simulation.Elections;
+namespace Apparat.Simulation;
 
 /// <summary>Bodies that must agree before a chosen person takes a seat.</summary>
 internal sealed class ConfirmationVotes(

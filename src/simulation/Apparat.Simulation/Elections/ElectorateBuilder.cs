@@ -1,13 +1,6 @@
 using System.Numerics;
-using Apparat.Model;
-using Apparat.Numerics;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.Documents;
-using Apparat.Simulation.Members;
-using Apparat.Simulation.State;
-using Apparat.Simulation.Votes;
 
-namespace Apparat.Simulation.Elections;
+namespace Apparat.Simulation;
 
 /// <summary>
 /// Those who elect, as classes of those who follow the same head: delegates as they were sent, persons as they sit, members of a branch as

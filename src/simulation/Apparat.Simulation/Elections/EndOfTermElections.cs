@@ -1,13 +1,4 @@
-using Apparat.Model;
-using Apparat.Simulation.Business;
-using Apparat.Simulation.Changes;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.Members;
-using Apparat.Simulation.State;
-using Apparat.Simulation.Terms;
-using Apparat.Simulation.Votes;
-
-namespace Apparat.Simulation.Elections;
+namespace Apparat.Simulation;
 
 /// <summary>
 /// Terms end, and elections follow. <see cref="Reelection"/> decides who stays; then

@@ -1,9 +1,4 @@
-using Apparat.Model;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.State;
-using Apparat.Simulation.Votes;
-
-namespace Apparat.Simulation.Elections;
+namespace Apparat.Simulation;
 
 /// <summary>Decides which seats that fell vacant during a term are filled now, and by which rule.</summary>
 internal sealed class MidTermVacancies(

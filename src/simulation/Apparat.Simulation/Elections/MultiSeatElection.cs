@@ -1,10 +1,4 @@
-using Apparat.Model;
-using Apparat.Numerics;
-using Apparat.Simulation.Changes;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.State;
-
-namespace Apparat.Simulation.Elections;
+namespace Apparat.Simulation;
 
 /// <summary>Seats filled by one count of ballot papers: those put together as a rule comes to them, or all of an organ elected again.</summary>
 internal sealed class MultiSeatElection(

@@ -1,11 +1,4 @@
-using Apparat.Model;
-using Apparat.Numerics;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.State;
-using Apparat.Simulation.Steering;
-using Apparat.Simulation.Votes;
-
-namespace Apparat.Simulation.Elections;
+namespace Apparat.Simulation;
 
 /// <summary>
 /// A vote on ballot papers that fills several seats together. Each elector rates the candidates as their class does, plus Gumbel noise.

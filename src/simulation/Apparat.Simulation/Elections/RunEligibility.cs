@@ -1,11 +1,4 @@
-using Apparat.Model;
-using Apparat.Model.Effects;
-using Apparat.Model.Play;
-using Apparat.Numerics;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.State;
-
-namespace Apparat.Simulation.Elections;
+namespace Apparat.Simulation;
 
 /// <summary>Who may take and keep a seat in a run, where each rule is followed as often as its share says.</summary>
 internal sealed class RunEligibility(CompiledScenario compiled, ProvisionCompliance compliance, SeatTable seats, Situation scene)

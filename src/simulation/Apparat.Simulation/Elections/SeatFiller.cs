@@ -1,14 +1,4 @@
-using Apparat.Model;
-using Apparat.Numerics;
-using Apparat.Simulation.Changes;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.Factions;
-using Apparat.Simulation.State;
-using Apparat.Simulation.Steering;
-using Apparat.Simulation.Terms;
-using Apparat.Simulation.Votes;
-
-namespace Apparat.Simulation.Elections;
+namespace Apparat.Simulation;
 
 /// <summary>Fills seats: by a head, by electors, by branches, by lot, by seniority. Those seated become loyal to those who seated them.</summary>
 internal sealed class SeatFiller(

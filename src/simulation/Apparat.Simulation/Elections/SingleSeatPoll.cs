@@ -1,11 +1,4 @@
-using Apparat.Model;
-using Apparat.Numerics;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.State;
-using Apparat.Simulation.Steering;
-using Apparat.Simulation.Votes;
-
-namespace Apparat.Simulation.Elections;
+namespace Apparat.Simulation;
 
 /// <summary>A vote between persons: each class of electors divides its votes over the candidates by a logit of what electors weigh.</summary>
 internal sealed class SingleSeatPoll(

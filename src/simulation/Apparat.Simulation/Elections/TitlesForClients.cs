@@ -1,9 +1,4 @@
-using Apparat.Model;
-using Apparat.Model.Effects;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.State;
-
-namespace Apparat.Simulation.Elections;
+namespace Apparat.Simulation;
 
 /// <summary>A chief who is chosen for a second title may leave it to a client.</summary>
 internal sealed class TitlesForClients(

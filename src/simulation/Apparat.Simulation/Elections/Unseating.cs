@@ -1,8 +1,4 @@
-using System.Collections.Immutable;
-using Apparat.Model;
-using Apparat.Model.Effects;
-
-namespace Apparat.Simulation.Elections;
+namespace Apparat.Simulation;
 
 /// <summary>What refusing to confirm someone in a seat does: it empties the seat. No charter says it; elections imply it.</summary>
 internal sealed record Unseating : Power

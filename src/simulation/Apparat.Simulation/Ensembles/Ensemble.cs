@@ -1,9 +1,3 @@
-using System.Collections.Immutable;
-using Apparat.Model;
-using Apparat.Numerics;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.Ensembles;
-
 namespace Apparat.Simulation;
 
 /// <summary>What kind of values a column holds. Missing values are not-a-number here and null in every file.</summary>
@@ -91,7 +85,7 @@ public sealed class Ensemble
     public int Runs => Numbers.Length;
 
     /// <summary>The fingerprint of the whole table.</summary>
-    public Fingerprint Fingerprint => Numerics.Fingerprint.Combine(Fingerprints);
+    public Fingerprint Fingerprint => Fingerprint.Combine(Fingerprints);
 
     /// <summary>A column by its name.</summary>
     /// <exception cref="KeyNotFoundException">There is no such column.</exception>

@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
 using System.ComponentModel;
-using Apparat.Model;
 
 namespace Apparat.Simulation;
 

@@ -1,8 +1,4 @@
-using Apparat.Model;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.Running;
-
-namespace Apparat.Simulation.Ensembles;
+namespace Apparat.Simulation;
 
 /// <summary>What a run drew for its faction leaders on the first day: their traits, and how many members lean to them.</summary>
 internal sealed class LeaderDrawColumns(CompiledScenario compiled)

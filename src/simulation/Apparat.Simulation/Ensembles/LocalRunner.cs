@@ -1,9 +1,4 @@
-using System.Collections.Immutable;
 using System.Runtime.CompilerServices;
-using Apparat.Numerics;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.Ensembles;
-using Apparat.Simulation.Running;
 
 namespace Apparat.Simulation;
 

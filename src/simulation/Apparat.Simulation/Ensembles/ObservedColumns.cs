@@ -1,8 +1,4 @@
-using Apparat.Model;
-using Apparat.Model.Observing;
-using Apparat.Simulation.Running;
-
-namespace Apparat.Simulation.Ensembles;
+namespace Apparat.Simulation;
 
 /// <summary>Notes the course of a run and reads the observations from it.</summary>
 internal sealed class ObservedColumns(Scenario scenario, Observe observed)

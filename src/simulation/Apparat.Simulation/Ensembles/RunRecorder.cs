@@ -1,11 +1,4 @@
-using System.Collections.Immutable;
-using Apparat.Model;
-using Apparat.Numerics;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.Running;
-using Apparat.Simulation.Steering;
-
-namespace Apparat.Simulation.Ensembles;
+namespace Apparat.Simulation;
 
 /// <summary>
 /// Writes the row of a run and adds to the series. Series are summed as whole numbers, so that any slicing gives identical results.

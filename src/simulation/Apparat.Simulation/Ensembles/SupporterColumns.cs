@@ -1,6 +1,4 @@
-using Apparat.Model;
-
-namespace Apparat.Simulation.Ensembles;
+namespace Apparat.Simulation;
 
 /// <summary>The office holder's share of each body between the branches and the prize, in the first turn and at the end of each year.</summary>
 internal sealed class SupporterColumns

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace Apparat.Simulation;
 
 /// <summary>
@@ -37,7 +35,7 @@ public sealed record Watched
     /// <summary>The same with the draws.</summary>
     public Watched WithDraws => new(_names, draws: true, Supporters);
 
-    /// <summary>Whether the <see cref="Ensembles.SupporterColumns"/> are kept. <see cref="All"/> leaves them out.</summary>
+    /// <summary>Whether the <see cref="SupporterColumns"/> are kept. <see cref="All"/> leaves them out.</summary>
     internal bool Supporters { get; }
 
     internal Watched WithSupporters => new(_names, Draws, supporters: true);

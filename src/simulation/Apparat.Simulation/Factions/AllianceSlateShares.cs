@@ -1,9 +1,4 @@
-using Apparat.Model;
-using Apparat.Numerics;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.State;
-
-namespace Apparat.Simulation.Factions;
+namespace Apparat.Simulation;
 
 /// <summary>A ruling alliance shares the list that it puts to a congress, in proportion to the delegates that each partner brings.</summary>
 internal sealed class AllianceSlateShares(

@@ -1,8 +1,4 @@
-using Apparat.Model;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.State;
-
-namespace Apparat.Simulation.Factions;
+namespace Apparat.Simulation;
 
 /// <summary>Which leader an office serves while one of their clients holds it. That is settled when a turn begins, and holds for the turn.</summary>
 internal sealed class ClientOffices(

@@ -1,8 +1,4 @@
-using Apparat.Model;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.State;
-
-namespace Apparat.Simulation.Factions;
+namespace Apparat.Simulation;
 
 /// <summary>What is remembered of attacks and defeats, and which of the expelled have offered to recant: one entry a head.</summary>
 internal sealed class ConflictMemory(CompiledScenario compiled, Clock clock)

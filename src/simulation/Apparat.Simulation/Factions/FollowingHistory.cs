@@ -1,11 +1,6 @@
 using System.Numerics;
-using Apparat.Model;
-using Apparat.Numerics;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.State;
-using Apparat.Simulation.Votes;
 
-namespace Apparat.Simulation.Factions;
+namespace Apparat.Simulation;
 
 /// <summary>Who follows whom in the decisive body, turn by turn: what is known of each head's real power, and later seen by others.</summary>
 internal sealed class FollowingHistory(

@@ -1,8 +1,4 @@
-using Apparat.Model;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.State;
-
-namespace Apparat.Simulation.Factions;
+namespace Apparat.Simulation;
 
 /// <summary>A founder who holds the prize has the last word, so that others gain nothing by a fight.</summary>
 internal sealed class FounderAuthority(CompiledScenario compiled, RandomDraws draws, Situation scene)

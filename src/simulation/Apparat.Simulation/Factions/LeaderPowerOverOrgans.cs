@@ -1,11 +1,7 @@
 using System.Numerics;
 using System.Runtime.InteropServices;
-using Apparat.Model;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.Members;
-using Apparat.Simulation.State;
 
-namespace Apparat.Simulation.Factions;
+namespace Apparat.Simulation;
 
 /// <summary>
 /// Organ by head: the share of the powers over an organ's seats that lies with each head, one minus the product over holds of (1 - share

@@ -1,9 +1,6 @@
 using System.Numerics;
-using Apparat.Model;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.State;
 
-namespace Apparat.Simulation.Factions;
+namespace Apparat.Simulation;
 
 /// <summary>
 /// Person by head: the share of the powers over a person's seats that lies with each head, weighed over the seats by their value.

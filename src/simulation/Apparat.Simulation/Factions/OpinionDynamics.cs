@@ -1,10 +1,4 @@
-using Apparat.Model;
-using Apparat.Model.Discussions;
-using Apparat.Numerics;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.State;
-
-namespace Apparat.Simulation.Factions;
+namespace Apparat.Simulation;
 
 /// <summary>
 /// The discussion in which positions drift: the heads and the members of the decisive body, each anchored where they stood when they

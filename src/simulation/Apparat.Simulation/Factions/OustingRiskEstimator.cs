@@ -1,10 +1,4 @@
-using Apparat.Model;
-using Apparat.Simulation.Business;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.State;
-using Apparat.Simulation.Votes;
-
-namespace Apparat.Simulation.Factions;
+namespace Apparat.Simulation;
 
 /// <summary>
 /// How exposed heads are: the best motion any rival could move to take from them the prize, the office, the seat in the decisive body or their

@@ -1,4 +1,4 @@
-namespace Apparat.Simulation.Factions;
+namespace Apparat.Simulation;
 
 /// <summary>Some of a number of persons, one after another in no order.</summary>
 internal sealed class PersonSet(int persons)

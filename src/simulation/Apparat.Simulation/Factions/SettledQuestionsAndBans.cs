@@ -1,9 +1,4 @@
-using Apparat.Model;
-using Apparat.Model.Effects;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.State;
-
-namespace Apparat.Simulation.Factions;
+namespace Apparat.Simulation;
 
 /// <summary>What earlier decisions mean for the next: a decided question rests, and a ban on factions stands.</summary>
 internal sealed class SettledQuestionsAndBans(CompiledScenario compiled, RandomDraws draws, ProvisionCompliance compliance, Situation scene)

@@ -1,8 +1,4 @@
-using Apparat.Model;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.State;
-
-namespace Apparat.Simulation.Factions;
+namespace Apparat.Simulation;
 
 /// <summary>Which beaten contenders lie low, where a <see cref="DefeatRule"/> says that they do.</summary>
 internal sealed class Submissions(CompiledScenario compiled, AllianceState blocs, Situation scene)

@@ -1,12 +1,6 @@
 using System.Numerics;
-using Apparat.Model;
-using Apparat.Numerics;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.Members;
-using Apparat.Simulation.State;
-using Apparat.Simulation.Steering;
 
-namespace Apparat.Simulation.Factions;
+namespace Apparat.Simulation;
 
 /// <summary>The ties of a run, as bonds may change them.</summary>
 internal sealed class TieEditor(

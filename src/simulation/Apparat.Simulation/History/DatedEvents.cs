@@ -1,8 +1,4 @@
-using Apparat.Model;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.State;
-
-namespace Apparat.Simulation.History;
+namespace Apparat.Simulation;
 
 /// <summary>What is dated happens, by date.</summary>
 internal sealed class DatedEvents(

@@ -1,9 +1,4 @@
-using Apparat.Numerics;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.Members;
-using Apparat.Simulation.State;
-
-namespace Apparat.Simulation.History;
+namespace Apparat.Simulation;
 
 /// <summary>Who follows whom on the first day.</summary>
 internal sealed class FirstDayLoyalties(CompiledScenario compiled, RandomDraws draws, LoyaltyTable loyalties, BranchMembership membership)

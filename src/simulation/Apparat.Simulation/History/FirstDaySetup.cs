@@ -1,11 +1,4 @@
-using Apparat.Model;
-using Apparat.Numerics;
-using Apparat.Simulation.Changes;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.Elections;
-using Apparat.Simulation.State;
-
-namespace Apparat.Simulation.History;
+namespace Apparat.Simulation;
 
 /// <summary>How a run begins: qualities that are changed, who follows whom, and who sits where.</summary>
 internal sealed class FirstDaySetup(

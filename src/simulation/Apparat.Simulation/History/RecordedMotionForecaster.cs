@@ -1,9 +1,4 @@
-using System.Collections.Immutable;
-using Apparat.Model;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.Running;
-
-namespace Apparat.Simulation.History;
+namespace Apparat.Simulation;
 
 /// <summary>A motion that was really put, with the leaders who stood on each side.</summary>
 /// <param name="Day">The day whose members voted.</param>

@@ -1,12 +1,4 @@
-using Apparat.Model;
-using Apparat.Simulation.Changes;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.Elections;
-using Apparat.Simulation.Factions;
-using Apparat.Simulation.State;
-using Apparat.Simulation.Votes;
-
-namespace Apparat.Simulation.History;
+namespace Apparat.Simulation;
 
 /// <summary>While the record is replayed, named people sit where the record says; ties go on evolving by the model.</summary>
 internal sealed class RecordedSeatReplayer(

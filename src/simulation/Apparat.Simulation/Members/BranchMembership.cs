@@ -1,8 +1,4 @@
-using Apparat.Numerics;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.State;
-
-namespace Apparat.Simulation.Members;
+namespace Apparat.Simulation;
 
 /// <summary>The ordinary members: how many each branch has and whom they lean to, moved by the press and by those who join.</summary>
 internal sealed class BranchMembership(

@@ -1,9 +1,4 @@
-using Apparat.Model;
-using Apparat.Model.Effects;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.State;
-
-namespace Apparat.Simulation.Members;
+namespace Apparat.Simulation;
 
 /// <summary>
 /// Those who join bodies of ordinary members in play, as cohorts who lean to one head or as members do. They count as members at once and

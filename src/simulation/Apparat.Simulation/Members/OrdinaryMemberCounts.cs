@@ -1,9 +1,4 @@
-using Apparat.Model;
-using Apparat.Numerics;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.State;
-
-namespace Apparat.Simulation.Members;
+namespace Apparat.Simulation;
 
 /// <summary>
 /// Bodies of ordinary members, who are counted and are nobody by name: how many there are, and of those who turn up at a meeting

@@ -1,10 +1,4 @@
-using Apparat.Model;
-using Apparat.Model.Effects;
-using Apparat.Numerics;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.State;
-
-namespace Apparat.Simulation.Members;
+namespace Apparat.Simulation;
 
 /// <summary>The votes of members who stay away and have left a proxy with somebody who is there.</summary>
 internal sealed class ProxyVotes(CompiledScenario compiled, Clock clock, RandomDraws draws, ProvisionCompliance compliance, Situation scene)

@@ -1,10 +1,4 @@
-using Apparat.Model;
-using Apparat.Simulation.Factions;
-using Apparat.Simulation.Running;
-using Apparat.Simulation.State;
-using Apparat.Simulation.Steering;
-
-namespace Apparat.Simulation.Reasons;
+namespace Apparat.Simulation;
 
 /// <summary>Finds why contenders join and leave an alliance, by having them choose again with one thing changed.</summary>
 internal sealed class AllianceReasons(SimulationState state, Action<Aside> note)

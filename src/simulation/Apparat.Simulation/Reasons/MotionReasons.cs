@@ -1,9 +1,4 @@
-using Apparat.Model;
-using Apparat.Model.Deeds;
-using Apparat.Simulation.Running;
-using Apparat.Simulation.State;
-
-namespace Apparat.Simulation.Reasons;
+namespace Apparat.Simulation;
 
 /// <summary>Finds why somebody moves against a person, by having them choose again with one thing changed.</summary>
 internal sealed class MotionReasons(SimulationState state)
@@ -24,7 +19,7 @@ internal sealed class MotionReasons(SimulationState state)
             _found[Key(move)] = Suspect.Try([.. Motives(move, victims)], [.. Occasions(move.Target, victims)], isChosen);
     }
 
-    public void Prompts(Move move, Cause cause) => _found[Key(move)] = new(cause);
+    public void Prompts(Move move, ChoiceCause cause) => _found[Key(move)] = new(cause);
 
     /// <summary>Null if it has no mover or no target.</summary>
     public Reason? Take(Move move) =>

@@ -1,10 +1,4 @@
-using Apparat.Model;
-using Apparat.Model.Effects;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.Running;
-using Apparat.Simulation.State;
-
-namespace Apparat.Simulation.Reasons;
+namespace Apparat.Simulation;
 
 /// <summary>Watches one run, finds the reasons of its choices, and notes what goes on between its entries. It leaves the run as it was.</summary>
 internal sealed class ReasonFinder : IChoiceWatcher
@@ -68,7 +62,7 @@ internal sealed class ReasonFinder : IChoiceWatcher
 
     public void BeforeMotion(Move move, Func<bool> isChosen) => Looking(() => _motions.Find(move, isChosen));
 
-    public void Prompts(Move move, Cause cause) => _motions.Prompts(move, cause);
+    public void Prompts(Move move, ChoiceCause cause) => _motions.Prompts(move, cause);
 
     public Reason? Voted(Move move)
     {

@@ -1,8 +1,4 @@
-using Apparat.Model;
-using Apparat.Simulation.Running;
-using Apparat.Simulation.Steering;
-
-namespace Apparat.Simulation.Reasons;
+namespace Apparat.Simulation;
 
 /// <summary>Changes one thing in a run for a moment. Each method returns what restores it to the last bit.</summary>
 internal sealed class Suppositions(SimulationState state)

@@ -1,7 +1,7 @@
-namespace Apparat.Simulation.Reasons;
+namespace Apparat.Simulation;
 
 /// <summary>A possible cause, and how to take it out of a run. <paramref name="Remove"/> returns what puts it back.</summary>
-internal sealed record Suspect(Cause Cause, Func<Action> Remove)
+internal sealed record Suspect(ChoiceCause Cause, Func<Action> Remove)
 {
     /// <summary>Makes a choice again without each suspect. The first motive and the first occasion that change it are its reason.</summary>
     public static Reason Try(List<Suspect> motives, List<Suspect> occasions, Func<bool> isChosen)

@@ -1,7 +1,4 @@
-using Apparat.Model;
-using Apparat.Simulation.Running;
-
-namespace Apparat.Simulation.Reasons;
+namespace Apparat.Simulation;
 
 /// <summary>Counts each contender's supporters in the decisive body after every phase, and books each change to what happened in it.</summary>
 internal sealed class SwingFinder(SimulationState state, Action<Aside> note)
@@ -87,10 +84,10 @@ internal sealed class SwingFinder(SimulationState state, Action<Aside> note)
 
     private Tally Start(int head) => new(new(Math.Max(0, state.Clock.Turn)), Share(_members, head), []);
 
-    private void Book(int head, Cause cause, double share) =>
+    private void Book(int head, ChoiceCause cause, double share) =>
         _tallies[head].Parts[cause] = _tallies[head].Parts.GetValueOrDefault(cause) + share;
 
-    private Cause WhyTurned(List<TraceEntry> entries, Dictionary<int, int> now, int head, int turned)
+    private ChoiceCause WhyTurned(List<TraceEntry> entries, Dictionary<int, int> now, int head, int turned)
     {
         // The leaders whom members have left: for this one if it gains, and otherwise this one itself.
         var deserted = now.Where(member => turned > 0 && member.Value == head && _members.GetValueOrDefault(member.Key, head) != head)
@@ -120,5 +117,5 @@ internal sealed class SwingFinder(SimulationState state, Action<Aside> note)
 
     private Dictionary<int, int> Members() => _seated.Where(seat => seat.Holder >= 0).Distinct().ToDictionary();
 
-    private sealed record Tally(Turn Since, double From, Dictionary<Cause, double> Parts);
+    private sealed record Tally(Turn Since, double From, Dictionary<ChoiceCause, double> Parts);
 }

@@ -1,8 +1,6 @@
 using System.Numerics;
-using Apparat.Model;
-using Apparat.Numerics;
 
-namespace Apparat.Simulation.Running;
+namespace Apparat.Simulation;
 
 /// <summary>
 /// Ties and leanings, and the esteem, positions and grudges of those who hold seats. Many change together, so that a fingerprint holds the events

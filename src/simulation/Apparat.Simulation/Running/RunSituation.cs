@@ -1,11 +1,7 @@
 using System.Numerics;
 using System.Runtime.InteropServices;
-using Apparat.Model;
-using Apparat.Numerics;
-using Apparat.Simulation.Elections;
-using Apparat.Simulation.Votes;
 
-namespace Apparat.Simulation.Running;
+namespace Apparat.Simulation;
 
 /// <summary>The read-only view of a run that words are given. Mechanisms pass it on to words, and know it only as a <see cref="Situation"/>.</summary>
 internal sealed class RunSituation(SimulationState state) : Situation
@@ -312,7 +308,7 @@ internal sealed class RunSituation(SimulationState state) : Situation
 
     public override double Members => state.Membership.Size;
 
-    public override Document Document(DocumentId id) => state.Compiled.Scenario.Documents[id.Index];
+    public override HarmfulPaper Document(DocumentId id) => state.Compiled.Scenario.Documents[id.Index];
 
     private int HeadOf(PersonId person) => state.Compiled.HeadNumber(person);
 }

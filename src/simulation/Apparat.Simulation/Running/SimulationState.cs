@@ -1,19 +1,4 @@
-using Apparat.Model;
-using Apparat.Numerics;
-using Apparat.Simulation.Business;
-using Apparat.Simulation.Changes;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.Documents;
-using Apparat.Simulation.Elections;
-using Apparat.Simulation.Factions;
-using Apparat.Simulation.History;
-using Apparat.Simulation.Members;
-using Apparat.Simulation.State;
-using Apparat.Simulation.Steering;
-using Apparat.Simulation.Terms;
-using Apparat.Simulation.Votes;
-
-namespace Apparat.Simulation.Running;
+namespace Apparat.Simulation;
 
 /// <summary>
 /// The one place where the parts of a run are made, given what they need, and reset. Each worker owns one. No part knows this class, and each

@@ -1,6 +1,4 @@
-using Apparat.Simulation.Compilation;
-
-namespace Apparat.Simulation.Running;
+namespace Apparat.Simulation;
 
 /// <summary>Plays a run turn by turn, always in the same order of phases.</summary>
 internal sealed class TurnLoop

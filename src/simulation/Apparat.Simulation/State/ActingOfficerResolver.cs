@@ -1,6 +1,4 @@
-using Apparat.Simulation.Compilation;
-
-namespace Apparat.Simulation.State;
+namespace Apparat.Simulation;
 
 /// <summary>Who acts for a body or an office, deputies included.</summary>
 internal sealed class ActingOfficerResolver(

@@ -1,10 +1,7 @@
 using System.Numerics;
 using System.Runtime.InteropServices;
-using Apparat.Model;
-using Apparat.Numerics;
-using Apparat.Simulation.Compilation;
 
-namespace Apparat.Simulation.State;
+namespace Apparat.Simulation;
 
 /// <summary>Where a contender stands. Words and fingerprints see the numbers.</summary>
 internal enum AllianceSide : sbyte

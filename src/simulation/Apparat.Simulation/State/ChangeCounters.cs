@@ -1,8 +1,8 @@
-namespace Apparat.Simulation.State;
+namespace Apparat.Simulation;
 
 /// <summary>
 /// Counts the changes of a run. The owner of some state reports each change here, and a kept result holds only while the counts that it
-/// was worked out at still stand. What is kept about one person's seats is dropped by <see cref="Changes.SeatEditor"/>.
+/// was worked out at still stand. What is kept about one person's seats is dropped by <see cref="SeatEditor"/>.
 /// </summary>
 internal sealed class ChangeCounters
 {

@@ -1,6 +1,4 @@
-using Apparat.Simulation.Compilation;
-
-namespace Apparat.Simulation.State;
+namespace Apparat.Simulation;
 
 /// <summary>Where a run stands in time.</summary>
 internal sealed class Clock(CompiledScenario compiled)

@@ -1,6 +1,4 @@
-using Apparat.Simulation.Compilation;
-
-namespace Apparat.Simulation.State;
+namespace Apparat.Simulation;
 
 /// <summary>The classes in which the electors of each body vote: a class for each head and one for nobody, first those sent by a leader, then the others.</summary>
 internal sealed class ElectorClasses(CompiledScenario compiled, ChangeCounters revision, Population population, LoyaltyTable loyalties)

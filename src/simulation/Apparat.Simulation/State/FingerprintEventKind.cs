@@ -1,4 +1,4 @@
-namespace Apparat.Simulation.State;
+namespace Apparat.Simulation;
 
 /// <summary>What of a history enters its fingerprint. The numbers are part of the bits: whatever is new takes a new one, and none is used again.</summary>
 internal enum FingerprintEventKind : ulong

@@ -1,6 +1,4 @@
-using Apparat.Model;
-
-namespace Apparat.Simulation.State;
+namespace Apparat.Simulation;
 
 /// <summary>Is shown the choices of a run just before they are made, and what follows from them.</summary>
 internal interface IChoiceWatcher
@@ -15,7 +13,7 @@ internal interface IChoiceWatcher
     void BeforeMotion(Move move, Func<bool> isChosen);
 
     /// <summary>A motion comes up only because of something that is no term of its mover's choice.</summary>
-    void Prompts(Move move, Cause cause);
+    void Prompts(Move move, ChoiceCause cause);
 
     /// <summary>A motion has been voted on, and nothing has followed yet. Gives its reason, if it is against a person.</summary>
     Reason? Voted(Move move);

@@ -1,10 +1,7 @@
 using System.Numerics;
 using System.Runtime.CompilerServices;
-using Apparat.Model;
-using Apparat.Numerics;
-using Apparat.Simulation.Compilation;
 
-namespace Apparat.Simulation.State;
+namespace Apparat.Simulation;
 
 /// <summary>Who is loyal to which head, and who bears a grudge.</summary>
 internal sealed class LoyaltyTable(CompiledScenario compiled, ChangeCounters revision, Population population)

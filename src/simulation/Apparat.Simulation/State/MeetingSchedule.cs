@@ -1,7 +1,4 @@
-using Apparat.Model;
-using Apparat.Simulation.Compilation;
-
-namespace Apparat.Simulation.State;
+namespace Apparat.Simulation;
 
 /// <summary>Which bodies meet this turn.</summary>
 internal sealed class MeetingSchedule(CompiledScenario compiled, Clock clock, RunJournal journal)

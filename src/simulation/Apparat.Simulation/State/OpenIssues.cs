@@ -1,7 +1,4 @@
-using Apparat.Model.Effects;
-using Apparat.Simulation.Compilation;
-
-namespace Apparat.Simulation.State;
+namespace Apparat.Simulation;
 
 /// <summary>Which issues can be raised by now.</summary>
 internal sealed class OpenIssues(CompiledScenario compiled, Clock clock, ProvisionCompliance compliance)

@@ -1,7 +1,4 @@
-using Apparat.Model;
-using Apparat.Simulation.Compilation;
-
-namespace Apparat.Simulation.State;
+namespace Apparat.Simulation;
 
 /// <summary>The people of a run: their traits, positions and membership status.</summary>
 internal sealed class Population(CompiledScenario compiled, ChangeCounters revision, RandomDraws draws)

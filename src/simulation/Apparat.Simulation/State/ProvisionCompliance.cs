@@ -1,8 +1,4 @@
-using Apparat.Model;
-using Apparat.Numerics;
-using Apparat.Simulation.Compilation;
-
-namespace Apparat.Simulation.State;
+namespace Apparat.Simulation;
 
 /// <summary>How often each provision is followed, the draw on whether it is this time, and what applies when it is not.</summary>
 internal sealed class ProvisionCompliance(CompiledScenario compiled, ChangeCounters revision, Clock clock, RandomDraws draws)

@@ -1,8 +1,4 @@
-using Apparat.Model;
-using Apparat.Numerics;
-using Apparat.Simulation.Compilation;
-
-namespace Apparat.Simulation.State;
+namespace Apparat.Simulation;
 
 /// <summary>The random numbers of a run, and the values it drew for its parameters.</summary>
 internal sealed class RandomDraws(CompiledScenario compiled)

@@ -1,7 +1,4 @@
-using Apparat.Model;
-using Apparat.Simulation.Compilation;
-
-namespace Apparat.Simulation.State;
+namespace Apparat.Simulation;
 
 /// <summary>The rules in force, by what they do: which fills an organ at renewals, which fills vacancies, which powers may be moved.</summary>
 internal sealed class RulesInForce(CompiledScenario compiled, ProvisionCompliance compliance)

@@ -1,7 +1,4 @@
-using Apparat.Model;
-using Apparat.Numerics;
-
-namespace Apparat.Simulation.State;
+namespace Apparat.Simulation;
 
 /// <summary>What has happened in a run: its fingerprint and its trace.</summary>
 internal sealed class RunJournal(Clock clock, ChangeCounters revision)

@@ -1,9 +1,8 @@
 using System.Runtime.CompilerServices;
-using Apparat.Simulation.Compilation;
 
-namespace Apparat.Simulation.State;
+namespace Apparat.Simulation;
 
-/// <summary>The seats of a run: how many there are, who holds each and since when. Only <see cref="Changes.SeatEditor"/> changes them.</summary>
+/// <summary>The seats of a run: how many there are, who holds each and since when. Only <see cref="SeatEditor"/> changes them.</summary>
 internal sealed class SeatTable(CompiledScenario compiled, ChangeCounters revision)
 {
     /// <summary>Most seats one person can hold at a time.</summary>

@@ -1,11 +1,6 @@
-using Apparat.Model;
-using Apparat.Model.Deeds;
-using Apparat.Numerics;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.State;
-using static Apparat.Model.Deeds.InterventionKind;
+using static Apparat.Model.InterventionKind;
 
-namespace Apparat.Simulation.Steering;
+namespace Apparat.Simulation;
 
 /// <summary>Deeds among the contenders: they correct the sides that the alliance rule has chosen.</summary>
 internal sealed class AllianceDeeds(CompiledScenario compiled, RandomDraws draws, AllianceState blocs, DeedTracker deeds)

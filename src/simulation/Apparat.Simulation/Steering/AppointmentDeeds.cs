@@ -1,12 +1,6 @@
-using Apparat.Model;
-using Apparat.Model.Effects;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.Elections;
-using Apparat.Simulation.Factions;
-using Apparat.Simulation.State;
-using static Apparat.Model.Deeds.InterventionKind;
+using static Apparat.Model.InterventionKind;
 
-namespace Apparat.Simulation.Steering;
+namespace Apparat.Simulation;
 
 /// <summary>Deeds of people who appoint: they fill a seat now, and free one first if they may also dismiss.</summary>
 internal sealed class AppointmentDeeds(

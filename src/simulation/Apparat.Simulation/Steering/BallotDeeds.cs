@@ -1,12 +1,6 @@
 using System.Runtime.InteropServices;
-using Apparat.Model;
-using Apparat.Model.Deeds;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.Elections;
-using Apparat.Simulation.State;
-using Apparat.Simulation.Votes;
 
-namespace Apparat.Simulation.Steering;
+namespace Apparat.Simulation;
 
 /// <summary>One person's ballot, with the position among the electors of the class that it comes from.</summary>
 internal readonly record struct GivenBallot(PersonId Voter, int Class, PersonId For);

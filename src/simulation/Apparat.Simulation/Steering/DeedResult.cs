@@ -1,7 +1,4 @@
-using Apparat.Model;
-using Apparat.Model.Deeds;
-
-namespace Apparat.Simulation.Steering;
+namespace Apparat.Simulation;
 
 /// <summary>What stood in the way of a deed. Tables of runs hold these numbers.</summary>
 public enum Obstacle

@@ -1,9 +1,6 @@
 using System.Runtime.InteropServices;
-using Apparat.Model.Deeds;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.State;
 
-namespace Apparat.Simulation.Steering;
+namespace Apparat.Simulation;
 
 /// <summary>The deeds of a run, and what has become of each.</summary>
 internal sealed class DeedTracker(CompiledScenario compiled, Clock clock, Population population)
@@ -138,7 +135,7 @@ internal sealed class TrackedDeed(Intervention deed, Clock clock)
 
     public void Applied() => (Occasions, _first, Obstacle) = (Occasions + 1, _first ?? clock.Today, Obstacle.None);
 
-    /// <summary>Notes why it has not applied yet. A later member of <see cref="Steering.Obstacle"/> says more, and is kept.</summary>
+    /// <summary>Notes why it has not applied yet. A later member of <see cref="Obstacle"/> says more, and is kept.</summary>
     public void Hinder(Obstacle obstacle)
     {
         _wasPutOff |= obstacle == Obstacle.KeptOffAgenda;

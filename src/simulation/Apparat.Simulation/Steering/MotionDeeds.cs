@@ -1,12 +1,4 @@
-using Apparat.Model;
-using Apparat.Model.Deeds;
-using Apparat.Numerics;
-using Apparat.Simulation.Business;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.State;
-using Apparat.Simulation.Votes;
-
-namespace Apparat.Simulation.Steering;
+namespace Apparat.Simulation;
 
 /// <summary>Motions that a deed asks for. They come from the same menu as any other, and need a meeting and a place on its agenda.</summary>
 internal sealed class MotionDeeds(

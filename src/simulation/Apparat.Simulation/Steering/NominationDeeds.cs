@@ -1,11 +1,6 @@
-using Apparat.Model;
-using Apparat.Model.Deeds;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.Elections;
-using Apparat.Simulation.State;
-using static Apparat.Model.Deeds.InterventionKind;
+using static Apparat.Model.InterventionKind;
 
-namespace Apparat.Simulation.Steering;
+namespace Apparat.Simulation;
 
 /// <summary>Deeds while a seat is being filled: whom a maker names, and whom an elector puts up for the vote.</summary>
 internal sealed class NominationDeeds(

@@ -1,13 +1,6 @@
-using Apparat.Model;
-using Apparat.Model.Deeds;
-using Apparat.Model.Effects;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.Factions;
-using Apparat.Simulation.State;
-using Apparat.Simulation.Votes;
-using static Apparat.Model.Deeds.InterventionKind;
+using static Apparat.Model.InterventionKind;
 
-namespace Apparat.Simulation.Steering;
+namespace Apparat.Simulation;
 
 /// <summary>What a person knows between two turns, and what they may do.</summary>
 internal sealed class PlayerViewBuilder(

@@ -1,9 +1,4 @@
-using Apparat.Model;
-using Apparat.Model.Deeds;
-using Apparat.Simulation.Factions;
-using Apparat.Simulation.State;
-
-namespace Apparat.Simulation.Steering;
+namespace Apparat.Simulation;
 
 /// <summary>Deeds on policy: a person holds a position while the deed lasts, and drifts on from there afterwards.</summary>
 internal sealed class PolicyPositionDeeds(DeedTracker deeds, Population population, OpinionDynamics opinions)

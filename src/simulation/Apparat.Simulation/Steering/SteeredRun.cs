@@ -1,9 +1,3 @@
-using System.Collections.Immutable;
-using Apparat.Model;
-using Apparat.Model.Deeds;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.Running;
-
 namespace Apparat.Simulation.Steering;
 
 /// <summary>

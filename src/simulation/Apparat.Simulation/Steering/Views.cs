@@ -1,7 +1,4 @@
-using Apparat.Model;
-using Apparat.Model.Deeds;
-
-namespace Apparat.Simulation.Steering;
+namespace Apparat.Simulation;
 
 /// <summary>A deed that the rules offer a person now.</summary>
 public sealed record Offer(Intervention Deed)

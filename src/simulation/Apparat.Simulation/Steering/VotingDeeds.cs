@@ -1,11 +1,6 @@
-using Apparat.Model;
-using Apparat.Model.Deeds;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.State;
-using Apparat.Simulation.Votes;
-using static Apparat.Model.Deeds.InterventionKind;
+using static Apparat.Model.InterventionKind;
 
-namespace Apparat.Simulation.Steering;
+namespace Apparat.Simulation;
 
 /// <summary>
 /// Deeds on the floor: the side that a person takes in public, and their own vote. Everybody else answers through their motives, since

@@ -2,11 +2,6 @@ using System.Globalization;
 using System.Reflection;
 using System.Runtime.InteropServices;
 using System.Text;
-using Apparat.Model;
-using Apparat.Numerics;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.Ensembles;
-using Apparat.Simulation.Storage;
 
 namespace Apparat.Simulation;
 

@@ -1,9 +1,4 @@
-using Apparat.Model;
-using Apparat.Simulation.Changes;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.State;
-
-namespace Apparat.Simulation.Terms;
+namespace Apparat.Simulation;
 
 /// <summary>People leave their seats when they reach the age limit.</summary>
 internal sealed class AgeLimitRetirements(

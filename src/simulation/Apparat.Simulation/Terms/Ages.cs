@@ -1,8 +1,4 @@
-using Apparat.Model;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.State;
-
-namespace Apparat.Simulation.Terms;
+namespace Apparat.Simulation;
 
 /// <summary>How old the people are whose days of birth are known.</summary>
 internal sealed class Ages(CompiledScenario compiled, Clock clock)

@@ -1,9 +1,4 @@
-using Apparat.Model;
-using Apparat.Numerics;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.State;
-
-namespace Apparat.Simulation.Terms;
+namespace Apparat.Simulation;
 
 /// <summary>People die by chance, as often as their age makes likely.</summary>
 internal sealed class DeathsOfAge(

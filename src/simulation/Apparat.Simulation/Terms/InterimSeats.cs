@@ -1,11 +1,4 @@
-using Apparat.Model;
-using Apparat.Simulation.Business;
-using Apparat.Simulation.Changes;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.Elections;
-using Apparat.Simulation.State;
-
-namespace Apparat.Simulation.Terms;
+namespace Apparat.Simulation;
 
 /// <summary>
 /// Seats that were filled only until some body meets again. Their holders leave then, unless that body may keep them and does.

@@ -1,8 +1,4 @@
-using System.Collections.Immutable;
-using Apparat.Model;
-using Apparat.Model.Effects;
-
-namespace Apparat.Simulation.Terms;
+namespace Apparat.Simulation;
 
 /// <summary>What a motion to pension somebody off does: they leave every body.</summary>
 internal sealed record Pension(ImmutableArray<Organ> Organs) : Power

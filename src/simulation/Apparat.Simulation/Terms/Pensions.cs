@@ -1,12 +1,4 @@
-using Apparat.Model;
-using Apparat.Numerics;
-using Apparat.Simulation.Changes;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.Elections;
-using Apparat.Simulation.State;
-using Apparat.Simulation.Votes;
-
-namespace Apparat.Simulation.Terms;
+namespace Apparat.Simulation;
 
 /// <summary>A chief has old members pensioned off, at the next meeting of a body that may dismiss them from their highest seat.</summary>
 internal sealed class Pensions(

@@ -1,10 +1,4 @@
-using Apparat.Model;
-using Apparat.Numerics;
-using Apparat.Simulation.Changes;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.State;
-
-namespace Apparat.Simulation.Terms;
+namespace Apparat.Simulation;
 
 /// <summary>
 /// Terms that run from each member's own first day: a single term of fixed length, a drawn number of years, or the years from a drawn age

@@ -1,9 +1,4 @@
-using Apparat.Model;
-using Apparat.Model.Effects;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.State;
-
-namespace Apparat.Simulation.Terms;
+namespace Apparat.Simulation;
 
 /// <summary>Who has served where and for how many terms, of the organs at which some limit looks back.</summary>
 internal sealed class ServiceHistory

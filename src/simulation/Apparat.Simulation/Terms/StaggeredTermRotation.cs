@@ -1,9 +1,4 @@
-using Apparat.Model;
-using Apparat.Numerics;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.State;
-
-namespace Apparat.Simulation.Terms;
+namespace Apparat.Simulation;
 
 /// <summary>Staggered terms: which part of an organ retires at which meeting, instead of all when a term ends.</summary>
 internal sealed class StaggeredTermRotation(

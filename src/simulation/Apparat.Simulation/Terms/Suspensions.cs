@@ -1,8 +1,4 @@
-using Apparat.Model;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.State;
-
-namespace Apparat.Simulation.Terms;
+namespace Apparat.Simulation;
 
 /// <summary>Who is suspended, and until when.</summary>
 internal sealed class Suspensions(CompiledScenario compiled, Clock clock, Population population)

@@ -1,6 +1,4 @@
-using Apparat.Simulation.Compilation;
-
-namespace Apparat.Simulation.Terms;
+namespace Apparat.Simulation;
 
 /// <summary>
 /// How long those who are seated stay: what threatens a tenure adds up to a hazard, and the tenure ends when that reaches its limit, an

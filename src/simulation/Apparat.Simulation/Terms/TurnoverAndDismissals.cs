@@ -1,11 +1,4 @@
-using Apparat.Model;
-using Apparat.Numerics;
-using Apparat.Simulation.Changes;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.Factions;
-using Apparat.Simulation.State;
-
-namespace Apparat.Simulation.Terms;
+namespace Apparat.Simulation;
 
 /// <summary>People leave their seats when enough has worn on their tenure: time, or a head who wants them out.</summary>
 internal sealed class TurnoverAndDismissals(

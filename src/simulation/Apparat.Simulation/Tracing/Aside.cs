@@ -1,5 +1,3 @@
-using Apparat.Model;
-
 namespace Apparat.Simulation;
 
 /// <summary>Something that goes on between the entries of a trace. Only a run that is told with its reasons has these.</summary>

@@ -1,5 +1,3 @@
-using Apparat.Model;
-
 namespace Apparat.Simulation;
 
 /// <summary>The delegates whom the leader of one branch brought to a congress.</summary>

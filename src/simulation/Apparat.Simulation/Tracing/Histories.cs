@@ -1,11 +1,3 @@
-using System.Collections.Immutable;
-using Apparat.Model;
-using Apparat.Numerics;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.Ensembles;
-using Apparat.Simulation.Reasons;
-using Apparat.Simulation.Running;
-
 namespace Apparat.Simulation;
 
 /// <summary>Plays single runs with everything written down: the same histories, to the last bit, as in any ensemble.</summary>

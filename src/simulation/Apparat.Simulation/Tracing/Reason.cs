@@ -1,8 +1,6 @@
-using Apparat.Model;
-
 namespace Apparat.Simulation;
 
-/// <summary>What can decide a choice, or move a following. <see cref="Cause.Who"/> is the other person meant.</summary>
+/// <summary>What can decide a choice, or move a following. <see cref="ChoiceCause.Who"/> is the other person meant.</summary>
 internal enum CauseKind
 {
     /// <summary>A deed, or a rule of fixed factions, leaves no choice.</summary>
@@ -20,7 +18,7 @@ internal enum CauseKind
     /// <summary>The last target no longer looks the greatest threat.</summary>
     NewTarget,
 
-    /// <summary>The two disagree on issue number <see cref="Cause.Number"/>.</summary>
+    /// <summary>The two disagree on issue number <see cref="ChoiceCause.Number"/>.</summary>
     Policy,
 
     /// <summary>Loyalty to a friend. Towards the target of an alliance it is a veto.</summary>
@@ -40,10 +38,10 @@ internal enum CauseKind
     /// <summary>The mover sees a threat in the target.</summary>
     Fear,
 
-    /// <summary>Mover and target stand on opposite sides of the alliance against <see cref="Cause.Who"/>.</summary>
+    /// <summary>Mover and target stand on opposite sides of the alliance against <see cref="ChoiceCause.Who"/>.</summary>
     Alliance,
 
-    /// <summary>The target has lost <see cref="Cause.Number"/> open votes; 0 if the record gives their fall.</summary>
+    /// <summary>The target has lost <see cref="ChoiceCause.Number"/> open votes; 0 if the record gives their fall.</summary>
     Offences,
 
     /// <summary>The target's defeats counted twice, under a ban on factions.</summary>
@@ -61,7 +59,7 @@ internal enum CauseKind
     /// <summary>The expelled target has not recanted.</summary>
     Unrepentant,
 
-    /// <summary>The target is <see cref="Cause.Number"/> years old.</summary>
+    /// <summary>The target is <see cref="ChoiceCause.Number"/> years old.</summary>
     Age,
 
     /// <summary>Supporters entered the body, or left it.</summary>
@@ -73,7 +71,7 @@ internal enum CauseKind
     /// <summary>Members lost their leader by death or exile.</summary>
     Heirs,
 
-    /// <summary>The dated event with this <see cref="Cause.Number"/> changed loyalties.</summary>
+    /// <summary>The dated event with this <see cref="ChoiceCause.Number"/> changed loyalties.</summary>
     Event,
 
     /// <summary>Members were grateful for a seat that they were given, or allowed to keep.</summary>
@@ -83,9 +81,9 @@ internal enum CauseKind
     Dependence,
 }
 
-internal readonly record struct Cause(CauseKind Kind, PersonId Who, int Number = 0)
+internal readonly record struct ChoiceCause(CauseKind Kind, PersonId Who, int Number = 0)
 {
-    public Cause(CauseKind kind)
+    public ChoiceCause(CauseKind kind)
         : this(kind, PersonId.None) { }
 
     /// <summary>For a policy: where the chooser and the other person stand on it, from -1 to 1.</summary>
@@ -98,9 +96,9 @@ internal readonly record struct Cause(CauseKind Kind, PersonId Who, int Number =
 /// <summary>Why something happened. With the same random draws, it would not have happened without these causes.</summary>
 /// <param name="Each">Causes of which each was needed: at most a motive and an occasion.</param>
 /// <param name="Together">Causes that were needed only as a whole, since one could stand in for another.</param>
-internal sealed record Reason(ImmutableArray<Cause> Each, ImmutableArray<Cause> Together)
+internal sealed record Reason(ImmutableArray<ChoiceCause> Each, ImmutableArray<ChoiceCause> Together)
 {
-    public Reason(Cause only)
+    public Reason(ChoiceCause only)
         : this([only], []) { }
 
     /// <summary>Whether the draw would have led to the same choice without any cause.</summary>
@@ -108,5 +106,5 @@ internal sealed record Reason(ImmutableArray<Cause> Each, ImmutableArray<Cause> 
 
     public bool IsSeveralThings => Each.IsEmpty && !Together.IsEmpty;
 
-    public IEnumerable<Cause> Causes => Each.Concat(Together);
+    public IEnumerable<ChoiceCause> Causes => Each.Concat(Together);
 }

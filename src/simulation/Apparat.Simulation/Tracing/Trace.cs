@@ -1,5 +1,3 @@
-using Apparat.Model;
-
 namespace Apparat.Simulation;
 
 /// <summary>What a line of a trace tells.</summary>
@@ -195,14 +193,14 @@ public sealed record Trace(
     ulong Seed,
     int Number,
     ImmutableArray<TraceEntry> Entries,
-    Numerics.Fingerprint Fingerprint,
-    ImmutableArray<Numerics.Fingerprint> TurnFingerprints,
+    Fingerprint Fingerprint,
+    ImmutableArray<Fingerprint> TurnFingerprints,
     ImmutableDictionary<string, Turn> FirstUses,
     ImmutableDictionary<PersonId, string> Names
 )
 {
     /// <summary>The running fingerprint after each turn.</summary>
-    public ImmutableArray<Numerics.Fingerprint> TurnFingerprints
+    public ImmutableArray<Fingerprint> TurnFingerprints
     {
         get
         {
@@ -214,7 +212,7 @@ public sealed record Trace(
     } = TurnFingerprints;
 
     /// <summary>What became of each deed.</summary>
-    public ImmutableArray<Steering.DeedResult> Deeds { get; init; } = [];
+    public ImmutableArray<DeedResult> Deeds { get; init; } = [];
 
     /// <summary>Who of those named sits where before the first turn.</summary>
     public ImmutableArray<(OrganId Organ, PersonId Person)> FirstSeats { get; init; } = [];

@@ -1,6 +1,3 @@
-using Apparat.Model;
-using Apparat.Model.Deeds;
-
 namespace Apparat.Simulation;
 
 /// <summary>What one motive added to a vote.</summary>

@@ -1,9 +1,4 @@
-using Apparat.Model;
-using Apparat.Numerics;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.State;
-
-namespace Apparat.Simulation.Votes;
+namespace Apparat.Simulation;
 
 /// <summary>What clauses themselves add to votes, as one more motive: each as far as its share goes.</summary>
 internal sealed record ClauseLeanings(CompiledScenario Compiled, RulesInForce Rulebook, ProvisionCompliance Compliance) : Motive

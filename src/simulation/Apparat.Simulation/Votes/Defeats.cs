@@ -1,11 +1,6 @@
 using System.Numerics;
-using Apparat.Model;
-using Apparat.Numerics;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.Factions;
-using Apparat.Simulation.State;
 
-namespace Apparat.Simulation.Votes;
+namespace Apparat.Simulation;
 
 /// <summary>The leaders on one side of a vote.</summary>
 /// <param name="Leaders">A bit per head.</param>
@@ -16,7 +11,7 @@ internal readonly record struct Camp(uint Leaders, bool IsFaction);
 /// <param name="For">Its backers.</param>
 /// <param name="Against">Its opponents.</param>
 /// <param name="Targets">The leaders whom it would punish, a bit per head.</param>
-internal readonly record struct LineUp(Camp For, Camp Against, uint Targets);
+internal readonly record struct MotionLineUp(Camp For, Camp Against, uint Targets);
 
 /// <summary>What the losing side of a vote pays: an offence, and after a failed revolt perhaps the top seat.</summary>
 internal sealed class Defeats(
@@ -63,7 +58,7 @@ internal sealed class Defeats(
     }
 
     /// <summary>Whether a removal that has failed was a revolt, in a scenario that punishes those.</summary>
-    public bool IsRevolt(in LineUp lineUp, bool wasCarried) =>
+    public bool IsRevolt(in MotionLineUp lineUp, bool wasCarried) =>
         lineUp.Targets != 0
         && (wasCarried || BitOperations.PopCount(lineUp.For.Leaders) > 1)
         && ChanceOfForfeit > 0

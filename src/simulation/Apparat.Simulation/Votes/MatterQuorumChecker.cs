@@ -1,8 +1,4 @@
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.Members;
-using Apparat.Simulation.State;
-
-namespace Apparat.Simulation.Votes;
+namespace Apparat.Simulation;
 
 /// <summary>The quorums that single rules have for their own matter.</summary>
 internal sealed class MatterQuorumChecker(

@@ -1,11 +1,4 @@
-using Apparat.Model;
-using Apparat.Numerics;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.Elections;
-using Apparat.Simulation.State;
-using Apparat.Simulation.Steering;
-
-namespace Apparat.Simulation.Votes;
+namespace Apparat.Simulation;
 
 /// <summary>How the members of a body would vote on a motion, in two passes over their motives, and how they do.</summary>
 internal sealed class MotionForecastAndTally(

@@ -1,11 +1,6 @@
 using System.Numerics;
-using Apparat.Model;
-using Apparat.Numerics;
-using Apparat.Simulation.Changes;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.State;
 
-namespace Apparat.Simulation.Votes;
+namespace Apparat.Simulation;
 
 /// <summary>Whose standing the motion on the floor would change: what a dry run shows, and for heads what it costs to be seen on a side.</summary>
 internal sealed class MotionStakes(

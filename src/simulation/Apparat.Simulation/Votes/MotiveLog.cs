@@ -1,6 +1,4 @@
-using Apparat.Model;
-
-namespace Apparat.Simulation.Votes;
+namespace Apparat.Simulation;
 
 /// <summary>Keeps what each motive added for each voter when a motion was last weighed. Only a run that explains its votes has one.</summary>
 internal sealed class MotiveLog(Situation scene)

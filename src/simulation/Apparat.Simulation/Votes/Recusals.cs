@@ -1,8 +1,4 @@
-using Apparat.Model;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.State;
-
-namespace Apparat.Simulation.Votes;
+namespace Apparat.Simulation;
 
 /// <summary>Keeps people from voting on their own case.</summary>
 internal sealed class Recusals(CompiledScenario compiled, ProvisionCompliance compliance)

@@ -1,10 +1,4 @@
-using Apparat.Model;
-using Apparat.Numerics;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.Members;
-using Apparat.Simulation.State;
-
-namespace Apparat.Simulation.Votes;
+namespace Apparat.Simulation;
 
 /// <summary>Votes by which others can cancel what a body has carried. Those who would vote against the motion sign for one, and vote to cancel it.</summary>
 internal sealed class RepealReferendums(

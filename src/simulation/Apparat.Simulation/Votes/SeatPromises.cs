@@ -1,12 +1,4 @@
-using Apparat.Model;
-using Apparat.Numerics;
-using Apparat.Simulation.Changes;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.Elections;
-using Apparat.Simulation.Factions;
-using Apparat.Simulation.State;
-
-namespace Apparat.Simulation.Votes;
+namespace Apparat.Simulation;
 
 /// <summary>
 /// Votes bought with seats. The mover of a motion promises expected vacancies to those nearest to saying yes, until a win is likely

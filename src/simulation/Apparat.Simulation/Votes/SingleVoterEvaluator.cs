@@ -1,7 +1,4 @@
-using Apparat.Model;
-using Apparat.Simulation.State;
-
-namespace Apparat.Simulation.Votes;
+namespace Apparat.Simulation;
 
 /// <summary>A person who weighs the motion on the floor alone, voter or not.</summary>
 internal sealed class SingleVoterEvaluator(

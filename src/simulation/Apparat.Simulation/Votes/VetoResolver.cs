@@ -1,10 +1,4 @@
-using Apparat.Model;
-using Apparat.Model.Effects;
-using Apparat.Numerics;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.State;
-
-namespace Apparat.Simulation.Votes;
+namespace Apparat.Simulation;
 
 /// <summary>
 /// Who may stop what a body has carried: the holder of a veto, unless overridden, and any body that must agree. Forecasts allow for both.

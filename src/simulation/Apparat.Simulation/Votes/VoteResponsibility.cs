@@ -1,6 +1,4 @@
-using Apparat.Simulation.Compilation;
-
-namespace Apparat.Simulation.Votes;
+namespace Apparat.Simulation;
 
 /// <summary>
 /// How far each head answers for the divisions in which they voted: 1/(1+k) if they were on the winning side and k others would have had

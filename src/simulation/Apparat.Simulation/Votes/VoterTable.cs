@@ -1,9 +1,4 @@
-using Apparat.Model;
-using Apparat.Simulation.Compilation;
-using Apparat.Simulation.Factions;
-using Apparat.Simulation.State;
-
-namespace Apparat.Simulation.Votes;
+namespace Apparat.Simulation;
 
 /// <summary>
 /// Those who decide something: members of a body, electors of a seat, or one person. A voter is a person, or a class of members or delegates

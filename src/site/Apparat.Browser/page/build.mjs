@@ -16,7 +16,7 @@ const laterParts = {
   formats:
     /^ADRaffy\.|^AngleSharp|^ExcelDataReader|^System\.(Collections\.(NonGeneric|Specialized)|ComponentModel\.(Primitives|TypeConverter)|Data|Net|Linq\.Expressions|Private\.Xml|Text\.Encoding\.CodePages)\./,
   history:
-    /^ADRaffy\.|^scenarios\/|^Apparat\.(Analysis|FactChecking|Game|Recounting|Simulation|Site\.Json)\.|^System\.(Console|Threading\.Tasks\.Parallel)\./,
+    /^ADRaffy\.|^scenarios\/|^Apparat\.(Game|Seats|Simulation|Studies|Site\.Json)\.|^System\.(Console|Threading\.Tasks\.Parallel)\./,
   explanation: /^explanation\.json$/,
 };
 

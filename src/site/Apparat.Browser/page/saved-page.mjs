@@ -4,7 +4,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { build } from "esbuild";
 
-const file = new URL("../../../Apparat.Reporting/Answers/watch.js", import.meta.url);
+const file = new URL("../../../simulation/Apparat.Studies/Reports/Answers/watch.js", import.meta.url);
 const { outputFiles } = await build({
   entryPoints: [fileURLToPath(new URL("watch/saved.tsx", import.meta.url))],
   bundle: true,

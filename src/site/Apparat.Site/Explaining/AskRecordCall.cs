@@ -1,9 +1,4 @@
-using Apparat.Analysis;
-using Apparat.FactChecking.Asking;
-using Apparat.Model;
-using Apparat.Reporting.Cards;
-
-namespace Apparat.Site.Explaining;
+namespace Apparat.Site;
 
 /// <summary>Check a statement as <c>apparat claims --ask</c> does, or answer a question as <c>apparat ask</c> does.</summary>
 internal sealed record AskRecordCall(string Scenario, string Line) : ScenarioCall(Scenario)
@@ -60,4 +55,4 @@ internal sealed record AskRecordCall(string Scenario, string Line) : ScenarioCal
 
 internal sealed record RecordAnswer(string Verdict, string Says, FactGroup[] Groups);
 
-internal sealed record FactGroup(string Heading, Passage[] Facts);
+internal sealed record FactGroup(string Heading, SourcedText[] Facts);

@@ -1,12 +1,4 @@
-using Apparat.Answering;
-using Apparat.English;
-using Apparat.Model;
-using Apparat.Numerics;
-using Apparat.Reporting;
-using Apparat.Reporting.Cards;
-using Apparat.Reporting.Explaining;
-
-namespace Apparat.Site.Explaining;
+namespace Apparat.Site;
 
 /// <summary>What a change did, and to whom.</summary>
 /// <param name="Headline">What it did to the office holder.</param>

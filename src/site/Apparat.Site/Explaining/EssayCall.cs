@@ -1,12 +1,4 @@
-using Apparat.Documents;
-using Apparat.English;
-using Apparat.FactChecking.Essays;
-using Apparat.Language.Files;
-using Apparat.Marking;
-using Apparat.Model;
-using Apparat.Reporting.Cards;
-
-namespace Apparat.Site.Explaining;
+namespace Apparat.Site;
 
 /// <summary>Check an essay, as <c>apparat claims --essay</c> does.</summary>
 internal sealed record EssayCall(string Scenario, string Name, byte[] Bytes) : Call
@@ -54,7 +46,7 @@ internal sealed record EssayCall(string Scenario, string Name, byte[] Bytes) : C
                 c.Status,
                 [
                     .. c.Card?.Evidence.Select(citing.Of) ?? new[] { c.Fact }.OfType<RecordedFact>().Select(citing.Of),
-                    .. c.Recount is { } figure ? [new("Recount", figure)] : (Passage[])[],
+                    .. c.Recount is { } figure ? [new("Recount", figure)] : (SourcedText[])[],
                     .. c.Views.Select(view => citing.Of(view) with { Lead = "View" }),
                 ]
             );
@@ -92,6 +84,14 @@ internal sealed record EssayView(
 
 internal sealed record EssayParagraph(EssaySentence[] Sentences);
 
-internal sealed record EssaySentence(int Number, string Text, string Mark, string Sign, string Heading, string[] Notes, Passage[] Facts);
+internal sealed record EssaySentence(
+    int Number,
+    string Text,
+    string Mark,
+    string Sign,
+    string Heading,
+    string[] Notes,
+    SourcedText[] Facts
+);
 
-internal sealed record EssayCauseCoverage(string Name, string Use, string Status, Passage[] Material);
+internal sealed record EssayCauseCoverage(string Name, string Use, string Status, SourcedText[] Material);

@@ -1,14 +1,4 @@
-using Apparat.Answering;
-using Apparat.Fitting;
-using Apparat.Model;
-using Apparat.Reporting;
-using Apparat.Reporting.Answers;
-using Apparat.Reporting.Cards;
-using Apparat.Site.Watching;
-using Apparat.Watching;
-using Apparat.WhatIfs;
-
-namespace Apparat.Site.Explaining;
+namespace Apparat.Site;
 
 /// <summary>Everything that the pages show without simulating. It is answered when the site is built.</summary>
 internal sealed record ExplanationCall(string Scenario) : ScenarioCall(Scenario)
@@ -39,13 +29,13 @@ internal sealed record ExplanationCall(string Scenario) : ScenarioCall(Scenario)
             HandoutHtml.Of(EssayPlan.Of(scenario, answer.Opening)).ToString(),
             HandoutHtml.Of(lesson.Worksheet).ToString(),
             HandoutHtml.Of(lesson.TeacherSheet).ToString(),
-            [.. scenario.Lesson.Terms.Select(t => new Passage(t.Term, t.Meaning))],
+            [.. scenario.Lesson.Terms.Select(t => new SourcedText(t.Term, t.Meaning))],
             Facts(scenario.Lesson.Aftermath),
             [.. scenario.Lesson.ForTeachers]
         );
         return new() { Explanation = view };
 
-        Passage[] Facts(IEnumerable<CardFact> facts) => [.. facts.Select(citing.Of)];
+        SourcedText[] Facts(IEnumerable<CardFact> facts) => [.. facts.Select(citing.Of)];
     }
 }
 
@@ -60,11 +50,11 @@ internal sealed record ExplanationView(
     string Plan,
     string Worksheet,
     string TeacherSheet,
-    Passage[] Terms,
-    Passage[] Aftermath,
+    SourcedText[] Terms,
+    SourcedText[] Aftermath,
     string[] ForTeachers
 );
 
 internal sealed record WhatIfGroup(string Heading, string[] Questions);
 
-internal sealed record MechanismCardView(string Name, string Worked, string Played, Passage[] Evidence, Passage[] Counter);
+internal sealed record MechanismCardView(string Name, string Worked, string Played, SourcedText[] Evidence, SourcedText[] Counter);

@@ -1,9 +1,4 @@
-using Apparat.Model;
-using Apparat.Reporting.Cards;
-using Apparat.Reporting.Claims;
-using Apparat.Reporting.Explaining;
-
-namespace Apparat.Site.Explaining;
+namespace Apparat.Site;
 
 /// <summary>A month of the scenario, with the members of the top body on its last day.</summary>
 internal sealed record RecordMonth(string Id, string Name, int Year, string Members);
@@ -12,7 +7,7 @@ internal sealed record RecordMonth(string Id, string Name, int Year, string Memb
 internal sealed record SeatLane(string Name, bool[] Sits);
 
 /// <summary>A fact. Its month counts from the scenario's first, and may lie outside it. A search also looks at its other words.</summary>
-internal sealed record RecordEntry(int Month, Passage Fact, string OtherWords, Prominence Prominence);
+internal sealed record RecordEntry(int Month, SourcedText Fact, string OtherWords, Prominence Prominence);
 
 /// <summary>A landmark falls on a day that the scenario itself singles out. A fact without high confidence is doubtful.</summary>
 internal enum Prominence
@@ -45,7 +40,7 @@ internal sealed record TimeLine(string Title, RecordMonth[] Months, int StartAt,
                 .. months.Select(
                     (month, i) =>
                         new RecordMonth(
-                            Reporting.Figures.Month(month.From),
+                            Figures.Month(month.From),
                             ClaimPhrases.Of(month),
                             month.From.Year,
                             $"In {body} at the end of the month: {ExplanationWording.And(members[i].Select(p => scenario[p].Name))}."

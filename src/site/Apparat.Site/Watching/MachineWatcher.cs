@@ -1,11 +1,4 @@
-using Apparat.Analysis;
-using Apparat.Answering;
-using Apparat.English;
-using Apparat.Game;
-using Apparat.Simulation;
-using Apparat.Watching;
-
-namespace Apparat.Site.Watching;
+namespace Apparat.Site;
 
 /// <summary>Plays the pairs of the moving picture, in the words of the scenario's story.</summary>
 internal sealed class MachineWatcher(Machine machine, GameStoryFile story)
@@ -106,11 +99,11 @@ internal sealed class MachineWatcher(Machine machine, GameStoryFile story)
         var then = chain switch
         {
             [] => "",
-            [var first, .. var rest] when body.Kind == BodyKind.Bosses =>
+            [var first, .. var rest] when body.Kind == StageBodyKind.Bosses =>
                 $" They pick the delegates to {string.Join(", which elects ", rest.Prepend(first))}.",
             _ => $" They elect {string.Join(", which elects ", chain)}.",
         };
-        var whom = body.Kind == BodyKind.Bosses ? body.Name.ToLowerInvariant() : $"members of {InText.The(body.Name)}";
+        var whom = body.Kind == StageBodyKind.Bosses ? body.Name.ToLowerInvariant() : $"members of {InText.The(body.Name)}";
         return $"{holder} is {stage.Office}, and that office {body.OfficeDoes} {whom}.{then}";
     }
 }

@@ -1,9 +1,4 @@
-using Apparat.Answering;
-using Apparat.Site.Explaining;
-using Apparat.Watching;
-using Apparat.WhatIfs;
-
-namespace Apparat.Site.Watching;
+namespace Apparat.Site;
 
 /// <summary>A change whose runs came with the scenario, and what they show. A what-if that is refused has no finding.</summary>
 internal sealed record SavedChange(ChangeChoice Choice, ShownChange Change, ChangeView? Finding);
@@ -26,8 +21,8 @@ internal sealed record SiteWatch(WatchView View, ulong Seed, DatedOffer[] Offers
         [
             new(),
             .. WhatIf.Menu(scenario).Select(entry => new ChangeChoice(entry.Question)),
-            .. Analysis
-                .CardStudy.OneByOne(scenario.Cards.Length)
+            .. CardStudy
+                .OneByOne(scenario.Cards.Length)
                 .Where(on => on != allCards)
                 .Select(on => new ChangeChoice(CardsOff: allCards ^ on)),
             .. from offer in menu.Offers
@@ -46,13 +41,13 @@ internal sealed record SiteWatch(WatchView View, ulong Seed, DatedOffer[] Offers
         var view = watcher.View(menu.WithoutPowers(), known.ClosestRun ?? 0, known.ClosestRun is not null, real, counted);
         return new(view, known.Seed, menu.Offers, menu.FirstFreeMonth, saved);
 
-        RunOutcomes? Saved(Model.Amendment change) => known.Versions.GetValueOrDefault(change.Describe(scenario));
+        RunOutcomes? Saved(Amendment change) => known.Versions.GetValueOrDefault(change.Describe(scenario));
 
         ChangeView Finding(VersionPair pair)
         {
             var (before, after) = (known.Versions[pair.Before.WorldName], known.Versions[pair.After.WorldName]);
             var later = pair.WhatIf is { } played ? PeriodChange.FromTheLaterDay(scenario, played) : null;
-            var baseline = pair.Before.Change as Model.Replay;
+            var baseline = pair.Before.Change as Replay;
             var job = JobComparison.Of(scenario, baseline, pair.After.Change);
             var wording = new ChangeEffectWording(scenario, before, after, baseline)
             {

@@ -1,7 +1,4 @@
-using Apparat.Game;
-using Apparat.Watching;
-
-namespace Apparat.Site.Watching;
+namespace Apparat.Site;
 
 /// <summary>A call of the moving picture. It reads no saved results: the page has those that it needs.</summary>
 internal abstract record WatchCall(string Scenario, ulong Seed, ChangeChoice Choice) : ScenarioCall(Scenario)

@@ -1,7 +1,4 @@
-using Apparat.Watching;
-using Apparat.WhatIfs;
-
-namespace Apparat.Site.Watching;
+namespace Apparat.Site;
 
 /// <summary>All that the moving picture needs to play a first pair. A saved page has no more than this.</summary>
 /// <param name="Stage">What the runs share.</param>

@@ -1,9 +1,6 @@
 using System.Text.Json.Nodes;
-using Apparat.Language;
-using Apparat.Linting;
-using Apparat.Model;
 
-namespace Apparat.Cli.Assisting;
+namespace Apparat.Cli;
 
 /// <summary><c>check_rules</c>: an assistant's scenario, read back, held against the document and linted.</summary>
 internal sealed class CheckRulesTool

@@ -1,16 +1,7 @@
 using System.Text;
 using System.Text.Json.Nodes;
-using Apparat.Cli.Converting;
-using Apparat.Cli.Importing;
-using Apparat.Documents;
-using Apparat.FactChecking.Essays;
-using Apparat.FactChecking.Requests;
-using Apparat.Language.Files;
-using Apparat.Marking;
-using Apparat.Site;
-using Apparat.Site.Explaining;
 
-namespace Apparat.Cli.Assisting;
+namespace Apparat.Cli;
 
 /// <summary><c>mark_essay</c>: hands out the request for an essay, and takes the assistant's reply.</summary>
 internal sealed class MarkEssayTool(Terminal terminal, AllowedFolders folders, ShippedCases cases)

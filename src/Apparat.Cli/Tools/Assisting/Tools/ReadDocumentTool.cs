@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
-using Apparat.Importing;
+using Apparat.Readers;
 
-namespace Apparat.Cli.Assisting;
+namespace Apparat.Cli;
 
 /// <summary><c>read_document</c>: the clauses page by page or by a query, or else the list of documents.</summary>
 internal static class ReadDocumentTool

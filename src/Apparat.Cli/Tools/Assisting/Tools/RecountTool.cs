@@ -1,11 +1,6 @@
 using System.Text.Json.Nodes;
-using Apparat.Recounting.Counting;
-using Apparat.Recounting.Evidence;
-using Apparat.Recounting.Reports;
-using Apparat.Reporting;
-using Apparat.Reporting.Cards;
 
-namespace Apparat.Cli.Assisting;
+namespace Apparat.Cli;
 
 /// <summary><c>recount</c>: the votes of a shipped case, counted again without the new members. It saves nothing.</summary>
 internal static class RecountTool

@@ -1,7 +1,6 @@
 using System.Text.Json.Nodes;
-using Apparat.Simulation.Storage;
 
-namespace Apparat.Cli.Assisting;
+namespace Apparat.Cli;
 
 /// <summary><c>save_review</c>: checks an assistant's weak points, and saves them as a new file.</summary>
 internal static class SaveReviewTool

@@ -1,12 +1,6 @@
 using System.Text.Json.Nodes;
-using Apparat.Analysis;
-using Apparat.FactChecking.Reading;
-using Apparat.Model;
-using Apparat.Reporting.Cards;
-using Apparat.Reporting.Claims;
-using Apparat.Site.Explaining;
 
-namespace Apparat.Cli.Assisting;
+namespace Apparat.Cli;
 
 /// <summary><c>search_record</c>: dated facts with their sources, and verdicts on claims.</summary>
 internal static class SearchRecordTool

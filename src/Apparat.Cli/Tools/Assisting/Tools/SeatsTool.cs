@@ -1,8 +1,6 @@
 using System.Text.Json.Nodes;
-using Apparat.Files.Tables;
-using Apparat.Recounting.Seating;
 
-namespace Apparat.Cli.Assisting;
+namespace Apparat.Cli;
 
 /// <summary><c>seats</c>: the answer of the command. Any sentence of it may hold names from the list, so all of it is a quotation.</summary>
 internal static class SeatsTool

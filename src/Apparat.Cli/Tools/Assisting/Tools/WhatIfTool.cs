@@ -1,13 +1,6 @@
 using System.Text.Json.Nodes;
-using Apparat.Analysis;
-using Apparat.Answering;
-using Apparat.Model;
-using Apparat.Numerics;
-using Apparat.Reporting;
-using Apparat.Simulation;
-using Apparat.WhatIfs;
 
-namespace Apparat.Cli.Assisting;
+namespace Apparat.Cli;
 
 /// <summary><c>what_if</c>: a shipped case with and without a change, as <c>apparat what-if</c> plays it. It stores nothing.</summary>
 internal static class WhatIfTool

@@ -1,4 +1,4 @@
-namespace Apparat.Agendas;
+namespace Apparat;
 
 internal enum ItemKind
 {

@@ -1,6 +1,4 @@
-using Apparat.Reviewing.Meetings;
-
-namespace Apparat.Agendas;
+namespace Apparat;
 
 /// <summary>A meeting as the site shows it.</summary>
 /// <param name="File">The text of its file.</param>

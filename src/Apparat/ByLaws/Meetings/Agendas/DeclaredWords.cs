@@ -1,7 +1,6 @@
 using System.Text.RegularExpressions;
-using Apparat.English;
 
-namespace Apparat.Agendas;
+namespace Apparat;
 
 /// <summary>What a declaration claims, as far as the rules can bear on it.</summary>
 internal enum DeclaredSense

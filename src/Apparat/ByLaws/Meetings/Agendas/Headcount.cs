@@ -1,8 +1,6 @@
-using Apparat.English;
-using Apparat.Tallying;
 using static Apparat.Rulebooks.RequiredCount;
 
-namespace Apparat.Agendas;
+namespace Apparat;
 
 /// <summary>Who is at a meeting at one moment. The numbers mean what they do in <see cref="MeetingTally"/>.</summary>
 internal sealed record Headcount

@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 
-namespace Apparat.Agendas;
+namespace Apparat;
 
 /// <summary>Reads a line of an agenda: "That the accounts be approved", or "Elect 2 trustees: Ada, Bo, Cy".</summary>
 internal static class ItemReader

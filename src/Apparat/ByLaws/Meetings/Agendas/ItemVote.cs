@@ -1,8 +1,4 @@
-using Apparat.English;
-using Apparat.Reviewing.Meetings;
-using Apparat.Tallying;
-
-namespace Apparat.Agendas;
+namespace Apparat;
 
 internal sealed record Nominee(string Name, decimal? Votes = null)
 {

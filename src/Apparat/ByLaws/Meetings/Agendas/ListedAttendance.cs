@@ -1,4 +1,4 @@
-namespace Apparat.Agendas;
+namespace Apparat;
 
 /// <summary>Puts a list of attendance in the place of what a meeting said before.</summary>
 internal static class ListedAttendance

@@ -1,9 +1,7 @@
 using System.Globalization;
 using System.Text;
-using Apparat.English;
-using Apparat.Tallying;
 
-namespace Apparat.Agendas;
+namespace Apparat;
 
 /// <summary>Makes every change to a meeting, for the terminal and the site.</summary>
 /// <param name="rulesToday">Gives the rules for a meeting of this kind.</param>

@@ -1,6 +1,4 @@
-using Apparat.Reviewing.Meetings;
-
-namespace Apparat.Agendas;
+namespace Apparat;
 
 /// <summary>One meeting: its agenda, and the record of what was decided. <see cref="MeetingClerk"/> makes every change to it.</summary>
 internal sealed record MeetingRecord
@@ -81,7 +79,7 @@ internal sealed record MeetingRecord
     /// <exception cref="ByLawException">There is none.</exception>
     public AgendaItem this[int number] =>
         Items.ElementAtOrDefault(number - 1)
-        ?? throw new ByLawException(Invariant($"There is no item {number}: the agenda has {English.Writing.Count(Items.Count, "item")}."));
+        ?? throw new ByLawException(Invariant($"There is no item {number}: the agenda has {Writing.Count(Items.Count, "item")}."));
 
     public MeetingRecord With(int number, AgendaItem item) => this with { Items = Items.SetItem(number - 1, item) };
 

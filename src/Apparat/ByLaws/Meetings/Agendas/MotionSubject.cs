@@ -1,8 +1,6 @@
 using System.Text.RegularExpressions;
-using Apparat.English;
-using Apparat.Reviewing.Meetings;
 
-namespace Apparat.Agendas;
+namespace Apparat;
 
 /// <summary>What the words of a motion are about, and so which rule may count it.</summary>
 internal sealed class MotionSubject(string title, string? wording = null)

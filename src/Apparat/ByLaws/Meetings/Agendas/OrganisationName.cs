@@ -1,4 +1,4 @@
-namespace Apparat.Agendas;
+namespace Apparat;
 
 /// <summary>Takes the name of an organisation from the title of its by-laws.</summary>
 internal static class OrganisationName

@@ -1,6 +1,4 @@
-using Apparat.Tallying;
-
-namespace Apparat.Agendas;
+namespace Apparat;
 
 /// <summary>What the check of a vote found when it was recorded. No later rule or version of Apparat alters its result.</summary>
 internal sealed record RecordedResult
@@ -56,9 +54,8 @@ internal sealed record RecordedResult
     public string Shown =>
         !RestsOnGuess ? Result
         : Proposed == CountVerdict.Carried ? Result.Replace("Carried", "Enough votes", StringComparison.Ordinal)
-        : Proposed == CountVerdict.Elected ? $"Enough votes for {English.Writing.List(Elected)}"
-        : Proposed == CountVerdict.Tied && Elected is not []
-            ? $"Enough votes for {English.Writing.List(Elected)}; {English.Writing.List(Tied)} tied"
+        : Proposed == CountVerdict.Elected ? $"Enough votes for {Writing.List(Elected)}"
+        : Proposed == CountVerdict.Tied && Elected is not [] ? $"Enough votes for {Writing.List(Elected)}; {Writing.List(Tied)} tied"
         : Result;
 
     /// <summary>All that stands in brackets after it.</summary>

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace Apparat.Agendas;
+namespace Apparat;
 
 /// <summary>One vote of a typed line.</summary>
 /// <param name="Text">Its result.</param>

@@ -1,7 +1,6 @@
 using System.Text.RegularExpressions;
-using Apparat.Tallying;
 
-namespace Apparat.Agendas;
+namespace Apparat;
 
 /// <summary>
 /// Reads a result as it is typed in one line: "25-2-3, carried as amended, moved by Ada". It takes out the figures and the fields.

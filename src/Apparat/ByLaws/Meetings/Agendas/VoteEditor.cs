@@ -1,4 +1,4 @@
-namespace Apparat.Agendas;
+namespace Apparat;
 
 /// <summary>Guards the record of a vote while its item is edited. Only a change to its own result or figures opens it again.</summary>
 internal static class VoteEditor

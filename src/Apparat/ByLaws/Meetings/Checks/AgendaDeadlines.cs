@@ -1,6 +1,4 @@
-using Apparat.Reviewing.Meetings;
-
-namespace Apparat.Agendas;
+namespace Apparat;
 
 /// <summary>The deadlines that follow from what is on an agenda.</summary>
 internal static class AgendaDeadlines

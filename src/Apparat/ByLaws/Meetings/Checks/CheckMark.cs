@@ -1,6 +1,4 @@
-using Apparat.English;
-
-namespace Apparat.Agendas;
+namespace Apparat;
 
 internal enum MarkKind
 {

@@ -1,6 +1,4 @@
-using Apparat.Tallying;
-
-namespace Apparat.Agendas;
+namespace Apparat;
 
 /// <summary>
 /// A head count that was changed after votes were recorded: it is a correction, or people came and went, and a person is asked which.

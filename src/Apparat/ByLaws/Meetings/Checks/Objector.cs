@@ -1,10 +1,6 @@
-using Apparat.English;
-using Apparat.Reviewing.Asking;
-using Apparat.Reviewing.Meetings;
-using Apparat.Tallying;
 using static Apparat.Rulebooks.RequiredCount;
 
-namespace Apparat.Agendas;
+namespace Apparat;
 
 /// <summary>Compares what the chair declared with the count, and says where the two contradict each other.</summary>
 internal sealed class Objector(VoteCheck check, AgendaItem item)

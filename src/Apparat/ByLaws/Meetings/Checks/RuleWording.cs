@@ -1,6 +1,4 @@
-using Apparat.Reviewing.Meetings;
-
-namespace Apparat.Agendas;
+namespace Apparat;
 
 /// <summary>How the terminal names a rule of a meeting, and quotes it.</summary>
 internal static class RuleWording

@@ -1,8 +1,4 @@
-using Apparat.Reviewing.Meetings;
-using Apparat.Rulebooks.Control;
-using Apparat.Tallying;
-
-namespace Apparat.Agendas;
+namespace Apparat;
 
 /// <summary>The rules that a count rests on, and which of them a person should look at.</summary>
 internal static class RulesInUse

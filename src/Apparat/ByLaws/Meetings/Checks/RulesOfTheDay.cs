@@ -1,7 +1,4 @@
-using Apparat.English;
-using Apparat.Reviewing.Asking;
-
-namespace Apparat.Agendas;
+namespace Apparat;
 
 /// <summary>A rule as it stood on the day of a meeting.</summary>
 /// <param name="Id">"quorum", "amend".</param>

@@ -1,9 +1,4 @@
-using Apparat.English;
-using Apparat.Reviewing.Asking;
-using Apparat.Reviewing.Meetings;
-using Apparat.Tallying;
-
-namespace Apparat.Agendas;
+namespace Apparat;
 
 /// <summary>One vote, counted by the rules of its meeting. With figures alone it proposes a result, and otherwise it may object.</summary>
 internal sealed class VoteCheck

@@ -1,9 +1,4 @@
-using Apparat.English;
-using Apparat.Reviewing.Asking;
-using Apparat.Reviewing.Meetings;
-using Apparat.Tallying;
-
-namespace Apparat.Agendas;
+namespace Apparat;
 
 /// <summary>Marks a decision. It holds or fails only if no missing number and no open question could turn that.</summary>
 internal sealed class VoteMarker(VoteCheck check, AgendaItem item)

@@ -1,8 +1,6 @@
 using System.Globalization;
-using Apparat.English;
-using Apparat.Language;
 
-namespace Apparat.Agendas;
+namespace Apparat;
 
 /// <summary>One thing that a person can enter, under the key that it has in the file, at the prompt and on the site.</summary>
 internal sealed record Field<T>(string Key, Func<T, object?> Get, Func<T, FieldValue, T> Set)

@@ -1,9 +1,6 @@
 using System.Globalization;
-using Apparat.English;
-using Apparat.Language.Files;
-using Apparat.Reviewing.Meetings;
 
-namespace Apparat.Agendas;
+namespace Apparat;
 
 /// <summary>What was typed into a field. Each way to read it gives null for nothing, and a <see cref="ByLawException"/> for a mistake.</summary>
 internal sealed class FieldValue(string key, string typed)

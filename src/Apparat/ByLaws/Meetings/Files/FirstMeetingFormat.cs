@@ -1,6 +1,4 @@
-using Apparat.Tallying;
-
-namespace Apparat.Agendas;
+namespace Apparat;
 
 /// <summary>Brings a meeting of format 1 up to date. That kept the result of a vote, its rules and its quorum only as sentences.</summary>
 internal static class FirstMeetingFormat

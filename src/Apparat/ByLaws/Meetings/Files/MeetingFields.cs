@@ -1,11 +1,7 @@
 using System.Security.Cryptography;
 using System.Text;
-using Apparat.English;
-using Apparat.Recounting.Attendance;
-using Apparat.Reviewing.Meetings;
-using Apparat.Tallying;
 
-namespace Apparat.Agendas;
+namespace Apparat;
 
 /// <summary>The keys of a meeting. They are its file format, so none may change.</summary>
 internal static class MeetingFields

@@ -1,8 +1,6 @@
 using System.Text;
-using Apparat.English;
-using Apparat.Language;
 
-namespace Apparat.Agendas;
+namespace Apparat;
 
 /// <summary>Names and writes the file of a meeting: YAML for people. <see cref="MeetingFileReader"/> reads it.</summary>
 internal static class MeetingFile

@@ -1,7 +1,4 @@
-using Apparat.Language;
-using Apparat.Reviewing.Page;
-
-namespace Apparat.Agendas;
+namespace Apparat;
 
 /// <summary>Reads the file of a meeting, as Apparat or a person wrote it.</summary>
 internal sealed class MeetingFileReader

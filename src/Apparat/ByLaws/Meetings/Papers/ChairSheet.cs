@@ -1,7 +1,4 @@
-using Apparat.English;
-using Apparat.Linting.Reviews;
-using Apparat.Reviewing.Meetings;
-using static Apparat.Reporting.Renderers.HtmlFragments;
+using static Apparat.Files.HtmlFragments;
 
 namespace Apparat;
 

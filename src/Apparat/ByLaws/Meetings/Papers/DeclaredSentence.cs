@@ -1,6 +1,3 @@
-using Apparat.Agendas;
-using Apparat.English;
-
 namespace Apparat;
 
 /// <summary>Gives a declaration the subject or the verb that a sentence needs. Its own words stay.</summary>

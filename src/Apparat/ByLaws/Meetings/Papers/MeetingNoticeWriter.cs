@@ -1,7 +1,3 @@
-using Apparat.Agendas;
-using Apparat.English;
-using Apparat.Reviewing.Meetings;
-
 namespace Apparat;
 
 /// <summary>The notice of a meeting, with its agenda. It states only confirmed rules. What the user must still fill in stands in brackets.</summary>

@@ -1,6 +1,4 @@
 using System.Text;
-using Apparat.Agendas;
-using Apparat.Reviewing.Meetings;
 
 namespace Apparat;
 

@@ -1,6 +1,3 @@
-using Apparat.Agendas;
-using Apparat.English;
-
 namespace Apparat;
 
 /// <summary>Writes the minutes from the record alone. It counts nothing, and sees no rule.</summary>

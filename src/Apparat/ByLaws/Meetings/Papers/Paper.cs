@@ -1,6 +1,5 @@
 using System.Text;
-using Apparat.Reporting.Reviews;
-using static Apparat.Reporting.Renderers.HtmlFragments;
+using static Apparat.Files.HtmlFragments;
 
 namespace Apparat;
 

@@ -1,6 +1,3 @@
-using Apparat.Agendas;
-using Apparat.English;
-using Apparat.Tallying;
 using static Apparat.Rulebooks.RequiredCount;
 
 namespace Apparat;

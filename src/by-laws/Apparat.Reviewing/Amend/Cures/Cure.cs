@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace Apparat.Reviewing.Cures;
+namespace Apparat.Reviewing;
 
 /// <summary>A sentence of a cure, with slots in braces. "{has/have}" agrees with the slot before it.</summary>
 internal sealed record CurePart(string Words)
@@ -9,10 +9,10 @@ internal sealed record CurePart(string Words)
     public Matter? Unless { get; init; }
 
     /// <summary>It is only for rules that name a majority for this decision.</summary>
-    public Decision? WithMajority { get; init; }
+    public CureDecision? WithMajority { get; init; }
 
     /// <summary>It is only for rules that name no majority for this decision.</summary>
-    public Decision? WithoutMajority { get; init; }
+    public CureDecision? WithoutMajority { get; init; }
 }
 
 /// <summary>A model clause against one kind of circle, from a file in <c>Wording</c>.</summary>
@@ -72,8 +72,8 @@ internal sealed class Cure
         return line.Key.Split(' ') switch
         {
             [_, "unless", var matter] => part with { Unless = MatterNamed(matter) },
-            [_, "with", .., var decision] => part with { WithMajority = Enum.Parse<Decision>(decision, ignoreCase: true) },
-            [_, "without", .., var decision] => part with { WithoutMajority = Enum.Parse<Decision>(decision, ignoreCase: true) },
+            [_, "with", .., var decision] => part with { WithMajority = Enum.Parse<CureDecision>(decision, ignoreCase: true) },
+            [_, "without", .., var decision] => part with { WithoutMajority = Enum.Parse<CureDecision>(decision, ignoreCase: true) },
             _ => part,
         };
     }
@@ -84,11 +84,9 @@ internal static class WordingFile
 {
     public static IEnumerable<KeyValuePair<string, string>> Read(string name)
     {
-        using var reader = new StreamReader(typeof(WordingFile).Assembly.GetManifestResourceStream($"cures/{name}")!);
         return
         [
-            .. from line in reader.ReadToEnd().Split('\n', StringSplitOptions.TrimEntries)
-            where line is [not '#', ..]
+            .. from line in EmbeddedText.Entries(typeof(WordingFile), $"cures/{name}")
             let parts = line.Split(": ", 2)
             select KeyValuePair.Create(parts[0], parts[1]),
         ];

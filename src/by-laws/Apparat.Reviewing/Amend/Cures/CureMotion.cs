@@ -1,8 +1,4 @@
-using Apparat.Linting.Reviews;
-using Apparat.Model;
-using Apparat.Rulebooks.Chains;
-
-namespace Apparat.Reviewing.Cures;
+namespace Apparat.Reviewing;
 
 /// <summary>A draft against a circle in the form that every motion has.</summary>
 internal static class CureMotion

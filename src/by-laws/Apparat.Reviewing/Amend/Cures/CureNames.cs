@@ -1,9 +1,6 @@
 using System.Text.RegularExpressions;
-using Apparat.English;
-using Apparat.Reviewing.Asking;
-using Apparat.Rulebooks.Chains;
 
-namespace Apparat.Reviewing.Cures;
+namespace Apparat.Reviewing;
 
 /// <summary>The names and figures that a cure needs, in the document's own words. Each is empty unless it is known.</summary>
 /// <param name="target">The rulebook.</param>

@@ -1,7 +1,4 @@
-using Apparat.Linting.Reviews;
-using Apparat.Rulebooks.Control;
-
-namespace Apparat.Reviewing.Cures;
+namespace Apparat.Reviewing;
 
 /// <summary>What a person must know before they move a cure.</summary>
 /// <param name="rewrite">The cure as it now stands.</param>

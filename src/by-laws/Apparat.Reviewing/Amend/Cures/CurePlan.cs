@@ -1,8 +1,6 @@
 using System.Text.RegularExpressions;
-using Apparat.Documents;
-using Apparat.Reviewing.Citing;
 
-namespace Apparat.Reviewing.Cures;
+namespace Apparat.Reviewing;
 
 /// <summary>Which sentences of one document bear on one cure. No choice of a person changes that.</summary>
 internal sealed class CurePlan
@@ -34,7 +32,7 @@ internal sealed class CurePlan
         Replaced = FindReplaced(matters);
         Home = (Replaced ?? FirstOn(Matter.Choosing))?.Section ?? sections[^1];
         WithMajority = (
-            from decision in Enum.GetValues<Decision>()
+            from decision in Enum.GetValues<CureDecision>()
             where cure.Parts.Exists(part => part.WithMajority == decision)
             from sentence in Sentences
             where Majorities.IsNamed(sentence, decision)
@@ -58,7 +56,7 @@ internal sealed class CurePlan
     public DocumentSection Home { get; }
 
     /// <summary>For each decision of the cure, the sentences that may name a higher majority than its usual wording.</summary>
-    public ILookup<Decision, PlannedSentence> WithMajority { get; }
+    public ILookup<CureDecision, PlannedSentence> WithMajority { get; }
 
     public bool MayConflict(PlannedSentence sentence) => _conflicting.Contains(sentence.Id);
 

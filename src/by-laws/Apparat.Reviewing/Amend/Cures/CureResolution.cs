@@ -1,6 +1,4 @@
-using Apparat.Reviewing.Citing;
-
-namespace Apparat.Reviewing.Cures;
+namespace Apparat.Reviewing;
 
 /// <summary>The words by which a meeting adopts a cure.</summary>
 internal static class CureResolution
@@ -19,7 +17,7 @@ internal static class CureResolution
     }
 
     // Where a section has the same sentence twice, its citation does not say which is meant.
-    private static string Within(DocumentSection section, Documents.DocumentSentence sentence) =>
+    private static string Within(DocumentSection section, DocumentSentence sentence) =>
         section.Sentences.Count(one => one.Text == sentence.Text) > 1
         && section.Lines.First(line => line.Clause.Sentences.Any(one => one.Id == sentence.Id)).Clause.Number is [_, ..] number
             ? $", at {number}"

@@ -1,8 +1,6 @@
 using System.Text.RegularExpressions;
-using Apparat.Rulebooks.Chains;
-using Apparat.Rulebooks.Control;
 
-namespace Apparat.Reviewing.Cures;
+namespace Apparat.Reviewing;
 
 /// <summary>Picks the cures that fit a chain, and the body to which each would apply.</summary>
 /// <param name="rules">The rulebook.</param>

@@ -1,9 +1,9 @@
 using System.Text.RegularExpressions;
 
-namespace Apparat.Reviewing.Cures;
+namespace Apparat.Reviewing;
 
 /// <summary>What a cure lets some people decide by a vote.</summary>
-internal enum Decision
+internal enum CureDecision
 {
     Elect,
     Remove,
@@ -50,15 +50,15 @@ internal static partial class Majorities
     private static partial Regex EveryDecision { get; }
 
     /// <summary>Whether a sentence may ask for more votes than the usual wording: a plurality to elect, or else a simple majority.</summary>
-    public static bool IsNamed(PlannedSentence sentence, Decision decision)
+    public static bool IsNamed(PlannedSentence sentence, CureDecision decision)
     {
         var isForAll = EveryDecision.IsMatch(sentence.Text);
         var isHigh = HighMajority.IsMatch(sentence.Text);
         // Any words may set a higher hurdle for a removal, so only a simple majority is taken for the usual one.
-        if (decision == Decision.Remove && sentence.Matters.Contains(Matter.Removal) && !SimpleMajority.IsMatch(sentence.Text))
+        if (decision == CureDecision.Remove && sentence.Matters.Contains(Matter.Removal) && !SimpleMajority.IsMatch(sentence.Text))
             return true;
-        if (decision != Decision.Elect)
-            return isHigh && (isForAll || IsAbout(sentence, decision == Decision.Remove ? Removing : Expelling));
+        if (decision != CureDecision.Elect)
+            return isHigh && (isForAll || IsAbout(sentence, decision == CureDecision.Remove ? Removing : Expelling));
         // The usual rules of order elect nobody without a majority.
         if (sentence.Text.Contains("rules of order", StringComparison.OrdinalIgnoreCase))
             return true;

@@ -1,4 +1,4 @@
-namespace Apparat.Reviewing.Cures;
+namespace Apparat.Reviewing;
 
 /// <summary>What a sentence settles, as far as a cure cares. <c>Wording/matters.txt</c> has the words that show each.</summary>
 internal enum Matter

@@ -1,7 +1,4 @@
-using Apparat.Documents;
-using Apparat.Reviewing.Citing;
-
-namespace Apparat.Reviewing.Cures;
+namespace Apparat.Reviewing;
 
 /// <summary>A sentence with its paragraph and its section, and with what it settles.</summary>
 internal sealed record PlannedSentence(DocumentSentence Sentence, SectionLine Line, DocumentSection Section, HashSet<Matter> Matters)

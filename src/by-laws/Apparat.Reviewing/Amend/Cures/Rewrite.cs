@@ -1,7 +1,4 @@
-using Apparat.Linting.Reviews;
-using Apparat.Reviewing.Citing;
-
-namespace Apparat.Reviewing.Cures;
+namespace Apparat.Reviewing;
 
 /// <summary>What one cure does to the sentences of a document, with the choices of a person.</summary>
 internal sealed class Rewrite

@@ -1,7 +1,4 @@
-using Apparat.Linting.Reviews;
-using Apparat.Reviewing.Citing;
-
-namespace Apparat.Reviewing.Cures;
+namespace Apparat.Reviewing;
 
 /// <summary>Carries over a worksheet that version 0.8 saved, on which a person could write whole sections.</summary>
 internal static class SavedChoices

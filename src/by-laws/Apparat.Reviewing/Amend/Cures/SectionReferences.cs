@@ -1,7 +1,4 @@
-using Apparat.Documents;
-using Apparat.Reviewing.Citing;
-
-namespace Apparat.Reviewing.Cures;
+namespace Apparat.Reviewing;
 
 /// <summary>Finds the sections to which a sentence refers, by their numbers or by their headings.</summary>
 internal static class SectionReferences

@@ -1,8 +1,4 @@
-using Apparat.English;
-using Apparat.Linting.Reviews;
-using Apparat.Reviewing.Citing;
-
-namespace Apparat.Reviewing.Cures;
+namespace Apparat.Reviewing;
 
 /// <summary>The sentences that a person must keep or strike. It errs towards listing one.</summary>
 /// <param name="rewrite">The cure as it now stands.</param>

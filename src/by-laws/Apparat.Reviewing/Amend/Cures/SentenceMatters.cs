@@ -1,10 +1,6 @@
 using System.Text.RegularExpressions;
-using Apparat.Documents;
-using Apparat.English;
-using Apparat.Reviewing.Asking;
-using Apparat.Rulebooks.Chains;
 
-namespace Apparat.Reviewing.Cures;
+namespace Apparat.Reviewing;
 
 /// <summary>
 /// Finds what each sentence settles about one body. The rulebook cites only the sentence that says a thing best, and a worksheet must

@@ -1,9 +1,7 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
-using Apparat.English;
-using Apparat.Linting.Reviews;
 
-namespace Apparat.Reviewing.Cures;
+namespace Apparat.Reviewing;
 
 /// <summary>Puts names and figures into the wording of a cure. An open slot becomes a marked blank.</summary>
 /// <param name="known">What the document says for a slot; empty if it is open.</param>

@@ -1,7 +1,4 @@
-using Apparat.Linting.Reviews;
-using Apparat.Reviewing.Citing;
-
-namespace Apparat.Reviewing.Cures;
+namespace Apparat.Reviewing;
 
 /// <summary>A section with the changes of a cure tracked. To reject them gives the old text to the letter, and to accept them the new.</summary>
 internal static class TrackedSection

@@ -1,11 +1,4 @@
-using Apparat.English;
-using Apparat.Linting.Reviews;
-using Apparat.Reviewing.Citing;
-using Apparat.Reviewing.Motions;
-using Apparat.Rulebooks.Chains;
-using Apparat.Rulebooks.Control;
-
-namespace Apparat.Reviewing.Cures;
+namespace Apparat.Reviewing;
 
 /// <summary>The cure of the circle in one document, worked out again whenever a person changes their choices.</summary>
 internal sealed class Worksheet

@@ -1,6 +1,4 @@
-using Apparat.Rulebooks.Control;
-
-namespace Apparat.Reviewing.Motions;
+namespace Apparat.Reviewing;
 
 /// <summary>Words a tested change that only adds a condition, and so needs to strike nothing.</summary>
 internal static class AddedCondition

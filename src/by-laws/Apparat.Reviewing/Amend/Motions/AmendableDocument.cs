@@ -1,7 +1,4 @@
-using Apparat.Linting.Reviews;
-using Apparat.Reviewing.Citing;
-
-namespace Apparat.Reviewing.Motions;
+namespace Apparat.Reviewing;
 
 /// <summary>The sentences of a document with their places and with what they say, by the entries of <c>motions.txt</c> and <c>steps.txt</c>.</summary>
 internal sealed class AmendableDocument
@@ -61,7 +58,7 @@ internal sealed class AmendableDocument
             .Of(sentence.Text)
             .Tokens.Any(token =>
                 token.Count is { Amount: { IsShare: true } share } count
-                && (100L * share.Number > 51L * share.OutOf || (token.Symbol == "majority" && count.Base == Model.MajorityBase.Members))
+                && (100L * share.Number > 51L * share.OutOf || (token.Symbol == "majority" && count.Base == MajorityBase.Members))
             );
 
     public ClausePlace PlaceOf(CitedSentence sentence) => _source.Places[sentence.Id];

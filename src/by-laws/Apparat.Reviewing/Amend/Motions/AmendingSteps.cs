@@ -1,8 +1,4 @@
-using Apparat.ByLaws;
-using Apparat.Linting.Reviews;
-using Apparat.Reviewing.Asking;
-
-namespace Apparat.Reviewing.Motions;
+namespace Apparat.Reviewing;
 
 /// <summary>The instructions that go with a motion: the steps of <see cref="Procedure"/>, with the numbers that the user gave.</summary>
 internal static class AmendingSteps

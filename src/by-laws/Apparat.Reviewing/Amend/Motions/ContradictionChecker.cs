@@ -1,8 +1,6 @@
-using Apparat.Linting.Reviews;
-using Apparat.Model;
 using Apparat.Vocabulary;
 
-namespace Apparat.Reviewing.Motions;
+namespace Apparat.Reviewing;
 
 /// <summary>A sentence of the document, and the new rules that it would contradict.</summary>
 /// <param name="text">The document.</param>

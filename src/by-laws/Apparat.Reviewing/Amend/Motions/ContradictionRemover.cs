@@ -1,8 +1,6 @@
-using Apparat.Linting.Reviews;
-using Apparat.Model;
 using Apparat.Vocabulary;
 
-namespace Apparat.Reviewing.Motions;
+namespace Apparat.Reviewing;
 
 /// <summary>Finds the words of a document that a new rule would contradict. A false match only costs a motion, so the search is broad.</summary>
 internal static class ContradictionRemover

@@ -1,8 +1,6 @@
 using System.Text.RegularExpressions;
-using Apparat.English;
-using Apparat.Model;
 
-namespace Apparat.Reviewing.Motions;
+namespace Apparat.Reviewing;
 
 /// <summary>Puts new sentences into the names that a document has for its bodies and for the meeting of its members.</summary>
 internal sealed partial class DocumentTermTranslator(AmendableDocument text, IEnumerable<Organ> bodies)

@@ -1,8 +1,6 @@
-using Apparat.Linting.Reviews;
-using Apparat.Model;
 using Apparat.Vocabulary;
 
-namespace Apparat.Reviewing.Motions;
+namespace Apparat.Reviewing;
 
 /// <summary>Finds by its headings the part of a document where a new rule on a body belongs. A part is given by one of its sentences.</summary>
 internal sealed class InsertionPlaceFinder(AmendableDocument text, string body, bool areMembers)

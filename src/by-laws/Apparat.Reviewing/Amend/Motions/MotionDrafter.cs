@@ -1,14 +1,6 @@
-using Apparat.Amending;
-using Apparat.English;
-using Apparat.Language;
-using Apparat.Linting.Reviews;
-using Apparat.Model;
-using Apparat.Reviewing.Cures;
-using Apparat.Reviewing.Points;
-using Apparat.Rulebooks.Control;
 using Apparat.Vocabulary;
 
-namespace Apparat.Reviewing.Motions;
+namespace Apparat.Reviewing;
 
 /// <summary>Drafts motions. Each is applied to the rules and reviewed again, so that what it leaves and what it adds can be said.</summary>
 internal sealed class MotionDrafter(ReviewContext rules)

@@ -1,7 +1,4 @@
-using Apparat.English;
-using Apparat.Linting.Reviews;
-
-namespace Apparat.Reviewing.Motions;
+namespace Apparat.Reviewing;
 
 /// <summary>Changes to the words of a document. They give both the motion and the clauses as amended, so that the two cannot differ.</summary>
 internal sealed class MotionEdits(AmendableDocument text)

@@ -1,6 +1,4 @@
-using Apparat.Linting.Reviews;
-
-namespace Apparat.Reviewing.Motions;
+namespace Apparat.Reviewing;
 
 internal static class MotionObstacles
 {

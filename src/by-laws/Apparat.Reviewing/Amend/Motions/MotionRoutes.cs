@@ -1,4 +1,3 @@
-using Apparat.Rulebooks.Control;
 using Apparat.Vocabulary;
 
 namespace Apparat.Reviewing;

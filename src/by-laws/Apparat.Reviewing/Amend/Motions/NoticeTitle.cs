@@ -1,9 +1,6 @@
 using System.Text.RegularExpressions;
-using Apparat.English;
-using Apparat.Linting.Reviews;
-using Apparat.Reviewing.Citing;
 
-namespace Apparat.Reviewing.Motions;
+namespace Apparat.Reviewing;
 
 /// <summary>Names on a notice what its motions amend, and whose rules those are.</summary>
 internal static partial class NoticeTitle

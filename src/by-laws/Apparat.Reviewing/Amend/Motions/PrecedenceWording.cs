@@ -1,9 +1,6 @@
-using Apparat.Linting.Reviews;
-using Apparat.Model;
-using Apparat.Takeovers;
 using Apparat.Vocabulary;
 
-namespace Apparat.Reviewing.Motions;
+namespace Apparat.Reviewing;
 
 /// <summary>
 /// The sentences that say how a new rule stands to the other clauses. Each is added only where the document has such a clause. They

@@ -1,12 +1,7 @@
 using System.Text.RegularExpressions;
-using Apparat.English;
-using Apparat.Importing;
-using Apparat.Linting.Reviews;
-using Apparat.Model;
-using Apparat.Takeovers;
 using Apparat.Vocabulary;
 
-namespace Apparat.Reviewing.Motions;
+namespace Apparat.Reviewing;
 
 // Raising the majority that a clause asks for.
 internal sealed partial class Redrafter

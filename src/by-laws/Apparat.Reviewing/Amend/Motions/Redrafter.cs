@@ -1,11 +1,7 @@
 using System.Text.RegularExpressions;
-using Apparat.English;
-using Apparat.Linting.Reviews;
-using Apparat.Model;
-using Apparat.Reviewing.Points;
 using Apparat.Vocabulary;
 
-namespace Apparat.Reviewing.Motions;
+namespace Apparat.Reviewing;
 
 /// <summary>
 /// Turns the fix for one concern into changes of the document's own words. It changes as few words as it can, and gives up where it cannot

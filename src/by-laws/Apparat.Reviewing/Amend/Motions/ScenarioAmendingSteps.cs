@@ -1,11 +1,6 @@
-using Apparat.Amending;
-using Apparat.English;
-using Apparat.Linting;
-using Apparat.Linting.Reviews;
-using Apparat.Model;
 using Apparat.Vocabulary;
 
-namespace Apparat.Reviewing.Motions;
+namespace Apparat.Reviewing;
 
 /// <summary>What it takes to pass a motion under the rules of a scenario. A document has <see cref="AmendingSteps"/>.</summary>
 internal sealed class ScenarioAmendingSteps(ReviewContext rules)
@@ -13,7 +8,7 @@ internal sealed class ScenarioAmendingSteps(ReviewContext rules)
     public DraftMotion AddTo(DraftMotion motion, List<Amendment> changes, OrganId about)
     {
         var vote = Linting
-            .Passage.Of(rules.Charter, RemedySearch.Touched(rules.Charter, changes), ImmutableHashSet<string>.Empty)
+            .AmendmentPassage.Of(rules.Charter, RemedySearch.Touched(rules.Charter, changes), ImmutableHashSet<string>.Empty)
             .Votes.OrderBy(v => !rules.IsBinding(v.Provision))
             .ThenBy(v => (double)v.Needed / v.Present)
             .FirstOrDefault();

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace Apparat.Reviewing.Motions;
+namespace Apparat.Reviewing;
 
 /// <summary>The words that a motion can strike out. They must be found to the letter, which a phrasebook cannot do.</summary>
 internal static partial class StrikeOutPatterns

@@ -1,7 +1,4 @@
-using Apparat.Linting;
-using Apparat.Model;
-
-namespace Apparat;
+namespace Apparat.Reviewing;
 
 /// <summary>What an amendment has to bring about.</summary>
 /// <param name="Below">A loop gain that findings of the rule must stay below; null if that does not count.</param>
@@ -51,7 +48,7 @@ public sealed record Remedy(
     ImmutableArray<Finding> Gone,
     ImmutableSortedDictionary<string, double> Before,
     ImmutableSortedDictionary<string, double> After,
-    Linting.Passage Passage
+    AmendmentPassage Passage
 );
 
 /// <summary>The smallest amendments against one finding.</summary>

@@ -1,7 +1,6 @@
-using Apparat.Model;
 using Apparat.Vocabulary;
 
-namespace Apparat.Amending;
+namespace Apparat.Reviewing;
 
 /// <summary>Has amendments carried twice, or confirmed by members.</summary>
 internal sealed class AmendingHurdleRemedy : RemedyProposer

@@ -1,7 +1,6 @@
-using Apparat.Model;
 using Apparat.Vocabulary;
 
-namespace Apparat.Amending;
+namespace Apparat.Reviewing;
 
 /// <summary>Lets those who fill vacancies put in a minority at a time, or only until those meet who elect.</summary>
 internal sealed class CaretakerLimitRemedy : RemedyProposer

@@ -1,7 +1,6 @@
-using Apparat.Model;
 using Apparat.Vocabulary;
 
-namespace Apparat.Amending;
+namespace Apparat.Reviewing;
 
 /// <summary>Raises what carries a vote: to two thirds, to three quarters, to a majority of all.</summary>
 internal sealed class HigherThresholdRemedy : RemedyProposer

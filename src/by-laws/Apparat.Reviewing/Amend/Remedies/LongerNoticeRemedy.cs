@@ -1,7 +1,6 @@
-using Apparat.Model;
 using Apparat.Vocabulary;
 
-namespace Apparat.Amending;
+namespace Apparat.Reviewing;
 
 /// <summary>Gives notice two weeks before nominations close.</summary>
 internal sealed class LongerNoticeRemedy : RemedyProposer

@@ -1,7 +1,6 @@
-using Apparat.Model;
 using Apparat.Vocabulary;
 
-namespace Apparat.Amending;
+namespace Apparat.Reviewing;
 
 /// <summary>Opens a second route to the ballot: members who nominate together, or a list that is not the last word.</summary>
 internal sealed class OpenNominationsRemedy : RemedyProposer

@@ -1,6 +1,6 @@
 using Apparat.Vocabulary;
 
-namespace Apparat.Amending;
+namespace Apparat.Reviewing;
 
 /// <summary>Has appeals heard by somebody whom those appealed against neither are nor choose.</summary>
 internal sealed class OtherJudgesRemedy : RemedyProposer

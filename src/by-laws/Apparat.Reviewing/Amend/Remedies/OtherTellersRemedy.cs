@@ -1,6 +1,6 @@
 using Apparat.Vocabulary;
 
-namespace Apparat.Amending;
+namespace Apparat.Reviewing;
 
 /// <summary>Has the votes counted by somebody whom those voted on neither are nor choose.</summary>
 internal sealed class OtherTellersRemedy : RemedyProposer

@@ -1,7 +1,6 @@
-using Apparat.Model;
 using Apparat.Vocabulary;
 
-namespace Apparat.Amending;
+namespace Apparat.Reviewing;
 
 /// <summary>Gives a body of members outside a second key, and says what its silence means.</summary>
 internal sealed class OutsideConsentRemedy : RemedyProposer

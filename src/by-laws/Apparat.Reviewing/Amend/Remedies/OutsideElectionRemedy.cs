@@ -1,7 +1,6 @@
-using Apparat.Model;
 using Apparat.Vocabulary;
 
-namespace Apparat.Amending;
+namespace Apparat.Reviewing;
 
 /// <summary>Lets a body of members outside fill seats that were filled from inside.</summary>
 internal sealed class OutsideElectionRemedy : RemedyProposer

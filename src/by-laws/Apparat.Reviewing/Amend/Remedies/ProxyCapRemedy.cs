@@ -1,6 +1,6 @@
 using Apparat.Vocabulary;
 
-namespace Apparat.Amending;
+namespace Apparat.Reviewing;
 
 /// <summary>Caps how many absent members one person may vote for.</summary>
 internal sealed class ProxyCapRemedy : RemedyProposer

@@ -1,7 +1,6 @@
-using Apparat.Model;
 using Apparat.Vocabulary;
 
-namespace Apparat.Amending;
+namespace Apparat.Reviewing;
 
 /// <summary>Gives a body a quorum of more than half of those who usually come, and its adjourned meeting the same.</summary>
 internal sealed class QuorumRemedy : RemedyProposer

@@ -1,10 +1,7 @@
 using System.Reflection;
-using Apparat.Language;
-using Apparat.Linting;
-using Apparat.Model;
 using Apparat.Vocabulary;
 
-namespace Apparat.Amending;
+namespace Apparat.Reviewing;
 
 /// <summary>A charter under the pen: what a finding in it rests on, and how changes of it are worded.</summary>
 internal sealed class RemedyContext

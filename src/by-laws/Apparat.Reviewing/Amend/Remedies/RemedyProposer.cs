@@ -1,7 +1,6 @@
-using System.Collections.Immutable;
 using Apparat.Register;
 
-namespace Apparat.Amending;
+namespace Apparat.Reviewing;
 
 /// <summary>One way of changing a charter that may cure a finding; all there are in this box are tried.</summary>
 internal abstract partial class RemedyProposer

@@ -1,10 +1,6 @@
-using Apparat.Language;
-using Apparat.Linting;
-using Apparat.Model;
-using Apparat.Reviewing;
 using Apparat.Vocabulary;
 
-namespace Apparat.Amending;
+namespace Apparat.Reviewing;
 
 /// <summary>
 /// Looks for the smallest amendments of a charter that cure a finding: every single change of every kind known, then every two together, and
@@ -258,7 +254,7 @@ internal static class RemedySearch
             [.. charter.Result.Findings.Where(f => !has.Contains((f.Rule, f.Message)))],
             charter.Measures,
             after.Measures,
-            Linting.Passage.Of(charter.Context, Touched(charter.Context, changes), price.Losers)
+            AmendmentPassage.Of(charter.Context, Touched(charter.Context, changes), price.Losers)
         );
     }
 

@@ -1,7 +1,6 @@
-using Apparat.Model;
 using Apparat.Vocabulary;
 
-namespace Apparat.Amending;
+namespace Apparat.Reviewing;
 
 /// <summary>Lets those who choose an organ, members or another body that votes remove its holders by two thirds.</summary>
 internal sealed class RemovalPowerRemedy : RemedyProposer

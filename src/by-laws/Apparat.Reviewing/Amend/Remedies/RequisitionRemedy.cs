@@ -1,7 +1,6 @@
-using Apparat.Model;
 using Apparat.Vocabulary;
 
-namespace Apparat.Amending;
+namespace Apparat.Reviewing;
 
 /// <summary>Lets a tenth of the members call a meeting that nobody else calls, or not in time.</summary>
 internal sealed class RequisitionRemedy : RemedyProposer

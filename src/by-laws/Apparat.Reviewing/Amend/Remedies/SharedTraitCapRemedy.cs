@@ -1,7 +1,6 @@
-using Apparat.Model;
 using Apparat.Vocabulary;
 
-namespace Apparat.Amending;
+namespace Apparat.Reviewing;
 
 /// <summary>Caps how many of a body may share what persons are declared to share.</summary>
 internal sealed class SharedTraitCapRemedy : RemedyProposer

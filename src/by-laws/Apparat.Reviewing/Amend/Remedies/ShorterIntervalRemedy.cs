@@ -1,7 +1,6 @@
-using Apparat.Model;
 using Apparat.Vocabulary;
 
-namespace Apparat.Amending;
+namespace Apparat.Reviewing;
 
 /// <summary>Says how far apart meetings may be at most.</summary>
 internal sealed class ShorterIntervalRemedy : RemedyProposer

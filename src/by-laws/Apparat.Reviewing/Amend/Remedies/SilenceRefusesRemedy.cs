@@ -1,6 +1,6 @@
 using Apparat.Vocabulary;
 
-namespace Apparat.Amending;
+namespace Apparat.Reviewing;
 
 /// <summary>Says that a consent not given in time is refused.</summary>
 internal sealed class SilenceRefusesRemedy : RemedyProposer

@@ -1,6 +1,4 @@
-using Apparat.Model;
-
-namespace Apparat.Amending;
+namespace Apparat.Reviewing;
 
 /// <summary>Strikes a sentence, or one tail of it. An appeal or an election by the members is never struck: without it nobody is safer.</summary>
 internal sealed class StrikeOutRemedy : RemedyProposer

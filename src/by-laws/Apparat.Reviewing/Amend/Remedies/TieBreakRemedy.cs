@@ -1,6 +1,6 @@
 using Apparat.Vocabulary;
 
-namespace Apparat.Amending;
+namespace Apparat.Reviewing;
 
 /// <summary>Says what happens when votes are even: the lot, or an office that breaks ties.</summary>
 internal sealed class TieBreakRemedy : RemedyProposer

@@ -1,7 +1,6 @@
-using Apparat.Model;
 using Apparat.Vocabulary;
 
-namespace Apparat.Amending;
+namespace Apparat.Reviewing;
 
 /// <summary>Lets members vote only some time after they joined.</summary>
 internal sealed class WaitingPeriodRemedy : RemedyProposer

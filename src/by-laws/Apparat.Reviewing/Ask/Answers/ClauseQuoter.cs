@@ -1,6 +1,6 @@
 using System.Text;
 
-namespace Apparat.Reviewing.Asking;
+namespace Apparat.Reviewing;
 
 /// <summary>Joins sentences into quotations.</summary>
 internal static class ClauseQuoter

@@ -1,4 +1,4 @@
-namespace Apparat.Reviewing.Asking;
+namespace Apparat.Reviewing;
 
 /// <summary>Counts every likely reading of a question by every likely row. A verdict stands only if they agree.</summary>
 internal sealed class CountAnswers(RuleIndex rules, DecisionPicker decisions)

@@ -1,7 +1,4 @@
-using Apparat.English;
-using Apparat.Rulebooks.Chains;
-
-namespace Apparat.Reviewing.Asking;
+namespace Apparat.Reviewing;
 
 /// <summary>Shows the rows that a question is about, each with all its conditions.</summary>
 internal sealed class FactAnswers(Inquiry asked, RuleIndex rules)

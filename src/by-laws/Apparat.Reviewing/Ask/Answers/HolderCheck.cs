@@ -1,4 +1,4 @@
-namespace Apparat.Reviewing.Asking;
+namespace Apparat.Reviewing;
 
 /// <summary>Holds every count against the rows on who may expel. A majority by itself gives no body that power.</summary>
 internal sealed class HolderCheck(RuleIndex rules)

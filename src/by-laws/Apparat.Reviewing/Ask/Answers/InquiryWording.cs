@@ -1,6 +1,4 @@
-using Apparat.English;
-
-namespace Apparat.Reviewing.Asking;
+namespace Apparat.Reviewing;
 
 /// <summary>Says a question back as it was understood, so that a misreading shows.</summary>
 internal static class InquiryWording
@@ -37,31 +35,31 @@ internal static class InquiryWording
                 : inquiry.Body!
         );
 
-    public static string Label(Counted what, Forum forum) =>
+    public static string Label(NumberRole what, Forum forum) =>
         what switch
         {
-            Counted.Members => forum == Forum.Board ? "In office" : "Members",
-            Counted.Eligible => "Entitled to vote",
-            Counted.Vacant => "Empty seats",
-            Counted.Remote => "Taking part from afar",
-            Counted.For => "In favour",
-            Counted.Cast => "Votes cast",
-            Counted.Signed => "Signatures",
-            Counted.Guests => "Present without a vote",
-            Counted.ProxiesFor => "Proxies in favour",
-            Counted.ProxiesAgainst => "Proxies against",
+            NumberRole.Members => forum == Forum.Board ? "In office" : "Members",
+            NumberRole.Eligible => "Entitled to vote",
+            NumberRole.Vacant => "Empty seats",
+            NumberRole.Remote => "Taking part from afar",
+            NumberRole.For => "In favour",
+            NumberRole.Cast => "Votes cast",
+            NumberRole.Signed => "Signatures",
+            NumberRole.Guests => "Present without a vote",
+            NumberRole.ProxiesFor => "Proxies in favour",
+            NumberRole.ProxiesAgainst => "Proxies against",
             _ => what.ToString(),
         };
 
-    public static string AskFor(Counted what, Forum forum, RuleRow rule) =>
+    public static string AskFor(NumberRole what, Forum forum, RuleRow rule) =>
         what switch
         {
-            Counted.Members when rule.Readings is [{ CountsDelegates: true }, ..] =>
+            NumberRole.Members when rule.Readings is [{ CountsDelegates: true }, ..] =>
                 "How many delegates are there? Add it, as in “we have 80 delegates”.",
-            Counted.Members when forum == Forum.Board => "How many are in office? Add it, as in “we have 7 directors”.",
-            Counted.Members => "How many members have you? Add it, as in “we have 80 members”.",
-            Counted.Present => "How many are present? Add it, as in “12 are present”.",
-            Counted.Signed => "How many have signed? Add it, as in “12 signed”.",
+            NumberRole.Members when forum == Forum.Board => "How many are in office? Add it, as in “we have 7 directors”.",
+            NumberRole.Members => "How many members have you? Add it, as in “we have 80 members”.",
+            NumberRole.Present => "How many are present? Add it, as in “12 are present”.",
+            NumberRole.Signed => "How many have signed? Add it, as in “12 signed”.",
             _ => "How did the vote go? Add it, as in “12 for, 5 against”.",
         };
 

@@ -1,8 +1,6 @@
-using Apparat.English;
-using Apparat.Reviewing.Meetings;
 using static Apparat.Rulebooks.RequiredCount;
 
-namespace Apparat.Reviewing.Asking;
+namespace Apparat.Reviewing;
 
 /// <summary>Says that one figure of one clause is met, and no more. That stays true if the rules ask for something else too.</summary>
 internal static class MetFigureWording

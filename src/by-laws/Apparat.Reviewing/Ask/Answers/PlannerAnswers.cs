@@ -1,7 +1,4 @@
-using Apparat.English;
-using Apparat.Reviewing.Meetings;
-
-namespace Apparat.Reviewing.Asking;
+namespace Apparat.Reviewing;
 
 /// <summary>Answers on quorums, votes, signatures and notice: <see cref="MeetingPlanner"/> gets the question as a form, and this words its result.</summary>
 internal sealed class PlannerAnswers(Inquiry asked, RuleIndex rules, ResolvedMeetingRules meeting, Func<RuleRow, MeetingForm> formFor)

@@ -1,6 +1,6 @@
 using static Apparat.Rulebooks.RequiredCount;
 
-namespace Apparat.Reviewing.Asking;
+namespace Apparat.Reviewing;
 
 /// <summary>Words the planner's answer to "how many?" and "by when?".</summary>
 internal static class RequirementWording
@@ -32,11 +32,11 @@ internal static class RequirementWording
     {
         var what = missing switch
         {
-            MeetingNumber.Members or MeetingNumber.Seats => Counted.Members,
-            MeetingNumber.Signed => Counted.Signed,
-            MeetingNumber.Yes => Counted.For,
-            MeetingNumber.Cast or MeetingNumber.No when !asked.WantsNumber => Counted.Against,
-            _ => Counted.Present,
+            MeetingNumber.Members or MeetingNumber.Seats => NumberRole.Members,
+            MeetingNumber.Signed => NumberRole.Signed,
+            MeetingNumber.Yes => NumberRole.For,
+            MeetingNumber.Cast or MeetingNumber.No when !asked.WantsNumber => NumberRole.Against,
+            _ => NumberRole.Present,
         };
         return new($"{SayRule(row)} {InquiryWording.AskFor(what, asked.Forum, row)}") { Missing = what };
     }

@@ -1,4 +1,4 @@
-namespace Apparat.Reviewing.Asking;
+namespace Apparat.Reviewing;
 
 /// <summary>The yes, no or number that some rows give. A yes takes a plain question and a row without a condition.</summary>
 internal sealed class RowVerdict(Inquiry asked, RuleIndex rules, List<Row> rows)
@@ -57,7 +57,7 @@ internal sealed class RowVerdict(Inquiry asked, RuleIndex rules, List<Row> rows)
         };
 
     private bool IsOutside(SizeRow size) =>
-        (asked[Counted.Seats] ?? asked[Counted.Members]) is { } seats && !HasStory && (seats < size.Least || seats > size.Most);
+        (asked[NumberRole.Seats] ?? asked[NumberRole.Members]) is { } seats && !HasStory && (seats < size.Least || seats > size.Most);
 
     // A person confirms amending and removing body by body. The chair may also be removed as one of the board.
     private bool AreAllHoldersKnown(PlainClaim claim) =>

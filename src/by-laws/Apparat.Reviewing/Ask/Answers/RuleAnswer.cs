@@ -1,6 +1,3 @@
-using Apparat.English;
-using Apparat.Reviewing.Meetings;
-
 namespace Apparat.Reviewing.Asking;
 
 /// <summary>The answer to a question about the rules.</summary>
@@ -61,7 +58,7 @@ public sealed record RuleAnswer(string Text, string? Verdict = null)
     internal bool IsGiven => Certainty >= Certainty.ReadByModel;
 
     /// <summary>The number that the question must give for a verdict.</summary>
-    public Counted? Missing { get; init; }
+    public NumberRole? Missing { get; init; }
 
     /// <summary>What the chosen law says on the subject, each with its section.</summary>
     public ImmutableArray<string> Law { get; init; } = [];

@@ -1,8 +1,6 @@
 using System.Globalization;
-using Apparat.ByLaws.Links;
-using Apparat.Rulebooks.Chains;
 
-namespace Apparat.Reviewing.Asking;
+namespace Apparat.Reviewing;
 
 /// <summary>Answers how many sit on a further body and for how long, and whether a figure in the question is that one.</summary>
 internal sealed class SeatAnswers

@@ -1,4 +1,4 @@
-namespace Apparat.Reviewing.Asking;
+namespace Apparat.Reviewing;
 
 /// <summary>
 /// Says that a document has no rule on something. For a power that takes a gap in the rulebook, since it can be given in too many words.

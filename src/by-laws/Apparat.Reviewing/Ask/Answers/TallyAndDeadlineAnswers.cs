@@ -1,8 +1,4 @@
-using Apparat.English;
-using Apparat.Model;
-using Apparat.Reviewing.Meetings;
-
-namespace Apparat.Reviewing.Asking;
+namespace Apparat.Reviewing;
 
 /// <summary>Answers on candidates' totals, shares of the votes and all deadlines. They fill in the form of a meeting, with every number or not at all.</summary>
 internal static class TallyAndDeadlineAnswers
@@ -71,9 +67,9 @@ internal static class TallyAndDeadlineAnswers
         tally = tally with
         {
             Cast =
-                inquiry[Counted.Cast] - (tally.Abstain ?? 0) is var valid && valid >= inquiry.Candidates.Sum(c => c.Votes) / tally.Places
+                inquiry[NumberRole.Cast] - (tally.Abstain ?? 0) is var valid && valid >= inquiry.Candidates.Sum(c => c.Votes) / tally.Places
                     ? valid
-                    : inquiry[Counted.Cast],
+                    : inquiry[NumberRole.Cast],
         };
         var form = new MeetingForm(rules.Decisions(inquiry).Kind, tally, [], Decision: RuleIds.Elect);
         return Count(form, inquiry, rules, Say) ?? new("Apparat found no rule that it can count this election by.") { Form = form };
@@ -86,7 +82,10 @@ internal static class TallyAndDeadlineAnswers
                 )
                 .ToList();
             var verdict = RuleAnswer.YesIf(named is [var one] ? count.Elected.Contains(one.Name) : count.Elected.Length > 0);
-            var told = inquiry with { Unused = [.. inquiry.Unused, .. inquiry.Unplaced, .. new[] { inquiry[Counted.For] }.OfType<int>()] };
+            var told = inquiry with
+            {
+                Unused = [.. inquiry.Unused, .. inquiry.Unplaced, .. new[] { inquiry[NumberRole.For] }.OfType<int>()],
+            };
             var doubt = new UnusedFactFinder(told, rules).Against(verdict, rule);
             var counted = $"By the majority {MetFigureWording.Place(rule)} alone: {Writing.Capital(count.Text)}";
             var answer = new RuleAnswer(count.Elected is [] ? Writing.Capital(count.Text) : counted);

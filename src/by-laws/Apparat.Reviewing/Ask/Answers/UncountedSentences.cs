@@ -1,4 +1,4 @@
-namespace Apparat.Reviewing.Asking;
+namespace Apparat.Reviewing;
 
 /// <summary>Finds the sentences that bear on an answer and were not counted. It does not try to understand them.</summary>
 internal sealed class UncountedSentences(RuleIndex rules, Inquiry asked, RuleAnswer answer)

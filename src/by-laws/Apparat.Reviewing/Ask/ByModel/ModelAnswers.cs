@@ -1,7 +1,4 @@
-using Apparat.English;
-using Apparat.Reviewing.Meetings;
-
-namespace Apparat.Reviewing.Asking;
+namespace Apparat.Reviewing;
 
 /// <summary>Answers by a language model's reading of a question: the planner counts its form, and its own words are shown as the model's.</summary>
 internal sealed class ModelAnswers(QuestionReply reply, RuleIndex rules)
@@ -15,7 +12,7 @@ internal sealed class ModelAnswers(QuestionReply reply, RuleIndex rules)
     /// <param name="meetingDay">The day that the user gave apart from the question, if any.</param>
     /// <param name="completer">Adds the size of a body, where that is known.</param>
     /// <param name="withNote">Whether the model's own words may follow a count.</param>
-    /// <exception cref="Language.Files.ReplyException">A row cannot be read, or names what the rules do not have.</exception>
+    /// <exception cref="ReplyException">A row cannot be read, or names what the rules do not have.</exception>
     public RuleAnswer Read(DateOnly? meetingDay, InquiryCompleter completer, bool withNote)
     {
         var answer = reply.Has("rule") ? Count(meetingDay, completer, withNote) : Quote();
@@ -56,7 +53,7 @@ internal sealed class ModelAnswers(QuestionReply reply, RuleIndex rules)
         var form = FillIn(meeting, row, meetingDay);
         var facts = reply.Taken[factsStart..].ConvertAll(fact => $"{Writing.Capital(fact.Key)}: {fact.Value}.");
         var questions = ReadExceptions(meeting);
-        var asked = completer.WithSize(Inquiry.For(row).Assuming(Counted.Members, form.Tally.Members)) with
+        var asked = completer.WithSize(Inquiry.For(row).Assuming(NumberRole.Members, form.Tally.Members)) with
         {
             WantsNumber = asks == Needed,
             MeetingDay = form.Day,
@@ -64,13 +61,13 @@ internal sealed class ModelAnswers(QuestionReply reply, RuleIndex rules)
         };
         form = form with
         {
-            Tally = form.Tally with { Members = asked[Counted.Members] ?? (asked[Counted.Seats] - form.Tally.Vacancies) },
+            Tally = form.Tally with { Members = asked[NumberRole.Members] ?? (asked[NumberRole.Seats] - form.Tally.Vacancies) },
             Exceptions = [.. questions.Select(one => new ExceptionAnswer(one.Id, one.Applies!.Value))],
         };
         var answer = Turn(new PlannerAnswers(asked, rules, meeting, _ => form).By(row), asks);
         string[] understood =
         [
-            $"The language model chose “{row.Title}” for {Model.Organ.WithArticle(rules.Book.NameOf(body))}{(kind is { } one ? $" at {CardSteps.NameOf(one)}" : "")}.",
+            $"The language model chose “{row.Title}” for {Organ.WithArticle(rules.Book.NameOf(body))}{(kind is { } one ? $" at {CardSteps.NameOf(one)}" : "")}.",
             .. facts,
             .. questions.Select(question => $"{question.Question} {(question.Applies == true ? "Yes" : "No")}."),
         ];

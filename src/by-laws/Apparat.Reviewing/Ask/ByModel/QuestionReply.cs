@@ -1,9 +1,7 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
-using Apparat.English;
-using Apparat.Language.Files;
 
-namespace Apparat.Reviewing.Asking;
+namespace Apparat.Reviewing;
 
 /// <summary>The rows of a language model's reply to a <see cref="QuestionRequest"/>. Each is read whole, or the reply is refused.</summary>
 internal sealed partial class QuestionReply

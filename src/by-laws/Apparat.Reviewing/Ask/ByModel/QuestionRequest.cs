@@ -1,6 +1,4 @@
-using Apparat.Importing;
-
-namespace Apparat.Reviewing.Asking;
+namespace Apparat.Reviewing;
 
 /// <summary>Asks a language model to read a member's question. It lists the rulebook, so that the reply can choose a row and need give no figure.</summary>
 internal sealed class QuestionRequest(DocumentRules document, RuleIndex rules, string question)
@@ -12,9 +10,8 @@ internal sealed class QuestionRequest(DocumentRules document, RuleIndex rules, s
     {
         get
         {
-            using var form = new StreamReader(typeof(QuestionRequest).Assembly.GetManifestResourceStream("question.md")!);
             // The blanks are filled in one pass, so that nothing in a user's text is taken for one.
-            return string.Concat(form.ReadToEnd().ReplaceLineEndings("\n").Split('{', '}').Select(Fill));
+            return string.Concat(EmbeddedText.Of(typeof(QuestionRequest), "question.md").Split('{', '}').Select(Fill));
         }
     }
 

@@ -1,4 +1,4 @@
-namespace Apparat.Reviewing.Asking;
+namespace Apparat.Reviewing;
 
 /// <summary>What a question tells of those whom a quorum needs by name, as in "ten members, including one officer".</summary>
 internal sealed class AbsenceReader(Inquiry asked, RuleIndex rules)
@@ -17,7 +17,7 @@ internal sealed class AbsenceReader(Inquiry asked, RuleIndex rules)
         asked
             .Stems.Where(
                 (stem, at) =>
-                    StemTokenizer.Number(stem) < asked[Counted.Present]
+                    StemTokenizer.Number(stem) < asked[NumberRole.Present]
                     && PhraseList.Cues.NamesAround(asked.Stems, at).Contains(Cue.SeatedPresent)
             )
             .Any();
@@ -77,7 +77,7 @@ internal sealed class AbsenceReader(Inquiry asked, RuleIndex rules)
 
     /// <summary>The question without the number of officers among those present, once that has met the condition.</summary>
     public Inquiry WithoutOfficers(RuleRow quorum) =>
-        ShowsPresent(quorum) && SeatedIn(asked.Stems, quorum) is [var officers] && officers < asked[Counted.Present]
+        ShowsPresent(quorum) && SeatedIn(asked.Stems, quorum) is [var officers] && officers < asked[NumberRole.Present]
             ? asked with
             {
                 Unplaced = asked.Unplaced.Remove(officers),

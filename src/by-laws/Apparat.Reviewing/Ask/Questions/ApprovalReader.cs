@@ -1,4 +1,4 @@
-namespace Apparat.Reviewing.Asking;
+namespace Apparat.Reviewing;
 
 /// <summary>What a question tells of somebody whom a vote needs by name, as in "subject to approval by the Sheriff".</summary>
 internal static class ApprovalReader

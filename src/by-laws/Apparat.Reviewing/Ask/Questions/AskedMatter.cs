@@ -1,4 +1,4 @@
-namespace Apparat.Reviewing.Asking;
+namespace Apparat.Reviewing;
 
 /// <summary>Tells which decision a question is about.</summary>
 internal static class AskedMatter
@@ -41,7 +41,7 @@ internal static class AskedMatter
             InquiryKind.Quorum when read.Subjects.Contains(Subject.Adjourn) => Subject.Adjourn,
             InquiryKind.Quorum when matter is Subject.Vacancy or Subject.Unmet or Subject.Spend => null,
             InquiryKind.Vote when matter is Subject.Nominate && read.Subjects.Contains(Subject.Elect) => Subject.Elect,
-            InquiryKind.Vote when matter is Subject.Vacancy && read[Counted.Vacant] is not null => null,
+            InquiryKind.Vote when matter is Subject.Vacancy && read[NumberRole.Vacant] is not null => null,
             InquiryKind.Notice when matter is Subject.Unmet or Subject.Spend => null,
             _ => matter,
         };

@@ -1,6 +1,4 @@
-using Apparat.Reviewing.Meetings;
-
-namespace Apparat.Reviewing.Asking;
+namespace Apparat.Reviewing;
 
 /// <summary>Finds the rows that a question without a count is about: a power, seats, a term, a tie or proxies.</summary>
 internal static class AskedRows

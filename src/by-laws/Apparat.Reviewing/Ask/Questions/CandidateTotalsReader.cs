@@ -1,6 +1,4 @@
-using Apparat.English;
-
-namespace Apparat.Reviewing.Asking;
+namespace Apparat.Reviewing;
 
 /// <summary>Takes the candidates' totals out of a question on an election, so that they are not taken for other counts.</summary>
 internal sealed class CandidateTotalsReader

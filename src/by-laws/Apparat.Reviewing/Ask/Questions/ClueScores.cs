@@ -1,4 +1,4 @@
-namespace Apparat.Reviewing.Asking;
+namespace Apparat.Reviewing;
 
 /// <summary>The points that the phrases of <c>clues.txt</c> give to each reading of a text.</summary>
 internal sealed class ClueScores(IEnumerable<FoundPhrase<Clue>> found)
@@ -12,7 +12,7 @@ internal sealed class ClueScores(IEnumerable<FoundPhrase<Clue>> found)
 
     public double this[Clue reading] => _points[reading.Name].Sum();
 
-    public double this[Counted what] => _points[$"{what}"].Sum();
+    public double this[NumberRole what] => _points[$"{what}"].Sum();
 
     public double this[InquiryKind kind] => _points[$"{kind}"].Sum();
 

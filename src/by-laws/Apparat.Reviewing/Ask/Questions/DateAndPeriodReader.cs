@@ -1,7 +1,6 @@
 using System.Text.RegularExpressions;
-using Apparat.English;
 
-namespace Apparat.Reviewing.Asking;
+namespace Apparat.Reviewing;
 
 /// <summary>Takes the dates and lengths of time out of a question, so that their numbers are not taken for people.</summary>
 internal sealed partial class DateAndPeriodReader

@@ -1,8 +1,4 @@
-using Apparat.ByLaws.Links;
-using Apparat.ByLaws.Questions.Text;
-using Apparat.Reviewing.Meetings;
-
-namespace Apparat.Reviewing.Asking;
+namespace Apparat.Reviewing;
 
 /// <summary>Tells which body and which decision of the rulebook a question is about, by their names.</summary>
 internal sealed class DecisionPicker(RuleIndex rules)
@@ -96,13 +92,13 @@ internal sealed class DecisionPicker(RuleIndex rules)
         var roles = register.RolesBeside(asked.Tokens, mentions);
         var isMeant = named.Part switch
         {
-            _ when roles.Has(Term.GeneralMeeting, Term.BoardMeeting) => false,
+            _ when roles.Has(ReaderTerm.GeneralMeeting, ReaderTerm.BoardMeeting) => false,
             // Members may ask for a meeting of any body.
             _ when asked.Kind == InquiryKind.Signatures => HasRule(),
             BodyPart.Meets => true,
-            _ when asked.Kind != InquiryKind.Vote => !roles.Has(Term.Board),
+            _ when asked.Kind != InquiryKind.Vote => !roles.Has(ReaderTerm.Board),
             // Those who only propose a grave decision, or whom it concerns, do not take it.
-            _ => DecisionSubjects.Grave.Append(Subject.Elect).Contains(asked.Matter) ? HasRule() : !roles.Has(Term.Board),
+            _ => DecisionSubjects.Grave.Append(Subject.Elect).Contains(asked.Matter) ? HasRule() : !roles.Has(ReaderTerm.Board),
         };
         return isMeant ? asked.Of(AsAsked(named.Body.Id)) with { SureOfBody = 1 } : asked;
 
@@ -134,7 +130,7 @@ internal sealed class DecisionPicker(RuleIndex rules)
         )
             return false;
         var isOneOfSeveral = asked.OnCounting.Contains(MeetingPhrase.SomeCommittee);
-        return !rules.Scopes.Register.RolesBeside(asked.Tokens, []).Has(Term.GeneralMeeting)
+        return !rules.Scopes.Register.RolesBeside(asked.Tokens, []).Has(ReaderTerm.GeneralMeeting)
             && (isOneOfSeveral || (rules.Book.Bodies.Any(body => body.Id == BodyIds.Committee) && !asked.Stems.Contains("board")));
     }
 
@@ -172,11 +168,11 @@ internal sealed class DecisionPicker(RuleIndex rules)
         var named = NamedBody(asked, ways) ?? asked.Body ?? BodyIds.Members;
         var chosen = ways.MinBy(way => way.Key.Body != named)
             ?? throw new ByLawException(
-                $"There is no decision \"{id}\". Choose {English.Writing.List(Ways.Select(way => way.Way).Prepend(RuleIds.Ordinary).Distinct(), "or")}."
+                $"There is no decision \"{id}\". Choose {Writing.List(Ways.Select(way => way.Way).Prepend(RuleIds.Ordinary).Distinct(), "or")}."
             );
         if (asked is { Kind: InquiryKind.Vote, WantsNumber: false, Forum: not Forum.Unknown } && chosen.Key.Body != named)
             throw new ByLawException(
-                $"\"{id}\" is decided by {Model.Organ.WithArticle(rules.Book.NameOf(chosen.Key.Body))}. If that body voted, name it in your question."
+                $"\"{id}\" is decided by {Organ.WithArticle(rules.Book.NameOf(chosen.Key.Body))}. If that body voted, name it in your question."
             );
         return asked.Of(chosen.Key.Body) with
         {
@@ -204,7 +200,7 @@ internal sealed class DecisionPicker(RuleIndex rules)
             asked.Kind == InquiryKind.Steps
             && (
                 (body ?? decider) != decider && body != AsAsked(decider!)
-                || (decider == BodyIds.Board && asked[Counted.Members] > InquiryReader.LargestBoard)
+                || (decider == BodyIds.Board && asked[NumberRole.Members] > InquiryReader.LargestBoard)
             );
         return asked.Of(decider) with { Way = way, Counts = areNumbersOfOthers ? asked.Counts.Clear() : asked.Counts };
     }

@@ -1,7 +1,7 @@
-namespace Apparat.Reviewing.Asking;
+namespace Apparat.Reviewing;
 
 /// <summary>What a number in a question counts.</summary>
-public enum Counted
+public enum NumberRole
 {
     /// <summary>The members of the body: for a board, those in office.</summary>
     Members,
@@ -57,7 +57,7 @@ internal sealed record Inquiry(InquiryKind Kind, string? Body, Subject? Matter) 
 {
     public const int MostPeople = 10_000_000;
 
-    public ImmutableSortedDictionary<Counted, int> Counts { get; init; } = ImmutableSortedDictionary<Counted, int>.Empty;
+    public ImmutableSortedDictionary<NumberRole, int> Counts { get; init; } = ImmutableSortedDictionary<NumberRole, int>.Empty;
 
     /// <summary>Whether it asks "how many?", and not "was that enough?".</summary>
     public bool WantsNumber { get; init; }
@@ -83,7 +83,7 @@ internal sealed record Inquiry(InquiryKind Kind, string? Body, Subject? Matter) 
     public ImmutableArray<int> Unused { get; init; } = [];
 
     /// <summary>What was added to or taken from each of <see cref="Counts"/>, as by "but three left".</summary>
-    public ImmutableDictionary<Counted, int> Changes { get; init; } = [];
+    public ImmutableDictionary<NumberRole, int> Changes { get; init; } = [];
 
     /// <summary>The totals of an election, under the names that it gives.</summary>
     public ImmutableArray<CandidateVotes> Candidates { get; init; } = [];
@@ -127,7 +127,7 @@ internal sealed record Inquiry(InquiryKind Kind, string? Body, Subject? Matter) 
     /// <summary>Whether a head count or a period of notice decides it.</summary>
     public bool NeedsFigure => Kind is not (InquiryKind.Other or InquiryKind.Steps);
 
-    public int? this[Counted what] => Counts.TryGetValue(what, out var count) ? count : null;
+    public int? this[NumberRole what] => Counts.TryGetValue(what, out var count) ? count : null;
 
     /// <summary>A question without words of its own.</summary>
     public static Inquiry About(InquiryKind kind, Forum forum, Subject? matter, Subject? occasion = null) =>
@@ -171,6 +171,6 @@ internal sealed record Inquiry(InquiryKind Kind, string? Body, Subject? Matter) 
         && Array.TrueForAll(Topics, topic => topic.Contains(PassageSearch.KeyOf(Matter)));
 
     /// <summary>The question with a further number, unless it has one for that already.</summary>
-    public Inquiry Assuming(Counted what, int? count) =>
+    public Inquiry Assuming(NumberRole what, int? count) =>
         count is { } given && !Counts.ContainsKey(what) ? this with { Counts = Counts.Add(what, given) } : this;
 }

@@ -1,6 +1,4 @@
-using Apparat.ByLaws;
-
-namespace Apparat.Reviewing.Asking;
+namespace Apparat.Reviewing;
 
 /// <summary>Adds to a question what it leaves out and the document settles.</summary>
 internal sealed class InquiryCompleter(DocumentRules document, RuleIndex rules)
@@ -39,7 +37,7 @@ internal sealed class InquiryCompleter(DocumentRules document, RuleIndex rules)
     {
         if (
             inquiry.Kind is InquiryKind.Other or InquiryKind.Notice
-            || inquiry.Counts.Keys.Any(what => what is Counted.Members or Counted.Seats or Counted.Eligible)
+            || inquiry.Counts.Keys.Any(what => what is NumberRole.Members or NumberRole.Seats or NumberRole.Eligible)
         )
             return inquiry;
         if (inquiry.Holder.IsFurther)
@@ -47,20 +45,20 @@ internal sealed class InquiryCompleter(DocumentRules document, RuleIndex rules)
                 rules.Book.Find<SizeRow>(inquiry.Body!) is { Least: { } least } own
                 && least == own.Most
                 && inquiry.Counts.Values.All(count => count <= least)
-                ? inquiry.Assuming(Counted.Seats, least) with
+                ? inquiry.Assuming(NumberRole.Seats, least) with
                 {
                     Assumed = $"The {least} seats are from the rules{own.Cited}. Say so if some are empty.",
                 }
                 : inquiry;
         var body = document.Bodies.FirstOrDefault(b => inquiry.Forum == Forum.Board ? b.Governs : b.Kind == BodyKind.Membership);
         if (body is not null && inquiry.Forum != Forum.Unknown && document.Choices.Sizes.TryGetValue(body.Name, out var size))
-            return inquiry.Assuming(inquiry.Forum == Forum.Board ? Counted.Seats : Counted.Members, size);
+            return inquiry.Assuming(inquiry.Forum == Forum.Board ? NumberRole.Seats : NumberRole.Members, size);
         return
             inquiry.Forum == Forum.Board
             && rules.Page[BoardSize] is { Certainty: not Certainty.PleaseCheck } fact
             && AnswerParser.Whole(fact.Answer.Value.Text) is { } seats
             && inquiry.Counts.Values.All(count => count <= seats)
-            ? inquiry.Assuming(Counted.Seats, seats) with
+            ? inquiry.Assuming(NumberRole.Seats, seats) with
             {
                 Assumed = $"The {seats} seats are from the page of rules. Say so if some are empty.",
             }

@@ -1,6 +1,4 @@
-using Apparat.ByLaws.Figures;
-
-namespace Apparat.Reviewing.Asking;
+namespace Apparat.Reviewing;
 
 /// <summary>Reads a question in a member's own words. Each kind of question is weighed with each meaning of its numbers.</summary>
 internal static class InquiryReader
@@ -33,7 +31,7 @@ internal static class InquiryReader
         if (
             !read.Cues.Overlaps([Cue.AskClosed, Cue.AskOpen])
             && tallies[0] is { Unplaced: [], Counts.Count: 1 } told
-            && told[Counted.Members] > 0
+            && told[NumberRole.Members] > 0
         )
             read = read with { WantsNumber = true };
         var readings = (
@@ -167,14 +165,20 @@ internal static class InquiryReader
     // "Was that enough?" needs the number that is to be enough, and "how many?" cannot have it.
     private static double Fit(InquiryKind kind, Inquiry read, NumberMeaningAssignment tally)
     {
-        (Counted[] Had, Counted[] Stray) counts = kind switch
+        (NumberRole[] Had, NumberRole[] Stray) counts = kind switch
         {
-            InquiryKind.Quorum => ([Counted.Present, Counted.Cast, Counted.Absent, Counted.Remote], [Counted.For, Counted.Signed]),
-            InquiryKind.Vote => (
-                read.Cues.Contains(Cue.AllInFavour) && !read.WantsNumber ? [Counted.For, Counted.Present] : [Counted.For],
-                [Counted.Signed]
+            InquiryKind.Quorum => (
+                [NumberRole.Present, NumberRole.Cast, NumberRole.Absent, NumberRole.Remote],
+                [NumberRole.For, NumberRole.Signed]
             ),
-            _ => ([Counted.Signed], [Counted.For, Counted.Against, Counted.Abstaining, Counted.Cast, Counted.Absent, Counted.Proxies]),
+            InquiryKind.Vote => (
+                read.Cues.Contains(Cue.AllInFavour) && !read.WantsNumber ? [NumberRole.For, NumberRole.Present] : [NumberRole.For],
+                [NumberRole.Signed]
+            ),
+            _ => (
+                [NumberRole.Signed],
+                [NumberRole.For, NumberRole.Against, NumberRole.Abstaining, NumberRole.Cast, NumberRole.Absent, NumberRole.Proxies]
+            ),
         };
         var support = counts.Had.Where(tally.Counts.ContainsKey).Max(what => (double?)tally.Support[what]);
         var ofHad = (read.WantsNumber, support) switch
@@ -188,7 +192,7 @@ internal static class InquiryReader
             kind == InquiryKind.Vote
             && read is { WantsNumber: false, IsMay: false }
             && !read.Asking.Contains("quorum")
-            && tally.Support.GetValueOrDefault(Counted.Against) > 0
+            && tally.Support.GetValueOrDefault(NumberRole.Against) > 0
                 ? ForSubject
                 : 0;
         return ofHad + ofSides + (counts.Stray.Any(tally.Counts.ContainsKey) ? ForMisfit : 0);
@@ -199,33 +203,33 @@ internal static class InquiryReader
     {
         read = read with { Counts = tally.Counts, Unplaced = tally.Doubtful, Unused = tally.Unused, Changes = tally.Changes };
         if (read.OnCounting.Contains(MeetingPhrase.AllCame) && !read.WantsNumber)
-            read = read.Assuming(Counted.Present, read[Counted.Members] ?? read[Counted.Seats] - (read[Counted.Vacant] ?? 0));
+            read = read.Assuming(NumberRole.Present, read[NumberRole.Members] ?? read[NumberRole.Seats] - (read[NumberRole.Vacant] ?? 0));
         // In "it lost 12 to 10" the larger number comes first all the same. A grave motion can be lost with more for than against.
         if (
             read.Cues.Contains(Cue.WasLost)
             && AskedMatter.Of(read, read.Kind) is not (Subject.Amend or Subject.Remove or Subject.Expel or Subject.Dissolve)
-            && (tally[Counted.For], tally[Counted.Against]) is ({ } first, { } second)
+            && (tally[NumberRole.For], tally[NumberRole.Against]) is ({ } first, { } second)
             && first > second
         )
-            read = read with { Counts = read.Counts.SetItem(Counted.For, second).SetItem(Counted.Against, first) };
-        var present = read[Counted.Present] + (read[Counted.Remote] ?? 0) - (read[Counted.Guests] ?? 0) ?? read[Counted.Cast];
-        if (read.Cues.Contains(Cue.AllInFavour) && !read.WantsNumber && present is not null && (read[Counted.For] ?? present) == present)
-            read = read.Assuming(Counted.For, present).Assuming(Counted.Against, 0);
-        if (read.Cues.Contains(Cue.NoneAgainst) && read[Counted.For] is not null)
-            read = read.Assuming(Counted.Against, 0);
+            read = read with { Counts = read.Counts.SetItem(NumberRole.For, second).SetItem(NumberRole.Against, first) };
+        var present = read[NumberRole.Present] + (read[NumberRole.Remote] ?? 0) - (read[NumberRole.Guests] ?? 0) ?? read[NumberRole.Cast];
+        if (read.Cues.Contains(Cue.AllInFavour) && !read.WantsNumber && present is not null && (read[NumberRole.For] ?? present) == present)
+            read = read.Assuming(NumberRole.For, present).Assuming(NumberRole.Against, 0);
+        if (read.Cues.Contains(Cue.NoneAgainst) && read[NumberRole.For] is not null)
+            read = read.Assuming(NumberRole.Against, 0);
         if (read.OnCounting.Contains(MeetingPhrase.Level))
-            read = read.Assuming(Counted.Against, read[Counted.For]);
+            read = read.Assuming(NumberRole.Against, read[NumberRole.For]);
         if (read.Cues.Contains(Cue.RestAgainst))
-            read = read.Assuming(Counted.Against, Rest(Counted.Abstaining));
+            read = read.Assuming(NumberRole.Against, Rest(NumberRole.Abstaining));
         if (read.Cues.Contains(Cue.RestAbstained))
-            read = read.Assuming(Counted.Abstaining, Rest(Counted.Against)).Assuming(Counted.Against, 0);
-        if (read[Counted.Seats] is not null)
+            read = read.Assuming(NumberRole.Abstaining, Rest(NumberRole.Against)).Assuming(NumberRole.Against, 0);
+        if (read[NumberRole.Seats] is not null)
             return read;
-        var inRoom = present ?? (read[Counted.For] + read[Counted.Against] + (read[Counted.Abstaining] ?? 0));
-        var isEverybody = present is not null && read.Stems.AsSpan().IndexOf(["all", $"{present}"]) >= 0 && read[Counted.For] != present;
-        return read.Assuming(Counted.Members, isEverybody ? present : inRoom + read[Counted.Absent]);
+        var inRoom = present ?? (read[NumberRole.For] + read[NumberRole.Against] + (read[NumberRole.Abstaining] ?? 0));
+        var isEverybody = present is not null && read.Stems.AsSpan().IndexOf(["all", $"{present}"]) >= 0 && read[NumberRole.For] != present;
+        return read.Assuming(NumberRole.Members, isEverybody ? present : inRoom + read[NumberRole.Absent]);
 
-        int? Rest(Counted other) => present - read[Counted.For] - (read[other] ?? 0) is >= 0 and var rest ? rest : null;
+        int? Rest(NumberRole other) => present - read[NumberRole.For] - (read[other] ?? 0) is >= 0 and var rest ? rest : null;
     }
 
     private static Inquiry As(InquiryKind kind, Inquiry read, ClueScores clues)

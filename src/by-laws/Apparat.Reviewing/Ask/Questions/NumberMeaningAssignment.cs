@@ -1,4 +1,4 @@
-namespace Apparat.Reviewing.Asking;
+namespace Apparat.Reviewing;
 
 /// <summary>One way to give each number of a question a meaning.</summary>
 /// <param name="Counts">What the numbers count.</param>
@@ -6,8 +6,8 @@ namespace Apparat.Reviewing.Asking;
 /// <param name="Unplaced">The numbers without a meaning.</param>
 /// <param name="Points">How well that fits their neighbours and each other.</param>
 internal sealed record NumberMeaningAssignment(
-    ImmutableSortedDictionary<Counted, int> Counts,
-    ImmutableDictionary<Counted, double> Support,
+    ImmutableSortedDictionary<NumberRole, int> Counts,
+    ImmutableDictionary<NumberRole, double> Support,
     ImmutableArray<int> Unplaced,
     double Points
 )
@@ -16,26 +16,26 @@ internal sealed record NumberMeaningAssignment(
     public ImmutableArray<int> Unused { get; init; } = [];
 
     /// <summary>See <see cref="Inquiry.Changes"/>.</summary>
-    public ImmutableDictionary<Counted, int> Changes { get; init; } = [];
+    public ImmutableDictionary<NumberRole, int> Changes { get; init; } = [];
 
     /// <summary>The count that "three of them" would be a part of.</summary>
-    public Counted? Last { get; init; }
+    public NumberRole? Last { get; init; }
 
     /// <summary>Whether the votes come to the number of those who took part.</summary>
     public bool AddsUp =>
-        this[Counted.For] + this[Counted.Against] + (this[Counted.Abstaining] ?? 0) is { } votes
-        && votes == (this[Counted.Present] - (this[Counted.Guests] ?? 0) ?? this[Counted.Cast]);
+        this[NumberRole.For] + this[NumberRole.Against] + (this[NumberRole.Abstaining] ?? 0) is { } votes
+        && votes == (this[NumberRole.Present] - (this[NumberRole.Guests] ?? 0) ?? this[NumberRole.Cast]);
 
     /// <summary>The numbers that no verdict may rest on. One meaning can be told from the others, but two would be a guess.</summary>
     public ImmutableArray<int> Doubtful =>
         Counts.Keys.Where(what => Support[what] <= 0).ToList() is var guessed
-        && (guessed.Count > 1 || (guessed is [Counted.Against or Counted.Abstaining] && !AddsUp))
+        && (guessed.Count > 1 || (guessed is [NumberRole.Against or NumberRole.Abstaining] && !AddsUp))
             ? [.. Unplaced, .. guessed.Select(what => Counts[what])]
             : Unplaced;
 
-    public int? this[Counted what] => Counts.TryGetValue(what, out var count) ? count : null;
+    public int? this[NumberRole what] => Counts.TryGetValue(what, out var count) ? count : null;
 
-    public NumberMeaningAssignment With(Counted what, int count, double points) =>
+    public NumberMeaningAssignment With(NumberRole what, int count, double points) =>
         this with
         {
             Counts = Counts.SetItem(what, count),
@@ -44,7 +44,7 @@ internal sealed record NumberMeaningAssignment(
         };
 
     /// <summary>The numbers with more or fewer in one count; null if there is no such count, or it is too small.</summary>
-    public NumberMeaningAssignment? Change(Counted what, int by, double points) =>
+    public NumberMeaningAssignment? Change(NumberRole what, int by, double points) =>
         this[what] + by is >= 0 and var count
             ? With(what, count, points) with
             {
@@ -53,38 +53,38 @@ internal sealed record NumberMeaningAssignment(
             : null;
 
     /// <summary>The numbers with some of a count who have no vote; null if it cannot have so many.</summary>
-    public NumberMeaningAssignment? Bar(Counted? of, int number, double points) =>
+    public NumberMeaningAssignment? Bar(NumberRole? of, int number, double points) =>
         of switch
         {
             null => null,
             _ when !(this[of.Value] > number && number > 0) => null,
-            Counted.Present => With(Counted.Guests, (this[Counted.Guests] ?? 0) + number, points),
-            Counted.Members => With(Counted.Eligible, (this[Counted.Eligible] ?? Counts[Counted.Members]) - number, points),
-            Counted.Signed or Counted.Proxies => Change(of.Value, -number, points),
+            NumberRole.Present => With(NumberRole.Guests, (this[NumberRole.Guests] ?? 0) + number, points),
+            NumberRole.Members => With(NumberRole.Eligible, (this[NumberRole.Eligible] ?? Counts[NumberRole.Members]) - number, points),
+            NumberRole.Signed or NumberRole.Proxies => Change(of.Value, -number, points),
             _ => null,
         };
 
     /// <summary>Why the numbers cannot all be true; null if they can.</summary>
-    public static string? Contradiction(IReadOnlyDictionary<Counted, int> counts)
+    public static string? Contradiction(IReadOnlyDictionary<NumberRole, int> counts)
     {
-        int? Of(Counted what) => counts.TryGetValue(what, out var count) ? count : null;
+        int? Of(NumberRole what) => counts.TryGetValue(what, out var count) ? count : null;
         var tally = new MeetingTally
         {
-            Members = Of(Counted.Members) ?? Of(Counted.Seats) ?? Of(Counted.Eligible),
-            Present = Of(Counted.Present) + (Of(Counted.Remote) ?? 0),
-            Guests = Of(Counted.Guests) ?? 0,
-            Proxies = Of(Counted.Proxies) ?? (Of(Counted.ProxiesFor) ?? 0) + (Of(Counted.ProxiesAgainst) ?? 0),
-            Yes = Of(Counted.For),
-            No = Of(Counted.Against),
+            Members = Of(NumberRole.Members) ?? Of(NumberRole.Seats) ?? Of(NumberRole.Eligible),
+            Present = Of(NumberRole.Present) + (Of(NumberRole.Remote) ?? 0),
+            Guests = Of(NumberRole.Guests) ?? 0,
+            Proxies = Of(NumberRole.Proxies) ?? (Of(NumberRole.ProxiesFor) ?? 0) + (Of(NumberRole.ProxiesAgainst) ?? 0),
+            Yes = Of(NumberRole.For),
+            No = Of(NumberRole.Against),
             // "Ballots cast" may include the blank ones.
-            Abstain = Of(Counted.Cast) is null ? Of(Counted.Abstaining) : null,
-            Cast = Of(Counted.Cast),
-            Signed = Of(Counted.Signed),
+            Abstain = Of(NumberRole.Cast) is null ? Of(NumberRole.Abstaining) : null,
+            Cast = Of(NumberRole.Cast),
+            Signed = Of(NumberRole.Signed),
         };
-        return Of(Counted.Eligible) > tally.Members ? $"more people may vote than the {tally.Members} that there are"
-            : tally.Present - tally.Guests + Of(Counted.Absent) > tally.Members
+        return Of(NumberRole.Eligible) > tally.Members ? $"more people may vote than the {tally.Members} that there are"
+            : tally.Present - tally.Guests + Of(NumberRole.Absent) > tally.Members
                 ? $"more people came or stayed away than the {tally.Members} that there are"
-            : Of(Counted.Vacant) >= Of(Counted.Seats) ? "no seat would be filled"
+            : Of(NumberRole.Vacant) >= Of(NumberRole.Seats) ? "no seat would be filled"
             : tally.FindContradiction();
     }
 }

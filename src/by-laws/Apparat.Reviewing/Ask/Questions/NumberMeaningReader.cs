@@ -1,4 +1,4 @@
-namespace Apparat.Reviewing.Asking;
+namespace Apparat.Reviewing;
 
 /// <summary>Weighs what each number of a question may count, by the words around it and by whether the numbers then add up.</summary>
 internal static class NumberMeaningReader
@@ -17,28 +17,28 @@ internal static class NumberMeaningReader
     private static readonly string[] Ordinals = ["third", "fourth", "fifth", "sixth", "seventh"];
 
     // What a number may count although no word says so.
-    private static readonly Dictionary<Counted, double> Unsaid = new()
+    private static readonly Dictionary<NumberRole, double> Unsaid = new()
     {
-        [Counted.Members] = -0.5,
-        [Counted.Present] = -0.5,
-        [Counted.Signed] = -1,
-        [Counted.For] = -1,
-        [Counted.Against] = -2.5,
-        [Counted.Abstaining] = -2.75,
+        [NumberRole.Members] = -0.5,
+        [NumberRole.Present] = -0.5,
+        [NumberRole.Signed] = -1,
+        [NumberRole.For] = -1,
+        [NumberRole.Against] = -2.5,
+        [NumberRole.Abstaining] = -2.75,
     };
 
     /// <summary>The likely ways, the best first.</summary>
     /// <param name="stems">The question, without its dates and lengths of time.</param>
     public static List<NumberMeaningAssignment> In(string[] stems)
     {
-        List<NumberMeaningAssignment> tallies = [new(ImmutableSortedDictionary<Counted, int>.Empty, [], [], 0)];
+        List<NumberMeaningAssignment> tallies = [new(ImmutableSortedDictionary<NumberRole, int>.Empty, [], [], 0)];
         if (OfficersPresent(stems) is > 1 and var named)
-            return [tallies[0].With(Counted.Present, named, ForNames)];
+            return [tallies[0].With(NumberRole.Present, named, ForNames)];
         foreach (var (index, at) in Enumerable.Range(0, stems.Length).Where(at => ValueAt(stems, at) is not null).Index())
         {
             var meanings = index < MostNumbers ? MeaningsAt(stems, at).ToList() : [];
             if (IsOneMore(stems, at))
-                meanings.RemoveAll(meaning => meaning.What is not (Counted.Remote or Counted.Proxies));
+                meanings.RemoveAll(meaning => meaning.What is not (NumberRole.Remote or NumberRole.Proxies));
             var number = new Numeral(
                 ValueAt(stems, at)!.Value,
                 CluesAt(stems[..at], stems[(at + 1)..]),
@@ -60,7 +60,7 @@ internal static class NumberMeaningReader
     private static IEnumerable<NumberMeaningAssignment?> Place(
         NumberMeaningAssignment tally,
         Numeral numeral,
-        List<(Counted? What, double Points)> meanings
+        List<(NumberRole? What, double Points)> meanings
     )
     {
         var (number, isPart) = (numeral.Value, numeral.Says.Contains(MeetingPhrase.IsPart));
@@ -73,7 +73,7 @@ internal static class NumberMeaningReader
         {
             // "The other eight" are all but the person concerned. "The Secretary and three others" are four.
             var isOneMore =
-                meaning == Counted.Members
+                meaning == NumberRole.Members
                     ? numeral.Says.Contains(MeetingPhrase.TheOthers)
                     : numeral.Says.Contains(MeetingPhrase.WithOfficer);
             var count = isOneMore ? number + 1 : number;
@@ -85,18 +85,21 @@ internal static class NumberMeaningReader
                     Points = tally.Points + points,
                 };
             // "58 took part, 20 of them by proxy".
-            else if (isPart && what is Counted.Proxies or Counted.Remote && tally.Last == Counted.Present && tally[what] is null)
-                yield return tally.With(what, count, points).Change(Counted.Present, -count, 0);
+            else if (isPart && what is NumberRole.Proxies or NumberRole.Remote && tally.Last == NumberRole.Present && tally[what] is null)
+                yield return tally.With(what, count, points).Change(NumberRole.Present, -count, 0);
             else if (
                 (tally[what] ?? count) == count
                 && !(
                     isPart
-                    && (points <= 0 || (what is Counted.Members or Counted.Eligible && tally.Last is Counted.Present or Counted.Signed))
+                    && (
+                        points <= 0
+                        || (what is NumberRole.Members or NumberRole.Eligible && tally.Last is NumberRole.Present or NumberRole.Signed)
+                    )
                 )
             )
                 yield return tally.With(what, count, points) with
                 {
-                    Last = numeral.IsWhole || what == Counted.Guests ? tally.Last : what,
+                    Last = numeral.IsWhole || what == NumberRole.Guests ? tally.Last : what,
                 };
         }
     }
@@ -104,15 +107,15 @@ internal static class NumberMeaningReader
     // A number may also correct an earlier one: "but three have no vote", "15 of them members", "two left", "four more came".
     private static IEnumerable<NumberMeaningAssignment?> Adjust(NumberMeaningAssignment tally, Numeral numeral)
     {
-        var (number, clues, of) = (numeral.Value, numeral.Clues, numeral.Clues[Counted.Proxies] > 0 ? Counted.Proxies : tally.Last);
+        var (number, clues, of) = (numeral.Value, numeral.Clues, numeral.Clues[NumberRole.Proxies] > 0 ? NumberRole.Proxies : tally.Last);
         if (clues[Clue.Barred] > 0)
             yield return tally.Bar(of, number, clues[Clue.Barred]);
-        if (clues[Clue.Admitted] > 0 && of is Counted.Present or Counted.Signed or Counted.Proxies)
+        if (clues[Clue.Admitted] > 0 && of is NumberRole.Present or NumberRole.Signed or NumberRole.Proxies)
             yield return tally.Bar(of, tally[of.Value] - number ?? 0, clues[Clue.Admitted]);
         if (clues[Clue.Left] > 0)
-            yield return tally.Change(Counted.Present, -number, clues[Clue.Left]);
+            yield return tally.Change(NumberRole.Present, -number, clues[Clue.Left]);
         if (clues[Clue.Arrived] > 0)
-            yield return tally.Change(Counted.Present, number, clues[Clue.Arrived]);
+            yield return tally.Change(NumberRole.Present, number, clues[Clue.Arrived]);
     }
 
     // "Only the chair and the treasurer came" gives a count without a number, if the list has nothing but offices.
@@ -132,9 +135,9 @@ internal static class NumberMeaningReader
     {
         int?[] sums =
         [
-            tally[Counted.Present] + (tally[Counted.Proxies] ?? tally[Counted.Remote] ?? -tally[Counted.Guests]),
-            tally[Counted.Members] - tally[Counted.Eligible],
-            tally.Changes.ContainsKey(Counted.Present) ? tally[Counted.Present] : null,
+            tally[NumberRole.Present] + (tally[NumberRole.Proxies] ?? tally[NumberRole.Remote] ?? -tally[NumberRole.Guests]),
+            tally[NumberRole.Members] - tally[NumberRole.Eligible],
+            tally.Changes.ContainsKey(NumberRole.Present) ? tally[NumberRole.Present] : null,
         ];
         var unplaced = tally.Unplaced.RemoveAll(number => sums.Contains(number));
         var points =
@@ -152,7 +155,7 @@ internal static class NumberMeaningReader
         Enumerable.Range(0, at).Any(part => ValueAt(stems, part) is not null && WholeAfter(stems, part) == at);
 
     // A meaning of null is a number that counts no people, such as a year or the "one" in "one of us".
-    private static IEnumerable<(Counted? What, double Points)> MeaningsAt(string[] stems, int at)
+    private static IEnumerable<(NumberRole? What, double Points)> MeaningsAt(string[] stems, int at)
     {
         var own = CluesAt(stems[..at], stems[(at + 1)..]);
         // In "6 of our 85 members came" the verb belongs to the part.
@@ -160,16 +163,19 @@ internal static class NumberMeaningReader
         var isWhole = IsWhole(stems, at);
         var ofSize = (isWhole ? ForWhole : 0) - (shared == own ? 0 : ForWhole);
         var isOne = stems[at] == "1";
-        foreach (var what in Enum.GetValues<Counted>())
+        foreach (var what in Enum.GetValues<NumberRole>())
         {
-            var isSize = what is Counted.Members or Counted.Seats or Counted.Eligible;
+            var isSize = what is NumberRole.Members or NumberRole.Seats or NumberRole.Eligible;
             var points = isSize ? own[what] : Math.Max(own[what], shared[what]);
             if (!isSize && IsSizeOfBody(stems, at))
                 continue;
-            if (isOne && (isSize || what is Counted.Present or Counted.Cast or Counted.Signed))
+            if (isOne && (isSize || what is NumberRole.Present or NumberRole.Cast or NumberRole.Signed))
                 continue;
             if (points > 0 || Unsaid.TryGetValue(what, out points))
-                yield return (what, points + (isSize ? ofSize : 0) - (isWhole && what is Counted.For or Counted.Signed ? 2 * ForWhole : 0));
+                yield return (
+                    what,
+                    points + (isSize ? ofSize : 0) - (isWhole && what is NumberRole.For or NumberRole.Signed ? 2 * ForWhole : 0)
+                );
         }
         var none = own[Clue.None] + (isOne ? ForPronoun : 0) + (StemTokenizer.Number(stems[at]) is > 1900 and < 2100 ? 1 : 0);
         if (none > 0)

@@ -1,6 +1,4 @@
-using Apparat.Reviewing.Meetings;
-
-namespace Apparat.Reviewing.Asking;
+namespace Apparat.Reviewing;
 
 /// <summary>Fills in the form of a meeting from a question. It counts nothing.</summary>
 internal sealed class QuestionForm(Inquiry asked, RuleIndex rules)
@@ -9,22 +7,27 @@ internal sealed class QuestionForm(Inquiry asked, RuleIndex rules)
     public MeetingTally Told =>
         field ??= new()
         {
-            Members = asked[Counted.Eligible] ?? InOffice,
+            Members = asked[NumberRole.Eligible] ?? InOffice,
             Vacancies = Math.Max(0, Seats - InOffice ?? 0),
-            Present = asked[Counted.Present] + (asked[Counted.Remote] ?? 0) ?? InOffice - asked[Counted.Absent],
-            Guests = asked[Counted.Present] is null ? 0 : asked[Counted.Guests] ?? 0,
-            Proxies = asked[Counted.Proxies] ?? (asked[Counted.ProxiesFor] ?? 0) + (asked[Counted.ProxiesAgainst] ?? 0),
-            Yes = asked[Counted.For] + ApartFromVotes(Counted.ProxiesFor),
-            No = asked[Counted.Against] + ApartFromVotes(Counted.ProxiesAgainst),
-            Abstain = asked[Counted.Abstaining],
-            Signed = asked[Counted.Signed],
+            Present = asked[NumberRole.Present] + (asked[NumberRole.Remote] ?? 0) ?? InOffice - asked[NumberRole.Absent],
+            Guests = asked[NumberRole.Present] is null ? 0 : asked[NumberRole.Guests] ?? 0,
+            Proxies = asked[NumberRole.Proxies] ?? (asked[NumberRole.ProxiesFor] ?? 0) + (asked[NumberRole.ProxiesAgainst] ?? 0),
+            Yes = asked[NumberRole.For] + ApartFromVotes(NumberRole.ProxiesFor),
+            No = asked[NumberRole.Against] + ApartFromVotes(NumberRole.ProxiesAgainst),
+            Abstain = asked[NumberRole.Abstaining],
+            Signed = asked[NumberRole.Signed],
         };
 
-    private int? InOffice => asked[Counted.Members] is { } members && !IsSeats(members) ? members : Seats - (asked[Counted.Vacant] ?? 0);
+    private int? InOffice =>
+        asked[NumberRole.Members] is { } members && !IsSeats(members) ? members : Seats - (asked[NumberRole.Vacant] ?? 0);
 
     private int? Seats =>
-        asked[Counted.Seats]
-        ?? (asked[Counted.Members] is { } members && IsSeats(members) ? members : asked[Counted.Members] + (asked[Counted.Vacant] ?? 0));
+        asked[NumberRole.Seats]
+        ?? (
+            asked[NumberRole.Members] is { } members && IsSeats(members)
+                ? members
+                : asked[NumberRole.Members] + (asked[NumberRole.Vacant] ?? 0)
+        );
 
     private bool TellsNotice =>
         asked.Kind == InquiryKind.Notice || asked.Subjects.Contains(Subject.Notice) || asked.OnCounting.Contains(MeetingPhrase.ToldAhead);
@@ -78,15 +81,15 @@ internal sealed class QuestionForm(Inquiry asked, RuleIndex rules)
             yield return Circumstance.HasApproval;
         if (asked.Matter == Subject.Unmet || (asked.Cues.Contains(Cue.HasQuorum) && Told.Present is null))
             yield return Circumstance.QuorumIsGranted;
-        if (Told.Present is null && (quorum.Id == RuleIds.Quorum || asked[Counted.Cast] is null))
+        if (Told.Present is null && (quorum.Id == RuleIds.Quorum || asked[NumberRole.Cast] is null))
             yield return Circumstance.MoreMayHaveCome;
-        if (asked[Counted.Absent] > 0)
+        if (asked[NumberRole.Absent] > 0)
             yield return Circumstance.SomeAreAbsent;
         if (asked.Measures.Contains("member"))
             yield return Circumstance.CountsMembers;
         else if (asked.Measures.Overlaps(ParsedText.Of("delegates").Stems))
             yield return Circumstance.CountsDelegates;
-        if (asked[Counted.Remote] > 0)
+        if (asked[NumberRole.Remote] > 0)
             yield return Circumstance.SomeAreRemote;
         if (asked.OnCounting.Contains(MeetingPhrase.SomeLeft))
             yield return Circumstance.SomeLeft;
@@ -94,9 +97,9 @@ internal sealed class QuestionForm(Inquiry asked, RuleIndex rules)
 
     private MeetingTally TallyFor(RuleRow row)
     {
-        var voted = (int?)(Told.Yes + Told.No) ?? asked[Counted.Cast];
+        var voted = (int?)(Told.Yes + Told.No) ?? asked[NumberRole.Cast];
         // Those who voted may include the proxies.
-        var took = voted + (asked[Counted.Abstaining] ?? 0) is { } all ? Math.Max(0, all - Told.Proxies) : asked[Counted.Remote];
+        var took = voted + (asked[NumberRole.Abstaining] ?? 0) is { } all ? Math.Max(0, all - Told.Proxies) : asked[NumberRole.Remote];
         var tally = Told with { Present = Told.Present ?? took };
         if (row.Part != MeetingRuleKind.Majority)
             return tally;
@@ -112,7 +115,7 @@ internal sealed class QuestionForm(Inquiry asked, RuleIndex rules)
         var bases = majority.Readings.Where(reading => reading.Tests is [_]).Select(reading => reading.Tests[0].Base).Distinct().ToList();
         return asked.WantsNumber
             ? asked.Cues.Overlaps([Cue.EveryoneVotes, Cue.EveryoneComes]) || (bases.Count > 1 && asked.Stems is not [])
-            : bases.Count > 1 && bases.Contains(Model.MajorityBase.Members);
+            : bases.Count > 1 && bases.Contains(MajorityBase.Members);
     }
 
     private bool? CastingVote(RuleRow ties)
@@ -123,12 +126,13 @@ internal sealed class QuestionForm(Inquiry asked, RuleIndex rules)
         return isAllowed && ties.Tie != TieOutcome.Lost && asked.OnCounting.Contains(MeetingPhrase.CastFor) ? true : null;
     }
 
-    private int ApartFromVotes(Counted proxies) =>
-        (asked[Counted.Cast] ?? asked[Counted.For] + asked[Counted.Against]) > asked[Counted.Present] || asked.Stems.Contains("includ")
+    private int ApartFromVotes(NumberRole proxies) =>
+        (asked[NumberRole.Cast] ?? asked[NumberRole.For] + asked[NumberRole.Against]) > asked[NumberRole.Present]
+        || asked.Stems.Contains("includ")
             ? 0
             : asked[proxies] ?? 0;
 
     // "We have nine directors, but two seats are empty" gives the seats if nine is the size that the document sets.
     private bool IsSeats(int members) =>
-        asked[Counted.Vacant] > 0 && (asked[Counted.Seats] ?? AnswerParser.Whole(rules.Page[BoardSize].Answer.Value.Text)) == members;
+        asked[NumberRole.Vacant] > 0 && (asked[NumberRole.Seats] ?? AnswerParser.Whole(rules.Page[BoardSize].Answer.Value.Text)) == members;
 }

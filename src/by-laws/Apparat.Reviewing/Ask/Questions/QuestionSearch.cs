@@ -1,4 +1,4 @@
-namespace Apparat.Reviewing.Asking;
+namespace Apparat.Reviewing;
 
 /// <summary>Finds the sentences that come closest to a question in words.</summary>
 internal static class QuestionSearch

@@ -1,4 +1,4 @@
-namespace Apparat.Reviewing.Asking;
+namespace Apparat.Reviewing;
 
 /// <summary>Picks the row to count by: the one that the rulebook lists for the decision, unless another one fits the words better.</summary>
 internal sealed class RowPicker(Inquiry asked, RuleIndex rules)
@@ -97,7 +97,7 @@ internal sealed class RowPicker(Inquiry asked, RuleIndex rules)
         asked.Kind switch
         {
             InquiryKind.Quorum => asked.AskedSubjects.Contains(Subject.Quorum)
-                || ((asked.Cues.Contains(Cue.AMeeting) || asked.Holder.IsFurther) && asked[Counted.Present] is not null),
+                || ((asked.Cues.Contains(Cue.AMeeting) || asked.Holder.IsFurther) && asked[NumberRole.Present] is not null),
             InquiryKind.Notice => asked.OnCounting.Contains(MeetingPhrase.ToldAhead)
                 || PhraseList.Subjects.NamesIn(asked.Stems).Contains(Subject.Notice),
             _ => true,

@@ -1,6 +1,4 @@
-using Apparat.English;
-
-namespace Apparat.Reviewing.Asking;
+namespace Apparat.Reviewing;
 
 /// <summary>Finds what a question tells and the form of a meeting has no field for. A verdict that passed over it could mislead.</summary>
 internal sealed class UnusedFactFinder(Inquiry asked, RuleIndex rules)
@@ -13,7 +11,7 @@ internal sealed class UnusedFactFinder(Inquiry asked, RuleIndex rules)
     public string? Against(string verdict, RuleRow row)
     {
         if (asked.Kind == InquiryKind.Notice)
-            return verdict == RuleAnswer.No && asked[Counted.Present] is { } present
+            return verdict == RuleAnswer.No && asked[NumberRole.Present] is { } present
                 ? $"Apparat could not use the {present} in your question. Those who come can often waive notice."
                 : null;
         // "How many of the board must be at a general meeting?"
@@ -107,17 +105,18 @@ internal sealed class UnusedFactFinder(Inquiry asked, RuleIndex rules)
         return unused is [] ? null : $"Apparat could not use {Writing.List(unused.Select(number => $"the {number}"))} in your question.";
     }
 
-    private bool IsUsed(Counted what)
+    private bool IsUsed(NumberRole what)
     {
-        var voted = asked[Counted.For] + asked[Counted.Against];
+        var voted = asked[NumberRole.For] + asked[NumberRole.Against];
         return (what, asked.Kind) switch
         {
-            (Counted.Members or Counted.Eligible or Counted.Seats or Counted.Vacant, _) => true,
-            (Counted.Signed, var kind) => kind == InquiryKind.Signatures,
-            (_, InquiryKind.Signatures) => what == Counted.Present && !(asked[what] < asked[Counted.Signed]),
-            (Counted.Guests, _) => asked[Counted.Present] is not null,
-            (Counted.Cast, _) => voted is null || asked[what] == voted || asked[what] == voted + _told.Abstain,
-            (Counted.For or Counted.Against or Counted.Abstaining, InquiryKind.Quorum) => voted is not null || asked[what] == _told.Present,
+            (NumberRole.Members or NumberRole.Eligible or NumberRole.Seats or NumberRole.Vacant, _) => true,
+            (NumberRole.Signed, var kind) => kind == InquiryKind.Signatures,
+            (_, InquiryKind.Signatures) => what == NumberRole.Present && !(asked[what] < asked[NumberRole.Signed]),
+            (NumberRole.Guests, _) => asked[NumberRole.Present] is not null,
+            (NumberRole.Cast, _) => voted is null || asked[what] == voted || asked[what] == voted + _told.Abstain,
+            (NumberRole.For or NumberRole.Against or NumberRole.Abstaining, InquiryKind.Quorum) => voted is not null
+                || asked[what] == _told.Present,
             _ => true,
         };
     }
@@ -127,7 +126,7 @@ internal sealed class UnusedFactFinder(Inquiry asked, RuleIndex rules)
         var areInVotes =
             asked.OnCounting.Contains(MeetingPhrase.WithProxies)
             || _told.Yes + (_told.No ?? 0) + (_told.Abstain ?? 0) > _told.Present - _told.Guests;
-        if (asked is { Kind: InquiryKind.Vote, WantsNumber: false, Candidates: [] } && asked[Counted.Proxies] > 0 && !areInVotes)
+        if (asked is { Kind: InquiryKind.Vote, WantsNumber: false, Candidates: [] } && asked[NumberRole.Proxies] > 0 && !areInVotes)
             return $"You did not say how the {_told.Proxies} proxies voted.";
         if (_told.Proxies == 0 || verdict != RuleAnswer.Yes || rules.Decisions(asked).Proxies is not { Sources: [var limit, ..] } proxies)
             return null;
@@ -138,7 +137,8 @@ internal sealed class UnusedFactFinder(Inquiry asked, RuleIndex rules)
 
     private string? OnPeople(string verdict)
     {
-        var isNetted = asked.Changes.Count > 0 || (asked[Counted.Guests] ?? asked[Counted.Eligible] ?? asked[Counted.Vacant]) is not null;
+        var isNetted =
+            asked.Changes.Count > 0 || (asked[NumberRole.Guests] ?? asked[NumberRole.Eligible] ?? asked[NumberRole.Vacant]) is not null;
         var couldTurn = verdict == RuleAnswer.Yes || (verdict == RuleAnswer.No && asked.Kind == InquiryKind.Vote);
         return
             asked.OnCounting.Contains(MeetingPhrase.UncountedPeople)

@@ -1,8 +1,6 @@
 using System.Text.RegularExpressions;
-using Apparat.English;
-using Apparat.Reviewing.Citing;
 
-namespace Apparat.Reviewing.Asking;
+namespace Apparat.Reviewing;
 
 /// <summary>The last line of the steps: the other clauses on the decision, and those that hold for any vote of that body.</summary>
 internal static partial class FurtherReadingStep

@@ -1,8 +1,4 @@
-using Apparat.English;
-using Apparat.Reviewing.Citing;
-using Apparat.Reviewing.Meetings;
-
-namespace Apparat.Reviewing.Asking;
+namespace Apparat.Reviewing;
 
 /// <summary>The steps to a decision: those of its <see cref="DecisionCard"/>, and a line with the further clauses that bear on it.</summary>
 /// <param name="Forum">Who decides.</param>
@@ -31,7 +27,7 @@ internal sealed record Procedure(Forum Forum, IReadOnlyList<RuleSentence> Ground
             asked.Holder.IsFurther ? null
             : asked.Body == BodyIds.Board ? seats
             : members;
-        return For(rules, asked.Assuming(Counted.Members, size) with { MeetingDay = meeting });
+        return For(rules, asked.Assuming(NumberRole.Members, size) with { MeetingDay = meeting });
     }
 
     public static Procedure For(RuleIndex rules, Inquiry inquiry)
@@ -95,10 +91,10 @@ internal sealed record Procedure(Forum Forum, IReadOnlyList<RuleSentence> Ground
 
     private static MeetingForm FormFor(DecisionCard card, Inquiry asked)
     {
-        var size = (asked.Forum == Forum.Board ? asked[Counted.Seats] : null) ?? asked[Counted.Members];
+        var size = (asked.Forum == Forum.Board ? asked[NumberRole.Seats] : null) ?? asked[NumberRole.Members];
         return new(
             card.Meeting.Kind,
-            card.Meeting.Body == (asked.Body ?? BodyIds.Members) ? new() { Members = size, Present = asked[Counted.Present] } : new(),
+            card.Meeting.Body == (asked.Body ?? BodyIds.Members) ? new() { Members = size, Present = asked[NumberRole.Present] } : new(),
             [],
             MeetingPlanner.CanPlan(asked.MeetingDay) ? asked.MeetingDay : null
         );

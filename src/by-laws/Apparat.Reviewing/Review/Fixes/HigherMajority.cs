@@ -1,4 +1,3 @@
-using Apparat.Model;
 using Apparat.Vocabulary;
 
 namespace Apparat.Reviewing;

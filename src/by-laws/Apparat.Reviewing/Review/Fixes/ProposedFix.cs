@@ -1,5 +1,3 @@
-using Apparat.Model;
-
 namespace Apparat.Reviewing;
 
 /// <summary>New words for the by-laws, and what they mean.</summary>

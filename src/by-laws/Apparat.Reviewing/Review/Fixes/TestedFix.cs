@@ -1,7 +1,3 @@
-using Apparat.Linting.Reviews;
-using Apparat.Rulebooks.Chains;
-using Apparat.Rulebooks.Control;
-
 namespace Apparat.Reviewing;
 
 /// <summary>The fix that a review opens with. A point on the same power in the same clause gives this fix, and no other.</summary>

@@ -1,9 +1,3 @@
-using Apparat.Importing;
-using Apparat.Linting;
-using Apparat.Model;
-using Apparat.Reviewing.Meetings;
-using Apparat.Reviewing.Points;
-using Apparat.Takeovers;
 using Apparat.Vocabulary;
 
 namespace Apparat.Reviewing;

@@ -1,4 +1,4 @@
-namespace Apparat.Reviewing.Points;
+namespace Apparat.Reviewing;
 
 /// <summary>What a point rests on and no row of a rulebook says, such as whether a suspended member loses their vote. Only a person can settle it.</summary>
 internal sealed record Doubt : Row

@@ -1,9 +1,4 @@
-using Apparat.English;
-using Apparat.Linting;
-using Apparat.Linting.Reviews;
-using Apparat.Model;
-
-namespace Apparat.Reviewing.Points;
+namespace Apparat.Reviewing;
 
 /// <summary>What the linter itself says of a finding: the words of a rule that the table lacks, and the steps in a scenario that was written by hand.</summary>
 internal static class FallbackStory

@@ -1,9 +1,6 @@
-using Apparat.Linting;
-using Apparat.Linting.Reviews;
-using Apparat.Model;
 using Apparat.Vocabulary;
 
-namespace Apparat.Reviewing.Points;
+namespace Apparat.Reviewing;
 
 /// <summary>Makes a point of one finding of the linter: it names the body at risk, the provision that is the cause, and their rows.</summary>
 internal sealed class LinterPoint(ReviewContext rules, Finding finding)

@@ -1,6 +1,4 @@
-using Apparat.Model;
-
-namespace Apparat.Reviewing.Points;
+namespace Apparat.Reviewing;
 
 /// <summary>The loopholes that the learned reader suspects. Each is only a question. A yes to one on a power gives that power its row.</summary>
 internal sealed class LoopholePoints(ReviewContext rules, OrganId board)

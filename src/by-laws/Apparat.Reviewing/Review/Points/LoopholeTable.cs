@@ -1,4 +1,4 @@
-namespace Apparat.Reviewing.Points;
+namespace Apparat.Reviewing;
 
 /// <summary>The title, effect and fix of each kind of loophole that the learned reader knows.</summary>
 internal static class LoopholeTable

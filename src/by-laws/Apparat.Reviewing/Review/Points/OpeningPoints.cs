@@ -1,8 +1,4 @@
-using Apparat.Model;
-using Apparat.Rulebooks.Chains;
-using Apparat.Rulebooks.Control;
-
-namespace Apparat.Reviewing.Points;
+namespace Apparat.Reviewing;
 
 /// <summary>Makes the points on a document agree with its opening. Each warning there is one point, so that a check fails on it and a baseline can accept it.</summary>
 internal sealed class OpeningPoints(ReviewContext rules, ChainAnswer chain)

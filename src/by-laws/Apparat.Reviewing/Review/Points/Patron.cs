@@ -1,6 +1,4 @@
-using Apparat.Rulebooks.Chains;
-
-namespace Apparat.Reviewing.Points;
+namespace Apparat.Reviewing;
 
 /// <summary>Finds somebody with seats or votes that nobody elected them to. A higher majority or quorum could give them a veto.</summary>
 internal static class Patron

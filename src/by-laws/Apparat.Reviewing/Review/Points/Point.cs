@@ -1,9 +1,4 @@
-using Apparat.Linting;
-using Apparat.Linting.Reviews;
-using Apparat.Model;
-using Apparat.Rulebooks.Control;
-
-namespace Apparat.Reviewing.Points;
+namespace Apparat.Reviewing;
 
 /// <summary>How much of a review a finding gets.</summary>
 internal enum Grade

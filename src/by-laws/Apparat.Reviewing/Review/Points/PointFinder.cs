@@ -1,4 +1,4 @@
-namespace Apparat.Reviewing.Points;
+namespace Apparat.Reviewing;
 
 /// <summary>All the points on a set of rules, the gravest first: from the linter, the rulebook, the reader of loopholes and the opening.</summary>
 internal static class PointFinder

@@ -1,11 +1,7 @@
-using Apparat.Linting.Reviews;
-using Apparat.Model;
-using Apparat.Rulebooks.Control;
-using Apparat.Takeovers;
 using Apparat.Vocabulary;
-using static Apparat.Reviewing.Points.Grade;
+using static Apparat.Reviewing.Grade;
 
-namespace Apparat.Reviewing.Points;
+namespace Apparat.Reviewing;
 
 /// <summary>How much a finding matters to the people under the rules. The linter also reports what is harmless or usual in by-laws.</summary>
 internal sealed class PointGrader(ReviewContext rules, Point point, OrganId actor)

@@ -1,6 +1,4 @@
-using Apparat.Linting.Reviews;
-
-namespace Apparat.Reviewing.Points;
+namespace Apparat.Reviewing;
 
 /// <summary>Judges a point by its rows. It is stated if they are given or sure, asked if one is a guess, and dropped if one denies it.</summary>
 internal sealed class PointJudge(ReviewContext rules)

@@ -1,4 +1,4 @@
-namespace Apparat.Reviewing.Points;
+namespace Apparat.Reviewing;
 
 /// <summary>What a point takes from the rules behind it.</summary>
 internal enum Basis

@@ -1,4 +1,4 @@
-namespace Apparat.Reviewing.Points;
+namespace Apparat.Reviewing;
 
 /// <summary>The title, effect and fix of each lint rule. Among points of one grade, this is their order.</summary>
 internal static class PointTable

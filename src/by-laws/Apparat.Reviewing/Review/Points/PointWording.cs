@@ -1,7 +1,4 @@
-using Apparat.English;
-using Apparat.Linting;
-
-namespace Apparat.Reviewing.Points;
+namespace Apparat.Reviewing;
 
 /// <summary>The words of a point, with the names of its bodies.</summary>
 /// <param name="rules">What is reviewed.</param>

@@ -1,8 +1,4 @@
-using Apparat.English;
-using Apparat.Linting;
-using Apparat.Linting.Reviews;
-
-namespace Apparat.Reviewing.Points;
+namespace Apparat.Reviewing;
 
 /// <summary>One point in the three forms that a review has: stated in full, asked, and in brief.</summary>
 internal sealed class PointWriter(ReviewContext rules, Point point)

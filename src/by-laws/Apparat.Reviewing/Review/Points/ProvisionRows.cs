@@ -1,8 +1,6 @@
-using Apparat.Importing;
-using Apparat.Model;
 using Apparat.Vocabulary;
 
-namespace Apparat.Reviewing.Points;
+namespace Apparat.Reviewing;
 
 /// <summary>The rows behind the provisions of a scenario, and behind its gaps. A clause that was written by hand is its writer's word.</summary>
 internal sealed class ProvisionRows(ReviewContext rules)

@@ -1,9 +1,6 @@
-using Apparat.Model;
-using Apparat.Rulebooks.Chains;
-using Apparat.Takeovers;
 using Apparat.Vocabulary;
 
-namespace Apparat.Reviewing.Points;
+namespace Apparat.Reviewing;
 
 /// <summary>The points that follow from a few rows together. The linter has no finding for them, since a scenario lacks the words.</summary>
 internal sealed class RulebookPoints(ReviewContext rules, OrganId board)

@@ -1,8 +1,4 @@
-using Apparat.Linting.Reviews;
-using Apparat.Reviewing.Asking;
-using Apparat.Rulebooks.Chains;
-
-namespace Apparat.Reviewing.Points;
+namespace Apparat.Reviewing;
 
 /// <summary>Fits the gravest points to one screen. None of them may name another chooser than the headline above them.</summary>
 /// <param name="rules">What is reviewed.</param>

@@ -1,12 +1,6 @@
-using Apparat.Linting.Reviews;
-using Apparat.Model;
-using Apparat.Model.Scenarios;
-using Apparat.Reviewing;
-using Apparat.Reviewing.Asking;
-using Apparat.Reviewing.Points;
 using Apparat.Vocabulary;
 
-namespace Apparat.Importing;
+namespace Apparat.Reviewing;
 
 /// <summary>Reads the rows back from an imported scenario, which keeps its rules and how sure each short answer was.</summary>
 internal static class StoredRows

@@ -1,8 +1,4 @@
-using Apparat.English;
-using Apparat.Linting.Reviews;
-using Apparat.Model;
-
-namespace Apparat.Reviewing.Points;
+namespace Apparat.Reviewing;
 
 /// <summary>A point that a review could show, with its chance to be true and its gravity.</summary>
 internal sealed record RankedPoint(ReviewPoint Point, double Probability, double Gravity)

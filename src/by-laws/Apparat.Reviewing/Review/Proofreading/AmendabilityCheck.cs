@@ -1,7 +1,4 @@
-using Apparat.Importing;
-using Apparat.Reviewing.Citing;
-
-namespace Apparat.Reviewing.Proofreading;
+namespace Apparat.Reviewing;
 
 /// <summary>Finds rules that nobody can change, or that the members cannot change against the will of one body.</summary>
 internal static class AmendabilityCheck

@@ -1,8 +1,4 @@
-using Apparat.English;
-using Apparat.Importing;
-using Apparat.Reviewing.Citing;
-
-namespace Apparat.Reviewing.Proofreading;
+namespace Apparat.Reviewing;
 
 /// <summary>Finds two sentences that give one body sizes which cannot both be right.</summary>
 internal static class BodySizeConflictCheck

@@ -1,9 +1,6 @@
 using System.Text.RegularExpressions;
-using Apparat.Documents;
-using Apparat.Importing;
-using Apparat.Reviewing.Citing;
 
-namespace Apparat.Reviewing.Proofreading;
+namespace Apparat.Reviewing;
 
 /// <summary>Finds numbers that are skipped or used twice, in lists that otherwise count up by one.</summary>
 internal sealed class ClauseNumberingCheck(ProofreadDocument proof)

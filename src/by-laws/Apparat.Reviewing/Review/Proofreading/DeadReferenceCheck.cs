@@ -1,10 +1,6 @@
 using System.Text.RegularExpressions;
-using Apparat.Documents;
-using Apparat.English;
-using Apparat.Importing;
-using Apparat.Reviewing.Citing;
 
-namespace Apparat.Reviewing.Proofreading;
+namespace Apparat.Reviewing;
 
 /// <summary>Finds references to clauses that the document does not have. Where its numbers may have been lost, it says nothing.</summary>
 internal sealed class DeadReferenceCheck

@@ -1,8 +1,4 @@
-using Apparat.English;
-using Apparat.Importing;
-using Apparat.Reviewing.Citing;
-
-namespace Apparat.Reviewing.Proofreading;
+namespace Apparat.Reviewing;
 
 /// <summary>Finds a shortest time that is longer than the longest time for the same thing.</summary>
 internal static class DeadlineConflictCheck

@@ -1,9 +1,4 @@
-using Apparat.ByLaws.Bodies;
-using Apparat.English;
-using Apparat.Importing;
-using Apparat.Reviewing.Citing;
-
-namespace Apparat.Reviewing.Proofreading;
+namespace Apparat.Reviewing;
 
 /// <summary>Finds a decision that one clause keeps for the members, and that another gives to some other body.</summary>
 internal static class DeciderConflictCheck

@@ -1,9 +1,6 @@
 using System.Text.RegularExpressions;
-using Apparat.Documents;
-using Apparat.Importing;
-using Apparat.Reviewing.Citing;
 
-namespace Apparat.Reviewing.Proofreading;
+namespace Apparat.Reviewing;
 
 /// <summary>What one check found.</summary>
 /// <param name="Message">What is wrong and where, as a sentence without full stop.</param>

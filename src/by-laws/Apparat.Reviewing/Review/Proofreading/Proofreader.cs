@@ -1,11 +1,6 @@
 using System.Runtime.CompilerServices;
-using Apparat.English;
-using Apparat.Importing;
-using Apparat.Linting;
-using Apparat.Reviewing.Citing;
-using Apparat.Takeovers;
 
-namespace Apparat.Reviewing.Proofreading;
+namespace Apparat.Reviewing;
 
 /// <summary>Checks the words of a document, whatever Apparat understood of its rules. Each check would sooner miss a slip than invent one.</summary>
 internal static class Proofreader

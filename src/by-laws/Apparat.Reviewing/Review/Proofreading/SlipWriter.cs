@@ -1,8 +1,4 @@
-using Apparat.English;
-using Apparat.Linting;
-using Apparat.Linting.Reviews;
-
-namespace Apparat.Reviewing.Proofreading;
+namespace Apparat.Reviewing;
 
 /// <summary>Puts the findings of proofreading into a review. Those of one rule make one weak point, so that they do not crowd out the rest.</summary>
 internal static class SlipWriter

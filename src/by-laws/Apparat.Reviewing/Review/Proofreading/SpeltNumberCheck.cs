@@ -1,7 +1,4 @@
-using Apparat.English;
-using Apparat.Reviewing.Citing;
-
-namespace Apparat.Reviewing.Proofreading;
+namespace Apparat.Reviewing;
 
 /// <summary>Finds numbers that are given in words and in figures, and differ: "ten (15) days".</summary>
 internal static class SpeltNumberCheck

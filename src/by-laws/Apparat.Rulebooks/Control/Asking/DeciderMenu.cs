@@ -1,6 +1,4 @@
-using Apparat.English;
-
-namespace Apparat.Rulebooks.Control;
+namespace Apparat.Rulebooks;
 
 /// <summary>Asks who can take a decision. One choice also says whether they can do so at will, and who must agree.</summary>
 internal sealed class DeciderMenu(Organisation organisation, Rulebook draft, string decision)

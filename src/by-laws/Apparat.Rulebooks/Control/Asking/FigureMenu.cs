@@ -1,6 +1,4 @@
-using Apparat.English;
-
-namespace Apparat.Rulebooks.Control;
+namespace Apparat.Rulebooks;
 
 /// <summary>Asks for a rule of a meeting. It needs only that meeting's rows, so a stored meeting can ask too.</summary>
 internal sealed class FigureMenu(ResolvedMeetingRules meeting, RuleView rule)

@@ -1,6 +1,4 @@
-using Apparat.Rulebooks.Chains;
-
-namespace Apparat.Rulebooks.Control;
+namespace Apparat.Rulebooks;
 
 /// <summary>A row that the search needs and does not have.</summary>
 /// <param name="Key">As it is confirmed.</param>
@@ -147,7 +145,7 @@ internal sealed class NeededRows(Organisation organisation, Rulebook draft)
         yield return new(new(BodyIds.Members, "meets"), RowTopic.Interval);
     }
 
-    private bool IsOpen(SeatClass seats) =>
+    private bool IsOpen(ChosenSeats seats) =>
         organisation.ElectionOf(seats).Nominations is var ways && (ways.IsEmpty || ways.Any(way => way.Body.IsMembers));
 
     private IEnumerable<MissingRow> For(Act act, Route route)
@@ -197,7 +195,7 @@ internal sealed class NeededRows(Organisation organisation, Rulebook draft)
     private RuleRow? LongerNotice(PowerRow power, MeetingKind kind)
     {
         var meeting = draft.Meeting(power.Key.Body, kind);
-        return meeting.FindDecision(power.Way)?.Notice is { } own && Days.Of(own) > Days.Of(meeting.Notice) ? own : null;
+        return meeting.FindDecision(power.Way)?.Notice is { } own && RouteCalendar.Of(own) > RouteCalendar.Of(meeting.Notice) ? own : null;
     }
 
     private bool Has(MissingRow row) =>

@@ -1,7 +1,4 @@
-using Apparat.English;
-using Apparat.Rulebooks.Chains;
-
-namespace Apparat.Rulebooks.Control;
+namespace Apparat.Rulebooks;
 
 /// <summary>Asks for a row by a menu. What the built-in reader has drafted is offered first, with its sentence.</summary>
 internal sealed class QuestionWriter(Organisation organisation, Organisation draft, Func<RuleKey, IEnumerable<Excerpt>> sentencesOn)

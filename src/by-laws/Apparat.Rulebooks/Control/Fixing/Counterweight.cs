@@ -1,6 +1,4 @@
-using Apparat.Rulebooks.Chains;
-
-namespace Apparat.Rulebooks.Control;
+namespace Apparat.Rulebooks;
 
 /// <summary>Those to whom a fix hands a power: the ordinary members, or else an independent body.</summary>
 /// <param name="Id">That of their body.</param>

@@ -1,6 +1,4 @@
-using Apparat.Rulebooks.Chains;
-
-namespace Apparat.Rulebooks.Control;
+namespace Apparat.Rulebooks;
 
 /// <summary>The changes that are worth trying against a chain or a route, the best first.</summary>
 internal static class Cuts

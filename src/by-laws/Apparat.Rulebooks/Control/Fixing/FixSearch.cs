@@ -1,6 +1,4 @@
-using Apparat.Rulebooks.Chains;
-
-namespace Apparat.Rulebooks.Control;
+namespace Apparat.Rulebooks;
 
 /// <summary>Finds changes against the warnings, and searches again after each. A change that moves nothing, or that hinders the members, is dropped.</summary>
 /// <param name="draft">All rows, as the chain reads them.</param>

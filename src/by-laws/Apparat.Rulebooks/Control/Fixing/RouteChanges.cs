@@ -1,4 +1,4 @@
-namespace Apparat.Rulebooks.Control;
+namespace Apparat.Rulebooks;
 
 /// <summary>Says which routes a change of the rules opens, closes or alters.</summary>
 internal static class RouteChanges
@@ -19,7 +19,13 @@ internal static class RouteChanges
 
     // New numbers of clauses are no change.
     private static (int?, int, ActKind, string, bool) GistOf(Route route) =>
-        (route.Group.Size, route.IsDated ? route.Day : Days.Never, route.Acts[^1].Kind, route.Acts[^1].Vote.Body.Id, route.EndsAtElection);
+        (
+            route.Group.Size,
+            route.IsDated ? route.Day : RouteCalendar.Never,
+            route.Acts[^1].Kind,
+            route.Acts[^1].Vote.Body.Id,
+            route.EndsAtElection
+        );
 
     private static string NameOf(ControlGroup kind, ControlStudy study) => AnswerWriter.NameOf(kind, study.Organisation);
 

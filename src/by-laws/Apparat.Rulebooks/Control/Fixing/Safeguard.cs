@@ -1,7 +1,4 @@
-using Apparat.English;
-using Apparat.Model;
-
-namespace Apparat.Rulebooks.Control;
+namespace Apparat.Rulebooks;
 
 internal enum SafeguardKind
 {
@@ -60,7 +57,7 @@ internal sealed record Safeguard(SafeguardKind Kind, string Body = BodyIds.Board
             SafeguardKind.OpenNominations => $"let {others.Words} put up candidates for {body} too",
             SafeguardKind.VetOnlyForCause => $"let a candidate for {body} be barred only on stated grounds",
             SafeguardKind.RemoveOnlyForCause =>
-                $"allow a removal {(rules[Body].IsOnePerson || new Chains.LinkWording(rules.Book).IsPlural(Body) ? "of" : "from")} {body} only on stated grounds{(rules.HasMembers ? ", unless the members vote for it" : "")}",
+                $"allow a removal {(rules[Body].IsOnePerson || new LinkWording(rules.Book).IsPlural(Body) ? "of" : "from")} {body} only on stated grounds{(rules.HasMembers ? ", unless the members vote for it" : "")}",
             SafeguardKind.Appeal => $"let an expelled member appeal to {body}",
             SafeguardKind.WaitingPeriod => $"let new members vote only after {Writing.Count(DaysOfWaiting, "day")}",
             _ =>

@@ -1,6 +1,4 @@
-using Apparat.English;
-
-namespace Apparat.Rulebooks.Control;
+namespace Apparat.Rulebooks;
 
 /// <summary>One change of a fix.</summary>
 /// <param name="Safeguard">What it does.</param>

@@ -1,4 +1,4 @@
-namespace Apparat.Rulebooks.Control;
+namespace Apparat.Rulebooks;
 
 /// <summary>Rewrite the clauses on their own seats.</summary>
 internal sealed class AmendAlone : IKeepingMove

@@ -1,4 +1,4 @@
-namespace Apparat.Rulebooks.Control;
+namespace Apparat.Rulebooks;
 
 /// <summary>Admit and expel the members, with no appeal to anybody else.</summary>
 internal sealed class ChooseVoters : IKeepingMove

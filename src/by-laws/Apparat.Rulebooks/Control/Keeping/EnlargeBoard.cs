@@ -1,4 +1,4 @@
-namespace Apparat.Rulebooks.Control;
+namespace Apparat.Rulebooks;
 
 /// <summary>Add seats until they fill most of them.</summary>
 internal sealed class EnlargeBoard : IKeepingMove

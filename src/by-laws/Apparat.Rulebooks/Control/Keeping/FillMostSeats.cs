@@ -1,4 +1,4 @@
-namespace Apparat.Rulebooks.Control;
+namespace Apparat.Rulebooks;
 
 /// <summary>Fill most seats, or decide who may stand for them.</summary>
 internal sealed class FillMostSeats : IKeepingMove

@@ -1,4 +1,4 @@
-namespace Apparat.Rulebooks.Control;
+namespace Apparat.Rulebooks;
 
 /// <summary>One way in which people in office can keep control without anybody else.</summary>
 internal interface IKeepingMove
@@ -21,11 +21,11 @@ internal sealed class Incumbents
 
     // Each body that acts for them, with the acts by which they hold it.
     private readonly Dictionary<SeatedBody, List<Act>> _held;
-    private readonly Group _group;
+    private readonly ActingGroup _group;
     private readonly int _day;
     private readonly bool _doesBoardAgree;
 
-    private Incumbents(Organisation organisation, Group group, int day, bool doesBoardAgree = false)
+    private Incumbents(Organisation organisation, ActingGroup group, int day, bool doesBoardAgree = false)
     {
         organisation.Cancel.ThrowIfCancellationRequested();
         (Organisation, _group, _day, _doesBoardAgree) = (organisation, group, day, doesBoardAgree);
@@ -49,7 +49,7 @@ internal sealed class Incumbents
     /// <summary>The quickest route of one person together with their appointees; null if there is none.</summary>
     public static Route? OfOfficeHolder(Organisation organisation, SeatedBody office)
     {
-        var group = new Group(ControlGroup.Office, office, 1);
+        var group = new ActingGroup(ControlGroup.Office, office, 1);
         // A board that they have mostly chosen agrees to their next choice.
         var byAppointing = DaysOf(organisation)
             .Select(day => new Incumbents(organisation, group, day, doesBoardAgree: true).RouteBy(new FillMostSeats()));
@@ -67,11 +67,11 @@ internal sealed class Incumbents
     public static int SeatsWonBy(IEnumerable<Act> acts) => acts.SelectMany(act => act.Classes).Distinct().Sum(seats => seats.Seats);
 
     /// <summary>The quickest of some ways that they can use; null if there is none.</summary>
-    public Act? Use(ActKind kind, IEnumerable<Decision> ways) =>
+    public Act? Use(ActKind kind, IEnumerable<DecisionPath> ways) =>
         ways.Where(way => Carry(way) && DayOf(way) <= _day).MinBy(DayOf) is { } first ? new(kind, first, first.Vote, DayOf(first)) : null;
 
     /// <summary>The removal from some seats and their refilling; empty unless they can do both.</summary>
-    public Act[] Replace(SeatClass seats) =>
+    public Act[] Replace(ChosenSeats seats) =>
         Use(ActKind.Remove, Organisation.RemovalsFrom(seats)) is { } removal
         && Use(ActKind.Refill, Organisation.RefillsOf(seats)) is { } refill
             ? [removal with { Classes = [seats] }, refill with { Classes = [seats], Day = Math.Max(removal.Day, refill.Day) }]
@@ -79,7 +79,7 @@ internal sealed class Incumbents
 
     public bool Hold(SeatedBody body) => _held.ContainsKey(body);
 
-    private static IEnumerable<Route> RoutesOf(Organisation organisation, Group group) =>
+    private static IEnumerable<Route> RoutesOf(Organisation organisation, ActingGroup group) =>
         DaysOf(organisation)
             .Select(day => new Incumbents(organisation, group, day))
             .SelectMany(incumbents => Moves.Select(incumbents.RouteBy).OfType<Route>().OrderBy(route => route.EndsAtElection));
@@ -93,9 +93,9 @@ internal sealed class Incumbents
             .Distinct()
             .Order();
 
-    private static int DayOf(Decision decision) => Days.After(0, (long)decision.Vote.Notice * decision.Meetings);
+    private static int DayOf(DecisionPath decision) => RouteCalendar.After(0, (long)decision.Vote.Notice * decision.Meetings);
 
-    private static Act On(SeatClass seats, ActKind kind, Decision way) =>
+    private static Act On(ChosenSeats seats, ActKind kind, DecisionPath way) =>
         new(kind, way, way.Vote, 0) { Classes = [seats], Seats = seats.Seats };
 
     private Route? RouteBy(IKeepingMove move) =>
@@ -121,11 +121,11 @@ internal sealed class Incumbents
         return left < _group.Size && move.By(new(Organisation, new(_group.Kind, Board, left), _day)) is null;
     }
 
-    private bool Carry(Vote vote) => Hold(vote.Body) && (!vote.Body.IsBoard || _group.In(Board) >= vote.Fewest());
+    private bool Carry(RouteVote vote) => Hold(vote.Body) && (!vote.Body.IsBoard || _group.In(Board) >= vote.Fewest());
 
-    private bool Agrees(Vote consent) => Carry(consent) || (_doesBoardAgree && consent.Body.IsBoard);
+    private bool Agrees(RouteVote consent) => Carry(consent) || (_doesBoardAgree && consent.Body.IsBoard);
 
-    private bool Carry(Decision decision) => Carry(decision.Vote) && decision.Consents.All(any => any.Any(Agrees));
+    private bool Carry(DecisionPath decision) => Carry(decision.Vote) && decision.Consents.All(any => any.Any(Agrees));
 
     private List<Act> SeatsIn(SeatedBody body)
     {
@@ -137,7 +137,7 @@ internal sealed class Incumbents
         ];
     }
 
-    private Act[] WithoutElecting(SeatClass seats)
+    private Act[] WithoutElecting(ChosenSeats seats)
     {
         var election = Organisation.ElectionOf(seats);
         if (election.Nominations.All(way => Hold(way.Body)) && election.Nominations.FirstOrDefault(Carry) is { } slate)

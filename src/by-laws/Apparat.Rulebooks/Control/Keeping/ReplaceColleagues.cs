@@ -1,4 +1,4 @@
-namespace Apparat.Rulebooks.Control;
+namespace Apparat.Rulebooks;
 
 /// <summary>Remove the holders of most seats, and choose who follows them.</summary>
 internal sealed class ReplaceColleagues : IKeepingMove

@@ -1,4 +1,4 @@
-namespace Apparat.Rulebooks.Control;
+namespace Apparat.Rulebooks;
 
 /// <summary>Appoint extra directors, as many as control takes and the board has room for.</summary>
 internal sealed class AddSeats(Campaign campaign) : IMove

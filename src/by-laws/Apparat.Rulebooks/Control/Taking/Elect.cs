@@ -1,4 +1,4 @@
-namespace Apparat.Rulebooks.Control;
+namespace Apparat.Rulebooks;
 
 /// <summary>Win the seats as they come up.</summary>
 internal sealed class Elect(Campaign campaign) : IMove

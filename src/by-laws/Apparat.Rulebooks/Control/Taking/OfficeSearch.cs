@@ -1,4 +1,4 @@
-namespace Apparat.Rulebooks.Control;
+namespace Apparat.Rulebooks;
 
 /// <summary>
 /// Finds the fewest people in bodies other than the members and the board who together have control by some day.
@@ -14,17 +14,17 @@ internal sealed class OfficeSearch
 
     private readonly Organisation _organisation;
     private readonly List<Office> _offices;
-    private readonly HashSet<SeatClass> _refilledByBoard;
+    private readonly HashSet<ChosenSeats> _refilledByBoard;
     private readonly Dictionary<(SeatedBody, int, int), BoardCount> _withAllOthers = [];
     private readonly Dictionary<(SeatedBody, int), BoardCount> _alone = [];
-    private readonly Dictionary<(SeatClass, int, Func<BoardCount, SeatClass, int>), Dictionary<SeatedBody, int>> _ceilings = [];
+    private readonly Dictionary<(ChosenSeats, int, Func<BoardCount, ChosenSeats, int>), Dictionary<SeatedBody, int>> _ceilings = [];
     private readonly bool _canMinorityAct;
     private int _tried;
 
     public OfficeSearch(Organisation organisation)
     {
         _organisation = organisation;
-        List<Decision> sweeping = [.. organisation.Ways(RuleIds.Amend), .. organisation.Ways(RuleIds.Add)];
+        List<DecisionPath> sweeping = [.. organisation.Ways(RuleIds.Amend), .. organisation.Ways(RuleIds.Add)];
         var votes = organisation
             .Bodies.SelectMany(body => body.Classes)
             .SelectMany(organisation.DecisionsOn)
@@ -53,23 +53,23 @@ internal sealed class OfficeSearch
     }
 
     /// <summary>The group that carries every vote in all these bodies. No other is quicker.</summary>
-    public Group Everybody => field ??= WithAllFrom(0, new(ControlGroup.Office, []));
+    public ActingGroup Everybody => field ??= WithAllFrom(0, new(ControlGroup.Office, []));
 
     /// <summary>The cheapest group with control by a day, if it costs less than a limit.</summary>
-    public Group? Cheapest(int by, long below = TooDear)
+    public ActingGroup? Cheapest(int by, long below = TooDear)
     {
         // The lower bound is mostly met, and then no dearer group need be looked at.
-        var nobody = new Group(ControlGroup.Office, []);
+        var nobody = new ActingGroup(ControlGroup.Office, []);
         var start = Count(nobody, by);
         var bound = LowerBound(start, 0, by);
         return bound >= below ? null : Cheapest(nobody, start, 0, by, bound + 1) ?? Cheapest(nobody, start, 0, by, below);
     }
 
-    public static long PriceOf(Group group) => group.People.Sum(people => PriceOf(people.Key, people.Value));
+    public static long PriceOf(ActingGroup group) => group.People.Sum(people => PriceOf(people.Key, people.Value));
 
     private static long PriceOf(SeatedBody body, int people) => body.HasSize ? people : Unknown;
 
-    private Group? Cheapest(Group chosen, BoardCount sofar, int next, int by, long below)
+    private ActingGroup? Cheapest(ActingGroup chosen, BoardCount sofar, int next, int by, long below)
     {
         if (sofar.HasControl)
             return chosen;
@@ -77,7 +77,7 @@ internal sealed class OfficeSearch
         if (bound >= below || !Count(WithAllFrom(next, chosen), by).HasControl)
             return null;
         var office = _offices[next];
-        Group? best = null;
+        ActingGroup? best = null;
         foreach (var more in office.Sizes.Select(people => chosen with { People = chosen.People.Add(office.Body, people) }).Append(chosen))
         {
             if (
@@ -89,13 +89,13 @@ internal sealed class OfficeSearch
         return best;
     }
 
-    private Group WithAllFrom(int next, Group chosen) =>
+    private ActingGroup WithAllFrom(int next, ActingGroup chosen) =>
         chosen with
         {
             People = chosen.People.AddRange(_offices.Skip(next).Select(office => KeyValuePair.Create(office.Body, office.Sizes[^1]))),
         };
 
-    private BoardCount Count(Group group, int by) =>
+    private BoardCount Count(ActingGroup group, int by) =>
         ++_tried <= MostTried
             ? new Takeover(_organisation, group).CountOn(by)
             : throw new ByLawException(
@@ -109,15 +109,15 @@ internal sealed class OfficeSearch
         _canMinorityAct ? 1 : Math.Max(Knapsack(sofar, next, by, WeightAtTheEnd), Knapsack(sofar, next, by, WeightAfterRemoval));
 
     // Control needs more weight than the board has seats, by both measures. A seat of the group weighs two.
-    private int WeightAtTheEnd(BoardCount count, SeatClass seats) =>
+    private int WeightAtTheEnd(BoardCount count, ChosenSeats seats) =>
         2 * (count.Removable.Contains(seats) && _refilledByBoard.Contains(seats) ? seats.Seats : count.Held[seats]);
 
     // In the vote of those who are left, an empty seat weighs one.
-    private int WeightAfterRemoval(BoardCount count, SeatClass seats) =>
+    private int WeightAfterRemoval(BoardCount count, ChosenSeats seats) =>
         count.HeldDirectly[seats] + (count.Removable.Contains(seats) ? seats.Seats : count.HeldDirectly[seats]);
 
     // Each open body is credited with all that it has a say on, as if every other body helped for nothing.
-    private long Knapsack(BoardCount sofar, int next, int by, Func<BoardCount, SeatClass, int> weigh)
+    private long Knapsack(BoardCount sofar, int next, int by, Func<BoardCount, ChosenSeats, int> weigh)
     {
         var missing = Math.Max(
             0,
@@ -149,7 +149,7 @@ internal sealed class OfficeSearch
 
     // A body far up a chain has a say on many seats, but reaches few of them in time. Those that win by themselves all that can be won
     // of some seats are credited with that. The others get at most what can be won without those, and so on.
-    private Dictionary<SeatedBody, int> Ceilings(SeatClass seats, int by, Func<BoardCount, SeatClass, int> weigh)
+    private Dictionary<SeatedBody, int> Ceilings(ChosenSeats seats, int by, Func<BoardCount, ChosenSeats, int> weigh)
     {
         if (_ceilings.TryGetValue((seats, by, weigh), out var ceilings))
             return ceilings;
@@ -182,5 +182,5 @@ internal sealed class OfficeSearch
     /// <param name="Sizes">The numbers that carry some vote there, in rising order.</param>
     /// <param name="Reach">The seats of the board that it has a say on.</param>
     /// <param name="IsPivotal">Whether it has a say on amending or on adding seats.</param>
-    private sealed record Office(SeatedBody Body, int[] Sizes, SeatClass[] Reach, bool IsPivotal);
+    private sealed record Office(SeatedBody Body, int[] Sizes, ChosenSeats[] Reach, bool IsPivotal);
 }

@@ -1,4 +1,4 @@
-namespace Apparat.Rulebooks.Control;
+namespace Apparat.Rulebooks;
 
 /// <summary>Remove the opponents from the board, and fill their seats: by the group's own vote, or by that of the directors who are left.</summary>
 internal sealed class RemoveAndRefill : IMove
@@ -6,8 +6,8 @@ internal sealed class RemoveAndRefill : IMove
     private readonly Campaign _campaign;
     private readonly SeatedBody _board;
     private readonly List<Act> _removals;
-    private readonly List<(SeatClass Seats, Act Act)> _refills = [];
-    private readonly List<(SeatClass Seats, Decision Way)> _byTheBoard = [];
+    private readonly List<(ChosenSeats Seats, Act Act)> _refills = [];
+    private readonly List<(ChosenSeats Seats, DecisionPath Way)> _byTheBoard = [];
 
     public RemoveAndRefill(Campaign campaign)
     {
@@ -25,7 +25,7 @@ internal sealed class RemoveAndRefill : IMove
     public IEnumerable<int> TurningDays =>
         from wait in _byTheBoard.Select(one => WaitFor(one.Way)).Append(0).Distinct()
         from day in Changes
-        select Days.After(day, wait);
+        select RouteCalendar.After(day, wait);
 
     // The days on which the group gains seats, a removal or a consent.
     private List<int> Changes =>
@@ -35,7 +35,7 @@ internal sealed class RemoveAndRefill : IMove
                 .Concat(_refills.Select(one => one.Act.Day))
                 .Concat(_byTheBoard.Select(one => _campaign.ClearedFrom(one.Way)))
                 .Union(new Elect(_campaign).TurningDays)
-                .Where(day => day < Days.Never)
+                .Where(day => day < RouteCalendar.Never)
                 .Order(),
         ];
 
@@ -47,7 +47,7 @@ internal sealed class RemoveAndRefill : IMove
         foreach (var same in _byTheBoard.GroupBy(one => (one.Way.Vote, Cleared: _campaign.ClearedFrom(one.Way))))
         {
             var way = same.First().Way;
-            foreach (var called in Changes.Where(called => called >= same.Key.Cleared && Days.After(called, WaitFor(way)) <= day))
+            foreach (var called in Changes.Where(called => called >= same.Key.Cleared && RouteCalendar.After(called, WaitFor(way)) <= day))
             {
                 if (!count.HasControl)
                     RefillByTheBoard(count, way, [.. same.Select(one => one.Seats)], called);
@@ -55,11 +55,11 @@ internal sealed class RemoveAndRefill : IMove
         }
     }
 
-    private static long WaitFor(Decision way) => (long)way.Vote.Notice * way.Meetings;
+    private static long WaitFor(DecisionPath way) => (long)way.Vote.Notice * way.Meetings;
 
-    private static Act? RemovalOf(SeatClass seats, List<Act> removals) => removals.Find(act => act.Decision.Covers(seats));
+    private static Act? RemovalOf(ChosenSeats seats, List<Act> removals) => removals.Find(act => act.Decision.Covers(seats));
 
-    private static void Record(BoardCount count, Act act, SeatClass seats, int number)
+    private static void Record(BoardCount count, Act act, ChosenSeats seats, int number)
     {
         var at = count.Acts.FindIndex(other => other.Kind == act.Kind && other.Vote == act.Vote && other.Day == act.Day);
         if (at < 0)
@@ -93,7 +93,7 @@ internal sealed class RemoveAndRefill : IMove
         }
     }
 
-    private void RefillByTheBoard(BoardCount count, Decision way, List<SeatClass> refillable, int called)
+    private void RefillByTheBoard(BoardCount count, DecisionPath way, List<ChosenSeats> refillable, int called)
     {
         var then = new BoardCount(_board);
         new Elect(_campaign).Apply(then, called);
@@ -114,18 +114,23 @@ internal sealed class RemoveAndRefill : IMove
         {
             Record(
                 count,
-                new(ActKind.Refill, way, way.Vote, Days.After(called, WaitFor(way))) { Remaining = meeting },
+                new(ActKind.Refill, way, way.Vote, RouteCalendar.After(called, WaitFor(way))) { Remaining = meeting },
                 seats,
                 seats.Seats - Math.Max(then.Held[seats], count.Held[seats])
             );
             count.Held[seats] = seats.Seats;
         }
 
-        int Gain(List<SeatClass> some) => some.Intersect(refillable).Sum(seats => seats.Seats - count.Held[seats]);
+        int Gain(List<ChosenSeats> some) => some.Intersect(refillable).Sum(seats => seats.Seats - count.Held[seats]);
     }
 
     // The removals after which the group carries what is left of the board. Where too few would be left, it does without some of its powers.
-    private IEnumerable<(List<SeatClass> Emptied, MeetingTally Meeting)> Purges(BoardCount then, Vote vote, List<Act> removals, int kept)
+    private IEnumerable<(List<ChosenSeats> Emptied, MeetingTally Meeting)> Purges(
+        BoardCount then,
+        RouteVote vote,
+        List<Act> removals,
+        int kept
+    )
     {
         _campaign.Organisation.Cancel.ThrowIfCancellationRequested();
         var emptied = _board.Classes.Where(seats => then.Held[seats] < seats.Seats && RemovalOf(seats, removals) is not null).ToList();

@@ -1,4 +1,4 @@
-namespace Apparat.Rulebooks.Control;
+namespace Apparat.Rulebooks;
 
 /// <summary>One way to gain seats on the board.</summary>
 internal interface IMove
@@ -13,15 +13,15 @@ internal interface IMove
 /// <summary>What a group has of the board on one day, and by which acts.</summary>
 internal sealed class BoardCount(SeatedBody board)
 {
-    public Dictionary<SeatClass, int> Held { get; } = board.Classes.ToDictionary(seats => seats, _ => 0);
+    public Dictionary<ChosenSeats, int> Held { get; } = board.Classes.ToDictionary(seats => seats, _ => 0);
 
     /// <summary>The same without the seats that the board itself has refilled.</summary>
-    public Dictionary<SeatClass, int> HeldDirectly { get; set; } = [];
+    public Dictionary<ChosenSeats, int> HeldDirectly { get; set; } = [];
 
     public List<Act> Acts { get; } = [];
 
     /// <summary>The seats that it can empty.</summary>
-    public HashSet<SeatClass> Removable { get; } = [];
+    public HashSet<ChosenSeats> Removable { get; } = [];
 
     public int Added { get; set; }
 
@@ -37,13 +37,19 @@ internal sealed class BoardCount(SeatedBody board)
 /// <summary>Puts the moves of a group together, and finds the first day on which they give it control.</summary>
 internal sealed class Takeover(Campaign campaign)
 {
-    private readonly IMove[] _moves = [new Elect(campaign), new RemoveAndRefill(campaign), new AddSeats(campaign), new Amend(campaign)];
+    private readonly IMove[] _moves =
+    [
+        new Elect(campaign),
+        new RemoveAndRefill(campaign),
+        new AddSeats(campaign),
+        new RewriteTheRules(campaign),
+    ];
 
-    public Takeover(Organisation organisation, Group group)
+    public Takeover(Organisation organisation, ActingGroup group)
         : this(new Campaign(organisation, group)) { }
 
     public int FirstDay() =>
-        _moves.SelectMany(move => move.TurningDays).Distinct().Order().FirstOrDefault(day => CountOn(day).HasControl, Days.Never);
+        _moves.SelectMany(move => move.TurningDays).Distinct().Order().FirstOrDefault(day => CountOn(day).HasControl, RouteCalendar.Never);
 
     /// <summary>What all moves together give by some day.</summary>
     public BoardCount CountOn(int day) => CountOn(day, _moves);
@@ -52,14 +58,14 @@ internal sealed class Takeover(Campaign campaign)
     public Route? FindRoute()
     {
         var day = FirstDay();
-        if (day == Days.Never)
+        if (day == RouteCalendar.Never)
             return null;
         var needed = _moves
             .AsEnumerable()
             .Reverse()
             .Aggregate(_moves, (kept, move) => kept.Except([move]).ToArray() is var fewer && CountOn(day, fewer).HasControl ? fewer : kept);
         var count = CountOn(day, needed);
-        var (acts, seen) = (new List<Act>(), new HashSet<(ActKind, Decision, int)>());
+        var (acts, seen) = (new List<Act>(), new HashSet<(ActKind, DecisionPath, int)>());
         count.Acts.ForEach(Add);
         return new(campaign.Group, day, [.. acts.OrderBy(act => act.Day)]) { Seats = count.HasAmended ? null : (count.Seats, count.Total) };
 

@@ -1,7 +1,4 @@
-using Apparat.English;
-using Apparat.Rulebooks.Chains;
-
-namespace Apparat.Rulebooks.Control;
+namespace Apparat.Rulebooks;
 
 /// <summary>Writes the short answer. It follows the chain, so it gives routes and no verdict.</summary>
 /// <param name="organisation">Whose rules they are.</param>

@@ -1,6 +1,4 @@
-using Apparat.English;
-
-namespace Apparat.Rulebooks.Control;
+namespace Apparat.Rulebooks;
 
 /// <summary>Names what some routes rest on and the rules do not say.</summary>
 internal sealed class Assumptions(Organisation organisation, List<Route> routes)

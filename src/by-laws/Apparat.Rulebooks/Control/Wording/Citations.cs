@@ -1,4 +1,4 @@
-namespace Apparat.Rulebooks.Control;
+namespace Apparat.Rulebooks;
 
 /// <summary>Cites several clauses briefly.</summary>
 internal static class Citations

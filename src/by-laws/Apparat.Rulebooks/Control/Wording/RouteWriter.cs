@@ -1,8 +1,4 @@
-using Apparat.English;
-using Apparat.Model;
-using Apparat.Rulebooks.Chains;
-
-namespace Apparat.Rulebooks.Control;
+namespace Apparat.Rulebooks;
 
 /// <summary>Says who can take a route, and when.</summary>
 internal sealed class RouteWriter(Organisation organisation, Route route)

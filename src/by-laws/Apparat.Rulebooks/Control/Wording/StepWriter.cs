@@ -1,7 +1,6 @@
 using System.Diagnostics;
-using Apparat.English;
 
-namespace Apparat.Rulebooks.Control;
+namespace Apparat.Rulebooks;
 
 /// <summary>Puts the acts of a route into words.</summary>
 internal sealed class StepWriter(Organisation organisation, Route route)
@@ -30,7 +29,7 @@ internal sealed class StepWriter(Organisation organisation, Route route)
     private ControlStep Joining()
     {
         var (door, wait) = (organisation.OpenDoor!, organisation.Book.Find<WaitRow>(BodyIds.Members));
-        var text = Days.In(wait?.Length) > 0 ? $"They join and wait {FactWording.Of(wait!)}" : "They join";
+        var text = RouteCalendar.In(wait?.Length) > 0 ? $"They join and wait {FactWording.Of(wait!)}" : "They join";
         return new(text, [.. door.Sources.Take(1).Union(wait?.Sources ?? [])], [.. ConditionsOf(organisation.Book, door)])
         {
             Day = route.HasDay ? 0 : null,

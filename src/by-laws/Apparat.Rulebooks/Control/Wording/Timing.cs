@@ -1,6 +1,4 @@
-using Apparat.English;
-
-namespace Apparat.Rulebooks.Control;
+namespace Apparat.Rulebooks;
 
 /// <summary>The days of a route in words. The day of the annual meeting is only assumed, so later days are counted from that meeting.</summary>
 internal sealed class Timing(Organisation organisation, Route route)
@@ -21,13 +19,13 @@ internal sealed class Timing(Organisation organisation, Route route)
 
     /// <summary>"at once", "in 49 days", "in two annual elections".</summary>
     public string OfRoute =>
-        (Round: Days.Annual.IndexOf(route.Day) + 1, Last: route.Acts[^1]) switch
+        (Round: RouteCalendar.Annual.IndexOf(route.Day) + 1, Last: route.Acts[^1]) switch
         {
             _ when !route.IsDated => "as seats fall vacant",
             _ when !route.HasDay => "without a meeting",
             (> 1 and var meetings, var last) when IsAtAnnualMeeting(last) =>
                 $"in {StepWriter.Number(meetings)} annual {(last.Elections == meetings ? "elections" : "meetings")}",
-            _ when route.Day > 2 * Days.Year => Invariant($"in about {(double)route.Day / Days.Year:0.#} years"),
+            _ when route.Day > 2 * RouteCalendar.Year => Invariant($"in about {(double)route.Day / RouteCalendar.Year:0.#} years"),
             _ => Of(route.Day),
         };
 
@@ -46,7 +44,7 @@ internal sealed class Timing(Organisation organisation, Route route)
     {
         if (route.Acts.LastOrDefault(act => act.Day <= day && IsYearly(act)) is not { } last)
             return day == 0 ? "at once" : $"in {Writing.Count(day, "day")}";
-        var (year, isMeeting) = (Days.Annual.IndexOf(last.Day), route.Acts.Any(act => IsYearly(act) && IsAtAnnualMeeting(act)));
+        var (year, isMeeting) = (RouteCalendar.Annual.IndexOf(last.Day), route.Acts.Any(act => IsYearly(act) && IsAtAnnualMeeting(act)));
         var occasion =
             isMeeting ? $"the {Places[year]} annual meeting"
             : year == 0 ? "the seats next come up"
@@ -54,5 +52,5 @@ internal sealed class Timing(Organisation organisation, Route route)
         return day > last.Day ? $"{Writing.Count(day - last.Day, "day")} after {occasion}" : $"{(isMeeting ? "at" : "when")} {occasion}";
     }
 
-    private bool IsYearly(Act act) => Days.Annual.Contains(act.Day) && (act.Kind == ActKind.Elect || IsAtAnnualMeeting(act));
+    private bool IsYearly(Act act) => RouteCalendar.Annual.Contains(act.Day) && (act.Kind == ActKind.Elect || IsAtAnnualMeeting(act));
 }

@@ -1,6 +1,4 @@
-using Apparat.English;
-
-namespace Apparat.Rulebooks.Control;
+namespace Apparat.Rulebooks;
 
 /// <summary>The powers that bear on control and that no route uses.</summary>
 internal sealed class UncountedPowers(Organisation organisation)

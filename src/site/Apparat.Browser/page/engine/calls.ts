@@ -309,8 +309,8 @@ export interface ExplanationView {
   plan: string;
   worksheet: string;
   teacherSheet: string;
-  terms: Passage[];
-  aftermath: Passage[];
+  terms: SourcedText[];
+  aftermath: SourcedText[];
   forTeachers: string[];
 }
 
@@ -588,7 +588,7 @@ export interface RoundView {
   year: number;
   title: string;
   text: string;
-  really?: SourcedText;
+  really?: StoryFact;
 }
 
 export interface Edition {
@@ -666,8 +666,8 @@ export interface MechanismCardView {
   name: string;
   worked: string;
   played: string;
-  evidence: Passage[];
-  counter: Passage[];
+  evidence: SourcedText[];
+  counter: SourcedText[];
 }
 
 export interface WhatIfGroup {
@@ -684,7 +684,7 @@ export interface TimeLine {
   lookUps: string[];
 }
 
-export interface Passage {
+export interface SourcedText {
   lead: string;
   text: string;
   source: string;
@@ -706,14 +706,14 @@ export interface RunRecord {
   run: number;
   months: RunMonth[];
   seats: SeatSpell[];
-  assemblies: Assembly[];
+  assemblies: DelegateAssembly[];
   ending: string;
   fingerprint: string;
 }
 
 export interface FactGroup {
   heading: string;
-  facts: Passage[];
+  facts: SourcedText[];
 }
 
 export interface EssayParagraph {
@@ -724,7 +724,7 @@ export interface EssayCauseCoverage {
   name: string;
   use: string;
   status: string;
-  material: Passage[];
+  material: SourcedText[];
 }
 
 export interface ColumnRoleView {
@@ -976,13 +976,13 @@ export type InquiryKind = "Other" | "Quorum" | "Vote" | "Signatures" | "Notice" 
 export type Forum = "Unknown" | "Members" | "Board";
 
 export interface FormNumber {
-  what: Counted;
+  what: NumberRole;
   value: number;
 }
 
 export type MeetingAction = "Set" | "TakeList" | "Change" | "Add" | "AddAmendment" | "AddBallot" | "ComeAndGo" | "CorrectHeadcount" | "Record" | "RecordAll" | "Recount" | "Restore" | "MoveUp" | "Remove";
 
-export interface SourcedText {
+export interface StoryFact {
   text: string;
   source: string;
 }
@@ -1028,7 +1028,7 @@ export interface PlayerTurn {
 export interface Career {
   played: SeatTimeline;
   recorded?: SeatTimeline;
-  fate?: SourcedText;
+  fate?: StoryFact;
 }
 
 export interface WhyView {
@@ -1077,7 +1077,7 @@ export interface SeatLane {
 
 export interface RecordEntry {
   month: number;
-  fact: Passage;
+  fact: SourcedText;
   otherWords: string;
   prominence: Prominence;
 }
@@ -1102,7 +1102,7 @@ export interface SeatSpell {
   byOffice: boolean;
 }
 
-export interface Assembly {
+export interface DelegateAssembly {
   body: number;
   from: number;
   blocks: DelegateBlock[];
@@ -1115,7 +1115,7 @@ export interface EssaySentence {
   sign: string;
   heading: string;
   notes: string[];
-  facts: Passage[];
+  facts: SourcedText[];
 }
 
 export interface BodyRowView {
@@ -1400,7 +1400,7 @@ export interface DraftNote {
   remarks: string[];
 }
 
-export type Counted = "Members" | "Eligible" | "Seats" | "Vacant" | "Present" | "Remote" | "Proxies" | "Absent" | "For" | "Against" | "Abstaining" | "Cast" | "Signed" | "Guests" | "ProxiesFor" | "ProxiesAgainst";
+export type NumberRole = "Members" | "Eligible" | "Seats" | "Vacant" | "Present" | "Remote" | "Proxies" | "Absent" | "For" | "Against" | "Abstaining" | "Cast" | "Signed" | "Guests" | "ProxiesFor" | "ProxiesAgainst";
 
 export interface AimView {
   text: string;
@@ -1694,7 +1694,7 @@ export interface StageMonth {
 
 export interface StageBody {
   name: string;
-  kind: BodyKind;
+  kind: StageBodyKind;
   doesToNext: string;
   officeDoes: string;
 }
@@ -1790,7 +1790,7 @@ export interface OfferToOtherPlayer {
   prompt: Prompt;
 }
 
-export type BodyKind = "Seated" | "Bosses" | "Counted";
+export type StageBodyKind = "Seated" | "Bosses" | "Counted";
 
 export interface Ballots {
   person: number[];

@@ -1,6 +1,6 @@
-import type { Passage } from "../engine/calls";
+import type { SourcedText } from "../engine/calls";
 
-export const Passages = ({ of }: { of: Passage[] }) =>
+export const Passages = ({ of }: { of: SourcedText[] }) =>
   of.map(({ lead, text, source }) => (
     <p>
       {lead && <b>{lead} </b>}

@@ -1,6 +1,6 @@
 import type { ComponentChildren } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
-import type { AimView, SourcedText } from "../engine/calls";
+import type { AimView, StoryFact } from "../engine/calls";
 import { linkTo } from "../shell/address";
 
 /** A style that gives an element the colour of a contender, or the grey of everyone else. */
@@ -30,7 +30,7 @@ export const Problem = ({ text }: { text: string }) => (
   </>
 );
 
-export const Sourced = ({ fact }: { fact: SourcedText }) => (
+export const Sourced = ({ fact }: { fact: StoryFact }) => (
   <>
     {fact.text} <cite>{fact.source}</cite>
   </>

@@ -1,5 +1,5 @@
 // What the record of a run holds for one month, in the order in which it is drawn.
-import type { Assembly, RunRecord, SeatSpell, ShownVote, Stage } from "../engine/calls";
+import type { DelegateAssembly, RunRecord, SeatSpell, ShownVote, Stage } from "../engine/calls";
 
 export type Ballot = ReturnType<typeof ballotsOf>[number];
 
@@ -9,7 +9,7 @@ export const ballotsOf = ({ ballots: { person, follows, yes, no } }: ShownVote) 
 export const seatsIn = (run: RunRecord, body: number, month: number) =>
   run.seats.filter((seat) => seat.body === body && seat.from <= month && month <= seat.until);
 
-export const assemblyIn = (run: RunRecord, body: number, month: number): Assembly | undefined =>
+export const assemblyIn = (run: RunRecord, body: number, month: number): DelegateAssembly | undefined =>
   run.assemblies.findLast((assembly) => assembly.body === body && assembly.from <= month);
 
 export const sum = (numbers: number[]) => numbers.reduce((all, number) => all + number, 0);

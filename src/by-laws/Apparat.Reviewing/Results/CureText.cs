@@ -1,0 +1,64 @@
+using System.Text;
+
+namespace Apparat.Reviewing;
+
+/// <summary>A worksheet against a circle as plain text.</summary>
+internal sealed class CureText
+{
+    private readonly StringBuilder _text = new();
+    private readonly int _width;
+    private readonly string _indent;
+
+    private CureText(int width, string indent) => (_width, _indent) = (width, indent);
+
+    /// <summary>All of it.</summary>
+    public static string Whole(CureDraft draft, int width) => new CureText(width, "").Write(draft, listsAll: true);
+
+    /// <summary>Among other motions it only counts the sentences that are less likely to conflict, of which there can be hundreds.</summary>
+    public static string AmongMotions(CureDraft draft, int width, string indent) =>
+        new CureText(width, indent).Write(draft, listsAll: false);
+
+    private string Write(CureDraft draft, bool listsAll)
+    {
+        Writing.Wrap(_text, string.Join(' ', draft.Opening), _width, _indent, _indent);
+        Section($"{CureDraft.WordingTitle} (cure: {draft.Cure?.Title})", [draft.Wording, draft.Addition]);
+        Sentences(CureDraft.ReplacedTitle, draft.Replaced is { } replaced ? [replaced] : []);
+        Writing.Wrap(_text.Append('\n'), CureDraft.HowToDecide, _width, _indent, _indent);
+        Sentences(CureDraft.ConflictsTitle, [.. draft.Conflicts]);
+        if (listsAll)
+            Sentences(CureDraft.OthersTitle, [.. draft.Others]);
+        else if (!draft.Others.IsEmpty)
+            Section(
+                CureDraft.OthersTitle,
+                [$"The Word file lists {Writing.Count(draft.Others.Length, "more sentence")}, and so does: apparat amend"]
+            );
+        Section("The resolution, if you strike no other sentence", draft.ResolutionBelowWording.Split('\n'));
+        foreach (var note in draft.Notes)
+            Section(note.Title, note.Remarks);
+        return _text.ToString();
+    }
+
+    private void Section(string title, IEnumerable<string> paragraphs)
+    {
+        _text.Append('\n').Append(_indent).Append(title).Append('\n');
+        Paragraphs(paragraphs, $"{_indent}  ");
+    }
+
+    private void Sentences(string title, List<ListedSentence> sentences)
+    {
+        if (sentences is [])
+            return;
+        Section(title, []);
+        foreach (var (place, lines) in ListedSentence.Quoted(sentences))
+        {
+            Paragraphs([place], $"{_indent}  ");
+            Paragraphs(lines, $"{_indent}    ");
+        }
+    }
+
+    private void Paragraphs(IEnumerable<string> paragraphs, string indent)
+    {
+        foreach (var paragraph in paragraphs.Where(text => text.Length > 0))
+            Writing.Wrap(_text, paragraph, _width, indent, $"{indent}  ");
+    }
+}

@@ -1,0 +1,45 @@
+using System.Globalization;
+using System.Runtime.CompilerServices;
+using System.Text;
+
+namespace Apparat.Files;
+
+/// <summary>Markup, written as an interpolated string. Text in its holes is escaped, so it stays text; other markup goes in as it is.</summary>
+[InterpolatedStringHandler]
+internal sealed class Html(int literalLength, int formattedCount)
+{
+    private readonly StringBuilder _markup = new(literalLength + (16 * formattedCount));
+
+    public static Html Of(Html markup) => markup;
+
+    /// <summary>What another renderer has escaped already.</summary>
+    public static Html Trusted(string markup)
+    {
+        var html = new Html(markup.Length, 0);
+        html.AppendLiteral(markup);
+        return html;
+    }
+
+    /// <summary>Text whose quotation marks stay straight, such as a command.</summary>
+    public static Html Verbatim(string text) => Trusted(HtmlFragments.Escape(text));
+
+    /// <summary>An element, named as in a style sheet: <c>figure.votes</c>.</summary>
+    public static Html In(string element, params Html?[] content) =>
+        element.Split('.', 2) is [var tag, var kind]
+            ? Of($"<{tag} class=\"{kind}\">{Each(content, part => part)}</{tag}>\n")
+            : Of($"<{element}>{Each(content, part => part)}</{element}>\n");
+
+    public static Html? If(bool isWanted, Html markup) => isWanted ? markup : null;
+
+    public static Html Each<T>(IEnumerable<T> items, Func<T, Html?> draw) => Trusted(string.Concat(items.Select(draw)));
+
+    public void AppendLiteral(string markup) => _markup.Append(markup);
+
+    public void AppendFormatted(Html? markup) => _markup.Append(markup?._markup);
+
+    public void AppendFormatted(string? text) => _markup.Append(HtmlFragments.Text(text ?? ""));
+
+    public void AppendFormatted(double number) => _markup.Append(number.ToString("0.##", CultureInfo.InvariantCulture));
+
+    public override string ToString() => _markup.ToString();
+}

@@ -1,0 +1,35 @@
+namespace Apparat.Scenarios;
+
+/// <summary>Reads "checks": how far the reading behind a drafted scenario can be relied on.</summary>
+internal static class ReadingChecksBinder
+{
+    public static ReadingChecks? Bind(BindingContext context, Node? checks)
+    {
+        if (checks is null)
+            return null;
+        context.Know(checks, "\"checks\"", ScenarioShapes.Checks);
+        return new(Name("board"), Name("members"), Name("chair"))
+        {
+            Sure = Answers("sure"),
+            RoughlySure = Answers("roughly sure"),
+            Confirmed = Answers("confirmed"),
+            MayMean = Lists("may mean"),
+            Loopholes = Lists("loopholes"),
+            Unsettled = Lists("unsettled"),
+            IsFromRows = context.Flag(checks["from rows"], "\"from rows\""),
+            IsLittleUnderstood = context.Flag(checks["little understood"], "\"little understood\""),
+        };
+
+        string Name(string role) => context.Text(checks[role], $"The name of the {role}") ?? "";
+
+        ImmutableDictionary<string, string> Answers(string key) => ByName(key, node => context.Text(node, "An answer") ?? "");
+
+        ImmutableDictionary<string, ImmutableArray<string>> Lists(string key) =>
+            ByName(key, node => context.List(node).Select(item => item.Text).ToImmutableArray());
+
+        ImmutableDictionary<string, T> ByName<T>(string key, Func<Node, T> value) =>
+            (checks[key]?.Entries ?? [])
+                .DistinctBy(entry => entry.Key.Text)
+                .ToImmutableDictionary(entry => entry.Key.Text, entry => value(entry.Value));
+    }
+}

@@ -1,0 +1,20 @@
+namespace Apparat.Vocabulary;
+
+/// <summary>Everyone prefers capable people.</summary>
+[Standard]
+[Sentence("everyone prefers the able", Example = "everyone prefers the able")]
+public sealed record Ability : Criterion
+{
+    /// <inheritdoc/>
+    public override void Add(
+        Situation now,
+        ReadOnlySpan<PersonId> choosers,
+        Seat seat,
+        ReadOnlySpan<PersonId> candidates,
+        Span<double> utility
+    )
+    {
+        for (var c = 0; c < candidates.Length; c++)
+            Lanes.Add(utility.Slice(c * choosers.Length, choosers.Length), now.TraitOf(candidates[c], Trait.Competence));
+    }
+}

@@ -1,0 +1,22 @@
+namespace Apparat.Vocabulary;
+
+/// <summary>
+/// Before the time step with that day, nobody moves a policy on the issue, or is condemned for a view on it. People have their views from the
+/// start, and those still draw the like-minded together.
+/// </summary>
+[Sentence(
+    "nobody raises {issue} before {day}",
+    Wording = "nobody shall raise {issue} before {day}",
+    Example = "nobody raises Market or plan before 2022-06-01"
+)]
+public sealed record IssueOpens(IssueId Issue, DateOnly Day) : Limit
+{
+    /// <inheritdoc/>
+    public override bool Concerns(OrganId organ) => false;
+
+    /// <inheritdoc/>
+    public override ImmutableArray<Reference> References => [new("it can be raised at any time"), new("it is raised when news comes")];
+
+    /// <inheritdoc/>
+    public override IEnumerable<IEffect> Effects() => [new IssueOpening(Issue, Day)];
+}

@@ -1,0 +1,27 @@
+namespace Apparat.Vocabulary;
+
+/// <summary>Only people who hold a certain seat can take this one.</summary>
+[Sentence(
+    "{organs:each} must hold {other}",
+    Wording = "{organs} shall be open only to people from {other}",
+    Example = "Treasurer must hold Board"
+)]
+[Sentence("{organs:each} must be {other:a}")]
+[Sentence("only those who sit in {other} shall be eligible as {organs}")]
+public sealed record MustHold(ImmutableArray<OrganId> Organs, OrganId Other) : Limit
+{
+    /// <inheritdoc/>
+    public override string? Unplayed(Circumstances now, Rule head) => now.MembersAnyway(Other);
+
+    /// <inheritdoc/>
+    public override IEnumerable<Rule> SpeltOut(Composition bodies) => [this with { Organs = bodies.Parts(Organs) }];
+
+    /// <inheritdoc/>
+    public override ImmutableArray<Reference> References => [new("anyone may be chosen"), new("lot among its holders")];
+
+    /// <inheritdoc/>
+    public override IEnumerable<IEffect> Effects() =>
+        [.. Organs.Select(o => new EligibilityNorm(o, Other, Eligibility.MustHold)), new Qualification(Organs, MayTake, MayKeep: MayTake)];
+
+    private bool MayTake(WorldView now, PersonId person, OrganId organ) => now.Belongs(person, Other);
+}

@@ -1,0 +1,17 @@
+using System.Reflection;
+using Apparat.Register;
+
+namespace Apparat.Vocabulary;
+
+/// <summary>All words of this box. Another assembly's words are as good: see <see cref="Lexicon"/>.</summary>
+public static partial class StandardLexicon
+{
+    /// <summary>The lexicon of the standard words.</summary>
+    public static Lexicon Instance { get; } = Lexicon.Of(Words);
+
+    /// <summary>The assembly that holds them.</summary>
+    public static Assembly Assembly => typeof(StandardLexicon).Assembly;
+
+    [Every]
+    private static partial ImmutableArray<WordEntry> Words { get; }
+}

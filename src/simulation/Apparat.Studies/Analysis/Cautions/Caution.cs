@@ -1,0 +1,41 @@
+using Apparat.Register;
+
+namespace Apparat.Studies;
+
+/// <summary>A warning about an answer: where it applies, what is the case, why it matters and what to do.</summary>
+/// <param name="Id">Its short name, for links and filters.</param>
+/// <param name="Where">Which answer or number.</param>
+/// <param name="What">What is the case.</param>
+/// <param name="Why">Why it matters.</param>
+/// <param name="Do">What to do about it; empty if nothing can be done.</param>
+public sealed record Warning(string Id, string Where, string What, string Why, string Do)
+{
+    /// <summary>What exactly it is about, item by item, where that is a list; most readers skip it.</summary>
+    public ImmutableArray<string> Details { get; init; } = [];
+}
+
+/// <summary>A check that may warn about an answer. Every caution sees every answer; to add one, add a subclass.</summary>
+public abstract partial record Caution
+{
+    /// <summary>Every caution there is, by short name.</summary>
+    public static ImmutableArray<Caution> All { get; } = [.. Every.OrderBy(c => c.Rank).ThenBy(c => c.Id, StringComparer.Ordinal)];
+
+    [Every]
+    private static partial ImmutableArray<Caution> Every { get; }
+
+    /// <summary>Its short name.</summary>
+    public abstract string Id { get; }
+
+    /// <summary>Its place in the list: the lowest rank is shown first.</summary>
+    public virtual int Rank => 5;
+
+    /// <summary>What it has to say about an answer; nothing if it does not apply.</summary>
+    public abstract IEnumerable<Warning> Meet(IAnswer answer);
+
+    /// <summary>What all cautions have to say about an answer, the gravest first.</summary>
+    public static ImmutableArray<Warning> AllFor(IAnswer answer)
+    {
+        ArgumentNullException.ThrowIfNull(answer);
+        return [.. All.SelectMany(c => c.Meet(answer))];
+    }
+}

@@ -1,0 +1,29 @@
+namespace Apparat.Studies;
+
+/// <summary>The parameters come from assumed ranges and were not fitted to real data.</summary>
+public sealed record NotCalibrated : Caution
+{
+    /// <inheritdoc/>
+    public override string Id => "not-calibrated";
+
+    /// <inheritdoc/>
+    public override int Rank => 0;
+
+    /// <inheritdoc/>
+    public override IEnumerable<Warning> Meet(IAnswer answer)
+    {
+        ArgumentNullException.ThrowIfNull(answer);
+        if (!answer.IsCalibrated)
+        {
+            yield return new(
+                Id,
+                answer.Title,
+                answer is Explanation { Fit: not null }
+                    ? "These results follow from assumed inputs, because the fit to real data fails its checks."
+                    : "These results follow from assumed inputs; the model has not been fitted to real data.",
+                "They show what the assumptions imply, not what is known about the real case.",
+                "Change an assumed range in the scenario to see how much depends on it."
+            );
+        }
+    }
+}

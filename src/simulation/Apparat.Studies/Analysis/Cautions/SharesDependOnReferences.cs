@@ -1,0 +1,37 @@
+namespace Apparat.Studies;
+
+/// <summary>Contributions depend on which factors are named and on what replaces each.</summary>
+public sealed record SharesDependOnReferences : Caution
+{
+    /// <inheritdoc/>
+    public override string Id => "shares";
+
+    /// <inheritdoc/>
+    public override int Rank => 6;
+
+    /// <inheritdoc/>
+    public override IEnumerable<Warning> Meet(IAnswer answer)
+    {
+        ArgumentNullException.ThrowIfNull(answer);
+        foreach (var shares in answer.AllShares.Take(1))
+        {
+            yield return new(
+                Id,
+                shares.Title,
+                "A factor's contribution depends on which factors the scenario names and on what replaces each of them.",
+                "It is not the probability that the factor was needed. Factors that nobody named count as chance, or as what happens anyway.",
+                "Name the replacements whenever you quote a contribution."
+            );
+        }
+        foreach (var shares in answer.AllShares.Where(s => !s.WithoutReference.IsEmpty))
+        {
+            yield return new(
+                Id,
+                $"{shares.Title}, reference {shares.Reference + 1}",
+                $"Only one replacement is given for {string.Join(", ", shares.WithoutReference)}, so both tables use it.",
+                "For these factors the second table tests nothing new.",
+                "Add a second replacement to the scenario."
+            );
+        }
+    }
+}
