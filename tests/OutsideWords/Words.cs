@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Apparat.Model;
+using Apparat.Model.Effects;
 
 namespace OutsideWords;
 
@@ -8,12 +9,12 @@ namespace OutsideWords;
 public sealed record BestKnown(OrganId Body, ImmutableArray<OrganId> Targets) : SelectionRule
 {
     public override ImmutableArray<OrganId> Fills => Targets;
-    public override IEnumerable<Influence> Influences => [];
     public override ImmutableArray<Reference> References => [new("seats stay empty")];
 
-    protected override PersonId Choose(Ballot ballot, Seat seat)
+    public override IEnumerable<IEffect> Effects() => [new CustomChoice(Choose)];
+
+    private PersonId Choose(Ballot ballot, Seat seat)
     {
-        ArgumentNullException.ThrowIfNull(ballot);
         var best = PersonId.None;
         foreach (var person in ballot.Now.Holders(Body))
         {

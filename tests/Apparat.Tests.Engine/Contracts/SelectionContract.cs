@@ -58,7 +58,7 @@ public sealed class SelectionContract
     {
         public override System.Collections.Immutable.ImmutableArray<Reference> References => [new("anyone"), new("nobody")];
 
-        public override bool Allows(WorldView now, PersonId person, OrganId organ) => organ != From || person.Index % 2 == 0;
+        public override IEnumerable<IEffect> Effects() => [new Qualification([From], (_, person, _) => person.Index % 2 == 0)];
     }
 
     private sealed record EvenWitness(Protocol Protocol, OrganId Organ) : Condition

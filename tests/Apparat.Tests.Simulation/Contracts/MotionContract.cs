@@ -88,10 +88,11 @@ public sealed class MotionContract
     private sealed record Silent(OrganId Body) : Power
     {
         public override OrganId Holder => Body;
-        public override IEnumerable<Influence> Influences => [];
         public override ImmutableArray<Reference> References => [new("nothing"), new("nothing else")];
 
-        public override void Offer(Situation now, MoveList moves)
+        public override IEnumerable<IEffect> Effects() => [new MotionRight(Propose, MotionRight.ByClause, Expel)];
+
+        private void Propose(Situation now, MoveList moves)
         {
             foreach (var person in now.Contenders)
             {
@@ -100,6 +101,6 @@ public sealed class MotionContract
             }
         }
 
-        public override void Do(in Move move, WorldEdit edit) => edit.Stand(move.Target, Standing.Expelled);
+        private static void Expel(in Move move, WorldEdit edit) => edit.Stand(move.Target, Standing.Expelled);
     }
 }

@@ -15,11 +15,7 @@ internal sealed class ReachEligibility : SeatEligibility
     {
         _rules = rules;
         _career = new OnePersonView(rules, cast, by ?? DateOnly.MaxValue);
-        var limits = rules
-            .Limits.SelectMany(l => l.AllEffects(rules.Charter.Organs))
-            .Select(s => s.Effect)
-            .OfType<Qualification>()
-            .ToList();
+        var limits = rules.Limits.SelectMany(l => l.AllEffects()).Select(s => s.Effect).OfType<Qualification>().ToList();
         _limits = [.. rules.Posts.Select(p => limits.Where(l => l.Organs.Contains(p)).Select(l => (l, -1)).ToArray())];
     }
 

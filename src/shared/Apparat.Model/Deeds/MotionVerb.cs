@@ -15,7 +15,7 @@ public static class MotionVerb
         ArgumentNullException.ThrowIfNull(organs);
         if (rule is not Power power || organs[power.Holder.Index].IsOffice)
             return null;
-        var effects = rule.AllEffects(organs).Select(e => e.Effect).ToList();
+        var effects = rule.AllEffects().Select(e => e.Effect).ToList();
         if (!effects.Exists(e => e is MotionRight { Propose: not null }))
             return null;
         if (effects.Exists(e => e is Influence { Hold: Hold.Remove }))

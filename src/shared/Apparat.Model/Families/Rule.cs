@@ -18,23 +18,23 @@ public abstract record Rule : Provision
         return null;
     }
 
-    /// <summary>Everything the sentence brings about, its qualifiers excluded.</summary>
+    /// <summary>Everything that the sentence does, its qualifiers excluded.</summary>
     public virtual IEnumerable<IEffect> Effects() => [];
 
-    /// <summary>Its effects among the bodies of a charter, then those of its qualifiers. This is what the engine reads.</summary>
-    public IEnumerable<Stated<IEffect>> AllEffects(IReadOnlyList<Organ> organs)
+    /// <summary>Its effects, then those of its qualifiers. This is what the engine reads.</summary>
+    public IEnumerable<Stated<IEffect>> AllEffects()
     {
-        foreach (var effect in LegacyHookAdapter.Complete(Effects(), this, this, organs))
+        foreach (var effect in Effects())
             yield return new(effect, this);
         foreach (var tail in Tails)
         {
-            foreach (var effect in LegacyHookAdapter.Complete(tail.EffectsOn(this), tail, this, organs))
+            foreach (var effect in tail.EffectsOn(this))
                 yield return new(effect, tail);
         }
     }
 
     /// <summary>The holds it gives, those of its tails excluded.</summary>
-    public virtual IEnumerable<Influence> Influences => Effects().OfType<Influence>();
+    public IEnumerable<Influence> Influences => Effects().OfType<Influence>();
 
     /// <summary>The holds it gives, those of its tails included.</summary>
     public IEnumerable<Influence> AllInfluences => Influences.Concat(Tails.SelectMany(t => t.InfluencesOn(this)));
@@ -43,7 +43,7 @@ public abstract record Rule : Provision
     public bool Duty { get; init; }
 
     /// <summary>What it lays down beside holds, those of its tails excluded.</summary>
-    public virtual IEnumerable<Norm> Norms => Effects().OfType<Norm>();
+    public IEnumerable<Norm> Norms => Effects().OfType<Norm>();
 
     /// <summary>What it lays down beside holds, those of its tails included.</summary>
     public IEnumerable<Norm> AllNorms => Norms.Concat(Tails.SelectMany(t => t.NormsOn(this)));

@@ -1,7 +1,7 @@
 namespace Apparat.Model;
 
 /// <summary>How the seats of an organ are filled.</summary>
-public abstract partial record SelectionRule : Rule
+public abstract record SelectionRule : Rule
 {
     /// <summary>The organs whose seats it fills.</summary>
     public abstract ImmutableArray<OrganId> Fills { get; }

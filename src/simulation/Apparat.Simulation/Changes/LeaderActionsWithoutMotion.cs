@@ -40,7 +40,7 @@ internal sealed class LeaderActionsWithoutMotion(
     private ClauseId _clause;
     private int _number;
 
-    private PowerEffects Resigning => field ??= new(_resignation, []);
+    private PowerEffects Resigning => field ??= new(_resignation);
 
     // Part of the month's work that is done this way and not by the reference.
     private double Part { get; set; } = 1;

@@ -87,7 +87,7 @@ internal sealed partial class CompiledScenario
 
     private void LayOutRules()
     {
-        var compiler = new RuleCompiler(Scenario, Organs, Parameters);
+        var compiler = new RuleCompiler(Scenario, Parameters);
         var first = Scenario.Charter.Clauses.SelectMany(c => c.Rules.Select((rule, i) => compiler.Add(c.Id, i, rule))).ToArray();
         FirstEnacted = compiler.Provisions.Count;
         var enacted = Scenario.Events.SelectMany(e => e.Happening.Enacts.Select(x => compiler.Add(x.Clause, 0, x.Rule, e))).ToArray();

@@ -1,7 +1,7 @@
 namespace Apparat.Simulation;
 
 /// <summary>Numbers rules and their provisions, with the rules that decide where a provision does not.</summary>
-internal sealed class RuleCompiler(Scenario scenario, Organ[] organs, ParameterTable parameters)
+internal sealed class RuleCompiler(Scenario scenario, ParameterTable parameters)
 {
     private const int Never = int.MaxValue;
 
@@ -17,7 +17,7 @@ internal sealed class RuleCompiler(Scenario scenario, Organ[] organs, ParameterT
         var provision = Add(name, since, rule, clause, number);
         foreach (var tail in rule.Tails)
             Add($"{name}/{Charter.TailName(tail)}", since, tail, clause, number);
-        Rules.Add(new CompiledRule(Rules.Count, provision, clause, number, rule, RuleEffects.Of(rule, organs), Key.Of(name + since)));
+        Rules.Add(new CompiledRule(Rules.Count, provision, clause, number, rule, RuleEffects.Of(rule), Key.Of(name + since)));
         return Rules.Count - 1;
     }
 
@@ -40,12 +40,12 @@ internal sealed class RuleCompiler(Scenario scenario, Organ[] organs, ParameterT
         ProvisionOf.TryAdd(provision, index);
         foreach (var other in new[] { reference, successor }.OfType<Rule>().Distinct<Rule>(ReferenceEqualityComparer.Instance))
         {
-            Rules.Add(new CompiledRule(Rules.Count, -1, clause, number, other, RuleEffects.Of(other, organs), Key.Mix(Key.Of(name), 1)));
+            Rules.Add(new CompiledRule(Rules.Count, -1, clause, number, other, RuleEffects.Of(other), Key.Mix(Key.Of(name), 1)));
             foreach (var parameter in other.Parameters.Concat(other.Tails.SelectMany(t => t.Parameters)))
                 parameters.Slot(parameter);
         }
         return index;
     }
 
-    private RuleEffects? EffectsOf(Rule? rule) => rule is null ? null : RuleEffects.Of(rule, organs);
+    private static RuleEffects? EffectsOf(Rule? rule) => rule is null ? null : RuleEffects.Of(rule);
 }

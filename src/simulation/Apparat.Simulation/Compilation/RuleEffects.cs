@@ -5,9 +5,9 @@ internal class RuleEffects
 {
     private readonly Stated<IEffect>[] _all;
 
-    protected RuleEffects(Rule rule, Organ[] organs)
+    protected RuleEffects(Rule rule)
     {
-        _all = [.. rule.AllEffects(organs)];
+        _all = [.. rule.AllEffects()];
         Pools = All<CandidatePool>();
         Silences = All<SilenceMeans>();
         VoteShapes = All<VoteShape>();
@@ -24,12 +24,12 @@ internal class RuleEffects
     public Stated<MatterQuorumNorm>[] Quorums { get; }
     public Stated<LotBetweenEquals>[] Lots { get; }
 
-    public static RuleEffects Of(Rule rule, Organ[] organs) =>
+    public static RuleEffects Of(Rule rule) =>
         rule switch
         {
-            SelectionRule selection => new SelectionEffects(selection, organs),
-            Power power => new PowerEffects(power, organs),
-            _ => new RuleEffects(rule, organs),
+            SelectionRule selection => new SelectionEffects(selection),
+            Power power => new PowerEffects(power),
+            _ => new RuleEffects(rule),
         };
 
     /// <summary>The effects of one kind, those of qualifiers included. It allocates: ask before the first run.</summary>
@@ -79,8 +79,8 @@ internal class RuleEffects
 /// <summary>The effects of a sentence that fills seats.</summary>
 internal sealed class SelectionEffects : RuleEffects
 {
-    public SelectionEffects(SelectionRule rule, Organ[] organs)
-        : base(rule, organs)
+    public SelectionEffects(SelectionRule rule)
+        : base(rule)
     {
         (Fills, Electors, ConfirmsSitting, OnlyVacancies) = (rule.Fills, rule.Electors, rule.ConfirmsSitting, rule.OnlyVacancies);
         Filling = First<SeatFilling>();
@@ -130,8 +130,8 @@ internal sealed class PowerEffects : RuleEffects
 
     private readonly IdleWhen? _idle;
 
-    public PowerEffects(Power power, Organ[] organs)
-        : base(power, organs)
+    public PowerEffects(Power power)
+        : base(power)
     {
         Holder = power.Holder;
         Motion = First<MotionRight>() ?? NoMotion;

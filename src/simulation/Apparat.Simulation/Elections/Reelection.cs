@@ -265,6 +265,6 @@ internal sealed class Reelection(
     private PowerEffects UnseatingFrom(int seat)
     {
         _unseating.Seat = compiled.AsSeat(seat);
-        return _unseatingEffects ??= new(_unseating, []);
+        return _unseatingEffects ??= new(_unseating);
     }
 }

@@ -25,7 +25,7 @@ internal sealed class Pensions(
     // Those whose pension waits for a meeting.
     private readonly bool[] _isDue = new bool[compiled.People];
 
-    private PowerEffects Pensioning => field ??= new(new Pension(compiled.Scenario.Charter.Organs), []);
+    private PowerEffects Pensioning => field ??= new(new Pension(compiled.Scenario.Charter.Organs));
 
     public void Reset() => Array.Clear(_isDue);
 

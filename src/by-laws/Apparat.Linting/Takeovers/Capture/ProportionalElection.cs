@@ -8,7 +8,7 @@ internal sealed record ProportionalElection(Majority Share, ImmutableArray<int> 
     /// <summary>Null if the rule counts in another way.</summary>
     public static ProportionalElection? Of(LintContext charter, Rule rule, OrganId body)
     {
-        if (!rule.AllEffects(charter.Charter.Organs).Any(stated => stated.Effect is BallotCount { Method: TransferableCount }))
+        if (!rule.AllEffects().Any(stated => stated.Effect is BallotCount { Method: TransferableCount }))
             return null;
         var organ = charter.Seated(body);
         var classes = CaptureTime.Rotation(charter.Graph, organ)?.Classes ?? [organ.Seats];

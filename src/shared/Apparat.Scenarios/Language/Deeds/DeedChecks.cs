@@ -54,7 +54,7 @@ internal sealed class DeedChecks(Scenario scenario, Rule[] rules)
     }
 
     private DeedRefusal? Matter(Topic topic) =>
-        rules.SelectMany(r => r.AllEffects(scenario.Charter.Organs)).Any(s => s.Effect is MotionRight right && topic.Overlaps(right.Topic))
+        rules.SelectMany(r => r.AllEffects()).Any(s => s.Effect is MotionRight right && topic.Overlaps(right.Topic))
             ? null
             : new($"The rules offer no motion to {topic.InWords(scenario, yes: true)}.", "votes yes, votes no, abstains");
 
@@ -76,7 +76,7 @@ internal sealed class DeedChecks(Scenario scenario, Rule[] rules)
     {
         var rights = (
             from rule in rules.OfType<SelectionRule>()
-            from stated in rule.AllEffects(scenario.Charter.Organs)
+            from stated in rule.AllEffects()
             let choice = ((stated.Effect as ChoiceIfFollowed)?.Choice ?? stated.Effect) as ChoiceByHead
             where choice is not null
             from body in rule.Fills
@@ -111,13 +111,7 @@ internal sealed class DeedChecks(Scenario scenario, Rule[] rules)
     }
 
     private List<OrganId> FilledBy(Func<IEffect, bool> choice) =>
-        [
-            .. rules
-                .OfType<SelectionRule>()
-                .Where(r => r.AllEffects(scenario.Charter.Organs).Any(s => choice(s.Effect)))
-                .SelectMany(r => r.Fills)
-                .Distinct(),
-        ];
+        [.. rules.OfType<SelectionRule>().Where(r => r.AllEffects().Any(s => choice(s.Effect))).SelectMany(r => r.Fills).Distinct()];
 
     private string Name(OrganId organ) => scenario.Charter[organ].Name;
 
