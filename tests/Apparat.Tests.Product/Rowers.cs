@@ -37,7 +37,7 @@ internal static class Rowers
         return Import.Draft(draft.Source, draft.Choices with { Answers = SavedAnswersEditor.Answer(draft.Reading, id, given) });
     }
 
-    public static LintedCharter Linted(ScenarioDraft draft) => Review.AddTo(Lint.Document(draft, "by-laws.md", []));
+    public static LintedCharter Linted(ScenarioDraft draft) => Review.AddTo(Lint.Run(new LintRequest("by-laws.md", draft)));
 
     /// <summary>The lint rules of its findings and questions.</summary>
     public static IEnumerable<string> RulesOf(LintedCharter charter) => charter.Result.Findings.Select(f => f.Rule.Id);

@@ -74,7 +74,7 @@ internal sealed class CardsCommand(Terminal terminal)
         command.SetAction(
             async (parse, cancel) =>
             {
-                var studied = StudyOptions.NoEdition(parse.GetValue(file)!);
+                var studied = StudyInput.NoEdition(parse.GetValue(file)!);
                 var scenario = ScenarioFile.Load(studied);
                 var cards = scenario.Cards;
                 if (scenario.Question is null || cards.IsEmpty)

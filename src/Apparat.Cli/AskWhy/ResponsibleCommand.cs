@@ -179,7 +179,7 @@ internal sealed class ResponsibleCommand(Terminal terminal)
                         words.AddRange(["--division", asked]);
                     if (parse.GetValue(on) is { } outcome)
                         words.AddRange(["--on", $"\"{outcome}\""]);
-                    return string.Join(' ', words.Concat(StudyOptions.Repeating(parse.GetValue(with), parse.GetValue(set))));
+                    return string.Join(' ', words.Concat(StudyInput.Repeating(parse.GetValue(with), parse.GetValue(set))));
                 }
             }
         );

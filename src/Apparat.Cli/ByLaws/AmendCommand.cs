@@ -335,22 +335,20 @@ internal sealed class AmendCommand(Terminal terminal)
     private static JsonObject ToJson(AmendAnswer answer, Remedy remedy) =>
         new()
         {
-            ["changes"] = Strings(remedy.Changes),
-            ["lost"] = Strings(remedy.Price.Lost),
-            ["gained"] = Strings(remedy.Price.Gained),
-            ["instead"] = Strings(remedy.Instead),
-            ["losers"] = Strings(remedy.Price.Losers.Order(StringComparer.Ordinal)),
+            ["changes"] = JsonArrays.Of(remedy.Changes),
+            ["lost"] = JsonArrays.Of(remedy.Price.Lost),
+            ["gained"] = JsonArrays.Of(remedy.Price.Gained),
+            ["instead"] = JsonArrays.Of(remedy.Instead),
+            ["losers"] = JsonArrays.Of(remedy.Price.Losers.Order(StringComparer.Ordinal)),
             ["price"] = Math.Round(remedy.Price.Weight, 12),
             ["before"] = JsonFindings.Measures(remedy.Before),
             ["after"] = JsonFindings.Measures(remedy.After),
-            ["left"] = Strings(remedy.Left.Select(f => f.Measured.Length > 0 ? f.Measured : f.Message)),
-            ["new"] = Strings(remedy.New.Select(f => $"{f.Rule.Id} {f.Message}")),
-            ["gone"] = Strings(remedy.Gone.Select(f => $"{f.Rule.Id} {f.Message}")),
+            ["left"] = JsonArrays.Of(remedy.Left.Select(f => f.Measured.Length > 0 ? f.Measured : f.Message)),
+            ["new"] = JsonArrays.Of(remedy.New.Select(f => $"{f.Rule.Id} {f.Message}")),
+            ["gone"] = JsonArrays.Of(remedy.Gone.Select(f => $"{f.Rule.Id} {f.Message}")),
             ["passes"] = remedy.Passage.Passes,
-            ["route"] = Strings(remedy.Passage.Route),
-            ["blockers"] = Strings(remedy.Passage.Blockers),
+            ["route"] = JsonArrays.Of(remedy.Passage.Route),
+            ["blockers"] = JsonArrays.Of(remedy.Passage.Blockers),
             ["passport"] = Passports.ToJson(PassportOf(answer, remedy)),
         };
-
-    private static JsonArray Strings(IEnumerable<string> texts) => [.. texts.Select(t => (JsonNode)t)];
 }

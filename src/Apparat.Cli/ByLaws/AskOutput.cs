@@ -64,24 +64,24 @@ internal static class AskOutput
             ["answer"] = answer.Text,
             ["understood"] = answer.Understood,
             ["missing"] = answer.Missing?.ToString().ToLowerInvariant(),
-            ["arithmetic"] = Terminal.List(answer.Arithmetic, sum => sum),
-            ["steps"] = Terminal.List(AskView.StepsOf(answer), Step),
-            ["clauses"] = Terminal.List(answer.Clauses, clause => clause.Id),
-            ["quotes"] = Terminal.List(answer.Clauses, clause => clause.Quote),
-            ["not_counted"] = Terminal.List(answer.NotCounted, clause => clause.Quote),
+            ["arithmetic"] = JsonArrays.Of(answer.Arithmetic, sum => sum),
+            ["steps"] = JsonArrays.Of(AskView.StepsOf(answer), Step),
+            ["clauses"] = JsonArrays.Of(answer.Clauses, clause => clause.Id),
+            ["quotes"] = JsonArrays.Of(answer.Clauses, clause => clause.Quote),
+            ["not_counted"] = JsonArrays.Of(answer.NotCounted, clause => clause.Quote),
             ["form"] = answer.Form is { } form ? MeetingOptions.Spell(form) : null,
-            ["choices"] = Terminal.List(AskView.ChoicesOf(answer), choice => new JsonObject { ["id"] = choice.Id, ["text"] = choice.Text }),
-            ["law"] = Terminal.List(answer.Law, section => section),
+            ["choices"] = JsonArrays.Of(AskView.ChoicesOf(answer), choice => new JsonObject { ["id"] = choice.Id, ["text"] = choice.Text }),
+            ["law"] = JsonArrays.Of(answer.Law, section => section),
             ["confirmed"] = answer.IsConfirmed,
-            ["caveats"] = Terminal.List(answer.Caveats, caveat => caveat),
+            ["caveats"] = JsonArrays.Of(answer.Caveats, caveat => caveat),
         };
 
     private static JsonObject Step(StepView step) =>
         new()
         {
             ["text"] = step.Text,
-            ["clauses"] = Terminal.List(step.Clauses, clause => clause.Id),
-            ["quotes"] = Terminal.List(step.Clauses, clause => clause.Text),
+            ["clauses"] = JsonArrays.Of(step.Clauses, clause => clause.Id),
+            ["quotes"] = JsonArrays.Of(step.Clauses, clause => clause.Text),
         };
 
     private static string Quoted(QuotedClause clause) => $"{clause.Citation}: “{clause.Text}”";

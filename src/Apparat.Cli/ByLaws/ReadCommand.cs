@@ -27,7 +27,7 @@ internal sealed class ReadCommand(Terminal terminal)
                     ["schema"] = "apparat/read/1",
                     ["scenario"] = scenario.Name,
                     ["coverage"] = ToJson(scenario.Charter.Coverage),
-                    ["clauses"] = Terminal.List(clauses, ToJson),
+                    ["clauses"] = JsonArrays.Of(clauses, ToJson),
                 }
             );
             return ExitCode.Done;
@@ -84,7 +84,7 @@ internal sealed class ReadCommand(Terminal terminal)
             ["says"] = clause.Says,
             ["gist"] = clause.Gist,
             ["default_of"] = clause.DefaultOf,
-            ["sentences"] = Terminal.List(clause.Sentences, s => new JsonObject
+            ["sentences"] = JsonArrays.Of(clause.Sentences, s => new JsonObject
             {
                 ["name"] = s.Name,
                 ["canonical"] = s.Canonical,

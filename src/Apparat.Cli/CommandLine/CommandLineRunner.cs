@@ -86,7 +86,8 @@ internal sealed class CommandLineRunner(Terminal terminal)
             terminal.SayAll(question.Choices.Select(choice => $"  --confirm {ImportSummary.Typed(choice.Rule)}"));
             return ExitCode.BadInput;
         }
-        catch (Exception e) when (e is IOException or UnauthorizedAccessException or UsageException or ByLawException)
+        catch (Exception e)
+            when (e is IOException or UnauthorizedAccessException or UsageException or RefusedCallException or ByLawException)
         {
             terminal.Say($"apparat: {e.Message}");
             return ExitCode.WrongUse;

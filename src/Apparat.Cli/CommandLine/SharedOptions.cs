@@ -58,7 +58,7 @@ internal static class SharedOptions
         new("--seed")
         {
             Description = "Random seed: the same seed gives identical results.",
-            DefaultValueFactory = _ => 1922,
+            DefaultValueFactory = _ => Simulate.UsualSeed,
             HelpName = "S",
         };
 

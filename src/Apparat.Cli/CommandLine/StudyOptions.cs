@@ -39,18 +39,9 @@ internal sealed class StudyOptions(Terminal terminal, int standard, string what)
     /// <summary>The scenario as read, or the model of the account asked for, and what that account switches.</summary>
     public (Scenario Scenario, ImmutableArray<string> Switches) Read(ParseResult parse, string? name = null)
     {
-        var (model, switches) = AccountOption.Of(terminal, parse, NoEdition(name ?? parse.GetValue(Scenario)!), _account);
+        var (model, switches) = StudyInput.Find(name ?? parse.GetValue(Scenario)!, parse.GetValue(_account), terminal.Say);
         return (ScenarioFile.Load(model), switches);
     }
-
-    /// <summary>Gives the name back, unless it is that of a game's edition. Nobody acts in one without the game's script.</summary>
-    public static string NoEdition(string name) =>
-        ScenarioFile.Look(name) is { } file && File.Exists(Path.ChangeExtension(file, DilemmaFile.FileName))
-            ? throw new UsageException(
-                $"{Path.GetFileName(file)} is an edition of the game. The leaders' moves are in the game's script, so its runs alone say nothing. "
-                    + "Give its folder instead: to this command for the simulation, or to apparat play for the game."
-            )
-            : name;
 
     /// <summary>Changes asked for, as they were written: in words, or the file they stand in.</summary>
     public string[] With(ParseResult parse) => parse.GetValue(_with) ?? [];
@@ -71,15 +62,8 @@ internal sealed class StudyOptions(Terminal terminal, int standard, string what)
     public Scenario Load(ParseResult parse, string? name = null)
     {
         var (scenario, switches) = Read(parse, name);
-        return Amend(terminal, scenario, ScenarioFile.Change(scenario, switches.Concat(ScenarioFile.Changes(With(parse))), Set(parse)));
-    }
-
-    /// <summary>Makes a change, and tells the user its side effects.</summary>
-    public static Scenario Amend(Terminal terminal, Scenario scenario, Amendment? change)
-    {
-        if ($"{PeriodChange.OnTheStart(scenario, change)} {SideEffects.Of(scenario, change)}".Trim() is [_, ..] effects)
-            terminal.Say(effects);
-        return ScenarioFile.Amended(scenario, change);
+        var change = ScenarioFile.Change(scenario, switches.Concat(ScenarioFile.Changes(With(parse))), Set(parse));
+        return StudyInput.Amend(scenario, change, terminal.Say);
     }
 
     /// <summary>Simulates what a question needs; refuses before anything is simulated a page that may not be written.</summary>
@@ -136,23 +120,9 @@ internal sealed class StudyOptions(Terminal terminal, int standard, string what)
                 "--seed",
                 $"{parse.GetValue(Seed)}",
                 .. parse.GetValue(_account) is { } account ? new[] { "--account", account } : [],
-                .. Repeating(With(parse), Set(parse)),
+                .. StudyInput.Repeating(With(parse), Set(parse)),
             ]
         );
-
-    /// <summary>The divisions of a scenario's record; none if it has no such file.</summary>
-    /// <exception cref="UsageException">The file cannot be read; the message names the line and the likely repair.</exception>
-    public static IReadOnlyList<RecordedDivision> DivisionsOf(string scenario)
-    {
-        try
-        {
-            return Responsible.FileOf(scenario) is { } file ? Responsible.Recorded(file) : [];
-        }
-        catch (FormatException e)
-        {
-            throw new UsageException(e.Message);
-        }
-    }
 
     public static JsonArray ToJson(IEnumerable<Warning> cautions) =>
         new([
@@ -169,8 +139,4 @@ internal sealed class StudyOptions(Terminal terminal, int standard, string what)
 
     public static StoringRunner Storing(Terminal terminal, IEnsembleRunner runner, bool fresh) =>
         new(runner, Explain.Store(terminal.StoreFolder), fresh);
-
-    /// <summary>The options that repeat some changes and settings.</summary>
-    public static IEnumerable<string> Repeating(string[]? changes, string[]? settings) =>
-        [.. (changes ?? []).Select(change => $"--with \"{change}\""), .. (settings ?? []).Select(setting => $"--set {setting}")];
 }

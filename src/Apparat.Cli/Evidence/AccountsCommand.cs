@@ -39,7 +39,7 @@ internal sealed class AccountsCommand(Terminal terminal)
                     try
                     {
                         answer = await Accounts.Compare(
-                            StudyOptions.NoEdition(parse.GetValue(file)!),
+                            StudyInput.NoEdition(parse.GetValue(file)!),
                             parse.GetValue(more) ?? [],
                             parse.GetValue(seed),
                             parse.GetValue(runs),

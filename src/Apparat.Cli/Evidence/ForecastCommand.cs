@@ -63,7 +63,7 @@ internal sealed class ForecastCommand(Terminal terminal)
                 ["schema"] = "apparat/forecast/1",
                 ["seed"] = seed,
                 ["is_complete"] = isComplete,
-                ["cases"] = Terminal.List(cases, c => ForecastJson.Of(c.Name, c.Answer)),
+                ["cases"] = JsonArrays.Of(cases, c => ForecastJson.Of(c.Name, c.Answer)),
                 ["cautions"] = StudyOptions.ToJson(cases.SelectMany(c => Caution.AllFor(c.Answer))),
             };
     }

@@ -52,15 +52,15 @@ internal sealed class RecordAnswerPrinter(Terminal terminal)
         {
             ["schema"] = "apparat/facts/1",
             ["question"] = question,
-            ["not_mentioned"] = Terminal.List(found.Lacks, word => word),
+            ["not_mentioned"] = JsonArrays.Of(found.Lacks, word => word),
             ["read_as"] = found.Topic?.Fit.Topic.Question,
-            ["facts"] = Terminal.List(found.Rows, WithEvidence),
+            ["facts"] = JsonArrays.Of(found.Rows, WithEvidence),
         };
 
     private static JsonObject WithEvidence(FoundRow row)
     {
         var fact = Json(row);
-        fact["evidence"] = Terminal.List(row.Evidence, Json);
+        fact["evidence"] = JsonArrays.Of(row.Evidence, Json);
         return fact;
     }
 

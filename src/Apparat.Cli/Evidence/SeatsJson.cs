@@ -10,13 +10,11 @@ internal static class SeatsJson
         {
             ["schema"] = "apparat/seats/1",
             ["on"] = DateText.Iso(answer.On),
-            ["answer"] = Texts(answer.Verdict),
-            ["reading"] = Texts(answer.Reading),
-            ["bodies"] = Terminal.List(answer.Bodies, body => Body(answer, body)),
+            ["answer"] = JsonArrays.Of(answer.Verdict),
+            ["reading"] = JsonArrays.Of(answer.Reading),
+            ["bodies"] = JsonArrays.Of(answer.Bodies, body => Body(answer, body)),
             ["circle"] = answer.Circle is { } circle ? Circle(circle) : null,
         };
-
-    private static JsonArray Texts(IEnumerable<string> texts) => Terminal.List(texts, text => text);
 
     private static JsonObject Body(SeatAnswer answer, BodySeats body) =>
         new()
@@ -26,16 +24,16 @@ internal static class SeatsJson
             ["vacant"] = body.Vacant,
             ["seats"] = body.Seats,
             ["needed"] = body.Needed,
-            ["appointers"] = Terminal.List(body.Appointers, Appointer),
+            ["appointers"] = JsonArrays.Of(body.Appointers, Appointer),
             ["without_appointer"] = body.WithoutAppointer,
-            ["parties"] = Terminal.List(body.Parties, one => new JsonObject { ["party"] = one.Party, ["seats"] = one.Seats }),
+            ["parties"] = JsonArrays.Of(body.Parties, one => new JsonObject { ["party"] = one.Party, ["seats"] = one.Seats }),
             ["seats_assumed"] = body.IsSizeAssumed,
             ["majority_until"] = body.MajorityEndsWith?.TermEnds?.Iso,
-            ["majorities"] = body.Majorities is { } spells ? Terminal.List(spells, Spell) : null,
+            ["majorities"] = body.Majorities is { } spells ? JsonArrays.Of(spells, Spell) : null,
             ["outlook"] = body.Outlook is { } outlook ? Outlook(outlook) : null,
-            ["leaders"] = Terminal.List(body.Leaders, Leader),
-            ["members"] = Terminal.List(body.Members, Member),
-            ["over_time"] = Terminal.List(SeatFigure.Of(answer, body), Figure),
+            ["leaders"] = JsonArrays.Of(body.Leaders, Leader),
+            ["members"] = JsonArrays.Of(body.Members, Member),
+            ["over_time"] = JsonArrays.Of(SeatFigure.Of(answer, body), Figure),
         };
 
     private static JsonObject Appointer(AppointerSeats count) =>
@@ -62,8 +60,8 @@ internal static class SeatsJson
         {
             ["by"] = circle.By,
             ["elected_by"] = circle.Electors?.Name,
-            ["links"] = Terminal.List(circle.Links, Link),
-            ["bodies"] = Terminal.List(circle.Bodies, Reached),
+            ["links"] = JsonArrays.Of(circle.Links, Link),
+            ["bodies"] = JsonArrays.Of(circle.Bodies, Reached),
         };
 
     private static JsonObject Link(CircleLink link) =>
@@ -83,7 +81,7 @@ internal static class SeatsJson
             ["seats"] = body.Size,
             ["held"] = body.Now.Held,
             ["indirect"] = body.Now.Indirect,
-            ["steps"] = Terminal.List(body.Ahead, Step),
+            ["steps"] = JsonArrays.Of(body.Ahead, Step),
         };
 
     private static JsonObject Spell(MajoritySpell spell) =>
@@ -101,14 +99,14 @@ internal static class SeatsJson
         new()
         {
             ["by"] = outlook.By,
-            ["succeeds"] = Texts(outlook.Succeeds),
+            ["succeeds"] = JsonArrays.Of(outlook.Succeeds),
             ["assumption"] = SeatAssumptions.OfTheForecast(outlook),
             ["held"] = outlook.Course.Start.Held,
             ["indirect"] = outlook.Course.Start.Indirect,
             ["majority_from"] = outlook.Course.Majority?.On.Iso,
             ["tipped_by"] = outlook.Course.TippedBy,
-            ["steps"] = Terminal.List(outlook.Course.Steps, Step),
-            ["remedies"] = Terminal.List(outlook.Remedies, Remedy),
+            ["steps"] = JsonArrays.Of(outlook.Course.Steps, Step),
+            ["remedies"] = JsonArrays.Of(outlook.Remedies, Remedy),
             ["if_one_office"] = outlook.IfOneOffice is { } other ? Outlook(other) : null,
             ["by_assumed"] = outlook.Appointer.IsAssumed,
             ["last_day"] = outlook.Legacy?.LastDay.Iso,
@@ -122,7 +120,7 @@ internal static class SeatsJson
             ["on"] = step.On.Iso,
             ["held"] = step.Held,
             ["indirect"] = step.Indirect,
-            ["seats_of"] = Texts(step.SeatsOf),
+            ["seats_of"] = JsonArrays.Of(step.SeatsOf),
         };
 
     private static JsonObject Remedy(SeatRemedy remedy) =>
@@ -142,7 +140,7 @@ internal static class SeatsJson
             ["until"] = leader.Until?.Iso,
             ["majority_from"] = leader.Majority?.Iso,
             ["months_to_majority"] = leader.MonthsToMajority,
-            ["steps"] = Terminal.List(leader.Steps, step => new JsonObject
+            ["steps"] = JsonArrays.Of(leader.Steps, step => new JsonObject
             {
                 ["on"] = step.On.Iso,
                 ["joined"] = step.Joined,

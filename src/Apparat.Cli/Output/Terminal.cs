@@ -137,8 +137,6 @@ internal sealed class Terminal
 
     public void Write(JsonNode value) => DataLine(value.ToJsonString(Json));
 
-    public static JsonArray List<T>(IEnumerable<T> items, Func<T, JsonNode?> toJson) => new([.. items.Select(toJson)]);
-
     /// <summary>Prints diagnostics with their places, then how many there are.</summary>
     public void Say(ReadResult result, IEnumerable<Diagnostic> diagnostics)
     {

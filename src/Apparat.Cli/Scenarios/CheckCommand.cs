@@ -43,8 +43,8 @@ internal sealed class CheckCommand(Terminal terminal)
                     ["schema"] = "apparat/check/1",
                     ["scenario"] = result.Read.Scenario?.Name,
                     ["is_usable"] = result.Read.IsUsable,
-                    ["diagnostics"] = Terminal.List(all, d => Terminal.ToJson(result.Read, d)),
-                    ["record"] = Terminal.List(result.Verdicts, v => new JsonObject
+                    ["diagnostics"] = JsonArrays.Of(all, d => Terminal.ToJson(result.Read, d)),
+                    ["record"] = JsonArrays.Of(result.Verdicts, v => new JsonObject
                     {
                         ["outcome"] = v.Outcome,
                         ["person"] = v.Person,

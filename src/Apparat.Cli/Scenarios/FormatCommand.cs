@@ -36,7 +36,7 @@ internal sealed class FormatCommand(Terminal terminal)
         foreach (var result in results.Where(r => r.Changes && !check))
             Format.Write(result);
         if (json)
-            terminal.Write(new JsonObject { ["schema"] = "apparat/fmt/1", ["files"] = Terminal.List(results, r => new JsonObject
+            terminal.Write(new JsonObject { ["schema"] = "apparat/fmt/1", ["files"] = JsonArrays.Of(results, r => new JsonObject
                     {
                         ["file"] = r.File,
                         ["is_readable"] = r.IsReadable,

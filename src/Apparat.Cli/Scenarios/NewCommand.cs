@@ -38,7 +38,7 @@ internal sealed class NewCommand(Terminal terminal)
                     {
                         ["schema"] = "apparat/new/1",
                         ["kind"] = kind,
-                        ["files"] = Terminal.List(files, f => f),
+                        ["files"] = JsonArrays.Of(files, f => f),
                     }
                 );
             else

@@ -29,7 +29,7 @@ internal sealed class WordsCommand(Terminal terminal)
                 $"There is no sentence pattern called \"{asked}\" or with these words. For all of them: apparat words"
             );
         if (json)
-            terminal.Write(new JsonObject { ["schema"] = "apparat/words/1", ["words"] = Terminal.List(pages, ToJson) });
+            terminal.Write(new JsonObject { ["schema"] = "apparat/words/1", ["words"] = JsonArrays.Of(pages, ToJson) });
         else if (pages.Length == 1)
             Tell(pages[0]);
         else
@@ -106,13 +106,13 @@ internal sealed class WordsCommand(Terminal terminal)
             ["name"] = p.Name,
             ["family"] = p.Family,
             ["meaning"] = p.Meaning,
-            ["sentences"] = Terminal.List(p.Sentences, s => s),
+            ["sentences"] = JsonArrays.Of(p.Sentences),
             ["example"] = p.Example,
             ["wording"] = p.Wording,
-            ["with"] = Terminal.List(p.With, w => w.Name),
-            ["holds"] = Terminal.List(p.Holds, h => h),
-            ["references"] = Terminal.List(p.References, r => r),
-            ["parameters"] = Terminal.List(p.Parameters, x => new JsonObject
+            ["with"] = JsonArrays.Of(p.With, w => w.Name),
+            ["holds"] = JsonArrays.Of(p.Holds, h => h),
+            ["references"] = JsonArrays.Of(p.References, r => r),
+            ["parameters"] = JsonArrays.Of(p.Parameters, x => new JsonObject
             {
                 ["name"] = x.Name,
                 ["prior"] = x.Prior.Notation,

@@ -88,7 +88,7 @@ internal sealed class RunCommand(Terminal terminal)
             {
                 if (parse.GetValue(until) is not null && (parse.GetValue(slice) ?? parse.GetValue(design)) is not null)
                     throw new UsageException("--until cannot be combined with --slice or --design. Use --runs instead.");
-                var (model, edits) = AccountOption.Of(terminal, parse, StudyOptions.NoEdition(parse.GetValue(file)!), account);
+                var (model, edits) = StudyInput.Find(parse.GetValue(file)!, parse.GetValue(account), terminal.Say);
                 var order = new RunOrder
                 {
                     Slice = SharedOptions.Slice(parse.GetValue(slice)),
@@ -108,7 +108,7 @@ internal sealed class RunCommand(Terminal terminal)
                     );
                 ImmutableArray<ResultAssertion> assertions = [.. (parse.GetValue(assert) ?? []).Select(ResultAssertion.Read)];
                 var scenario = order.Source.Scenario;
-                var changed = StudyOptions.Amend(terminal, scenario, ScenarioFile.Change(scenario, order.With, order.Set));
+                var changed = StudyInput.Amend(scenario, ScenarioFile.Change(scenario, order.With, order.Set), terminal.Say);
                 terminal.SayAll(changed.SettingsWithoutEffect);
                 ResultAssertion.Know(
                     assertions,

@@ -35,7 +35,7 @@ internal sealed class ExamplesCommand(Terminal terminal)
     }
 
     private static JsonObject ToJson(List<ShippedExample> examples) =>
-        new() { ["schema"] = "apparat/examples/1", ["examples"] = Terminal.List(examples, example => new JsonObject
+        new() { ["schema"] = "apparat/examples/1", ["examples"] = JsonArrays.Of(examples, example => new JsonObject
             {
                 ["name"] = example.Name,
                 ["title"] = example.Title,

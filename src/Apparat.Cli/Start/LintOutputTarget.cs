@@ -5,6 +5,8 @@ internal sealed record LintOutputTarget(string Kind, string File)
 {
     public static readonly string[] Kinds = ["text", "json", "sarif", "junit", "github", "markdown", "badge"];
 
+    public bool IsPrinted => File == "-";
+
     public static LintOutputTarget Parse(string text)
     {
         var parts = text.Split('=', 2);
@@ -31,7 +33,7 @@ internal sealed record LintOutputTarget(string Kind, string File)
             "badge" => Badge.Render(charters, unread),
             _ => TextFindings.Render(charters, unread, Tell),
         };
-        if (File != "-")
+        if (!IsPrinted)
             written.WriteReport(File, text, Kind, force);
         else if (Kind == "text")
             terminal.Prose(text);

@@ -40,7 +40,7 @@ internal sealed class VerifyCommand(Terminal terminal)
                             ["stated"] = found.Stated.ToString(),
                             ["played"] = found.Played.ToString(),
                             ["different"] = found.Count,
-                            ["differences"] = Terminal.List(found.Differences, d => d),
+                            ["differences"] = JsonArrays.Of(found.Differences, d => d),
                             ["made_by"] = found.MadeBy,
                         }
                     );

@@ -103,7 +103,7 @@ internal sealed record ConfirmedAnswerArgument(string Id, string? Words = null, 
             );
         return verdict is SavedAnswer.Yes or SavedAnswer.No
             ? SavedAnswersEditor.Verdict(byLaws.Reading, question, verdict == SavedAnswer.Yes)
-            : throw new ByLawException($"Answer {Id} with =yes or =no. {question.Text}");
+            : throw new ByLawException($"Answer {Id} with =yes or =no. {question.Question}");
     }
 
     private PageAnswer ReadAnswer(ByLawDocument byLaws, PageFact fact, CancellationToken cancel)

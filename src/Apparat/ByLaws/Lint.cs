@@ -1,6 +1,15 @@
 namespace Apparat;
 
-/// <summary>Finds weak points in a scenario's rules, without simulating.</summary>
+/// <summary>What <see cref="Lint"/> is asked to check.</summary>
+/// <param name="File">A scenario as <see cref="ScenarioFile.Find"/> takes it, or the path of a document.</param>
+/// <param name="Draft">The scenario that was drafted from the document; null if the file is a scenario.</param>
+internal sealed record LintRequest(string File, ScenarioDraft? Draft = null)
+{
+    /// <summary>Changes to make first, as for <see cref="ScenarioFile.Change"/>.</summary>
+    public IReadOnlyCollection<string> Changes { get; init; } = [];
+}
+
+/// <summary>Finds weak points in the rules of a scenario or a document, without simulating.</summary>
 public static class Lint
 {
     /// <summary>Everything the rules find in the charter of a scenario.</summary>
@@ -25,78 +34,49 @@ public static class Lint
         return new LintContextFactory(scenario).Of(scenario, CancellationToken.None);
     }
 
-    /// <summary>Everything the rules find in a file.</summary>
-    /// <param name="name">A scenario: a short name, a folder, a file, or - for standard input.</param>
+    /// <summary>All that is found in a scenario or a document, as every door reports it. A document also gets its review, without motions.</summary>
     /// <exception cref="FileNotFoundException">There is no such scenario.</exception>
     /// <exception cref="ScenarioException">It has errors.</exception>
-    /// <param name="changes">Changes made first, as for <see cref="ScenarioFile.Change"/>.</param>
-    public static LintedCharter File(string name, IReadOnlyCollection<string>? changes = null) =>
-        File(name, changes, CancellationToken.None);
-
-    /// <summary>Everything the rules find in a scenario, unless the work is stopped.</summary>
-    /// <exception cref="OperationCanceledException">It was stopped.</exception>
-    public static LintedCharter File(string name, IReadOnlyCollection<string>? changes, CancellationToken cancel)
+    internal static LintedCharter Run(LintRequest request, CancellationToken cancel = default)
     {
-        var read = ScenarioFile.Read(name);
-        return Of(
-            changes is { Count: > 0 } && read.IsUsable
-                ? read with
-                {
-                    Scenario = ScenarioFile.Change(read.Scenario!, changes, [])!.Apply(read.Scenario!),
-                }
-                : read,
-            PathOf(name),
-            cancel
-        );
+        if (request.Draft is { } draft)
+            return OfDocument(draft, request, cancel);
+        var read = ScenarioFile.Read(request.File);
+        if (read.IsUsable && request.Changes.Count > 0)
+            read = read with { Scenario = ScenarioFile.Change(read.Scenario!, request.Changes, [])!.Apply(read.Scenario!) };
+        return Of(read, PathOf(request.File), cancel: cancel);
     }
 
     /// <summary>The path by which the places of a scenario are named: from the current folder with forward slashes, the same on every machine.</summary>
-    /// <param name="name">A scenario as <see cref="File(string, IReadOnlyCollection{string}?)"/> takes it.</param>
+    /// <param name="name">A scenario as <see cref="ScenarioFile.Find"/> takes it.</param>
     /// <exception cref="FileNotFoundException">There is no such scenario.</exception>
     public static string PathOf(string name) =>
         ScenarioFile.FromHere(name == ScenarioFile.StandardInput ? "standard-input" : ScenarioFile.Find(name));
 
-    /// <summary>Everything the rules find in what was read.</summary>
-    /// <param name="read">What reading gave.</param>
-    /// <param name="file">The path by which places are named.</param>
-    /// <exception cref="ScenarioException">It has errors.</exception>
-    public static LintedCharter Of(ReadResult read, string file) => Of(read, file, CancellationToken.None);
-
-    /// <summary>Everything the rules find in a document, with places in the document itself.</summary>
-    /// <param name="draft">The scenario drafted from it.</param>
-    /// <param name="file">The path of the document.</param>
-    /// <param name="changes">Changes made first, as for <see cref="ScenarioFile.Change"/>.</param>
-    /// <param name="cancel">Stops the work.</param>
-    public static LintedCharter Document(ScenarioDraft draft, string file, IEnumerable<string> changes, CancellationToken cancel = default)
+    private static LintedCharter OfDocument(ScenarioDraft draft, LintRequest request, CancellationToken cancel)
     {
-        ArgumentNullException.ThrowIfNull(draft);
-        var source = changes.Any() ? WithoutRows(draft, cancel) : draft.ReviewSource;
+        var source = request.Changes.Count > 0 ? WithoutRows(draft, cancel) : draft.ReviewSource;
+        var scenario = ScenarioFile.Amended(draft.Scenario, request.Changes, []);
         // Without lines no output offers to edit the document as if it were YAML.
-        return Of(
-            new(ScenarioFile.Amended(draft.Scenario, changes, []), [], ImmutableDictionary<string, ImmutableArray<string>>.Empty, []),
-            file,
-            cancel,
-            source,
-            draft.Page.Saved.Versions.Change is { } change
-                ?
-                [
-                    new(
-                        LintedCharter.RulesOutOfDate,
-                        change == DocumentChange.Unknown ? Severity.Note : Severity.Warning,
-                        SourceSpan.Nowhere,
-                        $"{change}"
-                    ),
-                ]
-                : []
-        );
+        var read = new ReadResult(scenario, [], ImmutableDictionary<string, ImmutableArray<string>>.Empty, []);
+        return Of(read, request.File, source, [.. AlertsOnAnswers(draft)], cancel);
     }
 
-    private static LintedCharter Of(
+    private static IEnumerable<Diagnostic> AlertsOnAnswers(ScenarioDraft draft)
+    {
+        if (draft.Page.Saved.Versions.Change is not { } change)
+            yield break;
+        var severity = change == DocumentChange.Unknown ? Severity.Note : Severity.Warning;
+        yield return new(LintedCharter.RulesOutOfDate, severity, SourceSpan.Nowhere, $"{change}");
+    }
+
+    /// <summary>All that is found in a scenario that was read. Its places are named by <paramref name="file"/>.</summary>
+    internal static LintedCharter Of(
         ReadResult read,
         string file,
-        CancellationToken cancel,
         ReviewSource? source = null,
-        Diagnostic[]? alerts = null
+        Diagnostic[]? alerts = null,
+        CancellationToken cancel = default
     )
     {
         ArgumentNullException.ThrowIfNull(read);

@@ -76,7 +76,7 @@ public static class Review
         var weak = review.WeakPoints.SelectMany(p => p.Findings.Select(f => Uncounted(f) with { Severity = p.Severity }));
         var common = review.CommonFindings.Select(f => Uncounted(f) with { Severity = Severity.Note });
         var asked = review.Questions.SelectMany(q =>
-            q.Findings.Select(f => f with { Message = q.Text.TrimEnd('.'), Measured = "", Notes = [], Story = null })
+            q.Findings.Select(f => f with { Message = q.Question.TrimEnd('.'), Measured = "", Notes = [], Story = null })
         );
         var findings = weak.Concat(common).Concat(asked).Select(WithCaveat).ToList();
 

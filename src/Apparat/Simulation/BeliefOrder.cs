@@ -4,7 +4,6 @@ namespace Apparat;
 public sealed record BeliefOrder
 {
     internal const int UsualRuns = 1000;
-    internal const ulong UsualSeed = 1922;
     internal const int MostRuns = 100_000;
     internal const double MostDeference = 10;
 

@@ -155,7 +155,7 @@ public sealed class Beliefs
     // The chosen beliefs join the usual ones, since a verdict compares them all.
     private BeliefFile Simulate(string name, BeliefOrder order, Action<string>? progress, CancellationToken cancel)
     {
-        var (runs, seed) = (order.Runs ?? BeliefOrder.UsualRuns, order.Seed ?? BeliefOrder.UsualSeed);
+        var (runs, seed) = (order.Runs ?? BeliefOrder.UsualRuns, order.Seed ?? Apparat.Simulate.UsualSeed);
         var command = $"apparat beliefs {name} --runs {runs} --seed {seed}";
         if (!Supports.Contains(order.Support))
             command += Invariant($" --support {order.Support}");

@@ -3,6 +3,9 @@ namespace Apparat;
 /// <summary>Simulates a scenario many times.</summary>
 public static class Simulate
 {
+    /// <summary>The seed of every command, unless the user names another.</summary>
+    internal const int UsualSeed = 1922;
+
     /// <summary>Runs handed to a runner at a time: what is held in memory, and the step in which a precision is approached.</summary>
     private const int Batch = 1000;
 

@@ -6,7 +6,7 @@ namespace Apparat.Game;
 /// <summary>The dilemmas, plans and script in a file beside the scenario. Without a script, the dilemmas that fit any scenario come after them.</summary>
 internal sealed class DilemmaFile
 {
-    public const string FileName = "dilemmas.yaml";
+    public const string FileName = StudyInput.GameScript;
 
     private readonly List<(string Name, DateOnly[] Rounds, string Otherwise)> _slogans = [];
     private readonly Scenario _scenario;

@@ -135,7 +135,7 @@ internal sealed class LoadedDocument(ImportedDocument document)
             return byLaws.Request;
         if (kind == DownloadKind.Scenario)
             return draft.FormattedYaml;
-        var linted = Lint.Document(draft, draft.Source.Document.FileName, [], cancel);
+        var linted = Lint.Run(new LintRequest(draft.Source.Document.FileName, draft), cancel);
         linted = kind == DownloadKind.Motions ? Review.AddTo(linted, cancel) : Review.WithoutMotions(linted, cancel);
         return kind switch
         {

@@ -226,7 +226,9 @@ public sealed class ChainAnswerFacts
         foreach (var changes in new string[][] { [], ["there are no alliances"] })
             Assert.Contains(
                 "\"level\": \"error\"",
-                JsonNode.Parse(SarifFindings.Render([Lint.Document(draft, "rules.txt", changes)], "1"))!["runs"]![0]!["results"]!.ToString()
+                JsonNode.Parse(SarifFindings.Render([Lint.Run(new LintRequest("rules.txt", draft) { Changes = changes })], "1"))!["runs"]![
+                    0
+                ]!["results"]!.ToString()
             );
     }
 

@@ -153,7 +153,7 @@ public sealed class RouteFacts
     public void Long_quotations_hide_no_point_of_a_model()
     {
         var clause = new QuotedClause("1", "Clause 1", string.Join(' ', Enumerable.Repeat("word", 200)), IsVerbatim: true);
-        var point = new ReviewPoint
+        var point = new WeakPoint
         {
             Key = "model",
             Rule = "",
@@ -162,7 +162,7 @@ public sealed class RouteFacts
             Effect = "How.",
             Fix = "Fix.",
             IsOfModel = true,
-            Clause = clause,
+            Clauses = [clause],
         };
 
         var shown = TopPoints.Choose([], [.. Enumerable.Repeat(point, 5)]);

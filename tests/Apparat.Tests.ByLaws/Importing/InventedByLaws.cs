@@ -76,8 +76,10 @@ public sealed class InventedByLaws
     {
         var review = Review.Of(scenario);
         return review
-            .WeakPoints.Select(w => $"{w.Level}: {w.Title} ({string.Join(", ", w.Clauses.Select(c => c.Id))})\n  {w.Story}")
-            .Concat(review.Questions.Select(q => $"? {q.Severity} {q.Key}: {q.Text} ({string.Join(", ", q.Clauses.Select(c => c.Id))})"));
+            .WeakPoints.Select(w => $"{w.Level}: {w.Statement} ({string.Join(", ", w.Clauses.Select(c => c.Id))})\n  {w.Story}")
+            .Concat(
+                review.Questions.Select(q => $"? {q.Severity} {q.Key}: {q.Question} ({string.Join(", ", q.ClausesToRead.Select(c => c.Id))})")
+            );
     }
 
     private static void Holds(IEnumerable<string> lines, string name, string kind) =>

@@ -74,7 +74,7 @@ public sealed class LintCases
         return Lint.Of(new ScenarioReader(StandardLexicon.Instance).ReadText(text), "example.yaml");
     }
 
-    private static LintedCharter Read(string file) => Lint.File(Path.Combine(Golden.Root, file)) with { File = file };
+    private static LintedCharter Read(string file) => Lint.Run(new LintRequest(Path.Combine(Golden.Root, file))) with { File = file };
 
     private static string RuleOf(string file) => file.Split('/')[^3];
 

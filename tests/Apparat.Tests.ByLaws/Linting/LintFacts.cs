@@ -76,7 +76,7 @@ public sealed class LintFacts : AtTheConsole
 
         Assert.Equal(ExitCode.Findings, said.Code);
         Assert.Contains("more than 100 years if they fall vacant one by one", said.Out.ReplaceLineEndings(" "), StringComparison.Ordinal);
-        Assert.DoesNotContain(Lint.File(file).Result.Findings, finding => finding.Story is { Checks.IsEmpty: true });
+        Assert.DoesNotContain(Lint.Run(new LintRequest(file)).Result.Findings, finding => finding.Story is { Checks.IsEmpty: true });
     }
 
     [Fact]

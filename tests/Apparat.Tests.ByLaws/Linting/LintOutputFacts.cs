@@ -16,14 +16,14 @@ public sealed class LintOutputFacts
 
     private static readonly ImmutableArray<LintedCharter> Charters =
     [
-        .. LintCases.Caught.Select(row => row.Data).Select(f => Lint.File(Path.Combine(Golden.Root, f)) with { File = f }),
+        .. LintCases.Caught.Select(row => row.Data).Select(f => Lint.Run(new LintRequest(Path.Combine(Golden.Root, f))) with { File = f }),
     ];
 
     [Fact]
     [Trait("Speed", "Slow")]
     public async Task Sarif_of_every_case_and_every_shipped_charter_is_valid_against_the_published_schema()
     {
-        var shipped = ScenarioFile.Shipped().Select(n => Lint.File(n) with { File = $"scenarios/{n}/scenario.yaml" });
+        var shipped = ScenarioFile.Shipped().Select(n => Lint.Run(new LintRequest(n)) with { File = $"scenarios/{n}/scenario.yaml" });
         var accepted = Charters[0] with
         {
             Accepted = ImmutableDictionary<string, Accepted>.Empty.Add(

@@ -94,7 +94,7 @@ public sealed class ShippedCharters
     }
 
     private static LintedCharter Charter(string name) =>
-        Lint.File(Path.Combine(Golden.Root, "scenarios", Path.Combine(name.Split('/')), "scenario.yaml")) with
+        Lint.Run(new LintRequest(Path.Combine(Golden.Root, "scenarios", Path.Combine(name.Split('/')), "scenario.yaml"))) with
         {
             File = $"scenarios/{name}/scenario.yaml",
         };

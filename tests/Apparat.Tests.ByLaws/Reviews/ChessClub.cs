@@ -66,7 +66,7 @@ internal static class ChessClub
         };
         var document = Import.Read(Encoding.UTF8.GetBytes(text), "rules.txt", cancel: cancel);
         var draft = Import.Draft(document, choices with { Sizes = choices.Sizes.Add("Members", 120) }, cancel);
-        return Review.AddTo(Lint.Document(draft, "rules.txt", [], cancel), cancel).Review!;
+        return Review.AddTo(Lint.Run(new LintRequest("rules.txt", draft), cancel), cancel).Review!;
     }
 
     public static WeakPoint QuorumBeside(string meetings) =>

@@ -28,7 +28,7 @@ public sealed class CombinedAnswersFacts
 
         var review = ReviewOf(Confirmed(draft, "board_size", "9", "2"));
 
-        Assert.Equal(title, review.WeakPoints.SingleOrDefault(p => p.Key == "MTG002:insiders")?.Title);
+        Assert.Equal(title, review.WeakPoints.SingleOrDefault(p => p.Key == "MTG002:insiders")?.Statement);
     }
 
     [Fact]
@@ -111,7 +111,7 @@ public sealed class CombinedAnswersFacts
 
         Assert.Equal("CAP001:chair", ReviewOf(draft).WeakPoints[0].Key);
         Assert.DoesNotContain(ReviewOf(draft).Questions, q => q.Key == "CAP005:appointing");
-        Assert.Equal("The President alone chooses who sits on the Board", worst.Title);
+        Assert.Equal("The President alone chooses who sits on the Board", worst.Statement);
         Assert.Equal(Severity.Error, worst.Severity);
     }
 
@@ -152,7 +152,7 @@ public sealed class CombinedAnswersFacts
 
         var review = ReviewOf(Confirmed(draft, "members_amend", vote, "6"));
 
-        Assert.Equal(title, review.WeakPoints.SingleOrDefault(p => p.Key == "MTG002:Members")?.Title);
+        Assert.Equal(title, review.WeakPoints.SingleOrDefault(p => p.Key == "MTG002:Members")?.Statement);
     }
 
     [Theory]
@@ -188,7 +188,7 @@ public sealed class CombinedAnswersFacts
 
         var review = ReviewOf(Confirmed(draft, "members_amend", "2/3", "6"));
 
-        Assert.DoesNotContain(review.WeakPoints, point => point.Title.Contains("can rewrite the rules", StringComparison.Ordinal));
+        Assert.DoesNotContain(review.WeakPoints, point => point.Statement.Contains("can rewrite the rules", StringComparison.Ordinal));
     }
 
     [Theory]

@@ -130,7 +130,7 @@ public sealed class FindingOrQuestionFacts : AtTheConsole
         var asked = Linted(draft).Review!.Questions.Where(q => q.TurnsOn.IsEmpty).ToList();
 
         Assert.Contains(asked, q => q.Key == "BAL004:Members");
-        Assert.All(asked, q => Assert.Equal(1, q.Text.Count('?')));
+        Assert.All(asked, q => Assert.Equal(1, q.Question.Count('?')));
     }
 
     [Fact]
@@ -154,7 +154,7 @@ public sealed class FindingOrQuestionFacts : AtTheConsole
 
         Assert.EndsWith(
             "every candidate for the Board need the backing of the Board?",
-            review.Questions.Single(q => q.Key == "BAL001:Board").Text,
+            review.Questions.Single(q => q.Key == "BAL001:Board").Question,
             StringComparison.Ordinal
         );
     }
@@ -230,7 +230,7 @@ public sealed class FindingOrQuestionFacts : AtTheConsole
     [InlineData("CAP007", "1", false)]
     public void An_old_baseline_accepts_a_finding_that_has_come_to_cite_another_clause(string rule, string citedThen, bool isAccepted)
     {
-        var charter = Lint.Document(Draft(Read(Text(MembersAmend, MayDissolve))), "by-laws.md", []);
+        var charter = Lint.Run(new LintRequest("by-laws.md", Draft(Read(Text(MembersAmend, MayDissolve)))));
         var finding = charter.Result.Findings.Single(one => one.Rule.Id == "CAP015");
         var then = new Accepted(finding.FingerprintWith(citedThen.Split(',')), rule, "It is meant.", "the secretary", null);
 

@@ -29,7 +29,7 @@ public sealed class LawInReviewFacts
         Assert.Contains("LAW001", RulesOf(Linted(draft)));
         var point = Assert.Single(charter.Review!.WeakPoints, p => p.Clauses.Any(c => c.Id == "6"));
         Assert.Equal(("LAW001", 8), (point.Findings[0].Rule.Id, point.Findings[0].Place.Line));
-        Assert.EndsWith($"section {section})", point.Title, StringComparison.Ordinal);
+        Assert.EndsWith($"section {section})", point.Statement, StringComparison.Ordinal);
         Assert.Matches(@"source: .* text of \d+ \w+ 20\d\d", point.Clauses[1].Shown);
         Assert.DoesNotContain(Lint.Run(ScenarioFile.Amended(charter.Scenario!, point.Motion!.Changes, [])).Findings, f =>
             f.Rule.Id == "LAW001"

@@ -174,7 +174,7 @@ public sealed class LoopholeFacts : AtTheConsole
 
         var review = ReviewOf(Confirmed(draft, "appeal_to", "silent"));
 
-        Assert.DoesNotContain(review.WeakPoints, p => p.Title.Contains("before an election", StringComparison.Ordinal));
+        Assert.DoesNotContain(review.WeakPoints, p => p.Statement.Contains("before an election", StringComparison.Ordinal));
         Assert.Contains(review.Questions, q => q.Key == "CAP003:expelling");
     }
 

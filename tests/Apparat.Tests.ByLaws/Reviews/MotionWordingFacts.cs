@@ -244,6 +244,6 @@ public sealed class MotionWordingFacts
             },
             Cancel
         );
-        return Review.AddTo(Lint.Document(draft, "bylaws.txt", [], Cancel), Cancel).Review!;
+        return Review.AddTo(Lint.Run(new LintRequest("bylaws.txt", draft), Cancel), Cancel).Review!;
     }
 }

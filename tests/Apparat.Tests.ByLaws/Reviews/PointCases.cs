@@ -119,7 +119,7 @@ public sealed partial class PointCases
         [
             .. review.WeakPoints.SelectMany(point => Stated(rules, point, isInFull)),
             .. review.Questions.SelectMany(Asked),
-            .. review.WarningsOfOpening.Select(point => $"Against “{point.Title}”: {point.Motion?.Wording}{point.WhyNoMotion}"),
+            .. review.WarningsOfOpening.Select(point => $"Against “{point.Statement}”: {point.Motion?.Wording}{point.WhyNoMotion}"),
             review.CommonGaps.Replace("These rules also have gaps that are common in by-laws.", "Common:", StringComparison.Ordinal),
             .. rules.IsDocument || wanted.Count != 1 ? review.Top.Select(Shown) : [],
         ];
@@ -127,7 +127,7 @@ public sealed partial class PointCases
 
     private static IEnumerable<string> Stated(ReviewContext rules, WeakPoint point, bool isInFull)
     {
-        yield return $"{point.Level}: {point.Title} [{point.Key}]{Ids(point.Clauses)}{(point.LacksWording ? ", no usual wording" : "")}";
+        yield return $"{point.Level}: {point.Statement} [{point.Key}]{Ids(point.Clauses)}{(point.LacksWording ? ", no usual wording" : "")}";
         if (isInFull)
         {
             foreach (var step in point.Steps)
@@ -146,7 +146,7 @@ public sealed partial class PointCases
             yield return $"  Motion: {motion.Replace('\n', ' ')}";
         else if (
             rules.Points.Find(one => one.Key == point.Key && one.IsWeakPoint) is { } own
-            && new UsualFixes(rules, own).Find() is { } fix
+            && RemedyProposer.UsualFor(rules, own) is { } fix
         )
         {
             yield return $"  Fix{(fix.IsWhole ? " (the whole rule)" : "")}: {Writing.Capital(fix.Words)}";
@@ -155,15 +155,15 @@ public sealed partial class PointCases
         }
     }
 
-    private static IEnumerable<string> Asked(OpenQuestion question) =>
+    private static IEnumerable<string> Asked(WeakPoint question) =>
         [
-            $"Question ({question.Severity}): {question.Text} [{question.Key}]{Ids(question.Clauses)}",
+            $"Question ({question.Severity}): {question.Question} [{question.Key}]{Ids(question.ClausesToRead)}",
             Invariant($"  chance {question.Probability:0.00}, gravity {question.Gravity:0.00}")
                 + string.Concat(question.TurnsOn.Select(id => $", {(id == question.Asked ? "asks for" : "turns on")} {id}"))
                 + (question.Findings.All(finding => finding.IsQuestion) ? "" : ", counted as a finding"),
         ];
 
-    private static string Shown(ReviewPoint point) =>
+    private static string Shown(WeakPoint point) =>
         $"Shown{(point.IsInOpening ? " in the opening" : "")}: {point.Key} ({point.Certainty}){(point.IsOfModel ? $". {point.Fix}" : "")}";
 
     private static string Ids(IEnumerable<QuotedClause> clauses) => string.Concat(clauses.Select(clause => $" @{clause.Id}"));

@@ -30,7 +30,7 @@ public sealed class PointJudgingFacts
         Assert.Equal(
             verdict,
             judged is null ? "dropped"
-                : judged.IsQuestion ? Invariant($"asked, {new PointWriter(rules, judged).AsQuestion().Probability:0.00}")
+                : judged.IsQuestion ? Invariant($"asked, {new PointWriter(rules, judged).Write().Probability:0.00}")
                 : "stated"
         );
     }

@@ -146,7 +146,7 @@ public sealed class ProofreadingFacts
             p.Key == "PRF003:Document"
         );
 
-        Assert.Equal("Words and figures disagree (2 places)", point.Title);
+        Assert.Equal("Words and figures disagree (2 places)", point.Statement);
         Assert.Equal(["Article II, Section 3", "Article II, Section 4"], point.Clauses.Select(c => c.Citation));
         Assert.Equal(2, linted.Open.Where(f => f.Rule.Id == "PRF003").DistinctBy(f => f.Fingerprint).Count());
     }
@@ -180,7 +180,7 @@ public sealed class ProofreadingFacts
     internal static LintedCharter Linted(string text)
     {
         var document = Import.Read(Encoding.UTF8.GetBytes(text), "bylaws.txt");
-        return Lint.Document(Import.Draft(document, new(new DateOnly(2027, 1, 4)) { Law = ImportChoices.NoLaw }), "bylaws.txt", []);
+        return Lint.Run(new LintRequest("bylaws.txt", Import.Draft(document, new(new DateOnly(2027, 1, 4)) { Law = ImportChoices.NoLaw })));
     }
 
     private static string WithStart(string rest) =>

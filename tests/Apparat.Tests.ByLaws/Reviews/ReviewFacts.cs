@@ -56,7 +56,7 @@ public sealed class ReviewFacts
             told.UnionWith(
                 from point in points
                 where file.Contains(point.Key.Split(':')[0], StringComparison.Ordinal)
-                select $"{point.Key} in {Path.GetFileName(file)}: {point.Title}\n  {point.Story}\n  {point.Motion?.Wording ?? "No motion."}\n"
+                select $"{point.Key} in {Path.GetFileName(file)}: {point.Statement}\n  {point.Story}\n  {point.Motion?.Wording ?? "No motion."}\n"
             );
         }
         Golden.Holds(string.Concat(told), "tests", "Cases", "stories-and-motions.txt");

@@ -56,7 +56,7 @@ public sealed class ReviewPartFacts
     [Fact]
     public void An_entry_of_a_baseline_accepts_one_finding_of_its_rule_and_subject_whatever_that_cites_now()
     {
-        var charter = Lint.Document(KiteClub.Read.Draft, "rules.md", [], TestContext.Current.CancellationToken);
+        var charter = Lint.Run(new LintRequest("rules.md", KiteClub.Read.Draft), TestContext.Current.CancellationToken);
         var finding = charter.Result.Findings.First(one => one.Rule.Id == "CAP003");
         var twin = finding with { Evidence = [] };
         var matcher = new AcceptedMatcher(charter with { Result = charter.Result with { Findings = [finding, twin] } });

@@ -6,14 +6,14 @@ public sealed class ShownPointFacts
     [Fact]
     public void The_warning_of_the_opening_comes_first_and_then_the_points_by_chance_times_gravity()
     {
-        RankedPoint[] all =
+        WeakPoint[] all =
         [
-            new(Point("MTG008:Board", "1"), 1, 0),
-            new(Point("CAP012:Members", "2"), 0.9, 0.1),
-            new(Point("CAP007:Board", "3"), 0.5, 0.4),
-            new(Point("CAP003:Board", "4"), 0.9, 0.3),
-            new(Point("CAP001:Board", "5") with { IsInOpening = true }, 0.1, 1),
-            new(Point("CAP015:Board", "6"), 0, 0.5),
+            Ranked(Point("MTG008:Board", "1"), 1, 0),
+            Ranked(Point("CAP012:Members", "2"), 0.9, 0.1),
+            Ranked(Point("CAP007:Board", "3"), 0.5, 0.4),
+            Ranked(Point("CAP003:Board", "4"), 0.9, 0.3),
+            Ranked(Point("CAP001:Board", "5") with { IsInOpening = true }, 0.1, 1),
+            Ranked(Point("CAP015:Board", "6"), 0, 0.5),
         ];
 
         Assert.Equal("CAP001:Board CAP003:Board CAP007:Board CAP012:Members", Keys(TopPoints.Choose(all, null)));
@@ -24,7 +24,10 @@ public sealed class ShownPointFacts
     [InlineData("CAP008:suspending", "6", "CAP003:Board")]
     [InlineData("CAP007:Board", "6", "CAP007:Board CAP003:Board")]
     public void Of_the_points_on_one_clause_or_one_power_the_gravest_stands_for_all(string key, string clause, string shown) =>
-        Assert.Equal(shown, Keys(TopPoints.Choose([new(Point(key, clause), 1, 0.3), new(Point("CAP003:Board", "5"), 0.5, 0.4)], null)));
+        Assert.Equal(
+            shown,
+            Keys(TopPoints.Choose([Ranked(Point(key, clause), 1, 0.3), Ranked(Point("CAP003:Board", "5"), 0.5, 0.4)], null))
+        );
 
     [Theory]
     [InlineData(Severity.Note, 0.3, 0)]
@@ -37,12 +40,15 @@ public sealed class ShownPointFacts
     [Fact]
     public void The_points_of_a_language_model_outrank_guesses_and_take_in_what_is_stated_of_their_clauses()
     {
-        RankedPoint[] own =
+        WeakPoint[] own =
         [
-            new(Point("CAP001:seats", "1"), 1, PointKind.Worst),
-            new(Point("CAP003:Board", "2"), 1, 0.4),
-            new(Point("CAP012:Members", "3"), 1, 0.1),
-            new(Point("CAP007:Board", "4"), 0.9, 0.5) { IsStated = false },
+            Ranked(Point("CAP001:seats", "1"), 1, PointKind.Worst),
+            Ranked(Point("CAP003:Board", "2"), 1, 0.4),
+            Ranked(Point("CAP012:Members", "3"), 1, 0.1),
+            Ranked(Point("CAP007:Board", "4"), 0.9, 0.5) with
+            {
+                Question = "Is that so?",
+            },
         ];
 
         var shown = TopPoints.Choose(own, [OfModel(0, "4"), OfModel(1, "9", "2")]);
@@ -66,52 +72,48 @@ public sealed class ShownPointFacts
         bool retells
     )
     {
-        var own = new RankedPoint(Point("CAP001:Board", "1") with { IsInOpening = opens }, 1, PointKind.Worst);
+        var own = Ranked(Point("CAP001:Board", "1") with { IsInOpening = opens }, 1, PointKind.Worst);
 
         Assert.Equal(retells, TopPoints.Choose([own], [OfModel(0, first, "1") with { Fix = fix }]).Single().IsInOpening);
     }
 
-    [Theory]
-    [InlineData("Correct the number. Then check the others.")]
-    [InlineData("Correct the number.")]
-    public void A_slip_is_certain_and_shown_with_the_first_sentence_of_its_advice(string advice)
+    [Fact]
+    public void A_slip_is_certain_and_shown_with_the_first_sentence_of_its_advice()
     {
-        var slip = new WeakPoint
+        var finding = new Finding
         {
-            Key = "PRF001:5",
+            Rule = CharterLinter.Find("PRF001")!,
             Severity = Severity.Warning,
-            Title = "A reference leads nowhere",
-            Steps = [new("Clause 5 refers to clause 12, and there is none.", null, null)],
-            Advice = advice,
-            Findings =
-            [
-                new()
-                {
-                    Rule = CharterLinter.Find("PRF001")!,
-                    Severity = Severity.Warning,
-                    Message = "",
-                    Organs = [],
-                    Evidence = [],
-                },
-            ],
+            Message = "Clause 5 refers to clause 12, and there is none",
+            Organs = [],
+            Evidence = [],
         };
 
-        var (point, chance, gravity) = TopPoints.Of(slip);
+        var point = Assert.Single(SlipWriter.Of([finding]));
 
-        Assert.Equal(("PRF001", slip.Story, "Correct the number.", 1.0, 0.2), (point.Rule, point.Effect, point.Fix, chance, gravity));
+        Assert.Equal(("PRF001", point.Story, 1.0, 0.2), (point.Rule, point.Effect, point.Probability, point.Gravity));
+        Assert.StartsWith(point.Fix, point.Advice, StringComparison.Ordinal);
+        Assert.Equal([""], point.Fix.Split('.')[1..]);
     }
 
-    private static string Keys(IEnumerable<ReviewPoint> points) => string.Join(' ', points.Select(point => point.Key));
+    private static WeakPoint Ranked(WeakPoint point, double chance, double gravity) =>
+        point with
+        {
+            Probability = chance,
+            Gravity = gravity,
+        };
+
+    private static string Keys(IEnumerable<WeakPoint> points) => string.Join(' ', points.Select(point => point.Key));
 
     private static QuotedClause Clause(string id) => new(id, $"Clause {id}", "", IsVerbatim: true);
 
-    private static ReviewPoint OfModel(int index, params string[] clauses) =>
+    private static WeakPoint OfModel(int index, params string[] clauses) =>
         TopPoints.Of(new ReplyPoint("a danger", "how", "a fix", []), index) with
         {
             Clauses = [.. clauses.Select(Clause)],
         };
 
-    private static ReviewPoint Point(string key, string clause) =>
+    private static WeakPoint Point(string key, string clause) =>
         new()
         {
             Key = key,
@@ -120,6 +122,6 @@ public sealed class ShownPointFacts
             Statement = "",
             Effect = "",
             Fix = "Hold an election.",
-            Clause = Clause(clause),
+            Clauses = [Clause(clause)],
         };
 }

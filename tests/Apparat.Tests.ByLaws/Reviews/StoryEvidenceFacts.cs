@@ -34,7 +34,7 @@ public sealed class StoryEvidenceFacts
         );
 
         Assert.DoesNotContain(ReviewOf(draft).WeakPoints, point =>
-            point.Title.Contains("everyone who disagrees", StringComparison.Ordinal)
+            point.Statement.Contains("everyone who disagrees", StringComparison.Ordinal)
         );
     }
 
@@ -77,7 +77,7 @@ public sealed class StoryEvidenceFacts
 
         var draft = Confirmed(Confirmed(Elected(text), "members_quorum", "12", "5"), "members_amend", "2/3", "6");
 
-        Assert.DoesNotContain(ReviewOf(draft).WeakPoints, p => p.Title.Contains("rewrite", StringComparison.Ordinal));
+        Assert.DoesNotContain(ReviewOf(draft).WeakPoints, p => p.Statement.Contains("rewrite", StringComparison.Ordinal));
     }
 
     [Fact]

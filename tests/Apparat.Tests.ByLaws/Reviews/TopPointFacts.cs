@@ -144,7 +144,7 @@ public sealed class TopPointFacts
     [MemberData(nameof(InventedByLaws.Names), MemberType = typeof(InventedByLaws))]
     public void A_rule_that_is_switched_off_has_no_point(string name)
     {
-        var linted = Lint.Document(InventedByLaws.Draft(name), "by-laws.md", []) with { RulesOff = ["CAP003", "CAP006"] };
+        var linted = Lint.Run(new LintRequest("by-laws.md", InventedByLaws.Draft(name))) with { RulesOff = ["CAP003", "CAP006"] };
 
         Assert.DoesNotContain(Review.WithoutMotions(linted, TestContext.Current.CancellationToken).Review!.Top, point =>
             point.Rule is "CAP003" or "CAP006"

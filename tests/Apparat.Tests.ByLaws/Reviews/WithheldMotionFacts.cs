@@ -223,6 +223,6 @@ public sealed class WithheldMotionFacts
     private static ByLawReview Reviewed(string text, params string[] answers)
     {
         var cancel = TestContext.Current.CancellationToken;
-        return Review.AddTo(Lint.Document(DraftOf(text, answers), "rules.md", [], cancel), cancel).Review!;
+        return Review.AddTo(Lint.Run(new LintRequest("rules.md", DraftOf(text, answers)), cancel), cancel).Review!;
     }
 }

@@ -196,7 +196,7 @@ public sealed class BuiltInRowFacts
                 .. byLaws
                     .Review()
                     .WeakPoints.Where(point => point.Clauses.Any(clause => clause.Id is "4" or "5"))
-                    .Select(point => point.Title),
+                    .Select(point => point.Statement),
             ];
         }
     }

@@ -141,7 +141,7 @@ public sealed class GivenRowLaws
         );
 
         Assert.Equal(ControlGroup.Office, byLaws.Control().Warning!.By);
-        Assert.Single(Lint.Document(byLaws.Draft, "rules.md", []).Result.Findings, finding => finding.Severity == Severity.Error);
+        Assert.Single(Lint.Run(new LintRequest("rules.md", byLaws.Draft)).Result.Findings, finding => finding.Severity == Severity.Error);
     }
 
     [Theory]

@@ -421,5 +421,5 @@ public sealed class OnePowerFacts
         answers.Aggregate(Open(text), (byLaws, answer) => byLaws.Confirm(answer));
 
     private static IEnumerable<string> TitlesOf(ByLawReview review) =>
-        review.WeakPoints.Select(point => point.Title).Concat(review.Questions.Select(question => question.Text));
+        review.WeakPoints.Select(point => point.Statement).Concat(review.Questions.Select(question => question.Question));
 }

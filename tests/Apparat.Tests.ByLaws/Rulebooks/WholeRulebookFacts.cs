@@ -227,9 +227,9 @@ public sealed class WholeRulebookFacts
             .Confirm("quorum=5 members@3")
             .Confirm("amend=two thirds of those present@4");
 
-        Assert.Contains(low.Review().WeakPoints, point => point.Title.Contains("rewrite the rules"));
+        Assert.Contains(low.Review().WeakPoints, point => point.Statement.Contains("rewrite the rules"));
         Assert.DoesNotContain(low.Confirm(rule, MeetingKind.Annual).Review().WeakPoints, point =>
-            point.Title.Contains("rewrite the rules")
+            point.Statement.Contains("rewrite the rules")
         );
     }
 
@@ -367,7 +367,7 @@ public sealed class WholeRulebookFacts
         return
         [
             review.Opening,
-            .. review.WeakPoints.Where(point => !point.Key.StartsWith("PRF", StringComparison.Ordinal)).Select(point => point.Title),
+            .. review.WeakPoints.Where(point => !point.Key.StartsWith("PRF", StringComparison.Ordinal)).Select(point => point.Statement),
             .. review.Questions.Select(question => question.Key),
             .. byLaws.Draft.Page.Facts.Select(fact => fact.Answer.Value.Text),
         ];

@@ -10,7 +10,7 @@ internal static class PointMeasures
     /// <summary>The draft is null if the document could not be read.</summary>
     public static IEnumerable<Outcome> Judge(ScenarioDraft? draft, IEnumerable<LabelRow> rows)
     {
-        var points = draft is null || !rows.Any() ? [] : Review.AddTo(Lint.Document(draft, "by-laws", [])).Review!.Top;
+        var points = draft is null || !rows.Any() ? [] : Review.AddTo(Lint.Run(new LintRequest("by-laws", draft))).Review!.Top;
         foreach (var point in points)
             yield return new("certain", point.IsCertain);
         foreach (var (rule, isThere, _) in Settle(rows).Where(weak => weak.IsThere || weak.IsAbsent))

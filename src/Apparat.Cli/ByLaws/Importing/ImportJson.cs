@@ -13,25 +13,23 @@ internal static class ImportJson
             ["schema"] = "apparat/import/1",
             ["document"] = draft.Source.Document.FileName,
             ["title"] = draft.Source.Document.Title,
-            ["unread"] = Terminal.List(draft.Source.Document.Unread, part => new JsonObject
+            ["unread"] = JsonArrays.Of(draft.Source.Document.Unread, part => new JsonObject
             {
                 ["file"] = part.FileName,
-                ["pages"] = Terminal.List(part.Pages, page => page),
+                ["pages"] = JsonArrays.Of(part.Pages, page => page),
                 ["notice"] = part.Notice,
             }),
             ["law"] = draft.Law,
             ["law_reason"] = draft.LawReason,
-            ["notices"] = Texts(draft.Notices),
-            ["organs"] = Terminal.List(draft.Bodies, Body),
-            ["clauses"] = Terminal.List(draft.Sentences, Sentence),
-            ["changes"] = Terminal.List(changes, change => new JsonObject
+            ["notices"] = JsonArrays.Of(draft.Notices),
+            ["organs"] = JsonArrays.Of(draft.Bodies, Body),
+            ["clauses"] = JsonArrays.Of(draft.Sentences, Sentence),
+            ["changes"] = JsonArrays.Of(changes, change => new JsonObject
             {
                 ["before"] = Version(change.Before),
                 ["after"] = Version(change.After),
             }),
         };
-
-    private static JsonArray Texts(IEnumerable<string> texts) => Terminal.List(texts, text => text);
 
     private static JsonObject? Version(SentenceVersion? sentence) =>
         sentence is null ? null : new() { ["id"] = sentence.Id, ["text"] = sentence.Text };
@@ -44,13 +42,13 @@ internal static class ImportJson
         {
             ["name"] = body.Source.Name,
             ["kind"] = body.Source.Kind.ToString().ToLowerInvariant(),
-            ["also"] = Texts(body.Source.Also.Union(body.Source.Each is { } each ? [each] : [])),
+            ["also"] = JsonArrays.Of(body.Source.Also.Union(body.Source.Each is { } each ? [each] : [])),
             ["seats"] = Seats(body.Source),
             ["least_seats"] = body.Source.LeastSeats,
             ["most_seats"] = body.Source.MostSeats,
             ["term"] = body.Source.Term,
             ["meets"] = body.Source.Meets,
-            ["assumed"] = Terminal.List(body.Facts.Where(fact => fact.IsAssumed), fact => new JsonObject
+            ["assumed"] = JsonArrays.Of(body.Facts.Where(fact => fact.IsAssumed), fact => new JsonObject
             {
                 ["key"] = fact.Key,
                 ["value"] = fact.Value,
@@ -62,7 +60,7 @@ internal static class ImportJson
         {
             ["id"] = sentence.Source.Id,
             ["number"] = sentence.Source.Number,
-            ["headings"] = Texts(sentence.Source.Clause.Headings),
+            ["headings"] = JsonArrays.Of(sentence.Source.Clause.Headings),
             ["file"] = sentence.Source.Clause.FileName,
             ["page"] = sentence.Source.Place.Page > 0 ? sentence.Source.Place.Page : null,
             ["line"] = sentence.Source.Place.Line,
@@ -70,10 +68,10 @@ internal static class ImportJson
             ["text"] = sentence.Source.Text,
             ["recognised"] = sentence.Source.Sentence.IsRecognised,
             ["status"] = sentence.Status.ToString().ToLowerInvariant(),
-            ["reading"] = Texts(sentence.Readings),
-            ["means"] = Texts(sentence.Rules),
-            ["candidates"] = Texts(sentence.Candidates),
-            ["left_out"] = Texts(sentence.LeftOut),
+            ["reading"] = JsonArrays.Of(sentence.Readings),
+            ["means"] = JsonArrays.Of(sentence.Rules),
+            ["candidates"] = JsonArrays.Of(sentence.Candidates),
+            ["left_out"] = JsonArrays.Of(sentence.LeftOut),
             ["chosen"] = sentence.IsChosen,
             ["problem"] = sentence.Problem,
         };

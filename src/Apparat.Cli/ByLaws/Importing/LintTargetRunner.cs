@@ -72,7 +72,10 @@ internal sealed class LintTargetRunner(Terminal terminal, LintSettingsResolver s
         {
             var charter = set.IsDocument
                 ? Document(set)
-                : With(Lint.File(file, Changes, cancel), set.Draft is null ? null : StaleDraftChecker.Of(terminal, set.Draft, cancel));
+                : With(
+                    Lint.Run(new LintRequest(file) { Changes = Changes }, cancel),
+                    set.Draft is null ? null : StaleDraftChecker.Of(terminal, set.Draft, cancel)
+                );
             _linted.Add((charter with { DraftFile = draft }, rules));
             terminal.SayAll(charter.SettingsWithoutEffect);
         }
@@ -141,6 +144,9 @@ internal sealed class LintTargetRunner(Terminal terminal, LintSettingsResolver s
             : earlier?.DocumentPaths.SequenceEqual(set.Files.Select(Path.GetFullPath), StringComparer.Ordinal) == true
                 ? StaleDraftChecker.Of(earlier, set.Files, document, Severity.Note)
             : null;
-        return With(Lint.Document(draft, set.Files[0], Changes, cancel), stale) with { IsSketch = SketchView.IsOne(document) };
+        return With(Lint.Run(new LintRequest(set.Files[0], draft) { Changes = Changes }, cancel), stale) with
+        {
+            IsSketch = SketchView.IsOne(document),
+        };
     }
 }

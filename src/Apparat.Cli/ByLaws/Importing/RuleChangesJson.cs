@@ -6,7 +6,7 @@ namespace Apparat.Cli;
 internal static class RuleChangesJson
 {
     public static JsonObject Of(IEnumerable<ComparedRules> all) =>
-        new() { ["schema"] = "apparat/rule-changes/1", ["documents"] = Terminal.List(all, Json) };
+        new() { ["schema"] = "apparat/rule-changes/1", ["documents"] = JsonArrays.Of(all, Json) };
 
     private static JsonObject Json(ComparedRules compared)
     {
@@ -15,24 +15,24 @@ internal static class RuleChangesJson
         {
             ["document"] = compared.Document,
             ["against"] = compared.Page?.Current,
-            ["notices"] = Terminal.List(changes.Notices, notice => notice),
-            ["unplaced"] = Terminal.List(compared.Page?.Unplaced ?? [], one => new JsonObject
+            ["notices"] = JsonArrays.Of(changes.Notices),
+            ["unplaced"] = JsonArrays.Of(compared.Page?.Unplaced ?? [], one => new JsonObject
             {
                 ["text"] = one.Text,
                 ["problem"] = one.Problem,
             }),
             ["circle"] = changes.Circle,
             ["creates_circle"] = changes.CreatesCircle,
-            ["adoption"] = Terminal.List(changes.Adoption, step => step),
-            ["routes"] = Terminal.List(changes.Routes, Json),
+            ["adoption"] = JsonArrays.Of(changes.Adoption, step => step),
+            ["routes"] = JsonArrays.Of(changes.Routes, Json),
             ["on_routes"] = changes.OnRoutes,
-            ["powers"] = Terminal.List(changes.Powers, Json),
-            ["passages"] = Terminal.List(changes.Passages, Json),
+            ["powers"] = JsonArrays.Of(changes.Powers, Json),
+            ["passages"] = JsonArrays.Of(changes.Passages, Json),
             ["opening"] = changes.Opening,
-            ["to_adopt"] = Terminal.List(changes.ToAdopt, line => line),
-            ["unmarked"] = Terminal.List(compared.Page?.Unmarked ?? [], Json),
-            ["references"] = Terminal.List(changes.References, reference => reference),
-            ["left_out"] = Terminal.List(compared.Page?.LeftOut ?? [], paragraph => paragraph),
+            ["to_adopt"] = JsonArrays.Of(changes.ToAdopt),
+            ["unmarked"] = JsonArrays.Of(compared.Page?.Unmarked ?? [], Json),
+            ["references"] = JsonArrays.Of(changes.References, reference => reference),
+            ["left_out"] = JsonArrays.Of(compared.Page?.LeftOut ?? [], paragraph => paragraph),
         };
     }
 
@@ -69,7 +69,7 @@ internal static class RuleChangesJson
             },
             ["topic"] = passage.Group,
             ["minor"] = passage.IsMinor,
-            ["statements"] = Terminal.List(passage.Statements, statement => statement),
+            ["statements"] = JsonArrays.Of(passage.Statements, statement => statement),
             ["before"] = Plain(passage.Before),
             ["after"] = Plain(passage.After),
         };

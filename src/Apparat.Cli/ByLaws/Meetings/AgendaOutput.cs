@@ -94,8 +94,8 @@ internal sealed class AgendaOutput
         var rules = _clerk.RulesOf(_meeting);
         var json = MeetingOutput.Json(rules.FileName, _view, _meeting.Form);
         json["file"] = file;
-        json["agenda"] = Terminal.List(_meeting.Items.Zip(_checks), one => Json(one.First, one.Second));
-        json["objections"] = Terminal.List(_meeting.OpenObjections, one => new JsonObject
+        json["agenda"] = JsonArrays.Of(_meeting.Items.Zip(_checks), one => Json(one.First, one.Second));
+        json["objections"] = JsonArrays.Of(_meeting.OpenObjections, one => new JsonObject
         {
             ["item"] = one.Item,
             ["vote"] = one.Vote,
@@ -129,7 +129,7 @@ internal sealed class AgendaOutput
             ["rule"] = item.Vote.Recorded?.Rule,
             ["marks"] = item.Vote.Recorded is null ? null : VoteWording.Join([.. item.Votes.Select(vote => vote.Recorded?.AllMarks)]),
             ["question"] = checks.Select(ObstacleOf).FirstOrDefault(why => why is not null),
-            ["votes"] = Terminal.List(item.Votes.Zip(checks).Where(one => one.First.HasResult), one => Json(one.First, one.Second!)),
+            ["votes"] = JsonArrays.Of(item.Votes.Zip(checks).Where(one => one.First.HasResult), one => Json(one.First, one.Second!)),
         };
 
     private static JsonObject Json(ItemVote vote, VoteCheck check) =>

@@ -80,10 +80,10 @@ internal sealed class MeetingOutput(Terminal terminal)
             ["document"] = document,
             ["kind"] = form.Kind.ToString().ToLowerInvariant(),
             ["day"] = Day(form.Day),
-            ["deadlines"] = Terminal.List(meeting.Deadlines, d =>
+            ["deadlines"] = JsonArrays.Of(meeting.Deadlines, d =>
                 Json(d.Rule, ("safe_day", Day(d.SafeDay)), ("last_day", Day(d.LastDay)), ("first_day", Day(d.FirstDay)), ("text", d.Text))
             ),
-            ["on_days"] = Terminal.List(meeting.OnDays, note => note),
+            ["on_days"] = JsonArrays.Of(meeting.OnDays, note => note),
             ["attendance"] = new JsonObject
             {
                 ["members"] = form.Tally.Members,
@@ -98,13 +98,13 @@ internal sealed class MeetingOutput(Terminal terminal)
             ["signatures"] = Json(meeting.Signatures),
             ["quorum"] = Json(meeting.Quorum),
             ["door"] = Json(meeting.Door),
-            ["decisions"] = Terminal.List(meeting.Decisions, d =>
+            ["decisions"] = JsonArrays.Of(meeting.Decisions, d =>
                 Json(d.Rule, ("quorum", d.Quorum is { } own ? Json(own) : null), ("needs", d.Needed))
             ),
-            ["settings"] = Terminal.List(meeting.Settings, rule => Json(rule)),
+            ["settings"] = JsonArrays.Of(meeting.Settings, rule => Json(rule)),
             ["count"] = Json(meeting.Count),
-            ["whole_clauses"] = Terminal.List(QuorumsAndMajorities(meeting), WholeClauseJson),
-            ["document_changes"] = Terminal.List(meeting.Change?.Lines ?? [], line => line),
+            ["whole_clauses"] = JsonArrays.Of(QuorumsAndMajorities(meeting), WholeClauseJson),
+            ["document_changes"] = JsonArrays.Of(meeting.Change?.Lines ?? []),
         };
 
     private static IEnumerable<RuleView> QuorumsAndMajorities(MeetingView meeting) =>
@@ -118,8 +118,8 @@ internal sealed class MeetingOutput(Terminal terminal)
         new()
         {
             ["rule"] = rule.Id,
-            ["quotes"] = Terminal.List(rule.WholeClauses, clause => clause.Quote),
-            ["not_counted"] = Terminal.List(rule.NotCounted, sentence => sentence.Quote),
+            ["quotes"] = JsonArrays.Of(rule.WholeClauses, clause => clause.Quote),
+            ["not_counted"] = JsonArrays.Of(rule.NotCounted, sentence => sentence.Quote),
         };
 
     private static string? Day(DateOnly? day) => day is { } known ? DateText.Iso(known) : null;
@@ -128,10 +128,10 @@ internal sealed class MeetingOutput(Terminal terminal)
         new([
             new("id", rule.Id),
             new("title", rule.Title),
-            new("readings", Terminal.List(rule.IsOnlyQuoted ? [] : rule.Readings, words => words)),
-            new("candidates", Terminal.List(rule.IsOnlyQuoted ? rule.Readings : [], words => words)),
-            new("clauses", Terminal.List(rule.Clauses, clause => clause.Id)),
-            new("quotes", Terminal.List(rule.Clauses, clause => clause.Quote)),
+            new("readings", JsonArrays.Of(rule.IsOnlyQuoted ? [] : rule.Readings, words => words)),
+            new("candidates", JsonArrays.Of(rule.IsOnlyQuoted ? rule.Readings : [], words => words)),
+            new("clauses", JsonArrays.Of(rule.Clauses, clause => clause.Id)),
+            new("quotes", JsonArrays.Of(rule.Clauses, clause => clause.Quote)),
             new("caution", rule.Caution),
             new("confirmed", rule.IsConfirmed),
             new("status", rule.Status),
@@ -147,12 +147,12 @@ internal sealed class MeetingOutput(Terminal terminal)
                 ["by_figures"] = JsonNamingPolicy.SnakeCaseLower.ConvertName(count.ByFigures.ToString()),
                 ["answer"] = count.Text,
                 ["needed"] = count.Needed,
-                ["elected"] = Terminal.List(count.Elected, name => name),
-                ["arithmetic"] = Terminal.List(count.Sums, sum => sum),
-                ["notes"] = Terminal.List(count.Notes, note => note),
+                ["elected"] = JsonArrays.Of(count.Elected),
+                ["arithmetic"] = JsonArrays.Of(count.Sums, sum => sum),
+                ["notes"] = JsonArrays.Of(count.Notes, note => note),
                 ["minutes"] = count.Minutes,
                 ["in_doubt"] = count.Doubt is var (rule, sentence) ? new JsonObject { ["rule"] = rule.Id, ["clause"] = sentence.Id } : null,
-                ["exceptions"] = Terminal.List(count.Exceptions, Json),
+                ["exceptions"] = JsonArrays.Of(count.Exceptions, Json),
             };
 
     private static JsonObject Json(ExceptionView exception) =>
@@ -160,7 +160,7 @@ internal sealed class MeetingOutput(Terminal terminal)
         {
             ["id"] = exception.Id,
             ["question"] = exception.Question,
-            ["quotes"] = Terminal.List(exception.Clauses, clause => clause.Quote),
+            ["quotes"] = JsonArrays.Of(exception.Clauses, clause => clause.Quote),
             ["applies"] = exception.Applies,
         };
 

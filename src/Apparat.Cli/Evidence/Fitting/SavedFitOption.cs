@@ -13,19 +13,11 @@ internal sealed class SavedFitOption(Terminal terminal)
 
     public FitResult? Find(ParseResult parse, string name, Scenario scenario, bool isAsFiled)
     {
-        var (fit, notice) = Look(parse, name, scenario, isAsFiled);
+        if (parse.GetValue(Prior))
+            return null;
+        var (fit, notice) = StudyInput.SavedFit(name, scenario, isAsFiled);
         if (notice is not null)
             terminal.Say(notice);
         return fit;
-    }
-
-    /// <summary>The same, but it leaves the notice to the caller.</summary>
-    public (FitResult? Fit, string? Notice) Look(ParseResult parse, string name, Scenario scenario, bool isAsFiled)
-    {
-        if (parse.GetValue(Prior) || name == ScenarioFile.StandardInput || !File.Exists(FitFile.PathOf(name)))
-            return default;
-        return isAsFiled
-            ? FitFile.Find(name, scenario)
-            : (null, "The saved fit is not used, because it belongs to the scenario without your changes.");
     }
 }

@@ -5,7 +5,7 @@ namespace Apparat.Cli;
 /// <summary>What several commands print about deeds.</summary>
 internal static class DeedAnalysisOutput
 {
-    public static JsonArray ToJson(IEnumerable<DeedCount> counts) => Terminal.List(counts, c => new JsonObject
+    public static JsonArray ToJson(IEnumerable<DeedCount> counts) => JsonArrays.Of(counts, c => new JsonObject
         {
             ["deed"] = c.Deed,
             ["runs"] = c.Runs,
@@ -57,13 +57,13 @@ internal static class DeedAnalysisOutput
         {
             ["statement"] = said.Text,
             ["holds"] = run.Holds,
-            ["deeds"] = Terminal.List(deeds, d => new JsonObject
+            ["deeds"] = JsonArrays.Of(deeds, d => new JsonObject
             {
                 ["deed"] = d.Result.Deed.Describe(world),
                 ["occasions"] = d.Result.Occasions,
                 ["responsibility"] = d.Degree,
             }),
-            ["other_votes"] = Terminal.List(votes, v => new JsonObject
+            ["other_votes"] = JsonArrays.Of(votes, v => new JsonObject
             {
                 ["deed"] = v.Deed.Describe(world),
                 ["for"] = v.Vote?.Yes,

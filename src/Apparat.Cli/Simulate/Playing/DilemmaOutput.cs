@@ -16,17 +16,17 @@ internal sealed class DilemmaOutput(GameSetup setup, GameView view)
             ["headline"] = view.Lead?.Headline,
             ["is_over"] = view.Next is null,
             ["moves"] = Texts(view.Moves),
-            ["results"] = Terminal.List(view.Results, Result),
-            ["news"] = Terminal.List(view.Moments.SelectMany(moment => moment.News), News),
-            ["contenders"] = Terminal.List(setup.People, Contender),
+            ["results"] = JsonArrays.Of(view.Results, Result),
+            ["news"] = JsonArrays.Of(view.Moments.SelectMany(moment => moment.News), News),
+            ["contenders"] = JsonArrays.Of(setup.People, Contender),
             ["turn"] = turn is null ? null : Turn(turn),
             ["ending"] = view.Ending is { } ending ? Ending(ending) : null,
         };
 
-    private static JsonArray Texts(string[] texts) => Terminal.List(texts, text => text);
+    private static JsonArray Texts(string[] texts) => JsonArrays.Of(texts);
 
     private static JsonArray Aims(AimView[] aims) =>
-        Terminal.List(aims, aim => new JsonObject { ["text"] = aim.Text, ["is_met"] = aim.IsMet });
+        JsonArrays.Of(aims, aim => new JsonObject { ["text"] = aim.Text, ["is_met"] = aim.IsMet });
 
     private static JsonObject News(NewsItem item) =>
         new()
@@ -81,7 +81,7 @@ internal sealed class DilemmaOutput(GameSetup setup, GameView view)
             ["aims"] = Aims(turn.Aims),
             ["text"] = turn.Dilemma.Text,
             ["question"] = turn.Dilemma.Question,
-            ["options"] = Terminal.List(turn.Dilemma.Options, Option),
+            ["options"] = JsonArrays.Of(turn.Dilemma.Options, Option),
         };
 
     private JsonObject Ending(EndingView ending) =>
@@ -89,7 +89,7 @@ internal sealed class DilemmaOutput(GameSetup setup, GameView view)
         {
             ["headline"] = ending.Headline,
             ["summary"] = ending.Summary,
-            ["players"] = Terminal.List(ending.Whys, why => new JsonObject
+            ["players"] = JsonArrays.Of(ending.Whys, why => new JsonObject
             {
                 ["name"] = setup.Name(why.Person),
                 ["aims"] = Aims(why.Aims),

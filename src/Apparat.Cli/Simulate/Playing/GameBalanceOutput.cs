@@ -40,23 +40,23 @@ internal sealed record GameBalanceOutput(string Chair, int Runs, string[] Aims, 
             ["scenario"] = setup.Scenario.Name,
             ["seed"] = seed,
             ["runs"] = runs,
-            ["chairs"] = Terminal.List(chairs, chair => chair.ToJson()),
+            ["chairs"] = JsonArrays.Of(chairs, chair => chair.ToJson()),
         };
 
     private JsonObject ToJson() =>
         new()
         {
             ["name"] = Chair,
-            ["aims"] = Terminal.List(Aims, aim => aim),
-            ["ways"] = Terminal.List(Ways, way => new JsonObject
+            ["aims"] = JsonArrays.Of(Aims, aim => aim),
+            ["ways"] = JsonArrays.Of(Ways, way => new JsonObject
             {
                 ["way"] = way.Way,
-                ["met"] = Terminal.List(way.Met, n => n),
+                ["met"] = JsonArrays.Of(way.Met, n => n),
                 ["votes"] = way.Votes,
                 ["firm_votes"] = way.FirmVotes,
                 ["plan_leads"] = ToJson(way.PlanLeads),
             }),
-            ["options"] = Terminal.List(Options, gap => new JsonObject
+            ["options"] = JsonArrays.Of(Options, gap => new JsonObject
             {
                 ["dilemma"] = gap.Dilemma,
                 ["first"] = gap.First,

@@ -76,23 +76,23 @@ internal sealed class TerminalGameView(TerminalGame match)
             ["date"] = DateText.Iso(run.Today),
             ["is_over"] = run.IsOver,
             ["player"] = run.IsOver ? null : Name(match.Player),
-            ["news"] = Terminal.List(match.News, n => n),
-            ["contenders"] = Terminal.List(run.Contenders(), c => new JsonObject
+            ["news"] = JsonArrays.Of(match.News, n => n),
+            ["contenders"] = JsonArrays.Of(run.Contenders(), c => new JsonObject
             {
                 ["name"] = Name(c.Person),
                 ["status"] = Status(c),
-                ["seats"] = Terminal.List(c.Seats, o => Scenario.Charter[o].Name),
+                ["seats"] = JsonArrays.Of(c.Seats, o => Scenario.Charter[o].Name),
                 ["supporters"] = seats.Count(s => s.Patron == c.Person),
-                ["allies"] = Terminal.List(c.Allies, a => Name(a)),
+                ["allies"] = JsonArrays.Of(c.Allies, a => Name(a)),
                 ["against"] = c.Against.IsNone ? null : Name(c.Against),
-                ["outcomes"] = Terminal.List(Scenario.Outcomes.Where(o => run.Holds(o, c.Person)), o => o.Name),
+                ["outcomes"] = JsonArrays.Of(Scenario.Outcomes.Where(o => run.Holds(o, c.Person)), o => o.Name),
             }),
-            ["offers"] = Terminal.List(run.IsOver ? [] : match.Offers, o => new JsonObject
+            ["offers"] = JsonArrays.Of(run.IsOver ? [] : match.Offers, o => new JsonObject
             {
                 ["move"] = o.Deed.Action(Scenario),
                 ["chance"] = o.Chance,
             }),
-            ["deeds"] = Terminal.List(run.Results, r => new JsonObject
+            ["deeds"] = JsonArrays.Of(run.Results, r => new JsonObject
             {
                 ["deed"] = r.Deed.Describe(Scenario),
                 ["occasions"] = r.Occasions,

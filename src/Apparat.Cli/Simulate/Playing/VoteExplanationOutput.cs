@@ -11,7 +11,7 @@ internal static class VoteExplanationOutput
 
     public static JsonObject AddTo(JsonObject output, IEnumerable<VoteExplanation> votes)
     {
-        output["why"] = Terminal.List(votes, vote => vote.ToJson());
+        output["why"] = JsonArrays.Of(votes, vote => vote.ToJson());
         return output;
     }
 }

@@ -23,9 +23,9 @@ internal static class CountTool
             ["saved_rules"] = answered is null
                 ? null
                 : RulebookTool.SavedRules(answered, rule => rule.Clauses.Any(clause => quoted.Contains(clause.Id)), cancel),
-            ["rival_readings"] = JsonArrays.Of(count.Rivals, text => text),
-            ["warnings"] = JsonArrays.Of(Warnings(count).Append(document.Caveat).OfType<string>(), text => text),
-            ["assumed"] = JsonArrays.Of(Assumed(count, call.Part("facts")), text => text),
+            ["rival_readings"] = JsonArrays.Of(count.Rivals),
+            ["warnings"] = JsonArrays.Of(Warnings(count).Append(document.Caveat).OfType<string>()),
+            ["assumed"] = JsonArrays.Of(Assumed(count, call.Part("facts"))),
             ["related_but_not_tested"] = JsonArrays.Of(OverlookedRuleFinder.Of(count, document.Rules), QuotableDocument.Show),
         };
     }

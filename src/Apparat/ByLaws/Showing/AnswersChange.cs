@@ -125,6 +125,6 @@ internal sealed record GivenAnswer(string Id, string Answer, string[] Sentences)
 /// <summary>Whether the weak point behind the question with this key is there.</summary>
 internal sealed record GivenVerdict(string Key, bool IsThere)
 {
-    public OpenQuestion Among(ByLawReview review) =>
+    public WeakPoint Among(ByLawReview review) =>
         review.Questions.FirstOrDefault(open => open.Key == Key) ?? throw new ByLawException("This question is no longer open.");
 }

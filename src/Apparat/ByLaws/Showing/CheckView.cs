@@ -92,7 +92,7 @@ internal sealed record CheckView(
             ],
             review.Rest,
             [.. review.WeakPoints.Select(FindingView.Of)],
-            [.. review.Questions.DistinctBy(open => open.Key).Select(open => new QuestionView(open.Key, open.Text))],
+            [.. review.Questions.DistinctBy(open => open.Key).Select(open => new QuestionView(open.Key, open.Question))],
             review.CommonFindings.Aggregate(review.CommonGaps, (text, gap) => text.Replace($" [{gap.Rule.Id}]", "")),
             [.. review.Basis],
             [.. draft.Notices.Except(draft.Scenario.Unread).Except(draft.Page.Notices)],
@@ -121,11 +121,18 @@ internal sealed record InterviewView(ControlQuestion[] Review, ControlQuestion[]
 /// <summary>A <see cref="BoardSeating"/> with the shares to draw.</summary>
 internal sealed record SeatingView(SeatShare[] Shares, string Words, string Question, QuotedClause[] Clauses, string Certainty);
 
-/// <summary>A <see cref="ReviewPoint"/> with its story. It is open while it rests on a guess that a person can accept or dismiss.</summary>
+/// <summary>A <see cref="WeakPoint"/> in brief, with its story. It is open while it rests on a guess that a person can accept or dismiss.</summary>
 internal sealed record ReviewPointView(string Key, string Statement, QuotedClause[] Clauses, bool IsOpen, string Fix, StoryStep[] Steps)
 {
-    public static ReviewPointView Of(ReviewPoint point) =>
-        new(point.Key, point.Statement, [.. point.Clauses], point.Check.Length > 0, point.IsInOpening ? "" : point.Fix, [.. point.Steps]);
+    public static ReviewPointView Of(WeakPoint point) =>
+        new(
+            point.Key,
+            point.Statement,
+            [.. point.ClausesInBrief],
+            point.Check.Length > 0,
+            point.IsInOpening ? "" : point.Fix,
+            [.. point.Steps]
+        );
 }
 
 /// <summary>A <see cref="WeakPoint"/> without the linter's workings.</summary>
@@ -145,7 +152,7 @@ internal sealed record FindingView(
             point.Key,
             point.Severity,
             point.Level,
-            point.Title,
+            point.Statement,
             [.. point.Steps],
             [.. point.Clauses],
             [.. point.Details.Select(d => new FindingDetailView(d.Label, d.Text))],

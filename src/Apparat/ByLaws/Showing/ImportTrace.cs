@@ -43,8 +43,8 @@ internal static class ImportTrace
             ["id"] = sentence.Id,
             ["text"] = sentence.Text,
             ["status"] = Status(sentence),
-            ["reading"] = JsonArrays.Of(sentence.Reading.Readings, text => text),
-            ["candidates"] = JsonArrays.Of(sentence.Reading.Candidates, text => text),
+            ["reading"] = JsonArrays.Of(sentence.Reading.Readings),
+            ["candidates"] = JsonArrays.Of(sentence.Reading.Candidates),
             ["wordings"] = JsonArrays.Of(found, wording => new JsonObject { ["name"] = wording.Name, ["words"] = wording.Words }),
         };
 

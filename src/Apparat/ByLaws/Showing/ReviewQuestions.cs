@@ -13,7 +13,7 @@ internal sealed class ReviewQuestions(ScenarioDraft draft, ByLawReview review, C
             .Union(review.Gravest.Where(point => point.Check.Length > 0).Select(point => point.Key))
             .Union(OpenPoints.SelectMany(point => point.TurnsOn.DefaultIfEmpty(point.Key)));
 
-    private IEnumerable<OpenQuestion> OpenPoints => review.Questions.OrderByDescending(point => point.Severity);
+    private IEnumerable<WeakPoint> OpenPoints => review.Questions.OrderByDescending(point => point.Severity);
 
     // A mistake in these may hide a weak point, so they are open even if none turns on them.
     private IEnumerable<string> Foundations =>
@@ -31,11 +31,11 @@ internal sealed class ReviewQuestions(ScenarioDraft draft, ByLawReview review, C
 
     private static ControlChoice AsRead(string reading, ImmutableArray<string> ids) => new($"As it was read: {reading}", ids);
 
-    private static ControlQuestion AskForVerdict(OpenQuestion point) =>
+    private static ControlQuestion AskForVerdict(WeakPoint point) =>
         new(
             point.Key,
-            point.Text,
-            [.. point.Clauses.Select(clause => new Excerpt(clause.Id, clause.Citation, clause.Text))],
+            point.Question,
+            [.. point.ClausesToRead.Select(clause => new Excerpt(clause.Id, clause.Citation, clause.Text))],
             [
                 new("Yes, this is a weak point", [$"{point.Key}={SavedAnswer.Yes}"]),
                 new("No, the rules do not allow this", [$"{point.Key}={SavedAnswer.No}"]),
@@ -55,7 +55,7 @@ internal sealed class ReviewQuestions(ScenarioDraft draft, ByLawReview review, C
         yield return new(role, PageWording.QuestionOn(role), [], [allAsRead, .. names]) { Example = _page.Names.Of(role) };
     }
 
-    private IEnumerable<ControlQuestion> AskAbout(OpenQuestion point) =>
+    private IEnumerable<ControlQuestion> AskAbout(WeakPoint point) =>
         point.TurnsOn.SelectMany(AskForRow).DefaultIfEmpty(AskForVerdict(point));
 
     private IEnumerable<ControlQuestion> AskForRow(string id)

@@ -14,7 +14,7 @@ internal static class RulesJson
             ["schema"] = "apparat/rules/1",
             ["document"] = draft.Source.Document.FileName,
             ["title"] = page.Title,
-            ["notices"] = JsonArrays.Of(draft.Notices, notice => notice),
+            ["notices"] = JsonArrays.Of(draft.Notices),
             ["names"] = new JsonObject
             {
                 ["board"] = page.Names.Board,
@@ -26,7 +26,7 @@ internal static class RulesJson
             ["seats"] = review.Seats is { } seats ? ReviewJson.Of(seats) : null,
             ["decisions"] = JsonArrays.Of(DecisionCard.AllIn(book), Card),
             ["bodies"] = JsonArrays.Of(BodySheet.SectionsOf(book).SelectMany(section => section.Lines), RuleOfBody),
-            ["check_first"] = JsonArrays.Of(new ReviewQuestions(draft, review).Ids, id => id),
+            ["check_first"] = JsonArrays.Of(new ReviewQuestions(draft, review).Ids),
         };
     }
 
@@ -36,7 +36,7 @@ internal static class RulesJson
             ["id"] = line.Id,
             ["text"] = line.Text,
             ["status"] = line.Certainty,
-            ["quotes"] = JsonArrays.Of(line.Quotes, quote => quote),
+            ["quotes"] = JsonArrays.Of(line.Quotes),
         };
 
     private static JsonObject Card(DecisionCard card) =>

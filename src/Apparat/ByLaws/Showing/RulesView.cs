@@ -113,5 +113,5 @@ internal sealed record RulesSheetLineView(
 /// <summary>An answer that one click confirms, with the ids of the sentences that give it.</summary>
 internal sealed record SuggestedAnswerView(string Answer, string Text, string[] Sentences);
 
-/// <summary>An <see cref="OpenQuestion"/>, by which the page tells what an answer has changed.</summary>
+/// <summary>A question on a weak point, by which the page tells what an answer has changed.</summary>
 internal sealed record QuestionView(string Key, string Text);

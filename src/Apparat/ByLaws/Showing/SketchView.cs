@@ -31,8 +31,8 @@ internal sealed record SketchView(string Example)
     public static ByLawReview WithoutGaps(ByLawReview review) =>
         WithGapsLast(review) with
         {
-            WeakPoints = review.WeakPoints.RemoveAll(point => IsOnGap(point.Findings[0].Rule.Id, point.Clauses)),
-            Questions = review.Questions.RemoveAll(point => IsOnGap(point.Findings[0].Rule.Id, point.Clauses)),
+            WeakPoints = review.WeakPoints.RemoveAll(point => IsOnGap(point.Rule, point.Clauses)),
+            Questions = review.Questions.RemoveAll(point => IsOnGap(point.Rule, point.ClausesToRead)),
             CommonGaps = "",
             CommonFindings = [],
         };

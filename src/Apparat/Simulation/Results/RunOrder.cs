@@ -65,7 +65,7 @@ public sealed record RunOrder
             plan[RealSeatsKey] = DateText.Iso(real.Until);
         // The kept files are read again as they were read now.
         if (ReadingChoices.Current.Chosen is { IsEmpty: false } chosen)
-            plan["read_as"] = Texts(chosen);
+            plan["read_as"] = JsonArrays.Of(chosen);
         return plan;
     }
 
@@ -80,8 +80,8 @@ public sealed record RunOrder
                 ["file"] = $"scenario/{Source.Main}",
                 ["digest"] = Source.Scenario.Digest,
             },
-            ["with"] = Texts(With),
-            ["set"] = Texts(Set),
+            ["with"] = JsonArrays.Of(With),
+            ["set"] = JsonArrays.Of(Set),
             ["design"] = Design is null
                 ? null
                 : new JsonObject
@@ -147,8 +147,6 @@ public sealed record RunOrder
             ActsOf = plan["acts_of"]!.GetValue<int>(),
         };
     }
-
-    private static JsonArray Texts(IEnumerable<string> texts) => new([.. texts]);
 
     private static ImmutableArray<string> Strings(JsonNode? node) => [.. node!.AsArray().Select(t => t!.GetValue<string>())];
 }

@@ -37,7 +37,7 @@ public static class ReachReport
         return new()
         {
             ["schema"] = Schema,
-            ["who"] = Strings(answer.Who),
+            ["who"] = JsonArrays.Of(answer.Who),
             ["organ"] = answer.Organ,
             ["seats"] = answer.Question.Seats,
             ["everybody_willing"] = answer.Question.Willing is null,
@@ -60,19 +60,19 @@ public static class ReachReport
                     ["why"] = p.Why,
                 }),
             ]),
-            ["clauses_on_every_way"] = Strings(answer.ChokeClauses.Select(e => e.Name)),
-            ["seats_on_every_way"] = Strings(answer.ChokeSeats),
+            ["clauses_on_every_way"] = JsonArrays.Of(answer.ChokeClauses.Select(e => e.Name)),
+            ["seats_on_every_way"] = JsonArrays.Of(answer.ChokeSeats),
             ["smallest_cuts"] = new JsonArray([
                 .. answer.Cuts.Select(c => new JsonObject
                 {
-                    ["clauses"] = Strings(c.Clauses.Select(e => e.Name)),
+                    ["clauses"] = JsonArrays.Of(c.Clauses.Select(e => e.Name)),
                     ["closes_to_all"] = c.ClosesToAll,
                 }),
             ]),
             ["smallest_cuts_exact"] = answer.CutsAreExact,
             ["one_person_at_a_time"] = answer.BySinglePerson,
             ["states"] = answer.States,
-            ["not_read"] = Strings(answer.NotRead.Select(e => e.Name)),
+            ["not_read"] = JsonArrays.Of(answer.NotRead.Select(e => e.Name)),
             ["distances"] = new JsonArray([
                 .. answer.Distances.Select(d => new JsonObject
                 {
@@ -116,11 +116,11 @@ public static class ReachReport
                 MadeRoom.TermEnds => "term_ends",
                 _ => "steps_down",
             },
-            ["agreed"] = Strings(step.Agreed),
-            ["needs"] = Strings(step.Needs.Select(n => n.Need)),
-            ["gives_up"] = Strings(step.GivesUp),
+            ["agreed"] = JsonArrays.Of(step.Agreed),
+            ["needs"] = JsonArrays.Of(step.Needs.Select(n => n.Need)),
+            ["gives_up"] = JsonArrays.Of(step.GivesUp),
             ["steps_down_first"] = step.StepsDownFirst,
-            ["leaves_first"] = Strings(step.LeavesFirst),
+            ["leaves_first"] = JsonArrays.Of(step.LeavesFirst),
             ["not_before"] = step.NotBefore?.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture),
         };
 
@@ -304,6 +304,4 @@ public static class ReachReport
 
     private static string List(IReadOnlyList<string> names, string and) =>
         Writing.List(names.Count > 12 ? [.. names.Take(11), $"{names.Count - 11} others"] : names, and);
-
-    private static JsonArray Strings(IEnumerable<string> texts) => new([.. texts]);
 }

@@ -33,10 +33,10 @@ internal static class SavedAnswersEditor
         };
 
     /// <summary>Whether the weak point behind a question of the review is there.</summary>
-    public static SavedAnswers Verdict(DocumentRules document, OpenQuestion question, bool isThere)
+    public static SavedAnswers Verdict(DocumentRules document, WeakPoint question, bool isThere)
     {
         var (saved, passages) = (document.Choices.Answers, new PassageIndex(document.Source));
-        ImmutableArray<Passage> quoted = [.. question.Clauses.Select(clause => passages.WithId(clause.Id)).OfType<Passage>()];
+        ImmutableArray<Passage> quoted = [.. question.ClausesToRead.Select(clause => passages.WithId(clause.Id)).OfType<Passage>()];
         var verdict = document.Page.Saved.Versions.ToSave(isThere ? SavedAnswer.Yes : SavedAnswer.No, quoted);
         return saved with { Verdicts = saved.Verdicts.SetItem(question.Key, verdict with { Asked = question.Asked }) };
     }

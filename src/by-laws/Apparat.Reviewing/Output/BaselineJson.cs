@@ -39,8 +39,8 @@ internal sealed class BaselineJson(string file)
         {
             ["schema"] = Baseline.Schema,
             ["release"] = baseline.Release?.ToString(),
-            ["accepted"] = JsonFindings.Array(baseline.Entries, WriteEntry),
-            ["documents"] = JsonFindings.Array(baseline.Documents, document => WriteDocument(document, baseline.Release)),
+            ["accepted"] = JsonArrays.Of(baseline.Entries, WriteEntry),
+            ["documents"] = JsonArrays.Of(baseline.Documents, document => WriteDocument(document, baseline.Release)),
         }.ToJsonString(JsonFindings.Written) + "\n";
 
     private JsonNode? Parse(string text)
@@ -105,7 +105,7 @@ internal sealed class BaselineJson(string file)
             ["charter"] = document.Title,
             ["file"] = WritePath(document.File),
             ["text"] = document.Text,
-            ["findings"] = JsonFindings.Array(document.Kinds, kind => (JsonNode)kind),
+            ["findings"] = JsonArrays.Of(document.Kinds),
         };
         if (document.Release != releaseOfFile)
             node["release"] = document.Release?.ToString();

@@ -12,20 +12,20 @@ internal static class ControlJson
             ["chain"] = Of(answer.Chain),
             ["years"] = Of(answer.Chain?.Years),
             ["headline"] = answer.Headline,
-            ["summary"] = Texts(answer.Summary),
-            ["routes"] = JsonFindings.Array(answer.Routes.Where(route => !route.IsFurther), Of),
-            ["further_warnings"] = JsonFindings.Array(answer.Routes.Where(route => route.IsFurther), Of),
-            ["no_route_by"] = Texts(answer.NoRouteBy.Select(IdOf)),
-            ["not_counted"] = JsonFindings.Array(answer.NotCounted, Of),
-            ["assumed"] = Texts(answer.Assumed),
-            ["fixes"] = JsonFindings.Array(answer.Fixes, fix => new JsonObject
+            ["summary"] = JsonArrays.Of(answer.Summary),
+            ["routes"] = JsonArrays.Of(answer.Routes.Where(route => !route.IsFurther), Of),
+            ["further_warnings"] = JsonArrays.Of(answer.Routes.Where(route => route.IsFurther), Of),
+            ["no_route_by"] = JsonArrays.Of(answer.NoRouteBy.Select(IdOf)),
+            ["not_counted"] = JsonArrays.Of(answer.NotCounted, Of),
+            ["assumed"] = JsonArrays.Of(answer.Assumed),
+            ["fixes"] = JsonArrays.Of(answer.Fixes, fix => new JsonObject
             {
-                ["changes"] = Texts(fix.Changes),
+                ["changes"] = JsonArrays.Of(fix.Changes),
                 ["before"] = fix.Before,
                 ["after"] = fix.After,
             }),
-            ["document_changes"] = Texts(answer.Change?.Lines ?? []),
-            ["questions"] = JsonFindings.Array(answer.Questions, Of),
+            ["document_changes"] = JsonArrays.Of(answer.Change?.Lines ?? []),
+            ["questions"] = JsonArrays.Of(answer.Questions, Of),
         };
 
     public static JsonObject? Of(ChainAnswer? chain) =>
@@ -39,8 +39,8 @@ internal static class ControlJson
                 ["text"] = chain.Text,
                 ["fix"] = chain.Fix,
                 ["question"] = chain.Question is { } question ? Of(question) : null,
-                ["links"] = JsonFindings.Array(chain.Links, Of),
-                ["to_check"] = JsonFindings.Array(chain.ToCheck, ToCheck),
+                ["links"] = JsonArrays.Of(chain.Links, Of),
+                ["to_check"] = JsonArrays.Of(chain.ToCheck, ToCheck),
             };
 
     public static JsonObject? Of(YearCount? years) =>
@@ -52,10 +52,10 @@ internal static class ControlJson
                 ["body"] = years.Body,
                 ["seats"] = years.Seats,
                 ["needed"] = years.Needed,
-                ["own"] = JsonFindings.Array(years.Own, own => own),
+                ["own"] = JsonArrays.Of(years.Own, own => own),
                 ["alone_from"] = years.AloneFrom,
                 ["example"] = years.IsExample,
-                ["assumed"] = Texts(years.Assumed),
+                ["assumed"] = JsonArrays.Of(years.Assumed),
                 ["text"] = years.Text,
             };
 
@@ -67,8 +67,8 @@ internal static class ControlJson
             ["from"] = link.From,
             ["does"] = link.Does,
             ["to"] = link.To,
-            ["clauses"] = Texts(link.Clauses.Select(Citations.NumberOf).Distinct()),
-            ["quotes"] = Texts(link.Clauses.Select(clause => clause.Quote)),
+            ["clauses"] = JsonArrays.Of(link.Clauses.Select(Citations.NumberOf).Distinct()),
+            ["quotes"] = JsonArrays.Of(link.Clauses.Select(clause => clause.Quote)),
             ["confirmed"] = link.IsConfirmed,
             ["assumed"] = link.IsAssumed,
             ["words"] = link.Words,
@@ -82,7 +82,7 @@ internal static class ControlJson
             ["days"] = route.Days,
             ["warn"] = route.IsWarning,
             ["text"] = route.Text,
-            ["steps"] = JsonFindings.Array(route.Steps, Of),
+            ["steps"] = JsonArrays.Of(route.Steps, Of),
         };
 
     private static JsonObject Of(ControlStep step) =>
@@ -90,8 +90,8 @@ internal static class ControlJson
         {
             ["text"] = $"{step.Text}. {step.Needs}".TrimEnd(),
             ["day"] = step.Day,
-            ["clauses"] = Texts(step.Clauses.Select(Citations.NumberOf).Distinct()),
-            ["conditions"] = Texts(step.Conditions),
+            ["clauses"] = JsonArrays.Of(step.Clauses.Select(Citations.NumberOf).Distinct()),
+            ["conditions"] = JsonArrays.Of(step.Conditions),
         };
 
     private static JsonObject Of(ControlQuestion question) =>
@@ -99,8 +99,8 @@ internal static class ControlJson
         {
             ["id"] = question.Id,
             ["text"] = question.Text,
-            ["quotes"] = Texts(question.Clauses.Select(clause => clause.WithCitation)),
-            ["choices"] = JsonFindings.Array(question.Choices, Of),
+            ["quotes"] = JsonArrays.Of(question.Clauses.Select(clause => clause.WithCitation)),
+            ["choices"] = JsonArrays.Of(question.Choices, Of),
             ["example"] = question.Example,
             ["likely"] = question.Clauses.FirstOrDefault(clause => clause.Id == question.Likely)?.WithCitation,
         };
@@ -111,18 +111,16 @@ internal static class ControlJson
             ["id"] = question.Id,
             ["question"] = question.Text,
             ["reading"] = question.Reading,
-            ["clauses"] = Texts(question.Clauses.Select(Citations.NumberOf)),
-            ["quotes"] = Texts(question.Clauses.Select(clause => clause.Quote)),
-            ["choices"] = JsonFindings.Array(question.Choices, Of),
+            ["clauses"] = JsonArrays.Of(question.Clauses.Select(Citations.NumberOf)),
+            ["quotes"] = JsonArrays.Of(question.Clauses.Select(clause => clause.Quote)),
+            ["choices"] = JsonArrays.Of(question.Choices, Of),
         };
 
     private static JsonObject Of(ControlChoice choice) =>
         new()
         {
             ["label"] = choice.Label,
-            ["confirm"] = Texts(choice.Rules),
+            ["confirm"] = JsonArrays.Of(choice.Rules),
             ["likely"] = choice.IsLikely,
         };
-
-    private static JsonArray Texts(IEnumerable<string> texts) => JsonFindings.Array(texts, text => text);
 }

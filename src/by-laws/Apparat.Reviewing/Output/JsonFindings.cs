@@ -25,18 +25,16 @@ public static class JsonFindings
         List<(string File, string Reason)> notChecked
     )
     {
-        var all = new JsonObject { ["schema"] = "apparat/lint/1", ["charters"] = Array(charters, Charter) };
+        var all = new JsonObject { ["schema"] = "apparat/lint/1", ["charters"] = JsonArrays.Of(charters, Charter) };
         if (unread is { Count: > 0 })
-            all["unread"] = Array(unread, Unread);
+            all["unread"] = JsonArrays.Of(unread, Unread);
         if (notChecked.Count > 0)
-            all["not_checked"] = Array(notChecked, one => new JsonObject { ["file"] = one.File, ["reason"] = one.Reason });
+            all["not_checked"] = JsonArrays.Of(notChecked, one => new JsonObject { ["file"] = one.File, ["reason"] = one.Reason });
         return all.ToJsonString(Written) + "\n";
     }
 
-    internal static JsonArray Array<T>(IEnumerable<T> items, Func<T, JsonNode?> node) => [.. items.Select(node)];
-
     private static JsonNode Unread(UnreadCharter bad) =>
-        new JsonObject { ["file"] = bad.File, ["errors"] = Array(bad.Errors, e => Message(bad.File, e)) };
+        new JsonObject { ["file"] = bad.File, ["errors"] = JsonArrays.Of(bad.Errors, e => Message(bad.File, e)) };
 
     private static JsonNode Message(string file, Diagnostic said) =>
         new JsonObject
@@ -55,7 +53,7 @@ public static class JsonFindings
             ["file"] = c.File,
             ["name"] = c.Name,
             ["chain"] = ControlJson.Of(c.Review?.Chain ?? c.Chain),
-            ["findings"] = Array(c.Result.Findings.Where(f => !f.IsQuestion), f => Finding(c, f)),
+            ["findings"] = JsonArrays.Of(c.Result.Findings.Where(f => !f.IsQuestion), f => Finding(c, f)),
             ["capture_cost"] = Cost(c.Result.Cost),
             ["seats"] = c.Result.Seats,
             ["chosen_in_the_end_by"] = new JsonObject(
@@ -74,9 +72,9 @@ public static class JsonFindings
             ["measures"] = Measures(c.Result.Measures),
         };
         if (!c.Alerts.IsEmpty)
-            charter.Insert(charter.IndexOf("findings"), "alerts", Array(c.Alerts, alert => Message(c.File, alert)));
+            charter.Insert(charter.IndexOf("findings"), "alerts", JsonArrays.Of(c.Alerts, alert => Message(c.File, alert)));
         if (!c.RulesOff.IsEmpty)
-            charter["rules_off"] = Array(c.RulesOff, r => JsonValue.Create(r));
+            charter["rules_off"] = JsonArrays.Of(c.RulesOff, r => JsonValue.Create(r));
         if (c.Review is { } review)
             charter["review"] = Review(c, review);
         return charter;
@@ -100,7 +98,7 @@ public static class JsonFindings
             ["size"] = cost.Size,
             ["exact"] = cost.IsExact,
             ["at_least"] = cost.Size is null ? null : cost.AtLeast,
-            ["sets"] = Array(cost.Sets, set => new JsonObject(
+            ["sets"] = JsonArrays.Of(cost.Sets, set => new JsonObject(
                 set.Select(x => KeyValuePair.Create<string, JsonNode?>(x.Class.Name, x.Seats))
             )),
         };
@@ -113,8 +111,8 @@ public static class JsonFindings
             ["category"] = f.Rule.Category.ToString().ToLowerInvariant(),
             ["severity"] = f.Severity.ToString().ToLowerInvariant(),
             ["message"] = f.Message,
-            ["organs"] = Array(f.Organs, o => JsonValue.Create(o)),
-            ["evidence"] = Array(f.Evidence, e => new JsonObject
+            ["organs"] = JsonArrays.Of(f.Organs, o => JsonValue.Create(o)),
+            ["evidence"] = JsonArrays.Of(f.Evidence, e => new JsonObject
             {
                 ["name"] = e.Name,
                 ["clause"] = e.Clause?.Text,
@@ -123,11 +121,11 @@ public static class JsonFindings
                 ["line"] = e.Place.Line,
                 ["column"] = e.Place.Column,
             }),
-            ["circles"] = Array(f.Circles, circle => Array(circle, i => JsonValue.Create(f.Evidence[i].Name))),
-            ["notes"] = Array(f.Notes, n => JsonValue.Create(n)),
+            ["circles"] = JsonArrays.Of(f.Circles, circle => JsonArrays.Of(circle, i => JsonValue.Create(f.Evidence[i].Name))),
+            ["notes"] = JsonArrays.Of(f.Notes, n => JsonValue.Create(n)),
             ["story"] = f.Story?.Text,
             ["attack"] = f.Story is { } story ? Attack(story) : null,
-            ["cheapest_cut"] = f.Cure is { } cure ? Array(cure.Strike, s => JsonValue.Create(s)) : null,
+            ["cheapest_cut"] = f.Cure is { } cure ? JsonArrays.Of(cure.Strike) : null,
             ["measures"] = Measures(f.Measures),
             ["fingerprint"] = f.Fingerprint,
             ["accepted"] = c.Accepted.GetValueOrDefault(f.Fingerprint) is { } by
@@ -149,14 +147,14 @@ public static class JsonFindings
             ["people_low"] = story.People.Low,
             ["people_high"] = story.People.High,
             ["aim"] = story.Aim,
-            ["steps"] = Array(story.Steps, s => new JsonObject
+            ["steps"] = JsonArrays.Of(story.Steps, s => new JsonObject
             {
                 ["month"] = s.Month,
                 ["by"] = story.Day(s)?.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture),
                 ["deed"] = s.Deed,
                 ["provision"] = s.Provision,
             }),
-            ["checks"] = Array(story.Checks, c => JsonValue.Create(c)),
+            ["checks"] = JsonArrays.Of(story.Checks, c => JsonValue.Create(c)),
         };
 
     // What is not a number is left out: JSON has no infinity, and a missing measure is not 0.

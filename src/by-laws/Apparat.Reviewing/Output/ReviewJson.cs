@@ -15,21 +15,21 @@ public static class ReviewJson
             ["title"] = review.Title,
             ["chain"] = ControlJson.Of(review.Chain),
             ["years"] = ControlJson.Of(review.Chain?.Years),
-            ["alerts"] = Texts(review.Alerts),
+            ["alerts"] = JsonArrays.Of(review.Alerts),
             ["summary"] = review.Summary,
             ["opening"] = review.Opening,
             ["seats"] = review.Seats is { } seats ? Of(seats) : null,
             ["control"] = review.Control is { } control ? ControlJson.Of(control.Answer with { Chain = review.Chain }) : null,
             ["read_by_model"] = review.IsReadByModel,
-            ["model_points"] = JsonFindings.Array(review.ModelPoints, Of),
-            ["top"] = JsonFindings.Array(review.Gravest, Of),
-            ["shown"] = JsonFindings.Array(review.Top, Of),
-            ["weak_points"] = JsonFindings.Array(review.WeakPoints, Of),
-            ["opening_motions"] = JsonFindings.Array(review.WarningsOfOpening.Select(point => point.Motion).OfType<DraftMotion>(), Of),
+            ["model_points"] = JsonArrays.Of(review.ModelPoints, InBrief),
+            ["top"] = JsonArrays.Of(review.Gravest, InBrief),
+            ["shown"] = JsonArrays.Of(review.Top, InBrief),
+            ["weak_points"] = JsonArrays.Of(review.WeakPoints, InFull),
+            ["opening_motions"] = JsonArrays.Of(review.WarningsOfOpening.Select(point => point.Motion).OfType<DraftMotion>(), Of),
             ["could_judge"] = review.CouldJudge,
-            ["questions"] = JsonFindings.Array(review.Questions, Of),
+            ["questions"] = JsonArrays.Of(review.Questions, AsQuestion),
             ["common_gaps"] = review.CommonGaps,
-            ["basis"] = Texts(review.Basis),
+            ["basis"] = JsonArrays.Of(review.Basis),
             ["notice"] = ByLawReview.NoLegalAdvice,
         };
     }
@@ -41,20 +41,24 @@ public static class ReviewJson
         return new JsonObject
         {
             ["wording"] = motion.Wording,
-            ["clauses"] = JsonFindings.Array(motion.Clauses, c => new JsonObject
+            ["clauses"] = JsonArrays.Of(motion.Clauses, c => new JsonObject
             {
                 ["citation"] = c.Citation,
                 ["before"] = c.Before,
                 ["after"] = c.After,
             }),
-            ["changes"] = Texts(motion.Changes),
+            ["changes"] = JsonArrays.Of(motion.Changes),
             ["can_pass"] = motion.CanPass,
             ["needs"] = motion.Needs,
-            ["steps"] = JsonFindings.Array(motion.Steps, step => new JsonObject { ["text"] = step.Text, ["quotes"] = Texts(step.Quotes) }),
+            ["steps"] = JsonArrays.Of(motion.Steps, step => new JsonObject
+            {
+                ["text"] = step.Text,
+                ["quotes"] = JsonArrays.Of(step.Quotes),
+            }),
             ["blockers"] = motion.Blockers,
             ["side_effects"] = motion.SideEffects,
             ["routes"] = motion.Routes,
-            ["keep_or_strike"] = JsonFindings.Array(
+            ["keep_or_strike"] = JsonArrays.Of(
                 motion.Draft is { } draft ? [.. draft.Conflicts, .. draft.Others] : ImmutableArray<ListedSentence>.Empty,
                 sentence => new JsonObject
                 {
@@ -73,12 +77,12 @@ public static class ReviewJson
             ["text"] = seats.Text,
             ["words"] = seats.Words,
             ["status"] = seats.Certainty,
-            ["shares"] = JsonFindings.Array(seats.Shares, share => new JsonObject { ["by"] = share.Filler, ["seats"] = share.Seats }),
+            ["shares"] = JsonArrays.Of(seats.Shares, share => new JsonObject { ["by"] = share.Filler, ["seats"] = share.Seats }),
             ["question"] = seats.Question,
-            ["clauses"] = JsonFindings.Array(seats.Clauses, Of),
+            ["clauses"] = JsonArrays.Of(seats.Clauses, Of),
         };
 
-    private static JsonObject Of(ReviewPoint point) =>
+    private static JsonObject InBrief(WeakPoint point) =>
         new()
         {
             ["key"] = point.Key,
@@ -88,20 +92,20 @@ public static class ReviewJson
             ["statement"] = point.Statement,
             ["effect"] = point.Effect,
             ["clause"] = point.Clause is { } clause ? Of(clause) : null,
-            ["clauses"] = JsonFindings.Array(point.Clauses, Of),
+            ["clauses"] = JsonArrays.Of(point.ClausesInBrief, Of),
             ["fix"] = point.Fix,
             ["check"] = point.Check,
         };
 
-    private static JsonObject Of(WeakPoint point) =>
+    private static JsonObject InFull(WeakPoint point) =>
         new()
         {
             ["key"] = point.Key,
             ["severity"] = point.Severity.ToString().ToLowerInvariant(),
             ["level"] = point.Level,
-            ["title"] = point.Title,
+            ["title"] = point.Statement,
             ["story"] = point.Story,
-            ["steps"] = JsonFindings.Array(point.Steps, s => new JsonObject
+            ["steps"] = JsonArrays.Of(point.Steps, s => new JsonObject
             {
                 ["text"] = s.Text,
                 ["actor"] = s.Actor,
@@ -117,27 +121,27 @@ public static class ReviewJson
                     }
                     : null,
             }),
-            ["clauses"] = JsonFindings.Array(point.Clauses, Of),
-            ["safeguards"] = Texts(point.Safeguards),
+            ["clauses"] = JsonArrays.Of(point.Clauses, Of),
+            ["safeguards"] = JsonArrays.Of(point.Safeguards),
             ["advice"] = point.Advice,
-            ["caveats"] = Texts(point.Caveats),
-            ["fingerprints"] = Texts(point.Findings.Select(f => f.Fingerprint)),
+            ["caveats"] = JsonArrays.Of(point.Caveats),
+            ["fingerprints"] = JsonArrays.Of(point.Findings.Select(f => f.Fingerprint)),
             ["motion"] = point.Motion is { } motion ? Of(motion) : null,
             ["why_no_motion"] = point.WhyNoMotion,
         };
 
-    private static JsonObject Of(OpenQuestion question) =>
+    private static JsonObject AsQuestion(WeakPoint question) =>
         new()
         {
             ["key"] = question.Key,
-            ["rule"] = question.Findings[0].Rule.Id,
+            ["rule"] = question.Rule,
             ["severity"] = question.Severity.ToString().ToLowerInvariant(),
-            ["text"] = question.Text,
-            ["clauses"] = JsonFindings.Array(question.Clauses, Of),
-            ["turns_on"] = Texts(question.TurnsOn),
+            ["text"] = question.Question,
+            ["clauses"] = JsonArrays.Of(question.ClausesToRead, Of),
+            ["turns_on"] = JsonArrays.Of(question.TurnsOn),
             ["probability"] = Math.Round(question.Probability, 2),
             ["fingerprint"] = question.Findings[0].Fingerprint,
-            ["fingerprints"] = Texts(question.Findings.Select(f => f.Fingerprint)),
+            ["fingerprints"] = JsonArrays.Of(question.Findings.Select(f => f.Fingerprint)),
         };
 
     private static JsonObject Of(QuotedClause clause) =>
@@ -149,6 +153,4 @@ public static class ReviewJson
             ["verbatim"] = clause.IsVerbatim,
             ["edition"] = clause.Edition,
         };
-
-    private static JsonArray Texts(IEnumerable<string> texts) => JsonFindings.Array(texts, t => JsonValue.Create(t));
 }

@@ -18,7 +18,7 @@ public static class ReviewText
         var text = Head(review).Append('\n').Append(Opening(review.Chain, review.Control));
         Seats(text, review.Seats);
         if (review.AfterOpening.Any())
-            text.Append('\n').Append(ReviewPoint.Heading).Append('\n');
+            text.Append('\n').Append(WeakPoint.Heading).Append('\n');
         foreach (var (index, point) in review.AfterOpening.Index())
             Point(text, index + 1, point, withRule: failOn is not null);
         text.Append(text[^2] == '\n' ? "" : "\n");
@@ -72,7 +72,7 @@ public static class ReviewText
         foreach (var (index, point) in points.Index())
         {
             var kind = point.Motion!.Draft is null ? "" : "a worksheet ";
-            TextFindings.Wrap(text.Append('\n'), $"Motion {index + 1}, {kind}against: {point.Title}", "", Indent);
+            TextFindings.Wrap(text.Append('\n'), $"Motion {index + 1}, {kind}against: {point.Statement}", "", Indent);
             if (point.Motion.Draft is { } draft)
                 text.Append(CureText.AmongMotions(draft, TextFindings.Width, Indent));
             else
@@ -87,7 +87,7 @@ public static class ReviewText
                 TextFindings.Wrap(text, line, Indent, Indent + Indent);
         }
         foreach (var point in review.WarningsOfOpening.Concat(review.WeakPoints).Where(point => point.WhyNoMotion.Length > 0))
-            TextFindings.Wrap(text.Append('\n'), $"No motion against: {point.Title}. {point.WhyNoMotion}", "", Indent);
+            TextFindings.Wrap(text.Append('\n'), $"No motion against: {point.Statement}. {point.WhyNoMotion}", "", Indent);
         if (review.Top.Any(point => !point.IsOfModel && !review.WeakPoints.Any(stated => stated.Key == point.Key)))
             TextFindings.Wrap(text.Append('\n'), "Other points may get a motion once you have confirmed them with: apparat rules", "", "");
         return text.Length == 0 ? "" : $"{text}\n{ByLawReview.NoLegalAdvice}\n";
@@ -103,7 +103,7 @@ public static class ReviewText
         Seats(text, review.Seats);
         foreach (var (index, point) in review.WeakPoints.Index())
         {
-            TextFindings.Wrap(text.Append('\n'), $"{index + 1}. {point.Level}: {point.Title} [{point.Findings[0].Rule.Id}]", "", Indent);
+            TextFindings.Wrap(text.Append('\n'), $"{index + 1}. {point.Level}: {point.Statement} [{point.Rule}]", "", Indent);
             TextFindings.Wrap(text, point.Story, Indent, Indent);
             foreach (var clause in point.Clauses)
                 TextFindings.Wrap(text, $"{clause.Citation}: {clause.Shown}", Indent + "> ", Indent + "> ");
@@ -159,30 +159,32 @@ public static class ReviewText
             text.Append(CultureInfo.InvariantCulture, $"{Indent}{share.Filler.PadRight(width)}  {share.Dots} {share.Seats}\n");
     }
 
-    private static void Point(StringBuilder text, int number, ReviewPoint point, bool withRule, string effect = "")
+    private static void Point(StringBuilder text, int number, WeakPoint point, bool withRule, string effect = "")
     {
         var reader = point.IsOfModel ? $" ({point.Certainty})" : "";
         var rule = withRule && point.Rule.Length > 0 ? $" [{point.Rule}]" : "";
         TextFindings.Wrap(text, $"{number}. {point.Statement}{reader}.{rule}", "", Indent);
         if (effect.Length > 0)
             TextFindings.Wrap(text, effect, Indent, Indent);
-        foreach (var clause in point.Clauses)
+        foreach (var clause in point.ClausesInBrief)
             TextFindings.Wrap(text, $"{clause.Citation}: {clause.Shown}", Indent, Indent + "  ");
         if (point.Fix.Length > 0)
             TextFindings.Wrap(text, $"Fix: {point.Fix}", Indent, Indent + "  ");
     }
 
-    private static void Questions(StringBuilder text, string heading, List<OpenQuestion> questions, bool inFull)
+    private static void Questions(StringBuilder text, string heading, List<WeakPoint> questions, bool inFull)
     {
         if (questions.Count > 0)
             text.Append('\n').Append(heading).Append('\n');
         foreach (var question in questions)
         {
             var places =
-                inFull || question.Clauses.IsEmpty ? "" : $" See {string.Join("; ", question.Clauses.Select(c => c.Citation).Distinct())}.";
-            var level = inFull ? $"{WeakPoint.LevelOf(question.Severity)}: " : "";
-            TextFindings.Wrap(text, $"{level}{question.Text}{places} [{question.Key}]", "?  ", Indent);
-            foreach (var clause in inFull ? question.Clauses : [])
+                inFull || question.ClausesToRead.IsEmpty
+                    ? ""
+                    : $" See {string.Join("; ", question.ClausesToRead.Select(c => c.Citation).Distinct())}.";
+            var level = inFull ? $"{question.Level}: " : "";
+            TextFindings.Wrap(text, $"{level}{question.Question}{places} [{question.Key}]", "?  ", Indent);
+            foreach (var clause in inFull ? question.ClausesToRead : [])
                 TextFindings.Wrap(text, $"{clause.Citation}: {clause.Shown}", Indent + "> ", Indent + "> ");
         }
     }

@@ -58,7 +58,7 @@ public static class SarifFindings
                 {
                     ["name"] = "Apparat",
                     ["semanticVersion"] = version,
-                    ["rules"] = JsonFindings.Array(rules, Rule),
+                    ["rules"] = JsonArrays.Of(rules, Rule),
                 },
             },
             ["columnKind"] = "utf16CodeUnits",
@@ -69,11 +69,12 @@ public static class SarifFindings
                     ["description"] = Text("The top of the repository, or the folder the program was started in if there is none."),
                 },
             },
-            ["artifacts"] = JsonFindings.Array(
-                charters.Select(c => c.File).Concat(unread.Select(u => u.File)).Distinct(),
-                file => new JsonObject { ["location"] = Uri(file), ["roles"] = new JsonArray("analysisTarget") }
-            ),
-            ["results"] = JsonFindings.Array(results, r => r),
+            ["artifacts"] = JsonArrays.Of(charters.Select(c => c.File).Concat(unread.Select(u => u.File)).Distinct(), file => new JsonObject
+            {
+                ["location"] = Uri(file),
+                ["roles"] = new JsonArray("analysisTarget"),
+            }),
+            ["results"] = JsonArrays.Of(results, r => r),
         };
         var notices = unread.Select(u => Notice("error", $"{u.File} could not be read.")).ToList();
         if (leftOut > 0)
@@ -132,13 +133,13 @@ public static class SarifFindings
             ["level"] = Level(finding.Severity),
             ["message"] = Text(finding.ReviewSentence is null ? InTheLintersWords(finding) : finding.StatementWithFix),
             // What a change inserts is written nowhere, but a result without a place is refused by those who read SARIF.
-            ["locations"] = JsonFindings.Array(places.DefaultIfEmpty(finding.Evidence[0]).Take(1), e => Location(charter, e, null)),
+            ["locations"] = JsonArrays.Of(places.DefaultIfEmpty(finding.Evidence[0]).Take(1), e => Location(charter, e, null)),
             ["partialFingerprints"] = new JsonObject { ["apparatFinding/v1"] = finding.Fingerprint },
         };
         if (places.Count > 1)
-            result["relatedLocations"] = JsonFindings.Array(places.Skip(1), e => Location(charter, e, e.Text));
+            result["relatedLocations"] = JsonArrays.Of(places.Skip(1), e => Location(charter, e, e.Text));
         if (!finding.Circles.IsEmpty && places.Count == finding.Evidence.Length)
-            result["codeFlows"] = JsonFindings.Array(finding.Circles.Take(MostFlows), circle => Flow(charter, finding, circle));
+            result["codeFlows"] = JsonArrays.Of(finding.Circles.Take(MostFlows), circle => Flow(charter, finding, circle));
         if (finding is { ReviewSentence: null, Cure: { } cure } && Fix(charter, cure, finding) is { } fix)
             result["fixes"] = new JsonArray(fix);
         if (charter.Accepted.GetValueOrDefault(finding.Fingerprint) is { } by)
@@ -180,7 +181,7 @@ public static class SarifFindings
             ["threadFlows"] = new JsonArray(
                 new JsonObject
                 {
-                    ["locations"] = JsonFindings.Array(circle, i => new JsonObject
+                    ["locations"] = JsonArrays.Of(circle, i => new JsonObject
                     {
                         ["location"] = Location(charter, finding.Evidence[i], finding.Evidence[i].Text),
                     }),

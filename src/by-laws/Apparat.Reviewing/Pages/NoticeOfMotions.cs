@@ -39,7 +39,7 @@ internal static class NoticeOfMotions
             file.Add(Style.Normal, clause.Words.SkipWhile(words => words.Text == " "));
         }
         file.Add(Style.Heading2, "Reason");
-        file.Add(Style.Reason, $"{point.Title}. This is about the rules as they stand, and accuses nobody.");
+        file.Add(Style.Reason, $"{point.Statement}. This is about the rules as they stand, and accuses nobody.");
         AddRemarks(file, point.Motion.Draft?.Notes.Where(IsForTheMeeting) ?? []);
         file.Add(Style.Blank, $"Proposed by: {Blank}   Seconded by: {Blank}");
     }
@@ -124,7 +124,7 @@ internal static class NoticeOfMotions
         if (review.WeakPoints.Except(points).ToList() is [_, ..] others)
         {
             file.Add(Style.Heading2, "Weak points without a motion");
-            others.ForEach(point => file.Add(Style.Normal, $"{point.Title}. {point.WhyNoMotion}".TrimEnd()));
+            others.ForEach(point => file.Add(Style.Normal, $"{point.Statement}. {point.WhyNoMotion}".TrimEnd()));
         }
         file.Add(Style.Blank, ByLawReview.NoLegalAdvice);
     }

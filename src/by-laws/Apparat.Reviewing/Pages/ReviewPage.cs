@@ -99,13 +99,13 @@ public static class ReviewPage
     }
 
     private static string Points(ByLawReview review) =>
-        review.AfterOpening.Any() ? $"<p class=\"level\">{ReviewPoint.Heading}</p>{string.Concat(review.AfterOpening.Select(Point))}" : "";
+        review.AfterOpening.Any() ? $"<p class=\"level\">{WeakPoint.Heading}</p>{string.Concat(review.AfterOpening.Select(Point))}" : "";
 
-    private static string Point(ReviewPoint point, int index) =>
+    private static string Point(WeakPoint point, int index) =>
         $"""
             <section class="point {point.Severity.ToString().ToLowerInvariant()}">
             <h2>{index + 1}. {E(point.Statement)}{(point.IsOfModel ? $" <span class=\"level\">{point.Certainty}</span>" : "")}</h2>
-            {Quotes(point.Clauses)}
+            {Quotes(point.ClausesInBrief)}
             {(point.Fix.Length == 0 ? "" : $"<p><b>Fix:</b> {E(point.Fix)}</p>")}
             </section>
             """;
@@ -114,9 +114,9 @@ public static class ReviewPage
     {
         var others = review
             .WeakPoints.Select(point =>
-                (point.Key, Text: $"{point.Title}. {point.Story} {string.Join(' ', point.Caveats)} {point.Advice}", point.Clauses)
+                (point.Key, Text: $"{point.Statement}. {point.Story} {string.Join(' ', point.Caveats)} {point.Advice}", point.Clauses)
             )
-            .Concat(review.Questions.Select(question => (question.Key, question.Text, question.Clauses)))
+            .Concat(review.Questions.Select(question => (question.Key, Text: question.Question, Clauses: question.ClausesToRead)))
             .ExceptBy(review.Top.Select(point => point.Key), one => one.Key)
             .Concat(
                 review

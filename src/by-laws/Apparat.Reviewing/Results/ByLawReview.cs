@@ -33,16 +33,16 @@ public sealed record ByLawReview(
     public bool IsReadByModel { get; init; }
 
     /// <summary>All weak points that it sees, the gravest first. They are no findings, and fail no check.</summary>
-    public ImmutableArray<ReviewPoint> ModelPoints { get; init; } = [];
+    public ImmutableArray<WeakPoint> ModelPoints { get; init; } = [];
 
     /// <summary>The points that are shown unless all are asked for: those that the opening tells, and at most three more.</summary>
-    public ImmutableArray<ReviewPoint> Top { get; init; } = [];
+    public ImmutableArray<WeakPoint> Top { get; init; } = [];
 
     /// <summary>The five from which those were chosen. Whether one fails a check does not depend on the room on a screen.</summary>
-    internal ImmutableArray<ReviewPoint> Gravest { get; init; } = [];
+    internal ImmutableArray<WeakPoint> Gravest { get; init; } = [];
 
     /// <summary>Those of them that the opening has not told already.</summary>
-    internal IEnumerable<ReviewPoint> AfterOpening => Top.Where(point => !point.IsInOpening);
+    internal IEnumerable<WeakPoint> AfterOpening => Top.Where(point => !point.IsInOpening);
 
     /// <summary>One line that counts the other weak points, questions and gaps; empty if there are none.</summary>
     public string Rest =>
@@ -54,8 +54,8 @@ public sealed record ByLawReview(
     internal List<(Severity Severity, string[] Rules)> NotShown =>
         [
             .. from one in WeakPoints
+                .Concat(Questions)
                 .Select(point => (point.Key, point.Severity, point.Findings))
-                .Concat(Questions.Select(question => (question.Key, question.Severity, question.Findings)))
                 .Concat(
                     CommonFindings.GroupBy(
                         finding => finding.Rule.Id,
@@ -101,7 +101,7 @@ public sealed record ByLawReview(
     public bool CouldJudge { get; init; } = true;
 
     /// <summary>The weak points that may be there, the worst first.</summary>
-    public ImmutableArray<OpenQuestion> Questions { get; init; } = [];
+    public ImmutableArray<WeakPoint> Questions { get; init; } = [];
 
     /// <summary>The title of what the motions amend, if that of the file names other rules.</summary>
     internal string? TitleOfAmended { get; init; }
@@ -124,69 +124,6 @@ public sealed record ByLawReview(
             Gravest.Any(point => point.IsCertain && point.Key == question.Key)
             && question.Findings.Any(own => own.Fingerprint == finding.Fingerprint)
         );
-}
-
-/// <summary>One thing that can go wrong. Findings with the same cause make one weak point.</summary>
-public sealed record WeakPoint
-{
-    /// <summary>Its rule and the body it is about. It stays the same when other clauses change.</summary>
-    public required string Key { get; init; }
-
-    /// <summary>How bad it is.</summary>
-    public required Severity Severity { get; init; }
-
-    /// <summary>The same in a word or two.</summary>
-    public string Level => LevelOf(Severity);
-
-    internal static string LevelOf(Severity severity) =>
-        severity switch
-        {
-            Severity.Error => "Serious",
-            Severity.Warning => "Worth fixing",
-            _ => "Good to know",
-        };
-
-    /// <summary>What can go wrong, in one line without a full stop.</summary>
-    public required string Title { get; init; }
-
-    /// <summary>How it would happen, step by step.</summary>
-    public required ImmutableArray<StoryStep> Steps { get; init; }
-
-    /// <summary>The steps as one paragraph.</summary>
-    public string Story => string.Join(' ', Steps.Select(s => s.Text));
-
-    /// <summary>The clauses that cause it, the most important first.</summary>
-    public ImmutableArray<QuotedClause> Clauses { get; init; } = [];
-
-    /// <summary>What stands in its way today, a sentence each.</summary>
-    public ImmutableArray<string> Safeguards { get; init; } = [];
-
-    /// <summary>What would stop it.</summary>
-    public required string Advice { get; init; }
-
-    /// <summary>The left-out words, assumed numbers and sentences not understood that it depends on.</summary>
-    public ImmutableArray<string> Caveats { get; init; } = [];
-
-    /// <summary>The findings of the linter behind it, the main one first.</summary>
-    public required ImmutableArray<Finding> Findings { get; init; }
-
-    /// <summary>The amendment against it; null if none was asked for, or none was found.</summary>
-    public DraftMotion? Motion { get; init; }
-
-    /// <summary>Why the usual fix could not be put into the words of the document; empty if it could, or if there is none.</summary>
-    internal string WhyNoMotion { get; init; } = "";
-
-    /// <summary>Whether Apparat has no wording for a fix, so that asking for a motion is in vain.</summary>
-    internal bool LacksWording { get; init; }
-
-    /// <summary>What follows the story and the clauses in a report, each paragraph with its label.</summary>
-    public IEnumerable<(string Label, string Text)> Details =>
-        new (string Label, string Text)[]
-        {
-            ("What limits it today", string.Join(' ', Safeguards)),
-            ("What would stop it", Advice),
-            ("Check", string.Join(' ', Caveats)),
-        }.Where(d => d.Text.Length > 0);
 }
 
 /// <summary>One step of a story.</summary>
@@ -284,7 +221,7 @@ public sealed record DraftMotion(
             {Wording}
 
             REASON
-            The rules as written have this weak point: {against.Title}. Nobody is said to have made use of it.
+            The rules as written have this weak point: {against.Statement}. Nobody is said to have made use of it.
 
             NOTES FOR THE PROPOSER
             {string.Join(

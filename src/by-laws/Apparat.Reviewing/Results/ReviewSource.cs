@@ -17,7 +17,7 @@ public sealed record ReviewSource(ImmutableArray<CitedSentence> Sentences)
     internal BoardSeating? Seating { get; init; }
 
     /// <summary>The weak points that a language model sees, the gravest first; null if none has read the document.</summary>
-    internal ImmutableArray<ReviewPoint>? ModelPoints { get; init; }
+    internal ImmutableArray<WeakPoint>? ModelPoints { get; init; }
 
     /// <summary>The names of the confirmed rows that the scenario lacks, since they cite no clause.</summary>
     internal ImmutableArray<string> Uncited { get; init; } = [];

@@ -17,26 +17,22 @@ internal static class ReviewWriter
             where !wanted.Findings.IsEmpty
             select new PointWriter(rules, wanted)
         ).ToList();
-        var proofread = SlipWriter.Of(rules.Slips.Where(isWanted)).ToList();
+        List<WeakPoint> written =
+        [
+            .. all.Where(one => one.Point.IsWeakPoint || one.Point.IsQuestion).Select(one => one.Write()),
+            .. SlipWriter.Of(rules.Slips.Where(isWanted)),
+        ];
         ImmutableArray<WeakPoint> points =
         [
-            .. all.Where(one => one.Point.IsWeakPoint)
-                .Select(one => one.AsWeakPoint())
-                .Concat(proofread)
-                .OrderByDescending(point => point.Severity),
+            .. written.Where(point => point.Question.Length == 0).OrderByDescending(point => point.Severity),
         ];
-        ImmutableArray<OpenQuestion> questions = [.. all.Where(one => one.Point.IsQuestion).Select(one => one.AsQuestion())];
+        ImmutableArray<WeakPoint> questions = [.. written.Where(point => point.Question.Length > 0)];
         var common = all.FindAll(one => one.Point is { IsCommon: true, IsQuestion: false });
         var gaps = common.Select(one => one.AsRemark());
         var modelPoints = rules
             .Source.ModelPoints?.Select(point => point with { Fix = rules.TestedFix.For("", point.Clauses)?.Sentence ?? point.Fix })
             .ToImmutableArray();
-        List<RankedPoint> ranked =
-        [
-            .. all.Where(one => !one.Point.IsCommon).Select(one => one.InBrief()),
-            .. proofread.Select(TopPoints.Of),
-        ];
-        var gravest = TopPoints.Choose(ranked, modelPoints);
+        var gravest = TopPoints.Choose(written, modelPoints);
         var control = rules.Brief;
         var shown = new ShownPoints(rules, all.Select(one => one.Point), gravest);
         var chain = rules.Chain is { } read ? shown.Reconcile(WithSavedAnswers(read, rules.Source)) : null;
@@ -56,7 +52,7 @@ internal static class ReviewWriter
             IsReadByModel = rules.Source.ModelPoints is not null,
             ModelPoints = modelPoints ?? [],
             Gravest = gravest,
-            Top = shown.Under(chain, control, TopPoints.Choose(ranked.Where(one => one.IsStated), modelPoints)),
+            Top = shown.Under(chain, control, TopPoints.Choose(written.Where(TopPoints.IsStated), modelPoints)),
             CouldJudge = canJudge,
             Sheet = rules.Source.Sheet,
             Day = rules.Source.Sheet is null ? null : rules.Scenario.Calendar.From,

@@ -104,7 +104,7 @@ public static class ScenarioSchema
     {
         var schema = shape switch
         {
-            TextShape { Choices: { IsDefaultOrEmpty: false } choices } => new JsonObject { ["enum"] = Array(choices) },
+            TextShape { Choices: { IsDefaultOrEmpty: false } choices } => new JsonObject { ["enum"] = JsonArrays.Of(choices) },
             TextShape { Pattern: { } pattern } => new JsonObject { ["type"] = "string", ["pattern"] = pattern },
             TextShape => Types("string", "number", "boolean"),
             NumberShape => Types("number", "string"),
@@ -155,7 +155,7 @@ public static class ScenarioSchema
             };
         schema["additionalProperties"] = false;
         if (fields.Instead is { } instead)
-            schema["anyOf"] = new JsonArray(Complete(fields), new JsonObject { ["required"] = Array([instead]) });
+            schema["anyOf"] = new JsonArray(Complete(fields), new JsonObject { ["required"] = JsonArrays.Of([instead]) });
         else if (!fields.Required.IsEmpty && !fields.InParts)
             Require(schema, fields);
         return schema;
@@ -176,12 +176,12 @@ public static class ScenarioSchema
     // Of a key with two names either will do.
     private static JsonObject Require(JsonObject schema, FieldsShape fields)
     {
-        schema["required"] = Array(fields.Required.Where(k => KeyAliases.Older(k) is null));
+        schema["required"] = JsonArrays.Of(fields.Required.Where(k => KeyAliases.Older(k) is null));
         if (fields.Required.Where(k => KeyAliases.Older(k) is not null).ToList() is { Count: > 0 } either)
             schema["allOf"] = new JsonArray([
                 .. either.Select(k => new JsonObject
                 {
-                    ["anyOf"] = new JsonArray([.. BothNames(k).Select(name => new JsonObject { ["required"] = Array([name]) })]),
+                    ["anyOf"] = new JsonArray([.. BothNames(k).Select(name => new JsonObject { ["required"] = JsonArrays.Of([name]) })]),
                 }),
             ]);
         return schema;
@@ -215,7 +215,7 @@ public static class ScenarioSchema
     private static JsonObject Sentence(SentenceShape shape, Lexicon lexicon)
     {
         var schema = Types("string");
-        schema["examples"] = Array(
+        schema["examples"] = JsonArrays.Of(
             lexicon
                 .Entries.Where(e => e.Sentence.Example is not null && shape.Families.Any(f => f.IsAssignableFrom(e.Type)))
                 .Select(e => e.Sentence.Example!)
@@ -224,7 +224,5 @@ public static class ScenarioSchema
         return schema;
     }
 
-    private static JsonObject Types(params string[] types) => new() { ["type"] = types.Length == 1 ? types[0] : Array(types) };
-
-    private static JsonArray Array(IEnumerable<string> values) => new([.. values]);
+    private static JsonObject Types(params string[] types) => new() { ["type"] = types.Length == 1 ? types[0] : JsonArrays.Of(types) };
 }

@@ -5,15 +5,12 @@ internal sealed record ExplanationCall(string Scenario) : ScenarioCall(Scenario)
 {
     public override Reply Answer(LoadedScenario open, Action<double> progress, CancellationToken cancel)
     {
-        var (known, claims) = (PrecomputedResults.Read(open.Folder!), AskRecordCall.ClaimsOf(open));
-        var results = known?.For(open.Scenario, FitFile.Find(open.Folder!, open.Scenario).Fit, cancel).GetAwaiter().GetResult()
-            ?? throw new RefusedCallException(
-                $"The saved results are out of date. To renew them: apparat explain {Scenario} --save --force"
-            );
-        var answer = new CaseAnswer(open.Folder!, open.Scenario, cancel);
+        var onlySaved = new Simulator(() =>
+            throw new RefusedCallException($"The saved results are out of date. To renew them: apparat explain {Scenario} --save --force")
+        );
+        var explained = Explain.Run(new(Scenario), onlySaved, beforeTheRuns: null, cancel).GetAwaiter().GetResult();
+        var (answer, results, claims) = (explained.Answer, explained.Results, AskRecordCall.ClaimsOf(open));
         var scenario = results.Trials.Scenario;
-        var frame = answer.HasEveryStudy(isWhole: false) ? answer.OfTheRecord(isAsFiled: true, claims.Ledger) : new("", "", []);
-        var report = answer.Report(results.AsKnown($"apparat explain {Scenario}"), frame, isWhole: false);
         var lesson = new LessonHandouts(scenario, [.. answer.Opening, answer.OnTheModel(results)], claims.ForLesson(scenario.Cards), on =>
             results.Wins(results.Trials.Cards(on)).Share
         );
@@ -21,8 +18,8 @@ internal sealed record ExplanationCall(string Scenario) : ScenarioCall(Scenario)
         var citing = new FactCitationWording(scenario, inFull: true);
         var view = new ExplanationView(
             scenario.Question!.Text,
-            (answer.Page(results, report, isOnSite: true) with { MovingPicture = MovingPicture.Place }).Article.ToString(),
-            SiteWatch.Of(open, known!, RealEvent.Of(WatchCall.WatcherOf(open).Machine, answer.Votes, claims.Record)),
+            (explained.Page(isOnSite: true) with { MovingPicture = MovingPicture.Place }).Article.ToString(),
+            SiteWatch.Of(open, explained.Saved!, RealEvent.Of(WatchCall.WatcherOf(open).Machine, answer.Votes, claims.Record)),
             [.. scenario.Cards.Select(c => new MechanismCardView(c.Name, c.Worked, c.Played, Facts(c.Evidence), Facts(c.Counter)))],
             [.. menu.GroupBy(entry => entry.Group, entry => entry.Question).Select(group => new WhatIfGroup(group.Key, [.. group]))],
             TimeLine.Of(claims),

@@ -42,7 +42,7 @@ internal sealed class CheckRulesTool
                 "it has errors. Mend these lines, and call again.",
                 new()
                 {
-                    ["errors"] = Terminal.List(read.Diagnostics.Where(d => d.Severity == Severity.Error).Take(MostListed), d =>
+                    ["errors"] = JsonArrays.Of(read.Diagnostics.Where(d => d.Severity == Severity.Error).Take(MostListed), d =>
                         $"Line {d.Span.Line}: {Say(d)}"
                     ),
                     ["grammar"] = Interlocked.Exchange(ref _hasTaught, true) ? null : Grammar,
@@ -70,11 +70,11 @@ internal sealed class CheckRulesTool
                 $"Findings: {findings.Length}{(findings.Length > MostListed ? $", of which the {MostListed} gravest are shown" : "")}. They follow from your scenario: check each against the document.";
             result["findings"] = Show(findings);
         }
-        result["read_back"] = Terminal.List(clauses.Where(clause => !clause.Sentences.IsEmpty), clause =>
+        result["read_back"] = JsonArrays.Of(clauses.Where(clause => !clause.Sentences.IsEmpty), clause =>
             Show(clause, quoted[clause.Id], document)
         );
-        result["clauses_not_used"] = Terminal.List(clauses.Where(clause => clause.Sentences.IsEmpty), clause => clause.Id);
-        result["assumed"] = Terminal.List(Assumed(scenario), text => text);
+        result["clauses_not_used"] = JsonArrays.Of(clauses.Where(clause => clause.Sentences.IsEmpty), clause => clause.Id);
+        result["assumed"] = JsonArrays.Of(Assumed(scenario));
         var used = clauses.Where(clause => !clause.Sentences.IsEmpty).Select(clause => quoted[clause.Id]);
         (result["unread"], result["first_unread"]) = QuotationCoverage.Of(document, used);
         result["caveat"] = document.Caveat;
@@ -87,7 +87,7 @@ internal sealed class CheckRulesTool
     private static string KeyOf(Finding finding) => $"{finding.Rule.Id} {finding.Message}";
 
     private static JsonArray Show(IEnumerable<Finding> findings) =>
-        Terminal.List(
+        JsonArrays.Of(
             findings
                 .OrderBy(finding =>
                     finding.Severity switch

@@ -76,15 +76,15 @@ internal sealed class MarkEssayTool(Terminal terminal, AllowedFolders folders, S
         new()
         {
             ["summary"] = essay.Summary,
-            ["notices_with_quote"] = Terminal.List(essay.Notices, notice => notice),
-            ["steps_with_quote"] = Terminal.List(essay.NextSteps, step => step),
-            ["marks"] = Terminal.List(essay.Sentences.Index().Where(one => one.Item.Sign.Length > 0), one => new JsonObject
+            ["notices_with_quote"] = JsonArrays.Of(essay.Notices),
+            ["steps_with_quote"] = JsonArrays.Of(essay.NextSteps, step => step),
+            ["marks"] = JsonArrays.Of(essay.Sentences.Index().Where(one => one.Item.Sign.Length > 0), one => new JsonObject
             {
                 ["sentence"] = one.Index + 1,
                 ["quote"] = one.Item.Text,
                 ["mark"] = one.Item.Heading,
                 ["note_with_quote"] = string.Join(' ', one.Item.Notes),
-                ["facts"] = Terminal.List(one.Item.Facts, fact => SearchRecordTool.Show(claims, fact)),
+                ["facts"] = JsonArrays.Of(one.Item.Facts, fact => SearchRecordTool.Show(claims, fact)),
             }),
             ["saved"] = saved,
             ["caveat"] =

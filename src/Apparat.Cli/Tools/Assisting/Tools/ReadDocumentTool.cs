@@ -32,7 +32,7 @@ internal static class ReadDocumentTool
         if (call.Text("query") is { } query)
         {
             var found = document.Search(query).Take(MostFound);
-            result["clauses"] = Terminal.List(Fitting(found, PageLength), clause => clause);
+            result["clauses"] = JsonArrays.Of(Fitting(found, PageLength), clause => clause);
             result["next"] = "A search can miss a rule. Read all pages before you say that the document is silent.";
             return result;
         }
@@ -42,7 +42,7 @@ internal static class ReadDocumentTool
         if (start >= all.Count)
             throw call.Wrong("cursor", "this lies past the end. Give the next_cursor of the page before.");
         var page = Fitting(all.Skip(start), PageLength - result.ToJsonString(Terminal.OneLine).Length);
-        result["clauses"] = Terminal.List(page, clause => clause);
+        result["clauses"] = JsonArrays.Of(page, clause => clause);
         result["shown"] = $"paragraphs {start + 1} to {start + page.Count} of {all.Count}";
         result["next_cursor"] = start + page.Count < all.Count ? start + page.Count : null;
         return result;
@@ -53,8 +53,8 @@ internal static class ReadDocumentTool
         var files = folders.Documents.Take(MostFiles + 1).Order(StringComparer.Ordinal).ToList();
         return new()
         {
-            ["folders"] = Terminal.List(folders.All, folder => folder),
-            ["paths"] = Terminal.List(files.Take(MostFiles), file => file),
+            ["folders"] = JsonArrays.Of(folders.All, folder => folder),
+            ["paths"] = JsonArrays.Of(files.Take(MostFiles), file => file),
             ["next"] =
                 files.Count > MostFiles ? "There are more. Ask the user for the path."
                 : files.Count > 0 ? "Call read_document with one of these as path."
@@ -66,9 +66,9 @@ internal static class ReadDocumentTool
     private static void AddFirstPage(JsonObject result, ImportedDocument document, List<string> slips)
     {
         result["title_quote"] = document.Document.Title;
-        result["unreadable_pages"] = Terminal.List(document.Document.Unread.SelectMany(part => part.Pages), page => page);
-        result["notices_with_quote"] = Terminal.List(document.Document.Notices.Take(MostSlips), notice => notice);
-        result["slips_with_quote"] = Terminal.List(slips.Take(MostSlips), slip => slip);
+        result["unreadable_pages"] = JsonArrays.Of(document.Document.Unread.SelectMany(part => part.Pages), page => page);
+        result["notices_with_quote"] = JsonArrays.Of(document.Document.Notices.Take(MostSlips));
+        result["slips_with_quote"] = JsonArrays.Of(slips.Take(MostSlips), slip => slip);
         result["more_slips"] = slips.Count > MostSlips ? $"\"apparat lint\" lists all {slips.Count}." : null;
     }
 

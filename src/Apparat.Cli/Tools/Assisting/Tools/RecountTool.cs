@@ -24,12 +24,12 @@ internal static class RecountTool
         {
             ["question"] = report.Title,
             ["answer"] = words is null ? string.Join(' ', report.Lead) : $"New members are those {RecountWording.Of(recounted.Newcomers)}.",
-            ["votes"] = Terminal.List(shown, vote => Show(vote, words is null ? null : recount)),
+            ["votes"] = JsonArrays.Of(shown, vote => Show(vote, words is null ? null : recount)),
             ["next"] =
                 shown.Count < (words is null ? recounted.Votes.Length : votes.Count)
                     ? $"These are {shown.Count} of {(words is null ? recounted.Votes.Length : votes.Count)} votes. Name others with vote."
                     : null,
-            ["assumptions"] = Terminal.List(
+            ["assumptions"] = JsonArrays.Of(
                 report
                     .Sections.Where(section => section.Id == "recount-limits")
                     .SelectMany(section => section.Blocks)

@@ -32,7 +32,7 @@ internal static class SaveReviewTool
             ["checked"] = points.Any(point => point.Doubts.Any())
                 ? "Quotations and sums checked. The report marks what is listed under assistants_reading as your reading. To mend it, quote the words around each figure apart or add a test, and save again."
                 : "Quotations and sums checked. The report says that the reading is yours, and that no person has confirmed it.",
-            ["weak_points"] = Terminal.List(points.Index(), point => Show(point.Index, point.Item)),
+            ["weak_points"] = JsonArrays.Of(points.Index(), point => Show(point.Index, point.Item)),
             ["caveat"] = document.Caveat,
         };
     }
@@ -49,7 +49,7 @@ internal static class SaveReviewTool
                 .Quotations.Select(quotation => (string?)quotation.Show()["repeated"])
                 .FirstOrDefault(text => text is not null),
             ["verdict"] = point.Count?.Verdict,
-            ["assistants_reading"] = Terminal.List(point.Doubts, text => text),
+            ["assistants_reading"] = JsonArrays.Of(point.Doubts),
         };
 
     // The assistant chooses no name, and a name that is taken, even by a dead link, is passed over.

@@ -21,7 +21,7 @@ internal static class SearchRecordTool
             var lines = call.Texts("claims");
             var result = new JsonObject
             {
-                ["claims"] = Terminal.List(lines, line => Judge(claims, line, Math.Min(4, MostFacts / lines.Length))),
+                ["claims"] = JsonArrays.Of(lines, line => Judge(claims, line, Math.Min(4, MostFacts / lines.Length))),
             };
             if (call.Has("query") || call.Has("from") || call.Has("until"))
                 Search(claims, call, result);
@@ -58,8 +58,8 @@ internal static class SearchRecordTool
             .Select(fact => dated[fact.When].FirstOrDefault(whole => whole.Text.StartsWith(fact.Text, StringComparison.Ordinal), fact))
             .DistinctBy(fact => (fact.When, fact.Text))
             .ToList();
-        result["facts"] = Terminal.List(facts.Take(MostFacts), fact => Show(claims, fact));
-        result["disputes"] = Terminal.List(disputed.Take(MostDisputes), fact => Show(claims, fact));
+        result["facts"] = JsonArrays.Of(facts.Take(MostFacts), fact => Show(claims, fact));
+        result["disputes"] = JsonArrays.Of(disputed.Take(MostDisputes), fact => Show(claims, fact));
         result["next"] =
             facts.Count + disputed.Count == 0 ? "The record has nothing on this. Try other words or days."
             : facts.Count > MostFacts ? $"{facts.Count - MostFacts} more match. Narrow the query or the days."
@@ -102,7 +102,7 @@ internal static class SearchRecordTool
             ["verdict"] = answer.IsOpenQuestion
                 ? "none, since this is a question"
                 : ClaimPhrases.Of(answer.Verdict ?? Verdict.NotInTheRecord),
-            ["facts"] = Terminal.List(facts.Take(Math.Max(2, most)), fact => fact),
+            ["facts"] = JsonArrays.Of(facts.Take(Math.Max(2, most)), fact => fact),
         };
     }
 

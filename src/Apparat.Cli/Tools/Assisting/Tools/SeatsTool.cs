@@ -40,8 +40,8 @@ internal static class SeatsTool
         new()
         {
             ["cause_quote"] = e.Message,
-            ["answers"] = Terminal.List(e.Answers, Offered),
-            ["further"] = Terminal.List(e.Further, Question),
+            ["answers"] = JsonArrays.Of(e.Answers, Offered),
+            ["further"] = JsonArrays.Of(e.Further, Question),
         };
 
     private static JsonObject Offered(TableQuestionChoice answer) =>

@@ -6,7 +6,6 @@ namespace Apparat.Cli;
 internal static class WhatIfTool
 {
     private const int UsualRuns = 100;
-    private const int UsualSeed = 1922;
 
     public static JsonObject Run(ShippedCases cases, ToolArguments call, ToolCallProgress work)
     {
@@ -24,7 +23,7 @@ internal static class WhatIfTool
         );
         var played = PeriodChange.Of(scenario, string.Join(' ', changes), all);
         var change = CheckRulesTool.Read(call, () => ScenarioFile.Change(scenario, [played.Words], [])!);
-        var (runs, seed) = (call.Whole("runs") ?? UsualRuns, call.Whole("seed") ?? UsualSeed);
+        var (runs, seed) = (call.Whole("runs") ?? UsualRuns, call.Whole("seed") ?? Simulate.UsualSeed);
         var answer = Compared(change);
         var lead = ComparisonReport.Of(scenario.Name, answer, null, "").Lead;
         if (JobComparison.Of(scenario, played.Baseline, played.Change) is { } job)
@@ -37,7 +36,7 @@ internal static class WhatIfTool
             ["percent_with_the_change"] = Show(answer.Difference.Second),
             ["runs"] = runs,
             ["seed"] = seed,
-            ["caveats"] = Terminal.List(
+            ["caveats"] = JsonArrays.Of(
                 answer
                     .Cautions.Select(caution => caution.What)
                     .Except(lead)
@@ -66,8 +65,8 @@ internal static class WhatIfTool
         {
             ["case"] = scenario.Name,
             ["outcome"] = Counterfactual.About(scenario, null).Sentence,
-            ["contenders"] = Terminal.List(scenario.Cast.Contenders, person => scenario[person].Name),
-            ["changes"] = Terminal.List(
+            ["contenders"] = JsonArrays.Of(scenario.Cast.Contenders, person => scenario[person].Name),
+            ["changes"] = JsonArrays.Of(
                 WhatIf
                     .Menu(scenario)
                     .Select(entry => entry.Question)

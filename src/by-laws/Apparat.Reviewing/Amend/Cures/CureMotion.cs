@@ -27,9 +27,8 @@ internal static class CureMotion
         {
             Key = "chain",
             Severity = Severity.Warning,
-            Title = draft.Against,
+            Statement = draft.Against,
             Steps = [new($"{draft.Against}.", null, null)],
-            Advice = draft.Cure?.Title ?? draft.Question,
-            Findings = [],
+            Fix = draft.Cure?.Title ?? draft.Question,
         };
 }

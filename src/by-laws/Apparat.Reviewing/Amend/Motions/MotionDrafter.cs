@@ -64,7 +64,7 @@ internal sealed class MotionDrafter(ReviewContext rules)
         if (Told(point) is not { } told)
             return [];
         if (
-            new UsualFixes(rules, told).Find() is { } fix
+            RemedyProposer.UsualFor(rules, told) is { } fix
             && Changes(told, fix) is var changes
             && changes.All(c => _reader.Read(c) is not null)
         )
@@ -81,8 +81,7 @@ internal sealed class MotionDrafter(ReviewContext rules)
     private Point? Told(WeakPoint point) =>
         rules.Points.Find(one => one.Key == point.Key && one is { IsWeakPoint: true, Provisions: [_, ..] });
 
-    private TestedChange? ChangeFor(WeakPoint point) =>
-        rules.Source.Places.IsEmpty ? null : rules.TestedFix.For(point.Findings[0].Rule.Id, point.Clauses);
+    private TestedChange? ChangeFor(WeakPoint point) => rules.Source.Places.IsEmpty ? null : rules.TestedFix.For(point.Rule, point.Clauses);
 
     private bool IsCured(WeakPoint point) => rules.TestedFix.IsOfChain(ChangeFor(point)) && Cure is not null;
 
@@ -116,7 +115,7 @@ internal sealed class MotionDrafter(ReviewContext rules)
 
     // The change of the scenario, where the usual fix of a point makes the same cut as the cure.
     private ImmutableArray<string> AsCured(Point told) =>
-        new UsualFixes(rules, told).Find() is { } fix
+        RemedyProposer.UsualFor(rules, told) is { } fix
         && MotionRoutes.SafeguardOf(rules, fix) is { } usual
         && rules.Chain!.Changes is [{ Safeguard: var cut }, ..]
         && (usual.Kind, usual.Body) == (cut.Kind, cut.Body)
@@ -132,10 +131,9 @@ internal sealed class MotionDrafter(ReviewContext rules)
         {
             Key = change.Safeguard.Name,
             Severity = Severity.Warning,
-            Title = rules.TestedFix.WarningOfRoutes,
+            Statement = rules.TestedFix.WarningOfRoutes,
             Steps = [new($"{rules.TestedFix.WarningOfRoutes}.", null, null)],
-            Advice = change.Sentence,
-            Findings = [],
+            Fix = change.Sentence,
             Motion = motion,
             WhyNoMotion = obstacle,
         };
@@ -177,7 +175,7 @@ internal sealed class MotionDrafter(ReviewContext rules)
 
     private (DraftMotion? Motion, string Obstacle) InTheDocument(Point told, bool isTested, bool besideCure)
     {
-        if (new UsualFixes(rules, told).Find() is not { } fix)
+        if (RemedyProposer.UsualFor(rules, told) is not { } fix)
             return (null, "Apparat has no wording for this fix.");
         var redrafter = new Redrafter(rules, Text, Names, told, fix);
         if (redrafter.Draft() is not { } edits)

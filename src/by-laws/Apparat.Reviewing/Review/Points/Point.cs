@@ -13,7 +13,7 @@ internal enum Grade
     Error,
 }
 
-/// <summary>A finding with the bodies and the rows that it is about. A review shows it as a <see cref="WeakPoint"/> or an <see cref="OpenQuestion"/>.</summary>
+/// <summary>The grounds of a <see cref="WeakPoint"/>: a finding, with the bodies and the rows that it is about.</summary>
 /// <param name="Key">Its lint rule and its body or subject, as saved answers have them.</param>
 /// <param name="Kind">Its words.</param>
 /// <param name="Body">The body at risk.</param>

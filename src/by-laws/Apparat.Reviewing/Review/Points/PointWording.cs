@@ -52,7 +52,7 @@ internal sealed class PointWording(ReviewContext rules, Point point, bool isAske
             "patron" => Patron.In(rules)!,
             "all bodies" => Writing.List(rules.Bodies(point.Finding).Select(rules.The)),
             "insiders' seats" => rules.Source.Seating!.Majority,
-            "remove" => UsualFixes.VerbOf(rules.Rule(point.Provisions[0])),
+            "remove" => FixContext.VerbOf(rules.Rule(point.Provisions[0])),
             "clause" => rules.Cite(point.Provisions[0]),
             "finding" => point.Finding.Message,
             "why" => RulePage.Of(point.Finding.Rule).Why,

@@ -1,6 +1,6 @@
 namespace Apparat.Reviewing;
 
-/// <summary>One point in the three forms that a review has: stated in full, asked, and in brief.</summary>
+/// <summary>Puts a finding and its grounds into words, as a weak point that is stated or asked.</summary>
 internal sealed class PointWriter(ReviewContext rules, Point point)
 {
     private const int MostToRead = 2;
@@ -44,30 +44,53 @@ internal sealed class PointWriter(ReviewContext rules, Point point)
             ?? TopPoints.GravityOf(point.Severity, _loophole is { } kind ? rules.SuspicionOf(kind).Gravity : TopPoints.UsualGravity);
 
     // What the opening has said needs no quotation.
-    private bool MayBeShown => point.IsInOpening || point.Trust > Trust.Unsupported;
+    private bool IsBorneOut => point.IsInOpening || point.Trust > Trust.Unsupported;
 
-    private bool IsCertain => Chance >= Certain && MayBeShown && point.Guesses.TrueForAll(row => row.Unweighed.IsEmpty);
+    private bool IsCertain => Chance >= Certain && IsBorneOut && point.Guesses.TrueForAll(row => row.Unweighed.IsEmpty);
+
+    private bool IsLikelyEnough =>
+        point.IsInOpening
+        || !point.IsQuestion
+        || (point.Kind.Basis == Basis.Gap ? Chance >= LikelyGap : Chance > LoopholeQuoteChecker.ShownFrom(_loophole));
+
+    // The usual rules of order set a quorum, and give a way to remove.
+    private bool IsFilledByRulesOfOrder =>
+        point.Kind.Lacks?.Rule is RuleIds.Quorum or RuleIds.Remove && !rules.Document.On(ByLawTopic.RulesOfOrder).IsEmpty;
 
     public string AsRemark() => $"{Title} [{point.Rule}].{(point is { Kind.Lacks: null, Finding.Caveat: { } caveat } ? $" {caveat}" : "")}";
 
-    public WeakPoint AsWeakPoint() =>
-        new()
+    public WeakPoint Write()
+    {
+        var written = new WeakPoint
         {
             Key = point.Key,
+            Rule = point.Rule,
             Severity = point.Severity,
-            Title = Title,
-            Steps = Steps(),
+            Statement = Writing.Capital(new PointWording(rules, point).Title),
+            Effect = $"{_words.Effect} {point.Finding.Caveat}".TrimEnd(),
+            Steps = point.IsCommon ? [] : Steps(),
             Clauses = point.Clauses,
-            Safeguards = point.Kind.Lacks is null && !rules.AreMembers(point.Body) ? rules.Checks(point.Body) : [],
-            Advice = _words.Fix,
-            Caveats = [.. Caveats().Append(point.Finding.Caveat).OfType<string>().Distinct()],
+            Fix = _words.Fix,
             Findings = Findings,
+            Probability = Chance,
+            Check = IsCertain ? "" : _words.Check,
+            IsInOpening = point.IsInOpening,
+            MayBeShown = !point.IsCommon && IsLikelyEnough && IsBorneOut && !IsFilledByRulesOfOrder,
+            Gravity = Gravity,
+        };
+        return point.IsQuestion ? Asked(written) : Stated(written);
+    }
 
+    private WeakPoint Stated(WeakPoint written) =>
+        written with
+        {
+            Safeguards = point.Kind.Lacks is null && !rules.AreMembers(point.Body) ? rules.Checks(point.Body) : [],
+            Caveats = [.. Caveats().Append(point.Finding.Caveat).OfType<string>().Distinct()],
             LacksWording =
-                new UsualFixes(rules, point).Find() is null && !rules.TestedFix.IsOfChain(rules.TestedFix.For(point.Rule, point.Clauses)),
+                RemedyProposer.UsualFor(rules, point) is null && !rules.TestedFix.IsOfChain(rules.TestedFix.For(point.Rule, point.Clauses)),
         };
 
-    public OpenQuestion AsQuestion()
+    private WeakPoint Asked(WeakPoint written)
     {
         var text = point.IsCommon
             ? $"Is it true that {_words.Title}?"
@@ -75,39 +98,17 @@ internal sealed class PointWriter(ReviewContext rules, Point point)
         var toRead = rules.Document.Quote(point.Guesses.SelectMany(row => row.Unweighed).Take(MostToRead));
         // Confirming a power does not settle the sentences that may limit it. That takes a yes or no, which may as well settle everything.
         var answers = point.Guesses.ConvertAll(row => row is GapRow or { Unweighed: [] } ? AnswerRows.QuestionOn(row) : null);
-        ImmutableArray<Finding> findings =
-        [
-            .. Findings.Select(finding => finding with { Severity = point.Severity, IsQuestion = true, ReviewSentence = text }),
-        ];
-        return new(point.Key, point.Severity, text, [.. point.Clauses.Union(toRead)], findings)
+        return written with
         {
+            Question = text,
+            ClausesToRead = [.. point.Clauses.Union(toRead)],
+            Findings =
+            [
+                .. written.Findings.Select(finding => finding with { Severity = point.Severity, IsQuestion = true, ReviewSentence = text }),
+            ],
             TurnsOn = answers.Contains(null) ? [] : [.. answers.OfType<string>().Distinct()],
-            Probability = Chance,
-            Gravity = Gravity,
             Asked = point is { IsCommon: false, Rows: [{ Trust: Trust.Sure }, ..] } ? answers[0] : null,
         };
-    }
-
-    public RankedPoint InBrief()
-    {
-        var brief = new ReviewPoint
-        {
-            Key = point.Key,
-            Rule = point.Rule,
-            Severity = point.Severity,
-            Statement = Writing.Capital(new PointWording(rules, point).Title),
-            Effect = $"{_words.Effect} {point.Finding.Caveat}".TrimEnd(),
-            Clause = point.Clauses.FirstOrDefault(),
-            Fix = _words.Fix,
-            Check = IsCertain ? "" : _words.Check,
-            Steps = Steps(),
-            IsInOpening = point.IsInOpening,
-        };
-        var isLikelyEnough = point.Kind.Basis == Basis.Gap ? Chance >= LikelyGap : Chance > LoopholeQuoteChecker.ShownFrom(_loophole);
-        var isLikely = point.IsInOpening || !point.IsQuestion || isLikelyEnough;
-        // The usual rules of order set a quorum, and give a way to remove.
-        var isFilled = point.Kind.Lacks?.Rule is RuleIds.Quorum or RuleIds.Remove && !rules.Document.On(ByLawTopic.RulesOfOrder).IsEmpty;
-        return new(brief, isLikely && MayBeShown && !isFilled ? Chance : 0, Gravity) { IsStated = !point.IsQuestion || point.IsInOpening };
     }
 
     private ImmutableArray<StoryStep> Steps()

@@ -4,7 +4,7 @@ namespace Apparat.Reviewing;
 /// <param name="rules">What is reviewed.</param>
 /// <param name="points">All that was found in it.</param>
 /// <param name="gravest">The gravest, whether they are stated or asked.</param>
-internal sealed class ShownPoints(ReviewContext rules, IEnumerable<Point> points, ImmutableArray<ReviewPoint> gravest)
+internal sealed class ShownPoints(ReviewContext rules, IEnumerable<Point> points, ImmutableArray<WeakPoint> gravest)
 {
     private const int Most = 3;
 
@@ -29,7 +29,7 @@ internal sealed class ShownPoints(ReviewContext rules, IEnumerable<Point> points
         var missed = (
             from point in gravest
             where NamesOtherChooser(point, chain)
-            from clause in point.Clauses
+            from clause in point.ClausesInBrief
             select chain.Sentences.FirstOrDefault(one => one.Id == clause.Id) ?? new(clause.Id, clause.Citation, clause.Text)
         ).ToList();
         if (missed is [])
@@ -45,13 +45,13 @@ internal sealed class ShownPoints(ReviewContext rules, IEnumerable<Point> points
     }
 
     /// <summary>Of the stated points, those that an opening has told already, and the first few others. One always has room.</summary>
-    public ImmutableArray<ReviewPoint> Under(ChainAnswer? chain, ControlBrief? control, ImmutableArray<ReviewPoint> stated)
+    public ImmutableArray<WeakPoint> Under(ChainAnswer? chain, ControlBrief? control, ImmutableArray<WeakPoint> stated)
     {
         var room = MostWords - WordsIn(ReviewText.Opening(chain, control));
         var shown = stated.Where(point => point.IsInOpening).ToList();
-        foreach (var (place, point) in stated.Where(point => !point.IsInOpening && MayBeShown(point, chain)).Take(Most).Index())
+        foreach (var (place, point) in stated.Where(point => !point.IsInOpening && FitsUnder(point, chain)).Take(Most).Index())
         {
-            var words = WordsIn($"{point.Statement} {string.Join(' ', point.Clauses.Select(clause => clause.Shown))} {point.Fix}");
+            var words = WordsIn($"{point.Statement} {string.Join(' ', point.ClausesInBrief.Select(clause => clause.Shown))} {point.Fix}");
             if (words > room && place > 0)
                 continue;
             shown.Add(point);
@@ -60,12 +60,12 @@ internal sealed class ShownPoints(ReviewContext rules, IEnumerable<Point> points
         return [.. shown];
     }
 
-    private bool MayBeShown(ReviewPoint point, ChainAnswer? chain) =>
-        point.Rule != OftenMisread && !Contradicts(point, chain) && !point.Clauses.Any(clause => Excerpt.HasDotLeader(clause.Text));
+    private bool FitsUnder(WeakPoint point, ChainAnswer? chain) =>
+        point.Rule != OftenMisread && !Contradicts(point, chain) && !point.ClausesInBrief.Any(clause => Excerpt.HasDotLeader(clause.Text));
 
     private static int WordsIn(string text) => text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries).Length;
 
-    private bool Contradicts(ReviewPoint point, ChainAnswer? chain) =>
+    private bool Contradicts(WeakPoint point, ChainAnswer? chain) =>
         rules.IsDocument
         && chain is { Likely: not ChainEnd.Unknown }
         && (NamesOtherChooser(point, chain) || (!ShowsElection(chain) && SpeaksOfElection(point)));
@@ -74,12 +74,12 @@ internal sealed class ShownPoints(ReviewContext rules, IEnumerable<Point> points
         chain.HasVoters && chain.AsDrawn().Links.Any(link => link.Kind == LinkKind.Chooses);
 
     // A count of seats rests on the same rule as the chain does, and so does a point on the sentence of an arrow.
-    private bool NamesOtherChooser(ReviewPoint shown, ChainAnswer chain) =>
+    private bool NamesOtherChooser(WeakPoint shown, ChainAnswer chain) =>
         shown is { Rule: "CAP001" or "CAP002", Key: not "CAP001:seats", IsOfModel: false, IsInOpening: false }
         && !chain.Links.Any(link => link.Clauses.Any(clause => clause.Id == shown.Clause?.Id))
         && _byKey[shown.Key].Any(point => rules.Whole(point.Body) == rules.Board || point.Finding.Organs.Length > 1);
 
-    private bool SpeaksOfElection(ReviewPoint shown) =>
+    private bool SpeaksOfElection(WeakPoint shown) =>
         !shown.IsOfModel
         && _byKey[shown.Key]
             .Any(point => point.Rule == NewcomersVote || (point.Kind.AlsoNeeds.Contains(RuleIds.Elect) && point.Rule != NoTerm));

@@ -22,7 +22,7 @@ public static class JsonRenderer
         {
             ["schema"] = "apparat/report/1",
             ["title"] = report.Title,
-            ["lead"] = Array(report.Lead),
+            ["lead"] = JsonArrays.Of(report.Lead),
             ["sections"] = new JsonArray([
                 .. report.Sections.Select(s => new JsonObject
                 {
@@ -31,7 +31,7 @@ public static class JsonRenderer
                     ["blocks"] = new JsonArray([.. s.Blocks.Select(Block)]),
                 }),
             ]),
-            ["colophon"] = Array(report.Colophon),
+            ["colophon"] = JsonArrays.Of(report.Colophon),
         };
         return root.ToJsonString(Written) + "\n";
     }
@@ -54,7 +54,7 @@ public static class JsonRenderer
         block switch
         {
             Paragraph p => new JsonObject { ["kind"] = "paragraph", ["text"] = p.Text },
-            Items i => new JsonObject { ["kind"] = "items", ["texts"] = Array(i.Texts) },
+            Items i => new JsonObject { ["kind"] = "items", ["texts"] = JsonArrays.Of(i.Texts) },
             Callout c => new JsonObject
             {
                 ["kind"] = c.Kind.ToString().ToLowerInvariant(),
@@ -77,7 +77,7 @@ public static class JsonRenderer
         {
             ["kind"] = kind,
             ["caption"] = table.Caption,
-            ["columns"] = Array(table.Columns.Select(c => c.Heading)),
+            ["columns"] = JsonArrays.Of(table.Columns.Select(c => c.Heading)),
             ["rows"] = new JsonArray([
                 .. table.Rows.Select(r => new JsonArray([.. r.Select(c => c.Value is { } v ? Of(v) : JsonValue.Create(c.Text))])),
             ]),
@@ -90,6 +90,4 @@ public static class JsonRenderer
         node["alt"] = chart.Alt;
         return node;
     }
-
-    private static JsonArray Array(IEnumerable<string> texts) => new([.. texts]);
 }

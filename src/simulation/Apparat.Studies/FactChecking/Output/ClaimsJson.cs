@@ -21,9 +21,9 @@ public static class ClaimsJson
             ["verdicts"] = new JsonObject(
                 ClaimPhrases.Order.Select(v => KeyValuePair.Create(Snake(v), (JsonNode?)JsonValue.Create(ledger.Count(v))))
             ),
-            ["claims"] = List(shown, Of),
-            ["accounts"] = accounts ? List(ledger.Accounts, Of) : null,
-            ["clashes"] = accounts ? List(ledger.Clashes, Of) : null,
+            ["claims"] = JsonArrays.Of(shown, Of),
+            ["accounts"] = accounts ? JsonArrays.Of(ledger.Accounts, Of) : null,
+            ["clashes"] = accounts ? JsonArrays.Of(ledger.Clashes, Of) : null,
         };
     }
 
@@ -33,15 +33,15 @@ public static class ClaimsJson
         {
             ["schema"] = Schema,
             ["case"] = title,
-            ["answers"] = List(answers, a => new JsonObject
+            ["answers"] = JsonArrays.Of(answers, a => new JsonObject
             {
                 ["line"] = a.Line,
                 ["verdict"] = a.Verdict is { } v ? Snake(v) : "not_in_the_ledger",
                 ["read_as"] = a.Saying is null ? null : new JsonObject { ["sentence"] = a.Saying.Text, ["denied"] = a.Saying.IsDenied },
                 ["judged"] = a.Judged is null ? null : Of(a.Judged),
-                ["pronouns"] = Texts(a.Pronouns),
-                ["nearest"] = List(a.Nearest, Of),
-                ["matches"] = List(a.Matches, m => new JsonObject
+                ["pronouns"] = JsonArrays.Of(a.Pronouns),
+                ["nearest"] = JsonArrays.Of(a.Nearest, Of),
+                ["matches"] = JsonArrays.Of(a.Matches, m => new JsonObject
                 {
                     ["id"] = m.Claim.Claim.Id,
                     ["claim"] = m.Claim.Claim.Words,
@@ -61,13 +61,13 @@ public static class ClaimsJson
             ["kind"] = claim.Claim.Kind.ToString().ToLowerInvariant(),
             ["verdict"] = Snake(claim.Verdict),
             ["confidence"] = claim.Confidence is { } sure ? ClaimPhrases.Of(sure) : null,
-            ["readings"] = List(claim.Readings, Of),
-            ["factors"] = Texts(claim.Claim.Factors),
-            ["accounts"] = Texts(claim.Claim.Accounts),
-            ["off"] = Texts(claim.Claim.Off),
+            ["readings"] = JsonArrays.Of(claim.Readings, Of),
+            ["factors"] = JsonArrays.Of(claim.Claim.Factors),
+            ["accounts"] = JsonArrays.Of(claim.Claim.Accounts),
+            ["off"] = JsonArrays.Of(claim.Claim.Off),
             ["note"] = claim.Claim.Note,
-            ["told_in"] = Texts(claim.Claim.Sources),
-            ["sources"] = Texts(claim.Sources),
+            ["told_in"] = JsonArrays.Of(claim.Claim.Sources),
+            ["sources"] = JsonArrays.Of(claim.Sources),
             ["file"] = claim.Claim.Span.File,
             ["line"] = claim.Claim.Span.Line,
         };
@@ -77,13 +77,13 @@ public static class ClaimsJson
         {
             ["name"] = reading.Name,
             ["verdict"] = Snake(reading.Verdict),
-            ["assertions"] = List(reading.Parts, p => new JsonObject
+            ["assertions"] = JsonArrays.Of(reading.Parts, p => new JsonObject
             {
                 ["sentence"] = p.Saying.Text,
                 ["denied"] = p.Saying.IsDenied,
                 ["truth"] = p.Judgement.Truth.ToString().ToLowerInvariant(),
-                ["for"] = List(p.Judgement.For, Of),
-                ["against"] = List(p.Judgement.Against, Of),
+                ["for"] = JsonArrays.Of(p.Judgement.For, Of),
+                ["against"] = JsonArrays.Of(p.Judgement.Against, Of),
             }),
         };
 
@@ -95,7 +95,7 @@ public static class ClaimsJson
             ["until"] = fact.When is { } u && u.Until < DateOnly.MaxValue ? DateText.Iso(u.Until) : null,
             ["text"] = fact.Text,
             ["note"] = fact.Grounds.Note,
-            ["sources"] = Texts(fact.Grounds.Sources),
+            ["sources"] = JsonArrays.Of(fact.Grounds.Sources),
             ["confidence"] = ClaimPhrases.Of(fact.Grounds.Confidence),
             ["checked"] = fact.Grounds.IsChecked,
             ["file"] = fact.Grounds.Span.File,
@@ -107,23 +107,19 @@ public static class ClaimsJson
         {
             ["id"] = account.Account.Id,
             ["account"] = account.Account.Words,
-            ["claims"] = List(account.Facts, f => new JsonObject { ["id"] = f.Claim.Id, ["verdict"] = Snake(f.Verdict) }),
-            ["mechanisms"] = Texts(account.Account.Mechanisms),
-            ["off"] = Texts(account.Off),
+            ["claims"] = JsonArrays.Of(account.Facts, f => new JsonObject { ["id"] = f.Claim.Id, ["verdict"] = Snake(f.Verdict) }),
+            ["mechanisms"] = JsonArrays.Of(account.Account.Mechanisms),
+            ["off"] = JsonArrays.Of(account.Off),
             ["note"] = account.Account.Note,
         };
 
     private static JsonObject Of(Clash clash) =>
         new()
         {
-            ["accounts"] = Texts([clash.First.Id, clash.Second.Id]),
-            ["claims"] = Texts([clash.FirstClaim.Claim.Id, clash.SecondClaim.Claim.Id]),
-            ["sentences"] = Texts([clash.FirstSays.Text, clash.SecondSays.Text]),
+            ["accounts"] = JsonArrays.Of([clash.First.Id, clash.Second.Id]),
+            ["claims"] = JsonArrays.Of([clash.FirstClaim.Claim.Id, clash.SecondClaim.Claim.Id]),
+            ["sentences"] = JsonArrays.Of([clash.FirstSays.Text, clash.SecondSays.Text]),
         };
 
     private static string Snake(Verdict verdict) => JsonNamingPolicy.SnakeCaseLower.ConvertName(verdict.ToString());
-
-    internal static JsonArray Texts(IEnumerable<string> texts) => new([.. texts.Select(t => (JsonNode)JsonValue.Create(t))]);
-
-    internal static JsonArray List<T>(IEnumerable<T> items, Func<T, JsonNode> of) => new([.. items.Select(of)]);
 }

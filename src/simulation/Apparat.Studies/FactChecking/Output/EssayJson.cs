@@ -12,10 +12,10 @@ internal static class EssayJson
             ["schema"] = Schema,
             ["case"] = title,
             ["read_by"] = essay.IsReadByModel ? "language model" : "built-in reader",
-            ["notices"] = Texts(essay.Notices),
-            ["next_steps"] = Texts(essay.NextSteps),
+            ["notices"] = JsonArrays.Of(essay.Notices),
+            ["next_steps"] = JsonArrays.Of(essay.NextSteps),
             ["sentences"] = new JsonArray([.. essay.Paragraphs.SelectMany((paragraph, i) => paragraph.Select(s => Of(s, i + 1)))]),
-            ["causes"] = List(essay.Causes, Of),
+            ["causes"] = JsonArrays.Of(essay.Causes, Of),
         };
 
     private static JsonObject Of(MarkedSentence sentence, int paragraph) =>
@@ -25,10 +25,10 @@ internal static class EssayJson
             ["text"] = sentence.Text,
             ["verdict"] = MarkedEssay.Word(sentence.Mark),
             ["please_check"] = sentence.NeedsChecking,
-            ["pronouns"] = Texts(sentence.Pronouns),
-            ["notes"] = Texts(sentence.Notes),
-            ["facts"] = List(sentence.Facts, ClaimsJson.Of),
-            ["to_compare"] = List(sentence.ToCompare, ClaimsJson.Of),
+            ["pronouns"] = JsonArrays.Of(sentence.Pronouns),
+            ["notes"] = JsonArrays.Of(sentence.Notes),
+            ["facts"] = JsonArrays.Of(sentence.Facts, ClaimsJson.Of),
+            ["to_compare"] = JsonArrays.Of(sentence.ToCompare, ClaimsJson.Of),
         };
 
     private static JsonObject Of(CauseTreatmentInEssay cause) =>
@@ -36,9 +36,9 @@ internal static class EssayJson
         {
             ["cause"] = cause.Name,
             ["use"] = cause.Use.ToString().ToLowerInvariant(),
-            ["sentences"] = List(cause.Sentences, number => JsonValue.Create(number)),
+            ["sentences"] = JsonArrays.Of(cause.Sentences, number => JsonValue.Create(number)),
             ["fact"] = cause.Fact is null ? null : ClaimsJson.Of(cause.Fact),
             ["recount"] = cause.Recount,
-            ["views"] = List(cause.Views, ClaimsJson.Of),
+            ["views"] = JsonArrays.Of(cause.Views, ClaimsJson.Of),
         };
 }

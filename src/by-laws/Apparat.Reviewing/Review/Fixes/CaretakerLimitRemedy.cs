@@ -34,4 +34,25 @@ internal sealed class CaretakerLimitRemedy : RemedyProposer
                 );
         }
     }
+
+    public override ProposedFix? Usual(FixContext point) =>
+        point.LintRule switch
+        {
+            "CAP006" => UntilNextMeeting(
+                point,
+                point.Rules.Charter.Graph.WhoMeets(
+                    point.Rules.Elections(point.Body).First(election => point.Rules.AreMembers(election.Holder)).Holder
+                )
+            ),
+            _ => null,
+        };
+
+    private static ProposedFix UntilNextMeeting(FixContext point, OrganId members) =>
+        new(
+            $"A person appointed to {point.The} serves only until the next meeting of {point.Rules.The(members)}, which shall fill the seat by election.",
+            (
+                point.Cause,
+                DecisionTails.With(point.Rule with { Tails = point.Rule.Tails.RemoveAll(tail => tail is RestOfTerm) }, new Until(members))
+            )
+        );
 }

@@ -7,7 +7,7 @@ namespace Apparat;
 /// <param name="Question">Its words.</param>
 public sealed record OfferedWhatIf(string Group, string Question);
 
-/// <summary>Turns a what-if in everyday words into a change, or says why the model has no answer. It simulates nothing.</summary>
+/// <summary>Turns a what-if in everyday words into a change, or says why the model has no answer.</summary>
 public static class WhatIf
 {
     /// <summary>Whether a text is worded as a question, and not as a change.</summary>
@@ -31,6 +31,11 @@ public static class WhatIf
         ArgumentNullException.ThrowIfNull(scenario);
         return [.. MenuOf(scenario).Entries.Select(entry => new OfferedWhatIf(entry.Group, entry.Question))];
     }
+
+    /// <summary>Reads a choice from the menu or a question, and says who wins after that change.</summary>
+    /// <exception cref="RefusedCallException">The scenario has no question, or the menu no such number.</exception>
+    internal static Task<WhatIfResult> Run(WhatIfRequest request, Simulator simulator, CancellationToken cancel) =>
+        new WhatIfPlayer(request, simulator, cancel).Run();
 
     /// <summary>Makes a question of everyday words. A change in the scenario language stays as it is, and so does a mistake in one.</summary>
     internal static string AsQuestionUnlessExact(Scenario scenario, string typed)

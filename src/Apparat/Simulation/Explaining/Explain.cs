@@ -55,26 +55,6 @@ public static class Explain
         await Answer(Study(scenario, fit, seed, sizes), new EnsembleSet(), runner ?? new LocalRunner(), progress, cancel)
             .ConfigureAwait(false);
 
-    /// <summary>The model's answer in one paragraph, without the runs that only later parts need.</summary>
-    /// <remarks>The usual numbers of runs are multiplied by <paramref name="scale"/>.</remarks>
-    /// <exception cref="OperationCanceledException">It was cancelled.</exception>
-    public static async Task<ImmutableArray<string>> Opening(
-        string name,
-        ulong seed,
-        IEnsembleRunner? runner = null,
-        IProgress<EnsembleProgress>? progress = null,
-        double scale = 1,
-        CancellationToken cancel = default
-    )
-    {
-        var scenario = ScenarioFile.Load(name);
-        var sizes = new ExplainSizes().Scaled(scale) with { Matrix = 1, Shares = 1, SharesSecond = 1, Rivals = 1 };
-        var (fit, notice) = FitFile.Find(name, scenario);
-        var answer = await Run(scenario, fit, seed, sizes, runner, progress, cancel).ConfigureAwait(false);
-        cancel.ThrowIfCancellationRequested();
-        return [.. ExplanationReport.Opening(answer), .. fit is not null && notice is not null ? new[] { notice } : []];
-    }
-
     /// <summary>Answers the question of a scenario with all that a full report has beside it, on the same runs as far as they go.</summary>
     /// <param name="scenario">It must ask a question.</param>
     /// <param name="accounts">The scenario whose rival accounts are compared, as <see cref="ScenarioFile.Find"/> takes it; null for none.</param>
@@ -118,6 +98,19 @@ public static class Explain
         var answer = await Answer(Study(scenario, fit, seed, sizes), set, runner, progress, cancel).ConfigureAwait(false);
         return (answer, await additional.Answer(set, runner, progress, cancel).ConfigureAwait(false));
     }
+
+    /// <summary>The whole answer, as the command line and the site give it.</summary>
+    /// <param name="request">What is asked.</param>
+    /// <param name="simulator">For the runs that were not saved.</param>
+    /// <param name="beforeTheRuns">Gets the part of the answer that needs no run, so that it can be shown at once.</param>
+    /// <param name="cancel">When cancelled, the answer uses the finished runs and says so.</param>
+    /// <exception cref="RefusedCallException">The request does not fit the scenario.</exception>
+    internal static Task<ExplainResult> Run(
+        ExplainRequest request,
+        Simulator simulator,
+        Action<CaseAnswer>? beforeTheRuns,
+        CancellationToken cancel
+    ) => new Explainer(request, simulator, cancel).Run(beforeTheRuns);
 
     internal static ExplainStudy Study(Scenario scenario, FitResult? fit, ulong seed, ExplainSizes? sizes) =>
         new(scenario, fit, seed, sizes, Accounts.Recorded(scenario))

@@ -2,7 +2,7 @@ using Apparat.Vocabulary;
 
 namespace Apparat.Reviewing;
 
-/// <summary>Has amendments carried twice, or confirmed by members.</summary>
+/// <summary>Has an amendment or a dissolution carried twice, or confirmed by members.</summary>
 internal sealed class AmendingHurdleRemedy : RemedyProposer
 {
     public override IEnumerable<string> For(RemedyContext draft) =>
@@ -15,4 +15,14 @@ internal sealed class AmendingHurdleRemedy : RemedyProposer
                     .Prepend(new Successive(2))
                     .SelectMany(t => draft.WithTail(s.Name, s.Rule, t))
             );
+
+    public override ProposedFix? Usual(FixContext point) =>
+        point.LintRule switch
+        {
+            "CAP015" when point.Rules.Members is null || point.Rules.AreMembers(point.Body) => point.With(
+                "Dissolution must be resolved at two successive meetings.",
+                new Successive(2)
+            ),
+            _ => null,
+        };
 }

@@ -19,4 +19,14 @@ internal sealed class OtherTellersRemedy : RemedyProposer
             select other.Id
         )
         select draft.Redraft(s.Name, new CountsTheVotes(teller, count.Target));
+
+    public override ProposedFix? Usual(FixContext point) =>
+        point.LintRule switch
+        {
+            "BAL002" => new(
+                $"Votes in an election of {point.The} shall be counted by two tellers chosen by {point.Rules.The(point.Voters)}. No candidate or office-holder may be a teller.",
+                (point.Cause, new CountsTheVotes(point.Voters, point.Body))
+            ),
+            _ => null,
+        };
 }

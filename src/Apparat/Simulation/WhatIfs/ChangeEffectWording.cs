@@ -1,4 +1,4 @@
-namespace Apparat.Site;
+namespace Apparat;
 
 /// <summary>What a change did, and to whom.</summary>
 /// <param name="Headline">What it did to the office holder.</param>

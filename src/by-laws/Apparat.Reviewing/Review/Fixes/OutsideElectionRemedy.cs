@@ -12,4 +12,14 @@ internal sealed class OutsideElectionRemedy : RemedyProposer
         let selection = (SelectionRule)s.Rule
         where selection.Electors != members
         select draft.Redraft(s.Name, new Elects(members, selection.Fills) { Tails = [new Threshold(Threshold.Kind.Majority)] });
+
+    public override ProposedFix? Usual(FixContext point) =>
+        point.LintRule switch
+        {
+            "CAP001" when point.Rules.Members is { } members => new(
+                $"{point.The} shall be elected by {point.Rules.The(members)}.",
+                (point.Cause, new Elects(members, [point.Body]))
+            ),
+            _ => null,
+        };
 }

@@ -9,4 +9,11 @@ internal sealed class ProxyCapRemedy : RemedyProposer
 
     public override IEnumerable<string> For(RemedyContext draft) =>
         draft.Sentences.Where(s => s.Rule is Proxy).SelectMany(s => draft.WithTail(s.Name, s.Rule, new EachAtMost(Most)));
+
+    public override ProposedFix? Usual(FixContext point) =>
+        point.LintRule switch
+        {
+            "BAL004" => point.With("No person may hold more than two proxies in any election or other vote.", new EachAtMost(2)),
+            _ => null,
+        };
 }

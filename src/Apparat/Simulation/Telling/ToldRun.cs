@@ -1,0 +1,70 @@
+using System.Text.Json.Nodes;
+
+namespace Apparat;
+
+/// <summary>One run, ready to be told. It is simulated when a telling first needs it.</summary>
+/// <param name="Scenario">As it was read.</param>
+/// <param name="Change">What the user changes in it.</param>
+/// <param name="Start">Which run of which version it is.</param>
+internal sealed record ToldRun(Scenario Scenario, Amendment? Change, ChronicleStart Start)
+{
+    private EnsemblePlan Plan => Start.Plan;
+
+    private Trace WithReasons => field ??= Histories.TellWithReasons(Plan.World, Plan.Seed, Start.Run);
+
+    private Trace WithMotives => field ??= Histories.TellWithMotives(Plan.World, Plan.Seed, Start.Run);
+
+    /// <summary>The chronicle as text, with the names of a story.</summary>
+    /// <param name="rename">Gives a run those names.</param>
+    /// <param name="shorten">Fits the chronicle on one page; null to tell everything.</param>
+    /// <param name="width">Of a line.</param>
+    /// <param name="cancel">Stops the work.</param>
+    public async Task<string> ToText(Func<Trace, Trace> rename, Func<Chronicle, Chronicle>? shorten, int width, CancellationToken cancel)
+    {
+        var (named, isWhole) = (rename(WithReasons), shorten is null);
+        var chronicle = Chronicle.Of(named, Plan.VersionName, isWhole) with
+        {
+            RealEvents = Chronicle.RealEventsOf(Scenario),
+            Opening = Notes(width) + (await MachineInOneRun.Of(WithReasons, cancel))?.ToText(width),
+            Closing = FollowedVoteWording.Of(named)?.ToText(width, isBrief: !isWhole) ?? "",
+        };
+        return ChronicleText.Render(shorten?.Invoke(chronicle) ?? chronicle);
+    }
+
+    /// <summary>The chronicle, with the routine events if it is to be whole. The picture is that of the run's version.</summary>
+    public async Task<JsonObject> ToJson(bool isWhole, JsonObject? picture, CancellationToken cancel)
+    {
+        var json = ChronicleText.ToJson(Chronicle.Of(WithReasons, Plan.WorldName, isWhole));
+        json["supporters"] = (await MachineInOneRun.Of(WithReasons, cancel))?.Table.ToJson("percent") ?? [];
+        json["picture"] = picture;
+        json["followed_vote"] = FollowedVoteWording.Of(WithReasons)?.ToJson();
+        return json;
+    }
+
+    /// <summary>What stands above a person's votes: which run this is, and how it starts.</summary>
+    public string HeadingOfVotes(int width) => ChronicleText.Heading(WithMotives, Plan.VersionName) + Notes(width);
+
+    /// <summary>Each vote of one person, with the motives that weighed most.</summary>
+    /// <exception cref="RefusedCallException">That person votes on no motion.</exception>
+    public ImmutableArray<VoteExplanation> VotesOf(string name, Func<Trace, Trace>? rename = null)
+    {
+        var trace = rename?.Invoke(WithMotives) ?? WithMotives;
+        var voters = trace
+            .Entries.SelectMany(entry => entry.Roll?.Motives ?? [])
+            .Select(vote => vote.Voter)
+            .Distinct()
+            .Select(id => trace.Scenario[id])
+            .ToList();
+        if (voters.Find(person => person.Name.Equals(name.Trim(), StringComparison.OrdinalIgnoreCase)) is { } voter)
+            return VoteExplanation.Of(trace, voter.Id);
+        var names = Writing.List(voters.Select(person => person.Name).Order(StringComparer.Ordinal), "or");
+        throw new RefusedCallException(
+            voters.Count == 0
+                ? "No named person votes on a motion in this run. Try another with --run."
+                : $"\"{name}\" votes on no motion in this run. You can ask about {names}."
+        );
+    }
+
+    private string Notes(int width) =>
+        Start.Notes.IsEmpty ? "" : $"{TextRenderer.Render([new Paragraph(string.Join(' ', Start.Notes))], width)}\n";
+}
