@@ -82,19 +82,14 @@ public sealed class FilesAsSaved
     public void A_table_is_read_however_it_is_written(string form) => Same(Read(Encoding.UTF8.GetBytes(Written(People, form))));
 
     [Fact]
-    public void Letters_that_had_to_be_guessed_are_told_and_those_of_other_alphabets_refused()
+    public void Letters_that_had_to_be_guessed_are_told_and_those_of_other_code_pages_refused()
     {
         var western = Read(Saved(People, "windows-1252")).ShouldSay("APP142");
         Assert.Equal(2, western.Span.Line);
         Assert.Contains("J\u00F6rg N\u00FA\u00F1ez", western.Message);
 
         var mac = CodePagesEncodingProvider.Instance.GetEncoding("macintosh")!;
-        Assert.Contains(
-            "Hélène Côté",
-            Read(mac.GetBytes(People.Replace("J\u00F6rg N\u00FA\u00F1ez", "Hélène Côté", StringComparison.Ordinal)))
-                .ShouldSay("APP142")
-                .Message
-        );
+        Read(mac.GetBytes(People.Replace("J\u00F6rg N\u00FA\u00F1ez", "Hélène Côté", StringComparison.Ordinal))).ShouldSay("APP102");
 
         var russian = CodePagesEncodingProvider.Instance.GetEncoding(1251)!;
         Read(russian.GetBytes(People.Replace("J\u00F6rg N\u00FA\u00F1ez", "\u0411\u043E\u0440\u0438\u0441", StringComparison.Ordinal)))

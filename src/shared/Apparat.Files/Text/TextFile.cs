@@ -10,6 +10,7 @@ public static class TextFile
     /// <summary>The largest file that is read, in bytes.</summary>
     public const int MostBytes = 8 << 20;
 
+    // UTF-32 comes first, because its byte order mark begins like that of UTF-16. The last one also serves a file without a mark.
     private static readonly (byte[] Mark, Encoding Encoding)[] Marks =
     [
         ([0xFF, 0xFE, 0, 0], new UTF32Encoding(bigEndian: false, byteOrderMark: true, throwOnInvalidCharacters: true)),
@@ -64,8 +65,8 @@ public static class TextFile
             bytes = bytes[mark.Length..];
             break;
         }
-        if (encoding is UTF8Encoding && Unmarked(bytes) is { } wide)
-            encoding = wide;
+        if (encoding is UTF8Encoding && UnmarkedUtf16(bytes) is { } utf16)
+            encoding = utf16;
         try
         {
             return encoding.GetString(bytes);
@@ -75,10 +76,11 @@ public static class TextFile
             var before = bytes[..Math.Clamp(e.Index, 0, bytes.Length)];
             var line = before.Count((byte)'\n') + 1;
             var column = before.Length - (before.LastIndexOf((byte)'\n') + 1) + 1;
-            if (encoding is UTF8Encoding && LegacyEncodingDecoder.Read(bytes) is var (text, origin))
+            if (encoding is UTF8Encoding && Windows1252Decoder.Read(bytes) is { } text)
             {
                 var told =
-                    $"This file is not in UTF-8. Apparat reads it as Western European text from {origin}. Line {line} then says \"{Shown(text, line)}\".";
+                    "This file is not in UTF-8. Apparat reads it as Western European text from older versions of Excel or Windows (Windows-1252). "
+                    + $"Line {line} then says \"{StartOfLine(text, line)}\".";
                 const string Repair = "If a letter is wrong there, save the file as UTF-8. In Excel: Save as, CSV UTF-8.";
                 diagnostics.Warning("APP142", new(path, line, column, 1), told, repair: Repair);
                 ReadingChoices.Current.Tell(new(path, line, column, 1), $"{told} {Repair}");
@@ -95,19 +97,23 @@ public static class TextFile
     }
 
     // Text in UTF-16 without a mark: nearly every second byte of what people write is zero.
-    private static UnicodeEncoding? Unmarked(ReadOnlySpan<byte> bytes)
+    private static UnicodeEncoding? UnmarkedUtf16(ReadOnlySpan<byte> bytes)
     {
         var start = bytes[..(Math.Min(bytes.Length, 4096) & ~1)];
-        Span<int> zeros = [0, 0];
-        for (var i = 0; i < start.Length; i++)
-            zeros[i % 2] += start[i] == 0 ? 1 : 0;
-        var bigEndian = zeros[0] > zeros[1];
-        return start.Length >= 4 && 5 * zeros[bigEndian ? 0 : 1] >= start.Length && 20 * zeros[bigEndian ? 1 : 0] <= start.Length
-            ? new UnicodeEncoding(bigEndian, byteOrderMark: false, throwOnInvalidBytes: true)
+        var (evenZeros, oddZeros) = (0, 0);
+        for (var i = 0; i < start.Length; i += 2)
+        {
+            evenZeros += start[i] == 0 ? 1 : 0;
+            oddZeros += start[i + 1] == 0 ? 1 : 0;
+        }
+        var oneSideHasMany = 5 * Math.Max(evenZeros, oddZeros) >= start.Length;
+        var otherSideHasFew = 20 * Math.Min(evenZeros, oddZeros) <= start.Length;
+        return start.Length >= 4 && oneSideHasMany && otherSideHasFew
+            ? new UnicodeEncoding(bigEndian: evenZeros > oddZeros, byteOrderMark: false, throwOnInvalidBytes: true)
             : null;
     }
 
-    private static string Shown(string text, int line)
+    private static string StartOfLine(string text, int line)
     {
         var whole = text.Split('\n')[line - 1].Trim();
         return whole.Length <= 60 ? whole : whole[..57] + "...";
