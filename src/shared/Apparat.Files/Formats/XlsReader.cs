@@ -1,7 +1,5 @@
 using System.Text;
 using ExcelDataReader;
-using ExcelDataReader.Log;
-using ExcelDataReader.Log.Logger;
 
 namespace Apparat.Files;
 
@@ -13,8 +11,6 @@ internal static class XlsReader
     {
         // The library asks for Windows-1252 before it reads anything.
         Encoding.RegisterProvider(CodePagesEncodingProvider.Instance);
-        // A trimmed build would otherwise lose the logger that it makes by reflection.
-        Log.InitializeWith<NullLogFactory>();
         using var reader = ExcelReaderFactory.CreateReader(new MemoryStream(bytes));
         var (sheets, cells) = (new List<RawSheet>(), 0L);
         do
