@@ -134,13 +134,6 @@ public sealed class OutputFileFacts : AtTheConsole
         Assert.Equal((ExitCode.WrongUse, Mine), (said.Code, await File.ReadAllTextAsync(file)));
     }
 
-    [Fact]
-    public void The_reports_of_earlier_releases_are_known() =>
-        Assert.All(
-            Directory.GetFiles(OnReleasedFiles.Kept("reports")).Where(file => System.IO.Path.GetExtension(file) is ".text" or ".markdown"),
-            file => Assert.True(OwnOutputDetector.IsReport(file), file)
-        );
-
     [Theory]
     [InlineData("text", "REPORT\nWe should discuss this.\n")]
     [InlineData("text", "REPORT  We should discuss this.\n")]

@@ -17,13 +17,6 @@ internal sealed class JsonShape
 
     public OrderedDictionary<string, JsonShape> Fields { get; } = [];
 
-    /// <summary>Every field with its type, such as <c>.worlds[].runs:number</c>.</summary>
-    public IEnumerable<string> Paths(string at = "") =>
-        _types
-            .Select(type => $"{at}:{type}")
-            .Concat(Fields.SelectMany(f => f.Value.Paths($"{at}.{f.Key}").DefaultIfEmpty($"{at}.{f.Key}")))
-            .Concat(_items?.Paths($"{at}[]") ?? []);
-
     /// <summary>The shape in a line, with names for the objects that many answers share.</summary>
     public override string ToString() =>
         string.Join(

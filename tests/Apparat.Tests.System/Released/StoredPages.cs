@@ -1,0 +1,19 @@
+namespace Apparat.Tests;
+
+/// <summary>Apparat knows its own pages and reports, so that it may replace them.</summary>
+public sealed class StoredPages : OnReleasedFiles
+{
+    [Theory]
+    [InlineData("0.4.0/council-recount.html")]
+    [InlineData("0.4.0/sheet.html")]
+    [InlineData("0.5.0/sheet.html")]
+    [InlineData("0.7.0/sheet.html")]
+    public void A_page_is_known(string page) => Assert.True(OwnOutputDetector.IsPage(Path(page)));
+
+    [Theory]
+    [InlineData("0.1.0/report.txt")]
+    [InlineData("0.1.0/report.md")]
+    [InlineData("0.2.0/report.txt")]
+    [InlineData("0.2.0/report.md")]
+    public void A_report_is_known(string report) => Assert.True(OwnOutputDetector.IsReport(Path(report)));
+}
