@@ -22,8 +22,8 @@ internal sealed class ProposedCure
     /// <exception cref="ByLawException">There is no cure with the chosen id.</exception>
     public CureDraft Draft(CureChoices choices, CancellationToken cancel) => _sheet.Draft(choices, cancel);
 
-    /// <summary>The same choices in today's form; null unless an earlier version saved them.</summary>
-    public CureChoices? Renewed(CureChoices choices, CancellationToken cancel) => _sheet.Renewed(choices, cancel);
+    /// <summary>The same choices in today's form; null if there is nothing to convert.</summary>
+    public CureChoices? Renewed(CureChoices choices, CancellationToken cancel) => WorksheetOfWholeSections.Upgrade(choices, _sheet, cancel);
 
     /// <summary>The resolution as a motion to try, or to put on an agenda; null if the draft applies no cure.</summary>
     public MotionView? Motion(CureDraft draft, CancellationToken cancel) =>

@@ -50,24 +50,22 @@ internal static partial class AnswersFile
     public static SavedAnswers Read(string file, byte[] bytes)
     {
         var text = TextFile.Read(file, bytes, new Diagnostics());
-        // Such a file is damaged, and would be read differently after a save.
-        if (
-            Array.FindIndex(text?.Split('\n') ?? [], line => line.Any(c => char.IsControl(c) && c is not ('\t' or '\r')))
-            is >= 0
-                and var damaged
-        )
+        var lines = text?.Split('\n') ?? [];
+        // A file with a control character would be read differently after a save.
+        var damaged = Array.FindIndex(lines, line => line.Any(c => char.IsControl(c) && c is not ('\t' or '\r')));
+        if (damaged >= 0)
             throw new AnswersException(
                 $"{file}:{damaged + 1}: This line has an invisible control character. Type it again, and save the file as plain text."
             );
         // Somebody may have deleted every answer.
-        if (text?.Split('\n').All(line => line.Trim() is [] or ['#', ..] or "---") == true)
+        if (text is not null && lines.All(line => line.Trim() is [] or ['#', ..] or "---"))
             return new() { Text = text };
         text = text is null ? null : InCurlyQuotes.Replace(text, "\"${words}\"");
         var root = Parse(file, text is null ? bytes : Encoding.UTF8.GetBytes(text));
-        if (root[FormatKey] is { Text: not ("1" or Format) } format)
+        if (root[FormatKey] is { Text: not (FirstAnswersFormat.Number or Format) } format)
             Refuse(format, $"This file has format {format.Text}, and this version of Apparat reads 1 and {Format}. Install a newer one.");
-        var isOld = root[RulesKey] is null && root[AnswersFormatUpgrader.RulesKey] is not null;
-        var rulesKey = isOld ? AnswersFormatUpgrader.RulesKey : RulesKey;
+        var isFirstFormat = FirstAnswersFormat.IsFormatOf(root);
+        var rulesKey = isFirstFormat ? FirstAnswersFormat.MeetingsKey : RulesKey;
         string[] sections = [FormatKey, TitleKey, NamesKey, AnswersKey, VerdictsKey, rulesKey, ReadingKey, SuggestedKey, VersionsKey];
         if (EntriesOf(root).FirstOrDefault(entry => !sections.Contains(entry.Key.Text)).Key is { } odd)
             Refuse(
@@ -87,7 +85,10 @@ internal static partial class AnswersFile
             Text = text!,
             Root = root,
         };
-        return isOld ? AnswersFormatUpgrader.Upgrade(saved) : saved;
+        if (!isFirstFormat)
+            return saved;
+        var (confirmed, rules) = FirstAnswersFormat.Upgrade(saved.Confirmed, saved.Rules);
+        return saved with { Confirmed = confirmed, Rules = rules };
 
         static void Refuse(Node place, string problem) => throw new AnswersException($"{place.File.Path}:{place.Line}: {problem}");
 
@@ -148,8 +149,13 @@ internal static partial class AnswersFile
     public static string Write(SavedAnswers file, SavedAnswers before, SavedAnswers after)
     {
         var root = CommentedYaml.Of(file.Root is null ? "" : file.Text, file.Root);
-        if (file.Root?[AnswersFormatUpgrader.RulesKey] is not null)
-            AnswersFormatUpgrader.Rewrite(root, file, [.. FieldsOf(null).Select(entry => entry.Key)]);
+        if (FirstAnswersFormat.IsFormatOf(file.Root))
+            FirstAnswersFormat.Rewrite(
+                root,
+                [.. file.Confirmed.Keys],
+                [.. file.Rules.Keys],
+                [.. FieldsOf(null).Select(entry => entry.Key)]
+            );
         if (after.Title != before.Title)
             root.Set(TitleKey, after.Title is { } title ? [YamlScalar.Quoted(title)] : []);
         ChangeNames(root, before.Names.GetValueOrDefault, after.Names.GetValueOrDefault);
@@ -163,7 +169,7 @@ internal static partial class AnswersFile
         Change(suggested, AnswersKey, before.Suggested, after.Suggested);
         root.RemoveIfEmpty(SuggestedKey, Unconfirmed);
         KeepVersions(root, after);
-        // A file that needs nothing of format 2 stays readable for earlier versions.
+        // Without these sections a file is the same in every format, so it names none.
         if (root.Keys.Any(key => key is RulesKey or TitleKey or ReadingKey))
             root.SetFirst(FormatKey, Format);
         return file.Root is not null
@@ -329,7 +335,7 @@ internal static partial class AnswersFile
     private static string? VersionOf(ImmutableArray<string>? sentences) =>
         sentences is { } marks ? $"v{PassageIndex.MarkOf(ImportedDocument.Digest(string.Concat(marks)))}" : null;
 
-    // The words have a line of their own, which is all that version 0.6.0 reads.
+    // The marks of the words have one line, and those of the headings and signs another.
     private static void WriteVersion(CommentedYaml versions, ImmutableArray<string> marks)
     {
         var (name, words) = (VersionOf(marks)!, marks.Select(mark => SentenceHash.Parse(mark).Words).ToList());

@@ -165,11 +165,8 @@ internal sealed class SavedAnswerReader(ImportedDocument document, SavedAnswers 
         if (RuleKey.Parse(name) is not { } key)
         {
             _unused.Add(
-                name.StartsWith(AnswersFormatUpgrader.Withdrawn, StringComparison.Ordinal)
-                    ? SayUnused(
-                        name[AnswersFormatUpgrader.Withdrawn.Length..],
-                        ", since you took its answer back. Confirm it again, or delete it."
-                    )
+                name.StartsWith(SavedAnswer.Withdrawn, StringComparison.Ordinal)
+                    ? SayUnused(name[SavedAnswer.Withdrawn.Length..], ", since you took its answer back. Confirm it again, or delete it.")
                     : SayUnused(name, AskForBody)
             );
             return null;

@@ -103,7 +103,7 @@ internal sealed class SavedVersions(
                 : all.Reading,
         };
 
-    // Version 0.3.0 saved such answers. A clause that was added since may contradict them.
+    // Such an answer lacks the marks of the other sentences, so it cannot show that a clause was added which contradicts it.
     private bool KnowsOnlyItsClause(SavedAnswer saved) =>
         saved is { Seen: { } seen, Sentences: null, HoldsFor: null } && !seen.Contains(MarkOfDocument);
 
@@ -137,7 +137,7 @@ internal sealed class SavedVersions(
     {
         if (saved.Seen?.Where(mark => mark[0] != Place).ToList() is not { } seen || LostQuotations(saved).Any())
             return LostQuotations(saved);
-        // Version 0.3.0 kept a mark of the whole document for a weak point that quotes nothing.
+        // A verdict that quotes nothing has at most one mark of the whole document, which cannot show where that changed.
         if (Find(saved) is not [var first, ..] sentences)
             return all.Verdicts.ContainsValue(saved) && !seen.Contains(MarkOfDocument) ? ["The saved answers do not tell where."] : [];
         var hasChanged = MarksOf(sentences).Except(seen).Any() || HasLostASentence(saved);

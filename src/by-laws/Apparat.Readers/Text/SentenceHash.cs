@@ -2,7 +2,7 @@ using System.Globalization;
 
 namespace Apparat.Readers;
 
-/// <summary>What a file of answers keeps of a sentence, written as "18fc33-4be0-77a1". Up to version 0.6.0 it kept only the first part.</summary>
+/// <summary>What a file of answers keeps of a sentence, written as "18fc33-4be0-77a1". A file may have only the first part.</summary>
 /// <param name="Words">A digest of its letters and digits.</param>
 /// <param name="Heading">The same of its nearest heading; empty if it has none, or if that was not kept.</param>
 /// <param name="Signs">The same of its signs, such as "&lt;" or "£"; null if they were not kept.</param>

@@ -88,7 +88,7 @@ internal static class SavedAnswersEditor
         return saved with
         {
             Rules = saved
-                .Rules.Remove(AnswersFormatUpgrader.Withdrawn + key)
+                .Rules.Remove(SavedAnswer.Withdrawn + key)
                 .SetItem(key, document.Page.Saved.Versions.ToSave(words, new PassageIndex(document.Source).Of(row.Sources))),
         };
     }

@@ -16,7 +16,7 @@ public sealed record Baseline(ImmutableArray<Accepted> Entries)
 
     internal static readonly Version ThisRelease = new(typeof(Baseline).Assembly.GetName().Version!.ToString(3));
 
-    /// <summary>The release that wrote it; null while it has entries of 0.7.0 or earlier that no run has renewed.</summary>
+    /// <summary>The release that wrote it; null if it names none, and then until a run has renewed each entry that lacks its file.</summary>
     internal Version? Release { get; init; }
 
     internal ImmutableArray<BaselineDocument> Documents { get; init; } = [];
@@ -24,7 +24,7 @@ public sealed record Baseline(ImmutableArray<Accepted> Entries)
     /// <summary>By the file of a document, the title under which its entries were saved, where no saved file name leads to them.</summary>
     internal ImmutableDictionary<string, string> FormerTitles { get; init; } = ImmutableDictionary<string, string>.Empty;
 
-    private bool IsPartlyUpgraded => !Documents.IsEmpty || Entries.Any(entry => entry.File.Length > 0);
+    private bool IsPartlyRenewed => !Documents.IsEmpty || Entries.Any(entry => entry.File.Length > 0);
 
     /// <summary>Reads a baseline.</summary>
     /// <exception cref="BaselineException">It is no baseline, or an entry lacks its fingerprint, reason or owner.</exception>
@@ -62,10 +62,10 @@ public sealed record Baseline(ImmutableArray<Accepted> Entries)
     }
 
     /// <summary>Whether nothing tells which release last checked a charter, so that an upgrade may be the cause of a new finding.</summary>
-    internal bool LacksReleaseOf(LintedCharter charter) => Release is null && (!IsPartlyUpgraded || EntriesOf(charter).Any(AwaitsUpgrade));
+    internal bool LacksReleaseOf(LintedCharter charter) => Release is null && (!IsPartlyRenewed || EntriesOf(charter).Any(AwaitsRenewal));
 
-    /// <summary>Whether an entry is from 0.7.0 or earlier. Those name no file.</summary>
-    internal bool AwaitsUpgrade(Accepted entry) => Release is null && entry is { Charter: not "", File: "" };
+    /// <summary>Whether an entry for one document lacks both its file and the release that wrote it.</summary>
+    internal bool AwaitsRenewal(Accepted entry) => Release is null && entry is { Charter: not "", File: "" };
 
     /// <summary>The entries that hold for a charter, first those with a reason, and of them those of its own file.</summary>
     internal IEnumerable<Accepted> EntriesOf(LintedCharter charter) =>
@@ -102,7 +102,7 @@ public sealed record Baseline(ImmutableArray<Accepted> Entries)
 
 /// <summary>A document as a baseline remembers it.</summary>
 /// <param name="Title">Its title.</param>
-/// <param name="File">Its file from the current folder; empty in baselines up to 0.8.0.</param>
+/// <param name="File">Its file from the current folder; empty if the baseline names none.</param>
 /// <param name="Text">A hash of its text and of a person's answers.</param>
 /// <param name="Kinds">The <see cref="Baseline.KindOf"/> of all that was found in it, accepted or not.</param>
 /// <param name="Release">The release that found those.</param>

@@ -31,7 +31,7 @@ internal sealed class BaselineRenewal
     public Baseline Renewed =>
         new([.. Found, .. Kept])
         {
-            Release = Kept.Any(StillAwaitsUpgrade) ? null : Baseline.ThisRelease,
+            Release = Kept.Any(StillAwaitsRenewal) ? null : Baseline.ThisRelease,
             Documents =
             [
                 .. _checked.Select(DocumentOf).OfType<BaselineDocument>(),
@@ -39,7 +39,7 @@ internal sealed class BaselineRenewal
             ],
         };
 
-    private bool StillAwaitsUpgrade(Accepted entry) => _used?.AwaitsUpgrade(entry) == true && CheckedAs(entry.Charter, entry.File) is [];
+    private bool StillAwaitsRenewal(Accepted entry) => _used?.AwaitsRenewal(entry) == true && CheckedAs(entry.Charter, entry.File) is [];
 
     // An entry without a title holds for every document, so no run has checked all that it may accept.
     private bool WasChecked(Accepted entry) =>

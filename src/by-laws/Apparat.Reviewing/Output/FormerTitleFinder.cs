@@ -1,7 +1,7 @@
 namespace Apparat.Reviewing;
 
 /// <summary>
-/// Finds the entries of a document that a baseline knows neither by its title nor by its file. The baseline may be too old to name files,
+/// Finds the entries of a document that a baseline knows neither by its title nor by its file. The baseline may name no files,
 /// or the file was renamed as well. A copy must not inherit the entries of its original, so only a title that nothing else bears is taken.
 /// </summary>
 internal static class FormerTitleFinder

@@ -138,16 +138,16 @@ public sealed record Accepted(string Fingerprint, string Rule, string Reason, st
     /// <summary>The title of the charter for which it is accepted; empty for every charter.</summary>
     public string Charter { get; init; } = "";
 
-    /// <summary>The file of its document or scenario, from the current folder; empty in baselines up to 0.8.0.</summary>
+    /// <summary>The file of its document or scenario, from the current folder; empty if the entry names none.</summary>
     internal string File { get; init; } = "";
 
     /// <summary>The finding in words, for those who read the baseline.</summary>
     internal string Statement { get; init; } = "";
 
-    /// <summary>A hash of its rule, its bodies and its whole document; empty for a scenario, and in baselines up to 0.6.0.</summary>
+    /// <summary>A hash of its rule, its bodies and its whole document; empty for a scenario, or if the entry lacks it.</summary>
     internal string Subject { get; init; } = "";
 
-    /// <summary>A hash of its rule, its bodies and the words of its clauses; empty for a scenario, and in baselines up to 0.7.0.</summary>
+    /// <summary>A hash of its rule, its bodies and the words of its clauses; empty for a scenario, or if the entry lacks it.</summary>
     internal string Wording { get; init; } = "";
 
     /// <summary>Whether nobody has accepted it, and it fails no check only because the release of the baseline did not find it.</summary>

@@ -142,7 +142,7 @@ internal sealed record CureChoices(
     public const string Wording = "(wording)";
     public const string Transition = "(transition)";
 
-    /// <summary>New words for sentences, by their ids. Absent from the choices that version 0.8 saved.</summary>
+    /// <summary>New words for sentences, by their ids. Null in saved choices that still have to be converted.</summary>
     public Dictionary<string, string>? Rewordings { get; init; }
 
     /// <summary>The id of the sentence to replace; null for the one that Apparat found.</summary>

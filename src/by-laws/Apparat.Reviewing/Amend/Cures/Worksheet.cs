@@ -67,9 +67,21 @@ internal sealed class Worksheet
         };
     }
 
-    /// <summary>The same choices in today's form; null unless an earlier version saved them.</summary>
-    public CureChoices? Renewed(CureChoices choices, CancellationToken cancel) =>
-        choices.Rewordings is null && PlanFor(choices, cancel) is { } plan ? SavedChoices.InTodaysForm(choices, plan, Sections) : null;
+    /// <summary>The plan of the chosen cure, or else of the one that fits best; null if none fits.</summary>
+    public CurePlan? PlanFor(CureChoices choices, CancellationToken cancel)
+    {
+        var cure = choices.Cure is ""
+            ? _target.Fitting.FirstOrDefault(_ => IsEnglish)
+            : Array.Find(Cure.All, one => one.Id == choices.Cure)
+                ?? throw new ByLawException(
+                    $"There is no cure \"{choices.Cure}\". Choose {Writing.List(Cure.All.Select(one => one.Id), "or")}."
+                );
+        if (cure is null)
+            return null;
+        if (!_plans.TryGetValue(cure, out var plan))
+            plan = _plans[cure] = new(cure, _target, _document.Source.Document, Sections, cancel);
+        return plan;
+    }
 
     private bool IsEnglish => _document.Source.Document.LanguageProblem is null;
 
@@ -92,19 +104,4 @@ internal sealed class Worksheet
                 _ => Matter.Nomination,
             }
         );
-
-    private CurePlan? PlanFor(CureChoices choices, CancellationToken cancel)
-    {
-        var cure = choices.Cure is ""
-            ? _target.Fitting.FirstOrDefault(_ => IsEnglish)
-            : Array.Find(Cure.All, one => one.Id == choices.Cure)
-                ?? throw new ByLawException(
-                    $"There is no cure \"{choices.Cure}\". Choose {Writing.List(Cure.All.Select(one => one.Id), "or")}."
-                );
-        if (cure is null)
-            return null;
-        if (!_plans.TryGetValue(cure, out var plan))
-            plan = _plans[cure] = new(cure, _target, _document.Source.Document, Sections, cancel);
-        return plan;
-    }
 }

@@ -1,11 +1,16 @@
 namespace Apparat.Reviewing;
 
-/// <summary>Carries over a worksheet that version 0.8 saved, on which a person could write whole sections.</summary>
-internal static class SavedChoices
+/// <summary>
+/// On a worksheet of version 0.8 a person could write whole sections. The text of such a section now takes the place of its first
+/// sentence, and its other sentences are struck.
+/// </summary>
+internal static class WorksheetOfWholeSections
 {
-    /// <summary>The text of a section takes the place of its first sentence, and its other sentences are struck.</summary>
-    public static CureChoices InTodaysForm(CureChoices saved, CurePlan plan, List<DocumentSection> sections)
+    /// <summary>The same choices in today's form; null if they have that form already, or no cure fits.</summary>
+    public static CureChoices? Upgrade(CureChoices saved, Worksheet sheet, CancellationToken cancel)
     {
+        if (saved.Rewordings is not null || sheet.PlanFor(saved, cancel) is not { } plan)
+            return null;
         var today = saved with
         {
             Slots = new(saved.Slots),
@@ -15,7 +20,7 @@ internal static class SavedChoices
         };
         if (saved.Slots.GetValueOrDefault("vote") is [_, ..] share)
             today.Slots["election"] = $"{share} of the votes cast";
-        foreach (var section in sections.Where(section => saved.Texts.ContainsKey(section.Key)))
+        foreach (var section in sheet.Sections.Where(section => saved.Texts.ContainsKey(section.Key)))
         {
             foreach (var sentence in section.Sentences)
                 today.Strikes[sentence.Id] = true;
