@@ -17,14 +17,8 @@ public sealed record ReadingChecks(string Board, string Members, string Chair)
     /// <summary>What a person has confirmed: answers by their question, "yes" by the id of a clause, "yes" or "no" by the key of a weak point.</summary>
     public ImmutableDictionary<string, string> Confirmed { get; init; } = [];
 
-    /// <summary>Less likely readings that may hide a weak point, by the id of their clause. Only drafts of 0.6.0 and before have them, and no review uses them.</summary>
-    public ImmutableDictionary<string, ImmutableArray<string>> MayMean { get; init; } = [];
-
     /// <summary>The ids of the clauses that may open a loophole, by its kind. With none, a guess of the page at that power raises no question.</summary>
     public ImmutableDictionary<string, ImmutableArray<string>> Loopholes { get; init; } = [];
-
-    /// <summary>The ids of the clauses that leave a majority open, by its question and what is open: "members_amend base". Likewise unused.</summary>
-    public ImmutableDictionary<string, ImmutableArray<string>> Unsettled { get; init; } = [];
 
     /// <summary>Whether too little was understood to judge the rules.</summary>
     public bool IsLittleUnderstood { get; init; }

@@ -1,6 +1,7 @@
 namespace Apparat.Scenarios;
 
 /// <summary>Reads "checks": how far the reading behind a drafted scenario can be relied on.</summary>
+/// <remarks>Stored drafts may also have "may mean" and "unsettled". Those keys are allowed, and nothing uses them.</remarks>
 internal static class ReadingChecksBinder
 {
     public static ReadingChecks? Bind(BindingContext context, Node? checks)
@@ -13,9 +14,7 @@ internal static class ReadingChecksBinder
             Sure = Answers("sure"),
             RoughlySure = Answers("roughly sure"),
             Confirmed = Answers("confirmed"),
-            MayMean = Lists("may mean"),
             Loopholes = Lists("loopholes"),
-            Unsettled = Lists("unsettled"),
             IsFromRows = context.Flag(checks["from rows"], "\"from rows\""),
             IsLittleUnderstood = context.Flag(checks["little understood"], "\"little understood\""),
         };
