@@ -28,7 +28,7 @@ internal static partial class OwnOutputDetector
     )]
     private static partial Regex LastLinesOfReport { get; }
 
-    /// <summary>Pages say so in their head; those of version 0.1.0 only in their last lines.</summary>
+    /// <summary>Whether Apparat wrote a page. One whose head names no generator is known by its last lines.</summary>
     public static bool IsPage(string file) =>
         TextOf(file) is var text
         && (

@@ -33,7 +33,7 @@ internal sealed class MoveResultWriter(GameProgress course, int chair)
     /// <summary>A choice as a sentence. The only player is "You".</summary>
     public static string Told(GameProgress course, int chair, PlayerChoice choice)
     {
-        var isVoid = choice.Main is { } deed && course.ResultOf(deed).Obstacle is Obstacle.CannotAct or Obstacle.NotOffered;
+        var isVoid = choice.NamedDeed is { } deed && course.ResultOf(deed).Obstacle is Obstacle.CannotAct or Obstacle.NotOffered;
         return $"{(course.Chairs.Length > 1 ? course.Setup.Name(chair) : "You")} {choice.Told}.{(isVoid ? " That was not possible in this run." : "")}";
     }
 

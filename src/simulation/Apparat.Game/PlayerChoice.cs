@@ -25,8 +25,8 @@ internal sealed record PlayerChoice(string Code, OpenOption? Option, string Told
 
     public OpenDilemma? Dilemma { get; init; }
 
-    /// <summary>The deed that a move of an old link stood for.</summary>
-    public Intervention? Main { get; init; }
+    /// <summary>The deed that its code names, if that names no option of a dilemma. Nothing has checked that the deed is possible.</summary>
+    public Intervention? NamedDeed { get; init; }
 
     /// <summary>False for an option of a link that this run does not offer. Play stops before it.</summary>
     public bool WasOffered { get; init; } = true;
@@ -67,12 +67,12 @@ internal sealed record PlayerChoice(string Code, OpenOption? Option, string Told
 
     /// <summary>
     /// The deeds of all players. A later deed overrules an earlier one, so enemies and allies decide no vote on policy, but a position
-    /// or a leader does. The moves of an old link keep their order.
+    /// or a leader does. A choice with a named deed keeps its own order.
     /// </summary>
     public static IEnumerable<Intervention> DeedsOf(PlayerChoice[] choices) =>
         from choice in choices
         from deed in choice.Deeds
-        orderby choice.Main is not null ? 0 : Precedence(deed.Kind)
+        orderby choice.NamedDeed is not null ? 0 : Precedence(deed.Kind)
         select deed;
 
     private static int Precedence(InterventionKind kind) =>
@@ -97,11 +97,7 @@ internal sealed record PlayerChoice(string Code, OpenOption? Option, string Told
                 ? Of(game, chair, dilemma, option)
                 : Unplayed(game, chair, code, game.Rounds.Count);
         }
-        var last = LegacyLinkMove.Parse(code, chair, game.Setup);
-        if (last is null || game.Setup.Start.RecordUntil is not null)
-            throw GameLink.Damaged();
-        var earlier = game.ChoicesOf(chair).Select(choice => LegacyLinkMove.Parse(choice.Code, chair, game.Setup));
-        return LegacyLinkMove.AsChoice([.. earlier.OfType<LegacyLinkMove>(), last], chair, game.Rounds.Count, game.Setup);
+        return LegacyLinkMove.Upgrade(game, chair, code) ?? throw GameLink.Damaged();
     }
 
     /// <summary>A move of a link that play has not reached.</summary>
@@ -111,7 +107,7 @@ internal sealed record PlayerChoice(string Code, OpenOption? Option, string Told
             ? new(code, null, $"chose \"{LabelOf(game, chair, code, round)}\"", []) { WasOffered = false }
             : Read(game, chair, code) with
             {
-                Main = null,
+                NamedDeed = null,
             };
 
     // A link does not hold the dilemma. Its code stands for the option that this player came closest to meeting in this round.

@@ -6,10 +6,10 @@ internal enum WhatIfTiming
     /// <summary>Rules are removed from the first day, and the real seats hold until the question's later day.</summary>
     Throughout,
 
-    /// <summary>Rules are removed only on that later day, as in the second figure of a what-if and in the results that 0.6 saved.</summary>
+    /// <summary>Rules are removed only on that later day, as in the second figure of a what-if.</summary>
     LaterDay,
 
-    /// <summary>No real seats are kept. Version 0.5 saved its results so.</summary>
+    /// <summary>No real seats are kept. This serves saved results that lack the runs from those seats.</summary>
     WithoutRealSeats,
 }
 
@@ -56,20 +56,20 @@ internal sealed record PeriodChange(string Words, string Says, Replay? Baseline,
     /// <param name="scenario">It asks a question.</param>
     /// <param name="asked">The user's words.</param>
     /// <param name="reading">How they were read. It has a change.</param>
-    /// <param name="start">When it takes hold.</param>
-    public static PeriodChange Of(Scenario scenario, string asked, WhatIfReading reading, WhatIfTiming start = WhatIfTiming.Throughout)
+    /// <param name="timing">When it takes hold.</param>
+    public static PeriodChange Of(Scenario scenario, string asked, WhatIfReading reading, WhatIfTiming timing = WhatIfTiming.Throughout)
     {
-        var reader = new AmendmentReader(scenario, Apparat.Words.Of(scenario), new()) { PostponesInPart = start == WhatIfTiming.LaterDay };
+        var reader = new AmendmentReader(scenario, Apparat.Words.Of(scenario), new()) { PostponesInPart = timing == WhatIfTiming.LaterDay };
         var parts = AmendmentReader
             .Parts(reading.Change!)
             .Where(words => !string.IsNullOrWhiteSpace(words))
             .Select(words => (Words: words.Trim(), Change: reader.Read(words)!))
             .ToList();
         var singles = parts.SelectMany(part => AmendmentListFlattener.Flat(part.Change)).ToList();
-        if (start == WhatIfTiming.WithoutRealSeats || scenario.Question!.Branch is not { } day)
+        if (timing == WhatIfTiming.WithoutRealSeats || scenario.Question!.Branch is not { } day)
             return Played(reading.Change!, reading.Says, null);
 
-        var words = string.Join("; ", parts.Select(part => InThePeriod(scenario, part.Words, part.Change, day, start)));
+        var words = string.Join("; ", parts.Select(part => InThePeriod(scenario, part.Words, part.Change, day, timing)));
         if (IsEarlier(scenario, asked, singles, day) || RealSeatsUndo(scenario, reader.Read(words)))
         {
             var both = $"The real seats of {DateText.MonthOf(day)} would undo this, so both versions are simulated from the first day.";
@@ -78,7 +78,7 @@ internal sealed record PeriodChange(string Words, string Says, Replay? Baseline,
         // The seats of that day show what the event did, such as a death.
         if (singles.OfType<ChangeEvent>().Any(moved => scenario.Events.Any(e => e.Name == moved.Event && e.Date == day)))
             words += $"; {RecordUntil(day.AddDays(-1))}";
-        return Played(words, Explained(scenario, reading.Says, singles, day, start), new(day));
+        return Played(words, Explained(scenario, reading.Says, singles, day, timing), new(day));
 
         PeriodChange Played(string change, string says, Replay? baseline)
         {
@@ -136,14 +136,14 @@ internal sealed record PeriodChange(string Words, string Says, Replay? Baseline,
         return seats.Count == 0 || !seats.TrueForAll(seat => seat.Until <= day);
     }
 
-    private static string InThePeriod(Scenario scenario, string words, Amendment change, DateOnly day, WhatIfTiming start) =>
+    private static string InThePeriod(Scenario scenario, string words, Amendment change, DateOnly day, WhatIfTiming timing) =>
         change is ChangeHolder { Change: { OneOf: [var person] } post }
             ? Invariant($"{scenario[person].Name} becomes {scenario.Charter[post.Office].Name} on {FirstFreeDay(scenario, day):yyyy-MM-dd}")
-        : start != WhatIfTiming.LaterDay || PostponedChange.Of(change, day) is null ? words
+        : timing != WhatIfTiming.LaterDay || PostponedChange.Of(change, day) is null ? words
         : change is KeepFirstSizes ? new KeepSizesFrom(day).Describe(scenario)
         : Invariant($"{words} from {day:yyyy-MM-dd}");
 
-    private static string Explained(Scenario scenario, string says, List<Amendment> singles, DateOnly day, WhatIfTiming start)
+    private static string Explained(Scenario scenario, string says, List<Amendment> singles, DateOnly day, WhatIfTiming timing)
     {
         foreach (var post in singles.OfType<ChangeHolder>().Select(single => single.Change))
         {
@@ -154,7 +154,7 @@ internal sealed record PeriodChange(string Words, string Says, Replay? Baseline,
         }
         if (singles.Exists(single => PostponedChange.Of(single, day) is not null))
         {
-            if (start == WhatIfTiming.LaterDay)
+            if (timing == WhatIfTiming.LaterDay)
                 return $"{says} The rules change on {Figures.Day(day)}, so support gained before then is kept.";
             says = $"{says} The change holds from {DateText.MonthOf(scenario.Calendar.From)}.";
         }

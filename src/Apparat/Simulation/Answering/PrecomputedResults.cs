@@ -101,10 +101,7 @@ internal sealed record PrecomputedResults(
     {
         if (Runs < 1)
             return null;
-        var sizes = new ExplainSizes().For(Runs);
-        // Earlier versions of the program saved their causes and what-ifs with another start.
-        var starts = Enum.GetValues<WhatIfTiming>().Select(start => new AnswerVariants(scenario, fit, Seed, sizes, start));
-        var trials = starts.FirstOrDefault(one => one.Causes.All(cause => Versions.ContainsKey(cause.Plan.WorldName))) ?? starts.First();
+        var trials = ResultsWithOtherTiming.VariantsOf(this, scenario, fit);
         return await Holds(scenario, fit, probed(trials), cancel).ConfigureAwait(false) && Tables() is { } report
             ? new(trials, Versions, report) { ToldRun = ClosestRun ?? 0, SavedVote = Vote }
             : null;

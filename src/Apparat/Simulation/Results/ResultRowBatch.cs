@@ -71,24 +71,21 @@ internal sealed class ResultRowBatch
     public string? Text(int column, int row) => _texts[column][row];
 
     /// <summary>A row as a line of CSV, its end excluded: what is missing is empty, dates are yyyy-mm-dd, numbers can be read back to the last bit.</summary>
-    /// <param name="row">The row.</param>
-    /// <param name="line">Where to.</param>
-    /// <param name="plain">True for text as version 0.1.0 wrote it, where a spreadsheet may take it for a formula.</param>
-    public void WriteCsv(int row, StringBuilder line, bool plain = false)
+    public void WriteCsv(int row, StringBuilder line)
     {
         for (var c = 0; c < Columns.Length; c++)
         {
             if (c > 0)
                 line.Append(',');
-            WriteCell(c, row, line, plain);
+            WriteCell(c, row, line);
         }
     }
 
-    public void WriteCell(int column, int row, StringBuilder line, bool plain = false)
+    public void WriteCell(int column, int row, StringBuilder line)
     {
         if (Columns[column].Type == ColumnType.Text)
         {
-            line.Append(plain ? CsvText.Quoted(_texts[column][row] ?? "") : CsvText.Cell(_texts[column][row] ?? ""));
+            line.Append(CsvText.Cell(_texts[column][row] ?? ""));
             return;
         }
         var value = _numbers[column][row];

@@ -76,18 +76,13 @@ internal sealed class ResultTableVerifier(string folder, ResultColumns columns, 
 
     private void CompareLine(string table, ResultRowBatch rows, int row, string? kept)
     {
-        var line = Line(plain: false);
-        if (kept != line && (kept is null || kept != Line(plain: true)))
-            Differs(
-                $"{table}.csv: {Where(rows, row)} is {(kept is null ? "missing" : $"\"{Short(kept)}\" in the folder but \"{Short(line)}\" when repeated")}"
-            );
-
-        string Line(bool plain)
-        {
-            var text = new StringBuilder();
-            rows.WriteCsv(row, text, plain);
-            return text.ToString();
-        }
+        var text = new StringBuilder();
+        rows.WriteCsv(row, text);
+        var line = text.ToString();
+        if (kept == line || kept == CsvWithoutApostrophes.LineOf(rows, row))
+            return;
+        var difference = kept is null ? "missing" : $"\"{Short(kept)}\" in the folder but \"{Short(line)}\" when repeated";
+        Differs($"{table}.csv: {Where(rows, row)} is {difference}");
     }
 
     private string Where(ResultRowBatch rows, int row) =>

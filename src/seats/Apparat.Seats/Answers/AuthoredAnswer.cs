@@ -7,9 +7,6 @@ internal sealed class AuthoredAnswer
 {
     public const string NotProved = "Not proved";
 
-    // Parts of released answers, whose pictures are now the story. An author's words for them are shown as episodes.
-    private static readonly string[] FormerParts = ["happened", "office", "votes", "seats"];
-
     private static readonly string[] KeysOfAPart = ["heading", "says", "source", "if", "seems"];
 
     private static readonly string[] KeysOfAParagraph = ["heading", "says", "if", "seems"];
@@ -33,7 +30,7 @@ internal sealed class AuthoredAnswer
             "model limits",
             "historians"
         );
-        _texts.Allow(_root?["parts"], ["causes", "model", "supporters", "historians", "after", .. FormerParts]);
+        _texts.Allow(_root?["parts"], ["causes", "model", "supporters", "historians", "after", .. FormerAnswerParts.Names]);
         _texts.Allow(_root?["links"], [.. Enum.GetValues<EvidenceChainLink>().Select(RecountWording.Word)]);
         foreach (var (place, text) in Items(_root?["opening"]).Index())
             _texts.Check(text, place == 0 ? ["says", "if"] : KeysOfAParagraph);
@@ -102,9 +99,8 @@ internal sealed class AuthoredAnswer
         _texts.Filled(_root?["chiefs"], "the picture of the chiefs") ?? new("", "", _root?["chiefs"]?["source"]?.Text ?? "");
 
     public IEnumerable<AuthoredPassage> Episodes() =>
-        FormerParts
-            .Select(name => _root?["parts"]?[name])
-            .Where(part => part?["says"] is not null)
+        FormerAnswerParts
+            .AsEpisodes(_root?["parts"])
             .Concat(Items(_root?["episodes"]))
             .Select(text => _texts.Filled(text, "the page"))
             .OfType<AuthoredPassage>();

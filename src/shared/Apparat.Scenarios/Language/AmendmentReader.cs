@@ -63,7 +63,7 @@ public sealed class AmendmentReader
         _diagnostics = diagnostics;
     }
 
-    /// <summary>Whether a date may hold for only some parts of a cause, as in the results that version 0.6 saved.</summary>
+    /// <summary>Whether a date may hold for only those parts of a cause that can start later. Otherwise such a cause is refused.</summary>
     internal bool PostponesInPart { get; init; }
 
     /// <summary>Reads a change; null, with a diagnostic, if it cannot be read.</summary>

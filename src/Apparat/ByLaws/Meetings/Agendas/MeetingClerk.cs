@@ -56,7 +56,7 @@ internal sealed class MeetingClerk(Func<MeetingRecord, PreparedMeeting> rulesTod
     {
         var (vote, check) = (item[number], Check(meeting, item, number));
         var (kept, now) = (vote.Recorded!, check.Obstacle is null ? check.Record().Recorded : null);
-        // Format 1 put "No quorum" in the place of a declaration.
+        // Where the sentences of a record only say "No quorum", they lack what was declared.
         var hasTurned = vote.IsDeclared
             ? kept is { Sentences: not null, HadQuorum: false } && check.Quorum != CountVerdict.NoQuorum
             : now?.Result != kept.Result;

@@ -44,7 +44,7 @@ internal sealed record RecordedResult
     /// <summary>Whether the head count has changed since, so that the result would turn, and nobody has said why.</summary>
     public bool IsHeadcountInDoubt { get; init; }
 
-    /// <summary>Its sentences in the minutes, if no figures decided it or it comes from a file of format 1.</summary>
+    /// <summary>Its sentences in the minutes, if no figures decided it, or its file lacks the parts to write them from.</summary>
     public string? Sentences { get; init; }
 
     /// <summary>Whether its marks say that a rule is not confirmed.</summary>

@@ -20,9 +20,7 @@ internal sealed class NumberedRecord(ImmutableArray<RecordRow> all, Func<string>
         yield return Today;
         if (readEarlier() is [_, ..] earlier)
             yield return [.. earlier.Split('\n').Select(CitedRow.Read).OfType<CitedRow>()];
-        // Requests of earlier releases worded each period from its first and last day.
-        var byDays = Rows.Select(row => row with { Fact = row.Fact with { Grounds = row.Fact.Grounds with { Dates = null } } });
-        CitedRow[][] wordings = [Today, [.. byDays.Select(CitedRow.Of)]];
+        CitedRow[][] wordings = [Today, RequestsWithPeriodsInDays.Cite(Rows)];
         // New facts go to the end of their table, which is listed first.
         var facts = Rows.TakeWhile(row => row.Fact.Grounds.Span.File == Rows[0].Fact.Grounds.Span.File).Count();
         for (var added = 0; added <= Math.Min(facts, MostNewFacts); added++)

@@ -1,6 +1,6 @@
 namespace Apparat;
 
-/// <summary>Brings a meeting of format 1 up to date. That kept the result of a vote, its rules and its quorum only as sentences.</summary>
+/// <summary>Format 1 of a meeting's file kept the result of a vote, its rules and its quorum only as sentences.</summary>
 internal static class FirstMeetingFormat
 {
     public const string Number = "1";

@@ -30,8 +30,18 @@ internal sealed record LegacyLinkMove(LegacyLinkMoveKind Kind, int Other = 0, in
             _ => 0,
         };
 
-    /// <summary>Null if the code is no such move.</summary>
-    public static LegacyLinkMove? Parse(string code, int chair, GameSetup setup)
+    /// <summary>The choice for the next round; null if the code is no such move. The simulation also acts for the player, as it did then.</summary>
+    public static PlayerChoice? Upgrade(GameProgress game, int chair, string code)
+    {
+        var (setup, round) = (game.Setup, game.Rounds.Count);
+        if (Parse(code, chair, setup) is not { } last || setup.Start.RecordUntil is not null)
+            return null;
+        var earlier = game.ChoicesOf(chair).Select(choice => Parse(choice.Code, chair, setup)).OfType<LegacyLinkMove>();
+        var deeds = Stance([.. earlier, last]).Union([last]).Select(move => move.AsDeed(chair, round, setup));
+        return new(last.Code, null, last.Told(setup), [.. deeds]) { NamedDeed = last.AsDeed(chair, round, setup) };
+    }
+
+    private static LegacyLinkMove? Parse(string code, int chair, GameSetup setup)
     {
         if (string.IsNullOrEmpty(code) || !Enum.IsDefined((LegacyLinkMoveKind)code[0]))
             return null;
@@ -72,14 +82,6 @@ internal sealed record LegacyLinkMove(LegacyLinkMoveKind Kind, int Other = 0, in
                 stance = [.. stance.Except([move]), move];
         }
         return stance;
-    }
-
-    /// <summary>The last of a player's moves as a choice. The model still acts for the player, as it did then.</summary>
-    public static PlayerChoice AsChoice(LegacyLinkMove[] moves, int chair, int round, GameSetup setup)
-    {
-        var last = moves[^1];
-        var deeds = Stance(moves).Union([last]).Select(move => move.AsDeed(chair, round, setup));
-        return new(last.Code, null, last.Told(setup), [.. deeds]) { Main = last.AsDeed(chair, round, setup) };
     }
 
     private Intervention AsDeed(int chair, int round, GameSetup setup)
